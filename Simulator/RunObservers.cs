@@ -13,11 +13,12 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
 
     private readonly IProbe[] probes = [.. probes];
     private readonly INetworkProbe[] networkProbes = [.. probes.OfType<INetworkProbe>()];
-    private readonly StallTimeout? patience = spec.Stop.Time == SimTime.Never ? new StallTimeout(spec) : null;
-    private readonly ExecutionWait? wait = spec.Stop.Awaited is { } blocks ? new ExecutionWait(spec, blocks) : null;
+    private readonly StallTimeout? stallTimeout = spec.Stop.Time == SimTime.Never ? new StallTimeout(spec) : null;
+    private readonly ExecutionWait? executionWait =
+        spec.Stop.Awaited is { } blocks ? new ExecutionWait(spec, blocks) : null;
     private readonly List<Checkpoint> checkpoints = [];
     private readonly View stopView = spec.Stop.View;
-    private View highest;
+    private View highestView;
 
     public TraceDigest Digest { get; } = new();
 
@@ -26,16 +27,16 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
 
     public IReadOnlyList<Checkpoint> Checkpoints => checkpoints;
 
-    public bool HasReachedStopView => highest >= stopView;
+    public bool HasReachedStopView => highestView >= stopView;
 
     /// <summary>When the run ends, unless it reaches its stop view first.</summary>
     public SimTime End
     {
         get
         {
-            SimTime stopTime = patience?.End ?? wait?.End ?? spec.Stop.Time;
-            SimTime end = SimTime.Max(stopTime, Runbook?.Until ?? SimTime.Zero);
-            foreach (ProcedureRun run in Procedures) end = SimTime.Max(end, run.Until);
+            SimTime stopTime = stallTimeout?.End ?? executionWait?.End ?? spec.Stop.Time;
+            SimTime end = SimTime.Max(stopTime, Runbook?.RunUntil ?? SimTime.Zero);
+            foreach (ProcedureRun run in Procedures) end = SimTime.Max(end, run.RunUntil);
             return end;
         }
     }
@@ -53,7 +54,7 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
     public DrainRun? Drain { get; set; }
 
     /// <summary>The late operators, whose return extends the run; null for none.</summary>
-    public LateOperators? Late { get; set; }
+    public LateOperators? LateOperators { get; set; }
 
     /// <summary>The restarts of selected nodes, which may wait for a height; null for none.</summary>
     public SelectedRestarts? Restarts { get; set; }
@@ -64,33 +65,33 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
     {
         DigestListener?.Invoke(new DigestEntry(entry.At, entry.Node.Index, -1, entry.Notice), Digest);
         entry.Notice.Into(Digest);
-        if (entry.Notice is Notice.EnteredView { View: var view } && view > highest) Advance(view);
-        patience?.On(entry);
-        wait?.On(entry);
+        if (entry.Notice is Notice.EnteredView { View: var view } && view > highestView) AdvanceHighestView(view);
+        stallTimeout?.On(entry);
+        executionWait?.On(entry);
         Runbook?.On(entry);
         Recoveries?.On(entry);
         Restarts?.On(entry);
 
         // Operators who are still at work extend the wait for execution.
-        if (Late is { } late) wait?.Allow(late.BusyUntil);
+        if (LateOperators is { } late) executionWait?.ExtendForPause(late.BusyUntil);
         if (Drain is { } drain)
         {
             drain.On(entry.Notice);
-            wait?.Allow(drain.BusyUntil);
+            executionWait?.ExtendForPause(drain.BusyUntil);
         }
 
         foreach (IProbe probe in probes) probe.On(entry);
     }
 
     /// <summary>Reports a notice that affects no node, and so stays out of the digest.</summary>
-    public void Inform(in TraceEvent entry)
+    public void ReportToProbes(in TraceEvent entry)
     {
         foreach (IProbe probe in probes) probe.On(entry);
     }
 
     /// <summary>Passes the events of message deliveries to the network probes; null without any, to avoid the
     /// cost.</summary>
-    public DeliveryListener? Passages => networkProbes.Length == 0 ? null : Report;
+    public DeliveryListener? NetworkListener => networkProbes.Length == 0 ? null : Report;
 
     public void Conclude(SimTime at)
     {
@@ -102,11 +103,11 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
         foreach (INetworkProbe probe in networkProbes) probe.On(delivery);
     }
 
-    private void Advance(View view)
+    private void AdvanceHighestView(View view)
     {
-        ulong passed = view.Value / CheckpointViews;
-        if (highest.Value > 0 && passed > highest.Value / CheckpointViews)
-            checkpoints.Add(new Checkpoint(new View(passed * CheckpointViews), Digest.Text));
-        highest = view;
+        ulong checkpointNumber = view.Value / CheckpointViews;
+        if (highestView.Value > 0 && checkpointNumber > highestView.Value / CheckpointViews)
+            checkpoints.Add(new Checkpoint(new View(checkpointNumber * CheckpointViews), Digest.Text));
+        highestView = view;
     }
 }

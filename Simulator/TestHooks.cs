@@ -7,13 +7,13 @@ namespace FlowSim;
 /// <summary>Injection points: replace the honest defaults by another event queue, an injected bug or an
 /// adversary.</summary>
 /// <param name="Queue">Makes the event queue.</param>
-/// <param name="Participant">Makes a consensus node's core.</param>
+/// <param name="MakeCore">Makes a consensus node's core.</param>
 /// <param name="Schedule">Decides when each message arrives; null leaves that to the network.</param>
 /// <param name="Engine">Replaces a node's role engine; null to keep it.</param>
 /// <param name="ProtocolState">Replaces the engine that keeps a node's protocol state; null to keep it.</param>
 /// <param name="DigestListener">Receives every input to the digest; null for none.</param>
 internal sealed record TestHooks(
-    Func<IEventQueue> Queue, Func<ReplicaStart, ICore> Participant, DeliverySchedule? Schedule = null,
+    Func<IEventQueue> Queue, Func<ReplicaStart, ICore> MakeCore, DeliverySchedule? Schedule = null,
     Func<EngineStart, IEngine?, IEngine?>? Engine = null, Func<EngineStart, IEngine, IEngine>? ProtocolState = null,
     DigestListener? DigestListener = null)
 {
@@ -26,10 +26,10 @@ internal sealed record TestHooks(
     internal Func<int, bool>? HasCaughtUp { get; init; }
 
     /// <summary>Whether all nodes run the default core, role engine and protocol state engine.</summary>
-    internal bool KeepsNodes =>
-        ReferenceEquals(Participant, Default.Participant) && Engine is null && ProtocolState is null;
+    internal bool UsesDefaultNodes =>
+        ReferenceEquals(MakeCore, Default.MakeCore) && Engine is null && ProtocolState is null;
 
     /// <summary>The honest protocol on a given event queue.</summary>
-    public static TestHooks On(QueueKind engine) =>
-        engine == QueueKind.SimSharp ? Default with { Queue = () => new SimSharpQueue() } : Default;
+    public static TestHooks WithQueue(QueueKind queue) =>
+        queue == QueueKind.SimSharp ? Default with { Queue = () => new SimSharpQueue() } : Default;
 }

@@ -10,36 +10,39 @@ internal sealed class ApprovalNeeds(RunSpec spec)
     private readonly NodeSettings settings = new(spec);
 
     /// <summary>The first finalization after each <c>set-config</c>.</summary>
-    private readonly List<(Height Height, SimTime At)> marks = [];
+    private readonly List<(Height Height, SimTime At)> finalizationsAfterChange = [];
 
-    private bool hasChanged;
+    private bool hasConfigChanged;
 
     public void On(int node, Notice notice, SimTime at)
     {
         settings.On(node, notice, at);
-        hasChanged |= notice is Notice.ConfigSet;
+        hasConfigChanged |= notice is Notice.ConfigSet;
     }
 
-    public void Finalized(Height height, SimTime at)
+    public void OnFinalized(Height height, SimTime at)
     {
-        if (hasChanged) marks.Add((height, at));
-        hasChanged = false;
+        if (hasConfigChanged) finalizationsAfterChange.Add((height, at));
+        hasConfigChanged = false;
     }
 
     /// <summary>The fewest approvals that any of the nodes requires; the run's setting if no nodes are given.</summary>
-    public int Min(IEnumerable<int> nodes, Block including)
+    public int MinRequired(IEnumerable<int> nodes, Block includingBlock)
     {
-        int usual = spec.Pipeline!.Sealing.RequiredApprovals;
+        int configured = spec.Pipeline!.Sealing.RequiredApprovals;
         bool isSameEverywhere = spec.Pipeline.OfNodes.Count + spec.LiveChanges.Count == 0;
-        if (isSameEverywhere) return usual;
-        return nodes.Select(node => settings.ApprovalsAt(node, FixedAt(including))).DefaultIfEmpty(usual).Min();
+        if (isSameEverywhere) return configured;
+        return nodes.Select(node => settings.ApprovalsAt(node, SettingTimeFor(includingBlock)))
+            .DefaultIfEmpty(configured).Min();
     }
 
     /// <summary>Whether a node requires approvals for a block's results, but was later set to require none, which made
     /// it drop them.</summary>
-    public bool HasDropped(int node, Block including) => settings.ApprovalsAt(node, FixedAt(including)) > 0
-        && settings.MinApprovalsSince(node, FixedAt(including)) == 0;
+    public bool HasDroppedApprovals(int node,
+        Block includingBlock) => settings.ApprovalsAt(node, SettingTimeFor(includingBlock)) > 0
+        && settings.MinApprovalsSince(node, SettingTimeFor(includingBlock)) == 0;
 
     /// <summary>A time at which the settings were those that apply to a block's results.</summary>
-    private SimTime FixedAt(Block including) => marks.FindLast(mark => mark.Height < including.Height).At;
+    private SimTime SettingTimeFor(Block includingBlock) =>
+        finalizationsAfterChange.FindLast(finalization => finalization.Height < includingBlock.Height).At;
 }

@@ -29,31 +29,31 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
 
     /// <summary>A smaller backlog is not recorded.</summary>
     /// <remarks>A convention. Random arrivals also queue briefly at a stage that keeps up.</remarks>
-    private const double MinSeconds = 1;
+    private const double MinRecordedSeconds = 1;
 
     /// <summary>Fewer steps are a few slow items, and show no rate.</summary>
     private const int MinSteps = 4;
 
     /// <summary>A backlog that ends the run above this share of its peak has not begun to drain.</summary>
-    private const double NearPeak = 0.95;
+    private const double NearPeakShare = 0.95;
 
-    private readonly List<BacklogGrowth> found = [];
+    private readonly List<BacklogGrowth> growths = [];
 
     /// <summary>Of causes that last equally long, the first in the order of <see cref="StallCause"/> is reported.
     /// </summary>
     private readonly SortedDictionary<StallCause, double> secondsByCause = [];
 
     /// <summary>The present period's sums so far, and as they were at its highest level.</summary>
-    private Sums now, peak;
+    private Sums current, peak;
 
-    private SimTime from, lastArrival, lastDeparture;
+    private SimTime growthStart, lastArrival, lastDeparture;
     private SimTime? largeAt;
 
     /// <summary>The usual time for a block without any work.</summary>
     public double SecondsPerBlock { get; init; }
 
     /// <summary>Among how many such queues the load is split evenly. Rates are those of the whole load.</summary>
-    public int Queues { get; init; } = 1;
+    public int QueueCount { get; init; } = 1;
 
     /// <summary>The usual time for a unit of work. It tells a few large items from an interrupted one.</summary>
     public double SecondsPerWork { get; init; }
@@ -62,82 +62,85 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
 
     /// <summary>Adds the next block of a stage that works in order. The level is the time that blocks wait.</summary>
     /// <param name="limit">What the block waited for; null unless the stage was busy since the block before.</param>
-    public void AddItem(SimTime arrived, SimTime left, int work, StallCause? limit, WorkerTime perChunk = default)
+    public void AddItem(SimTime arrived, SimTime departed, int work, StallCause? limit, WorkerTime perChunk = default)
     {
         Throughput offered = new(work, (arrived - lastArrival).TotalSeconds);
-        Throughput done = new(work, SecondsSinceDeparture(left));
+        Throughput done = new(work, SecondsSinceDeparture(departed));
         // The first block has no predecessor to measure from.
-        if (lastDeparture > SimTime.Zero) Add(done.Seconds - offered.Seconds, arrived, offered, done, limit, perChunk);
-        (lastArrival, lastDeparture) = (arrived, left);
-        NoteSize(left);
+        if (lastDeparture > SimTime.Zero)
+            AddStep(done.Seconds - offered.Seconds, arrived, offered, done, limit, perChunk);
+        (lastArrival, lastDeparture) = (arrived, departed);
+        RecordIfLarge(departed);
     }
 
     /// <summary>Adds what arrived and left since the last call. The level is the number of waiting items.</summary>
     /// <param name="limit">What kept more from leaving; null for nothing.</param>
-    public void AddCounts(SimTime at, int arrived, int left, StallCause? limit)
+    public void AddCounts(SimTime at, int arrived, int departed, StallCause? limit)
     {
         double seconds = SecondsSinceDeparture(at);
-        if (limit is null && now.Steps > 0 && (at - now.Until).TotalSeconds > IdleSeconds) Close(isOpen: false);
-        bool wasWorking = left > 0 && seconds < IdleSeconds;
-        Add(arrived - left, at, new(arrived, seconds), new(left, seconds), wasWorking ? limit : null, default);
+        if (limit is null && current.Steps > 0 && (at - current.Until).TotalSeconds > IdleSeconds)
+            EndPeriod(lastsToEnd: false);
+        bool wasWorking = departed > 0 && seconds < IdleSeconds;
+        AddStep(arrived - departed, at, new(arrived, seconds), new(departed, seconds), wasWorking ? limit
+            : null, default);
         (lastArrival, lastDeparture) = (at, at);
-        NoteSize(at);
+        RecordIfLarge(at);
     }
 
     /// <summary>The periods of the finished run.</summary>
     public IReadOnlyList<BacklogGrowth> End()
     {
-        Close(isOpen: now.Level >= NearPeak * peak.Level);
-        return found;
+        EndPeriod(lastsToEnd: current.Level >= NearPeakShare * peak.Level);
+        return growths;
     }
 
-    private void Add(double growth, SimTime at, Throughput offered, Throughput done, StallCause? limit,
+    private void AddStep(double growth, SimTime at, Throughput offered, Throughput done, StallCause? limit,
         WorkerTime perChunk)
     {
-        if (now.Steps == 0)
+        if (current.Steps == 0)
         {
             if (limit is null || growth <= 0) return;
-            from = lastArrival;
+            growthStart = lastArrival;
         }
 
         if (limit is { } cause)
         {
-            now = new Sums(now.Level + growth, Math.Max(now.LargestGrowth, growth), now.Steps + 1, at,
-                now.Offered.Plus(offered), now.Done.Plus(done), now.PerChunk.Plus(perChunk));
+            current = new Sums(current.Level + growth, Math.Max(current.LargestGrowth, growth), current.Steps + 1, at,
+                current.Offered.Plus(offered), current.Done.Plus(done), current.PerChunk.Plus(perChunk));
             secondsByCause[cause] = secondsByCause.GetValueOrDefault(cause) + done.Seconds;
         }
-        else now = now with { Level = now.Level + Math.Min(0, growth) };
+        else current = current with { Level = current.Level + Math.Min(0, growth) };
 
-        if (now.Level > peak.Level) peak = now;
-        if (now.Level <= 0) Close(isOpen: false);
+        if (current.Level > peak.Level) peak = current;
+        if (current.Level <= 0) EndPeriod(lastsToEnd: false);
     }
 
-    private void NoteSize(SimTime at)
+    private void RecordIfLarge(SimTime at)
     {
         if (IsGradual && PeakSeconds >= LargeSeconds) largeAt ??= at;
     }
 
-    private void Close(bool isOpen)
+    private void EndPeriod(bool lastsToEnd)
     {
         // A few large items are an overload too, if their own work explains half of the backlog.
         bool isSpike = peak.Steps < 2 * MinSteps && 2 * peak.Done.Work * SecondsPerWork >= peak.Level;
-        Overload? overload = (IsGradual || isSpike) && peak.Offered.Seconds > 0 ? UpToPeak(isOpen) : null;
-        if (overload?.BacklogSeconds >= MinSeconds) found.Add(new BacklogGrowth(overload, largeAt));
-        (now, peak, largeAt) = (default, default, null);
+        Overload? overload = (IsGradual || isSpike) && peak.Offered.Seconds > 0 ? OverloadUpToPeak(lastsToEnd) : null;
+        if (overload?.BacklogSeconds >= MinRecordedSeconds) growths.Add(new BacklogGrowth(overload, largeAt));
+        (current, peak, largeAt) = (default, default, null);
         secondsByCause.Clear();
     }
 
-    private Overload UpToPeak(bool isOpen)
+    private Overload OverloadUpToPeak(bool lastsToEnd)
     {
-        (double offered, double capacity, WorkUnit counted) = SustainableRate() is { } rate
+        (double offered, double capacity, WorkUnit reportedUnit) = SustainableRate() is { } rate
             ? (peak.Offered.Rate, rate, unit)
             : (peak.Steps / peak.Offered.Seconds, peak.Steps / peak.Done.Seconds, WorkUnit.Blocks);
-        Outage during = new(from, isOpen ? null : peak.Until);
+        Outage during = new(growthStart, lastsToEnd ? null : peak.Until);
         return new Overload(stage, secondsByCause.MaxBy(pair => pair.Value).Key,
-            during, Queues * offered, Queues * capacity, counted)
+            during, QueueCount * offered, QueueCount * capacity, reportedUnit)
         {
             BacklogSeconds = PeakSeconds,
-            PerChunk = peak.PerChunk.Per(peak.Steps),
+            PerChunk = peak.PerChunk.DividedBy(peak.Steps),
         };
     }
 
@@ -145,12 +148,12 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
     /// themselves are the load.</summary>
     private double? SustainableRate()
     {
-        double forBlocks = peak.Steps * SecondsPerBlock, forWork = peak.Done.Seconds - forBlocks;
-        double freeShare = 1 - forBlocks / peak.Offered.Seconds;
-        if (freeShare <= 0 || forWork <= 0) return null;
+        double blockSeconds = peak.Steps * SecondsPerBlock, workSeconds = peak.Done.Seconds - blockSeconds;
+        double freeShare = 1 - blockSeconds / peak.Offered.Seconds;
+        if (freeShare <= 0 || workSeconds <= 0) return null;
         // On a slow node, the little work of nearly empty blocks does not explain their time.
-        if (peak.Done.Work * SecondsPerWork < Math.Min(forBlocks, forWork / 2)) return null;
-        return peak.Done.Work / forWork * freeShare;
+        if (peak.Done.Work * SecondsPerWork < Math.Min(blockSeconds, workSeconds / 2)) return null;
+        return peak.Done.Work / workSeconds * freeShare;
     }
 
     /// <summary>Whether the backlog grew over many steps. If one step adds most of it, that was a pause and shows no

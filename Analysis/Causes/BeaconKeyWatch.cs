@@ -10,50 +10,50 @@ namespace FlowSim.Analysis.Causes;
 /// it. A node lacks it if it missed the DKG, lost its disk, or did not carry its key into a recovery epoch.</summary>
 internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder recorder)
 {
-    private readonly NodeFault[] losses =
+    private readonly NodeFault[] diskLosses =
         [.. spec.NodeFaults.Where(fault => fault.Effect.Loses is not DiskLoss.Nothing)];
 
     /// <summary>For each group key that a DKG of the run made, when each node got its share.</summary>
-    private readonly Dictionary<ulong, Dictionary<int, SimTime>> shares = [];
+    private readonly Dictionary<ulong, Dictionary<int, SimTime>> shareTimesByGroupKey = [];
 
     /// <summary>The nodes that did not carry their key into an epoch that was recovered outside epoch fallback mode.
     /// Only leaving that mode, or a restart before the epoch, recovers a key.</summary>
     private readonly HashSet<(int Node, ulong Epoch)> unrecovered = [];
 
-    private readonly HashSet<(int Node, ulong Epoch)> noted = [];
+    private readonly HashSet<(int Node, ulong Epoch)> reportedLacks = [];
     private EpochState? epochs;
 
     /// <summary>When nodes got the keys of the root epoch, which come from no DKG of the run.</summary>
-    private SimTime rootAt;
+    private SimTime rootKeysAt;
 
     /// <summary>The nodes without a key, in the epoch in which their share was largest; null if all had one.</summary>
-    public KeylessNodes? Keyless { get; private set; }
+    public KeylessNodes? WorstKeyless { get; private set; }
 
     /// <summary>The participants of all successful DKGs, and those that had a key at the commit. A share that comes
     /// later is unsafe to use.</summary>
-    public (int Participants, int Holders) Dkgs { get; private set; }
+    public (int Participants, int Holders) DkgTotals { get; private set; }
 
     public void On(int node, Notice notice, SimTime at)
     {
         switch (notice)
         {
             case Notice.DkgEnded { HasShare: true, GroupKey: var key }:
-                shares.TryAdd(key, []);
-                shares[key][node] = at;
+                shareTimesByGroupKey.TryAdd(key, []);
+                shareTimesByGroupKey[key][node] = at;
                 break;
             case Notice.Sporked:
-                shares.Clear();
-                (epochs, rootAt) = (null, at);
+                shareTimesByGroupKey.Clear();
+                (epochs, rootKeysAt) = (null, at);
                 break;
             case Notice.Started when epochs is not null:
                 if (epochs.Next is { } next) unrecovered.Remove((node, next.Counter));
-                if (losses.Any(fault => fault.Nodes.Contains(node))) Count(at);
+                if (diskLosses.Any(fault => fault.Nodes.Contains(node))) RecordKeyless(at);
                 break;
         }
     }
 
     /// <summary>Handles the epochs of a newly finalized block.</summary>
-    public void Follow(EpochState after, SimTime at)
+    public void OnFinalizedEpochs(EpochState after, SimTime at)
     {
         EpochState? before = epochs;
         if (ReferenceEquals(before, after)) return;
@@ -65,7 +65,7 @@ internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder recorder)
         bool endsDkg = before is { IsFallback: false }
             && EpochChanges.Between(before, after).Contains(EpochChange.CommittedPhaseStarted);
         if (endsDkg) CountDkg(after.Next!, at);
-        Count(at);
+        RecordKeyless(at);
     }
 
     /// <summary>Whether a committee member has the key for a view's epoch.</summary>
@@ -78,34 +78,35 @@ internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder recorder)
     private KeyLack? FindLack(int node, EpochEntry epoch, SimTime at)
     {
         // A recovery's commit reuses a key, of which a new member has no share.
-        bool isNew = spec.Nodes[node].HasBeaconKey && !BeaconKeys.IsHolder(epoch.Commit, new NodeId(node));
-        if (isNew || unrecovered.Contains((node, epoch.Counter))) return KeyLack.NotRecovered;
-        SimTime since = rootAt;
-        bool isOfDkg = shares.TryGetValue(epoch.Commit!.GroupKey, out Dictionary<int, SimTime>? holders);
-        if (isOfDkg && !holders!.TryGetValue(node, out since)) return KeyLack.MissedDkg;
+        bool isNewMember = spec.Nodes[node].HasBeaconKey && !BeaconKeys.IsHolder(epoch.Commit, new NodeId(node));
+        if (isNewMember || unrecovered.Contains((node, epoch.Counter))) return KeyLack.NotRecovered;
+        SimTime keySince = rootKeysAt;
+        bool isFromDkg =
+            shareTimesByGroupKey.TryGetValue(epoch.Commit!.GroupKey, out Dictionary<int, SimTime>? holders);
+        if (isFromDkg && !holders!.TryGetValue(node, out keySince)) return KeyLack.MissedDkg;
 
         // A node with an empty disk gets the root epoch's key from its bootstrap files again.
-        bool isLost = losses.Any(fault => fault.Nodes.Contains(node) && since <= fault.During.From
-            && fault.During.From <= at && (isOfDkg || fault.Effect.Loses is DiskLoss.BeaconKeys));
+        bool isLost = diskLosses.Any(fault => fault.Nodes.Contains(node) && keySince <= fault.During.From
+            && fault.During.From <= at && (isFromDkg || fault.Effect.Loses is DiskLoss.BeaconKeys));
         return isLost ? KeyLack.LostKeys : null;
     }
 
     private void CountDkg(EpochEntry epoch, SimTime at)
     {
-        shares.TryAdd(epoch.Commit!.GroupKey, []);
+        shareTimesByGroupKey.TryAdd(epoch.Commit!.GroupKey, []);
         int[] members = [.. epoch.Setup.Participants
             .Where(member => member is { Role: Role.Consensus, InitialWeight: > 0 }).Select(member => member.Id.Index)];
-        Dkgs = (Dkgs.Participants + members.Length,
-            Dkgs.Holders + members.Count(node => FindLack(node, epoch, at) is null));
+        DkgTotals = (DkgTotals.Participants + members.Length,
+            DkgTotals.Holders + members.Count(node => FindLack(node, epoch, at) is null));
     }
 
-    private void Count(SimTime at)
+    private void RecordKeyless(SimTime at)
     {
-        Count(epochs!.Current, at);
-        if (epochs.Next is { Commit: not null } next) Count(next, at);
+        RecordKeyless(epochs!.Current, at);
+        if (epochs.Next is { Commit: not null } next) RecordKeyless(next, at);
     }
 
-    private void Count(EpochEntry epoch, SimTime at)
+    private void RecordKeyless(EpochEntry epoch, SimTime at)
     {
         IReadOnlyList<NodeId> members = epoch.Active(Role.Consensus);
         List<(string Name, KeyLack Why)> lacking = [];
@@ -113,10 +114,10 @@ internal sealed class BeaconKeyWatch(RunSpec spec, TimelineRecorder recorder)
         {
             if (FindLack(node, epoch, at) is not { } why) continue;
             lacking.Add((spec.Nodes[node].Name, why));
-            if (noted.Add((node, epoch.Counter))) recorder.LacksKey(node, epoch.Counter, why, at);
+            if (reportedLacks.Add((node, epoch.Counter))) recorder.RecordMissingKey(node, epoch.Counter, why, at);
         }
 
-        KeylessNodes keyless = new(lacking.Count, members.Count) { Each = lacking };
-        if (keyless.Share > (Keyless?.Share ?? 0)) Keyless = keyless;
+        KeylessNodes keyless = new(lacking.Count, members.Count) { Members = lacking };
+        if (keyless.Share > (WorstKeyless?.Share ?? 0)) WorstKeyless = keyless;
     }
 }

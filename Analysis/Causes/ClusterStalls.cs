@@ -10,20 +10,21 @@ internal sealed class ClusterStalls
 {
     private readonly RunSpec spec;
     private readonly NodeConditions nodes;
-    private readonly FinalityBlockers main;
-    private readonly CollectionBlockers absences;
+    private readonly FinalityBlockers mainChain;
+    private readonly CollectionBlockers collectionBlockers;
     private (ClusterId Id, ClusterBlockers Blockers, StallTracker Stalls)[] clusters = [];
 
     /// <summary>The epoch of the clusters; null during a spork.</summary>
     private int? epoch;
 
-    public ClusterStalls(RunSpec spec, NodeConditions nodes, FinalityBlockers main, CollectionBlockers absences)
+    public ClusterStalls(RunSpec spec, NodeConditions nodes, FinalityBlockers mainChain,
+        CollectionBlockers collectionBlockers)
     {
-        (this.spec, this.nodes, this.main, this.absences) = (spec, nodes, main, absences);
+        (this.spec, this.nodes, this.mainChain, this.collectionBlockers) = (spec, nodes, mainChain, collectionBlockers);
         FollowEpoch(SimTime.Zero);
     }
 
-    public List<Disruption> Found { get; } = [];
+    public List<Disruption> Disruptions { get; } = [];
 
     /// <summary>The time of the next sample.</summary>
     public SimTime Due { get; private set; } = SimTime.Never;
@@ -34,8 +35,8 @@ internal sealed class ClusterStalls
         foreach ((ClusterId id, ClusterBlockers blockers, StallTracker stalls) in clusters)
         {
             if (id != ofCluster.Cluster || !blockers.Advances(node, ofCluster.Inner, at)) continue;
-            stalls.Advance(at, main.View);
-            Schedule();
+            stalls.OnProgress(at, mainChain.View);
+            ScheduleNextSample();
             return true;
         }
 
@@ -44,31 +45,31 @@ internal sealed class ClusterStalls
 
     public void On(int node, Notice notice, SimTime at)
     {
-        if (notice is Notice.Sporked) Dissolve(at);
+        if (notice is Notice.Sporked) EndClusters(at);
         foreach ((_, ClusterBlockers blockers, _) in clusters) blockers.On(node, notice, at);
     }
 
     /// <summary>Moves on to the clusters of the finalized block's epoch, which take the new transactions.</summary>
     public void FollowEpoch(SimTime at)
     {
-        int current = absences.Plan.EpochOf(main.Final);
+        int current = collectionBlockers.Plan.EpochOf(mainChain.FinalBlock);
         if (current == epoch) return;
-        Dissolve(at);
-        absences.Plan.Begin(current, main.Final.State);
+        EndClusters(at);
+        collectionBlockers.Plan.BeginEpoch(current, mainChain.FinalBlock.State);
         epoch = current;
-        clusters = [.. absences.Plan.ClustersOf(current).Select(Watched)];
-        foreach ((_, _, StallTracker stalls) in clusters) stalls.Advance(at, main.View);
-        Schedule();
+        clusters = [.. collectionBlockers.Plan.ClustersOf(current).Select(CreateTracker)];
+        foreach ((_, _, StallTracker stalls) in clusters) stalls.OnProgress(at, mainChain.View);
+        ScheduleNextSample();
     }
 
     public void Sample(SimTime at)
     {
         foreach ((_, _, StallTracker stalls) in clusters)
         {
-            if (stalls.Due == at) stalls.Sample(at);
+            if (stalls.NextSampleAt == at) stalls.Sample(at);
         }
 
-        Schedule();
+        ScheduleNextSample();
     }
 
     public void End(SimTime at)
@@ -76,23 +77,24 @@ internal sealed class ClusterStalls
         foreach ((_, _, StallTracker stalls) in clusters) stalls.End(at, isHalted: false, nodes);
     }
 
-    private (ClusterId, ClusterBlockers, StallTracker) Watched(ClusterId id, int place)
+    private (ClusterId, ClusterBlockers, StallTracker) CreateTracker(ClusterId id, int clusterIndex)
     {
-        ClusterBlockers blockers = new(spec, nodes, main, absences.Plan.EpochsOf(id), place);
+        ClusterBlockers blockers = new(spec, nodes, mainChain, collectionBlockers.Plan.EpochsOf(id), clusterIndex);
         return (id, blockers,
-            new StallTracker(StalledStage.Collection, at => absences.HoldsUp(place) ? null : blockers.At(at), Found));
+            new StallTracker(StalledStage.Collection, at => collectionBlockers.IsClusterBlocked(clusterIndex) ? null
+                : blockers.BlockerAt(at), Disruptions));
     }
 
     /// <summary>Stops tracking the clusters, and ends any stall of theirs.</summary>
-    private void Dissolve(SimTime at)
+    private void EndClusters(SimTime at)
     {
-        foreach ((_, _, StallTracker stalls) in clusters) stalls.Advance(at, main.View);
+        foreach ((_, _, StallTracker stalls) in clusters) stalls.OnProgress(at, mainChain.View);
         (clusters, epoch, Due) = ([], null, SimTime.Never);
     }
 
-    private void Schedule()
+    private void ScheduleNextSample()
     {
         Due = SimTime.Never;
-        foreach ((_, _, StallTracker stalls) in clusters) Due = SimTime.Min(Due, stalls.Due);
+        foreach ((_, _, StallTracker stalls) in clusters) Due = SimTime.Min(Due, stalls.NextSampleAt);
     }
 }

@@ -6,15 +6,15 @@ namespace FlowSim.Analysis.Causes;
 /// transactions waiting.</summary>
 internal struct CollectionTally
 {
-    private int limited;
-    private CollectionLimit last;
+    private int blocksAtLimit;
+    private CollectionLimit lastLimit;
 
     public int Blocks { get; private set; }
 
     public int Transactions { get; private set; }
 
     /// <summary>The last limit that was reached, if at least half of the blocks reached one; otherwise null.</summary>
-    public readonly StallCause? Limit => 2 * limited < Blocks ? null : last switch
+    public readonly StallCause? LimitingCause => 2 * blocksAtLimit < Blocks ? null : lastLimit switch
     {
         CollectionLimit.Size => StallCause.CollectionSizeLimit,
         CollectionLimit.Bytes => StallCause.CollectionByteLimit,
@@ -28,7 +28,7 @@ internal struct CollectionTally
         Blocks++;
         Transactions += payload.Collection.Transactions.Count;
         if (payload.Limit is CollectionLimit.None) return;
-        limited++;
-        last = payload.Limit;
+        blocksAtLimit++;
+        lastLimit = payload.Limit;
     }
 }

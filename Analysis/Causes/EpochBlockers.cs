@@ -8,65 +8,65 @@ namespace FlowSim.Analysis.Causes;
 
 /// <summary>Records the periods in epoch fallback mode, each with its cause: an invalid service event, a failing system
 /// transaction, or a next epoch that was not committed in time.</summary>
-internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Disruption> found)
+internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Disruption> disruptions)
 {
     /// <summary>The nodes that got a share in an epoch's DKG.</summary>
-    private readonly HashSet<(int Node, ulong Epoch)> shares = [];
+    private readonly HashSet<(int Node, ulong Epoch)> keyHolders = [];
 
     /// <summary>The newest epoch whose DKG has ended at any node.</summary>
-    private ulong lastDkg;
+    private ulong lastDkgEpoch;
 
     /// <summary>The last epoch whose first DKG phase passed while a failing system transaction held up the setup.
     /// </summary>
-    private ulong? heldUp;
+    private ulong? epochWithDelayedSetup;
 
-    private KeyValueSnapshot? state;
-    private Disruption? fallback;
+    private KeyValueSnapshot? lastState;
+    private Disruption? ongoingFallback;
 
     public void On(int node, Notice notice)
     {
         if (notice is not Notice.DkgEnded ended) return;
-        lastDkg = Math.Max(lastDkg, ended.Epoch);
-        if (ended.HasShare) shares.Add((node, ended.Epoch));
+        lastDkgEpoch = Math.Max(lastDkgEpoch, ended.Epoch);
+        if (ended.HasShare) keyHolders.Add((node, ended.Epoch));
     }
 
-    public void Finalized(Block block, SimTime at)
+    public void OnFinalized(Block block, SimTime at)
     {
         if (block.State is not KeyValueSnapshot after) return;
         if (HasSystemTransactionFailed(block) && after.Epochs.Phase is EpochPhase.Staking
-            && block.View > after.Epochs.Current.Setup.Views.Phase1Final) heldUp = after.EpochCounter;
-        if (state is { Epochs.IsFallback: false } && after.Epochs.IsFallback)
-            fallback = new(StalledStage.Epochs, new Outage(at, null), block.View.Value,
-                CreateBlocker(block, state, at), default);
-        else if (!after.Epochs.IsFallback) Close(at, at);
-        state = after;
+            && block.View > after.Epochs.Current.Setup.Views.Phase1Final) epochWithDelayedSetup = after.EpochCounter;
+        if (lastState is { Epochs.IsFallback: false } && after.Epochs.IsFallback)
+            ongoingFallback = new(StalledStage.Epochs, new Outage(at, null), block.View.Value,
+                CreateBlocker(block, lastState, at), default);
+        else if (!after.Epochs.IsFallback) EndFallback(at, at);
+        lastState = after;
     }
 
-    public void End(SimTime at) => Close(at, until: null);
+    public void End(SimTime at) => EndFallback(at, until: null);
 
-    private void Close(SimTime at, SimTime? until)
+    private void EndFallback(SimTime at, SimTime? until)
     {
-        if (fallback is not { During.From: var from }) return;
-        found.Add(fallback with { During = new Outage(from, until), Held = at - from });
-        fallback = null;
+        if (ongoingFallback is not { During.From: var from }) return;
+        disruptions.Add(ongoingFallback with { During = new Outage(from, until), Held = at - from });
+        ongoingFallback = null;
     }
 
     private Blocker CreateBlocker(Block block, KeyValueSnapshot before, SimTime at)
     {
-        bool isLate = before.Epochs.Phase is not EpochPhase.Committed
+        bool missedCommitDeadline = before.Epochs.Phase is not EpochPhase.Committed
             && block.View.Value + before.FinalizationSafetyThreshold >= before.Epochs.Current.FinalView.Value;
         Blocker blocker = new(StallCause.InvalidEpochEvent, block.Height.Value, [])
         {
             Index = (int)before.Epochs.Current.Counter + 1,
         };
-        if (!isLate) return blocker;
-        if (HasSystemTransactionFailed(block) || heldUp == before.EpochCounter)
+        if (!missedCommitDeadline) return blocker;
+        if (HasSystemTransactionFailed(block) || epochWithDelayedSetup == before.EpochCounter)
             return blocker with { Cause = StallCause.InvalidVersionBeacon };
         return blocker with
         {
             Cause = StallCause.EpochFallback,
             Nodes = before.Epochs.Next is { } next
-                ? [.. Keyless(next), .. Voteless(next, at), .. Blocking(before, at)]
+                ? [.. KeylessParticipants(next), .. MissingRootQcVoters(next, at), .. BlockingAccessNodes(before, at)]
                 : [],
         };
     }
@@ -76,35 +76,36 @@ internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Dis
         is Payload.Main { LastSeal.Result.Contracts: SystemContracts { HasSystemTransactionFailed: true } };
 
     /// <summary>The participants that the DKG left without a key, if the others are too few.</summary>
-    private IEnumerable<InvolvedNode> Keyless(EpochEntry next)
+    private IEnumerable<InvolvedNode> KeylessParticipants(EpochEntry next)
     {
-        IReadOnlyList<NodeId> all = next.Active(Role.Consensus);
-        NodeId[] keyless = [.. all.Where(node => !shares.Contains((node.Index, next.Counter)))];
-        long needed = Math.Max(500_000, spec.Protocol!.DkgAgreementPerMillion);
-        bool hasDkgEnded = lastDkg >= next.Counter;
-        bool areEnoughLeft = (all.Count - keyless.Length) * 1_000_000L > needed * all.Count;
+        IReadOnlyList<NodeId> participants = next.Active(Role.Consensus);
+        NodeId[] keyless = [.. participants.Where(node => !keyHolders.Contains((node.Index, next.Counter)))];
+        long agreementPerMillion = Math.Max(500_000, spec.Protocol!.DkgAgreementPerMillion);
+        bool hasDkgEnded = lastDkgEpoch >= next.Counter;
+        bool areEnoughLeft =
+            (participants.Count - keyless.Length) * 1_000_000L > agreementPerMillion * participants.Count;
         if (!hasDkgEnded || areEnoughLeft) return [];
-        return keyless.Select(node => nodes.Named(node.Index, NodeStallState.NoBeaconKey));
+        return keyless.Select(node => nodes.Describe(node.Index, NodeStallState.NoBeaconKey));
     }
 
     /// <summary>The access nodes that block contract calls: all if none is available, otherwise the paused ones.
     /// </summary>
-    private IEnumerable<InvolvedNode> Blocking(KeyValueSnapshot before, SimTime at)
+    private IEnumerable<InvolvedNode> BlockingAccessNodes(KeyValueSnapshot before, SimTime at)
     {
         IReadOnlyList<NodeId> callers = before.Active(Role.Consensus);
-        (int Node, NodeStallState? Why)[] all =
+        (int Node, NodeStallState? Why)[] accessNodes =
             [.. before.Active(Role.Access).Select(node => (node.Index, nodes.Absence(node.Index, at, callers)))];
-        bool isAnyLeft = all.Any(entry => entry.Why is null);
-        return all.Where(entry => !isAnyLeft || entry.Why is NodeStallState.Paused)
-            .Select(entry => nodes.Named(entry.Node, entry.Why!.Value));
+        bool isAnyAvailable = accessNodes.Any(entry => entry.Why is null);
+        return accessNodes.Where(entry => !isAnyAvailable || entry.Why is NodeStallState.Paused)
+            .Select(entry => nodes.Describe(entry.Node, entry.Why!.Value));
     }
 
     /// <summary>The unavailable members of the next epoch's clusters that have no quorum for a root QC.</summary>
-    private IEnumerable<InvolvedNode> Voteless(EpochEntry next, SimTime at) =>
+    private IEnumerable<InvolvedNode> MissingRootQcVoters(EpochEntry next, SimTime at) =>
         from members in next.Setup.Clusters
         let cluster = Committee.OfCluster(spec.Nodes, members)
-        let missing = nodes.Missing(cluster, at, node => nodes.Absence(node, at))
+        let missing = nodes.MissingMembers(cluster, at, node => nodes.Absence(node, at))
         where !NodeConditions.HasQuorum(cluster, missing.Keys)
-        from node in nodes.Named(missing)
+        from node in nodes.Describe(missing)
         select node;
 }

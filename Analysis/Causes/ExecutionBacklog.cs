@@ -3,57 +3,59 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Records the periods in which execution works, but falls ever further behind finalization.</summary>
-internal sealed class ExecutionBacklog(FinalityBlockers chain, List<Disruption> found)
+internal sealed class ExecutionBacklog(FinalityBlockers mainChain, List<Disruption> disruptions)
 {
     /// <summary>The backlog must grow, with execution advancing, in this many checks in a row. A mere stall does so in
     /// at most two.</summary>
-    private const int Checks = 3;
+    private const int MinGrowingChecks = 3;
 
     /// <summary>The time between checks. It is a convention: long enough that a few slow blocks are no growth.
     /// </summary>
-    private static readonly SimDuration Interval = SimDuration.FromSeconds(20);
+    private static readonly SimDuration CheckInterval = SimDuration.FromSeconds(20);
 
-    private (SimTime At, long Executed, long Backlog) last;
-    private Disruption? growing;
-    private int checks;
+    private (SimTime At, long Executed, long Backlog) lastCheck;
+    private Disruption? growthPeriod;
+    private int growingChecks;
 
     /// <summary>The blocker while the backlog grows; otherwise null.</summary>
-    public Blocker? Blocker => checks >= Checks ? growing!.Obstacle : null;
+    public Blocker? Blocker => growingChecks >= MinGrowingChecks ? growthPeriod!.Obstacle : null;
 
     /// <summary>Handles the first finalization of a height.</summary>
-    /// <param name="executed">The greatest height that enough nodes for a seal have executed.</param>
-    public void Finalized(long executed, SimTime at)
+    /// <param name="executedHeight">The greatest height that enough nodes for a seal have executed.</param>
+    public void OnFinalized(long executedHeight, SimTime at)
     {
-        long backlog = (long)chain.Final.Height.Value - executed;
+        long backlog = (long)mainChain.FinalBlock.Height.Value - executedHeight;
         // While execution is close behind, every block resets the reference point. Otherwise check only at intervals.
-        if (backlog > TimelineRecorder.Close && at - last.At < Interval) return;
-        if (executed > last.Executed && backlog > Math.Max(last.Backlog, TimelineRecorder.Close))
+        if (backlog > TimelineRecorder.CaughtUpBlocks && at - lastCheck.At < CheckInterval) return;
+        if (executedHeight > lastCheck.Executed
+            && backlog > Math.Max(lastCheck.Backlog, TimelineRecorder.CaughtUpBlocks))
         {
-            checks++;
-            growing ??= new Disruption(StalledStage.Execution, new Outage(last.At, null), chain.View.Value,
-                new Blocker(StallCause.SlowExecution, (ulong)last.Executed + 1, []), default);
+            growingChecks++;
+            growthPeriod ??= new Disruption(StalledStage.Execution, new Outage(lastCheck.At, null),
+                mainChain.View.Value,
+                new Blocker(StallCause.SlowExecution, (ulong)lastCheck.Executed + 1, []), default);
         }
         // Once the backlog is known to grow, a pause does not end the period.
-        else if (checks < Checks || backlog < last.Backlog) End(last.At, last.At);
-        last = (at, executed, backlog);
+        else if (growingChecks < MinGrowingChecks || backlog < lastCheck.Backlog) End(lastCheck.At, lastCheck.At);
+        lastCheck = (at, executedHeight, backlog);
     }
 
     /// <summary>Ends the period of growth, and records it if it lasted enough checks.</summary>
     /// <param name="until">Null if the run ends.</param>
     public void End(SimTime at, SimTime? until)
     {
-        if (checks >= Checks && growing is { During.From: var from })
+        if (growingChecks >= MinGrowingChecks && growthPeriod is { During.From: var from })
         {
             // Drop the short sealing stalls in this period that have no other cause: they are the gaps between slow
             // blocks.
-            found.RemoveAll(disruption => disruption is { Stage: StalledStage.Sealing, During.Until: { } end }
+            disruptions.RemoveAll(disruption => disruption is { Stage: StalledStage.Sealing, During.Until: { } end }
                 && end > from
                 && (disruption.Obstacle.Cause is StallCause.SlowExecution
-                    || disruption.Obstacle.Cause.Has(CauseTrait.Residual))
+                    || disruption.Obstacle.Cause.HasTrait(CauseTrait.Residual))
                 && end - disruption.During.From < EndedOutages.Shortest);
-            found.Add(growing with { During = new Outage(from, until), Held = at - from });
+            disruptions.Add(growthPeriod with { During = new Outage(from, until), Held = at - from });
         }
 
-        (growing, checks) = (null, 0);
+        (growthPeriod, growingChecks) = (null, 0);
     }
 }

@@ -10,13 +10,13 @@ namespace FlowSim.Analysis.Causes;
 /// that find the causes of stalls ask it about nodes by their index.</summary>
 internal sealed class NodeConditions(RunSpec spec)
 {
-    private readonly SimTime[] starts = new SimTime[spec.Nodes.Count];
+    private readonly SimTime[] startTimes = new SimTime[spec.Nodes.Count];
     private readonly bool[] isUp = new bool[spec.Nodes.Count];
     private readonly NodeFault[] pauses = [.. spec.NodeFaults.Where(fault => fault.Effect.IsFrozen)];
     private readonly string?[] images = new string?[spec.Nodes.Count];
 
     /// <summary>Why each node's latest process stopped working, if it said so.</summary>
-    private readonly NodeStallState?[] reasons = new NodeStallState?[spec.Nodes.Count];
+    private readonly NodeStallState?[] exitReasons = new NodeStallState?[spec.Nodes.Count];
 
     public RunSpec Spec => spec;
 
@@ -29,15 +29,15 @@ internal sealed class NodeConditions(RunSpec spec)
         switch (notice)
         {
             case Notice.Started:
-                (isUp[node], starts[node]) = (true, at);
+                (isUp[node], startTimes[node]) = (true, at);
                 // A node that exited on an early epoch recovery keeps that block on disk, so each later process exits
                 // too, without a notice.
-                if (reasons[node] is not NodeStallState.SawEarlyRecovery) reasons[node] = null;
+                if (exitReasons[node] is not NodeStallState.SawEarlyRecovery) exitReasons[node] = null;
                 break;
             case Notice.Sporked:
                 // The new chain has none of the blocks on which they exited.
-                reasons.AsSpan().Replace(NodeStallState.SawEarlyRecovery, null, comparer: null);
-                reasons.AsSpan().Replace(NodeStallState.LacksVerifiers, null, comparer: null);
+                exitReasons.AsSpan().Replace(NodeStallState.SawEarlyRecovery, null, comparer: null);
+                exitReasons.AsSpan().Replace(NodeStallState.LacksVerifiers, null, comparer: null);
                 break;
             case Notice.Stopped:
                 isUp[node] = false;
@@ -46,7 +46,7 @@ internal sealed class NodeConditions(RunSpec spec)
                 images[node] = spec.Upgrade?.Images[runs.Image].Name;
                 break;
             default:
-                reasons[node] ??= ReasonIn(notice);
+                exitReasons[node] ??= ExitReasonIn(notice);
                 break;
         }
     }
@@ -54,7 +54,7 @@ internal sealed class NodeConditions(RunSpec spec)
     /// <summary>Why a node's process does no work; null if it runs.</summary>
     public NodeStallState? Absence(int node, SimTime at)
     {
-        if (!isUp[node]) return reasons[node] ?? NodeStallState.Offline;
+        if (!isUp[node]) return exitReasons[node] ?? NodeStallState.Offline;
         foreach (NodeFault pause in pauses)
             if (pause.During.Contains(at) && pause.Nodes.Contains(node)) return NodeStallState.Paused;
         return null;
@@ -69,7 +69,7 @@ internal sealed class NodeConditions(RunSpec spec)
     /// <summary>The members that are absent, or cut off from the committee's heaviest connected group, with the
     /// reasons.</summary>
     /// <param name="absence">Why a member does not vote; null if it does.</param>
-    public SortedDictionary<int, NodeStallState> Missing(Committee committee,
+    public SortedDictionary<int, NodeStallState> MissingMembers(Committee committee,
         SimTime at, Func<int, NodeStallState?> absence)
     {
         SortedDictionary<int, NodeStallState> missing = [];
@@ -81,58 +81,59 @@ internal sealed class NodeConditions(RunSpec spec)
         }
 
         if (present.Count == 0 || CutsAt(at) is not [_, ..] cuts) return missing;
-        int centre = present.MinBy(node => WeightOf(committee, present.Where(other => AreCut(cuts, node, other))));
-        foreach (int node in present.Where(other => AreCut(cuts, centre, other)))
+        int bestConnected =
+            present.MinBy(node => WeightOf(committee, present.Where(other => AreCut(cuts, node, other))));
+        foreach (int node in present.Where(other => AreCut(cuts, bestConnected, other)))
             missing.Add(node, NodeStallState.CutOff);
         return missing;
     }
 
     /// <summary>The nodes for which a function gives a state, with that state.</summary>
     public static SortedDictionary<int, NodeStallState> Involved(
-        IEnumerable<int> some, Func<int, NodeStallState?> partOf)
+        IEnumerable<int> candidates, Func<int, NodeStallState?> stateOf)
     {
         SortedDictionary<int, NodeStallState> involved = [];
-        foreach (int node in some)
+        foreach (int node in candidates)
         {
-            if (partOf(node) is { } how) involved[node] = how;
+            if (stateOf(node) is { } state) involved[node] = state;
         }
 
         return involved;
     }
 
     /// <summary>When a node's latest process started.</summary>
-    public SimTime StartOf(int node) => starts[node];
+    public SimTime StartOf(int node) => startTimes[node];
 
     public bool AreCut(int node, int other, SimTime at) => AreCut(CutsAt(at), node, other);
 
     /// <summary>Whether a node that an earlier blocker named as absent has returned.</summary>
-    public bool IsBack(InvolvedNode named, SimTime at)
+    public bool IsBack(InvolvedNode involved, SimTime at)
     {
-        int node = spec.Nodes.Index().First(entry => entry.Item.Name == named.Name).Index;
-        return named.How switch
+        int node = spec.Nodes.Index().First(entry => entry.Item.Name == involved.Name).Index;
+        return involved.How switch
         {
             NodeStallState.CutOff => !CutsAt(at).Any(cut => cut.Senders.Contains(node) || cut.Receivers.Contains(node)),
-            NodeStallState.Outdated => images[node] != named.Image,
+            NodeStallState.Outdated => images[node] != involved.Image,
             NodeStallState.Offline or NodeStallState.Paused => Absence(node, at) is null,
-            _ => named.IsRestarting && Absence(node, at) is null,
+            _ => involved.IsRestarting && Absence(node, at) is null,
         };
     }
 
-    public static bool HasQuorum(Committee committee, IEnumerable<int> without) =>
-        committee.TotalWeight - WeightOf(committee, without) >= committee.WeightToCertify;
+    public static bool HasQuorum(Committee committee, IEnumerable<int> absentMembers) =>
+        committee.TotalWeight - WeightOf(committee, absentMembers) >= committee.WeightToCertify;
 
-    public InvolvedNode Named(int node, NodeStallState how) => new(spec.Nodes[node].Name, how, images[node]);
+    public InvolvedNode Describe(int node, NodeStallState state) => new(spec.Nodes[node].Name, state, images[node]);
 
     /// <summary>The name of the image that a node last ran; null without an upgrade.</summary>
     public string? ImageOf(int node) => images[node];
 
     /// <summary>The pipeline settings of a node's latest process.</summary>
-    public PipelineSpec SwitchesOf(int node) => spec.Pipeline!.ForNode(node, images[node]);
+    public PipelineSpec PipelineSpecOf(int node) => spec.Pipeline!.ForNode(node, images[node]);
 
-    public InvolvedNode[] Named(SortedDictionary<int, NodeStallState> involved) =>
-        [.. involved.Select(pair => Named(pair.Key, pair.Value))];
+    public InvolvedNode[] Describe(SortedDictionary<int, NodeStallState> involved) =>
+        [.. involved.Select(pair => Describe(pair.Key, pair.Value))];
 
-    private static NodeStallState? ReasonIn(Notice notice) => notice switch
+    private static NodeStallState? ExitReasonIn(Notice notice) => notice switch
     {
         Notice.ExecutionFork => NodeStallState.SawFork,
         Notice.SealPoolOverflow => NodeStallState.SealPoolFull,

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Causes;
 internal sealed class OverloadWatch(RunSpec spec, Sealing.SealingSpec limits) : IStageProbe
 {
     /// <summary>A chunk that is taken up this long after its result's finalization has waited for a worker.</summary>
-    private static readonly SimDuration Queued = SimDuration.FromSeconds(1);
+    private static readonly SimDuration MinQueueWait = SimDuration.FromSeconds(1);
 
     private readonly List<ClusterQueue> clusters = [];
     private readonly Backlog inclusion = new(LoadedStage.Inclusion, WorkUnit.Collections);
@@ -18,8 +18,8 @@ internal sealed class OverloadWatch(RunSpec spec, Sealing.SealingSpec limits) : 
     private readonly Backlog verification = new(LoadedStage.Verification, WorkUnit.Chunks);
     private readonly Backlog execution = new(LoadedStage.Execution, WorkUnit.Transactions)
     {
-        SecondsPerBlock = Median(spec.Processing.ExecuteBlock) / SimDuration.NanosecondsPerSecond,
-        SecondsPerWork = Median(spec.Processing.ExecuteTransaction) / SimDuration.NanosecondsPerSecond,
+        SecondsPerBlock = MedianNanoseconds(spec.Processing.ExecuteBlock) / SimDuration.NanosecondsPerSecond,
+        SecondsPerWork = MedianNanoseconds(spec.Processing.ExecuteTransaction) / SimDuration.NanosecondsPerSecond,
     };
 
     private readonly Dictionary<ulong, UnsealedBlock> unsealed = [];
@@ -29,7 +29,7 @@ internal sealed class OverloadWatch(RunSpec spec, Sealing.SealingSpec limits) : 
     private readonly SimTime[,] executingSince = new SimTime[spec.Nodes.Count, 2];
 
     /// <summary>The chunks that had to wait for a worker, and now hold one.</summary>
-    private readonly Dictionary<(int Node, ResultId Result, int Chunk), ChunkInWork> inWork = [];
+    private readonly Dictionary<(int Node, ResultId Result, int Chunk), ChunkInWork> queuedChunksInWork = [];
 
     /// <summary>What was produced since the last finalized block.</summary>
     private int newCollections, newReceipts;
@@ -62,53 +62,57 @@ internal sealed class OverloadWatch(RunSpec spec, Sealing.SealingSpec limits) : 
     {
         if (step is ChunkStep.TakenUp)
         {
-            if (unsealed.TryGetValue(result.Height.Value, out UnsealedBlock? block) && at - block.AssignedAt > Queued)
-                inWork[(verifier.Index, result.Id, chunk)] = new ChunkInWork(block, at);
+            if (unsealed.TryGetValue(result.Height.Value, out UnsealedBlock? block)
+                && at - block.AssignedAt > MinQueueWait)
+                queuedChunksInWork[(verifier.Index, result.Id, chunk)] = new ChunkInWork(block, at);
             return;
         }
 
-        if (inWork.Count == 0 || !inWork.TryGetValue((verifier.Index, result.Id, chunk), out ChunkInWork? job)) return;
+        if (queuedChunksInWork.Count == 0
+            || !queuedChunksInWork.TryGetValue((verifier.Index, result.Id, chunk), out ChunkInWork? job)) return;
         if (step is ChunkStep.Requested) job.RequestedAt = at;
         else if (step is ChunkStep.Received) job.ReceivedAt = at;
     }
 
-    public void Approved(int node, ResultApproval approval, SimTime at)
+    public void OnApproved(int node, ResultApproval approval, SimTime at)
     {
-        if (inWork.Count == 0 || !inWork.Remove((node, approval.ResultId, approval.Chunk), out ChunkInWork? job))
+        if (queuedChunksInWork.Count == 0
+            || !queuedChunksInWork.Remove((node, approval.ResultId, approval.Chunk), out ChunkInWork? job))
             return;
         job.Block.QueuedChunks++;
         job.Block.WorkerTime = job.Block.WorkerTime.Plus(job.TimeUntil(at));
     }
 
     /// <summary>Handles a block's execution. The second node's counts, as a seal needs two receipts.</summary>
-    public void Executed(int node, Height height, SimTime at)
+    public void OnExecuted(int node, Height height, SimTime at)
     {
         if (height.Value > sealedHeight) newReceipts++;
         if (height.Value <= executedHeight) return;
-        UnsealedBlock block = At(height);
+        UnsealedBlock block = GetOrAddBlock(height);
         block.FirstExecutor ??= node;
         if (block.FirstExecutor == node || block.ExecutedAt is not null) return;
         (block.ExecutedAt, block.ExecutionTime) = (at, at - executingSince[node, height.Value % 2]);
-        PassExecuted();
+        ReportExecutedBlocks();
     }
 
     /// <summary>Handles the first finalization of a height.</summary>
-    public void Finalized(Height height, Payload.Main payload, SimTime at)
+    public void OnFinalized(Height height, Payload.Main payload, SimTime at)
     {
-        UnsealedBlock block = At(height);
+        UnsealedBlock block = GetOrAddBlock(height);
         (block.FinalizedAt, block.Chunks) = (at, payload.Guarantees.Count + 1);
         foreach (Guarantee guarantee in payload.Guarantees.Items())
             block.Transactions += guarantee.Collection.Transactions.Count;
-        foreach (ExecutionReceipt receipt in payload.Receipts.Items()) Included(receipt.Result.Height, at);
-        PassCounts(payload, at);
-        PassExecuted();
-        PassSealed(payload.LastSeal.Height.Value, at);
+        foreach (ExecutionReceipt receipt in payload.Receipts.Items()) OnReceiptIncluded(receipt.Result.Height, at);
+        ReportCounts(payload, at);
+        ReportExecutedBlocks();
+        ReportSealedBlocks(payload.LastSeal.Height.Value, at);
     }
 
-    private static double Median(Quantiles time) => Math.Max(1, time.Value(ulong.MaxValue / 2));
+    private static double MedianNanoseconds(Quantiles time) => Math.Max(1, time.Value(ulong.MaxValue / 2));
 
-    private UnsealedBlock At(Height height) => unsealed.TryGetValue(height.Value, out UnsealedBlock? known)
-        ? known
+    private UnsealedBlock GetOrAddBlock(Height height) => unsealed
+        .TryGetValue(height.Value, out UnsealedBlock? existing)
+        ? existing
         : unsealed[height.Value] = new UnsealedBlock(height.Value);
 
     private ClusterQueue QueueOf(ClusterId cluster)
@@ -117,60 +121,62 @@ internal sealed class OverloadWatch(RunSpec spec, Sealing.SealingSpec limits) : 
         return clusters[cluster.Index];
     }
 
-    private void Included(Height executed, SimTime at)
+    private void OnReceiptIncluded(Height executedBlock, SimTime at)
     {
-        if (!unsealed.TryGetValue(executed.Value, out UnsealedBlock? block)) return;
+        if (!unsealed.TryGetValue(executedBlock.Value, out UnsealedBlock? block)) return;
         block.AssignedAt ??= at;
         if (++block.Receipts == limits.RequiredExecutors) block.CommittedAt = at;
     }
 
-    private void PassCounts(Payload.Main payload, SimTime at)
+    private void ReportCounts(Payload.Main payload, SimTime at)
     {
         inclusion.AddCounts(at, newCollections, payload.Guarantees.Count,
             payload.Guarantees.Count >= limits.MaxGuarantees ? StallCause.GuaranteeLimit : null);
         receipts.AddCounts(at, newReceipts, payload.Receipts.Count,
             payload.Receipts.Count >= limits.MaxReceipts ? StallCause.ReceiptLimit : null);
         (newCollections, newReceipts) = (0, 0);
-        foreach (ClusterQueue cluster in clusters) cluster.PassCounts(at);
+        foreach (ClusterQueue cluster in clusters) cluster.ReportCounts(at);
     }
 
-    private void PassExecuted()
+    private void ReportExecutedBlocks()
     {
-        while (unsealed.GetValueOrDefault(executedHeight + 1) is { FinalizedAt: { } final, ExecutedAt: { } done } block)
+        while (unsealed.GetValueOrDefault(executedHeight
+            + 1) is { FinalizedAt: { } finalizedAt, ExecutedAt: { } executedAt } block)
         {
             executedHeight++;
             // A node that spent most of the time waiting for something else was not at its limit.
-            bool wasBusy = done > final
-                && 2 * block.ExecutionTime.TotalSeconds >= execution.SecondsSinceDeparture(done);
-            execution.AddItem(final, SimTime.Max(final, done), block.Transactions,
+            bool wasBusy = executedAt > finalizedAt
+                && 2 * block.ExecutionTime.TotalSeconds >= execution.SecondsSinceDeparture(executedAt);
+            execution.AddItem(finalizedAt, SimTime.Max(finalizedAt, executedAt), block.Transactions,
                 wasBusy ? StallCause.SlowExecution : null);
         }
     }
 
-    private void PassSealed(ulong height, SimTime at)
+    private void ReportSealedBlocks(ulong height, SimTime at)
     {
         if (height <= sealedHeight) return;
         while (sealedHeight < height)
         {
             if (!unsealed.Remove(++sealedHeight, out UnsealedBlock? block)) continue;
-            WorkerTime each = block.WorkerTime.Per(block.QueuedChunks);
+            WorkerTime perChunk = block.WorkerTime.DividedBy(block.QueuedChunks);
             // A node that spent most of the time waiting for something else was not at its limit.
             bool wasBusy = block.QueuedChunks > 0
-                && verification.SecondsSinceDeparture(at) < Backlog.IdleSeconds + block.Chunks * each.Total;
-            verification.AddItem(block.CommittedAt ?? at, at, block.Chunks, wasBusy ? each.Cause : null, each);
+                && verification.SecondsSinceDeparture(at) < Backlog.IdleSeconds + block.Chunks * perChunk.Total;
+            verification.AddItem(block.CommittedAt ?? at, at, block.Chunks, wasBusy ? perChunk.Cause : null, perChunk);
         }
 
         executedHeight = Math.Max(executedHeight, sealedHeight);
-        foreach (var (key, job) in inWork)
+        foreach (var (key, job) in queuedChunksInWork)
         {
-            if (job.Block.Height <= sealedHeight) inWork.Remove(key);
+            if (job.Block.Height <= sealedHeight) queuedChunksInWork.Remove(key);
         }
     }
 
     /// <summary>The transactions that wait for one cluster. No other cluster can take them.</summary>
-    private sealed class ClusterQueue(int ofClusters)
+    private sealed class ClusterQueue(int clusterCount)
     {
-        private readonly Backlog backlog = new(LoadedStage.Collection, WorkUnit.Transactions) { Queues = ofClusters };
+        private readonly Backlog backlog =
+            new(LoadedStage.Collection, WorkUnit.Transactions) { QueueCount = clusterCount };
         private CollectionTally proposed;
         private int newTransactions;
 
@@ -178,10 +184,10 @@ internal sealed class OverloadWatch(RunSpec spec, Sealing.SealingSpec limits) : 
 
         public void Collected(Payload.OfCluster payload) => proposed.Add(payload);
 
-        public void PassCounts(SimTime at)
+        public void ReportCounts(SimTime at)
         {
             if (proposed.Blocks == 0) return;
-            backlog.AddCounts(at, newTransactions, proposed.Transactions, proposed.Limit);
+            backlog.AddCounts(at, newTransactions, proposed.Transactions, proposed.LimitingCause);
             (newTransactions, proposed) = (0, default);
         }
 

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Causes;
 internal sealed class RepairStops
 {
     /// <summary>How long a stage may still advance on the work that a stopped node has done.</summary>
-    private static readonly SimDuration Drain = SimDuration.FromSeconds(30);
+    private static readonly SimDuration MaxDelayUntilStall = SimDuration.FromSeconds(30);
 
     private readonly List<(string Node, SimTime At)> stops = [];
 
@@ -16,16 +16,17 @@ internal sealed class RepairStops
 
     /// <summary>Returns the blocker, with the repair as its cause if it lacks a node that the repair stopped when the
     /// stall began.</summary>
-    /// <param name="since">When the stage last advanced.</param>
-    public Blocker Attributed(Blocker blocker, SimTime since)
+    /// <param name="lastAdvance">When the stage last advanced.</param>
+    public Blocker Attribute(Blocker blocker, SimTime lastAdvance)
     {
         bool lacksNodes = blocker.Cause is StallCause.TooFewExecutionNodes or StallCause.UnavailableVerifiers
             or StallCause.MissingChunkData or StallCause.LostQuorum or StallCause.MissingBeaconKeys;
-        bool lacksStoppedNode = blocker.Nodes.Any(node => node.IsRestarting && WasStopped(node.Name, since));
+        bool lacksStoppedNode =
+            blocker.Nodes.Any(node => node.IsRestarting && WasStoppedAround(node.Name, lastAdvance));
         return lacksNodes && lacksStoppedNode ? blocker with { Cause = StallCause.Repair } : blocker;
     }
 
-    private bool WasStopped(string node, SimTime since) => stops.Exists(stop =>
+    private bool WasStoppedAround(string node, SimTime lastAdvance) => stops.Exists(stop =>
         stop.Node == node
-        && stop.At <= since + StallTracker.Onset && since <= stop.At + Drain);
+        && stop.At <= lastAdvance + StallTracker.Onset && lastAdvance <= stop.At + MaxDelayUntilStall);
 }

@@ -3,11 +3,11 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>The blocker of a stall at one time.</summary>
-/// <param name="For">The time that the sample stands for: that since the previous one.</param>
+/// <param name="Duration">The time that the sample stands for: that since the previous one.</param>
 /// <param name="Repairs">How many steps of repairs operators had taken since the stall began.</param>
 /// <param name="IsPlanned">Whether it is a drain's stop, within the planned window.</param>
 internal readonly record struct StallSample(
-    Blocker Blocker, SimTime At, SimDuration For, int Repairs, bool IsPlanned = false)
+    Blocker Blocker, SimTime At, SimDuration Duration, int Repairs, bool IsPlanned = false)
 {
     public StallCause Cause => Blocker.Cause;
 }
@@ -20,42 +20,44 @@ internal static class StallSamples
     /// <summary>How long the network may take to resume after a blocker is gone.</summary>
     public static readonly SimDuration Aftermath = SimDuration.FromSeconds(30);
 
-    public static SimDuration Total(this IEnumerable<StallSample> samples) =>
-        new(samples.Sum(sample => sample.For.Nanoseconds));
+    public static SimDuration TotalDuration(this IEnumerable<StallSample> samples) =>
+        new(samples.Sum(sample => sample.Duration.Nanoseconds));
 
     /// <summary>The samples of the cause that lasted longest. A cause that blocked a seal until a repair is chosen even
     /// if that repair took longer.</summary>
-    public static StallSample[] BehindEndedStall(List<StallSample> all)
+    public static StallSample[] CauseOfEndedStall(List<StallSample> samples)
     {
-        StallSample[] unrepaired = Longest(all.Where(sample => sample.Repairs == 0));
-        return unrepaired is [var first, ..] && first.Cause.Has(CauseTrait.BlocksSeal) ? unrepaired : Longest(all);
+        StallSample[] unrepaired = OfLongestCause(samples.Where(sample => sample.Repairs == 0));
+        return unrepaired is [var first, ..] && first.Cause.HasTrait(CauseTrait.BlocksSeal) ? unrepaired
+            : OfLongestCause(samples);
     }
 
     /// <summary>For a stall that lasts to the end of the run, the samples of the longest cause that has remained since
     /// the latest repair that had time to work.</summary>
-    public static StallSample[] BehindOpenStall(List<StallSample> all, NodeConditions nodes, SimTime end)
+    public static StallSample[] CauseOfOpenStall(List<StallSample> samples, NodeConditions nodes, SimTime end)
     {
-        foreach (var sinceRepair in all.Where(sample => !IsCausedByRepair(sample))
+        foreach (var sinceRepair in samples.Where(sample => !IsCausedByRepair(sample))
             .GroupBy(sample => sample.Repairs).Reverse())
         {
             // The latest cause still holds. Earlier ones count only if their nodes and faults have not recovered.
-            StallSample[] lasting = Longest(sinceRepair.GroupBy(sample => sample.Cause)
-                .SelectMany(same => same.Key == sinceRepair.Last().Cause ? same : StillValid(same)));
+            StallSample[] lasting = OfLongestCause(sinceRepair.GroupBy(sample => sample.Cause)
+                .SelectMany(sameCause => sameCause.Key == sinceRepair.Last().Cause ? sameCause
+                    : StillValid(sameCause)));
             StallCause cause = lasting[0].Cause;
             // The network needs time to resume after a repair, so a brief, vague cause replaces no earlier one.
-            if (cause.Has(CauseTrait.Vague) && lasting.Total() <= Aftermath) continue;
+            if (cause.HasTrait(CauseTrait.Vague) && lasting.TotalDuration() <= Aftermath) continue;
             // A cause that a repair did not remove dates from before it.
-            return [.. all.Where(sample => sample.Cause == cause)];
+            return [.. samples.Where(sample => sample.Cause == cause)];
         }
 
-        return Longest(all);
+        return OfLongestCause(samples);
 
         IEnumerable<StallSample> StillValid(IEnumerable<StallSample> earlier) =>
             IsOver(earlier.Last().Blocker)
                 ? [] : earlier.Where(sample => !ActiveFaults.HaveEnded(nodes.Spec, sample, end));
 
         bool IsOver(Blocker earlier) =>
-            !earlier.Cause.Has(CauseTrait.BlocksSeal) && earlier.Nodes.Any(node => nodes.IsBack(node, end));
+            !earlier.Cause.HasTrait(CauseTrait.BlocksSeal) && earlier.Nodes.Any(node => nodes.IsBack(node, end));
     }
 
     /// <summary>Whether a sample shows only that repaired nodes have yet to return.</summary>
@@ -64,14 +66,15 @@ internal static class StallSamples
 
     /// <summary>The samples of the cause that lasted longest, not counting a drain's planned window. A short residual
     /// cause ranks last.</summary>
-    private static StallSample[] Longest(IEnumerable<StallSample> samples) => samples.GroupBy(sample => sample.Cause)
+    private static StallSample[] OfLongestCause(IEnumerable<StallSample> samples) => samples
+        .GroupBy(sample => sample.Cause)
         .OrderBy(IsShortResidual).ThenByDescending(UnplannedDuration).FirstOrDefault()?.ToArray() ?? [];
 
     /// <summary>Whether a cause only says where the chain waits, and is so brief that the network was merely recovering
     /// from an earlier one.</summary>
     private static bool IsShortResidual(IGrouping<StallCause, StallSample> samples) =>
-        samples.Key.Has(CauseTrait.Residual) && samples.Total() <= Aftermath;
+        samples.Key.HasTrait(CauseTrait.Residual) && samples.TotalDuration() <= Aftermath;
 
     private static SimDuration UnplannedDuration(IEnumerable<StallSample> samples) =>
-        samples.Where(sample => !sample.IsPlanned).Total();
+        samples.Where(sample => !sample.IsPlanned).TotalDuration();
 }

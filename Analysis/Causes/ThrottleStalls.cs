@@ -5,47 +5,47 @@ namespace FlowSim.Analysis.Causes;
 
 /// <summary>Records the periods in which a cluster's collections stay empty while transactions wait, because of the
 /// throttle: collection nodes shrink their collections when sealing lags.</summary>
-internal sealed class ThrottleStalls(FinalityBlockers chain, List<Disruption> found)
+internal sealed class ThrottleStalls(FinalityBlockers chain, List<Disruption> disruptions)
 {
     /// <summary>The empty blocks of the current period. Only their children can end it, as other clusters may not be
     /// throttled.</summary>
-    private readonly HashSet<BlockId> empty = [];
+    private readonly HashSet<BlockId> emptyBlocks = [];
 
-    private Disruption? open;
-    private SimTime lastThrottled;
+    private Disruption? currentStall;
+    private SimTime lastThrottledAt;
 
     /// <summary>Handles a proposed cluster block.</summary>
-    public void Collected(Block block, SimTime at)
+    public void OnClusterBlock(Block block, SimTime at)
     {
         if (block.Payload is not Payload.OfCluster payload) return;
         bool isEmpty = payload.Collection.Transactions.Count == 0;
         if (isEmpty && payload.Limit is CollectionLimit.Throttle)
         {
-            open ??= new Disruption(StalledStage.Collection, new Outage(at, Until: null), chain.View.Value,
-                new Blocker(StallCause.Throttle, chain.Final.Height.Next.Value, Nodes: []), Held: default);
-            lastThrottled = at;
-            empty.Add(block.Id);
+            currentStall ??= new Disruption(StalledStage.Collection, new Outage(at, Until: null), chain.View.Value,
+                new Blocker(StallCause.Throttle, chain.FinalBlock.Height.Next.Value, Nodes: []), Held: default);
+            lastThrottledAt = at;
+            emptyBlocks.Add(block.Id);
         }
-        else if (open is not null) Continue(block, isEmpty, at);
+        else if (currentStall is not null) OnUnthrottledBlock(block, isEmpty, at);
     }
 
     /// <summary>Ends the current period, and records it if it was long enough.</summary>
     /// <param name="until">The period's end; null if it lasts to the end of the run.</param>
     public void End(SimTime at, SimTime? until)
     {
-        if (open is { During.From: var from } && at - from > StageProgress.Tolerance)
-            found.Add(open with { During = new Outage(from, until), Held = at - from });
-        open = null;
-        empty.Clear();
+        if (currentStall is { During.From: var from } && at - from > StageProgress.Tolerance)
+            disruptions.Add(currentStall with { During = new Outage(from, until), Held = at - from });
+        currentStall = null;
+        emptyBlocks.Clear();
     }
 
     /// <summary>Ends the period if a throttled cluster collects again, or nothing has been throttled for long. An empty
     /// block does not end it, as its leader may lack the waiting transactions.</summary>
-    private void Continue(Block block, bool isEmpty, SimTime at)
+    private void OnUnthrottledBlock(Block block, bool isEmpty, SimTime at)
     {
-        bool isOfThrottledCluster = empty.Contains(block.ParentId);
-        if (at - lastThrottled > StageProgress.Tolerance) End(lastThrottled, lastThrottled);
-        else if (isOfThrottledCluster && isEmpty) empty.Add(block.Id);
+        bool isOfThrottledCluster = emptyBlocks.Contains(block.ParentId);
+        if (at - lastThrottledAt > StageProgress.Tolerance) End(lastThrottledAt, lastThrottledAt);
+        else if (isOfThrottledCluster && isEmpty) emptyBlocks.Add(block.Id);
         else if (isOfThrottledCluster) End(at, at);
     }
 }

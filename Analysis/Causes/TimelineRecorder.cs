@@ -14,29 +14,29 @@ namespace FlowSim.Analysis.Causes;
 internal sealed class TimelineRecorder
 {
     /// <summary>A node falls behind at flow-go's sync tolerance, and has caught up at half of that.</summary>
-    public const long Far = (long)StartRecorder.Near, Close = Far / 2;
+    public const long BehindBlocks = (long)StartRecorder.SyncTolerance, CaughtUpBlocks = BehindBlocks / 2;
 
     private readonly RecordedTimeline timeline = new();
     private readonly NodeDirectory directory;
     private readonly RunSpec spec;
-    private readonly Progress[] nodes;
+    private readonly NodeProgress[] nodes;
     private readonly int[] executors;
     private readonly Timeline.ContractRefusals? refusals;
-    private Block? final;
+    private Block? lastFinalized;
     private bool hasEmergencySeal, hasUnapprovedSeal, hasIncorrectSeal;
 
     /// <summary>No node can fall behind before this height is finalized.</summary>
-    private long nextScan;
+    private long nextLagCheckHeight;
 
     public TimelineRecorder(NodeDirectory directory)
     {
-        (this.directory, spec, nodes) = (directory, directory.Spec, new Progress[directory.Nodes]);
+        (this.directory, spec, nodes) = (directory, directory.Spec, new NodeProgress[directory.NodeCount]);
         executors = [.. Enumerable.Range(0, nodes.Length)
             .Where(node => spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution)];
         if (spec.Protocol is { Governance.Count: > 0 }) refusals = new(spec.Protocol);
-        Array.Fill(nodes, new Progress { Membership = Kind.Member });
-        foreach (int node in executors) nodes[node].Executes = true;
-        PlannedMembers(epoch: 0, SimTime.Zero);
+        Array.Fill(nodes, new NodeProgress { Membership = Kind.Member });
+        foreach (int node in executors) nodes[node].IsExecutionNode = true;
+        UpdatePlannedMembers(epoch: 0, SimTime.Zero);
         timeline.Views.Add(SimTime.Zero, (long)directory.FirstView.Value);
         // With a user's leader rule the first leader stays unknown (-1), as an observer must not cause a call of that
         // rule.
@@ -44,11 +44,11 @@ internal sealed class TimelineRecorder
     }
 
     /// <summary>The greatest height that two nodes executed, as a seal needs two receipts.</summary>
-    public long ExecutedHeight => timeline.Executed.Last;
+    public long ExecutedHeight => timeline.Executed.LastValue;
 
     public bool HasFinalized(int node, Height height) => nodes[node].Finalized >= (long)height.Value;
 
-    public ChangeGaps? ChangeGaps => spec.LiveChanges.Count > 0 ? ChangeGaps.In(timeline) : null;
+    public ChangeGaps? ChangeGaps => spec.LiveChanges.Count > 0 ? ChangeGaps.CountIn(timeline) : null;
 
     public byte[] Pack(SimTime end)
     {
@@ -57,7 +57,7 @@ internal sealed class TimelineRecorder
     }
 
     /// <summary>The blocks by which a node's work trails the newest finalized block.</summary>
-    public long LagOf(int node) => timeline.Finalized.Last - nodes[node].Height;
+    public long LagOf(int node) => timeline.Finalized.LastValue - nodes[node].Height;
 
     public bool IsMember(int node) => nodes[node].Membership is Kind.Member;
 
@@ -68,46 +68,48 @@ internal sealed class TimelineRecorder
     public bool HasSwitchover(SimTime at) =>
         timeline.Events.Exists(entry => entry.Kind is Kind.Switchover && entry.At == at);
 
-    public void LacksKey(int node, ulong epoch, KeyLack why, SimTime at) =>
+    public void RecordMissingKey(int node, ulong epoch, KeyLack why, SimTime at) =>
         Add(at, Kind.Keyless, node, (long)epoch, new Height((ulong)why));
 
     /// <summary>Handles the first entry into a view.</summary>
-    public void Entered(View view, SimTime at)
+    public void OnViewEntered(View view, SimTime at)
     {
         timeline.Views.Add(at, (long)view.Value);
         timeline.Leaders.Add(at, LeaderOf(view));
     }
 
     /// <summary>Handles each node's finalization of a block.</summary>
-    public void Reached(int node, Height height, SimTime at)
+    public void OnNodeFinalized(int node, Height height, SimTime at)
     {
-        ref Progress progress = ref nodes[node];
+        ref NodeProgress progress = ref nodes[node];
         bool mayChange = progress.IsBehind || (long)height.Value < progress.Finalized;
         progress.Finalized = (long)height.Value;
-        if (mayChange) Compare(node, at);
+        if (mayChange) UpdateLagStatus(node, at);
     }
 
     /// <summary>Handles the first finalization of a height.</summary>
     public void Finalized(Block block, SimTime at)
     {
         timeline.Finalized.Add(at, (long)block.Height.Value);
-        if (block.Payload is Payload.Main main && (long)main.LastSeal.Height.Value != timeline.Sealed.Last)
+        if (block.Payload is Payload.Main main && (long)main.LastSeal.Height.Value != timeline.Sealed.LastValue)
         {
             timeline.Sealed.Add(at, (long)main.LastSeal.Height.Value);
-            hasEmergencySeal = hasEmergencySeal || AddFirst(main, seal => seal.IsEmergency, Kind.EmergencySeal, at);
+            hasEmergencySeal =
+                hasEmergencySeal || TryAddFirstSeal(main, seal => seal.IsEmergency, Kind.EmergencySeal, at);
             if (!hasUnapprovedSeal && main.LastSeal.NeedsNoApprovals)
-                hasUnapprovedSeal = AddFirst(main, seal => seal.NeedsNoApprovals, Kind.UnapprovedSeal, at);
+                hasUnapprovedSeal = TryAddFirstSeal(main, seal => seal.NeedsNoApprovals, Kind.UnapprovedSeal, at);
             if (spec.Pipeline?.Deviations.Count > 0 && !hasIncorrectSeal)
-                hasIncorrectSeal = AddFirst(main, OriginalRules.IsIncorrect, Kind.IncorrectSeal, at);
+                hasIncorrectSeal = TryAddFirstSeal(main, OriginalRules.IsIncorrect, Kind.IncorrectSeal, at);
         }
 
-        foreach (string refusal in refusals?.In(block) ?? []) AddText(at, Kind.CallRejected, refusal, block.Height);
-        if (block.State is not KeyValueSnapshot state) PlannedEpoch(block, at);
-        else if (!ReferenceEquals(state, final?.State)) Changed(state, block.Height, at);
-        final = block;
-        if (timeline.Finalized.Last < nextScan) return;
-        nextScan = long.MaxValue;
-        for (int node = 0; node < nodes.Length; node++) Compare(node, at);
+        foreach (string refusal in refusals?.Describe(block) ?? [])
+            AddText(at, Kind.CallRejected, refusal, block.Height);
+        if (block.State is not KeyValueSnapshot state) RecordPlannedEpochs(block, at);
+        else if (!ReferenceEquals(state, lastFinalized?.State)) RecordStateChange(state, block.Height, at);
+        lastFinalized = block;
+        if (timeline.Finalized.LastValue < nextLagCheckHeight) return;
+        nextLagCheckHeight = long.MaxValue;
+        for (int node = 0; node < nodes.Length; node++) UpdateLagStatus(node, at);
     }
 
     public void Executed(int node, Height height, SimTime at)
@@ -115,12 +117,14 @@ internal sealed class TimelineRecorder
         long reached = nodes[node].Executed = (long)height.Value;
         nodes[node].MaxExecuted = Math.Max(nodes[node].MaxExecuted, reached);
         nodes[node].Process?.Add(at, reached);
-        Compare(node, at);
-        if (reached <= timeline.Executed.Last) return;
+        UpdateLagStatus(node, at);
+        if (reached <= timeline.Executed.LastValue) return;
         // A height counts once a second node has executed it, unless there is only one.
-        long other = executors.Length == 1 ? reached : 0;
-        foreach (int executor in executors) other = Math.Max(other, executor == node ? 0 : nodes[executor].MaxExecuted);
-        if (other > timeline.Executed.Last) timeline.Executed.Add(at, Math.Min(reached, other));
+        long highestOfOthers = executors.Length == 1 ? reached : 0;
+        foreach (int executor in executors)
+            highestOfOthers = Math.Max(highestOfOthers, executor == node ? 0 : nodes[executor].MaxExecuted);
+        if (highestOfOthers > timeline.Executed.LastValue)
+            timeline.Executed.Add(at, Math.Min(reached, highestOfOthers));
     }
 
     public void On(int node, Notice notice, SimTime at)
@@ -128,7 +132,7 @@ internal sealed class TimelineRecorder
         switch (notice)
         {
             case Notice.Published { Block.Height.Value: var height }:
-                if ((long)height > timeline.Proposed.Last) timeline.Proposed.Add(at, (long)height);
+                if ((long)height > timeline.Proposed.LastValue) timeline.Proposed.Add(at, (long)height);
                 return;
             case Notice.ChunkFault:
                 if (!nodes[node].HasReportedFault) Add(at, Kind.ChunkFault, node);
@@ -144,19 +148,19 @@ internal sealed class TimelineRecorder
                 if (!timeline.Texts.Contains(refusal)) AddText(at, Kind.CallRejected, refusal, judged.Block.Height);
                 return;
             case Notice.PausePlanned pause:
-                Add(at, Kind.PausePlanned, node, RecordedTimeline.ValueOf(pause), new Height((ulong)pause.Rollout));
+                Add(at, Kind.PausePlanned, node, RecordedTimeline.Encode(pause), new Height((ulong)pause.Rollout));
                 return;
             case Notice.Runs runs:
-                Reached(node, runs.Head, at);
-                if (nodes[node].Executes) timeline.Executions.Add(nodes[node].Process = new(node, runs.Image));
+                OnNodeFinalized(node, runs.Head, at);
+                if (nodes[node].IsExecutionNode) timeline.Executions.Add(nodes[node].Process = new(node, runs.Image));
                 break;
             case Notice.Bootstrapped { Head.Height: var head }:
                 nodes[node].Executed = (long)head.Value;
-                Reached(node, head, at);
+                OnNodeFinalized(node, head, at);
                 break;
             case Notice.Sporked spork:
                 timeline.Executed.Add(at, (long)spork.FirstExecuted.Value - 1);
-                foreach (int executor in executors) nodes[executor].MaxExecuted = timeline.Executed.Last;
+                foreach (int executor in executors) nodes[executor].MaxExecuted = timeline.Executed.LastValue;
                 break;
         }
 
@@ -189,7 +193,7 @@ internal sealed class TimelineRecorder
         Notice.Sporked spork => (Kind.Sporked, 0, spork.Root.Height),
         Notice.Skipped skipped => (Kind.Skipped, (long)skipped.Reason, default),
         Notice.WaveReviewed { GoesOn: false } wave => (Kind.WaveReviewed, wave.Wave, default),
-        Notice.ConfigSet set => (Kind.ConfigSet, RecordedTimeline.ValueOf(set), new Height((ulong)set.Change)),
+        Notice.ConfigSet set => (Kind.ConfigSet, RecordedTimeline.Encode(set), new Height((ulong)set.Change)),
         Notice.Draining drain => (Kind.Draining, (long)drain.Step, drain.Boundary),
         Notice.ProcedureReached reached =>
             (Kind.ProcedureReached, (long)reached.Stage, new Height((ulong)reached.Rollout)),
@@ -207,7 +211,7 @@ internal sealed class TimelineRecorder
         timeline.Texts.Add(text);
     }
 
-    private bool AddFirst(Payload.Main payload, Func<Seal, bool> isWanted, Kind kind, SimTime at)
+    private bool TryAddFirstSeal(Payload.Main payload, Func<Seal, bool> isWanted, Kind kind, SimTime at)
     {
         if (payload.Seals.FirstOrDefault(isWanted) is not { } seal) return false;
         Add(at, kind, block: seal.Height);
@@ -216,42 +220,42 @@ internal sealed class TimelineRecorder
 
     /// <summary>Records an event if a node has fallen behind the network's finalized height, or caught up with
     /// it.</summary>
-    private void Compare(int node, SimTime at)
+    private void UpdateLagStatus(int node, SimTime at)
     {
-        ref Progress progress = ref nodes[node];
+        ref NodeProgress progress = ref nodes[node];
         long height = progress.Height;
-        long lag = timeline.Finalized.Last - height;
-        if (progress.IsBehind ? lag <= Close : lag >= Far)
+        long lag = timeline.Finalized.LastValue - height;
+        if (progress.IsBehind ? lag <= CaughtUpBlocks : lag >= BehindBlocks)
         {
             progress.IsBehind = !progress.IsBehind;
             Add(at, progress.IsBehind ? Kind.FellBehind : Kind.CaughtUp, node);
         }
 
-        if (!progress.IsBehind) nextScan = Math.Min(nextScan, height + Far);
+        if (!progress.IsBehind) nextLagCheckHeight = Math.Min(nextLagCheckHeight, height + BehindBlocks);
     }
 
     /// <summary>In a run without a protocol state, records the switchovers that the plan puts between the last
     /// finalized block and this one.</summary>
-    private void PlannedEpoch(Block block, SimTime at)
+    private void RecordPlannedEpochs(Block block, SimTime at)
     {
         for (int epoch = 1; epoch < spec.Epochs.Count && spec.Epochs[epoch].FirstView <= block.View; epoch++)
         {
-            if (spec.Epochs[epoch].FirstView <= (final ?? directory.Root).View) continue;
+            if (spec.Epochs[epoch].FirstView <= (lastFinalized ?? directory.Root).View) continue;
             Add(at, Kind.Epoch, value: epoch);
             Add(at, Kind.Switchover, value: epoch, block: block.Height);
-            PlannedMembers(epoch, at);
+            UpdatePlannedMembers(epoch, at);
         }
     }
 
-    private void Changed(KeyValueSnapshot after, Height height, SimTime at)
+    private void RecordStateChange(KeyValueSnapshot after, Height height, SimTime at)
     {
-        var before = final?.State as KeyValueSnapshot;
+        var before = lastFinalized?.State as KeyValueSnapshot;
         long epoch = (long)after.EpochCounter;
         if (after.EpochCounter != (before?.EpochCounter ?? 0)) Add(at, Kind.Epoch, value: epoch);
         if (after.EpochCounter != before?.EpochCounter || after.Epochs.Phase != before.Epochs.Phase)
             Add(at, Kind.Phase, value: (long)after.Epochs.Phase);
         if (before is null) return;
-        if (after.Epochs.Current.Id != before.Epochs.Current.Id) Members(after.Epochs.Current, at);
+        if (after.Epochs.Current.Id != before.Epochs.Current.Id) UpdateMembers(after.Epochs.Current, at);
         foreach (EpochChange change in EpochChanges.Between(before.Epochs, after.Epochs))
         {
             if (change is EpochChange.Transition) Add(at, Kind.Switchover, value: epoch, block: height);
@@ -263,30 +267,32 @@ internal sealed class TimelineRecorder
         if (before.Version != after.Version) Add(at, Kind.ProtocolVersion, value: (long)after.Version, block: height);
     }
 
-    private void PlannedMembers(int epoch, SimTime at) =>
-        Members(node => spec.Nodes[node.Index].FirstEpoch <= epoch && epoch <= spec.Nodes[node.Index].LastEpoch, at);
+    private void UpdatePlannedMembers(int epoch, SimTime at) =>
+        UpdateMembers(node => spec.Nodes[node.Index].FirstEpoch <= epoch
+            && epoch <= spec.Nodes[node.Index].LastEpoch, at);
 
-    private void Members(EpochEntry epoch, SimTime at) =>
-        Members(node => epoch.HasMember(node) && !epoch.HasEjected(node), at);
+    private void UpdateMembers(EpochEntry epoch, SimTime at) =>
+        UpdateMembers(node => epoch.HasMember(node) && !epoch.HasEjected(node), at);
 
-    private void Members(Func<NodeId, bool> isMember, SimTime at)
+    private void UpdateMembers(Func<NodeId, bool> isMember, SimTime at)
     {
         for (int node = 0; node < nodes.Length; node++)
         {
-            bool isNow = isMember(directory.IdentityOf(new NodeId(node)));
-            if (isNow == IsMember(node)) continue;
+            bool isMemberNow = isMember(directory.IdentityOf(new NodeId(node)));
+            if (isMemberNow == IsMember(node)) continue;
             Kind nonMember = at == SimTime.Zero ? Kind.NotYetMember : Kind.NoLongerMember;
-            nodes[node].Membership = isNow ? Kind.Member : nonMember;
+            nodes[node].Membership = isMemberNow ? Kind.Member : nonMember;
             Add(at, nodes[node].Membership, node);
         }
     }
 
-    private record struct Progress(long Finalized, long Executed, long MaxExecuted, bool Executes, bool IsBehind,
+    private record struct NodeProgress(long Finalized, long Executed, long MaxExecuted, bool IsExecutionNode,
+        bool IsBehind,
         bool HasReportedFault, Kind Membership)
     {
         /// <summary>The heights of an execution node's current process; null without an upgrade.</summary>
         public ExecutedHeights? Process { get; set; }
 
-        public readonly long Height => Executes ? Math.Min(Finalized, Executed) : Finalized;
+        public readonly long Height => IsExecutionNode ? Math.Min(Finalized, Executed) : Finalized;
     }
 }

@@ -31,24 +31,26 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
     /// faults that are active between them.</summary>
     public Blocker Explain(Blocker wait, SimTime at, int[] waiting, params Role[] peers)
     {
-        FaultKinds faults = ActiveFaults.Around(spec, at, waiting, peers);
-        Blocker otherwise = wait.Cause.Has(CauseTrait.Residual) ? wait with { Faults = faults } : wait;
-        if (firstDrops.Count == 0) return otherwise;
+        FaultKinds faults = ActiveFaults.Affecting(spec, at, waiting, peers);
+        Blocker unexplained = wait.Cause.HasTrait(CauseTrait.Residual) ? wait with { Faults = faults } : wait;
+        if (firstDrops.Count == 0) return unexplained;
 
         HashSet<int> waiters = [.. waiting];
-        var drops = firstDrops.Where(drop => CanProlong(drop.Key, wait.Cause)).Where(drop =>
+        var relevantDrops = firstDrops.Where(drop => CanProlong(drop.Key, wait.Cause)).Where(drop =>
             Needs(drop.Key.Receiver, drop.Key.Sender) || Needs(drop.Key.Sender, drop.Key.Receiver)).ToArray();
-        if (drops is []) return otherwise;
+        if (relevantDrops is []) return unexplained;
         // A fault that began after the first drop shows that the stage worked in spite of the format.
-        FaultKinds earlier = ActiveFaults.Around(spec, drops.Min(drop => drop.Value), waiting, peers);
-        bool hasLaterFault = (faults & ~earlier) is not FaultKinds.None;
-        if (hasLaterFault) return otherwise;
+        FaultKinds faultsAtFirstDrop =
+            ActiveFaults.Affecting(spec, relevantDrops.Min(drop => drop.Value), waiting, peers);
+        bool hasLaterFault = (faults & ~faultsAtFirstDrop) is not FaultKinds.None;
+        if (hasLaterFault) return unexplained;
 
         // Any other node of a role that drops these messages could have ended the wait too.
-        HashSet<(Role, int)> blocked = [.. drops.Select(drop => (RoleOf(drop.Key.Receiver), drop.Key.Sender))];
+        HashSet<(Role, int)> blockedRolesAndSenders =
+            [.. relevantDrops.Select(drop => (RoleOf(drop.Key.Receiver), drop.Key.Sender))];
         InvolvedNode[] receivers = [.. firstDrops.Keys
-            .Where(link => blocked.Contains((RoleOf(link.Receiver), link.Sender)))
-            .Select(link => nodes.Named(link.Receiver, NodeStallState.CannotDecode)).Distinct()];
+            .Where(link => blockedRolesAndSenders.Contains((RoleOf(link.Receiver), link.Sender)))
+            .Select(link => nodes.Describe(link.Receiver, NodeStallState.CannotDecode)).Distinct()];
         return wait with { Cause = StallCause.MessageFormat, Nodes = receivers };
 
         bool Needs(int node, int peer) => waiters.Contains(node)
@@ -57,24 +59,24 @@ internal sealed class UnreadableMessages(RunSpec spec, NodeConditions nodes)
 
     /// <summary>Whether dropping a kind of message can prolong a wait. Roles that need each other for one stage also
     /// exchange messages that only another stage needs.</summary>
-    private bool CanProlong((int Receiver, int Sender, MessageKind Kind) link, StallCause wait) => link.Kind switch
+    private bool CanProlong((int Receiver, int Sender, MessageKind Kind) link, StallCause cause) => link.Kind switch
     {
         // Consensus also needs pending blocks, but the later stages only finalized ones.
         MessageKind.SyncRequest or MessageKind.SyncResponse or MessageKind.RangeRequest or MessageKind.BatchRequest
-            or MessageKind.BlockResponse when IsPipeline(wait) =>
+            or MessageKind.BlockResponse when IsAfterConsensus(cause) =>
             IsBehind(link.Receiver) || IsBehind(link.Sender),
-        MessageKind.ClusterSync => !IsPipeline(wait),
+        MessageKind.ClusterSync => !IsAfterConsensus(cause),
         // A collection node proposes the transactions that it could not pass on.
         MessageKind.Offer => false,
-        MessageKind.Submission or MessageKind.Acceptance or MessageKind.Pledge => wait is StallCause.NotForwarded,
+        MessageKind.Submission or MessageKind.Acceptance or MessageKind.Pledge => cause is StallCause.NotForwarded,
         MessageKind.Receipt or MessageKind.ReceiptRequest or MessageKind.ReceiptResponse =>
-            wait is StallCause.ReceiptsNotIncluded,
+            cause is StallCause.ReceiptsNotIncluded,
         MessageKind.Approval or MessageKind.ApprovalRequest =>
-            wait is StallCause.LostApprovals or StallCause.SealNotIncluded,
+            cause is StallCause.LostApprovals or StallCause.SealNotIncluded,
         _ => true,
     };
 
-    private static bool IsPipeline(StallCause wait) => wait is StallCause.NotForwarded or StallCause.NotExecuted
+    private static bool IsAfterConsensus(StallCause cause) => cause is StallCause.NotForwarded or StallCause.NotExecuted
         or StallCause.ReceiptsNotIncluded or StallCause.NotVerified or StallCause.LostApprovals
         or StallCause.SealNotIncluded or StallCause.UnavailableGuarantors;
 

@@ -16,20 +16,20 @@ internal sealed class UnsealedWork(NodeConditions nodes)
     private const int RecentBlocks = 10;
 
     private readonly Queue<Block> unsealed = new();
-    private readonly Dictionary<BlockId, List<Work>> work = [];
+    private readonly Dictionary<BlockId, List<Work>> workByBlock = [];
 
     /// <summary>When a repair last deleted each node's unsealed work.</summary>
-    private readonly Dictionary<int, SimTime> deletions = [];
+    private readonly Dictionary<int, SimTime> deletedAt = [];
 
     /// <summary>The work on the last sealed block; null for none.</summary>
     private List<Work>? sealedWork;
 
     private Seal? lastSeal;
 
-    public Height Sealed => lastSeal?.Height ?? default;
+    public Height SealedHeight => lastSeal?.Height ?? default;
 
     /// <summary>The next block to seal; null until it is finalized.</summary>
-    public Block? Lowest => unsealed.TryPeek(out Block? block) && block.Height == Sealed.Next ? block : null;
+    public Block? NextToSeal => unsealed.TryPeek(out Block? block) && block.Height == SealedHeight.Next ? block : null;
 
     /// <summary>The lowest unsealed block above a height; null for none.</summary>
     public Block? FirstAbove(Height executed) => unsealed.FirstOrDefault(block => block.Height > executed);
@@ -40,21 +40,21 @@ internal sealed class UnsealedWork(NodeConditions nodes)
         .TakeWhile(block => block.Payload is Payload.Main { Seals.Count: 0 } && !block.IsSporkRoot())
         .Select(block => block.Proposer.Index).Distinct().Order()];
 
-    public void Finalized(Block block, Seal last)
+    public void OnFinalized(Block block, Seal latestSeal)
     {
         unsealed.Enqueue(block);
-        lastSeal = last;
-        while (unsealed.TryPeek(out Block? lowest) && lowest.Height <= Sealed)
-            work.Remove(unsealed.Dequeue().Id, out sealedWork);
+        lastSeal = latestSeal;
+        while (unsealed.TryPeek(out Block? lowest) && lowest.Height <= SealedHeight)
+            workByBlock.Remove(unsealed.Dequeue().Id, out sealedWork);
     }
 
     /// <summary>Records a node's work; false if its block is already sealed.</summary>
     public bool TryAdd(int node, BlockId block, Notice notice, SimTime at)
     {
-        if (!work.TryGetValue(block, out List<Work>? done))
+        if (!workByBlock.TryGetValue(block, out List<Work>? done))
         {
-            if (notice is not Notice.Executed executed || executed.Result.Height <= Sealed) return false;
-            work.Add(block, done = []);
+            if (notice is not Notice.Executed executed || executed.Result.Height <= SealedHeight) return false;
+            workByBlock.Add(block, done = []);
         }
 
         done.Add(new Work(node, notice, nodes.ImageOf(node), at));
@@ -63,8 +63,8 @@ internal sealed class UnsealedWork(NodeConditions nodes)
 
     public void On(int node, Notice notice, SimTime at)
     {
-        if (notice is Notice.Sporked) work.Clear();
-        if (notice is Notice.Mended { What: Remedy.RollBack or Remedy.VerifyAgain }) deletions[node] = at;
+        if (notice is Notice.Sporked) workByBlock.Clear();
+        if (notice is Notice.Mended { What: Remedy.RollBack or Remedy.VerifyAgain }) deletedAt[node] = at;
     }
 
     /// <summary>Whether an execution node had computed the last sealed result by the time of its seal.</summary>
@@ -72,30 +72,31 @@ internal sealed class UnsealedWork(NodeConditions nodes)
         sealedWork?.Exists(entry => entry.Node == node && entry.Result?.Id == lastSeal!.Result.Id) is true;
 
     /// <summary>All work on a block. Deleted work is included, as its messages may still count elsewhere.</summary>
-    public List<Work> DoneOn(BlockId block) => work.GetValueOrDefault(block) ?? [];
+    public List<Work> DoneOn(BlockId block) => workByBlock.GetValueOrDefault(block) ?? [];
 
     /// <summary>The work on a block that no repair has deleted.</summary>
     public IEnumerable<Work> KeptOn(BlockId block) =>
-        DoneOn(block).Where(entry => entry.At > deletions.GetValueOrDefault(entry.Node));
+        DoneOn(block).Where(entry => entry.At > deletedAt.GetValueOrDefault(entry.Node));
 
     public bool ExtendsSealed(ExecutionResult result) => result.PreviousId == lastSeal!.Result.Id;
 
     /// <summary>The first finalized block with a receipt for a result, from one executor or from any.</summary>
-    public Block? Including(ExecutionResult result, int? executor = null) => unsealed.FirstOrDefault(block =>
+    public Block? FirstBlockWithReceipt(ExecutionResult result, int? executor =
+        null) => unsealed.FirstOrDefault(block =>
         ((Payload.Main)block.Payload!).Receipts.Any(receipt =>
             receipt.Result.Id == result.Id && (executor is null || executor == receipt.Executor.Index)));
 
     /// <summary>The nodes that have ever computed a result.</summary>
-    public IEnumerable<int> Executors(ExecutionResult result) =>
+    public IEnumerable<int> ExecutorsOf(ExecutionResult result) =>
         DoneOn(result.BlockId).Where(entry => entry.Result?.Id == result.Id)
             .Select(entry => entry.Node).Distinct();
 
     /// <summary>Names nodes with the image that each ran when it last worked on a block.</summary>
     /// <param name="result">If given, only the work that had this result counts.</param>
-    public IEnumerable<InvolvedNode> Named(
-        IEnumerable<int> some, BlockId block, NodeStallState how, ExecutionResult? result = null) =>
-        from node in some.Order()
-        let last = DoneOn(block)
+    public IEnumerable<InvolvedNode> AsInvolved(
+        IEnumerable<int> nodeIndexes, BlockId block, NodeStallState how, ExecutionResult? result = null) =>
+        from node in nodeIndexes.Order()
+        let lastWork = DoneOn(block)
             .FindLast(entry => entry.Node == node && (result is null || entry.Result?.Id == result.Id))
-        select nodes.Named(node, how) with { Image = last.Image ?? nodes.ImageOf(node) };
+        select nodes.Describe(node, how) with { Image = lastWork.Image ?? nodes.ImageOf(node) };
 }

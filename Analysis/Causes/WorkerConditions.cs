@@ -13,10 +13,10 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
     private readonly NodeStallState?[] interruptions = new NodeStallState?[spec.Nodes.Count];
 
     /// <summary>The image with which each node last stopped at a version boundary.</summary>
-    private readonly Dictionary<int, string?> outdated = [];
+    private readonly Dictionary<int, string?> imageAtBoundaryStop = [];
 
     /// <summary>The height at which each running node has stopped executing for a drain.</summary>
-    private readonly Dictionary<int, Height> drained = [];
+    private readonly Dictionary<int, Height> drainStops = [];
 
     /// <summary>The heights at which nodes have crashed with their current image.</summary>
     private readonly HashSet<(int Node, Height Height)> crashes = [];
@@ -28,11 +28,11 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
     public IVerifierStatus?[] Verifiers { get; } = new IVerifierStatus?[spec.Nodes.Count];
 
     /// <summary>Where a drain is to stop; null once it is cancelled.</summary>
-    public Height? DrainsAt { get; private set; } = spec.Upgrade?.Drain?.Boundary.Height;
+    public Height? DrainHeight { get; private set; } = spec.Upgrade?.Drain?.Boundary.Height;
 
     public Roster Roster => field ??= new Roster(spec.Nodes, NodeSpec.Keys(spec.Nodes));
 
-    public void Worked(int node) => interruptions[node] = null;
+    public void OnWorked(int node) => interruptions[node] = null;
 
     public void On(int node, Notice notice)
     {
@@ -40,7 +40,7 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
         {
             case Notice.Started { IsRestart: true } or Notice.Bootstrapped:
                 interruptions[node] ??= NodeStallState.CatchingUp;
-                drained.Remove(node);
+                drainStops.Remove(node);
                 break;
             case Notice.Stopped:
                 (Executors[node], Verifiers[node]) = (null, null);
@@ -55,41 +55,41 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
                 crashes.RemoveWhere(entry => entry.Node == node);
                 break;
             case Notice.Draining { Step: DrainStep.Moved or DrainStep.Cancelled } change:
-                DrainsAt = change.Step is DrainStep.Moved ? change.Boundary : null;
+                DrainHeight = change.Step is DrainStep.Moved ? change.Boundary : null;
                 break;
             case Notice.Draining { Step: DrainStep.Stopped or DrainStep.Paused, Boundary: var boundary }:
-                drained[node] = boundary;
+                drainStops[node] = boundary;
                 break;
             case Notice.StoppedAtBoundary:
-                outdated[node] = nodes.ImageOf(node);
+                imageAtBoundaryStop[node] = nodes.ImageOf(node);
                 break;
         }
     }
 
     /// <summary>Why a node does not run, or does not reach the consensus nodes; null if it does both.</summary>
-    public NodeStallState? Absence(int node, SimTime at) => nodes.Absence(node, at, Roster.NodesOf(Role.Consensus));
+    public NodeStallState? WhyAbsent(int node, SimTime at) => nodes.Absence(node, at, Roster.NodesOf(Role.Consensus));
 
     /// <summary>Why a running node answers no request; null if it does.</summary>
-    public NodeStallState? Silence(int node)
+    public NodeStallState? WhySilent(int node)
     {
         if (interruptions[node] is NodeStallState.CrashedOnChunk) return NodeStallState.CrashedOnChunk;
         return Executors[node] is { IsLoading: true } ? NodeStallState.LoadingState : null;
     }
 
     /// <summary>Why a running node does not process a block; null if no reason is known.</summary>
-    /// <param name="assigning">For a verifier, the later block that gives it this work.</param>
-    public NodeStallState? Lag(int node, Height block, Height? assigning = null)
+    /// <param name="assigningBlock">For a verifier, the later block that gives it this work.</param>
+    public NodeStallState? WhyNotProcessing(int node, Height block, Height? assigningBlock = null)
     {
         if (crashes.Contains((node, block))) return NodeStallState.CrashedOnChunk;
-        if (drained.TryGetValue(node, out Height stop) && block >= stop)
+        if (drainStops.TryGetValue(node, out Height stop) && block >= stop)
             // A stop at a height that the drain has since left is only the operator's doing.
-            return stop == DrainsAt ? NodeStallState.Outdated : NodeStallState.StoppedByOperator;
-        bool isVerifier = assigning is not null;
+            return stop == DrainHeight ? NodeStallState.Outdated : NodeStallState.StoppedByOperator;
+        bool isVerifier = assigningBlock is not null;
         if (isVerifier && block >= StopFlagOf(node)) return NodeStallState.Outdated;
         if (interruptions[node] is null) return null;
-        if (outdated.TryGetValue(node, out string? image) && image == nodes.ImageOf(node))
+        if (imageAtBoundaryStop.TryGetValue(node, out string? image) && image == nodes.ImageOf(node))
             return NodeStallState.Outdated;
-        return Silence(node) ?? (IsBelow(node, assigning ?? block) ? NodeStallState.CatchingUp : null);
+        return WhySilent(node) ?? (IsCatchingUpTo(node, assigningBlock ?? block) ? NodeStallState.CatchingUp : null);
     }
 
     /// <summary>The result in a node's database; null for none. A stopped node is judged by its past work.</summary>
@@ -99,10 +99,10 @@ internal sealed class WorkerConditions(RunSpec spec, NodeConditions nodes, Unsea
 
     /// <summary>The height from which a verifier's flag makes it skip chunks; null without a flag.</summary>
     private Height? StopFlagOf(int node) =>
-        spec.Upgrade?.Strategy.VerifierStop(nodes.ImageOf(node) == spec.Upgrade.FirstOf(node).Name);
+        spec.Upgrade?.Strategy.VerifierStop(nodes.ImageOf(node) == spec.Upgrade.InitialImageOf(node).Name);
 
     /// <summary>Whether a node has yet to reach a height. A lag of one block does not count, as every node learns of a
     /// block a moment after the first.</summary>
-    private bool IsBelow(int node, Height needed) => recorder.LagOf(node) > 1
+    private bool IsCatchingUpTo(int node, Height needed) => recorder.LagOf(node) > 1
         && (!recorder.HasFinalized(node, needed) || Executors[node]?.NextBlock?.Height < needed);
 }

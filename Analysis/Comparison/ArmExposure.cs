@@ -18,15 +18,15 @@ internal sealed record KindExposure(CaseKind Kind, KindRate Risk, int DivergedNo
 /// strikes only young processes. Where exposure ends by itself, the diverged nodes split into two factors: the exposed
 /// starts, and the risk that one diverges. Only starts in the observation window count.</remarks>
 /// <param name="Nodes">The number of execution nodes.</param>
-/// <param name="Diverged">Diverged execution nodes per upgrade.</param>
-internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Diverged)
+/// <param name="DivergedPerUpgrade">Diverged execution nodes per upgrade.</param>
+internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate DivergedPerUpgrade)
 {
     /// <summary>The share of the exposure that the window may miss without a caveat.</summary>
     /// <remarks>A convention, so that a few late starts do not put a caveat on a rate that they hardly move.</remarks>
     private const double NegligibleTail = 0.1;
 
     /// <summary>Exposed starts per upgrade; null unless exposure ends by itself.</summary>
-    public Estimate? Starts { get; private init; }
+    public Estimate? StartsPerUpgrade { get; private init; }
 
     /// <summary>The risk per exposed start; null without any.</summary>
     public KindRate? Risk { get; private init; }
@@ -35,7 +35,7 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
     public IReadOnlyList<KindExposure> Kinds { get; private init; } = [];
 
     /// <summary>Whether the plan rules out that an execution node diverges.</summary>
-    public bool IsZero { get; private init; }
+    public bool IsZeroByConstruction { get; private init; }
 
     /// <summary>Whether execution nodes applied the old rules after the activation.</summary>
     public bool HasOutdatedNodes { get; private init; }
@@ -51,13 +51,13 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
     public bool PauseOutlastsBackups { get; private init; }
 
     /// <summary>Whether the diverged nodes are the product of exposed starts and their risk.</summary>
-    public bool IsSplit => Source is ExposureSource.OldBlocks && !HasOutdatedNodes;
+    public bool IsExposureTimesRisk => Source is ExposureSource.OldBlocks && !HasOutdatedNodes;
 
     /// <summary>Whether answers give the risk per exposed start.</summary>
-    public bool HasRisk => IsSplit || Source is ExposureSource.ColdBug;
+    public bool HasRisk => IsExposureTimesRisk || Source is ExposureSource.ColdBug;
 
     /// <summary>Whether a longer window would count more divergences.</summary>
-    public bool GrowsWithWindow => !IsZero && (!IsSplit || OutlastsWindow);
+    public bool GrowsWithWindow => !IsZeroByConstruction && (!IsExposureTimesRisk || OutlastsWindow);
 
     /// <summary>The exposed starts with a known distance to the activation; null without a formula for them.</summary>
     public RiskSample? Sample { get; private init; }
@@ -72,17 +72,17 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
         ExposureRule rule = counted[0].Rule;
         (int nodes, bool isZero) = (role.Nodes.Total / counted.Length, role.ByConstruction is not null);
         bool hasOutdatedNodes = counted.Any(run => run.HasOutdatedNodes);
-        ArmExposure whole = new(rule.Source, nodes, Mean(ExposureMetrics.Diverged)!)
-        { IsZero = isZero, HasOutdatedNodes = hasOutdatedNodes };
-        if (rule.EndsByItself && hasOutdatedNodes) return whole;
-        WindowedCase[] exposed = [.. counted.SelectMany(run => run.Exposed)];
+        ArmExposure withoutSplit = new(rule.Source, nodes, MeanPerUpgrade(ExposureMetrics.DivergedPerUpgrade)!)
+        { IsZeroByConstruction = isZero, HasOutdatedNodes = hasOutdatedNodes };
+        if (rule.EndsByItself && hasOutdatedNodes) return withoutSplit;
+        WindowedCase[] exposed = [.. counted.SelectMany(run => run.ExposedCases)];
         // Starts that were still to come when the run ended give no risk.
         bool hasRisk = counted.Any(run => run.ExposedStarts > 0);
         UpgradeSpec? upgrade = arm.Plans.FirstOrDefault()?.Upgrade;
         SimDuration? oldestBackup = arm.Plans.Select(OldestBackup).FirstOrDefault();
-        return whole with
+        return withoutSplit with
         {
-            Starts = Mean(ExposureMetrics.Starts),
+            StartsPerUpgrade = MeanPerUpgrade(ExposureMetrics.ExposedStarts),
             Risk = hasRisk ? RiskOf(exposed) : null,
             Kinds = hasRisk ? KindsOf(exposed, counted, rule) : [],
             HasOtherExposure = rule.Source is ExposureSource.ColdBug
@@ -96,13 +96,14 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
         bool RunsNewImageOnOldBlocks(WindowedCase windowed) =>
             windowed.IsCounted && rule.RunsNewImageOnOldBlocks(windowed.Case);
 
-        Estimate? Mean(MetricDefinition metric)
+        Estimate? MeanPerUpgrade(MetricDefinition metric)
         {
             (CensoredValue, double)[] countsWithWorst = [.. counted
                 .Select(run => UpgradeCounts.Count(run, metric, nodes, isZero))
                 .OfType<(CensoredValue Count, double Worst)>()
-                .Select(run => (run.Count, ExposableNodes.Limited(run.Count.Value, run.Worst, role.Exposable)))];
-            return UpgradeCounts.Mean(countsWithWorst, metric, role.Exposable ?? nodes, isZero);
+                .Select(run =>
+                    (run.Count, ExposableNodes.Limited(run.Count.Value, run.Worst, role.ExposableNodeCount)))];
+            return UpgradeCounts.Mean(countsWithWorst, metric, role.ExposableNodeCount ?? nodes, isZero);
         }
     }
 
@@ -135,17 +136,19 @@ internal sealed record ArmExposure(ExposureSource Source, int Nodes, Estimate Di
     /// <summary>Whether nodes have their first exposed start outside the window.</summary>
     private static bool MissesStarts(WindowedCase[] exposed)
     {
-        WindowedCase[] first = [.. exposed.DistinctBy(windowed => (windowed.Run, windowed.Case.Node))];
-        return first.Count(windowed => windowed.Outcome is CaseOutcome.OutsideWindow) > NegligibleTail * first.Length;
+        WindowedCase[] firstStarts = [.. exposed.DistinctBy(windowed => (windowed.Run, windowed.Case.Node))];
+        return firstStarts.Count(windowed => windowed.Outcome is CaseOutcome.OutsideWindow) > NegligibleTail
+            * firstStarts.Length;
     }
 
     /// <summary>Whether the window closes while backups from before the typical run's activation are in use.</summary>
     private static bool MissesRestores(Measurement[] runs, SimDuration? oldestBackup, DivergenceWindow window)
     {
         SimTime[] activations =
-            [.. runs.Select(run => run.Upgrade!.Changes.Max(change => change.PassedAt)).OfType<SimTime>().Order()];
+            [.. runs.Select(run => run.Upgrade!.Changes.Max(change => change.ActivatedAt)).OfType<SimTime>().Order()];
         if (oldestBackup is not { } age || activations.Length == 0) return false;
-        double observed = window.LastEntry.TotalSeconds - activations[activations.Length / 2].TotalSeconds;
-        return observed < (1 - NegligibleTail) * age.TotalSeconds;
+        double observedSeconds =
+            window.LatestCountedStart.TotalSeconds - activations[activations.Length / 2].TotalSeconds;
+        return observedSeconds < (1 - NegligibleTail) * age.TotalSeconds;
     }
 }

@@ -21,8 +21,8 @@ internal sealed record ArmRuns(string Name, IReadOnlyList<Measurement> Runs, int
     internal RealChange? Change { get; init; }
 
     /// <summary>The arm's name without the condition that its scenario ran under.</summary>
-    internal string OwnName { get => field ?? Name; init; }
+    internal string NameWithoutCondition { get => field ?? Name; init; }
 
     /// <summary>The label of the arm's point in a sweep; empty without a sweep.</summary>
-    internal string Cell { get; init; } = "";
+    internal string SweepCell { get; init; } = "";
 }

@@ -78,7 +78,7 @@ internal enum UnknownCause : byte
 internal sealed record BoundValue(CensoredValue? Value, UnknownCause? Cause = null)
 {
     /// <summary>A value that may be anything.</summary>
-    private static readonly CensoredValue Any = new(0, CensoringKind.InPart);
+    private static readonly CensoredValue AnyValue = new(0, CensoringKind.InPart);
 
     /// <summary>The latency of a transaction that is never sealed: beyond every limit, but finite, so that medians and
     /// differences are numbers.</summary>
@@ -86,18 +86,18 @@ internal sealed record BoundValue(CensoredValue? Value, UnknownCause? Cause = nu
 
     /// <summary>The range in which the true value lies. It is wider than <see cref="Value"/> if something is
     /// unknown.</summary>
-    public CensoredValue Range { get; init; } = Value ?? Any;
+    public CensoredValue Range { get; init; } = Value ?? AnyValue;
 
     /// <summary>Whether an estimate from <see cref="Value"/> alone would overlook what is unknown.</summary>
     public bool IsPartial => Value != Range;
 
     /// <summary>Whether the value only says that nothing was seen, in a run too short to judge its schedule.</summary>
-    public bool IsAsObserved { get; init; }
+    public bool IsUnjudgedZero { get; init; }
 }
 
 /// <summary>The verdict on a bound in one run or pair.</summary>
 /// <param name="Run">Null if the run violated an invariant.</param>
-internal sealed record RunCheck(RunKey Key, Measurement? Run, BoundValue Found, BoundVerdict Verdict)
+internal sealed record RunCheck(RunKey Key, Measurement? Run, BoundValue Observed, BoundVerdict Verdict)
 {
     /// <summary>The period of a disturbed run whose value gave the verdict; null if the metric was judged as
     /// written.</summary>
@@ -105,10 +105,10 @@ internal sealed record RunCheck(RunKey Key, Measurement? Run, BoundValue Found, 
 
     /// <summary>Whether the run counts against its set. A run in which a rate has no case (its denominator is 0) does
     /// not.</summary>
-    public bool Fails => Verdict is not BoundVerdict.Met && Found.Cause is not UnknownCause.NoCase;
+    public bool Fails => Verdict is not BoundVerdict.Met && Observed.Cause is not UnknownCause.NoCase;
 
     /// <summary>Whether it has not missed the bound so far, but its rollout is unfinished.</summary>
-    public bool AwaitsRollout => Verdict is BoundVerdict.Unknown && Found.Cause is UnknownCause.UnfinishedRollout;
+    public bool AwaitsRollout => Verdict is BoundVerdict.Unknown && Observed.Cause is UnknownCause.UnfinishedRollout;
 
     /// <summary>Whether a rollout of the run or its reference waits for a node that only falls further behind.
     /// </summary>
@@ -136,7 +136,7 @@ internal sealed record SetCheck(SetLimit Bound, string Set, string Condition, IR
 
     /// <summary>The runs for which the set does not meet the bound: those that fail or, if no single one does, all.
     /// Empty if the bound is met.</summary>
-    public IReadOnlyList<RunCheck> Failing
+    public IReadOnlyList<RunCheck> FailingRuns
     {
         get
         {
@@ -146,8 +146,8 @@ internal sealed record SetCheck(SetLimit Bound, string Set, string Condition, IR
     }
 
     /// <summary>The value that is furthest beyond the bound, or else nearest to it; null if no run has one.</summary>
-    public CensoredValue? Worst => WorstRun?.Found.Value;
+    public CensoredValue? Worst => WorstRun?.Observed.Value;
 
-    public RunCheck? WorstRun => Runs.Where(run => run.Found.Value is not null)
-        .MaxBy(run => Bound.Limit.Severity(run.Verdict, run.Found.Value!.Value.Value));
+    public RunCheck? WorstRun => Runs.Where(run => run.Observed.Value is not null)
+        .MaxBy(run => Bound.Limit.Severity(run.Verdict, run.Observed.Value!.Value.Value));
 }

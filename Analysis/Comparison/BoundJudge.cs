@@ -17,11 +17,11 @@ namespace FlowSim.Analysis.Comparison;
 /// confidence interval.</param>
 internal sealed record BoundJudge(bool IsExpectation)
 {
-    public static readonly BoundJudge OfLimits = new(IsExpectation: false);
+    public static readonly BoundJudge ForLimits = new(IsExpectation: false);
 
     /// <summary>Whether the scenario allows halts. A count of events up to a halt is then exact, as no more
     /// follow.</summary>
-    public bool MayHalt { get; init; }
+    public bool AllowsHalt { get; init; }
 
     /// <summary>Judges one run, or one pair.</summary>
     /// <param name="run">Null if it violated an invariant.</param>
@@ -30,13 +30,14 @@ internal sealed record BoundJudge(bool IsExpectation)
     {
         Period[] periods = BoundPeriods.Choose(bound.Limit, run is null ? [] : [run],
             reference is null ? [] : [reference]);
-        if (periods is []) return JudgeAsNamed(bound, key, run, reference);
+        if (periods is []) return JudgeMetricAsNamed(bound, key, run, reference);
         RunCheck mostSevere = periods.Select(JudgeIn)
-            .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Found.Value?.Value))!;
+            .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Observed.Value?.Value))!;
         return mostSevere with { Run = run };
 
         RunCheck JudgeIn(Period period) =>
-            JudgeAsNamed(bound.In(period), key, AddStandIns(run), AddStandIns(reference)) with { Period = period };
+            JudgeMetricAsNamed(bound.In(period), key, AddStandIns(run),
+                AddStandIns(reference)) with { Period = period };
 
         Measurement? AddStandIns(Measurement? given) => given is null ? null : bound.Limit.AddStandIns(given);
     }
@@ -48,66 +49,66 @@ internal sealed record BoundJudge(bool IsExpectation)
         Measurement[] references = [.. variant.Runs.Where(run => run.Key.Set == bound.ReferenceOf(set))];
         // A statistic needs the same period in all runs. Otherwise each run is judged by its own worst.
         Period[] periods = AppliesToEachRun(bound) ? [] : BoundPeriods.Choose(bound.Limit, runs, references);
-        if (periods is []) return JudgeAsNamed(bound, set, variant);
-        VariantRuns completed = variant with { Runs = [.. runs.Concat(references).Select(bound.Limit.AddStandIns)] };
+        if (periods is []) return JudgeMetricAsNamed(bound, set, variant);
+        VariantRuns withStandIns = variant with { Runs = [.. runs.Concat(references).Select(bound.Limit.AddStandIns)] };
         SetCheck mostSevere = periods
-            .Select(period => JudgeAsNamed(bound.In(period), set, completed) with { Period = period })
+            .Select(period => JudgeMetricAsNamed(bound.In(period), set, withStandIns) with { Period = period })
             .MaxBy(check => bound.Limit.Severity(check.Verdict, check.Estimate?.Value))!;
         return mostSevere with { Bound = bound };
     }
 
     private bool AppliesToEachRun(SetLimit bound) => IsExpectation && bound.Than is null;
 
-    private RunCheck JudgeAsNamed(SetLimit bound, RunKey key, Measurement? run, Measurement? reference)
+    private RunCheck JudgeMetricAsNamed(SetLimit bound, RunKey key, Measurement? run, Measurement? reference)
     {
         if (bound.Warnings is not [])
             return new RunCheck(key, run, new BoundValue(Value: null, UnknownCause.Ambiguous), BoundVerdict.Unknown);
-        BoundValue found = ValueOf(bound, run);
+        BoundValue value = ValueOf(bound, run);
         if (bound.Than is not null)
         {
             bool isSameRun = run?.Digest is { } digest && digest == reference?.Digest;
-            found = BoundStatistic.Change(bound, found, ValueOf(bound, reference), isSameRun);
+            value = BoundStatistic.Change(bound, value, ValueOf(bound, reference), isSameRun);
         }
 
-        RunCheck check = new(key, run, found, bound.Limit.VerdictOn(found.Range.Low, found.Range.High));
+        RunCheck check = new(key, run, value, bound.Limit.VerdictOn(value.Range.Low, value.Range.High));
         if (!CutRollouts.MayBreak(bound, run, reference)) return check;
-        return Unconfirmed(check, run?.AwaitsLaggingNode is true || reference?.AwaitsLaggingNode is true);
+        return WithUnfinishedRollout(check, run?.AwaitsLaggingNode is true || reference?.AwaitsLaggingNode is true);
     }
 
-    private SetCheck JudgeAsNamed(SetLimit bound, string set, VariantRuns variant)
+    private SetCheck JudgeMetricAsNamed(SetLimit bound, string set, VariantRuns variant)
     {
-        SetCheck check = new(bound, set, variant.Condition, RunsOf(bound, set, variant));
+        SetCheck check = new(bound, set, variant.Condition, JudgeEachRun(bound, set, variant));
         if (bound.Warnings is not []) return check with { Cause = UnknownCause.Ambiguous };
         if (check.Runs.Count == 0)
             return check with { Cause = bound.Than is null ? UnknownCause.NotMeasured : UnknownCause.NoReference };
 
-        BoundStatistic statistic = new(check, variant, isAbsolute: !IsExpectation && bound.Limit.IsDistance);
+        BoundStatistic statistic = new(check, variant, isAbsolute: !IsExpectation && bound.Limit.IsOnAbsoluteValue);
         if (statistic.IsCancelled) return check with { Cause = UnknownCause.Untested, IsCancelled = true };
-        if (AppliesToEachRun(bound)) return With(check, OfEveryRun(check.Runs));
+        if (AppliesToEachRun(bound)) return WithVerdict(check, VerdictOfEveryRun(check.Runs));
         if (statistic.IsUntested) return check with { Cause = UnknownCause.Untested };
-        if (statistic.HasZeroReference) return AgainstZero(check, variant);
-        if (statistic.Measured is not { } estimate) return With(check, BoundVerdict.Unknown);
+        if (statistic.HasZeroReference) return JudgeAgainstZeroReference(check, variant);
+        if (statistic.Measured is not { } estimate) return WithVerdict(check, BoundVerdict.Unknown);
 
-        check = With(check, OfStatistic(check, statistic));
+        check = WithVerdict(check, VerdictOfStatistic(check, statistic));
         // If no censored value can move the estimate across the limit, only its interval leaves the verdict open.
         if (check.Cause is UnknownCause.Censored && !IsExpectation && statistic.PointRange is var (low, high)
             && bound.Limit.VerdictOn(low, high) is not BoundVerdict.Unknown)
-            check = check with { Cause = OfInterval(check) };
+            check = check with { Cause = CauseOfOpenInterval(check) };
         if (!IsExpectation && HasShortTail(check, estimate))
             check = check with { Verdict = BoundVerdict.Unknown, Cause = UnknownCause.ShortTail };
         // An estimate from the measured runs alone could look as if it settled an unknown verdict, so it is left out.
-        bool misleads = check.Verdict is BoundVerdict.Unknown && statistic.IsPartial;
-        return misleads ? check : check with { Estimate = estimate };
+        bool wouldEstimateMislead = check.Verdict is BoundVerdict.Unknown && statistic.IsPartial;
+        return wouldEstimateMislead ? check : check with { Estimate = estimate };
     }
 
     /// <summary>A run that ended before its rollout keeps its value and a miss, but confirms nothing.</summary>
-    private static RunCheck Unconfirmed(RunCheck check, bool awaitsLaggingNode)
+    private static RunCheck WithUnfinishedRollout(RunCheck check, bool awaitsLaggingNode)
     {
         // A cause that is listed earlier takes precedence.
-        if (check.Found.Cause < UnknownCause.UnfinishedRollout) return check;
+        if (check.Observed.Cause < UnknownCause.UnfinishedRollout) return check;
         return check with
         {
-            Found = check.Found with { Cause = UnknownCause.UnfinishedRollout },
+            Observed = check.Observed with { Cause = UnknownCause.UnfinishedRollout },
             Verdict = check.Verdict is BoundVerdict.Missed ? BoundVerdict.Missed : BoundVerdict.Unknown,
             AwaitsLaggingNode = awaitsLaggingNode,
         };
@@ -125,7 +126,7 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     /// <summary>Judges a percentage of a reference that is 0 as an absolute bound. Any percentage of 0 is 0, so a
     /// positive maximum allows no rise, and a positive minimum needs any rise at all.</summary>
-    private SetCheck AgainstZero(SetCheck check, VariantRuns variant)
+    private SetCheck JudgeAgainstZeroReference(SetCheck check, VariantRuns variant)
     {
         Limit limit = check.Bound.Limit;
         limit = limit with { Min = limit.Min > 0 ? double.Epsilon : null, Max = limit.Max > 0 ? 0 : limit.Max };
@@ -133,58 +134,60 @@ internal sealed record BoundJudge(bool IsExpectation)
         return check with { Verdict = absolute.Verdict, Cause = absolute.Cause };
     }
 
-    private RunCheck[] RunsOf(SetLimit bound, string set, VariantRuns variant)
+    private RunCheck[] JudgeEachRun(SetLimit bound, string set, VariantRuns variant)
     {
         if (AppliesToEachRun(bound))
             return [.. variant.RunsOf(set).Select(entry => Judge(bound, entry.Key, entry.Run))];
         if (bound.Than is null)
-            return [.. variant.RunsOf(set).Select(entry => JudgeAsNamed(bound, entry.Key, entry.Run, reference: null))];
+            return [.. variant.RunsOf(set)
+                .Select(entry => JudgeMetricAsNamed(bound, entry.Key, entry.Run, reference: null))];
         var references = variant.RunsOf(bound.ReferenceOf(set)!)
             .ToDictionary(entry => entry.Key.Seed, entry => entry.Run);
         return [.. variant.RunsOf(set).Where(entry => references.ContainsKey(entry.Key.Seed))
-            .Select(entry => JudgeAsNamed(bound, entry.Key, entry.Run, references[entry.Key.Seed]))];
+            .Select(entry => JudgeMetricAsNamed(bound, entry.Key, entry.Run, references[entry.Key.Seed]))];
     }
 
-    private static BoundVerdict OfEveryRun(IReadOnlyList<RunCheck> runs)
+    private static BoundVerdict VerdictOfEveryRun(IReadOnlyList<RunCheck> runs)
     {
         // BoundVerdict lists the worst last, so one miss outweighs any unknown runs.
         if (runs.Any(run => run.Fails)) return runs.Max(run => run.Verdict);
         return runs.Any(run => run.Verdict is BoundVerdict.Met) ? BoundVerdict.Met : BoundVerdict.Unknown;
     }
 
-    private BoundVerdict OfStatistic(SetCheck check, BoundStatistic statistic)
+    private BoundVerdict VerdictOfStatistic(SetCheck check, BoundStatistic statistic)
     {
-        if (check.Bound.ForbidsSymptoms) return OfEveryRun(check.Runs);
+        if (check.Bound.ForbidsSymptoms) return VerdictOfEveryRun(check.Runs);
         if ((IsExpectation ? statistic.PointRange : statistic.Interval) is not var (low, high))
             return BoundVerdict.Unknown;
 
         BoundVerdict verdict = check.Bound.Limit.VerdictOn(low, high);
         // No interval can confirm a mean of zero, so a limit of no failures is met if no run had one.
-        if (verdict is BoundVerdict.Unknown && !IsExpectation && statistic.IsUnbrokenZero) verdict = BoundVerdict.Met;
+        if (verdict is BoundVerdict.Unknown && !IsExpectation && statistic.IsZeroLimitNeverBroken)
+            verdict = BoundVerdict.Met;
         bool isUnconfirmed = statistic.OmitsRuns || check.Runs.Any(run =>
-            run.Found.Cause is UnknownCause.Violation or UnknownCause.UnfinishedRollout
+            run.Observed.Cause is UnknownCause.Violation or UnknownCause.UnfinishedRollout
                 or UnknownCause.UnjudgedSchedule);
         return verdict is BoundVerdict.Met && isUnconfirmed ? BoundVerdict.Unknown : verdict;
     }
 
-    private SetCheck With(SetCheck check, BoundVerdict verdict) =>
+    private SetCheck WithVerdict(SetCheck check, BoundVerdict verdict) =>
         check with { Verdict = verdict, Cause = verdict is BoundVerdict.Unknown ? CauseOf(check) : null };
 
     private UnknownCause CauseOf(SetCheck check)
     {
         // UnknownCause lists the causes by precedence. A run without a case of a rate is no cause if another has one.
-        UnknownCause? cause = check.Failing.Where(run => run.Verdict is BoundVerdict.Unknown)
-            .Min(run => run.Found.Cause);
-        bool hasCase = check.Runs.Any(run => run.Found.Cause is not UnknownCause.NoCase);
+        UnknownCause? cause = check.FailingRuns.Where(run => run.Verdict is BoundVerdict.Unknown)
+            .Min(run => run.Observed.Cause);
+        bool hasCase = check.Runs.Any(run => run.Observed.Cause is not UnknownCause.NoCase);
         if (cause is { } known && !(known is UnknownCause.NoCase && hasCase)) return known;
-        if (check.Runs.Any(run => run.Found.Cause is UnknownCause.UnfinishedRollout))
+        if (check.Runs.Any(run => run.Observed.Cause is UnknownCause.UnfinishedRollout))
             return UnknownCause.UnfinishedRollout;
-        if (IsExpectation) return check.Runs.Min(run => run.Found.Cause) ?? UnknownCause.Censored;
-        return OfInterval(check);
+        if (IsExpectation) return check.Runs.Min(run => run.Observed.Cause) ?? UnknownCause.Censored;
+        return CauseOfOpenInterval(check);
     }
 
-    private static UnknownCause OfInterval(SetCheck check) =>
-        check.Runs.Count < Median.Min ? UnknownCause.FewSeeds : UnknownCause.WideInterval;
+    private static UnknownCause CauseOfOpenInterval(SetCheck check) =>
+        check.Runs.Count < Median.MinRuns ? UnknownCause.FewSeeds : UnknownCause.WideInterval;
 
     private static bool HasUnjudgedSchedule(Measurement run) =>
         run.Halted is null && ScheduleDrift.IsStored(run) && run[ScheduleDrift.Drift.Name] is null;
@@ -197,8 +200,8 @@ internal sealed record BoundJudge(bool IsExpectation)
         MetricDefinition metric = bound.Limit.Metric;
         if (run.Biased.Unmeasured.Contains(metric.Name)) return new BoundValue(null, UnknownCause.Compression);
         if (bound.Limit.IsMissedBySchedule(run)) return new BoundValue(1);
-        if (Read(bound, run) is not { } value) return Unmeasured(metric, run);
-        if (RateMetrics.Has(metric.Name) && run.Counts?.GetValueOrDefault(metric.Name).Total is 0)
+        if (ReadValue(bound, run) is not { } value) return Unmeasured(metric, run);
+        if (RateMetrics.IsRate(metric.Name) && run.Counts?.GetValueOrDefault(metric.Name).Total is 0)
             return new BoundValue(null, UnknownCause.NoCase);
 
         if (bound.Limit.IsOnSymptoms())
@@ -207,66 +210,68 @@ internal sealed record BoundJudge(bool IsExpectation)
             if (Symptoms.MayHaveMore(run)) return new BoundValue(value, UnknownCause.NotStored) { Range = orMore };
             if (HasUnjudgedSchedule(run))
             {
-                if (IsExpectation) return new BoundValue(value) { IsAsObserved = true };
+                if (IsExpectation) return new BoundValue(value) { IsUnjudgedZero = true };
                 return new BoundValue(value, UnknownCause.UnjudgedSchedule) { Range = orMore };
             }
         }
 
-        if (run.HasOlderBackups && OlderBackups.Understate(metric, run))
+        if (run.HasOlderBackups && OlderBackups.MayUnderstate(metric, run))
             return new BoundValue(value with { Censoring = CensoringKind.AtLeast }, UnknownCause.OlderBackups);
 
         bool isExact = value.Censoring is CensoringKind.None
-            || (MayHalt && run.Halted is not null && CountsEvents(metric));
+            || (AllowsHalt && run.Halted is not null && CountsEvents(metric));
         if (isExact) return new BoundValue(value.Value);
 
         if (EndlessQuantiles.InRun(run, metric.Name) is not null)
-            return new(value, UnknownCause.LostTransactions) { Range = MustMiss(bound) ? BoundValue.Endless : value };
-        return new BoundValue(value, Hiding(metric, run) ?? UnknownCause.Censored);
+            return new(value,
+                UnknownCause.LostTransactions) { Range = EndlessWaitMisses(bound) ? BoundValue.Endless : value };
+        return new BoundValue(value, WhatHides(metric, run) ?? UnknownCause.Censored);
     }
 
     /// <summary>Whether a wait that never ends counts as endless. It exceeds every maximum, however young it was when
     /// the run ended. But a lost transaction must not help a run, or a median, to reach a minimum.</summary>
-    private bool MustMiss(SetLimit bound) =>
+    private bool EndlessWaitMisses(SetLimit bound) =>
         bound.Limit.Max is not null && (bound.Limit.Min is null || AppliesToEachRun(bound));
 
     /// <summary>A run's value, marked as a bound if a halt censors it. An expectation on single runs takes an upgrade's
     /// counts as they were observed, unless a halt that it does not allow cut them short. A statistic must allow for
     /// any halt, or a set would gain by halting.</summary>
-    private CensoredValue? Read(SetLimit bound, Measurement run)
+    private CensoredValue? ReadValue(SetLimit bound, Measurement run)
     {
         Limit limit = bound.Limit;
         // A halt that the scenario's own steps repair is what it studies, and cuts nothing short.
-        bool isCutShort = !MayHalt && CensoredValues.IsHalted(run)
+        bool isCutShort = !AllowsHalt && CensoredValues.IsHalted(run)
             && (Harm.EndsHalted(run) || run.Health?.Repairs is null or []);
         if (AppliesToEachRun(bound) && !isCutShort) return limit.ValueOf(run);
-        return CensoredValues.Find(limit.Judged(run), limit.Metric.Name);
+        return CensoredValues.Find(limit.WithJudgedValue(run), limit.Metric.Name);
     }
 
     private BoundValue Unmeasured(MetricDefinition metric, Measurement run)
     {
         // A cap on off-schedule judges the symptom, which needs a schedule.
-        if (run.HasNoSchedule && metric == ScheduleDrift.OffSchedule) return new BoundValue(0) { IsAsObserved = true };
+        if (run.HasNoSchedule && metric == ScheduleDrift.OffSchedule)
+            return new BoundValue(0) { IsUnjudgedZero = true };
         // A healthy run that is merely short must not fail a job. The strict bound is schedule-drift.
         if (IsExpectation && metric == ScheduleDrift.OffSchedule && HasUnjudgedSchedule(run))
-            return new BoundValue(0) { IsAsObserved = true };
+            return new BoundValue(0) { IsUnjudgedZero = true };
         return new BoundValue(null, WhyAbsent(metric, run));
     }
 
     private static UnknownCause WhyAbsent(MetricDefinition metric, Measurement run)
     {
-        bool isOfSchedule = ScheduleDrift.Has(metric.Name);
+        bool isOfSchedule = ScheduleDrift.IsDriftMetric(metric.Name);
         if (isOfSchedule && run.HasNoSchedule) return UnknownCause.NoSchedule;
         if (isOfSchedule && HasUnjudgedSchedule(run)) return UnknownCause.UnjudgedSchedule;
         if (metric == HealthObserver.Symptoms && !Symptoms.AreStored(run)) return UnknownCause.NotStored;
         if (metric == LossMetrics.Lost && run.Lacks(NotStored.TransactionFates)) return UnknownCause.NotStored;
-        if (!RunPeriods.Has(metric.Name)) return Hiding(metric, run) ?? UnknownCause.NotMeasured;
+        if (!RunPeriods.IsMetricByPeriod(metric.Name)) return WhatHides(metric, run) ?? UnknownCause.NotMeasured;
         if (run.Lacks(NotStored.Periods)) return UnknownCause.NotStored;
-        return Hiding(metric, run)
+        return WhatHides(metric, run)
             ?? (run.Periods?.Settling is Settling.TooShort ? UnknownCause.Censored : UnknownCause.NotMeasured);
     }
 
     /// <summary>What hides a value, other than the end of its run; null for nothing.</summary>
-    private static UnknownCause? Hiding(MetricDefinition metric, Measurement run)
+    private static UnknownCause? WhatHides(MetricDefinition metric, Measurement run)
     {
         if (run.ForkedSince is not null) return UnknownCause.Fork;
         if (Harm.EndsHalted(run) || CensoredValues.IsHalted(run)) return UnknownCause.Halt;
@@ -278,5 +283,5 @@ internal sealed record BoundJudge(bool IsExpectation)
     }
 
     private static bool CountsEvents(MetricDefinition metric) => metric.CensoringPolicy == CensoringPolicy.Nothing
-        && (metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften));
+        && (metric.CountsFailures || ReferenceEquals(metric.Criterion, Criterion.HowOften));
 }

@@ -16,21 +16,21 @@ internal static class BoundPeriods
         if (growsWithDisturbedTime)
         {
             // Only the worst two minutes are comparable between sets that are disturbed for different times.
-            bool isDiluted = UnequalDisturbances.Differ(DisturbedTime.Of(runs), DisturbedTime.Of(references));
+            bool isDiluted = UnequalDisturbances.DifferInLength(DisturbedTime.Of(runs), DisturbedTime.Of(references));
             return isDiluted ? [Period.Worst] : [];
         }
 
         if (limit.CoversWholeRun || !PeriodMetrics.HasPeriods(limit.Metric.Name)) return [];
-        Measurement[] all = [.. runs, .. references];
+        Measurement[] allRuns = [.. runs, .. references];
         // What time compression hides stays unknown, although the time after the disturbance is measured.
-        if (Array.Exists(all, run => run.Biased.Unmeasured.Contains(limit.Metric.Name))) return [];
+        if (Array.Exists(allRuns, run => run.Biased.Unmeasured.Contains(limit.Metric.Name))) return [];
         // Records of earlier releases lack the worst period, and keep the verdict on the whole run that they had.
-        if (Array.Exists(all, run => run.Lacks(NotStored.WorstPeriod))) return [];
-        return Array.Exists(all, run => run.IsDisturbed) ? PeriodMetrics.OfBounds : [];
+        if (Array.Exists(allRuns, run => run.Lacks(NotStored.WorstPeriod))) return [];
+        return Array.Exists(allRuns, run => run.IsDisturbed) ? PeriodMetrics.PeriodsForBounds : [];
     }
 
     public static Limit In(this Limit limit, Period period) =>
-        limit with { Metric = PeriodMetrics.In(PeriodMetrics.Plain(limit.Metric.Name), period) };
+        limit with { Metric = PeriodMetrics.In(PeriodMetrics.WithoutPeriod(limit.Metric.Name), period) };
 
     public static SetLimit In(this SetLimit bound, Period period) => bound with { Limit = bound.Limit.In(period) };
 
@@ -40,11 +40,12 @@ internal static class BoundPeriods
     /// value, or else from the whole run. A missing worst period copies that.</remarks>
     public static Measurement AddStandIns(this Limit limit, Measurement run)
     {
-        string plain = PeriodMetrics.Plain(limit.Metric.Name);
-        if (run.Periods is not { IsDisturbed: true } periods || run.Find(plain) is not { } whole) return run;
+        string wholeRunMetric = PeriodMetrics.WithoutPeriod(limit.Metric.Name);
+        if (run.Periods is not { IsDisturbed: true } periods || run.Find(wholeRunMetric) is not { } wholeRunValue)
+            return run;
         string worstName = limit.In(Period.Worst).Metric.Name, afterName = limit.In(Period.After).Metric.Name;
         CensoredValue after = periods.LastWindow.Where(value => value.Name == afterName)
-            .Select(value => (CensoredValue?)value.Number).FirstOrDefault() ?? run.Find(afterName) ?? whole;
+            .Select(value => (CensoredValue?)value.Number).FirstOrDefault() ?? run.Find(afterName) ?? wholeRunValue;
         CensoredValue worst = run.Find(worstName) ?? after;
         MetricValue[] standIns = [new(worstName, worst.Value, worst.Censoring),
             new(afterName, after.Value, after.Censoring)];

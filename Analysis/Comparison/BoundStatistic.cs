@@ -17,7 +17,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
     public Estimate? Measured => field ??= EstimateFromMeasuredRuns();
 
     /// <summary>Whether <see cref="Measured"/> overlooks what some run left unknown.</summary>
-    public bool IsPartial => check.Runs.Any(run => run.Found.IsPartial && !IsCovered(run.Found.Cause));
+    public bool IsPartial => check.Runs.Any(run => run.Observed.IsPartial && !IsHarmlessToMean(run.Observed.Cause));
 
     /// <summary>Whether a mean lacks some runs. No wider range can allow for them, since a single run can move a mean
     /// anywhere.</summary>
@@ -25,7 +25,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
 
     /// <summary>The confidence interval, widened by the runs without a value; null with too few seeds.</summary>
     public (double Low, double High)? Interval =>
-        Widened is { HasInterval: true } estimate ? (estimate.Low, estimate.High) : null;
+        WithUnknownRuns is { HasInterval: true } estimate ? (estimate.Low, estimate.High) : null;
 
     /// <summary>What the point estimate may be, whatever the censored and unmeasured values are.</summary>
     public (double Low, double High)? PointRange
@@ -33,71 +33,73 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
         get
         {
             if (!IsMean) return (MedianOf(range => range.Low), MedianOf(range => range.High));
-            if (Widened is not { } mean) return null;
+            if (WithUnknownRuns is not { } mean) return null;
             CensoredValue value = new(mean.Value, mean.Censoring);
-            return mean.Span ?? (value.Low, value.High);
+            return mean.PossibleMeans ?? (value.Low, value.High);
         }
     }
 
     /// <summary>Whether the limit allows no failure, and no run had one. No sample can confirm a mean of zero.
     /// </summary>
     /// <remarks>The window metrics of a halted run are only lower bounds, so they confirm nothing.</remarks>
-    public bool IsUnbrokenZero
+    public bool IsZeroLimitNeverBroken
     {
         get
         {
             if (bound.Limit.Max is not 0 || check.Runs.Any(run => run.Fails)) return false;
-            if (!metric.IsWindowMetric) return metric.CountsCases;
-            return Measured?.N >= Median.Min && check.Runs.All(run => run.Run?[WindowMetrics.Halted.Name] is 0);
+            if (!metric.IsWindowMetric) return metric.CountsFailures;
+            return Measured?.N >= Median.MinRuns && check.Runs.All(run => run.Run?[WindowMetrics.Halted.Name] is 0);
         }
     }
 
     /// <summary>Whether the bound is a percentage of a mean that is exactly 0.</summary>
-    public bool HasZeroReference => IsMean && bound.IsRelative && Own is not null && Reference is not null
-        && Own.Pairs(Reference, metric.Name) is [_, ..] pairs && pairs.All(pair => pair.Other == 0);
+    public bool HasZeroReference => IsMean && bound.IsRelative && OwnSet is not null && ReferenceSet is not null
+        && OwnSet.Pairs(ReferenceSet, metric.Name) is [_, ..] pairs && pairs.All(pair => pair.Other == 0);
 
     /// <summary>Whether the set or its reference replaces a value of the condition or variant.</summary>
     public bool IsCancelled =>
-        variant.Runs.Any(run => run.EscapesVariant && (run.Key.Set == check.Set || run.Key.Set == Than));
+        variant.Runs.Any(run => run.EscapesVariant && (run.Key.Set == check.Set || run.Key.Set == ReferenceName));
 
     /// <summary>Whether the set or its reference is not exposed to what the metric tests.</summary>
-    public bool IsUntested => ((SetSample?[])[Own, Reference]).OfType<SetSample>()
-        .Any(set => set.Escapes(metric) || (bound.Than is not null && TimedRejoins.IsUnranked(set, metric)));
+    public bool IsUntested => ((SetSample?[])[OwnSet, ReferenceSet]).OfType<SetSample>()
+        .Any(set => set.OverridesVariantIn(metric) || (bound.Than is not null && TimedRejoins.IsUnranked(set, metric)));
 
-    private bool IsMean => metric.CountsCases || metric.IsWindowMetric;
+    private bool IsMean => metric.CountsFailures || metric.IsWindowMetric;
 
     /// <summary>The estimate in which each run counts with the whole range that its value may have.</summary>
-    private Estimate? Widened
+    private Estimate? WithUnknownRuns
     {
         get
         {
             if (!IsPartial || metric.IsWindowMetric || (IsMean && bound.IsRelative)) return Measured;
-            bool isCount = metric.CountsCases && bound.Than is null;
+            bool isCount = metric.CountsFailures && bound.Than is null;
             return Typical([.. check.Runs.Select(run =>
-                isCount && run.Found.Value is null ? new CensoredValue(0, CensoringKind.AtLeast) : run.Found.Range)]);
+                isCount && run.Observed.Value is null ? new CensoredValue(0, CensoringKind.AtLeast)
+                    : run.Observed.Range)]);
         }
     }
 
-    private SetSample? Own => Array.Find(Sets, set => set.Name == check.Set);
+    private SetSample? OwnSet => Array.Find(Sets, set => set.Name == check.Set);
 
-    private SetSample? Reference => Array.Find(Sets, set => set.Name == Than);
+    private SetSample? ReferenceSet => Array.Find(Sets, set => set.Name == ReferenceName);
 
-    private string? Than => bound.ReferenceOf(check.Set);
+    private string? ReferenceName => bound.ReferenceOf(check.Set);
 
     /// <summary>The sets that the estimate needs. Downtime allows for an outage as long as those of any set.</summary>
     private SetSample[] Sets => field ??= Grouped([.. variant.Runs
-        .Where(run => metric == WindowMetrics.Downtime || run.Key.Set == check.Set || run.Key.Set == Than)
-        .Select(bound.Limit.Judged)]);
+        .Where(run => metric == WindowMetrics.Downtime || run.Key.Set == check.Set || run.Key.Set == ReferenceName)
+        .Select(bound.Limit.WithJudgedValue)]);
 
     /// <summary>The change from the reference in one pair of runs.</summary>
     /// <param name="isSameRun">Whether both have one trace, so that censoring hides no difference.</param>
     public static BoundValue Change(SetLimit bound, BoundValue value, BoundValue reference, bool isSameRun)
     {
-        BoundValue change = ObservedChange(bound, Observed(value), Observed(reference), isSameRun);
+        BoundValue change =
+            ObservedChange(bound, WithoutEndlessRange(value), WithoutEndlessRange(reference), isSameRun);
         bool isEndless = value.Range == BoundValue.Endless && change.Value?.Censoring is CensoringKind.AtLeast;
         return isEndless ? change with { Range = BoundValue.Endless } : change;
 
-        static BoundValue Observed(BoundValue boundValue) =>
+        static BoundValue WithoutEndlessRange(BoundValue boundValue) =>
             boundValue.Range == BoundValue.Endless ? new(boundValue.Value, boundValue.Cause) : boundValue;
     }
 
@@ -108,57 +110,62 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
         if (ownValue.Value is not { } value || reference.Value is not { } other) return new BoundValue(null, cause);
         if (ownValue.IsPartial || reference.IsPartial) return new BoundValue(null, cause);
         if (isSameRun) (value, other, cause) = (value.Value, other.Value, null);
-        if (!bound.IsRelative) return new BoundValue(value.Less(other), cause);
+        if (!bound.IsRelative) return new BoundValue(value.Minus(other), cause);
 
         Criterion criterion = bound.Limit.Metric.Criterion;
-        (value, other) = (criterion.Compared(value), criterion.Compared(other));
-        CensoredValue change = value.Less(other);
+        (value, other) = (criterion.ComparedValue(value), criterion.ComparedValue(other));
+        CensoredValue change = value.Minus(other);
         if (other.Value == 0)
             return change == 0 ? new BoundValue(0) : new BoundValue(null, cause ?? UnknownCause.ZeroReference);
         // A ratio falls with its denominator only among positive values.
-        bool keepsSide = other.Censoring is CensoringKind.None || (value.Value >= 0 && other.Value > 0);
+        bool keepsCensoringSide = other.Censoring is CensoringKind.None || (value.Value >= 0 && other.Value > 0);
         return new BoundValue(
             new CensoredValue(change.Value / Math.Abs(other.Value),
-                keepsSide ? change.Censoring : CensoringKind.InPart), cause);
+                keepsCensoringSide ? change.Censoring : CensoringKind.InPart), cause);
     }
 
     private static SetSample[] Grouped(Measurement[] runs) => runs is [] ? [] : SetSample.Group(runs);
 
     /// <summary>Whether a run lacks only its own ratio, which a ratio of sums does not need.</summary>
-    private bool IsCovered(UnknownCause? cause) => IsMean && cause is UnknownCause.NoCase or UnknownCause.ZeroReference;
+    private bool IsHarmlessToMean(UnknownCause? cause) =>
+        IsMean && cause is UnknownCause.NoCase or UnknownCause.ZeroReference;
 
-    private double MedianOf(Func<CensoredValue, double> end) =>
-        Median.Compute([.. check.Runs.Select(run => end(run.Found.Range))], metric.Unit)!.Value;
+    private double MedianOf(Func<CensoredValue, double> endOf) =>
+        Median.Compute([.. check.Runs.Select(run => endOf(run.Observed.Range))], metric.Unit)!.Value;
 
     private Estimate? EstimateFromMeasuredRuns()
     {
         if (IsMean && bound.IsRelative) return RelativeMean();
-        if (metric.IsWindowMetric) return OfWindow();
-        Estimate? typical = Typical([.. check.Runs.Select(run => run.Found.Value).OfType<CensoredValue>()]);
-        return EndlessQuantiles.Marked(typical, check.Runs.Select(run => run.Run).OfType<Measurement>(), metric.Name);
+        if (metric.IsWindowMetric) return EstimateWindowMetric();
+        Estimate? typical = Typical([.. check.Runs.Select(run => run.Observed.Value).OfType<CensoredValue>()]);
+        return EndlessQuantiles.MarkIfEndless(typical, check.Runs.Select(run => run.Run).OfType<Measurement>(),
+            metric.Name);
     }
 
-    private Estimate? OfWindow()
+    private Estimate? EstimateWindowMetric()
     {
-        if (Own is null) return null;
-        if (bound.Than is null) return SetEstimate.Of(Own, metric).Estimate;
-        return Reference is null ? null : Differences.Of(Own, Reference, common: 0, metric, margin: null).Typical;
+        if (OwnSet is null) return null;
+        if (bound.Than is null) return SetEstimate.Of(OwnSet, metric).Estimate;
+        return ReferenceSet is null ? null
+            : Differences.Of(OwnSet, ReferenceSet, commonSeeds: 0, metric, margin: null).TypicalDifference;
     }
 
     /// <summary>The mean difference as a share of the reference's mean, as for a relative margin.</summary>
     private Estimate? RelativeMean()
     {
-        if (Own is null || Reference is null || Own.Pairs(Reference, metric.Name) is not [_, ..] pairs) return null;
+        if (OwnSet is null || ReferenceSet is null || OwnSet.Pairs(ReferenceSet, metric.Name) is not [_, ..] pairs)
+            return null;
         Estimate? change =
-            metric.IsWindowMetric ? OfWindow() : Typical([.. pairs.Select(pair => pair.This.Less(pair.Other))]);
-        double whole = pairs.Average(pair => pair.Other.Value);
-        if (change is null || whole == 0) return null;
+            metric.IsWindowMetric ? EstimateWindowMetric()
+                : Typical([.. pairs.Select(pair => pair.This.Minus(pair.Other))]);
+        double referenceMean = pairs.Average(pair => pair.Other.Value);
+        if (change is null || referenceMean == 0) return null;
         return change with
         {
-            Value = change.Value / whole,
-            Low = change.Low / whole,
-            High = change.High / whole,
-            Span = change.Span is var (min, max) ? (min / whole, max / whole) : null,
+            Value = change.Value / referenceMean,
+            Low = change.Low / referenceMean,
+            High = change.High / referenceMean,
+            PossibleMeans = change.PossibleMeans is var (min, max) ? (min / referenceMean, max / referenceMean) : null,
         };
     }
 
@@ -167,16 +174,16 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
     private Estimate? Typical(CensoredValue[] values)
     {
         if (isAbsolute) values = [.. values.Select(value => value.Magnitude)];
-        Estimate? usual = Differences.TypicalOf(metric, values);
-        if (!metric.CountsCases || usual is not { HasInterval: true }) return usual;
+        Estimate? plain = Differences.TypicalOf(metric, values);
+        if (!metric.CountsFailures || plain is not { HasInterval: true }) return plain;
         double max = values.Select(run => Math.Abs(run.Value)).Append(1).Max();
-        Estimate wide = CensoredMean.Compute([.. values.Select(run => run.Value)],
-            bound.Than is null || isAbsolute ? 0 : -max, max, usual.Unit)!;
-        return usual with
+        Estimate conservative = CensoredMean.Compute([.. values.Select(run => run.Value)],
+            bound.Than is null || isAbsolute ? 0 : -max, max, plain.Unit)!;
+        return plain with
         {
-            Low = double.IsFinite(usual.Low) ? wide.Low : usual.Low,
-            High = double.IsFinite(usual.High) ? wide.High : usual.High,
-            IsRange = true,
+            Low = double.IsFinite(plain.Low) ? conservative.Low : plain.Low,
+            High = double.IsFinite(plain.High) ? conservative.High : plain.High,
+            IsAsymmetric = true,
         };
     }
 }

@@ -25,30 +25,30 @@ internal readonly record struct CaseRisk(double Chunks, double Chance)
 /// worked on then are scaled to all blocks at risk, and to real time.</remarks>
 internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rule, OlderBackups? backups)
 {
-    private readonly ILookup<DivergenceCase?, ProcessStart> processes = ByCase(run);
+    private readonly ILookup<DivergenceCase?, ProcessStart> processesByCase = GroupProcessesByCase(run);
 
     /// <summary>A case's risk; null if it is unknown, or the node inherited a diverged state.</summary>
     public CaseRisk? Compute(WindowedCase windowed)
     {
-        DivergenceCase start = windowed.Case;
-        if (start.WasDiverged || start.Role is not (Role.Execution or Role.Verification)) return null;
+        DivergenceCase nodeCase = windowed.Case;
+        if (nodeCase.WasDiverged || nodeCase.Role is not (Role.Execution or Role.Verification)) return null;
         // A compressed run simulates the blocks around the upgrade height in real time, so a verifier's chunks stand
         // for no fixed number of real ones.
-        if (start is { Role: Role.Verification, Exposure: not null } && plan?.Upgrade?.RealTime is not null)
+        if (nodeCase is { Role: Role.Verification, Exposure: not null } && plan?.Upgrade?.RealTime is not null)
             return null;
-        if (start.Exposure is null) return IsUnknown(windowed) ? null : new CaseRisk(Chunks: 0, Chance: 0);
+        if (nodeCase.Exposure is null) return IsUnknown(windowed) ? null : new CaseRisk(Chunks: 0, Chance: 0);
 
-        ProcessStart[] starts = [.. processes[start]];
-        if (starts is []) return null;
-        long processed = starts.Sum(process => process.ExposedBlocks);
-        double scale = (double)BlocksAtRisk(windowed, processed) / processed;
+        ProcessStart[] caseProcesses = [.. processesByCase[nodeCase]];
+        if (caseProcesses is []) return null;
+        long exposedBlocks = caseProcesses.Sum(process => process.ExposedBlocks);
+        double scale = (double)BlocksAtRisk(windowed, exposedBlocks) / exposedBlocks;
         if (scale == 0) return new CaseRisk(Chunks: 0, Chance: 0);
-        double chunks = starts.Sum(process => process.ExposedChunks) * (run.Clock?.Factor ?? 1);
-        double logOfNone = starts.Sum(process => Sensitivity.LogOfNone(process.ManifestChance));
-        return new CaseRisk(Math.Round(scale * chunks), Sensitivity.OfAny(scale * logOfNone));
+        double chunks = caseProcesses.Sum(process => process.ExposedChunks) * (run.Clock?.Factor ?? 1);
+        double logOfNone = caseProcesses.Sum(process => Sensitivity.LogOfNone(process.DivergenceChance));
+        return new CaseRisk(Math.Round(scale * chunks), Sensitivity.ChanceOfAny(scale * logOfNone));
     }
 
-    private static ILookup<DivergenceCase?, ProcessStart> ByCase(Measurement run)
+    private static ILookup<DivergenceCase?, ProcessStart> GroupProcessesByCase(Measurement run)
     {
         var exposed = run.Divergence!.Cases.Where(nodeCase => nodeCase.Exposure is not null)
             .ToLookup(nodeCase => nodeCase.Node);
@@ -57,13 +57,14 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
     }
 
     private static bool InheritsDivergence(ProcessStart process) =>
-        process.ManifestAtSeconds <= process.StartedAtSeconds;
+        process.DivergedAtSeconds <= process.StartedAtSeconds;
 
     /// <summary>The case whose exposure a process began or continued, or else the next one.</summary>
-    private static DivergenceCase? CaseOf(double started, IEnumerable<DivergenceCase> exposed) =>
+    private static DivergenceCase? CaseOf(double startedAtSeconds, IEnumerable<DivergenceCase> exposed) =>
         exposed.LastOrDefault(nodeCase =>
-            nodeCase.BeganAt.TotalSeconds <= started && !(nodeCase.Exposure!.Value.Until?.TotalSeconds <= started))
-        ?? exposed.FirstOrDefault(nodeCase => nodeCase.BeganAt.TotalSeconds > started);
+            nodeCase.BeganAt.TotalSeconds <= startedAtSeconds
+                && !(nodeCase.Exposure!.Value.Until?.TotalSeconds <= startedAtSeconds))
+        ?? exposed.FirstOrDefault(nodeCase => nodeCase.BeganAt.TotalSeconds > startedAtSeconds);
 
     /// <summary>Whether the risk of a case without exposure is unknown rather than 0.</summary>
     private bool IsUnknown(WindowedCase windowed)
@@ -78,11 +79,13 @@ internal sealed class CaseRisks(Measurement run, RunSpec? plan, ExposureRule rul
     /// <summary>The blocks at which a case could diverge. A node that diverges exits before the last old block. Those
     /// that it skips still count, or the risk would depend on the outcome. Blocks that it had executed with the same
     /// image before do not.</summary>
-    private long BlocksAtRisk(WindowedCase windowed, long processed)
+    private long BlocksAtRisk(WindowedCase windowed, long exposedBlocks)
     {
-        if (!rule.Replays(windowed.Case) || RiskSample.BlocksBehind(windowed.Case, run) is not { } behind)
-            return processed;
+        if (!rule.ReplaysOldBlocks(windowed.Case)
+            || RiskSample.BlocksBehind(windowed.Case, run) is not { } blocksBehind)
+            return exposedBlocks;
         bool isCutShort = windowed.Case.Divergence is not null || windowed.Case.Exposure is { Until: null };
-        return (isCutShort ? behind : long.Min(behind, processed)) + (backups?.CountMissingBlocks(windowed.Case) ?? 0);
+        return (isCutShort ? blocksBehind : long.Min(blocksBehind, exposedBlocks))
+            + (backups?.CountMissingBlocks(windowed.Case) ?? 0);
     }
 }

@@ -12,8 +12,8 @@ internal static class ClusterViews
     {
         if (run.Halted is not null || run.Periods is not { } periods) return false;
         // Without a lasting fault, a temporary disturbance may explain all lost views.
-        if (periods.HasDuring && !HasLastingFault(spec, periods.End)) return false;
-        return LostShare(run, spec) > ScheduleSettling.LostShare;
+        if (periods.HasTemporaryDisturbance && !HasLastingFault(spec, periods.End)) return false;
+        return LostShare(run, spec) > ScheduleSettling.MaxLostViewShare;
     }
 
     /// <summary>The lost views of all clusters, as a share of one cluster's views, so that healthy clusters do not hide
@@ -33,8 +33,8 @@ internal static class ClusterViews
     {
         return spec.LinkFaults.Any(fault => fault.During.LastsUntil(end))
             || spec.NodeFaults.Any(fault =>
-                fault.During.LastsUntil(end) && fault.Nodes.Members.ToArray().Any(Collects));
+                fault.During.LastsUntil(end) && fault.Nodes.Members.ToArray().Any(IsCollectionNode));
 
-        bool Collects(int node) => spec.Nodes[node].Role is Role.Collection;
+        bool IsCollectionNode(int node) => spec.Nodes[node].Role is Role.Collection;
     }
 }

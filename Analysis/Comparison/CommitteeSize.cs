@@ -10,5 +10,5 @@ internal sealed record CommitteeSize(string Set, int ConsensusNodes, string Sett
     internal NetworkSize Nodes { get => field with { Consensus = ConsensusNodes }; init; }
 
     /// <summary>The role whose count orders the sets. Other counts are among the <see cref="Settings"/>.</summary>
-    internal Role Varied { get; init; } = Role.Consensus;
+    internal Role VariedRole { get; init; } = Role.Consensus;
 }

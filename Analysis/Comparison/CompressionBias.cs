@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Comparison;
 internal static class CompressionBias
 {
     /// <summary>The latencies and losses, which may be too high or too low.</summary>
-    private static readonly MetricDefinition[] OfAnyRun =
+    private static readonly MetricDefinition[] AlwaysUnmeasured =
     [
         .. PeriodMetrics.Latencies, ArrivalObserver.LongWaits, FinalityTimes.FirstMean, FinalityLag.P50, ViewTimes.P50,
         ViewTimes.P99, PipelineMetrics.SealingLag, PipelineMetrics.Throughput, FateObserver.CatchUpTime,
@@ -23,13 +23,14 @@ internal static class CompressionBias
     /// <summary>The sizes of stalls, which real waits for operators would add to.</summary>
     private static readonly MetricDefinition[] StallSizes =
     [
-        FinalizedChain.LongestGap, FinalityLag.Max, PipelineMetrics.SealingLagMax, CollectionWatch.Longest,
-        ExecutionPauses.Pause, DivergenceMetrics.FinalityLost, DivergenceMetrics.ExecutionLost,
-        DivergenceMetrics.SealingLost, DivergenceMetrics.FinalityNormalAfter, DivergenceMetrics.ExecutionNormalAfter,
-        DivergenceMetrics.SealingNormalAfter, DivergenceMetrics.NormalAfter, WindowMetrics.Downtime,
+        FinalizedChain.LongestGap, FinalityLag.Max, PipelineMetrics.SealingLagMax, CollectionWatch.LongestOutage,
+        ExecutionPauses.Pause, DivergenceMetrics.FinalityDowntime, DivergenceMetrics.ExecutionDowntime,
+        DivergenceMetrics.SealingDowntime, DivergenceMetrics.FinalityRecoveryTime,
+        DivergenceMetrics.ExecutionRecoveryTime,
+        DivergenceMetrics.SealingRecoveryTime, DivergenceMetrics.NetworkRecoveryTime, WindowMetrics.Downtime,
     ];
 
-    private static readonly ConcurrentDictionary<(bool, bool, bool), BiasedMetrics> Known = [];
+    private static readonly ConcurrentDictionary<(bool, bool, bool), BiasedMetrics> Cache = [];
 
     /// <summary>The metrics that a compression biases.</summary>
     /// <param name="operators">The run's operators; null if they are unknown.</param>
@@ -39,54 +40,54 @@ internal static class CompressionBias
         // Unknown operators are assumed to. Restarts without a mean uptime happen only once.
         bool restartsAtRandom =
             operators is not { Restores: null, Crashes: [], Restarts: null or { MeanUptime: null } };
-        return Known.GetOrAdd(
+        return Cache.GetOrAdd(
             (compression.KeepsBiasedValues, compression.ShortensWaits || awaitedLoading, restartsAtRandom), Find);
     }
 
     /// <summary>Removes what a run does not measure. Its halts, stalls and other symptoms stay.</summary>
     /// <param name="compression">Null if the run was not compressed.</param>
     /// <param name="operators">The run's operators; null if they are unknown.</param>
-    public static Measurement Remove(Measurement run, TimeCompression? compression, OperatorSpec? operators)
+    public static Measurement RemoveUnmeasured(Measurement run, TimeCompression? compression, OperatorSpec? operators)
     {
         if (compression is null) return run;
         BiasedMetrics biased =
-            Find(compression, operators, run.Health?.Waits.Any(wait => wait.Kind is WaitKind.Loading) is true);
-        run = run with { Biased = biased, Values = Measured(run.Values) };
+            Find(compression, operators, run.Health?.OperatorWaits.Any(wait => wait.Kind is WaitKind.Loading) is true);
+        run = run with { Biased = biased, Values = WithoutUnmeasured(run.Values) };
         if (compression.KeepsBiasedValues) return run;
         return run with
         {
-            Periods = run.Periods is { } periods ? periods with { Values = Measured(periods.Values) } : null,
+            Periods = run.Periods is { } periods ? periods with { Values = WithoutUnmeasured(periods.Values) } : null,
             Health = run.Health is { } health ? WithoutLosses(health) : null,
             Change = run.Change is { } change ? WithoutTransition(change) : null,
             Budget = null,
             LatencyQuantiles = [],
         };
 
-        MetricValue[] Measured(IEnumerable<MetricValue> values) =>
+        MetricValue[] WithoutUnmeasured(IEnumerable<MetricValue> values) =>
             [.. values.Where(value => !biased.Unmeasured.Contains(value.Name))];
     }
 
     /// <summary>Whether compression hides a run's latencies, and its refused and lost transactions.</summary>
     public static bool HidesTransactions(Measurement run) => run.Biased.Unmeasured.Contains(LossMetrics.Lost.Name);
 
-    private static BiasedMetrics Find((bool KeepsValues, bool ShortensWaits, bool RestartsAtRandom) run)
+    private static BiasedMetrics Find((bool KeepsValues, bool ShortensWaits, bool RestartsAtRandom) settings)
     {
-        MetricDefinition[] pause = run.ShortensWaits ? [WindowMetrics.Paused] : [];
-        if (run.KeepsValues) return new BiasedMetrics(NamesOf(pause), NamesOf([]));
+        MetricDefinition[] pause = settings.ShortensWaits ? [WindowMetrics.ExecutionPause] : [];
+        if (settings.KeepsValues) return new BiasedMetrics(NamesOf(pause), NamesOf([]));
 
         // Before and after an upgrade, operators do nothing that compression could shorten.
         IEnumerable<MetricDefinition> quantilesByPeriod = PeriodMetrics.Quantiles
-            .Where(quantile => run.RestartsAtRandom || quantile.Period is not (Period.Before or Period.After))
+            .Where(quantile => settings.RestartsAtRandom || quantile.Period is not (Period.Before or Period.After))
             .Select(quantile => quantile.Metric);
         IEnumerable<MetricDefinition> sharesByPeriod = PeriodMetrics.Shares.SelectMany(
-            _ => PeriodMetrics.OfBounds, (share, period) => PeriodMetrics.In(share.Name, period));
-        MetricDefinition[] recovery = run.ShortensWaits ? [PeriodMetrics.RecoveryLength] : [];
+            _ => PeriodMetrics.PeriodsForBounds, (share, period) => PeriodMetrics.In(share.Name, period));
+        MetricDefinition[] recovery = settings.ShortensWaits ? [PeriodMetrics.RecoveryLength] : [];
         // A compressed run has fewer scripts and shorter epochs than the real time.
-        MetricDefinition[] counts = [DivergenceMetrics.ScriptsRefused, EpochMetrics.FallbackTime];
+        MetricDefinition[] understatedCounts = [DivergenceMetrics.ScriptsRefused, EpochMetrics.FallbackTime];
         return new BiasedMetrics(
-            Unmeasured: NamesOf([.. OfAnyRun, .. quantilesByPeriod, .. sharesByPeriod, .. pause, .. recovery]),
-            Understated: NamesOf(run.ShortensWaits ? StallSizes : []))
-        { UnderstatedUnlessZero = NamesOf(counts) };
+            Unmeasured: NamesOf([.. AlwaysUnmeasured, .. quantilesByPeriod, .. sharesByPeriod, .. pause, .. recovery]),
+            Understated: NamesOf(settings.ShortensWaits ? StallSizes : []))
+        { UnderstatedUnlessZero = NamesOf(understatedCounts) };
     }
 
     private static HashSet<string> NamesOf(MetricDefinition[] metrics) => [.. metrics.Select(metric => metric.Name)];
@@ -96,9 +97,9 @@ internal static class CompressionBias
         UnsealedShare = null,
         LateShare = null,
         Fates = null,
-        WorstLoss = null,
-        WorstScripts = null,
-        Drops = null,
+        WorstTransactionLoss = null,
+        WorstScriptLoss = null,
+        PoolDrops = null,
     };
 
     private static LatencyAroundChange WithoutTransition(LatencyAroundChange change) => change with

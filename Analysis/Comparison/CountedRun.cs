@@ -22,7 +22,7 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
 
     /// <summary>The role of each node that was still to return at the end of the run, and could have diverged. Empty
     /// after a halt, which censors all nodes.</summary>
-    public IReadOnlyList<Role> Unobserved { get; private init; } = [];
+    public IReadOnlyList<Role> UnobservedRoles { get; private init; } = [];
 
     /// <summary>The run's restores, if their backups are older than its chain and could make a node diverge; otherwise
     /// null.</summary>
@@ -30,19 +30,19 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
 
     /// <summary>The cases of the risk per exposed start. An unfinished start that may yet be exposed is a censored one.
     /// </summary>
-    public IReadOnlyList<WindowedCase> Exposed { get; private init; } = [];
+    public IReadOnlyList<WindowedCase> ExposedCases { get; private init; } = [];
 
     /// <summary>Whether execution nodes applied rules that the network had left behind.</summary>
     public bool HasOutdatedNodes { get; private init; }
 
     /// <summary>The exposed starts of execution nodes, without those that are only possibly exposed.</summary>
     public int ExposedStarts =>
-        Exposed.Count(windowed => windowed.IsCounted && Rule.Exposes(windowed.Case) && !windowed.IsPending);
+        ExposedCases.Count(windowed => windowed.IsCounted && Rule.Exposes(windowed.Case) && !windowed.IsPending);
 
     /// <param name="plan">Null if it is unknown.</param>
     public static CountedRun Of(Measurement run, RunSpec? plan, DivergenceWindow window)
     {
-        window = window.For(plan);
+        window = window.ForRun(plan);
         RunHalt? halt = RunHalt.Of(run, window);
         bool isCutShort = halt is { CutsWindowShort: true };
         UnobservedNode[] unobserved = plan is null || isCutShort
@@ -51,9 +51,9 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         ExposureRule rule = plan is null ? ExposureRule.Unknown : ExposureRule.Of(plan);
         var backups = OlderBackups.Of(run, plan);
         CaseRisks risks = new(run, plan, rule, backups);
-        IEnumerable<WindowedCase> observed = WindowedCase.Classify(run, window, plan, unobserved);
-        if (backups is not null) observed = observed.Select(OlderBackups.Censor);
-        WindowedCase[] cases = [.. observed.Select(windowed => windowed with
+        IEnumerable<WindowedCase> classified = WindowedCase.Classify(run, window, plan, unobserved);
+        if (backups is not null) classified = classified.Select(OlderBackups.Censor);
+        WindowedCase[] cases = [.. classified.Select(windowed => windowed with
         {
             Risk = risks.Compute(windowed),
             Cause = DivergenceReasons.Identify((windowed.Simulated ?? windowed).Case, run, plan?.Upgrade),
@@ -63,21 +63,22 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         {
             Clock = RunClock.Of(run),
             Rule = rule,
-            Exposed = [.. cases.Where(IsExposed).Where(windowed => !rule.EndsByItself || !IsRepeat(windowed.Case))],
+            ExposedCases =
+                [.. cases.Where(IsExposed).Where(windowed => !rule.EndsByItself || !IsRepeat(windowed.Case))],
             HasOutdatedNodes = cases.Any(windowed => rule.IsOutdated(windowed.Case)),
-            Unobserved = [.. unobserved.Select(node => node.Spec.Role)],
+            UnobservedRoles = [.. unobserved.Select(node => node.Spec.Role)],
             Backups = backups,
         };
 
         bool IsExposed(WindowedCase windowed) =>
             rule.Exposes(windowed.Case) || (windowed.IsUnfinished && rule.MayExpose(windowed.Case));
 
-        bool IsRepeat(DivergenceCase start) => TriedAbove(start, run) <= start.StateHeight;
+        bool IsRepeat(DivergenceCase start) => AlreadyExecutedAbove(start, run) <= start.StateHeight;
     }
 
     /// <summary>The height above which a node had executed all old blocks with the same image before a start; null if
     /// it had not. To execute them again adds no risk, as the result is the same.</summary>
-    public static ulong? TriedAbove(DivergenceCase start, Measurement run) => run.Divergence!.Cases
+    public static ulong? AlreadyExecutedAbove(DivergenceCase start, Measurement run) => run.Divergence!.Cases
         .Where(earlier => (earlier.Node, earlier.Image) == (start.Node, start.Image))
         .Where(earlier => earlier.Exposure?.Until < start.BeganAt)
         .Min(earlier => earlier.StateHeight);
@@ -85,24 +86,26 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     /// <summary>How many more nodes of a role might have diverged.</summary>
     public int UnobservedOf(Role role)
     {
-        int stillToReturn = Unobserved.Count(candidate => candidate == role);
-        int atRiskFromBackups = Backups is null ? 0 : Backups.Nodes.Count(node => node == role) - DivergedNodes(role);
+        int stillToReturn = UnobservedRoles.Count(candidate => candidate == role);
+        int atRiskFromBackups =
+            Backups is null ? 0 : Backups.RolesAtRisk.Count(node => node == role) - DivergedNodes(role);
         return int.Max(stillToReturn, atRiskFromBackups);
     }
 
     public IEnumerable<WindowedCase> CasesOf(RatePerCase rate) =>
-        rate.CountsOnlyExposed ? Exposed : Cases.Where(windowed => rate.Counts(windowed.Case));
+        rate.CountsOnlyExposed ? ExposedCases : Cases.Where(windowed => rate.Includes(windowed.Case));
 
     /// <summary>How many of a role's nodes have a property, and how many more might if the run had lasted.</summary>
-    public RateCount OfNodes(Role role, int nodes, Func<WindowedCase, bool> isSo)
+    public RateCount CountNodes(Role role, int nodes, Func<WindowedCase, bool> hasEvent)
     {
-        int events = Cases.Where(windowed => windowed.Case.Role == role && isSo(windowed))
+        int events = Cases.Where(windowed => windowed.Case.Role == role && hasEvent(windowed))
             .DistinctBy(windowed => windowed.Case.Node).Count();
         return new RateCount(events, nodes, int.Min(nodes - events, IsCutShort ? nodes : UnobservedOf(role)));
     }
 
     /// <summary>Whether any node diverged, as a count.</summary>
-    public RateCount Divergence => OfRun(HasDiverged, IsCutShort || Unobserved.Count > 0 || Backups is not null);
+    public RateCount DivergenceCount =>
+        CountAsOneCase(HasDiverged, IsCutShort || UnobservedRoles.Count > 0 || Backups is not null);
 
     public RateCount Count(RatePerCase rate)
     {
@@ -117,8 +120,8 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     {
         if (RateMetrics.Find(metric.Name) is { } rate) return Count(rate);
         if (RateMetrics.RoleOfShare(metric.Name) is { } role)
-            return OfNodes(role, plan.Nodes.Count(node => node.Role == role), windowed => windowed.DivergedInWindow);
-        return metric == RateMetrics.DivergedRun ? Divergence : OfRun(IsInFallback, IsCutShort);
+            return CountNodes(role, plan.Nodes.Count(node => node.Role == role), windowed => windowed.DivergedInWindow);
+        return metric == RateMetrics.DivergedRun ? DivergenceCount : CountAsOneCase(IsInFallback, IsCutShort);
     }
 
     public int DivergedNodes(Role role) => FirstDivergences(role).Count();
@@ -128,6 +131,6 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
         Cases.Where(windowed => windowed.DivergedInWindow && windowed.Case.Role == role)
             .OrderBy(windowed => windowed.Case.Divergence!.At).DistinctBy(windowed => windowed.Case.Node);
 
-    private static RateCount OfRun(bool isSo, bool isOpen) =>
-        new(Events: isSo ? 1 : 0, Total: 1, Censored: isOpen && !isSo ? 1 : 0);
+    private static RateCount CountAsOneCase(bool hasEvent, bool isCensored) =>
+        new(Events: hasEvent ? 1 : 0, Total: 1, Censored: isCensored && !hasEvent ? 1 : 0);
 }

@@ -28,6 +28,6 @@ internal static class CrashLoops
 
         // In epoch fallback mode, the epoch that a new node joins never begins.
         bool IsExplained(CrashCause cause) => cause is CrashCause.DivergedState
-            || (cause is CrashCause.NotInSnapshot && run.Health?.Fallback is not null);
+            || (cause is CrashCause.NotInSnapshot && run.Health?.FallbackSeconds is not null);
     }
 }

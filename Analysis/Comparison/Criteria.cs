@@ -11,7 +11,7 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
 {
     public static readonly Criteria Default = new([], new Dictionary<string, Margin>());
 
-    private static readonly ListIndex<CommitteeSize, string> BySet = new(size => size.Set);
+    private static readonly ListIndex<CommitteeSize, string> CommitteesBySet = new(size => size.Set);
 
     /// <summary>The node counts of each set; empty unless they differ.</summary>
     public IReadOnlyList<CommitteeSize> Committees { get; init; } = [];
@@ -23,40 +23,41 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
 
     /// <summary>Whether the scenario spells out an upgrade's steps itself. An upgrade study, in contrast, plans runs
     /// that are long enough for them.</summary>
-    internal bool IsScripted { get; init; }
+    internal bool HasScriptedUpgrade { get; init; }
 
     /// <summary>A key of each set's inputs other than its environment and node counts; null if no set varies
     /// those.</summary>
-    internal IReadOnlyDictionary<string, string>? Choices { get; init; }
+    internal IReadOnlyDictionary<string, string>? ChoicesBySet { get; init; }
 
     /// <summary>The primary metrics as the scenario writes them, with any suffix <c>:run</c>, which asks for the whole
     /// run.</summary>
-    internal IReadOnlyList<string> Written { get; init; } = [];
+    internal IReadOnlyList<string> PrimaryAsWritten { get; init; } = [];
 
     /// <summary>Further metrics that bounds or the command line name.</summary>
-    internal IReadOnlyList<string> Named { get; init; } = [];
+    internal IReadOnlyList<string> OtherNamedMetrics { get; init; } = [];
 
     internal bool IsPrimary(string metric) => Decides.Contains(metric);
 
     /// <summary>Whether a metric is a primary latency, by whose periods disturbed runs are ranked. It is not if the
     /// scenario asks only for its whole run.</summary>
     internal bool RanksByPeriod(string metric) => PeriodMetrics.IsLatency(metric) && IsPrimary(metric)
-        && (Written.Contains(metric) || !AsksForWholeRun(metric));
+        && (PrimaryAsWritten.Contains(metric) || !AsksForWholeRun(metric));
 
-    internal bool AsksForWholeRun(string metric) => Written.Contains(metric + PeriodMetrics.WholeRun);
+    internal bool AsksForWholeRun(string metric) => PrimaryAsWritten.Contains(metric + PeriodMetrics.WholeRunSuffix);
 
     /// <summary>Whether two sets have the same nodes, and so the same leaders and assignments.</summary>
     internal bool ArePaired(string set, string other) => SizeOf(set) == SizeOf(other);
 
     /// <summary>Whether two sets differ only in their environment and their node counts.</summary>
     internal bool DifferOnlyInEnvironment(string set, string other) =>
-        Choices?.GetValueOrDefault(set) is { } own && own == Choices.GetValueOrDefault(other);
+        ChoicesBySet?.GetValueOrDefault(set) is { } choices && choices == ChoicesBySet.GetValueOrDefault(other);
 
     private NetworkSize? SizeOf(string set) =>
-        Committees.Count == 0 ? null : BySet.Find(Committees, set).FirstOrDefault()?.Nodes;
+        Committees.Count == 0 ? null : CommitteesBySet.Find(Committees, set).FirstOrDefault()?.Nodes;
 
     /// <summary>A copy of the criteria with median finality latency as the primary metric, if none is named.</summary>
-    public Criteria Deciding => Decides.Count > 0 ? this : this with { Decides = [ArrivalObserver.FinalP50.Name] };
+    public Criteria WithDefaultPrimary =>
+        Decides.Count > 0 ? this : this with { Decides = [ArrivalObserver.FinalP50.Name] };
 
     /// <summary>A metric's criterion, with the scenario's margin if it sets one. A latency's margin also holds
     /// for its periods.</summary>
@@ -64,7 +65,8 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
     {
         bool isOverridden = Margins.TryGetValue(metric.Name, out Margin margin)
             || (PeriodMetrics.Find(metric.Name) is { } part && Margins.TryGetValue(part.Latency.Name, out margin));
-        return isOverridden ? metric.Criterion with { Margin = margin, Why = "set by the scenario" } : metric.Criterion;
+        return isOverridden ? metric.Criterion with { Margin = margin, MarginReason = "set by the scenario" }
+            : metric.Criterion;
     }
 
     /// <summary>A metric's equivalence margin in its unit; null for none.</summary>
@@ -73,7 +75,7 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
 
     /// <summary>The estimate that a relative margin refers to: the first set's. For a metric by period it is that of
     /// the first set with the period, as the others still need a margin between them.</summary>
-    private static Estimate? BaselineOf(MetricComparison metric) => RunPeriods.Has(metric.Metric.Name)
+    private static Estimate? BaselineOf(MetricComparison metric) => RunPeriods.IsMetricByPeriod(metric.Metric.Name)
         ? metric.Sets.Select(set => set.Estimate).FirstOrDefault(estimate => estimate is not null)
         : metric.Sets[0].Estimate;
 }

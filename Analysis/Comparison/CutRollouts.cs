@@ -11,16 +11,18 @@ namespace FlowSim.Analysis.Comparison;
 internal static class CutRollouts
 {
     /// <summary>The counts of a state at the end of a run, which further restarts can lower.</summary>
-    private static readonly MetricDefinition[] OfFinalState =
-        [DivergenceMetrics.NotBack, DivergenceMetrics.OutdatedNodes, DivergenceMetrics.Undetected, WindowMetrics.Stuck];
+    private static readonly MetricDefinition[] FinalStateCounts =
+        [DivergenceMetrics.UnrecoveredExecutors, DivergenceMetrics.OutdatedNodes, DivergenceMetrics.UndetectedStarts,
+            WindowMetrics.StuckNodes];
 
     /// <summary>Whether the end of any run, and not a halt, left a set's rollout unfinished.</summary>
-    public static bool AreIn(SetSample set, Criteria criteria) => criteria.IsScripted && set.Runs.Any(IsCut);
+    public static bool HasCutRollout(SetSample set, Criteria criteria) =>
+        criteria.HasScriptedUpgrade && set.Runs.Any(IsCut);
 
     /// <summary>Whether a stuck node ended a set's rollout in any run. Such a set was spared the other restarts.
     /// </summary>
-    public static bool AreStuckIn(SetSample set, Criteria criteria) =>
-        criteria.IsScripted && set.Runs.Any(run => run.HeldRollouts.Any(rollout => rollout.IsOver));
+    public static bool HasStuckRollout(SetSample set, Criteria criteria) =>
+        criteria.HasScriptedUpgrade && set.Runs.Any(run => run.HeldRollouts.Any(rollout => rollout.IsPermanent));
 
     /// <summary>Whether a run ended before a step of a rollout, or before a node was back from one.</summary>
     /// <remarks>A node that is offline for another reason does not count. Nor does one whose image refuses to start, as
@@ -31,7 +33,7 @@ internal static class CutRollouts
         if (run.Periods!.Disturbances.Any(disturbance => disturbance.Kind is DisturbanceKind.Rollout
             && IsUnfinished(disturbance))) return true;
         return !(run["refused-starts"] > 0)
-            && run.Starts.GroupBy(start => start.Node).Any(node => WasStoppedByRollout(node.Last(), plan));
+            && run.Starts.GroupBy(start => start.Node).Any(nodeStarts => WasStoppedByRollout(nodeStarts.Last(), plan));
     }
 
     /// <summary>Whether the restarts that a run or its reference still lacks could break a bound.</summary>
@@ -39,7 +41,7 @@ internal static class CutRollouts
     {
         bool isOwnCut = run?.EndsBeforeRollout is true, isReferenceCut = reference?.EndsBeforeRollout is true;
         (MetricDefinition metric, double? min, double? max) = bound.Limit;
-        if (!(isOwnCut || isReferenceCut) || IsBefore(metric)) return false;
+        if (!(isOwnCut || isReferenceCut) || IsOfPeriodBefore(metric)) return false;
         if (!OnlyGrows(metric)) return true;
         // Further restarts can only raise the run's own value, which may break a maximum, or the reference's, which
         // lowers the change and may break a minimum.
@@ -47,11 +49,12 @@ internal static class CutRollouts
     }
 
     /// <summary>Withholds a verdict that the remaining restarts could reverse.</summary>
-    public static VerdictKind Reserved(VerdictKind verdict, MetricDefinition metric, bool isSetCut, bool isReferenceCut)
+    public static VerdictKind WithholdIfFavoursCut(VerdictKind verdict, MetricDefinition metric, bool isSetCut,
+        bool isReferenceCut)
     {
         bool favoursCut = (verdict is VerdictKind.Better && isSetCut)
             || (verdict is VerdictKind.Worse && isReferenceCut);
-        return favoursCut && !IsBefore(metric) ? VerdictKind.Incomplete : verdict;
+        return favoursCut && !IsOfPeriodBefore(metric) ? VerdictKind.Incomplete : verdict;
     }
 
     private static bool WasStoppedByRollout(ProcessStart process, RunSpec plan) => process.EndedBy is StopCause.Plan
@@ -59,13 +62,14 @@ internal static class CutRollouts
             && plan.Upgrade.Images[rollout.Image].Name != process.Image
             && rollout.Nodes.Members.ToArray().Any(node => plan.Nodes[node].Name == process.Node));
 
-    private static bool IsBefore(MetricDefinition metric) => PeriodMetrics.Find(metric.Name)?.Period is Period.Before;
+    private static bool IsOfPeriodBefore(MetricDefinition metric) =>
+        PeriodMetrics.Find(metric.Name)?.Period is Period.Before;
 
     /// <summary>Whether a metric is a count, a total or a maximum, rather than a typical value or a ratio.</summary>
     private static bool OnlyGrows(MetricDefinition metric)
     {
-        if (OfFinalState.Contains(metric) || RateMetrics.Find(metric.Name) is not null) return false;
-        if (metric.IsWindowMetric || metric.CountsCases || ReferenceEquals(metric.Criterion, Criterion.HowOften))
+        if (FinalStateCounts.Contains(metric) || RateMetrics.Find(metric.Name) is not null) return false;
+        if (metric.IsWindowMetric || metric.CountsFailures || ReferenceEquals(metric.Criterion, Criterion.HowOften))
             return true;
         return metric.Criterion.Preferred is PreferredDirection.Lower
             && (metric.IsExtreme || metric is { IsTrouble: true, Unit: "s" });

@@ -20,12 +20,14 @@ internal static class DivergenceCaps
     /// may stay correct.</summary>
     internal static readonly IReadOnlyList<MetricDefinition> Metrics =
     [
-        DivergenceMetrics.DivergedNodes, DivergenceMetrics.Manifest, DivergenceMetrics.Undetected,
-        DivergenceMetrics.ScriptsWrong, DivergenceMetrics.HistoryWrong, DivergenceMetrics.HistoryWrongTold,
-        DivergenceMetrics.HistoryUnseen, PipelineMetrics.DivergedExecutors, PipelineMetrics.ChunkFaults,
-        PipelineMetrics.ExecutionForks, EpochMetrics.StateMismatches, WindowMetrics.Diverged, WindowMetrics.Verifiers,
-        ExposureMetrics.Diverged, .. RateMetrics.All.Except([RateMetrics.FallbackRun]),
-        .. DivergenceMetrics.Classes.SelectMany(metrics => (MetricDefinition[])[metrics.Manifest, metrics.Undetected]),
+        DivergenceMetrics.DivergedNodes, DivergenceMetrics.DivergedStarts, DivergenceMetrics.UndetectedStarts,
+        DivergenceMetrics.ScriptsWrong, DivergenceMetrics.HistoryWrong, DivergenceMetrics.HistoryWrongWithLookup,
+        DivergenceMetrics.HistoryWrongUndetectably, PipelineMetrics.DivergedExecutors, PipelineMetrics.ChunkFaults,
+        PipelineMetrics.ExecutionForks, EpochMetrics.StateMismatches, WindowMetrics.DivergedExecutionShare,
+        WindowMetrics.DivergedVerificationShare,
+        ExposureMetrics.DivergedPerUpgrade, .. RateMetrics.All.Except([RateMetrics.FallbackRun]),
+        .. DivergenceMetrics.MetricsByStartClass
+            .SelectMany(metrics => (MetricDefinition[])[metrics.DivergedStarts, metrics.UndetectedStarts]),
         .. Outcomes.Select(MetricCatalogue.Named),
     ];
 

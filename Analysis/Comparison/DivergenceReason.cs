@@ -41,7 +41,7 @@ internal static class DivergenceReasons
         if (upgrade is null || ProcessAt(run, nodeCase.Node, divergence.At) is not { } process) return null;
         if (process.Class is RejoinClass.ClonedDiverged) return DivergenceReason.CopiedState;
 
-        bool hasBug = Named(upgrade, process.Image).Bugs.Any(bug => bug.Conditions is null);
+        bool hasBug = ImageNamed(upgrade, process.Image).Bugs.Any(bug => bug.Conditions is null);
         if (!ChangesResults(upgrade)) return hasBug ? DivergenceReason.Bug : null;
 
         // If a node has a bug and may have had the wrong rules, either can have changed its result.
@@ -49,22 +49,22 @@ internal static class DivergenceReasons
 
         IReadOnlyList<RuleChange> changes = run.Upgrade!.Changes;
         // The images whose rules had applied by the diverged block, oldest first. The last one's rules apply to it.
-        string[] inForce = [upgrade.Images[0].Name,
+        string[] imagesInForce = [upgrade.Images[0].Name,
             .. changes.Where(change => change.Height <= divergence.Height).Select(change => change.Image)];
 
         // The node had the right rules, so only a bug remains. Under a protocol version, a newer image has them too.
-        if (process.Image == inForce[^1] || !process.IsExposed) return hasBug ? DivergenceReason.Bug : null;
+        if (process.Image == imagesInForce[^1] || !process.IsExposed) return hasBug ? DivergenceReason.Bug : null;
         if (hasBug) return null;
-        if (inForce.Contains(process.Image)) return DivergenceReason.OldImageNewRules;
+        if (imagesInForce.Contains(process.Image)) return DivergenceReason.OldImageNewRules;
         if (changes.Any(change => change.Image == process.Image)) return DivergenceReason.NewImageOldRules;
-        return ByVersion(Named(upgrade, process.Image), Named(upgrade, inForce[^1]));
+        return ByVersion(ImageNamed(upgrade, process.Image), ImageNamed(upgrade, imagesInForce[^1]));
     }
 
     /// <summary>The cause for an image whose rules never applied; null if its version does not order it.</summary>
-    private static DivergenceReason? ByVersion(Image image, Image due)
+    private static DivergenceReason? ByVersion(Image image, Image required)
     {
-        if (due.Version is null) return null;
-        return image.Version?.CompareTo(due.Version) switch
+        if (required.Version is null) return null;
+        return image.Version?.CompareTo(required.Version) switch
         {
             < 0 => DivergenceReason.OutdatedImage,
             > 0 => DivergenceReason.NewImageOldRules,
@@ -75,6 +75,6 @@ internal static class DivergenceReasons
     private static ProcessStart? ProcessAt(Measurement run, string node, SimTime at) =>
         run.Starts.LastOrDefault(start => start.Node == node && start.StartedAtSeconds <= at.TotalSeconds);
 
-    private static Image Named(UpgradeSpec upgrade, string image) =>
+    private static Image ImageNamed(UpgradeSpec upgrade, string image) =>
         upgrade.Images.First(candidate => candidate.Name == image);
 }

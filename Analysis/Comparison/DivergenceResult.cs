@@ -25,10 +25,10 @@ internal sealed record DivergenceResult(
     public IReadOnlyList<string> Assumptions { get; init; } = [];
 
     /// <summary>Those of the <see cref="Assumptions"/> that the answer itself lists.</summary>
-    internal IReadOnlyList<string> Summarized { get; init; } = [];
+    internal IReadOnlyList<string> SummarizedAssumptions { get; init; } = [];
 
     /// <summary>The other assumptions, for the details.</summary>
-    internal IEnumerable<string> OtherAssumptions => Assumptions.Except(Summarized);
+    internal IEnumerable<string> OtherAssumptions => Assumptions.Except(SummarizedAssumptions);
 
     /// <summary>When the new rules are planned to take effect; null unless the scenario is an upgrade study.</summary>
     public SimTime? PlannedActivation { get; init; }
@@ -47,7 +47,8 @@ internal sealed record DivergenceResult(
         string scenario, DivergenceWindow window, IReadOnlyList<NodeSpec> nodes, IReadOnlyList<ArmRuns> arms)
     {
         // A role's first starts are worth listing only if a node diverged or got stuck in one, in any arm.
-        HashSet<Role> needFirstStarts = [.. arms.SelectMany(arm => arm.Runs).SelectMany(run => run.Divergence!.Cases)
+        HashSet<Role> rolesWithFirstStarts = [.. arms.SelectMany(arm => arm.Runs)
+            .SelectMany(run => run.Divergence!.Cases)
             .Where(nodeCase => nodeCase is { Kind: CaseKind.FirstStart }
                 and ({ Divergence: not null } or { IsStuck: true }))
             .Select(nodeCase => nodeCase.Role)];
@@ -60,7 +61,7 @@ internal sealed record DivergenceResult(
         {
             IReadOnlyList<NodeSpec> armNodes = arm.Nodes ?? nodes;
             (Role, int)[] sizes = [.. roles.Select(role => (role, armNodes.Count(node => node.Role == role)))];
-            return DivergenceArm.Of(arm, window, sizes, needFirstStarts);
+            return DivergenceArm.Of(arm, window, sizes, rolesWithFirstStarts);
         }
     }
 
@@ -88,7 +89,7 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
 
     /// <summary>How many of the role's nodes can diverge in a run, if the plan rules that out for the others; otherwise
     /// null.</summary>
-    internal int? Exposable { get; private init; }
+    internal int? ExposableNodeCount { get; private init; }
 
     /// <summary>The Kaplan-Meier median time to detection in seconds; null without a divergence.</summary>
     public CensoredValue? MedianTimeToDetection =>
@@ -115,8 +116,9 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
         Role role, int nodes, CountedRun[] runs, int? exposable, IReadOnlyList<RunSpec> plans)
     {
         WindowedCase[] cases = [.. runs.SelectMany(run => run.Cases).Where(windowed => windowed.Case.Role == role)];
-        StructuralZero? reason = KindRate.Confirmed(StructuralZeros.Find(plans, role, kind: null, group: null), cases);
-        Func<CountedRun, bool> mayRise = _ => reason is null;
+        StructuralZero? zeroReason =
+            KindRate.UnlessContradicted(StructuralZeros.Find(plans, role, kind: null, group: null), cases);
+        Func<CountedRun, bool> mayRise = _ => zeroReason is null;
         // Tables list the kinds in the order of CaseKind.
         KindRate[] kinds = [.. Enum.GetValues<CaseKind>().Select(kind => KindRate.Of(role, kind, cases, plans))
             .Where(rate => rate.HasCases)];
@@ -129,17 +131,17 @@ internal sealed record RoleDivergence(Role Role, Frequency Nodes, Frequency Expo
             Stuck = cases.All(windowed => windowed.Case.Group is not null)
                 ? NodesWith(windowed => windowed.StuckInWindow, run => run.IsCutShort, max: null)
                 : null,
-            Exposable = exposable,
-            ByConstruction = reason,
+            ExposableNodeCount = exposable,
+            ByConstruction = zeroReason,
             Rejoins = KindRate.Sum([.. kinds.Where(rate => rate.Kind.Traits().IsRejoin)],
                 cases.Where(windowed => windowed.Case.Kind.Traits().IsRejoin)),
         };
 
-        Frequency NodesWith(Func<WindowedCase, bool> isSo, Func<CountedRun, bool> isCensored, int? max)
+        Frequency NodesWith(Func<WindowedCase, bool> hasEvent, Func<CountedRun, bool> isCensored, int? max)
         {
             IEnumerable<RateCount> counts =
                 from run in runs
-                let count = run.OfNodes(role, nodes, isSo)
+                let count = run.CountNodes(role, nodes, hasEvent)
                 select isCensored(run) ? count : count with { Censored = 0 };
             return Frequency.OfNodes([.. counts], max);
         }

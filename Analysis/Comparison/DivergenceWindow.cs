@@ -23,17 +23,17 @@ internal sealed record DivergenceWindow(SimTime From, SimTime Until)
     /// <summary>
     /// The latest time at which a node's restart, disk restore or disk copy may begin and still be counted.
     /// </summary>
-    public SimTime LastEntry => LastHeight is null ? Until - FollowUp.Times(Factor) : Until;
+    public SimTime LatestCountedStart => LastHeight is null ? Until - FollowUp.Times(CompressionFactor) : Until;
 
     /// <summary>The time compression factor, which converts the follow-up from simulated to real time.</summary>
-    internal int Factor { get; init; } = 1;
+    internal int CompressionFactor { get; init; } = 1;
 
     /// <summary>A longer window, in simulated time, through which runs continue so that nodes can return from a planned
     /// outage; null for none. Its further blocks do not count.</summary>
     internal DivergenceWindow? Overtime { get; init; }
 
     /// <summary>How many of the window's last blocks are there only for a bug that strikes in a process's first blocks.
-    /// A run keeps as many of them as its own bug lasts (<see cref="For"/>).</summary>
+    /// A run keeps as many of them as its own bug lasts (<see cref="ForRun"/>).</summary>
     internal ulong BugMemory { get; init; }
 
     /// <summary>The part of the window in which runs only wait for a spork's root. It adds no blocks, restarts or
@@ -41,14 +41,14 @@ internal sealed record DivergenceWindow(SimTime From, SimTime Until)
     internal SimDuration Pause { get; init; }
 
     /// <summary>The end of observation, including the follow-up. Every run should last this long.</summary>
-    internal SimTime ObservedUntil => LastEntry + FollowUp.Times(Factor);
+    internal SimTime ObservedUntil => LatestCountedStart + FollowUp.Times(CompressionFactor);
 
     /// <summary>The window of one run, without the blocks that only another set's bug needs.</summary>
-    internal DivergenceWindow For(RunSpec? plan)
+    internal DivergenceWindow ForRun(RunSpec? plan)
     {
         if (BugMemory == 0 || plan?.Upgrade is not { } upgrade) return this;
-        ulong own = upgrade.Images.SelectMany(image => image.Bugs).Max(bug => bug.Conditions?.Memory) ?? 0;
-        return this with { LastHeight = LastHeight - BugMemory + ulong.Min(own, BugMemory), BugMemory = 0 };
+        ulong ownMemory = upgrade.Images.SelectMany(image => image.Bugs).Max(bug => bug.Conditions?.Memory) ?? 0;
+        return this with { LastHeight = LastHeight - BugMemory + ulong.Min(ownMemory, BugMemory), BugMemory = 0 };
     }
 
     /// <summary>A function from a node's name to the time until which it is observed. Only nodes with a planned outage
@@ -57,9 +57,9 @@ internal sealed record DivergenceWindow(SimTime From, SimTime Until)
     {
         if (Overtime is null || plan?.Upgrade?.Operators.Restarts is not { Lasting: not null } outages)
             return _ => Until;
-        HashSet<string> returning = new(
-            plan.Nodes.Where((_, at) => outages.Nodes.Contains(at)).Select(node => node.Name));
-        return node => returning.Contains(node) ? Overtime.Until : Until;
+        HashSet<string> nodesWithOutage = new(
+            plan.Nodes.Where((_, index) => outages.Nodes.Contains(index)).Select(node => node.Name));
+        return node => nodesWithOutage.Contains(node) ? Overtime.Until : Until;
     }
 
     /// <summary>

@@ -13,14 +13,15 @@ internal static class EndlessQuantiles
     public static EndlessWaits? InRun(Measurement run, string metric)
     {
         if (run.Health?.Fates is not { Failed: > 0 } fates) return null;
-        string latency = PeriodMetrics.Plain(metric);
+        string latency = PeriodMetrics.WithoutPeriod(metric);
         if (!PeriodMetrics.IsLatency(latency)) return null;
         // The kind and level are the same in every period.
         PeriodMetric quantile = PeriodMetrics.Find(PeriodMetrics.In(latency, Period.After).Name)!;
         Period? period = run.IsDisturbed ? PeriodMetrics.Find(metric)?.Period : null;
         EndlessWaits waits =
-            fates.Endless.FirstOrDefault(endless => endless.Kind == quantile.Kind && endless.Period == period).Waits;
-        return waits.Include(quantile.Level) ? waits : null;
+            fates.EndlessLatencies.FirstOrDefault(endless => endless.Kind == quantile.Kind
+                && endless.Period == period).Waits;
+        return waits.ContainQuantile(quantile.Level) ? waits : null;
     }
 
     /// <summary>The endless waits of the median run; null unless the quantile is endless in at least half of the runs
@@ -34,13 +35,14 @@ internal static class EndlessQuantiles
 
     /// <summary>A run's value for a paired difference. Any number is a lower bound of an endless wait, so a young
     /// transaction's age is raised to one that is clearly above the other run's finished wait.</summary>
-    public static CensoredValue Against(CensoredValue other, CensoredValue value, Measurement run, string metric)
+    public static CensoredValue RaisedAbove(CensoredValue other, CensoredValue value, Measurement run, string metric)
     {
         if (value.Censoring is not CensoringKind.AtLeast || other.Censoring is not CensoringKind.None) return value;
         return InRun(run, metric) is null ? value : value with { Value = Math.Max(value.Value, 2 * other.Value) };
     }
 
     /// <summary>Marks a censored median as "never" if it is endless in the median run.</summary>
-    public static Estimate? Marked(Estimate? median, IEnumerable<Measurement> runs, string metric) =>
-        median is { Censoring: CensoringKind.AtLeast } ? median with { Never = InMedianRun(runs, metric) } : median;
+    public static Estimate? MarkIfEndless(Estimate? median, IEnumerable<Measurement> runs, string metric) =>
+        median is { Censoring: CensoringKind.AtLeast } ? median with { EndlessWaits = InMedianRun(runs, metric) }
+            : median;
 }

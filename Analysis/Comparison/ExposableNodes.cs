@@ -16,17 +16,20 @@ internal static class ExposableNodes
         if (plan?.Upgrade is not { Strategy: HeightCoordinatedUpgrade, Runbook: null }) return null;
         if (!WindowValues.TookEffect(run) || !HasOutagesOfExecutionOnly(plan)) return null;
 
-        int[] all = [.. Enumerable.Range(0, plan.Nodes.Count).Where(node => plan.Nodes[node].Role is Role.Execution)];
-        HashSet<string> safe = new(all.Where(node => StructuralZeros.Spares(plan, node))
+        int[] executors =
+            [.. Enumerable.Range(0, plan.Nodes.Count).Where(node => plan.Nodes[node].Role is Role.Execution)];
+        HashSet<string> sparedNodes = new(executors.Where(node => StructuralZeros.Spares(plan, node))
             .Select(node => plan.Nodes[node].Name));
-        if (safe.Count == 0 || safe.Count == all.Length) return null;
+        if (sparedNodes.Count == 0 || sparedNodes.Count == executors.Length) return null;
         bool isContradicted =
-            run.Divergence!.Cases.Any(nodeCase => KindRate.WentWrong(nodeCase) && safe.Contains(nodeCase.Node));
-        return isContradicted ? null : all.Length - safe.Count;
+            run.Divergence!.Cases.Any(nodeCase => KindRate.WasExposedOrDiverged(nodeCase)
+                && sparedNodes.Contains(nodeCase.Node));
+        return isContradicted ? null : executors.Length - sparedNodes.Count;
     }
 
     /// <summary>The count of a set's runs; null if they differ, as other seeds may then expose more.</summary>
-    public static int? Common(IEnumerable<int?> runs) => runs.Distinct().Take(2).ToArray() is [var only] ? only : null;
+    public static int? CommonCount(IEnumerable<int?> runs) =>
+        runs.Distinct().Take(2).ToArray() is [var only] ? only : null;
 
     /// <summary>The worst case of a censored value, within the limit that the exposable nodes set, if any.</summary>
     public static double Limited(double observed, double worst, double? limit) =>
@@ -36,5 +39,5 @@ internal static class ExposableNodes
     /// may expose more execution nodes.</summary>
     private static bool HasOutagesOfExecutionOnly(RunSpec plan) =>
         plan.Upgrade!.Operators.Restarts is { Lasting: not null } outages
-        && plan.Nodes.Where((_, at) => outages.Nodes.Contains(at)).All(node => node.Role is Role.Execution);
+        && plan.Nodes.Where((_, index) => outages.Nodes.Contains(index)).All(node => node.Role is Role.Execution);
 }

@@ -63,7 +63,7 @@ internal sealed class ExposureRule
         AppliesWrongRules(nodeCase) && !IsOutdated(nodeCase);
 
     /// <summary>Whether a start runs the new image on old blocks, and may diverge by its rules or by a bug.</summary>
-    public bool Replays(DivergenceCase nodeCase)
+    public bool ReplaysOldBlocks(DivergenceCase nodeCase)
     {
         if (Source is not (ExposureSource.Bug or ExposureSource.ColdBug)) return Exposes(nodeCase);
         return nodeCase is { Role: Role.Execution, Exposure: not null, Group: { IsImageNew: true, IsStateOld: true } }
@@ -115,12 +115,13 @@ internal sealed class ExposureRule
     private bool StartsCold(DivergenceCase nodeCase)
     {
         // The processes with which a run begins are warm.
-        if (nodeCase is { Kind: CaseKind.FirstStart } || nodeCase.StateHeight is not { } state) return false;
+        if (nodeCase is { Kind: CaseKind.FirstStart } || nodeCase.StateHeight is not { } stateHeight) return false;
         int node = Absences.IndexOf(plan!, nodeCase);
         return BugsOf(ImageOf(nodeCase))
             .Any(bug => bug.Conditions!.Nodes?.Contains(node) is not false && IsActiveWhileCold(bug));
 
         bool IsActiveWhileCold(Bug bug) =>
-            state + 1 >= bug.From.Value && (bug.Below is not { } below || state + bug.Conditions!.Memory < below.Value);
+            stateHeight + 1 >= bug.From.Value
+                && (bug.Below is not { } below || stateHeight + bug.Conditions!.Memory < below.Value);
     }
 }

@@ -14,9 +14,10 @@ internal sealed record Frequency(int Events, int Total, Estimate? Rate)
     internal int Censored { get; init; }
 
     /// <summary>The rate as reports give it, with an upper limit that allows for the censored cases.</summary>
-    internal Estimate? ForDisplay => WorstHigh > Rate?.High ? Rate with { High = WorstHigh.Value } : Rate;
+    internal Estimate? ForDisplay =>
+        WorstCaseUpperLimit > Rate?.High ? Rate with { High = WorstCaseUpperLimit.Value } : Rate;
 
-    private double? WorstHigh { get; init; }
+    private double? WorstCaseUpperLimit { get; init; }
 
     /// <summary>Computes the pooled rate over runs.</summary>
     /// <param name="runs">Each run's numerator and denominator.</param>
@@ -31,21 +32,22 @@ internal sealed record Frequency(int Events, int Total, Estimate? Rate)
         Estimate? rate = ClusteredRate.Compute([.. runs.Select(run => (run.Events, run.Total))]);
         Frequency observed = new(runs.Sum(run => run.Events), runs.Sum(run => run.Total), rate)
         { Censored = runs.Sum(run => run.Censored) };
-        return observed.AtWorst([.. runs.Select(run => (run.AtWorst.Events, run.Total))]);
+        return observed.WithWorstCase([.. runs.Select(run => (run.AtWorst.Events, run.Total))]);
     }
 
     /// <summary>The share of nodes with an event, in runs that all have the same number of nodes.</summary>
-    /// <param name="max">How many nodes of a run can have the event, which narrows the interval; null for all.</param>
-    internal static Frequency OfNodes(RateCount[] runs, int? max)
+    /// <param name="maxAffected">How many nodes of a run can have the event, which narrows the interval; null for
+    /// all.</param>
+    internal static Frequency OfNodes(RateCount[] runs, int? maxAffected)
     {
-        Frequency all = Of(runs);
-        if (max is not { } limit) return all;
+        Frequency unlimited = Of(runs);
+        if (maxAffected is not { } limit) return unlimited;
         Estimate observed = Interval(run => run.Events);
-        return all with
+        return unlimited with
         {
-            Rate = all.Rate! with { Low = observed.Low, High = observed.High },
+            Rate = unlimited.Rate! with { Low = observed.Low, High = observed.High },
             Censored = runs.Sum(run => int.Min(run.Censored, limit - run.Events)),
-            WorstHigh = Interval(run => run.AtWorst.Events).High,
+            WorstCaseUpperLimit = Interval(run => run.AtWorst.Events).High,
         };
 
         Estimate Interval(Func<RateCount, double> events) =>
@@ -53,12 +55,13 @@ internal sealed record Frequency(int Events, int Total, Estimate? Rate)
     }
 
     /// <summary>Adds the upper limit that holds if all censored cases have the event.</summary>
-    internal Frequency AtWorst((int Events, int Cases)[] runs) =>
-        runs.Sum(run => run.Events) == Events ? this : this with { WorstHigh = ClusteredRate.Compute(runs)!.High };
+    internal Frequency WithWorstCase((int Events, int Cases)[] runs) =>
+        runs.Sum(run => run.Events) == Events ? this
+            : this with { WorstCaseUpperLimit = ClusteredRate.Compute(runs)!.High };
 
     /// <summary>The share of runs with an event.</summary>
     /// <param name="runs">Whether each run has it.</param>
     /// <param name="halted">Which of the runs a halt cut short; null for none.</param>
     public static Frequency OfRuns(IEnumerable<bool> runs, bool[]? halted = null) =>
-        Of([.. runs.Select(isSo => (isSo ? 1 : 0, 1))], halted);
+        Of([.. runs.Select(hasEvent => (hasEvent ? 1 : 0, 1))], halted);
 }

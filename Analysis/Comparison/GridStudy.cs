@@ -40,7 +40,7 @@ internal sealed record GridStudy(
 }
 
 /// <summary>A limit that the runs of one grid row must meet.</summary>
-internal sealed record GridCondition(string Case, Limit Outcome);
+internal sealed record GridCondition(string Case, Limit Limit);
 
 /// <summary>A strategy's result for one scoreboard criterion.</summary>
 /// <param name="Conditions">A seed meets the criterion if all of these hold.</param>
@@ -54,31 +54,31 @@ internal sealed record GridScore(
     /// The number of seeds that meet the criterion only vacuously: it is about one category of process starts, and one
     /// of the seed's runs had no such start. <c>Met</c> excludes these seeds.
     /// </summary>
-    public int Idle { get; init; }
+    public int VacuousSeeds { get; init; }
 
     /// <summary>Scores a strategy.</summary>
     /// <param name="runOf">The run for a case and seed; null if it is missing or ended early.</param>
     public static GridScore Of(string criterion, IReadOnlyList<GridCondition> conditions, string strategy,
         IReadOnlyList<ulong> seeds, Func<string, ulong, Measurement?> runOf)
     {
-        (int met, int idle, int known) = (0, 0, 0);
+        (int met, int vacuous, int complete) = (0, 0, 0);
         foreach (ulong seed in seeds)
         {
             (GridCondition Condition, Measurement? Run)[] requested =
                 [.. conditions.Select(condition => (condition, runOf(condition.Case, seed)))];
             if (requested.Any(entry => entry.Run is null)) continue;
-            known++;
-            if (!requested.All(entry => entry.Condition.Outcome.IsMet(entry.Condition.Outcome.ValueOf(entry.Run!))))
+            complete++;
+            if (!requested.All(entry => entry.Condition.Limit.IsMet(entry.Condition.Limit.ValueOf(entry.Run!))))
                 continue;
             // A case is vacuous if the denominators of all its conditions, the starts of their category, are 0.
-            bool isIdle = requested.Where(entry => entry.Condition.Outcome.Metric.Among is not null)
+            bool isVacuous = requested.Where(entry => entry.Condition.Limit.Metric.Denominator is not null)
                 .GroupBy(entry => entry.Condition.Case)
-                .Any(group => group.All(entry => entry.Run![entry.Condition.Outcome.Metric.Among!.Name] == 0));
-            if (isIdle) idle++;
+                .Any(group => group.All(entry => entry.Run![entry.Condition.Limit.Metric.Denominator!.Name] == 0));
+            if (isVacuous) vacuous++;
             else met++;
         }
 
-        return new GridScore(criterion, conditions, strategy, met, known, seeds.Count) { Idle = idle };
+        return new GridScore(criterion, conditions, strategy, met, complete, seeds.Count) { VacuousSeeds = vacuous };
     }
 
     /// <summary>The scoreboard's text for this score. It is "met" only if every seed satisfies the criterion.</summary>
@@ -88,7 +88,7 @@ internal sealed record GridScore(
         {
             if (Seeds < Planned) return "incomplete";
             if (Met == Seeds) return "met";
-            if (Met + Idle == Seeds) return "no such start";
+            if (Met + VacuousSeeds == Seeds) return "no such start";
             return Met == 0 ? "not met" : "not always";
         }
     }
@@ -96,5 +96,5 @@ internal sealed record GridScore(
 
 /// <summary>The time that the network lost to an upgrade, in one metric.</summary>
 /// <param name="Mean">The mean over runs.</param>
-/// <param name="More">The excess over the strategy's first grid row, paired by seed; null in that row.</param>
-internal sealed record GridLoss(MetricDefinition Metric, Estimate? Mean, Estimate? More);
+/// <param name="Excess">The excess over the strategy's first grid row, paired by seed; null in that row.</param>
+internal sealed record GridLoss(MetricDefinition Metric, Estimate? Mean, Estimate? Excess);

@@ -15,21 +15,22 @@ internal static class HaltEstimator
     public static RiskBasis? BasisOf(Measurement run, RunSpec plan, TimeCompression? compression)
     {
         if (plan.Upgrade is not { CountsCriticalChunks: true } upgrade) return null;
-        if (CriticalChunks.Obstacle(plan) is { } feature) return new RiskBasis.Direct(feature);
+        if (CriticalChunks.UnsupportedFeature(plan) is { } feature) return new RiskBasis.Direct(feature);
         if (compression is not null) return new RiskBasis.Direct("time compression");
-        if (run[CriticalChunks.Count.Name] is not { } critical)
+        if (run[CriticalChunks.CriticalCount.Name] is not { } critical)
             return new RiskBasis.Direct("runs that stall or diverge for another reason");
         Upgrades.Image release = upgrade.Images[1];
         return new RiskBasis.Counted(
             Share: (double)release.ForEveryBlock.SensitivityPerBillion / CriticalChunks.Billion,
-            (int)critical, (int)run[CriticalChunks.Transition.Name]!, (double)run[CriticalChunks.PlannedDowntime.Name]!,
+            (int)critical, (int)run[CriticalChunks.TransitionCount.Name]!,
+            (double)run[CriticalChunks.PlannedDowntime.Name]!,
             OutageSeconds: upgrade.Runbook is null ? null : OutageLength.Planned(upgrade.Runbook, upgrade.Operators));
     }
 
     /// <summary>A run's estimate of a metric; null if it has none.</summary>
     public static double? Estimate(this RiskBasis? basis, MetricDefinition metric) => basis switch
     {
-        RiskBasis.Weighted mixed => mixed.Terms.Sum(term => term.Chance * term.Run.Estimate(metric)),
+        RiskBasis.Weighted weighted => weighted.Terms.Sum(term => term.Chance * term.Run.Estimate(metric)),
         RiskBasis.Counted run when metric == WindowMetrics.HaltRisk => Risk(run),
         RiskBasis.Counted run when metric == WindowMetrics.Downtime =>
             run.PlannedSeconds + Risk(run) * run.OutageSeconds,
@@ -38,20 +39,20 @@ internal static class HaltEstimator
 
     /// <summary>A run with its observed values instead of estimates, for a comparison with direct runs. Those rarely
     /// show a small risk, so they would seem safer than an estimate.</summary>
-    public static Measurement Observed(Measurement run, RiskBasis.Direct why)
+    public static Measurement WithObservedValues(Measurement run, RiskBasis.Direct directBasis)
     {
         if (run.Risk is not RiskBasis.Counted) return run;
-        return run with { Risk = why, Values = [.. run.Values.Select(AsObserved)] };
+        return run with { Risk = directBasis, Values = [.. run.Values.Select(AsObserved)] };
 
         MetricValue AsObserved(MetricValue value) =>
-            ObservedAs(value.Name) is { } metric && run.Find(metric.Name) is { } seen
+            ObservedMetricFor(value.Name) is { } metric && run.Find(metric.Name) is { } seen
                 ? new MetricValue(value.Name, seen.Value, seen.Censoring)
                 : value;
     }
 
     /// <summary>A counted or weighted basis at another share of changed chunks.</summary>
-    public static RiskBasis At(this RiskBasis basis, double share) => basis is RiskBasis.Weighted mixed
-        ? new RiskBasis.Weighted([.. mixed.Terms.Select(term => (term.Chance, term.Run with { Share = share }))])
+    public static RiskBasis AtShare(this RiskBasis basis, double share) => basis is RiskBasis.Weighted weighted
+        ? new RiskBasis.Weighted([.. weighted.Terms.Select(term => (term.Chance, term.Run with { Share = share }))])
         : (RiskBasis.Counted)basis with { Share = share };
 
     /// <summary>A seed's basis over the conditions that have a chance; null unless each was counted, with a recovery
@@ -67,10 +68,10 @@ internal static class HaltEstimator
     }
 
     /// <summary>The estimates of counted runs at another share of changed chunks, as runs to be compared.</summary>
-    public static SetSample At(SetSample set, double share) => new(set.Name,
+    public static SetSample AtShare(SetSample set, double share) => new(set.Name,
     [
         .. from run in set.Runs
-           let basis = run.Risk!.At(share)
+           let basis = run.Risk!.AtShare(share)
            select run with
            {
                Risk = basis,
@@ -86,16 +87,17 @@ internal static class HaltEstimator
 
     /// <summary>The most critical chunks that confidence intervals assume for a run: all those of the longest
     /// transition.</summary>
-    public static int Cap(IReadOnlyList<RiskBasis.Counted> runs) => runs.Max(run => run.Transition);
+    public static int MaxCriticalChunks(IReadOnlyList<RiskBasis.Counted> runs) => runs.Max(run => run.Transition);
 
-    /// <summary>A metric's value in a run at the <see cref="Cap"/>; null if the set has no estimate of it.</summary>
+    /// <summary>A metric's value in a run at the <see cref="MaxCriticalChunks"/>; null if the set has no estimate of
+    /// it.</summary>
     public static double? Ceiling(SetSample set, MetricDefinition metric)
     {
-        if (metric != WindowMetrics.Downtime) return Worst(set.Runs, metric);
+        if (metric != WindowMetrics.Downtime) return WorstEstimate(set.Runs, metric);
         WeightedRun[][] byCondition = [.. set.Runs.Where(run => run.Risk is not null && run[metric.Name] is not null)
             .SelectMany(WeightedDowntime.TermsOf).GroupBy(term => term.Condition)
             .Select(condition => condition.ToArray())];
-        double?[] worst = [.. byCondition.Select(runs => Worst(runs.Select(term => term.Run), metric))];
+        double?[] worst = [.. byCondition.Select(runs => WorstEstimate(runs.Select(term => term.Run), metric))];
         if (worst.All(value => value is null)) return null;
         return byCondition.Zip(worst, (runs, capped) => runs[0].Chance * (capped ?? CeilingOfDirect(runs))).Sum();
 
@@ -104,29 +106,30 @@ internal static class HaltEstimator
             [.. runs.Select(term => term.Downtime()!.Value.Value)], set.UnseenOutage ?? OutageLength.Unseen(set.Runs));
     }
 
-    private static MetricDefinition? ObservedAs(string estimate)
+    private static MetricDefinition? ObservedMetricFor(string estimate)
     {
         if (estimate == WindowMetrics.HaltRisk.Name) return WindowMetrics.Halted;
-        return estimate == WindowMetrics.Downtime.Name ? DivergenceMetrics.SealingLost : null;
+        return estimate == WindowMetrics.Downtime.Name ? DivergenceMetrics.SealingDowntime : null;
     }
 
     private static double Risk(RiskBasis.Counted run) =>
         run.Share == 1 ? Math.Min(1, run.Critical) : 1 - GoMath.Pow(1 - run.Share, run.Critical);
 
-    private static double? Worst(IEnumerable<Measurement> runs, MetricDefinition metric)
+    private static double? WorstEstimate(IEnumerable<Measurement> runs, MetricDefinition metric)
     {
         if (runs.Any(run => run.Risk.Estimate(metric) is null)) return null;
         if (runs.First().Risk is not RiskBasis.Weighted first)
-            return AtCap([.. runs.Select(run => (RiskBasis.Counted)run.Risk!)], metric);
-        return first.Terms.Select((term, i) => term.Chance * AtCap(BasesUnderCondition(i), metric)).Sum();
+            return EstimateAtMaxCritical([.. runs.Select(run => (RiskBasis.Counted)run.Risk!)], metric);
+        return first.Terms.Select((term, i) => term.Chance * EstimateAtMaxCritical(BasesUnderCondition(i), metric))
+            .Sum();
 
         RiskBasis.Counted[] BasesUnderCondition(int index) =>
             [.. runs.Select(run => ((RiskBasis.Weighted)run.Risk!).Terms[index].Run)];
     }
 
-    private static double? AtCap(RiskBasis.Counted[] counted, MetricDefinition metric)
+    private static double? EstimateAtMaxCritical(RiskBasis.Counted[] counted, MetricDefinition metric)
     {
-        int cap = Cap(counted);
+        int cap = MaxCriticalChunks(counted);
         return counted.Max(run => (run with { Critical = cap }).Estimate(metric));
     }
 }

@@ -15,16 +15,16 @@ internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<M
         [RecoveryMetrics.Outages, ScriptedRecoveries.Count], RunStalls.HasHalt);
 
     public static readonly Harm IncorrectSeal = new(SymptomKind.IncorrectSeal,
-        [WindowMetrics.IncorrectSeal, IncorrectSeals.Count], run => HealthIndicators.Compute(run).HasIncorrectSeal);
+        [WindowMetrics.IncorrectSeal, IncorrectSeals.Count], run => HealthIndicators.HealthOf(run).HasIncorrectSeal);
 
     public static readonly Harm CalledOff = new(SymptomKind.CalledOff,
-        [RecoveryMetrics.CalledOff], run => Has(run, RecoveryMetrics.CalledOff));
+        [RecoveryMetrics.CalledOff], run => IsPositive(run, RecoveryMetrics.CalledOff));
 
     public static readonly Harm CollectionOutage = new(SymptomKind.CollectionStall,
-        [CollectionWatch.Longest], run => RunStalls.CollectionOutages(run).Any());
+        [CollectionWatch.LongestOutage], run => RunStalls.CollectionOutages(run).Any());
 
     public static readonly Harm OffSchedule = new(SymptomKind.OffSchedule,
-        [ScheduleDrift.OffSchedule], run => HealthIndicators.Compute(run).Drift is not null);
+        [ScheduleDrift.OffSchedule], run => HealthIndicators.HealthOf(run).Drift is not null);
 
     /// <summary>Every harm, most severe first.</summary>
     public static readonly IReadOnlyList<Harm> All = [IncorrectSeal, Halt, CollectionOutage, CalledOff, OffSchedule];
@@ -33,19 +33,19 @@ internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<M
 
     /// <summary>The harms that some runs have, most severe first.</summary>
     public static IEnumerable<Harm> FindAll(params IEnumerable<Measurement> runs) =>
-        All.Where(harm => harm.In(runs).Any());
+        All.Where(harm => harm.AffectedRuns(runs).Any());
 
     /// <summary>Whether a halt lasted to the end of a run, so that its metrics cover only the time before.</summary>
     public static bool EndsHalted(Measurement run) => RunStalls.FindAll(run).Any(RunStalls.CensorsMetrics);
 
     /// <summary>The runs that have this harm. A run's drift off schedule counts only if its set's runs also drift when
     /// pooled.</summary>
-    public IEnumerable<Measurement> In(IEnumerable<Measurement> runs)
+    public IEnumerable<Measurement> AffectedRuns(IEnumerable<Measurement> runs)
     {
         if (this != OffSchedule) return runs.Where(IsIn);
         IEnumerable<IGrouping<RunKey, Measurement>> sets = runs.GroupBy(run => run.Key with { Seed = 0 });
-        return sets.Where(set => ScheduleDrift.Compute([.. set]) is not null).SelectMany(set => set.Where(IsIn));
+        return sets.Where(set => ScheduleDrift.DriftOfSet([.. set]) is not null).SelectMany(set => set.Where(IsIn));
     }
 
-    private static bool Has(Measurement run, MetricDefinition metric) => run[metric.Name] > 0;
+    private static bool IsPositive(Measurement run, MetricDefinition metric) => run[metric.Name] > 0;
 }

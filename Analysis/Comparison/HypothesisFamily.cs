@@ -14,7 +14,7 @@ internal sealed class HypothesisFamily
 {
     /// <summary>The primary metrics' share of the error rate, by convention. Equal shares would let the many other
     /// metrics take their power.</summary>
-    private const double ShareOfDecisive = 0.8;
+    private const double PrimaryShare = 0.8;
 
     private const int MinDifferingPairs = 5;
 
@@ -24,22 +24,23 @@ internal sealed class HypothesisFamily
 
     /// <summary>Weights the hypotheses, and adjusts their p-values.</summary>
     /// <param name="differences">Indexed by metric (primary metrics first), then by set.</param>
-    /// <param name="decisive">The number of primary metrics.</param>
-    public HypothesisFamily(IReadOnlyList<IReadOnlyList<Differences>> differences, int decisive)
+    /// <param name="primaryCount">The number of primary metrics.</param>
+    public HypothesisFamily(IReadOnlyList<IReadOnlyList<Differences>> differences, int primaryCount)
     {
-        Differences[] first = Distinct(differences.Take(decisive));
-        Differences[] rest = [.. Distinct(differences.Skip(decisive))
-            .ExceptBy(first.Select(pairs => pairs.Fingerprint), pairs => pairs.Fingerprint)];
-        double share = ShareOfDecisive;
-        if (first.Length == 0) share = 0;
-        else if (rest.Length == 0) share = 1;
-        int parts = rest.Sum(Parts);
+        Differences[] primary = DistinctHypotheses(differences.Take(primaryCount));
+        Differences[] secondary = [.. DistinctHypotheses(differences.Skip(primaryCount))
+            .ExceptBy(primary.Select(differences => differences.Fingerprint), differences => differences.Fingerprint)];
+        double primaryShare = PrimaryShare;
+        if (primary.Length == 0) primaryShare = 0;
+        else if (secondary.Length == 0) primaryShare = 1;
+        int secondaryWeights = secondary.Sum(RelativeWeight);
         weighted =
         [
-            .. first.Select(pairs => (pairs, share / first.Length)),
-            .. rest.Select(pairs => (pairs, (1 - share) * Parts(pairs) / parts)),
+            .. primary.Select(differences => (differences, primaryShare / primary.Length)),
+            .. secondary.Select(differences =>
+                (differences, (1 - primaryShare) * RelativeWeight(differences) / secondaryWeights)),
         ];
-        double[] adjusted = Holm.Adjusted([.. weighted.Select(entry => (entry.Pairs.P, entry.Weight))]);
+        double[] adjusted = Holm.Adjust([.. weighted.Select(entry => (entry.Pairs.PValue, entry.Weight))]);
         for (int i = 0; i < weighted.Length; i++)
             hypotheses.Add(weighted[i].Pairs.Fingerprint, (weighted[i].Weight, adjusted[i]));
     }
@@ -52,7 +53,7 @@ internal sealed class HypothesisFamily
         EvidenceFor(hypotheses.Count == 0 ? 1 : hypotheses.Values.Max(hypothesis => hypothesis.Weight));
 
     /// <summary>The <see cref="MinEvidence"/> of a planned study with this many primary hypotheses.</summary>
-    internal static double EvidenceAmong(long primary) => EvidenceFor(ShareOfDecisive / primary);
+    internal static double EvidenceAmong(long primary) => EvidenceFor(PrimaryShare / primary);
 
     /// <summary>The Holm-adjusted p-value; NaN if there is nothing to test.</summary>
     public double AdjustedP(Differences differences) =>
@@ -66,55 +67,59 @@ internal sealed class HypothesisFamily
 
     /// <summary>The verdict on paired differences and, if it is undecided, the seeds that would likely decide it.
     /// </summary>
-    public (VerdictKind Kind, int? SeedsNeeded) Verdict(Differences pairs, Criterion criterion)
+    public (VerdictKind Kind, int? SeedsNeeded) Verdict(Differences differences, Criterion criterion)
     {
-        (double p, double evidence, double? margin) = (AdjustedP(pairs), EvidenceFor(pairs), pairs.Margin);
-        VerdictKind verdict = pairs.IsWindowMetric
-            ? EquivalenceTest.OfMean(pairs.Tested!, pairs.Typical!, p, margin ?? 0)
-            : EquivalenceTest.Judge(pairs.Sample!, pairs.Typical!.Value, p, margin, criterion.IsHigherGood);
+        (double p, double evidence, double? margin) =
+            (AdjustedP(differences), EvidenceFor(differences), differences.Margin);
+        VerdictKind verdict = differences.IsWindowMetric
+            ? EquivalenceTest.JudgeMean(differences.TestedSample!, differences.TypicalDifference!, p, margin ?? 0)
+            : EquivalenceTest.Judge(differences.Sample!, differences.TypicalDifference!.Value, p, margin,
+                criterion.IsHigherGood);
         if (verdict is not VerdictKind.Undecided) return (verdict, null);
-        if (pairs.IsCensoredForGood) return (VerdictKind.Incomplete, null);
-        if (pairs.Confirming is { } confirming)
-            return (verdict, SeedsNeeded.OfMost(pairs.Sample!, margin, evidence, confirming));
-        if (!pairs.IsWindowMetric) return (verdict, SeedsNeeded.Estimate(pairs.Sample!, margin, evidence));
+        if (differences.IsUndecidableByCensoring) return (VerdictKind.Incomplete, null);
+        if (differences.ConfirmingPairs is { } confirming)
+            return (verdict, SeedsNeeded.EstimateForMostRuns(differences.Sample!, margin, evidence, confirming));
+        if (!differences.IsWindowMetric) return (verdict, SeedsNeeded.Estimate(differences.Sample!, margin, evidence));
         // If the censored values could put the mean on either side of 0, no number of seeds is likely to decide.
-        if (pairs.Typical!.Span is ( <= 0, >= 0)) return (verdict, null);
-        int? neededPairs = CensoredMean.SeedsFor(pairs.Tested!, pairs.Typical, margin ?? 0, FiniteEvidenceFor(pairs));
-        return (verdict, pairs.SeedsFor(neededPairs));
+        if (differences.TypicalDifference!.PossibleMeans is ( <= 0, >= 0)) return (verdict, null);
+        int? neededPairs = CensoredMean.SeedsFor(differences.TestedSample!, differences.TypicalDifference, margin
+            ?? 0, EvidenceOrMinimumFor(differences));
+        return (verdict, differences.SeedsFor(neededPairs));
     }
 
     /// <summary>The significant direction of paired differences; null for none.</summary>
     /// <remarks>The directions share an error rate of their own, so they change no verdict.</remarks>
-    internal PairedDirection? DirectionOf(Differences pairs, Criterion criterion)
+    internal PairedDirection? DirectionOf(Differences differences, Criterion criterion)
     {
-        if (criterion.IsHigherGood is not { } isHigherGood || !IsTested(pairs)) return null;
+        if (criterion.IsHigherGood is not { } isHigherGood || !IsTested(differences)) return null;
         // Differences that count as one hypothesis may still be censored differently near 0.
-        bool isSignificant = pairs.DirectionP <= EquivalenceTest.Alpha
-            && AdjustedDirections[pairs.Fingerprint] <= EquivalenceTest.Alpha;
+        bool isSignificant = differences.DirectionPValue <= EquivalenceTest.Alpha
+            && AdjustedDirections[differences.Fingerprint] <= EquivalenceTest.Alpha;
         if (!isSignificant) return null;
-        double mean = pairs.Tested!.Mean;
+        double mean = differences.TestedSample!.Mean;
         // If rare pairs outweigh the typical one, neither set is ahead.
-        if (!pairs.IsWindowMetric && pairs.Typical!.Value * mean < 0) return null;
+        if (!differences.IsWindowMetric && differences.TypicalDifference!.Value * mean < 0) return null;
         return (mean > 0) == isHigherGood ? PairedDirection.Ahead : PairedDirection.Behind;
     }
 
     /// <summary>The Holm-adjusted p-value of each hypothesis's direction.</summary>
     private Dictionary<string, double> AdjustedDirections => field ??= weighted.Select(entry => entry.Pairs.Fingerprint)
-        .Zip(Holm.Adjusted([.. weighted.Select(entry => (entry.Pairs.DirectionP, entry.Weight))])).ToDictionary();
+        .Zip(Holm.Adjust([.. weighted.Select(entry => (entry.Pairs.DirectionPValue, entry.Weight))])).ToDictionary();
 
     /// <summary>Which of two parameter sets is better if every censored value is replaced by its worst case.</summary>
-    internal WorstCaseLead LeadAtWorst(Differences pairs) => pairs.AtWorst is { IsBeyondMargin: true } worst
-        ? new WorstCaseLead(-Math.Sign(worst.Typical!.Value),
-            IsTested(worst) && worst.P * FiniteEvidenceFor(pairs) <= 1)
+    internal WorstCaseLead LeadAtWorst(Differences differences) => differences.AtWorst is { IsBeyondMargin: true } worst
+        ? new WorstCaseLead(-Math.Sign(worst.TypicalDifference!.Value),
+            IsTested(worst) && worst.PValue * EvidenceOrMinimumFor(differences) <= 1)
         : default;
 
-    private double FiniteEvidenceFor(Differences pairs) => IsTested(pairs) ? EvidenceFor(pairs) : MinEvidence;
+    private double EvidenceOrMinimumFor(Differences differences) =>
+        IsTested(differences) ? EvidenceFor(differences) : MinEvidence;
 
     /// <summary>
     /// A hypothesis's relative weight. The few metrics of the observation window measure an upgrade's impact, so they
     /// outweigh the many whole-run metrics.
     /// </summary>
-    private static int Parts(Differences differences) => differences.IsWindowMetric ? 100 : 1;
+    private static int RelativeWeight(Differences differences) => differences.IsWindowMetric ? 100 : 1;
 
     private static double EvidenceFor(double weight) => 1 / (weight * EquivalenceTest.Alpha);
 
@@ -122,11 +127,12 @@ internal sealed class HypothesisFamily
     /// Whether the differences count as a hypothesis. A metric of the observation window must differ in at least five
     /// pairs of runs; with fewer, it is untested and takes no share of the error rate, as in Tarone's method (1990).
     /// </summary>
-    private static bool IsTested(Differences differences) => differences.Tested is { HasError: true } sample
-        && !(differences.IsWindowMetric && sample.Above + sample.Below < MinDifferingPairs);
+    private static bool IsTested(
+        Differences differences) => differences.TestedSample is { HasStandardError: true } sample
+        && !(differences.IsWindowMetric && sample.PositivePairs + sample.NegativePairs < MinDifferingPairs);
 
-    private static Differences[] Distinct(IEnumerable<IReadOnlyList<Differences>> differences) =>
-        [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(pairs => pairs.Fingerprint)];
+    private static Differences[] DistinctHypotheses(IEnumerable<IReadOnlyList<Differences>> differences) =>
+        [.. differences.SelectMany(sets => sets).Where(IsTested).DistinctBy(differences => differences.Fingerprint)];
 }
 
 /// <summary>How a parameter set compares with another if every censored value is replaced by its worst case.</summary>

@@ -39,17 +39,17 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
     internal bool HasCases => Diverged.Total + Uncounted + Stuck > 0;
 
     /// <summary>Computes the divergence rate of one case kind, overall and by image and state.</summary>
-    /// <param name="ofRole">All cases of the role, each run's in the order in which they began.</param>
+    /// <param name="casesOfRole">All cases of the role, each run's in the order in which they began.</param>
     /// <param name="plans">The inputs of the runs.</param>
-    internal static KindRate Of(Role role, CaseKind kind, WindowedCase[] ofRole, IReadOnlyList<RunSpec> plans)
+    internal static KindRate Of(Role role, CaseKind kind, WindowedCase[] casesOfRole, IReadOnlyList<RunSpec> plans)
     {
-        WindowedCase[] cases = [.. ofRole.Where(windowed => windowed.Case.Kind == kind)];
+        WindowedCase[] cases = [.. casesOfRole.Where(windowed => windowed.Case.Kind == kind)];
         bool isSplit = kind.Traits().IsRejoin && cases.All(windowed => windowed.Case.Group is not null);
         return Rate(cases, group: null) with
         {
             Groups = isSplit ? RatesByGroup() : [],
-            RepeatsUpgrades = kind == CaseKind.OldVersion && !cases.Any(windowed => WentWrong(windowed.Case))
-                && ofRole.GroupBy(windowed => (windowed.Run, windowed.Case.Node)).Any(IsUpgradedLater),
+            RepeatsUpgrades = kind == CaseKind.OldVersion && !cases.Any(windowed => WasExposedOrDiverged(windowed.Case))
+                && casesOfRole.GroupBy(windowed => (windowed.Run, windowed.Case.Node)).Any(IsUpgradedLater),
         };
 
         KindRate[] RatesByGroup() => [.. cases.GroupBy(windowed => windowed.Case.Group!.Value)
@@ -63,7 +63,7 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
         KindRate Rate(WindowedCase[] items, CaseGroup? group) => Pooled(kind, items) with
         {
             Group = group,
-            ByConstruction = Confirmed(StructuralZeros.Find(plans, role, kind, group), items),
+            ByConstruction = UnlessContradicted(StructuralZeros.Find(plans, role, kind, group), items),
         };
     }
 
@@ -79,25 +79,26 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
     };
 
     internal static KindRate Pooled(CaseKind kind, IReadOnlyList<WindowedCase> cases) => new(kind,
-        Frequency.Of(ByRun(cases, CaseOutcome.Diverged))
-            .AtWorst(ByRun(cases, CaseOutcome.Diverged, CaseOutcome.Censored)),
+        Frequency.Of(CountByRun(cases, CaseOutcome.Diverged))
+            .WithWorstCase(CountByRun(cases, CaseOutcome.Diverged, CaseOutcome.Censored)),
         cases.Count(windowed => windowed.Outcome == CaseOutcome.Censored),
         cases.Count(windowed => windowed.Outcome is CaseOutcome.AlreadyDiverged or CaseOutcome.NotObserved))
     { Stuck = cases.Count(windowed => windowed.Outcome == CaseOutcome.Stuck) };
 
-    private static (int, int)[] ByRun(IReadOnlyList<WindowedCase> cases, params CaseOutcome[] events) =>
+    private static (int, int)[] CountByRun(IReadOnlyList<WindowedCase> cases, params CaseOutcome[] eventOutcomes) =>
         [.. cases.Where(windowed => windowed.IsCounted).GroupBy(windowed => windowed.Run)
-            .Select(run => (run.Count(windowed => events.Contains(windowed.Outcome)), run.Count()))];
+            .Select(run => (run.Count(windowed => eventOutcomes.Contains(windowed.Outcome)), run.Count()))];
 
     /// <summary>
     /// Returns <c>reason</c>, which says why a rate must be zero, or null if the runs contradict it. They can, because
     /// a run's configuration does not tell whether a version boundary is announced in time.
     /// </summary>
-    internal static StructuralZero? Confirmed(StructuralZero? reason, IEnumerable<WindowedCase> cases)
+    internal static StructuralZero? UnlessContradicted(StructuralZero? reason, IEnumerable<WindowedCase> cases)
     {
         // If all images have the same rules, exposure is harmless, and only a divergence contradicts the reason.
         bool isContradicted = cases.Any(windowed =>
-            reason == StructuralZero.SameRules ? windowed.Case.Divergence is not null : WentWrong(windowed.Case));
+            reason == StructuralZero.SameRules ? windowed.Case.Divergence is not null
+                : WasExposedOrDiverged(windowed.Case));
         return isContradicted ? null : reason;
     }
 
@@ -113,5 +114,6 @@ internal sealed record KindRate(CaseKind Kind, Frequency Diverged, int Censored,
         (IsImageNew: true, IsStateOld: _) => 3,
     };
 
-    internal static bool WentWrong(DivergenceCase nodeCase) => nodeCase is not { Divergence: null, Exposure: null };
+    internal static bool WasExposedOrDiverged(DivergenceCase nodeCase) =>
+        nodeCase is not { Divergence: null, Exposure: null };
 }

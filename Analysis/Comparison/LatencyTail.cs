@@ -10,30 +10,31 @@ namespace FlowSim.Analysis.Comparison;
 internal sealed record LatencyTail(PeriodMetric Quantile, Period? Period, IReadOnlyList<Measurement> Runs)
 {
     /// <summary>An exponential distribution's p90 and p99 lie ln 5 and ln 50 scales above its median.</summary>
-    private const double ToP90 = 1.609, ToP99 = 3.912;
+    private const double ScalesFromMedianToP90 = 1.609, ScalesFromMedianToP99 = 3.912;
 
     /// <summary>The exponential's scale, estimated from the distance between the median and the quantile.</summary>
-    public double Scale
+    public double ScaleSeconds
     {
         get
         {
             PeriodMetric p50 =
                 PeriodMetrics.Quantiles.First(other => other.Kind == Quantile.Kind && other.Level == 0.5);
             string high = InPeriod(Quantile.Latency.Name), median = InPeriod(p50.Latency.Name);
-            return Typical(run => run[high] - run[median]) / (Quantile.Level > 0.9 ? ToP99 : ToP90);
+            return MedianOverRuns(run => run[high] - run[median]) / (Quantile.Level > 0.9 ? ScalesFromMedianToP99
+                : ScalesFromMedianToP90);
         }
     }
 
     /// <summary>The length of the period.</summary>
-    public double Seconds => Typical(SecondsOf);
+    public double PeriodSeconds => MedianOverRuns(SecondsOf);
 
     /// <summary>The tail of a metric; null unless it is a latency's quantile above the median.</summary>
     public static LatencyTail? Of(string metric, IReadOnlyList<Measurement> runs)
     {
-        bool isWhole = PeriodMetrics.IsLatency(metric);
-        string name = isWhole ? PeriodMetrics.In(metric, Measures.Period.After).Name : metric;
+        bool isWholeRun = PeriodMetrics.IsLatency(metric);
+        string name = isWholeRun ? PeriodMetrics.In(metric, Measures.Period.After).Name : metric;
         if (PeriodMetrics.Find(name) is not { Level: > 0.5 } quantile) return null;
-        return new LatencyTail(quantile, isWhole ? null : quantile.Period, runs);
+        return new LatencyTail(quantile, isWholeRun ? null : quantile.Period, runs);
     }
 
     /// <summary>The expected number of independent waits beyond the quantile in so many seconds.</summary>
@@ -41,9 +42,10 @@ internal sealed record LatencyTail(PeriodMetric Quantile, Period? Period, IReadO
     {
         // One stall makes about a scale's worth of waits too long. Transactions may be further apart than that.
         bool isOfTransactions = Quantile.Kind >= LatencyKind.TxSubmission;
-        double apart =
-            isOfTransactions ? Math.Max(Scale, 1 / Typical(run => run[PipelineMetrics.Throughput.Name])) : Scale;
-        return (1 - Quantile.Level) * seconds / apart;
+        double secondsApart =
+            isOfTransactions ? Math.Max(ScaleSeconds, 1 / MedianOverRuns(run => run[PipelineMetrics.Throughput.Name]))
+                : ScaleSeconds;
+        return (1 - Quantile.Level) * seconds / secondsApart;
     }
 
     private string InPeriod(string latency) => Period is { } period ? PeriodMetrics.In(latency, period).Name : latency;
@@ -55,6 +57,6 @@ internal sealed record LatencyTail(PeriodMetric Quantile, Period? Period, IReadO
         return Period is Measures.Period.Before ? periods.Disturbances[0].From.TotalSeconds : null;
     }
 
-    private double Typical(Func<Measurement, double?> value) =>
+    private double MedianOverRuns(Func<Measurement, double?> value) =>
         Median.Compute([.. Runs.Select(value).OfType<double>()], "")?.Value ?? double.NaN;
 }

@@ -15,40 +15,42 @@ internal static class LivenessValues
     {
         if (run[WindowMetrics.Halted.Name] is null || !Symptoms.AreStored(run)) return run;
         MetricSheet sheet = new();
-        CensoredValue longest = RunStalls.FindAll(run)
+        CensoredValue longestStall = RunStalls.FindAll(run)
             .Where(stall => stall is { Stage: StalledStage.Finalization, IsInHealth: true })
-            .Select(stall => stall.OwnLength.Seconds)
+            .Select(stall => stall.LengthByWaits.Seconds)
             .Where(length => length.Value >= EndedOutages.Shortest.TotalSeconds)
             .DefaultIfEmpty((CensoredValue)0).MaxBy(length => length.Value);
-        if (MayHideStalls(run)) longest = longest with { Censoring = CensoringKind.AtLeast };
-        sheet.Put(WindowMetrics.FinalizationStall, longest);
+        if (MayHideStalls(run)) longestStall = longestStall with { Censoring = CensoringKind.AtLeast };
+        sheet.Put(WindowMetrics.FinalizationStall, longestStall);
         if (hasSwitchover && run[EpochMetrics.Switchovers.Name] is { } switchovers)
             sheet.Put(WindowMetrics.MissedEpoch, switchovers > 0 ? 0 : 1);
-        NodeSpec[] late = [.. (plan.Upgrade!.Late?.Nodes.Members.ToArray() ?? []).Select(node => plan.Nodes[node])];
-        sheet.Put(WindowMetrics.LateNodes, late.Length);
-        sheet.Put(WindowMetrics.LateWeight, WeightOf(late) / WeightOf(plan.Nodes));
+        NodeSpec[] lateNodes =
+            [.. (plan.Upgrade!.Late?.Nodes.Members.ToArray() ?? []).Select(node => plan.Nodes[node])];
+        sheet.Put(WindowMetrics.LateNodes, lateNodes.Length);
+        sheet.Put(WindowMetrics.LateWeight, WeightOf(lateNodes) / WeightOf(plan.Nodes));
         return run with
         {
             Values =
             [
-                .. run.Values.ExceptBy(WindowMetrics.OfLiveness.Select(metric => metric.Name), value => value.Name),
-                .. sheet.Measured(WindowMetrics.OfLiveness),
+                .. run.Values.ExceptBy(WindowMetrics.LivenessMetrics.Select(metric => metric.Name),
+                    value => value.Name),
+                .. sheet.Measured(WindowMetrics.LivenessMetrics),
             ],
         };
     }
 
     /// <summary>Whether finalization stalled because consensus needed nodes whose operators were late.</summary>
-    public static bool AwaitsLateQuorum(Measurement run) => run.Health!.Waits.Any(wait =>
+    public static bool AwaitsLateQuorum(Measurement run) => run.Health!.OperatorWaits.Any(wait =>
         wait is { Stage: StalledStage.Finalization, Kind: WaitKind.Lateness, Effect: not WaitEffect.BacksOff });
 
     /// <summary>Whether time compression may hide a stall: consensus kept its quorum while nodes were late or in an
     /// outage, but for less than their real time, in which timeouts would have backed off further.</summary>
-    public static bool MayHideStalls(Measurement run) => run is { Clock: not null, Health.Waits: var waits }
+    public static bool MayHideStalls(Measurement run) => run is { Clock: not null, Health.OperatorWaits: var waits }
         && !AwaitsLateQuorum(run)
         && waits.Any(wait => wait is { Kind: WaitKind.Lateness or WaitKind.Outage, Effect: WaitEffect.BacksOff });
 
     /// <summary>The worst case of a run's stall: its whole window, in real seconds. Null if that is unknown.</summary>
-    public static double? WorstStall(Measurement run) => run.Extent?.Seconds * (run.Clock?.Factor ?? 1);
+    public static double? WorstStall(Measurement run) => run.WindowExtent?.Seconds * (run.Clock?.Factor ?? 1);
 
     private static double WeightOf(IEnumerable<NodeSpec> nodes) => nodes
         .Where(node => node is { Role: Role.Consensus, FirstEpoch: 0, TwinOf: null }).Sum(node => (double)node.Weight);

@@ -7,12 +7,12 @@ internal static class LossSymptom
 {
     /// <summary>If a larger share of calls fails in a run's worst two minutes, that is a symptom.</summary>
     /// <remarks>A convention. A symptom counts against a set, which a few stray losses should not.</remarks>
-    public const double LargestShare = 0.1;
+    public const double MaxToleratedShare = 0.1;
 
     /// <summary>A stall explains the transactions of its own time, and of half as long for the backlog.</summary>
-    private const double Backlog = 1.5;
+    private const double StallTimeFactor = 1.5;
 
-    public static bool IsIn(LossWindow? worst) => worst?.Share > LargestShare;
+    public static bool IsSymptom(LossWindow? worst) => worst?.Share > MaxToleratedShare;
 
     /// <summary>The symptom of unsealed transactions, with its cause: full pools, a stall, or whatever else happened
     /// then.</summary>
@@ -23,8 +23,8 @@ internal static class LossSymptom
     {
         double share = health.UnsealedShare ?? 0;
         RunSymptom symptom = new(SymptomKind.UnsealedTransactions, run, share);
-        if (stall?.Kind is not SymptomKind.Halt && run.ForkedSince is null && health.Drops is { } drops
-            && drops.Share >= Math.Min(LargestShare, share / 2))
+        if (stall?.Kind is not SymptomKind.Halt && run.ForkedSince is null && health.PoolDrops is { } drops
+            && drops.Share >= Math.Min(MaxToleratedShare, share / 2))
             return symptom with { Cause = drops.Cause };
 
         if (stall is not null && Explains(stall, run, health))
@@ -36,7 +36,7 @@ internal static class LossSymptom
     /// <param name="stall">The run's most severe halt or stall; null for none.</param>
     public static RunSymptom DescribeScripts(Measurement run, Health health, RunSymptom? stall)
     {
-        LossWindow worst = health.WorstScripts!.Value;
+        LossWindow worst = health.WorstScriptLoss!.Value;
         bool followsStall = stall is not null && HasStallIn(worst, health);
         return new RunSymptom(SymptomKind.FailedScripts, run, worst.Share)
         {
@@ -54,18 +54,18 @@ internal static class LossSymptom
     private static bool Explains(RunSymptom stall, Measurement run, Health health)
     {
         if (!Symptoms.AreStored(run) || health.End is not { } end) return true;
-        if (!HasStallIn(health.WorstLoss!.Value, health)) return false;
+        if (!HasStallIn(health.WorstTransactionLoss!.Value, health)) return false;
         if (stall.Kind is SymptomKind.Halt) return true;
-        double stalled =
+        double stalledSeconds =
             Outage.Total(Outage.Union(health.Stalls.Select(candidate => candidate.During!.Value)), end).Value;
-        return health.UnsealedShare - Backlog * stalled / end.TotalSeconds <= LargestShare;
+        return health.UnsealedShare - StallTimeFactor * stalledSeconds / end.TotalSeconds <= MaxToleratedShare;
     }
 
     /// <summary>The longest disruption or largest overload in the worst two minutes, or else the commonest reason for a
     /// loss.</summary>
     private static Blocker? FindOwnCause(Measurement run, Health health, double share)
     {
-        LossWindow worst = health.WorstLoss!.Value;
+        LossWindow worst = health.WorstTransactionLoss!.Value;
         Disruption? longest = run.Disruptions?.Where(disruption => disruption.Held >= EndedOutages.Shortest
             && disruption.Stage is StalledStage.Collection or StalledStage.Clients or StalledStage.Execution
             && worst.Overlaps(disruption.During)).MaxBy(disruption => disruption.Held);

@@ -17,7 +17,7 @@ internal sealed record MapCell(
     string X, string Y, int Runs, int Met, int Unmeasured, int LeftOut, Estimate? Probability, Estimate? Median)
 {
     /// <summary>Counted runs in which finalization or sealing halted.</summary>
-    public int Stopped { get; init; }
+    public int HaltedRuns { get; init; }
 
     /// <summary>The name of the cell's set; empty without a counted run.</summary>
     internal string Set { get; init; } = "";
@@ -32,7 +32,7 @@ internal sealed record MapCell(
         foreach (Measurement run in runs)
         {
             CensoredValue? value = outcome.ValueOf(run);
-            if (value is { } measured) values.Add(outcome.IsDistance ? measured.Magnitude : measured);
+            if (value is { } measured) values.Add(outcome.IsOnAbsoluteValue ? measured.Magnitude : measured);
             else unmeasured++;
             if (outcome.IsMet(value)) met++;
         }
@@ -41,7 +41,7 @@ internal sealed record MapCell(
             runs.Count == 0 ? null : Proportion.Compute(met, runs.Count),
             Statistics.Median.Compute(values, outcome.Metric.Unit))
         {
-            Stopped = runs.Count(Harm.Halt.IsIn),
+            HaltedRuns = runs.Count(Harm.Halt.IsIn),
             Set = runs.Count == 0 ? "" : runs[0].Key.Set,
         };
     }

@@ -13,34 +13,34 @@ internal static class MergedStalls
     /// begin together are in the order of <see cref="StalledStage"/>.</summary>
     public static RunStall[] FindAll(Measurement run)
     {
-        Health health = HealthIndicators.Compute(run);
-        Stall[] repaired = [.. health.Repairs.Select(during => Period(run, StalledStage.Sealing, during))];
+        Health health = HealthIndicators.HealthOf(run);
+        Stall[] repaired = [.. health.Repairs.Select(during => AsStall(run, StalledStage.Sealing, during))];
         // The merged list begins with the stalls of the health.
         return [.. Merge(run).Select((stall, i) =>
-                Entry(run, stall, repaired) with { IsInHealth = i < health.Stalls.Count })
+                ToRunStall(run, stall, repaired) with { IsInHealth = i < health.Stalls.Count })
             .OrderBy(stall => (stall.Simulated.From, stall.Stage))];
     }
 
     /// <summary>The stalls of a run's health, and then those that only its other observers have.</summary>
     public static List<Stall> Merge(Measurement run)
     {
-        List<Stall> others = [.. OfTimeline(run), .. HealthIndicators.Compute(run).ShortStalls];
-        AddNew(others, Disrupted(run));
-        AddNew(others, AtEnd(run));
-        List<Stall> all = [.. HealthIndicators.Compute(run).Stalls];
-        AddNew(all, others);
-        return all;
+        List<Stall> others = [.. FromUpgradeTimeline(run), .. HealthIndicators.HealthOf(run).ShortStalls];
+        AddNew(others, FromDisruptions(run));
+        AddNew(others, FromHaltsAtEnd(run));
+        List<Stall> merged = [.. HealthIndicators.HealthOf(run).Stalls];
+        AddNew(merged, others);
+        return merged;
     }
 
     /// <summary>The entry for a period of a stage that is not in the list.</summary>
-    public static RunStall Entry(Measurement run, StalledStage stage, Outage during) =>
-        Entry(run, Period(run, stage, during), repaired: []);
+    public static RunStall ToRunStall(Measurement run, StalledStage stage, Outage during) =>
+        ToRunStall(run, AsStall(run, stage, during), repaired: []);
 
-    private static RunStall Entry(Measurement run, Stall stall, Stall[] repaired)
+    private static RunStall ToRunStall(Measurement run, Stall stall, Stall[] repaired)
     {
         // Several disruptions can overlap a stall. The closest match explains it, and only then the longest.
         Disruption? cause = run.Disruptions?.Where(disruption => MayExplain(disruption, stall))
-            .OrderByDescending(disruption => IsSame(stall, Period(run, disruption)))
+            .OrderByDescending(disruption => IsSame(stall, AsStall(run, disruption)))
             .ThenByDescending(disruption => disruption.Stage == stall.Stage)
             .ThenByDescending(disruption => disruption.Held).FirstOrDefault();
         return new RunStall(run, stall, EndingOf(stall, cause, repaired)) { Disruption = cause };
@@ -75,36 +75,38 @@ internal static class MergedStalls
 
     /// <summary>The stalls of finalization and sealing in an upgrade's timeline. Its execution is left out, as that
     /// also stalls while a single node executes.</summary>
-    private static IEnumerable<Stall> OfTimeline(Measurement run) =>
-        from timeline in run.Upgrade?.Layers ?? []
+    private static IEnumerable<Stall> FromUpgradeTimeline(Measurement run) =>
+        from timeline in run.Upgrade?.Stages ?? []
         where timeline.Name is "finality" or "sealing"
-        from during in timeline.Standstills
-        select Period(run, timeline.Name is "sealing" ? StalledStage.Sealing : StalledStage.Finalization, during);
+        from during in timeline.Stalls
+        select AsStall(run, timeline.Name is "sealing" ? StalledStage.Sealing : StalledStage.Finalization, during);
 
-    private static IEnumerable<Stall> Disrupted(Measurement run) =>
-        (run.Disruptions ?? []).Where(disruption => disruption.HasLength).Select(disruption => Period(run, disruption));
+    private static IEnumerable<Stall> FromDisruptions(Measurement run) =>
+        (run.Disruptions ?? []).Where(disruption => disruption.HasLength)
+            .Select(disruption => AsStall(run, disruption));
 
-    private static IEnumerable<Stall> AtEnd(Measurement run)
+    private static IEnumerable<Stall> FromHaltsAtEnd(Measurement run)
     {
         if (run.Halted is { } halt)
-            yield return Period(run, StalledStage.Finalization, new Outage(halt.Since, Until: null));
+            yield return AsStall(run, StalledStage.Finalization, new Outage(halt.Since, Until: null));
         if (run.UnsealedSince is { } since)
-            yield return Period(run, StalledStage.Sealing, new Outage(since, Until: null));
+            yield return AsStall(run, StalledStage.Sealing, new Outage(since, Until: null));
     }
 
-    private static Stall Period(Measurement run, Disruption disruption) =>
-        Period(run, disruption.Stage, disruption.During, disruption.Held);
+    private static Stall AsStall(Measurement run, Disruption disruption) =>
+        AsStall(run, disruption.Stage, disruption.During, disruption.Held);
 
-    /// <param name="known">The length of an open period, if the run's end is unknown.</param>
-    private static Stall Period(Measurement run, StalledStage stage, Outage during, SimDuration known = default)
+    /// <param name="fallbackLength">The length of an open period, if the run's end is unknown.</param>
+    private static Stall AsStall(Measurement run, StalledStage stage, Outage during, SimDuration fallbackLength =
+        default)
     {
-        SimTime until = during.Until ?? run.Health?.End ?? run.Upgrade?.End ?? during.From + known;
+        SimTime until = during.Until ?? run.Health?.End ?? run.Upgrade?.End ?? during.From + fallbackLength;
         return new Stall(stage, during.From, until - during.From, IsOpen: during.Until is null);
     }
 
-    private static void AddNew(List<Stall> known, IEnumerable<Stall> more)
+    private static void AddNew(List<Stall> known, IEnumerable<Stall> candidates)
     {
-        Stall[] added = [.. more.Where(stall => !known.Exists(other => IsSame(stall, other)))];
+        Stall[] added = [.. candidates.Where(stall => !known.Exists(other => IsSame(stall, other)))];
         known.AddRange(added);
     }
 
@@ -121,7 +123,7 @@ internal static class MergedStalls
     private static bool CoversMostOf(Stall stall, Stall other)
     {
         if (stall.From is not { } from || other.From is not { } otherFrom) return false;
-        SimDuration shared = SimTime.Min(from + stall.Length, otherFrom + other.Length) - SimTime.Max(from, otherFrom);
-        return shared > other.Length.Times(1, 2);
+        SimDuration overlap = SimTime.Min(from + stall.Length, otherFrom + other.Length) - SimTime.Max(from, otherFrom);
+        return overlap > other.Length.Times(1, 2);
     }
 }

@@ -12,12 +12,12 @@ namespace FlowSim.Analysis.Comparison;
 internal sealed class OlderBackups
 {
     /// <summary>Backups up to this age miss so few blocks that a rate needs no caveat.</summary>
-    public static readonly SimDuration Young = SimDuration.FromSeconds(600);
+    public static readonly SimDuration NegligibleAge = SimDuration.FromSeconds(600);
 
     /// <summary>The exposure before a divergence, and the harms that can follow one.</summary>
     private static readonly MetricDefinition[] Consequences =
     [
-        ExposureMetrics.Starts, ExposureMetrics.Risk.Metric, WindowMetrics.Halted, WindowMetrics.IncorrectSeal,
+        ExposureMetrics.ExposedStarts, ExposureMetrics.Risk.Metric, WindowMetrics.Halted, WindowMetrics.IncorrectSeal,
         WindowMetrics.HaltOrIncorrectSeal, HealthObserver.Symptoms,
     ];
 
@@ -28,7 +28,7 @@ internal sealed class OlderBackups
     private OlderBackups(Measurement run, RunSpec plan, RestoreRate rate)
     {
         (this.run, this.plan) = (run, plan);
-        Nodes = [.. rate.Nodes.Members.ToArray().Select(node => plan.Nodes[node].Role)
+        RolesAtRisk = [.. rate.Nodes.Members.ToArray().Select(node => plan.Nodes[node].Role)
             .Where(role => role is Role.Execution or Role.Verification)
             .Where(role => StructuralZeros.Find([plan], role, CaseKind.Restore, group: null) is null)];
         // Draws the seed's restores again, as the record lacks their backups' ages.
@@ -37,21 +37,22 @@ internal sealed class OlderBackups
     }
 
     /// <summary>The role of each node that such a backup could make diverge.</summary>
-    public IReadOnlyList<Role> Nodes { get; }
+    public IReadOnlyList<Role> RolesAtRisk { get; }
 
     /// <summary>A run's older backups; null if the run is as long before its activation as the oldest backup, or if no
     /// restore can make a node diverge.</summary>
     public static OlderBackups? Of(Measurement run, RunSpec? plan)
     {
         if (plan?.Upgrade?.Operators.Restores is not { } rate) return null;
-        SimTime activation = run.Upgrade!.Changes.Min(change => change.PassedAt) ?? run.Upgrade.End;
-        bool isYoung = rate.OldestBackup.Times(rate.Compression ?? 1) <= Young;
-        if (isYoung || SimTime.Zero + rate.OldestBackup <= activation) return null;
-        return new OlderBackups(run, plan, rate) is { Nodes.Count: > 0 } older ? older : null;
+        SimTime activation = run.Upgrade!.Changes.Min(change => change.ActivatedAt) ?? run.Upgrade.End;
+        bool isAgeNegligible = rate.OldestBackup.Times(rate.Compression ?? 1) <= NegligibleAge;
+        if (isAgeNegligible || SimTime.Zero + rate.OldestBackup <= activation) return null;
+        return new OlderBackups(run, plan, rate) is { RolesAtRisk.Count: > 0 } older ? older : null;
     }
 
     /// <summary>Whether a metric could be higher if the chain were as old as the backups.</summary>
-    public static bool Understate(MetricDefinition metric, Measurement run) => !RatioOfSums.IsZero(run, metric.Name)
+    public static bool MayUnderstate(MetricDefinition metric,
+        Measurement run) => !RatioOfSums.IsZeroByConstruction(run, metric.Name)
         && (DivergenceCaps.Metrics.Contains(metric) || Consequences.Contains(metric));
 
     /// <summary>Marks an exposed restore that did not diverge as censored, as it might have on the missing
@@ -64,14 +65,14 @@ internal sealed class OlderBackups
     /// <summary>The blocks from before the run that an execution node would also have executed after a start.</summary>
     public long CountMissingBlocks(DivergenceCase start)
     {
-        if (start.Kind is not CaseKind.Restore || CountedRun.TriedAbove(start, run) is not null) return 0;
-        if (run.Upgrade!.Changes is not [{ Height: { } height, PassedAt: { } passed }]) return 0;
+        if (start.Kind is not CaseKind.Restore || CountedRun.AlreadyExecutedAbove(start, run) is not null) return 0;
+        if (run.Upgrade!.Changes is not [{ Height: { } height, ActivatedAt: { } activatedAt }]) return 0;
         int node = Absences.IndexOf(plan, start);
         // A node that joined has no backup from before that.
         if (plan.Nodes[node].FirstEpoch > 0) return 0;
         DueEvent restore = restores.LastOrDefault(due => due.Node == node && due.At <= start.BeganAt);
-        double seconds = Math.Max(0, restore.Age.TotalSeconds - restore.At.TotalSeconds);
+        double secondsBeforeRun = Math.Max(0, restore.Age.TotalSeconds - restore.At.TotalSeconds);
         // At the run's own block rate up to the activation.
-        return (long)(seconds * height / passed.TotalSeconds);
+        return (long)(secondsBeforeRun * height / activatedAt.TotalSeconds);
     }
 }

@@ -30,20 +30,21 @@ internal static class RealLengths
     public static RealLength Compute(Measurement run, Stall stall)
     {
         (double seconds, bool isUnderstated) =
-            run.Clock is { } clock ? Stretched(run, stall, clock) : (stall.Length.TotalSeconds, false);
+            run.Clock is { } clock ? StretchToRealTime(run, stall, clock) : (stall.Length.TotalSeconds, false);
         CensoringKind censoring = stall.IsOpen || isUnderstated ? CensoringKind.AtLeast : CensoringKind.None;
         return new RealLength(new CensoredValue(seconds, censoring), isUnderstated);
     }
 
     /// <summary>The real seconds that the plan allows a stall.</summary>
-    public static double PlannedOf(Measurement run, Stall stall) => stall.Planned is { } plan
-        ? plan.Rest.TotalSeconds + plan.Wait.TotalSeconds * (run.Clock?.Get(plan.Kind).Value ?? 1)
+    public static double PlannedSecondsOf(Measurement run, Stall stall) => stall.Planned is { } budget
+        ? budget.FixedPart.TotalSeconds + budget.Wait.TotalSeconds * (run.Clock?.Get(budget.Kind).Value ?? 1)
             + CutFromPreparation(run, stall)
         : 0;
 
     /// <summary>Whether consensus nodes were offline for less than their real time. The longer back-off of their
     /// timeouts may then cause stalls that the run does not have.</summary>
-    public static bool MayHideBackOff(Measurement run) => run.Clock is { } clock && HealthIndicators.Compute(run).Waits
+    public static bool MayHideBackOff(Measurement run) => run.Clock is { } clock
+        && HealthIndicators.HealthOf(run).OperatorWaits
         .Any(wait => wait.Effect is WaitEffect.BacksOff && clock.Shortens(wait.Kind));
 
     /// <summary>The real seconds that compression cut from a spork's preparation. A pause's budget holds only its
@@ -51,11 +52,12 @@ internal static class RealLengths
     private static double CutFromPreparation(Measurement run, Stall stall)
     {
         if (run is not { Clock: { } clock, Health: { } health } || stall.During is not { } during) return 0;
-        return health.Waits.Where(wait => wait.Kind is WaitKind.Preparation && wait.BearsOn(stall.Stage, during))
+        return health.OperatorWaits.Where(wait => wait.Kind is WaitKind.Preparation
+            && wait.Affects(stall.Stage, during))
             .Select(wait => (wait.Until - wait.From).TotalSeconds * (clock.Factor - 1)).FirstOrDefault();
     }
 
-    private static (double Seconds, bool IsUnderstated) Stretched(Measurement run, Stall stall, RealClock clock)
+    private static (double Seconds, bool IsUnderstated) StretchToRealTime(Measurement run, Stall stall, RealClock clock)
     {
         double seconds = stall.Length.TotalSeconds;
         // Epoch fallback mode ends with a later epoch, and compression shortens epochs.
@@ -63,9 +65,9 @@ internal static class RealLengths
         if (run.Health is not { } health || run.Lacks(NotStored.RealStalls) || stall.During is not { } during)
             return (seconds, clock.Shortens(WaitKind.Downtime) || clock.Shortens(WaitKind.SwapDelay));
         (SimTime stretchedUntil, bool isUnderstated) = (SimTime.Zero, false);
-        foreach (OperatorWait wait in health.Waits)
+        foreach (OperatorWait wait in health.OperatorWaits)
         {
-            if (!wait.BearsOn(stall.Stage, during) || !clock.Shortens(wait.Kind)) continue;
+            if (!wait.Affects(stall.Stage, during) || !clock.Shortens(wait.Kind)) continue;
             bool isExact = wait.Effect is WaitEffect.Blocks
                 || (wait.Effect is WaitEffect.BlocksByOverlap && clock.IsToScale(wait.Kind));
             isUnderstated |= !isExact || clock.Get(wait.Kind).Censoring is not CensoringKind.None;

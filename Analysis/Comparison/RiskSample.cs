@@ -20,7 +20,7 @@ internal sealed record ExposedStart(WindowedCase Start, double SecondsBehind)
     public bool HasDiverged => Start.Outcome is CaseOutcome.Diverged;
 
     /// <summary>The label of the arm's point in a sweep; empty without a sweep.</summary>
-    public string Cell { get; init; } = "";
+    public string SweepCell { get; init; } = "";
 
     /// <summary>The time offline, if the start ends an outage that lasts until the activation.</summary>
     public SimDuration? Offline { get; init; }
@@ -50,10 +50,10 @@ internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart>
     {
         if (run.Upgrade!.Changes is not [{ Height: { } activation }]) return null;
         if (start.StateHeight is not { } stateHeight || stateHeight + 1 >= activation) return null;
-        ulong next = stateHeight + 1;
-        ulong? firstAlreadyExecuted = CountedRun.TriedAbove(start, run) + 1;
+        ulong nextHeight = stateHeight + 1;
+        ulong? firstAlreadyExecuted = CountedRun.AlreadyExecutedAbove(start, run) + 1;
         ulong until = ulong.Min(activation, firstAlreadyExecuted ?? activation);
-        return long.Max(0, (long)until - (long)next);
+        return long.Max(0, (long)until - (long)nextHeight);
     }
 
     private static IEnumerable<ExposedStart> StartsOf(Measurement run, CountedRun counted, ArmRuns arm)
@@ -61,14 +61,15 @@ internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart>
         double secondsPerBlock = arm.Change!.BlockSeconds * (run.Clock?.Factor ?? 1);
         // Restarts without a mean uptime are a single planned outage.
         SimDuration? offline =
-            arm.Plans is [{ Upgrade.Operators.Restarts: { MeanUptime: null } once }, ..] ? once.Lasting : null;
+            arm.Plans is [{ Upgrade.Operators.Restarts: { MeanUptime: null } singleOutage }, ..] ? singleOutage.Lasting
+                : null;
         return from start in counted.CasesOf(ExposureMetrics.Risk)
                where start is { IsCounted: true, Case.Exposure: not null }
                let blocks = BlocksBehind(start.Case, run) + (counted.Backups?.CountMissingBlocks(start.Case) ?? 0)
                where blocks is not null
                select new ExposedStart(start, blocks.Value * secondsPerBlock)
                {
-                   Cell = arm.Cell,
+                   SweepCell = arm.SweepCell,
                    Offline = start.Case.Kind is CaseKind.Restart ? offline : null,
                };
     }

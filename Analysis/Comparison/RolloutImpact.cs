@@ -12,7 +12,7 @@ internal sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, Si
     /// <summary>
     /// Extra time in a default observation window, so that a slower release can clear the backlog from its restarts.
     /// </summary>
-    public static readonly SimDuration Settling = SimDuration.FromSeconds(120);
+    public static readonly SimDuration SettlingTime = SimDuration.FromSeconds(120);
 
     /// <summary>The longest period before a rollout: the reference is the network just before it, and not its whole
     /// past. The length is a convention.</summary>
@@ -24,13 +24,14 @@ internal sealed record ImpactPeriods(SimTime BeforeFrom, SimTime BeforeUntil, Si
     /// <remarks>The first half of the time before the change is left out, as cruise control settles in it.</remarks>
     public static ImpactPeriods Of(SimTime firstChange, DivergenceWindow window)
     {
-        (SimTime before, SimTime after) = (Floor(firstChange), Floor(window.ObservedUntil));
-        SimTime settled = Floor(new SimTime(before.Nanoseconds / 2));
+        (SimTime before, SimTime after) = (FloorToBin(firstChange), FloorToBin(window.ObservedUntil));
+        SimTime settled = FloorToBin(new SimTime(before.Nanoseconds / 2));
         return new ImpactPeriods(SimTime.Max(settled, before - LongestBefore), before,
             SimTime.Max(SimTime.Zero, after - DivergenceWindow.FollowUp), after);
     }
 
-    private static SimTime Floor(SimTime at) => new(at.Nanoseconds - at.Nanoseconds % PerformanceBin.Width.Nanoseconds);
+    private static SimTime FloorToBin(SimTime at) =>
+        new(at.Nanoseconds - at.Nanoseconds % PerformanceBin.Width.Nanoseconds);
 }
 
 /// <summary>One measure before and after a rollout: medians over runs of each run's mean in the period.</summary>
@@ -64,7 +65,7 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
     /// <summary>Smaller trends in the sealing lag, in blocks per minute, are treated as noise.</summary>
     /// <remarks>A trend compares the two halves of one minute, between which a steady lag also varies. The value is a
     /// convention.</remarks>
-    private const double MinTrend = 3;
+    private const double MinTrendBlocksPerMinute = 3;
 
     /// <summary>Runs that are left out because they finalized no block in half of the period after the rollout.
     /// </summary>
@@ -86,62 +87,68 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
     public int GrowingRuns { get; init; }
 
     /// <summary>The run whose sealing lag grew fastest; null if no run sealed.</summary>
-    internal RunKey? Steepest { get; init; }
+    internal RunKey? SteepestRun { get; init; }
 
     /// <summary>Compares the periods; null if no image has its own times, switches or flags.</summary>
     public static RolloutImpact? Of(IReadOnlyList<Measurement> runs, ImpactPeriods periods)
     {
-        Measurement[] all = [.. runs.Where(run => run is { ForkedSince: null, Divergence.Performance: not null })];
-        if (all.Length == 0) return null;
+        Measurement[] recorded = [.. runs.Where(run => run is { ForkedSince: null, Divergence.Performance: not null })];
+        if (recorded.Length == 0) return null;
         SimTime middle = periods.AfterFrom + (periods.AfterUntil - periods.AfterFrom).Times(1, 2);
-        Func<Measurement, PeriodSums> Between(SimTime from, SimTime until) => run => Sums(run, from, until);
-        Func<Measurement, PeriodSums> before = Between(periods.BeforeFrom, periods.BeforeUntil),
-            after = Between(periods.AfterFrom, periods.AfterUntil),
-            early = Between(periods.AfterFrom, middle), late = Between(middle, periods.AfterUntil);
+        Func<Measurement, PeriodSums> SumsBetween(SimTime from, SimTime until) => run => Sums(run, from, until);
+        Func<Measurement, PeriodSums> before = SumsBetween(periods.BeforeFrom, periods.BeforeUntil),
+            after = SumsBetween(periods.AfterFrom, periods.AfterUntil),
+            firstHalfAfter = SumsBetween(periods.AfterFrom, middle), secondHalfAfter =
+                SumsBetween(middle, periods.AfterUntil);
 
-        Measurement[] whole = [.. all.Where(run =>
-            (run.Halted is not null || run.Upgrade!.End >= periods.AfterUntil) && before(run).Timed > 0)];
-        Measurement[] live = [.. whole.Where(run => early(run).Timed > 0 && late(run).Timed > 0)];
-        Measurement[] sealing = [.. live.Where(run =>
-            before(run).Finalized > 0 && early(run).Finalized > 0 && late(run).Finalized > 0)];
+        Measurement[] longEnough = [.. recorded.Where(run =>
+            (run.Halted is not null || run.Upgrade!.End >= periods.AfterUntil) && before(run).TimedBlocks > 0)];
+        Measurement[] live =
+            [.. longEnough.Where(run => firstHalfAfter(run).TimedBlocks > 0 && secondHalfAfter(run).TimedBlocks > 0)];
+        Measurement[] stillSealing = [.. live.Where(run =>
+            before(run).FinalizedBlocks > 0 && firstHalfAfter(run).FinalizedBlocks > 0
+                && secondHalfAfter(run).FinalizedBlocks > 0)];
         const int SecondsPerMinute = 60;
-        double[] trends = [.. sealing.Select(run =>
-            (late(run).Lag - early(run).Lag) * SecondsPerMinute / (middle - periods.AfterFrom).TotalSeconds)];
+        double[] trends = [.. stillSealing.Select(run =>
+            (secondHalfAfter(run).MeanSealingLag - firstHalfAfter(run).MeanSealingLag) * SecondsPerMinute
+                / (middle - periods.AfterFrom).TotalSeconds)];
         double? trend = TrendOf(trends);
         MeasureImpact?[] measures =
         [
-            OfTransactions(ChangeMeasure.TransactionFinality, _ => CensoringKind.None),
-            OfTransactions(ChangeMeasure.TransactionSeal, OfSealing),
-            Compared(Finality, "s",
-                [.. live.Select(run => (before(run).Seconds, after(run).Seconds, CensoringKind.None))]),
-            Compared(SealingLag, "blocks",
-                [.. sealing.Select(run => (before(run).Lag, after(run).Lag, OfSealing(run)))]),
-            Compared(BlockInterval, "s", [.. live.Where(run => before(run).Spanned > 0)
-                .Select(run => (before(run).Interval, after(run).Interval, CensoringKind.None))]),
+            CompareTransactions(ChangeMeasure.TransactionFinality, _ => CensoringKind.None),
+            CompareTransactions(ChangeMeasure.TransactionSeal, SealingCensoringOf),
+            Compare(Finality, "s",
+                [.. live.Select(run =>
+                    (before(run).MeanFinalitySeconds, after(run).MeanFinalitySeconds, CensoringKind.None))]),
+            Compare(SealingLag, "blocks",
+                [.. stillSealing
+                    .Select(run => (before(run).MeanSealingLag, after(run).MeanSealingLag, SealingCensoringOf(run)))]),
+            Compare(BlockInterval, "s", [.. live.Where(run => before(run).BlockIntervals > 0)
+                .Select(run => (before(run).MeanIntervalSeconds, after(run).MeanIntervalSeconds, CensoringKind.None))]),
         ];
         return new RolloutImpact(periods, [.. measures.OfType<MeasureImpact>()])
         {
-            HaltedRuns = whole.Length - live.Length,
-            ShortRuns = all.Length - whole.Length,
+            HaltedRuns = longEnough.Length - live.Length,
+            ShortRuns = recorded.Length - longEnough.Length,
             DivergedRuns =
                 live.Count(run => run.Divergence!.Cases.Any(nodeCase => nodeCase.Divergence?.At < periods.AfterUntil)),
             LagTrend = trend,
-            Steepest = trends.Length == 0 ? null : sealing[Array.IndexOf(trends, trends.Max())].Key,
-            GrowingRuns = trends.Count(value => value >= MinTrend),
+            SteepestRun = trends.Length == 0 ? null : stillSealing[Array.IndexOf(trends, trends.Max())].Key,
+            GrowingRuns = trends.Count(value => value >= MinTrendBlocksPerMinute),
         };
 
         // A lag that still grows, or a stall of sealing, makes the value a lower bound, and a shrinking lag an upper
         // one.
-        CensoringKind OfSealing(Measurement run)
+        CensoringKind SealingCensoringOf(Measurement run)
         {
             if (trend > 0 || run.UnsealedSince < periods.AfterUntil) return CensoringKind.AtLeast;
             return trend < 0 ? CensoringKind.AtMost : CensoringKind.None;
         }
 
-        MeasureImpact? OfTransactions(ChangeMeasure measure, Func<Measurement, CensoringKind> bound)
+        MeasureImpact? CompareTransactions(ChangeMeasure measure, Func<Measurement, CensoringKind> censoringOf)
         {
-            MeasureImpact? compared = Compared(NameOf(measure), "s",
-                [.. live.SelectMany(run => Latencies(run, periods, measure, bound(run)))]);
+            MeasureImpact? compared = Compare(NameOf(measure), "s",
+                [.. live.SelectMany(run => Latencies(run, periods, measure, censoringOf(run)))]);
             if (compared is null) return null;
             double[] peaks = [.. live.Select(run => Peak(run, periods, measure)).OfType<double>()];
             return compared with { Peak = Median.Compute(peaks, "s") };
@@ -164,7 +171,7 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
     };
 
     private static PeriodSums Sums(Measurement run, SimTime from, SimTime until) =>
-        new(run.Divergence!.Performance!, PeriodSums.IndexOf(from), PeriodSums.IndexOf(until));
+        new(run.Divergence!.Performance!, PeriodSums.BinIndexOf(from), PeriodSums.BinIndexOf(until));
 
     /// <summary>The mean latency of the transactions that reached a status in each period; empty without any.</summary>
     private static (double Before, double After, CensoringKind Bound)[] Latencies(
@@ -177,24 +184,25 @@ internal sealed record RolloutImpact(ImpactPeriods Periods, IReadOnlyList<Measur
     }
 
     /// <summary>A run's <see cref="MeasureImpact.Peak"/>; null if no transaction reached the status then.</summary>
-    private static double? Peak(Measurement run, ImpactPeriods periods, ChangeMeasure measure) => PeriodSums.Sliding(
-            run.Divergence!.Performance!, PeriodSums.IndexOf(periods.BeforeUntil),
-            PeriodSums.IndexOf(periods.AfterFrom))
+    private static double? Peak(Measurement run, ImpactPeriods periods,
+        ChangeMeasure measure) => PeriodSums.SlidingWindows(
+            run.Divergence!.Performance!, PeriodSums.BinIndexOf(periods.BeforeUntil),
+            PeriodSums.BinIndexOf(periods.AfterFrom))
         .Max(sums => sums.Mean(measure));
 
-    private static MeasureImpact? Compared(
+    private static MeasureImpact? Compare(
         string name, string unit, (double Before, double After, CensoringKind Bound)[] runs) =>
         runs.Length == 0 ? null : new MeasureImpact(name, Median.Compute([.. runs.Select(run => run.Before)], unit)!,
             Median.Compute([.. runs.Select(run => new CensoredValue(run.After, run.Bound))], unit)!,
             Median.Compute([.. runs.Select(run => new CensoredValue(run.After - run.Before, run.Bound))], unit)!);
 
     /// <summary>
-    /// The median trend of the runs. Null if it is smaller than <see cref="MinTrend"/>, or if its confidence interval
-    /// (without one, the runs' range) includes zero.
+    /// The median trend of the runs. Null if it is smaller than <see cref="MinTrendBlocksPerMinute"/>, or if its
+    /// confidence interval (without one, the runs' range) includes zero.
     /// </summary>
     private static double? TrendOf(double[] runs)
     {
-        if (Median.Compute(runs, "") is not { } median || Math.Abs(median.Value) < MinTrend) return null;
+        if (Median.Compute(runs, "") is not { } median || Math.Abs(median.Value) < MinTrendBlocksPerMinute) return null;
         (double low, double high) = median.HasInterval ? (median.Low, median.High) : (runs.Min(), runs.Max());
         return low > 0 || high < 0 ? median.Value : null;
     }

@@ -14,7 +14,7 @@ namespace FlowSim.Analysis.Comparison;
 internal sealed class RunClock
 {
     /// <summary>A time within this many seconds of the schedule is on it, apart from rounding.</summary>
-    private const double Rounding = 1e-4;
+    private const double RoundingSeconds = 1e-4;
 
     private static readonly ConditionalWeakTable<Measurement, RunClock> Clocks = [];
 
@@ -25,27 +25,28 @@ internal sealed class RunClock
     public RunClock(int factor, IReadOnlyList<(Outage During, double Real)> periods, SimTime? activation = null)
     {
         Factor = factor;
-        foreach (Outage joined in Outage.Union(periods.Select(period => period.During)))
+        foreach (Outage merged in Outage.Union(periods.Select(period => period.During)))
         {
-            (double from, double until) = (joined.From.TotalSeconds, joined.Until!.Value.TotalSeconds);
-            Knot[] inner = Stretched([.. periods.Where(period => period.During.From >= joined.From
-                && period.During.Until <= joined.Until)]);
+            (double from, double until) = (merged.From.TotalSeconds, merged.Until!.Value.TotalSeconds);
+            Knot[] periodKnots = StretchedKnots([.. periods.Where(period => period.During.From >= merged.From
+                && period.During.Until <= merged.Until)]);
             double anchor = activation?.TotalSeconds is { } at && from <= at && at <= until ? at : from;
-            Resume(from);
+            ReturnToSchedule(from);
             // Put the anchor on the schedule, unless the clock would then run backwards.
-            double shift = Math.Max(anchor * factor - Between(inner, anchor), knots[^1].Real - inner[0].Real);
-            knots.AddRange(inner.Select(knot => knot with { Real = knot.Real + shift }));
-            Resume(until);
+            double shift =
+                Math.Max(anchor * factor - Interpolate(periodKnots, anchor), knots[^1].Real - periodKnots[0].Real);
+            knots.AddRange(periodKnots.Select(knot => knot with { Real = knot.Real + shift }));
+            ReturnToSchedule(until);
         }
 
         // A last knot on the schedule gives the slope for all later times.
-        Resume(knots[^1].Real / factor + 1);
+        ReturnToSchedule(knots[^1].Real / factor + 1);
 
         // Adds a knot on the schedule at a simulated time. A clock that is ahead of the schedule waits for it.
-        void Resume(double at)
+        void ReturnToSchedule(double at)
         {
-            (double last, double real) = knots[^1];
-            if (last < real / factor && real / factor < at) knots.Add(new Knot(real / factor, real));
+            (double lastSimulated, double real) = knots[^1];
+            if (lastSimulated < real / factor && real / factor < at) knots.Add(new Knot(real / factor, real));
             knots.Add(new Knot(at, Math.Max(at * factor, real)));
         }
     }
@@ -57,7 +58,7 @@ internal sealed class RunClock
     public IReadOnlyList<Knot> Knots => knots;
 
     /// <summary>A run's clock; null without time compression.</summary>
-    public static RunClock? Of(Measurement run) => run.Clock is null ? null : Clocks.GetValue(run, OfCompressed);
+    public static RunClock? Of(Measurement run) => run.Clock is null ? null : Clocks.GetValue(run, Build);
 
     /// <summary>The real time of an event in a run.</summary>
     public static SimTime RealTime(Measurement run, SimTime simulated) => Of(run)?.Real(simulated) ?? simulated;
@@ -67,17 +68,17 @@ internal sealed class RunClock
         SimTime.Zero + (simulated - SimTime.Zero).Times(factor);
 
     /// <summary>The real seconds since the start of the run.</summary>
-    public double Real(double simulated) => Between(knots, simulated);
+    public double Real(double simulated) => Interpolate(knots, simulated);
 
     public SimTime Real(SimTime simulated)
     {
         SimTime scheduled = OnSchedule(simulated, Factor);
         double seconds = Real(simulated.TotalSeconds);
-        if (Math.Abs(seconds - scheduled.TotalSeconds) < Rounding) return scheduled;
+        if (Math.Abs(seconds - scheduled.TotalSeconds) < RoundingSeconds) return scheduled;
         return new SimTime((long)Math.Round(seconds * SimDuration.NanosecondsPerSecond));
     }
 
-    private static RunClock OfCompressed(Measurement run)
+    private static RunClock Build(Measurement run)
     {
         List<(Outage, double)> periods = [];
         foreach (Disruption disruption in run.Disruptions ?? [])
@@ -85,9 +86,9 @@ internal sealed class RunClock
             if (!disruption.HasLength || disruption.During.Until is not { } until) continue;
             periods.Add((disruption.During, RealLengths.Compute(run, disruption).Seconds.Value));
             // The time that compression took out of the stall belongs to the operators' waits.
-            periods.AddRange(from wait in run.Health?.Waits ?? []
+            periods.AddRange(from wait in run.Health?.OperatorWaits ?? []
                              where wait.Effect is not WaitEffect.BacksOff
-                                 && wait.BearsOn(disruption.Stage, disruption.During)
+                                 && wait.Affects(disruption.Stage, disruption.During)
                              let stall = new Stall(disruption.Stage, wait.From, wait.Until - wait.From, IsOpen: false)
                              select (wait.During, RealLengths.Compute(run, stall).Seconds.Value));
             // What the end of a stall sets off follows at once, so the next seconds are not stretched.
@@ -102,7 +103,7 @@ internal sealed class RunClock
             (new Outage(from, until), (until - from).TotalSeconds);
     }
 
-    private static double Between(IReadOnlyList<Knot> points, double at)
+    private static double Interpolate(IReadOnlyList<Knot> points, double at)
     {
         int next = Math.Clamp(points.Count(knot => knot.Simulated <= at), 1, Math.Max(1, points.Count - 1));
         (Knot from, Knot to) = (points[next - 1], points[Math.Min(next, points.Count - 1)]);
@@ -112,7 +113,7 @@ internal sealed class RunClock
 
     /// <summary>Knots that give overlapping periods their real lengths. The shortest are stretched first, as one wait
     /// may lie within several stalls.</summary>
-    private static Knot[] Stretched((Outage During, double Real)[] periods)
+    private static Knot[] StretchedKnots((Outage During, double Real)[] periods)
     {
         (double From, double Until, double Real)[] spans =
             [.. periods.Select(
@@ -121,7 +122,7 @@ internal sealed class RunClock
             .Select(at => new Knot(at, at))];
         foreach ((double from, double until, double real) in spans.OrderBy(span => span.Until - span.From))
         {
-            (double start, double end) = (Between(points, from), Between(points, until));
+            (double start, double end) = (Interpolate(points, from), Interpolate(points, until));
             if (end == start || real <= end - start) continue;
             // Knots within the period move in proportion, and later ones by the whole extra time.
             double extra = real - (end - start);

@@ -81,10 +81,10 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
         if (halt is not null && hasRepair)
             return Of(halt, atEnd is null ? HaltKind.Recovered : KindAtEnd(atEnd), IsRepairInWindow(run, window));
 
-        RunStall? atClose = AtClose(run, window, atEnd);
+        RunStall? atClose = StallAtWindowClose(run, window, atEnd);
         if (atEnd is not null) return Of(atEnd, KindAtEnd(atEnd), isInWindow: atClose is not null);
         if (atClose is null) return null;
-        HaltKind kind = OngoingAt(run, run.Upgrade!.End) is null ? HaltKind.Resumed : HaltKind.Sealing;
+        HaltKind kind = StallOngoingAt(run, run.Upgrade!.End) is null ? HaltKind.Resumed : HaltKind.Sealing;
         return Of(halt ?? atClose, kind, isInWindow: true);
     }
 
@@ -92,7 +92,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     /// The start of the finalization or execution halt that is ongoing at a given time; null without one. Such a halt
     /// hides whether nodes would have diverged.
     /// </summary>
-    internal static SimTime? CutSince(UpgradeTimeline timeline, SimTime at) =>
+    internal static SimTime? ObservationCutSince(UpgradeTimeline timeline, SimTime at) =>
         OngoingStalls(timeline, "finality", at).Concat(OngoingStalls(timeline, "execution", at))
             .Min(stall => (SimTime?)stall.From);
 
@@ -118,10 +118,10 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     private static HaltKind KindAtEnd(RunStall halt)
     {
         if (halt.Stage is not StalledStage.Finalization) return KindOf(halt);
-        double earliest = halt.Simulated.From!.Value.TotalSeconds - StageProgress.Tolerance.TotalSeconds;
+        double earliestDetection = halt.Simulated.From!.Value.TotalSeconds - StageProgress.Tolerance.TotalSeconds;
         // The suppressor is the part of a consensus node that detects two conflicting seals.
         bool hasFork = halt.Run.Starts.SelectMany(start => start.Detections)
-            .Any(found => found.By == Detector.Suppressor && found.AtSeconds >= earliest);
+            .Any(found => found.By == Detector.Suppressor && found.AtSeconds >= earliestDetection);
         if (hasFork) return HaltKind.ExecutionFork;
         return halt.Run[PipelineMetrics.SealPoolCrashes.Name] > 0 ? HaltKind.SealPoolOverflow : KindOf(halt);
     }
@@ -132,53 +132,55 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
             && stall.Simulated.From <= window.ObservedUntil);
 
     /// <summary>The stall that was ongoing when the window closed, or that left its last block unsealed.</summary>
-    private static RunStall? AtClose(Measurement run, DivergenceWindow window, RunStall? atEnd)
+    private static RunStall? StallAtWindowClose(Measurement run, DivergenceWindow window, RunStall? atEnd)
     {
         SimTime end = run.Upgrade!.End;
-        if (window.LastHeight is not { } last || run.Divergence!.Heights is not { } heights)
-            return end < window.Until ? atEnd : OngoingAt(run, window.Until);
-        if (heights.Sealed >= last) return null;
-        return atEnd ?? OngoingAt(run, end);
+        if (window.LastHeight is not { } lastHeight || run.Divergence!.Heights is not { } heights)
+            return end < window.Until ? atEnd : StallOngoingAt(run, window.Until);
+        if (heights.Sealed >= lastHeight) return null;
+        return atEnd ?? StallOngoingAt(run, end);
     }
 
     /// <summary>The stall of finalization or sealing that is ongoing at a time, and old enough to be a halt. A younger
     /// one counts if execution has stalled for that long, which stops sealing a little later.</summary>
-    private static RunStall? OngoingAt(Measurement run, SimTime at)
+    private static RunStall? StallOngoingAt(Measurement run, SimTime at)
     {
         // The enum has finalization before sealing, which cannot advance without it.
         RunStall[] ongoing = [.. RunStalls.FindAll(run)
-            .Where(stall => stall.CanHalt && Lasts(stall.Simulated.During, at, age: default))
+            .Where(stall => stall.CanHalt && IsOngoingAndOlder(stall.Simulated.During, at, age: default))
             .OrderBy(stall => stall.Stage)];
-        if (Array.Find(ongoing, stall => Lasts(stall.Simulated.During, at, RunStalls.ShortestHalt)) is { } old)
-            return old;
+        if (Array.Find(ongoing,
+            stall => IsOngoingAndOlder(stall.Simulated.During, at, RunStalls.ShortestHalt)) is { } oldEnough)
+            return oldEnough;
         if (OngoingStalls(run.Upgrade!, "execution", at) is not [var unexecuted]) return null;
-        return ongoing.FirstOrDefault() ?? MergedStalls.Entry(run, StalledStage.Execution, unexecuted);
+        return ongoing.FirstOrDefault() ?? MergedStalls.ToRunStall(run, StalledStage.Execution, unexecuted);
     }
 
     private static Outage[] OngoingStalls(UpgradeTimeline timeline, string stage, SimTime at) =>
-        [.. timeline.Layers.Where(layer => layer.Name == stage)
-            .SelectMany(layer => layer.Standstills).Where(stall => Lasts(stall, at, RunStalls.ShortestHalt))];
+        [.. timeline.Stages.Where(layer => layer.Name == stage)
+            .SelectMany(layer => layer.Stalls).Where(stall => IsOngoingAndOlder(stall, at, RunStalls.ShortestHalt))];
 
     /// <summary>Whether a stall is ongoing at a time, and older than an age.</summary>
-    private static bool Lasts(Outage? stall, SimTime at, SimDuration age) =>
+    private static bool IsOngoingAndOlder(Outage? stall, SimTime at, SimDuration age) =>
         stall is { } during && during.From + age < at && (during.Until is null || during.Until > at);
 }
 
 /// <summary>Stalls longer than <see cref="StageProgress.Tolerance"/> of finalization, execution or sealing.</summary>
 /// <param name="Name">The stage: finality, execution or sealing.</param>
-/// <param name="Resumed">The longest stall of each run whose stalls all ended; adjacent stalls are merged.</param>
+/// <param name="LongestResumed">The longest stall of each run whose stalls all ended; adjacent stalls are
+/// merged.</param>
 /// <param name="Unresolved">Runs that ended during a stall.</param>
-internal sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> Resumed, int Unresolved)
+internal sealed record LayerStalls(string Name, IReadOnlyList<SimDuration> LongestResumed, int Unresolved)
 {
     internal static LayerStalls Of(string name, IEnumerable<StageTimeline> runs, DivergenceWindow window)
     {
-        Outage[][] stalled = [.. runs.Select(run => In(run, window)).Where(run => run.Length > 0)];
-        return new LayerStalls(name, [.. stalled.Where(run => run[^1].Until is not null)
+        Outage[][] stallsByRun = [.. runs.Select(run => StallsInWindow(run, window)).Where(run => run.Length > 0)];
+        return new LayerStalls(name, [.. stallsByRun.Where(run => run[^1].Until is not null)
                 .Select(run => run.Max(stall => stall.Until!.Value - stall.From))],
-            stalled.Count(run => run[^1].Until is null));
+            stallsByRun.Count(run => run[^1].Until is null));
     }
 
-    internal static Outage[] In(StageTimeline run, DivergenceWindow window) => [.. Outage.Union(run.Standstills)
+    internal static Outage[] StallsInWindow(StageTimeline run, DivergenceWindow window) => [.. Outage.Union(run.Stalls)
         .Where(stall => stall.From + StageProgress.Tolerance < window.Until)
         .Where(stall => stall.Until is null || stall.Until >= window.From)];
 }

@@ -24,7 +24,7 @@ internal enum StallEnding : byte
 internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding Ending)
 {
     /// <summary>The real seconds from which a stall is an outage.</summary>
-    public static readonly double Minute = EndedOutages.Shortest.TotalSeconds;
+    public static readonly double OutageSeconds = EndedOutages.Shortest.TotalSeconds;
 
     /// <summary>The allowance beyond a planned length, which ends when the nodes are back: they catch up before a stage
     /// resumes.</summary>
@@ -37,11 +37,11 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
 
     /// <summary>The length that reports give. For a permanent stall, it is all the real time until the run's
     /// end.</summary>
-    public RealLength Length => IsPermanent ? RealLengthToEnd() : OwnLength;
+    public RealLength Length => IsPermanent ? RealLengthToEnd() : LengthByWaits;
 
     /// <summary>The simulated length, with the operators' waits in it stretched to real time. Thresholds and metrics
     /// use this one.</summary>
-    public RealLength OwnLength { get; } = RealLengths.Compute(Run, Simulated);
+    public RealLength LengthByWaits { get; } = RealLengths.Compute(Run, Simulated);
 
     /// <summary>Whether it is, or follows, a halt that outlasted all that operators did until the run ended.</summary>
     public bool IsPermanent { get; init; }
@@ -50,11 +50,11 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     public Disruption? Disruption { get; init; }
 
     /// <summary>The stall's cause; null if none was identified or stored.</summary>
-    public Blocker? Cause => (OfExecution ?? Disruption)?.Obstacle;
+    public Blocker? Cause => (OwnExecutionDisruption ?? Disruption)?.Obstacle;
 
     /// <summary>For a stall of execution, the disruption with its own cause: execution may stop for one reason while
     /// sealing waits for an earlier block for another.</summary>
-    private Disruption? OfExecution =>
+    private Disruption? OwnExecutionDisruption =>
         Stage is StalledStage.Execution ? Disruption?.OfExecution?.FirstOrDefault(CoversMiddle) : null;
 
     private SimTime? Middle => Simulated.From + Simulated.Length.Times(1, 2);
@@ -65,7 +65,7 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     public bool IsHalt { get; init; }
 
     /// <summary>The more severe symptom that explains it; null for none.</summary>
-    public SymptomKind? Follows { get; init; }
+    public SymptomKind? ExplainedBy { get; init; }
 
     /// <summary>Whether the stall is among those of the run's <see cref="Health"/>, which alone know how much of a
     /// stall was planned.</summary>
@@ -77,14 +77,16 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     public bool CanHalt => Stage is StalledStage.Finalization or StalledStage.Sealing;
 
     /// <summary>Whether it lasts a real minute beyond its plan.</summary>
-    public bool IsOutage => IsInHealth && OwnLength.Seconds.Value - RealLengths.PlannedOf(Run, Simulated) >= Minute;
+    public bool IsOutage =>
+        IsInHealth && LengthByWaits.Seconds.Value - RealLengths.PlannedSecondsOf(Run, Simulated) >= OutageSeconds;
 
     /// <summary>Whether it is the symptom of its stage. A halt is a symptom of its own.</summary>
     public bool IsSymptom => IsOutage && !IsHalt;
 
     /// <summary>Whether it lasts over a minute, and only its plan keeps it from being a symptom.</summary>
-    public bool IsPlannedPause => Simulated.Planned is not null && OwnLength.Seconds.Value > Minute && !IsOutage
-        && !IsHalt && Follows is not SymptomKind.Halt;
+    public bool IsPlannedPause => Simulated.Planned is not null && LengthByWaits.Seconds.Value > OutageSeconds
+        && !IsOutage
+        && !IsHalt && ExplainedBy is not SymptomKind.Halt;
 
     /// <summary>Whether it waits for execution nodes that have stopped at a version boundary.</summary>
     public bool IsAtBoundary => Cause is { Cause: StallCause.TooFewExecutionNodes or StallCause.MissingChunkData } cause
@@ -97,17 +99,18 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
         get
         {
             if (Ending is not StallEnding.Resumed || IsOutage || Disruption is { WasDiagnosed: true }) return false;
-            NodeStallState[] nodes = [.. Cause?.Nodes.Select(node => node.How) ?? []];
+            NodeStallState[] nodeStates = [.. Cause?.Nodes.Select(node => node.How) ?? []];
             // A run's health keeps no plan for a short stall that waited for no operator.
             if (Simulated.Planned is null)
-                return IsAtBoundary && nodes.All(how => how is NodeStallState.Outdated or NodeStallState.Result);
-            return (IsAtBoundary || nodes.Contains(NodeStallState.StoppedByOperator))
-                && OwnLength.Seconds.Value <= RealLengths.PlannedOf(Run, Simulated) + SecondsToResume;
+                return IsAtBoundary
+                    && nodeStates.All(state => state is NodeStallState.Outdated or NodeStallState.Result);
+            return (IsAtBoundary || nodeStates.Contains(NodeStallState.StoppedByOperator))
+                && LengthByWaits.Seconds.Value <= RealLengths.PlannedSecondsOf(Run, Simulated) + SecondsToResume;
         }
     }
 
     /// <summary>The symptom that an outage of its stage is.</summary>
-    public SymptomKind Kind => Stage switch
+    public SymptomKind SymptomKindOfStage => Stage switch
     {
         StalledStage.Finalization => SymptomKind.FinalizationStall,
         StalledStage.Execution => SymptomKind.ExecutionStall,
@@ -122,9 +125,9 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
 
     private RealLength RealLengthToEnd()
     {
-        if (Run.Clock is null || Simulated.From is not { } from) return OwnLength;
+        if (Run.Clock is null || Simulated.From is not { } from) return LengthByWaits;
         double seconds = (RunClock.RealTime(Run, from + Simulated.Length) - Start!.Value).TotalSeconds;
-        return OwnLength with
-        { Seconds = new CensoredValue(Math.Max(seconds, OwnLength.Seconds.Value), CensoringKind.AtLeast) };
+        return LengthByWaits with
+        { Seconds = new CensoredValue(Math.Max(seconds, LengthByWaits.Seconds.Value), CensoringKind.AtLeast) };
     }
 }

@@ -16,10 +16,10 @@ internal static class RunStalls
     /// are common after a few timeouts.</summary>
     public static readonly SimDuration ShortestHalt = DivergenceWindow.FollowUp.Times(1, 2);
 
-    private static readonly ConditionalWeakTable<Measurement, RunStall[]> Lists = [];
+    private static readonly ConditionalWeakTable<Measurement, RunStall[]> StallsByRun = [];
 
     /// <summary>A run's stalls, in the order in which they began.</summary>
-    public static IReadOnlyList<RunStall> FindAll(Measurement run) => Lists.GetValue(run, Judged);
+    public static IReadOnlyList<RunStall> FindAll(Measurement run) => StallsByRun.GetValue(run, Classify);
 
     /// <summary>The stalls that are the symptom of their stage.</summary>
     public static IEnumerable<RunStall> Outages(Measurement run) => FindAll(run).Where(stall => stall.IsSymptom);
@@ -48,15 +48,16 @@ internal static class RunStalls
     /// of sealing, so that counts too.</summary>
     public static IEnumerable<RunStall> LongestByStage(Measurement run) => FindAll(run)
         .Where(stall => stall.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds
-            && (IsIndependent(stall) || stall.Follows is SymptomKind.ExecutionStall))
+            && (IsIndependent(stall) || stall.ExplainedBy is SymptomKind.ExecutionStall))
         .GroupBy(stall => (stall.Stage, stall.IsPlanned))
-        .Select(same => same.MaxBy(stall => stall.Length.Seconds.Value)!);
+        .Select(sameStage => sameStage.MaxBy(stall => stall.Length.Seconds.Value)!);
 
     /// <summary>Whether a run halted. A run without stored stalls is judged by its metrics.</summary>
     public static bool HasHalt(Measurement run)
     {
-        bool hasStalls = FindAll(run).Any(stall => stall is { CanHalt: true, Simulated.From: not null });
-        return hasStalls ? FindAll(run).Any(stall => stall.IsHalt) : CountsRepairs(run) || IsUnsealedAfterHalt(run);
+        bool hasTimedStalls = FindAll(run).Any(stall => stall is { CanHalt: true, Simulated.From: not null });
+        return hasTimedStalls ? FindAll(run).Any(stall => stall.IsHalt) : HasRepairInMetrics(run)
+            || IsUnsealedAfterHalt(run);
     }
 
     /// <summary>Whether a stall is a halt that the run's observers saw last to its end. The run's metrics then cover
@@ -75,13 +76,13 @@ internal static class RunStalls
     /// <summary>Whether a stall is more than the effect of another, and made somebody wait.</summary>
     private static bool IsIndependent(RunStall stall)
     {
-        if (stall.IsHalt || stall.Follows is not null) return false;
+        if (stall.IsHalt || stall.ExplainedBy is not null) return false;
         if (stall.IsOutage) return true;
         // A long disruption of collection is a stall only if the health shows that transactions waited. Nor is an
         // unavailable access node one, as others may serve.
         if (stall.Stage is StalledStage.Collection)
         {
-            return stall.IsInHealth || (stall.Length.Seconds.Value < RunStall.Minute
+            return stall.IsInHealth || (stall.Length.Seconds.Value < RunStall.OutageSeconds
                 && stall.Cause?.Cause is not StallCause.UnavailableAccessNodes);
         }
 
@@ -91,41 +92,42 @@ internal static class RunStalls
                 .Any(other => other.CanHalt && other.OwnDisruption is not null && other.Overlaps(stall));
     }
 
-    private static RunStall[] Judged(Measurement run)
+    private static RunStall[] Classify(Measurement run)
     {
         RunStall[] recorded = MergedStalls.FindAll(run);
-        RunStall[] all = Array.ConvertAll(recorded, stall => stall with { IsHalt = IsHalt(stall, recorded) });
-        RunStall[] severe = Array.FindAll(all, stall => stall.IsHalt || stall.IsOutage);
-        return Array.ConvertAll(all, stall => stall with
+        RunStall[] stalls = Array.ConvertAll(recorded, stall => stall with { IsHalt = IsHalt(stall, recorded) });
+        RunStall[] severe = Array.FindAll(stalls, stall => stall.IsHalt || stall.IsOutage);
+        return Array.ConvertAll(stalls, stall => stall with
         {
-            Follows = Explanation(stall, severe),
-            IsPermanent = IsPermanent(stall, all),
+            ExplainedBy = FindExplanation(stall, severe),
+            IsPermanent = IsPermanent(stall, stalls),
         });
     }
 
     /// <summary>Whether a stall is a halt that lasts to the end, or an open outage beside one. Any other open stall may
     /// be a few timeouts that the run's end cut short, which compression does not shorten.</summary>
-    private static bool IsPermanent(RunStall stall, RunStall[] all) =>
-        CensorsMetrics(stall) || (stall is { IsOpen: true, IsOutage: true } && all.Any(CensorsMetrics));
+    private static bool IsPermanent(RunStall stall, RunStall[] stalls) =>
+        CensorsMetrics(stall) || (stall is { IsOpen: true, IsOutage: true } && stalls.Any(CensorsMetrics));
 
     /// <summary>Whether a stall is a halt. Sealing stalls whenever finalization halts, which is no second
     /// halt.</summary>
-    private static bool IsHalt(RunStall stall, RunStall[] all)
+    private static bool IsHalt(RunStall stall, RunStall[] stalls)
     {
         if (!stall.CanHalt || stall.Ending is StallEnding.Resumed) return false;
         if (EndsRun(stall)) return true;
         if (stall.Stage is StalledStage.Finalization) return stall.Ending is StallEnding.Repaired;
-        if (stall.IsOpen) return !all.Any(EndsRun) && (IsUnsealedAfterHalt(stall.Run) || IsUnderRepair(stall, all));
-        return stall.OwnDisruption is { WasDiagnosed: true } || !all.Any(other =>
+        if (stall.IsOpen)
+            return !stalls.Any(EndsRun) && (IsUnsealedAfterHalt(stall.Run) || IsUnderRepair(stall, stalls));
+        return stall.OwnDisruption is { WasDiagnosed: true } || !stalls.Any(other =>
             other is { Stage: StalledStage.Finalization, Ending: StallEnding.Repaired } && other.Overlaps(stall));
     }
 
     /// <summary>Whether the run ended during the only repair that its operators made.</summary>
-    private static bool IsUnderRepair(RunStall open, RunStall[] all) =>
-        CountsRepairs(open.Run)
-            && !all.Any(stall => stall is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
+    private static bool IsUnderRepair(RunStall open, RunStall[] stalls) =>
+        HasRepairInMetrics(open.Run)
+            && !stalls.Any(stall => stall is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
 
-    private static bool CountsRepairs(Measurement run) =>
+    private static bool HasRepairInMetrics(Measurement run) =>
         run[RecoveryMetrics.Outages.Name] > 0 || run[ScriptedRecoveries.Count.Name] > 0;
 
     /// <summary>Whether a run was halted in its divergence window, and was not sealing at its end.</summary>
@@ -133,28 +135,28 @@ internal static class RunStalls
         run[WindowMetrics.Halted.Name] > 0 && DivergenceMetrics.DowntimeOf(run)?.Censoring is not CensoringKind.None;
 
     /// <summary>The halt or the earlier stage's outage that explains a stall; null for none.</summary>
-    private static SymptomKind? Explanation(RunStall stall, RunStall[] severe)
+    private static SymptomKind? FindExplanation(RunStall stall, RunStall[] severe)
     {
         if (stall.IsHalt || stall.Stage is StalledStage.Collection) return null;
-        severe = Array.FindAll(severe, other => !Precedes(stall, other));
+        severe = Array.FindAll(severe, other => !BeganIndependentlyBefore(stall, other));
 
         // A halt explains a stall that lasts as long, or that lies within a halt that ended.
         if (severe.Any(runStall => runStall.IsHalt && runStall.Overlaps(stall) && (stall.IsOpen || !runStall.IsOpen)))
             return SymptomKind.Halt;
-        return Upstream(stall, severe);
+        return FindUpstreamExplanation(stall, severe);
     }
 
     /// <summary>Whether a stall had begun for a reason of its own before an earlier stage stalled too.</summary>
-    private static bool Precedes(RunStall stall, RunStall other) => stall.Stage.Follows(other.Stage)
+    private static bool BeganIndependentlyBefore(RunStall stall, RunStall other) => stall.Stage.Follows(other.Stage)
         && stall.Simulated.From + Stall.ShortestReported < other.Simulated.From
         && stall.Cause is { } ownBlocker && ownBlocker.Cause != other.Cause?.Cause;
 
     /// <summary>The first stage whose own outages leave less than a minute of a stall unexplained.
     /// <see cref="SymptomKind"/> lists finalization, execution and sealing in that order.</summary>
-    private static SymptomKind? Upstream(RunStall stall, RunStall[] severe) => (
+    private static SymptomKind? FindUpstreamExplanation(RunStall stall, RunStall[] severe) => (
         from other in severe
         where other.IsOutage && stall.Stage.Follows(other.Stage) && other.Overlaps(stall)
-        group other.Length.Seconds.Value by other.Kind into stage
-        where stall.Length.Seconds.Value - stage.Sum() < RunStall.Minute
+        group other.Length.Seconds.Value by other.SymptomKindOfStage into stage
+        where stall.Length.Seconds.Value - stage.Sum() < RunStall.OutageSeconds
         select (SymptomKind?)stage.Key).Min();
 }

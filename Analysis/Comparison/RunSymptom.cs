@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Comparison;
 internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, CensoredValue? Size = null)
 {
     /// <summary>What halted; null for other kinds.</summary>
-    public StalledStage? Halted { get; init; }
+    public StalledStage? HaltedStage { get; init; }
 
     /// <summary>The seconds by which a run without a drift is off schedule, positive if late; otherwise null.</summary>
     public double? ErrorSeconds { get; init; }
@@ -34,22 +34,22 @@ internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, CensoredVal
 }
 
 /// <summary>The runs of a sample that have one kind of symptom.</summary>
-/// <param name="Each">The symptom of each affected run; at least one.</param>
-/// <param name="OfRuns">The size of the sample.</param>
-internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom> Each, int OfRuns)
+/// <param name="ByRun">The symptom of each affected run; at least one.</param>
+/// <param name="SampleSize">The size of the sample.</param>
+internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom> ByRun, int SampleSize)
 {
-    public IEnumerable<Measurement> Runs => Each.Select(symptom => symptom.Run);
+    public IEnumerable<Measurement> Runs => ByRun.Select(symptom => symptom.Run);
 
     /// <summary>The symptom with the largest size.</summary>
-    public RunSymptom Worst => Each.MaxBy(symptom => Math.Abs(symptom.Size?.Value ?? 0))!;
+    public RunSymptom Worst => ByRun.MaxBy(symptom => Math.Abs(symptom.Size?.Value ?? 0))!;
 
     /// <summary>Whether more severe symptoms explain it in every affected run.</summary>
-    public bool IsConsequence => Each.All(symptom => symptom.IsConsequence);
+    public bool IsConsequence => ByRun.All(symptom => symptom.IsConsequence);
 
-    public bool FollowsDivergence => Each.All(symptom => symptom.FollowsDivergence);
+    public bool FollowsDivergence => ByRun.All(symptom => symptom.FollowsDivergence);
 
     /// <summary>Whether a table can leave it out as a consequence. Unsealed transactions are implied only by a halt, as
     /// a stall that ends says little about how many it cost.</summary>
     public bool IsImplied => IsConsequence
-        && (Kind is not SymptomKind.UnsealedTransactions || Each.All(symptom => Harm.Halt.IsIn(symptom.Run)));
+        && (Kind is not SymptomKind.UnsealedTransactions || ByRun.All(symptom => Harm.Halt.IsIn(symptom.Run)));
 }

@@ -36,24 +36,26 @@ internal readonly record struct RunsWithAny(int Affected, int Censored, int Runs
 internal readonly record struct FollowUp(double ShortestSeconds, double LongestSeconds)
 {
     /// <summary>Whether a metric counts process starts whose divergence was undetected at the end of the run.</summary>
-    public static bool Censors(MetricDefinition metric) => metric.Name == DivergenceMetrics.Undetected.Name
-        || DivergenceMetrics.Classes.Any(ofClass => ofClass.Undetected.Name == metric.Name);
+    public static bool CountsUndetected(
+        MetricDefinition metric) => metric.Name == DivergenceMetrics.UndetectedStarts.Name
+        || DivergenceMetrics.MetricsByStartClass.Any(ofClass => ofClass.UndetectedStarts.Name == metric.Name);
 
     /// <summary>
     /// How long the undetected divergences that a metric counts were observed; null if it counts none.
     /// </summary>
-    public static FollowUp? Of(IEnumerable<Measurement> runs, MetricDefinition metric) => !Censors(metric) ? null
-        : Of(runs, start => metric == DivergenceMetrics.Undetected
+    public static FollowUp? Of(IEnumerable<Measurement> runs, MetricDefinition metric) => !CountsUndetected(metric)
+        ? null
+        : Of(runs, start => metric == DivergenceMetrics.UndetectedStarts
             || metric.Name == $"{ClassMetrics.NameOf(start.Class)}-undetected");
 
     /// <summary>
     /// How long the selected processes' undetected divergences were observed; null without any, or if a run's end is
     /// unknown.
     /// </summary>
-    public static FollowUp? Of(IEnumerable<Measurement> runs, Func<ProcessStart, bool> counts)
+    public static FollowUp? Of(IEnumerable<Measurement> runs, Func<ProcessStart, bool> isCounted)
     {
-        double[] seconds = [.. runs.SelectMany(run => run.Starts.Where(start => start.IsUndetected && counts(start))
-            .Select(start => (run.Upgrade?.End.TotalSeconds ?? double.NaN) - start.ManifestAtSeconds))];
+        double[] seconds = [.. runs.SelectMany(run => run.Starts.Where(start => start.IsUndetected && isCounted(start))
+            .Select(start => (run.Upgrade?.End.TotalSeconds ?? double.NaN) - start.DivergedAtSeconds))];
         return seconds.Length == 0 || seconds.Any(double.IsNaN) ? null : new(seconds.Min(), seconds.Max());
     }
 }

@@ -19,20 +19,20 @@ internal static class ScheduleSymptom
         bool isHalted = run.Halted is not null;
         if (setDrifts && health.Drift is { } drift)
             return new RunSymptom(SymptomKind.OffSchedule, run, drift) { IsConsequence = drift > 0 && isHalted };
-        if (ErrorOf(run) is not { } error || !(setDrifts || isHalted || health.HasWrongClocks)) return null;
+        if (SignificantErrorOf(run) is not { } error || !(setDrifts || isHalted || health.HasWrongClocks)) return null;
         return new RunSymptom(SymptomKind.OffSchedule, run, error)
         {
             ErrorSeconds = health.ScheduleErrorSeconds,
-            IsConsequence = moreSevere.Exists(symptom => symptom.Halted is StalledStage.Finalization
+            IsConsequence = moreSevere.Exists(symptom => symptom.HaltedStage is StalledStage.Finalization
                 || symptom.Kind is SymptomKind.Fork || (error > 0 && symptom.Kind is SymptomKind.FinalizationStall)),
         };
     }
 
     /// <summary>Whether a set's runs lose or gain time together, and not only its unlucky ones.</summary>
-    public static bool IsShared(IReadOnlyList<Measurement> sample)
+    public static bool DoesSetDrift(IReadOnlyList<Measurement> sample)
     {
-        if (sample.Any(Harm.OffSchedule.IsIn)) return Harm.OffSchedule.In(sample).Any();
-        if (sample.Average(ErrorOf) is not { } error) return false;
+        if (sample.Any(Harm.OffSchedule.IsIn)) return Harm.OffSchedule.AffectedRuns(sample).Any();
+        if (sample.Average(SignificantErrorOf) is not { } error) return false;
         return sample.Count == 1 || ScheduleDrift.Pooled(sample, error) is not null;
     }
 
@@ -52,15 +52,15 @@ internal static class ScheduleSymptom
     {
         HasNoSchedule = true,
         Saturation = null,
-        Values = [.. run.Values.Where(value => !ScheduleDrift.Has(value.Name))],
+        Values = [.. run.Values.Where(value => !ScheduleDrift.IsDriftMetric(value.Name))],
         Health = run.Health is { } health ? health with { Drift = null, ScheduleError = null } : null,
     };
 
     /// <summary>The error as a share; null if it is no symptom even in a run on its own.</summary>
-    private static double? ErrorOf(Measurement run)
+    private static double? SignificantErrorOf(Measurement run)
     {
         if (run.Health is not { ScheduleError: { } error } health) return null;
-        if (Math.Abs(error) <= ScheduleWatch.LargestShare) return null;
+        if (Math.Abs(error) <= ScheduleWatch.MaxToleratedShare) return null;
         if (health.HasWrongClocks) return error;
         return ScheduleDrift.IsKnown(run) || run.Lacks(NotStored.ScheduleError) ? null : error;
     }

@@ -18,11 +18,11 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
 
     /// <summary>The mean, if outliers move it from the median by more than the equivalence margin; otherwise null.
     /// </summary>
-    public CensoredValue? MeanBeside { get; init; }
+    public CensoredValue? MeanIfSkewed { get; init; }
 
     /// <summary>For a failure count, the share of runs with at least one failure; null for other metrics, or if no run
     /// was measured.</summary>
-    internal RunsWithAny? Any { get; init; }
+    internal RunsWithAny? RunsWithFailure { get; init; }
 
     /// <summary>For a count of undetected divergences, how long they were observed; otherwise null.</summary>
     internal FollowUp? FollowUp { get; init; }
@@ -33,7 +33,7 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
     public Estimate? Absolute { get; private init; }
 
     /// <summary>The estimate by which sets are compared.</summary>
-    internal Estimate? Compared => Absolute ?? Estimate;
+    internal Estimate? ComparedEstimate => Absolute ?? Estimate;
 
     /// <summary>Quantiles of the absolute value over measured runs, for metrics that report them.</summary>
     public IReadOnlyList<RunQuantile> Magnitudes { get; init; } = [];
@@ -43,25 +43,26 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
         IReadOnlyList<CensoredValue> runs = set.Values(metric.Name);
         Estimate? estimate = metric switch
         {
-            { IsWindowMetric: true } => InWindow(set, metric),
-            { CountsCases: true } => Cases(runs, metric.Unit),
+            { IsWindowMetric: true } => EstimateWindowMetric(set, metric),
+            { CountsFailures: true } => MeanFailureCount(runs, metric.Unit),
             _ => Median.Compute(runs, metric.Unit),
         };
         // A rate's mean is that of its runs' terms, which weigh each run by its cases.
-        var mean = PairedSample.Of(RateMetrics.Has(metric.Name)
+        var mean = PairedSample.Of(RateMetrics.IsRate(metric.Name)
             ? [.. RateTerms.Of(set.Runs, metric.Name).Terms.Select(term => term.Value)]
             : runs);
-        bool hasNoMean = set.Runs.Any(run => EndlessQuantiles.InRun(run, metric.Name) is not null);
-        return new SetEstimate(set.Name, set.Runs.Count, EndlessQuantiles.Marked(estimate, set.Runs, metric.Name))
+        bool hasEndlessValue = set.Runs.Any(run => EndlessQuantiles.InRun(run, metric.Name) is not null);
+        return new SetEstimate(set.Name, set.Runs.Count,
+            EndlessQuantiles.MarkIfEndless(estimate, set.Runs, metric.Name))
         {
             Mean = mean is null ? null : new CensoredValue(mean.Mean, mean.Censoring),
-            MeanBeside = estimate is null || hasNoMean ? null
-                : Beside(estimate, mean!, metric.Criterion.Margin.InUnit(estimate.Value)),
+            MeanIfSkewed = estimate is null || hasEndlessValue ? null
+                : MeanIfFarFromMedian(estimate, mean!, metric.Criterion.Margin.InUnit(estimate.Value)),
             Absolute = metric.Criterion.Preferred is PreferredDirection.Zero
                 ? Median.Compute([.. runs.Select(run => run.Magnitude)], metric.Unit)
                 : null,
             Worst = WorstOf(runs, metric.Criterion.Preferred),
-            Any = metric.CountsCases ? RunsWithAny.Of(runs) : null,
+            RunsWithFailure = metric.CountsFailures ? RunsWithAny.Of(runs) : null,
             FollowUp = Comparison.FollowUp.Of(set.Runs, metric),
             Magnitudes = metric.HasQuantiles ? MagnitudesOf(runs) : [],
         };
@@ -73,11 +74,12 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
     /// interval.
     /// </summary>
     /// <param name="margin">The equivalence margin; null for none.</param>
-    public static CensoredValue? Beside(Estimate median, PairedSample runs, double? margin)
+    public static CensoredValue? MeanIfFarFromMedian(Estimate median, PairedSample runs, double? margin)
     {
         if (median.Censoring != CensoringKind.None || runs.Censoring == CensoringKind.InPart) return null;
         bool isBeyondMargin =
-            Math.Abs(runs.Mean - median.Value) > Math.Max(margin ?? 0, Estimate.Rounding * Math.Abs(median.Value));
+            Math.Abs(runs.Mean - median.Value) > Math.Max(margin
+                ?? 0, Estimate.RoundingTolerance * Math.Abs(median.Value));
         bool areBothInsideInterval =
             median.Low < Math.Min(runs.Mean, median.Value) && Math.Max(runs.Mean, median.Value) < median.High;
         if (!isBeyondMargin || areBothInsideInterval) return null;
@@ -88,35 +90,36 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
     /// Estimates the mean of a metric of the observation window. A proportion gets a <c>ClusteredRate</c> interval,
     /// unless it is zero by construction. The upper end assumes the worst case for censored runs.
     /// </summary>
-    private static Estimate? InWindow(SetSample set, MetricDefinition metric)
+    private static Estimate? EstimateWindowMetric(SetSample set, MetricDefinition metric)
     {
-        if (RateMetrics.Has(metric.Name)) return RatioOfSums.Compute(set.Runs, metric.Name);
+        if (RateMetrics.IsRate(metric.Name)) return RatioOfSums.Compute(set.Runs, metric.Name);
         IReadOnlyList<CensoredValue> runs = set.Values(metric.Name);
         // The size of a rare run that the seeds may have missed; 0 if the metric is zero by construction.
         double ceiling = set.Ceiling(metric);
         if (ExposureMetrics.IsCount(metric.Name) && set.ExecutionNodes is { } nodes)
         {
             return UpgradeCounts.Mean(
-                [.. runs.Zip(set.AtWorst(metric.Name))], metric, set.Exposable ?? nodes, isZero: ceiling == 0);
+                [.. runs.Zip(set.AtWorst(metric.Name))], metric, set.ExposableNodeCount
+                    ?? nodes, isZeroByConstruction: ceiling == 0);
         }
 
-        double max = set.PlannedLimit(metric.Name) ?? 1;
-        Estimate? observed = Compute([.. runs.Select(run => run.Value)]);
+        double maxShare = set.PlannedLimit(metric.Name) ?? 1;
+        Estimate? observed = MeanOf([.. runs.Select(run => run.Value)]);
         int censored = runs.Count(run => run.Censoring is not CensoringKind.None);
         if (censored == 0) return observed;
         double[] worst = set.AtWorst(metric.Name);
         return observed! with
         {
-            High = Math.Max(observed.High, Compute(worst)!.High),
-            Span = (observed.Value, worst.Average()),
-            Unfinished = censored,
+            High = Math.Max(observed.High, MeanOf(worst)!.High),
+            PossibleMeans = (observed.Value, worst.Average()),
+            CensoredRuns = censored,
         };
 
-        Estimate? Compute(double[] values)
+        Estimate? MeanOf(double[] values)
         {
             bool isProportion = metric.Unit is "share" && ceiling > 0 && metric != WindowMetrics.HaltRisk;
             if (isProportion)
-                return ClusteredRate.OfShares(values, max) is { } rate ? rate with { IsRange = true } : null;
+                return ClusteredRate.OfShares(values, maxShare) is { } rate ? rate with { IsAsymmetric = true } : null;
             if (values.Any(double.IsInfinity))
                 return new Estimate(Value: 0, Low: 0, double.PositiveInfinity, metric.Unit, values.Length);
             return CensoredMean.Compute(values, 0, values.Append(ceiling).Max(), metric.Unit);
@@ -125,19 +128,20 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
 
     /// <summary>The mean failure count. Failures are so rare that the median is uninformative.</summary>
     /// <remarks>
-    /// The interval of the mean is kept because existing CSV columns need it. Reports print <see cref="Any"/> instead.
+    /// The interval of the mean is kept because existing CSV columns need it. Reports print
+    /// <see cref="RunsWithFailure"/> instead.
     /// </remarks>
-    private static Estimate? Cases(IReadOnlyList<CensoredValue> runs, string unit)
+    private static Estimate? MeanFailureCount(IReadOnlyList<CensoredValue> runs, string unit)
     {
         if (runs.Count > 0 && runs.All(run => run is { Value: 0 or 1, Censoring: CensoringKind.None }))
         {
             Estimate share = Proportion.Exact(runs.Count(run => run.Value == 1), runs.Count);
-            return share with { Unit = unit, IsRange = true };
+            return share with { Unit = unit, IsAsymmetric = true };
         }
 
         // Clamp the lower end at 0 only for a finite confidence interval: an infinite end signals missing information.
         return Estimate.OfMean(runs, unit) is { HasInterval: true, HasSpread: true, Censoring: CensoringKind.None } mean
-            ? mean with { Low = Math.Max(0, mean.Low), IsRange = true }
+            ? mean with { Low = Math.Max(0, mean.Low), IsAsymmetric = true }
             : Estimate.OfMean(runs, unit);
     }
 
@@ -175,7 +179,7 @@ internal readonly record struct Pair(CensoredValue This, CensoredValue Other, bo
 /// <param name="Stalled">Finalization stalled, and might have resumed in a longer run.</param>
 internal sealed record BrokenRuns(int Forked, int Stopped, int Stalled)
 {
-    public int All => Forked + Stopped + Stalled;
+    public int Total => Forked + Stopped + Stalled;
 
     public static BrokenRuns Of(IReadOnlyList<Measurement> runs)
     {
@@ -195,16 +199,16 @@ internal static class StallGuard
 
     /// <summary>1 if a set stalled longer than the other, -1 if shorter, 0 if within the margin.</summary>
     /// <param name="waits">The differences in <see cref="Metric"/>.</param>
-    public static int Longer(Differences waits) =>
+    public static int WhichStalledLonger(Differences waits) =>
         Math.Abs(waits.Sample?.Mean ?? 0) > waits.Margin ? Math.Sign(waits.Sample!.Mean) : 0;
 
     /// <summary>
     /// Downgrades a verdict on a consensus metric to "differs" if it favours the set that stalled longer. Recovery is
     /// exempt, because a longer stall cannot improve it.
     /// </summary>
-    public static VerdictKind Reserved(VerdictKind verdict, MetricDefinition metric, int longer)
+    public static VerdictKind Guarded(VerdictKind verdict, MetricDefinition metric, int whichStalledLonger)
     {
-        bool favoursLongerStall = (verdict, longer) is (VerdictKind.Better, 1) or (VerdictKind.Worse, -1);
+        bool favoursLongerStall = (verdict, whichStalledLonger) is (VerdictKind.Better, 1) or (VerdictKind.Worse, -1);
         if (!favoursLongerStall || metric == Recovery.Time || metric == Recovery.Overshoot) return verdict;
         return ConsensusObserver.Kind.Metrics.Contains(metric) ? VerdictKind.Differs : verdict;
     }

@@ -7,21 +7,22 @@ namespace FlowSim.Analysis.Comparison;
 /// expectation.</summary>
 /// <param name="Limit">The limit on a value or a difference.</param>
 /// <param name="Than">The set whose value is subtracted first, paired by seed; null for none.</param>
-/// <param name="In">The conditions under which the limit applies; empty for all, including the base case.</param>
-internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> In)
+/// <param name="Conditions">The conditions under which the limit applies; empty for all, including the base
+/// case.</param>
+internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string> Conditions)
 {
     /// <summary>
     /// Conditions under which the limit is not checked separately, because the metric is already a probability-weighted
     /// sum over them.
     /// </summary>
-    public IReadOnlyList<string> NotIn { get; init; } = [];
+    public IReadOnlyList<string> ExcludedConditions { get; init; } = [];
 
     /// <summary>The only set that it applies to; null for all.</summary>
     internal string? Set { get; init; }
 
     /// <summary>If the bound names one line of a sweep, the sets that it judges, each with its reference set; otherwise
     /// null.</summary>
-    internal IReadOnlyDictionary<string, string?>? Pairs { get; init; }
+    internal IReadOnlyDictionary<string, string?>? ReferenceBySet { get; init; }
 
     /// <summary>Whether the difference from <see cref="Than"/> is a share of that set's value.</summary>
     internal bool IsRelative { get; init; }
@@ -36,8 +37,8 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
     /// <summary>Whether the limit applies under a condition, or a comma-separated combination of conditions.</summary>
     /// <remarks>Expectations follow the same rule. A changed assumption or input beside the condition makes no
     /// difference.</remarks>
-    public bool HoldsIn(string condition) => !NotIn.Contains(condition)
-        && (In.Count == 0 || VariantPart.Decode(condition).Any(part => In.Contains(part.Text)));
+    public bool AppliesUnder(string condition) => !ExcludedConditions.Contains(condition)
+        && (Conditions.Count == 0 || VariantPart.Decode(condition).Any(part => Conditions.Contains(part.Text)));
 
     /// <summary>For instance <c>publication-delay − that of before ≥ 0 s</c>.</summary>
     public string Text => TextOf(inPercent: false);
@@ -48,11 +49,11 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
     {
         string name = Limit.Metric.Name;
         string quantity = Than is null ? name : $"{name} − that of {Than}";
-        string what = IsRelative
+        string text = IsRelative
             ? (Limit with { Metric = Quantity }).TextOf($"change in {name} vs {Than}", inPercent: true)
             : Limit.TextOf(quantity, inPercent, isDifference: Than is not null);
-        if (Set is not null) what += $" with {Set}";
-        return In.Count == 0 ? what : $"{what} in {string.Join(" and ", In)}";
+        if (Set is not null) text += $" with {Set}";
+        return Conditions.Count == 0 ? text : $"{text} in {string.Join(" and ", Conditions)}";
     }
 
     /// <summary>Whether the limit allows no symptom. One run with a symptom breaks it, so it needs no interval.
@@ -60,17 +61,17 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
     internal bool ForbidsSymptoms => Limit.IsOnSymptoms() && Limit.Max is 0 && Than is null;
 
     /// <summary>Whether the bound judges a set's runs under a condition.</summary>
-    internal bool Judges(string set, string condition) => AppliesTo(set) && HoldsIn(condition);
+    internal bool Judges(string set, string condition) => AppliesTo(set) && AppliesUnder(condition);
 
     /// <summary>Whether the limit judges a set. It never judges its own reference.</summary>
     internal bool AppliesTo(string set)
     {
-        if (Pairs is not null) return Pairs.ContainsKey(set);
+        if (ReferenceBySet is not null) return ReferenceBySet.ContainsKey(set);
         return Set?.Equals(set) is not false && Than?.Equals(set) is not true;
     }
 
     /// <summary>The set that another is compared with: in a sweep, the named line's set at the same level.</summary>
-    internal string? ReferenceOf(string set) => Pairs?.GetValueOrDefault(set) ?? Than;
+    internal string? ReferenceOf(string set) => ReferenceBySet?.GetValueOrDefault(set) ?? Than;
 
     /// <summary>Checks a set against this limit.</summary>
     /// <returns>Null if the set meets the limit.</returns>
@@ -83,20 +84,21 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
     internal Estimate? EstimateOf(string set, VariantRuns variant) => Check(set, variant)?.Estimate;
 
     /// <summary>The runs of a set that break the limit, however few they are; null for none.</summary>
-    public RareBreach? RareOf(string set, VariantRuns variant)
+    public RareBreach? FindRareBreach(string set, VariantRuns variant)
     {
         // For a metric of the observation window, the limit applies to the mean, which already includes rare runs.
         if (Limit.Metric.IsWindowMetric || Check(set, variant) is not { } check) return null;
         if (Than is not null && check.Cause is UnknownCause.Untested) return null;
-        CensoredValue[] all = [.. check.Runs.Select(run => run.Found.Value).OfType<CensoredValue>()];
+        CensoredValue[] values = [.. check.Runs.Select(run => run.Observed.Value).OfType<CensoredValue>()];
         CensoredValue[] beyond =
-            [.. all.Where(value => !Limit.IsMet(value)).OrderByDescending(value => Limit.Excess(value.Value))];
-        return beyond.Length == 0 ? null : new RareBreach(this, variant.Condition, beyond.Length, all.Length, beyond[0])
+            [.. values.Where(value => !Limit.IsMet(value)).OrderByDescending(value => Limit.Excess(value.Value))];
+        return beyond.Length == 0 ? null
+            : new RareBreach(this, variant.Condition, beyond.Length, values.Length, beyond[0])
         {
             Symptoms = Limit.SymptomsIn([.. check.Runs.Select(run => run.Run).OfType<Measurement>()]),
         };
     }
 
     private SetCheck? Check(string set, VariantRuns variant) =>
-        AppliesTo(set) ? BoundJudge.OfLimits.Judge(this, set, variant) : null;
+        AppliesTo(set) ? BoundJudge.ForLimits.Judge(this, set, variant) : null;
 }

@@ -13,7 +13,7 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
     /// </summary>
     private const double TypicalPauseSeconds = 30;
 
-    private readonly ILookup<string, (Measurement Run, CensoredValue Value)> measured = Runs
+    private readonly ILookup<string, (Measurement Run, CensoredValue Value)> valuesByMetric = Runs
         .SelectMany(CensoredValues.ValuesOf, (run, value) => (Run: run, Value: value))
         .ToLookup(entry => entry.Value.Name, entry => (entry.Run, entry.Value.Number));
 
@@ -30,7 +30,7 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
         var groups = new List<List<Measurement>>();
         foreach (Measurement run in runs)
         {
-            if (!seen.Add(run.Key)) throw new ArgumentException(TwiceText(run.Key), nameof(runs));
+            if (!seen.Add(run.Key)) throw new ArgumentException(DuplicateRunMessage(run.Key), nameof(runs));
             if (run.Key.Scenario != runs[0].Key.Scenario)
             {
                 throw new ArgumentException("The runs are of several scenarios.", nameof(runs));
@@ -57,7 +57,8 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
     internal double? UnseenOutage { get; private init; }
 
     /// <summary>A metric's value in each run that measured it.</summary>
-    public IReadOnlyList<CensoredValue> Values(string metric) => [.. Measured(metric).Select(entry => entry.Value)];
+    public IReadOnlyList<CensoredValue> Values(string metric) =>
+        [.. RunsWithValue(metric).Select(entry => entry.Value)];
 
     /// <summary>
     /// The largest per-run value that confidence intervals assume for a metric of the observation window. Times and
@@ -79,19 +80,20 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
         Runs.All(run => run.ZeroByConstruction?.Contains(metric.Name) == true);
 
     /// <summary>The number of execution nodes; null if it is not stored.</summary>
-    internal int? ExecutionNodes => Runs.Max(run => run.Extent?.ExecutionNodes);
+    internal int? ExecutionNodes => Runs.Max(run => run.WindowExtent?.ExecutionNodes);
 
     /// <summary>How many execution nodes can diverge in each run, if the plan rules that out for the others; otherwise
     /// null.</summary>
-    internal int? Exposable { get; } =
-        ExposableNodes.Common(Runs.Where(run => run.Extent is not null).Select(run => run.ExposableNodes));
+    internal int? ExposableNodeCount { get; } =
+        ExposableNodes.CommonCount(Runs.Where(run => run.WindowExtent is not null).Select(run => run.ExposableNodes));
 
-    /// <summary>A metric's value if all <see cref="Exposable"/> nodes diverge; null if they do not limit it.</summary>
+    /// <summary>A metric's value if all <see cref="ExposableNodeCount"/> nodes diverge; null if they do not limit
+    /// it.</summary>
     internal double? PlannedLimit(string metric)
     {
-        if (Exposable is not { } nodes) return null;
+        if (ExposableNodeCount is not { } nodes) return null;
         if (ExposureMetrics.IsCount(metric)) return nodes;
-        return metric == WindowMetrics.Diverged.Name
+        return metric == WindowMetrics.DivergedExecutionShare.Name
             ? (double)nodes / ExecutionNodes
             : null;
     }
@@ -104,14 +106,14 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
     {
         if (PlannedLimit(metric.Name) is { } limit) return limit;
         if (ExposureMetrics.IsCount(metric.Name)) return ExecutionNodes ?? 1;
-        if (metric == WindowMetrics.Paused) return Runs.Max(run => run.PlannedPause) ?? TypicalPauseSeconds;
+        if (metric == WindowMetrics.ExecutionPause) return Runs.Max(run => run.PlannedPause) ?? TypicalPauseSeconds;
         if (metric != WindowMetrics.FinalizationStall) return 1;
         return Runs.Max(LivenessValues.WorstStall) ?? TypicalPauseSeconds;
     }
 
     /// <summary>A metric's value in every run, with each censored one replaced by its worst case.</summary>
     internal double[] AtWorst(string metric) =>
-        [.. Measured(metric).Select(entry => AtWorst(entry.Run, metric, entry.Value))];
+        [.. RunsWithValue(metric).Select(entry => AtWorst(entry.Run, metric, entry.Value))];
 
     public int CommonSeeds(SetSample other) =>
         Runs.Select(run => run.Key.Seed).Intersect(other.Runs.Select(run => run.Key.Seed)).Count();
@@ -119,22 +121,22 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
     /// <summary>Pairs two sets' values by seed, where both measured the metric.</summary>
     public IReadOnlyList<Pair> Pairs(SetSample other, string metric)
     {
-        if (RateMetrics.Has(metric)) return PairedRates.Of(this, other, metric).Pairs;
-        var bySeed = other.Measured(metric).ToDictionary(entry => entry.Run.Key.Seed);
+        if (RateMetrics.IsRate(metric)) return PairedRates.Of(this, other, metric).Pairs;
+        var bySeed = other.RunsWithValue(metric).ToDictionary(entry => entry.Run.Key.Seed);
         var pairs = new List<Pair>();
-        foreach ((Measurement run, CensoredValue value) in Measured(metric))
+        foreach ((Measurement run, CensoredValue value) in RunsWithValue(metric))
         {
             if (!bySeed.TryGetValue(run.Key.Seed, out (Measurement Run, CensoredValue Value) paired)) continue;
-            bool isSame = run.Digest is { } digest && digest == paired.Run.Digest
+            bool isSameRun = run.Digest is { } digest && digest == paired.Run.Digest
                 && (metric != WindowMetrics.Downtime.Name || HaveSameWeightedRuns(run, paired.Run));
             // Identical runs cannot differ, so their censoring is dropped.
-            (CensoredValue ownValue, CensoredValue theirs) =
-                isSame ? (value.Value, paired.Value.Value) : (value, paired.Value);
-            ownValue = EndlessQuantiles.Against(theirs, ownValue, run, metric);
-            theirs = EndlessQuantiles.Against(ownValue, theirs, paired.Run, metric);
-            pairs.Add(new Pair(ownValue, theirs, isSame)
+            (CensoredValue ownValue, CensoredValue otherValue) =
+                isSameRun ? (value.Value, paired.Value.Value) : (value, paired.Value);
+            ownValue = EndlessQuantiles.RaisedAbove(otherValue, ownValue, run, metric);
+            otherValue = EndlessQuantiles.RaisedAbove(ownValue, otherValue, paired.Run, metric);
+            pairs.Add(new Pair(ownValue, otherValue, isSameRun)
             {
-                AtWorst = (AtWorst(run, metric, ownValue), other.AtWorst(paired.Run, metric, theirs)),
+                AtWorst = (AtWorst(run, metric, ownValue), other.AtWorst(paired.Run, metric, otherValue)),
             });
         }
 
@@ -145,13 +147,13 @@ internal sealed record SetSample(string Name, IReadOnlyList<Measurement> Runs)
         run.WeightedRuns.Select(weighted => weighted.Run.Digest)
             .SequenceEqual(other.WeightedRuns.Select(weighted => weighted.Run.Digest));
 
-    private IEnumerable<(Measurement Run, CensoredValue Value)> Measured(string metric) =>
-        !RunPeriods.Has(metric) ? measured[metric]
+    private IEnumerable<(Measurement Run, CensoredValue Value)> RunsWithValue(string metric) =>
+        !RunPeriods.IsMetricByPeriod(metric) ? valuesByMetric[metric]
         : from run in Runs
           let value = CensoredValues.Find(run, metric)
           where value is not null
           select (run, value.Value);
 
-    private static string TwiceText(RunKey key) => string.Create(
+    private static string DuplicateRunMessage(RunKey key) => string.Create(
         CultureInfo.InvariantCulture, $"Set {key.Set} has two runs under seed {key.Seed}.");
 }

@@ -11,7 +11,8 @@ namespace FlowSim.Analysis.Comparison;
 internal static class ShortPeriods
 {
     /// <summary>Withholds a verdict if the periods' lengths could explain the difference.</summary>
-    public static VerdictKind Reserved(PairedVerdict verdict, ComparedMetric metric, SetSample set, SetSample reference)
+    public static VerdictKind WithholdIfExplained(PairedVerdict verdict, ComparedMetric metric, SetSample set,
+        SetSample reference)
     {
         if (verdict.Verdict is not (VerdictKind.Better or VerdictKind.Worse)) return verdict.Verdict;
         if (PeriodMetrics.Find(metric.Metric.Name) is not { Level: > 0.5, Period: Period.Before or Period.After } tail)
@@ -27,7 +28,8 @@ internal static class ShortPeriods
     /// have the rival's distribution.</summary>
     private static double Allowance(PeriodMetric tail, SetSample leader, SetSample rival)
     {
-        LatencyTail ownTail = new(tail, tail.Period, leader.Runs), theirs = new(tail, tail.Period, rival.Runs);
-        return theirs.Scale * (1 / theirs.WaitsIn(ownTail.Seconds) - 1 / theirs.WaitsIn(theirs.Seconds));
+        LatencyTail leaderTail = new(tail, tail.Period, leader.Runs), rivalTail = new(tail, tail.Period, rival.Runs);
+        return rivalTail.ScaleSeconds
+            * (1 / rivalTail.WaitsIn(leaderTail.PeriodSeconds) - 1 / rivalTail.WaitsIn(rivalTail.PeriodSeconds));
     }
 }

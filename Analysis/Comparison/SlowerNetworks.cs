@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Comparison;
 /// A network is slower if its protocol runtime, the view time without the publication delay, is longer.</remarks>
 internal static class SlowerNetworks
 {
-    private static readonly string[] Lowered =
+    private static readonly string[] LatenciesThatCanFall =
     [
         ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name, FinalityTimes.P50.Name, FinalityTimes.P99.Name,
         FinalityTimes.FirstMean.Name, FinalityTimes.FirstP50.Name, FinalityTimes.FirstP99.Name,
@@ -19,13 +19,13 @@ internal static class SlowerNetworks
     private static MetricDefinition Runtime => PublicationDelays.ProtocolRuntime;
 
     /// <summary>The smallest time that the model resolves, in seconds.</summary>
-    private static double Resolution => Runtime.Criterion.Margin.Width;
+    private static double ResolutionSeconds => Runtime.Criterion.Margin.Width;
 
-    public static bool CanLower(string metric) => Lowered.Contains(PeriodMetrics.Plain(metric));
+    public static bool CanLower(string metric) => LatenciesThatCanFall.Contains(PeriodMetrics.WithoutPeriod(metric));
 
     /// <summary>Marks a comparison in which the slower network has the lower latency, and turns a significant verdict
     /// into "differs".</summary>
-    public static PairedVerdict Reserved(
+    public static PairedVerdict WithholdIfFavoursSlower(
         PairedVerdict verdict, MetricDefinition metric, SetSample set, SetSample reference, Criteria criteria)
     {
         if (!criteria.DifferOnlyInEnvironment(set.Name, reference.Name) || !CanLower(metric.Name)) return verdict;
@@ -43,10 +43,10 @@ internal static class SlowerNetworks
         from metric in study.Metrics
         where CanLower(metric.Metric.Name)
         where metric.Against.SelectMany(pairs => pairs).Any(IsVisible) || FallsWithSize(study, metric)
-        select PeriodMetrics.Plain(metric.Metric.Name);
+        select PeriodMetrics.WithoutPeriod(metric.Metric.Name);
 
     private static bool IsVisible(PairedVerdict pair) => pair is { FavoursSlower: true, Difference: { } change }
-        && Math.Abs(change.Value) > Resolution && !(change.HasInterval && change.Low <= 0 && change.High >= 0);
+        && Math.Abs(change.Value) > ResolutionSeconds && !(change.HasInterval && change.Low <= 0 && change.High >= 0);
 
     /// <summary>Networks of different sizes have no pairs of runs, so their medians are compared.</summary>
     private static bool FallsWithSize(StudyComparison study, ComparedMetric latency)
@@ -57,22 +57,24 @@ internal static class SlowerNetworks
             && Exceeds(runtime, set, other) && Exceeds(latency, other, set)));
 
         bool Exceeds(ComparedMetric metric, string set, string other) =>
-            study.FigureOf(metric, set)?.Estimate?.Value - study.FigureOf(metric, other)?.Estimate?.Value > Resolution;
+            study.FigureOf(metric, set)?.Estimate?.Value - study
+                .FigureOf(metric, other)?.Estimate?.Value > ResolutionSeconds;
     }
 
     private static bool IsSlower(SetSample set, SetSample other, MetricDefinition latency)
     {
-        Estimate? longer = Change(set, other, Runtime);
-        if (longer?.Value > Resolution) return true;
+        Estimate? extraRuntime = MedianDifference(set, other, Runtime);
+        if (extraRuntime?.Value > ResolutionSeconds) return true;
         if (PeriodMetrics.Find(latency.Name) is not { Period: var period }) return false;
 
         // The runtime covers the whole run, which dilutes a disturbance. Within one period, a slower network shows as a
         // shorter publication delay.
-        if (period is not Period.After && longer is not { Value: > 0 }) return false;
-        return Change(other, set, PeriodMetrics.In(PublicationDelays.P50.Name, period))?.Value > Resolution;
+        if (period is not Period.After && extraRuntime is not { Value: > 0 }) return false;
+        return MedianDifference(other, set,
+            PeriodMetrics.In(PublicationDelays.P50.Name, period))?.Value > ResolutionSeconds;
     }
 
-    private static Estimate? Change(SetSample set, SetSample other, MetricDefinition metric) =>
+    private static Estimate? MedianDifference(SetSample set, SetSample other, MetricDefinition metric) =>
         Median.Compute([.. set.Pairs(other, metric.Name).Select(pair => pair.This.Value - pair.Other.Value)],
             metric.Unit);
 }

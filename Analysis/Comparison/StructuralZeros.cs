@@ -67,16 +67,16 @@ internal sealed class StructuralZeros
     private int? OnlyNode { get; init; }
 
     // The properties below are facts about the plan, for the nodes in question. Find combines them into reasons.
-    private Image Old => upgrade.Images[0];
+    private Image OldImage => upgrade.Images[0];
 
     private Image NewImage => upgrade.Images[1];
 
     /// <summary>Whether there are two images, only the second has new rules, and the strategy determines when they
     /// apply.</summary>
-    private bool IsOneStep => upgrade is { Images: [{ Behaviours.Count: 0 }, _], Specified.Count: 0 };
+    private bool IsSingleRuleChange => upgrade is { Images: [{ Behaviours.Count: 0 }, _], Specified.Count: 0 };
 
     /// <summary>Whether the new image applies its new rules only from the point that the strategy sets.</summary>
-    private bool HasBothRules => IsOneStep && NewImage.Behaviours.All(entry => upgrade.Strategy switch
+    private bool HasBothRules => IsSingleRuleChange && NewImage.Behaviours.All(entry => upgrade.Strategy switch
     {
         ProtocolVersionUpgrade or WhenReadyUpgrade => entry.ProtocolVersion is not null,
         ComponentVersionUpgrade => entry.ExecutionVersion is not null,
@@ -90,8 +90,8 @@ internal sealed class StructuralZeros
     private bool StopsBeforeVersion => NewImage.Behaviours.All(entry => upgrade.Strategy switch
     {
         ProtocolVersionUpgrade or WhenReadyUpgrade =>
-            entry.ProtocolVersion > ulong.Max(Old.Protocol.NewestRead, Old.Protocol.NewestMade),
-        ComponentVersionUpgrade => entry.ExecutionVersion > Old.Execution.NewestRead,
+            entry.ProtocolVersion > ulong.Max(OldImage.Protocol.NewestRead, OldImage.Protocol.NewestMade),
+        ComponentVersionUpgrade => entry.ExecutionVersion > OldImage.Execution.NewestRead,
         _ => false,
     });
 
@@ -100,9 +100,9 @@ internal sealed class StructuralZeros
     {
         get
         {
-            if (!IsOneStep || Old.Version is null || LosesDisk) return false;
+            if (!IsSingleRuleChange || OldImage.Version is null || LosesDisk) return false;
             if (upgrade.Strategy is not HeightCoordinatedUpgrade hcu) return false;
-            bool hasUninformedJoiner = hcu.Learning == BeaconKnowledge.MemoryOnly && Joins;
+            bool hasUninformedJoiner = hcu.Learning == BeaconKnowledge.MemoryOnly && HasJoiner;
             bool doVerifiersStopExactly = hcu is { VerifierFlag: null, Others.Verification: { First: 0, Last: 0 } };
             return !hasUninformedJoiner && (role == Role.Execution || doVerifiersStopExactly);
         }
@@ -112,10 +112,10 @@ internal sealed class StructuralZeros
     /// Whether every version range that allows the old image excludes the new one. A maximum given as major.minor still
     /// allows patch releases.
     /// </summary>
-    private bool RangesSeparateImages => upgrade.Strategy.InitialRange is { } first
+    private bool RangesSeparateImages => upgrade.Strategy.InitialRange is { } initialRange
         && (run.Protocol?.Governance ?? []).Select(act => act.Call).OfType<ContractCall.SetBoundary>()
-            .Select(set => set.Boundary).Prepend(first)
-            .All(range => !Old.MeetsMinimumOf(range) || NewImage.Exceeds(range));
+            .Select(set => set.Boundary).Prepend(initialRange)
+            .All(range => !OldImage.MeetsMinimumOf(range) || NewImage.Exceeds(range));
 
     /// <summary>
     /// Whether the run has faults, which could delay the seal of a version boundary's announcement until the chain has
@@ -127,36 +127,41 @@ internal sealed class StructuralZeros
     /// <summary>Whether the new image can be on a node's disk before its planned switch, so that any restart runs
     /// it.</summary>
     private bool IsStaged => upgrade.Acts.Any(act => act is OperatorAct.Stage or OperatorAct.ForgetMigration
-            && Has(act.Nodes))
-        || upgrade.Rollouts.Any(rollout => (!rollout.Restarts || rollout.Lead > SimDuration.Zero) && Has(rollout.Nodes))
+            && IncludesNodeInQuestion(act.Nodes))
+        || upgrade.Rollouts.Any(rollout => (!rollout.Restarts || rollout.Lead > SimDuration.Zero)
+            && IncludesNodeInQuestion(rollout.Nodes))
         || IsUpgradedOffline;
 
     /// <summary>Whether a node can get an image during an outage, and return with it.</summary>
-    private bool IsUpgradedOffline => upgrade.Operators.Restarts is { Lasting: not null } outages && Has(outages.Nodes)
+    private bool IsUpgradedOffline => upgrade.Operators.Restarts is { Lasting: not null } outages
+        && IncludesNodeInQuestion(outages.Nodes)
         && (outages.Image is not null || IsSwappedByPlan);
 
     /// <summary>Whether operators swap a node's image on a schedule, without waiting for it to stop.</summary>
-    private bool IsSwappedByPlan => upgrade.Rollouts.Any(rollout => rollout.Restarts && Has(rollout.Nodes))
-        || upgrade.Acts.Any(act => act is OperatorAct.Swap && Has(act.Nodes));
+    private bool IsSwappedByPlan => upgrade.Rollouts.Any(rollout => rollout.Restarts
+        && IncludesNodeInQuestion(rollout.Nodes))
+        || upgrade.Acts.Any(act => act is OperatorAct.Swap && IncludesNodeInQuestion(act.Nodes));
 
     /// <summary>Whether operators may do what the plan does not show, such as a rollback.</summary>
-    private bool IsRecovered =>
-        upgrade.Procedures.Any() || upgrade.Recoveries.Any(plan => plan.Steps.Any(step => Has(step.Nodes)));
+    private bool MayBeRecovered =>
+        upgrade.Procedures.Any()
+            || upgrade.Recoveries.Any(plan => plan.Steps.Any(step => IncludesNodeInQuestion(step.Nodes)));
 
-    private bool IsRewound => (upgrade.Operators.Restores is { } restores && Has(restores.Nodes))
-        || upgrade.Acts.Any(act => act.ReplacesDisk && Has(act.Nodes));
+    private bool HasReplacedDisk => (upgrade.Operators.Restores is { } restores
+        && IncludesNodeInQuestion(restores.Nodes))
+        || upgrade.Acts.Any(act => act.ReplacesDisk && IncludesNodeInQuestion(act.Nodes));
 
     private bool LosesDisk =>
-        run.NodeFaults.Any(fault => fault.Effect.Loses == DiskLoss.Everything && Has(fault.Nodes));
+        run.NodeFaults.Any(fault => fault.Effect.Loses == DiskLoss.Everything && IncludesNodeInQuestion(fault.Nodes));
 
-    private bool Joins => run.Nodes.Index().Any(entry => entry.Item.FirstEpoch > 0 && IsInQuestion(entry.Index));
+    private bool HasJoiner => run.Nodes.Index().Any(entry => entry.Item.FirstEpoch > 0 && IsInQuestion(entry.Index));
 
     private bool StartsOnNewImage => upgrade.Initial.Index().Any(entry => entry.Item > 0 && IsInQuestion(entry.Index));
 
     /// <summary>
     /// Whether a maximum version can force a node back to the old image, other than at the version boundary.
     /// </summary>
-    private bool IsSwappedBack => upgrade.Strategy.InitialRange is not null && (IsRewound || StartsOnNewImage);
+    private bool IsSwappedBack => upgrade.Strategy.InitialRange is not null && (HasReplacedDisk || StartsOnNewImage);
 
     /// <summary>Whether operators may install the old image, number 0, again.</summary>
     private bool IsDowngraded => upgrade.Releases.Any(release => release.Image == 0)
@@ -170,12 +175,12 @@ internal sealed class StructuralZeros
         if (upgrade.Images.All(image => image.Behaviours.All(entry => !entry.Behaviour.ChangesChunks)))
             return StructuralZero.SameRules;
         if (HasBothRules && StopsBeforeVersion) return StructuralZero.RulesFollowVersion;
-        if (IsRecovered) return null;
+        if (MayBeRecovered) return null;
         if (StopsAtBoundary && !IsDisturbed && RangesSeparateImages) return StructuralZero.VersionRanges;
         bool swapsAtBoundary = StopsAtBoundary && !IsSwappedByPlan;
         return kind switch
         {
-            _ when swapsAtBoundary && !(IsStaged || IsRewound || Joins || StartsOnNewImage || IsDisturbed) =>
+            _ when swapsAtBoundary && !(IsStaged || HasReplacedDisk || HasJoiner || StartsOnNewImage || IsDisturbed) =>
                 StructuralZero.SwapAtBoundary,
             // Installing an image while its node is offline turns the next start into an upgrade, which may diverge.
             CaseKind.Upgrade when swapsAtBoundary && !IsStaged && !IsSwappedBack => StructuralZero.SwapAtBoundary,
@@ -189,7 +194,7 @@ internal sealed class StructuralZeros
         };
     }
 
-    private bool Has(NodeSet nodes) => nodes.Members.ToArray().Any(IsInQuestion);
+    private bool IncludesNodeInQuestion(NodeSet nodes) => nodes.Members.ToArray().Any(IsInQuestion);
 
     private bool IsInQuestion(int node) => OnlyNode is { } only ? node == only : run.Nodes[node].Role == role;
 }

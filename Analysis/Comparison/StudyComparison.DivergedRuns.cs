@@ -13,33 +13,35 @@ internal sealed partial record StudyComparison
     /// moves none of their verdicts. The other pairs are adjusted among all.</remarks>
     /// <param name="counts">Whether each counted run diverged.</param>
     /// <param name="strategies">Each set's strategy.</param>
-    internal ComparedMetric DivergedRuns(IReadOnlyDictionary<RunKey, RateCount> counts, string[] strategies)
+    internal ComparedMetric CompareDivergedRuns(IReadOnlyDictionary<RunKey, RateCount> counts, string[] strategies)
     {
         MetricDefinition share = RateMetrics.DivergedRun;
-        if (Deciding.FirstOrDefault(compared => compared.Metric == share) is { } primary) return primary;
+        if (RankingMetrics.FirstOrDefault(compared => compared.Metric == share) is { } primary) return primary;
 
-        SetSample[] sets = [.. Groups.Select(set => new SetSample(set.Name, [.. set.Runs.Select(Counted)]))];
+        SetSample[] sets = [.. Samples.Select(set => new SetSample(set.Name, [.. set.Runs.Select(WithOnlyShare)]))];
         MetricComparison metric = new(share, [.. sets.Select(set => SetEstimate.Of(set, share))]);
-        Differences[][] differences = Between(sets, metric, Criteria, Math.Max(1, sets.Length - 1));
-        HypothesisFamily all = Joined([differences], decisive: 1);
-        Dictionary<string, HypothesisFamily> within = strategies.Distinct()
+        Differences[][] differences = PairDifferences(sets, metric, Criteria, Math.Max(1, sets.Length - 1));
+        HypothesisFamily familyOfAll = FamilyOver([differences], decisive: 1);
+        Dictionary<string, HypothesisFamily> familyByStrategy = strategies.Distinct()
             .ToDictionary(strategy => strategy, FamilyWithin);
-        return Reserved([Judge(metric, differences, FamilyOf, Criteria)], Study, Groups, Criteria)[0];
+        return WithReservations([Judge(metric, differences, FamilyOf, Criteria)], Study, Samples, Criteria)[0];
 
-        Measurement Counted(Measurement run) => run.Values.Count > 0 && counts.TryGetValue(run.Key, out RateCount count)
-            ? RatioOfSums.Only(run, share, count)
+        Measurement WithOnlyShare(Measurement run) => run.Values.Count > 0
+            && counts.TryGetValue(run.Key, out RateCount count)
+            ? RatioOfSums.WithOnlyRate(run, share, count)
             : run with { Values = [] };
 
-        bool Has(int set, string strategy) => strategies[set] == strategy;
+        bool UsesStrategy(int set, string strategy) => strategies[set] == strategy;
 
-        HypothesisFamily FamilyOf(int set, int other) => Has(other, strategies[set]) ? within[strategies[set]] : all;
+        HypothesisFamily FamilyOf(int set, int other) =>
+            UsesStrategy(other, strategies[set]) ? familyByStrategy[strategies[set]] : familyOfAll;
 
         HypothesisFamily FamilyWithin(string strategy)
         {
             // Row i of the differences pairs set i with the sets from i + 1 on.
             IEnumerable<Differences> pairs = differences.SelectMany((others, set) =>
-                others.Where((_, k) => Has(set, strategy) && Has(set + 1 + k, strategy)));
-            return new HypothesisFamily([[.. pairs]], decisive: 1);
+                others.Where((_, offset) => UsesStrategy(set, strategy) && UsesStrategy(set + 1 + offset, strategy)));
+            return new HypothesisFamily([[.. pairs]], primaryCount: 1);
         }
     }
 }

@@ -9,24 +9,28 @@ namespace FlowSim.Analysis.Comparison;
 internal sealed partial record StudyComparison
 {
     /// <summary>Withholds the verdicts that would mislead, and marks the pairs that no test can rank.</summary>
-    private static ComparedMetric[] Reserved(ComparedMetric[] metrics, Study study, SetSample[] sets, Criteria criteria)
+    private static ComparedMetric[] WithReservations(ComparedMetric[] metrics, Study study, SetSample[] sets,
+        Criteria criteria)
     {
         MetricComparison waits = study.Metrics.Single(metric => metric.Metric == StallGuard.Metric);
         // Like the verdicts, row i pairs set i with the sets from i + 1 on.
-        int[][] longer = [.. Between(sets, waits, criteria, metrics.Max(metric => metric.Against.Count))
-            .Select(against => against.Select(StallGuard.Longer).ToArray())];
-        bool[] isCut = [.. sets.Select(set => CutRollouts.AreIn(set, criteria))];
-        bool[] isStuck = [.. sets.Select(set => CutRollouts.AreStuckIn(set, criteria))];
+        int[][] whichStalledLonger =
+            [.. PairDifferences(sets, waits, criteria, metrics.Max(metric => metric.Against.Count))
+            .Select(against => against.Select(StallGuard.WhichStalledLonger).ToArray())];
+        bool[] hasCutRollout = [.. sets.Select(set => CutRollouts.HasCutRollout(set, criteria))];
+        bool[] hasStuckRollout = [.. sets.Select(set => CutRollouts.HasStuckRollout(set, criteria))];
         return Array.ConvertAll(metrics, metric => metric with
         {
             Against = [.. metric.Against.Select((others, first) =>
-                others.Select((pair, k) => ReserveBoth(pair, metric, first, first + 1 + k)).ToArray())],
+                others.Select((pair, offset) => ReserveVerdictAndDirection(pair, metric, first, first + 1 + offset))
+                    .ToArray())],
         });
 
-        bool LacksRestarts(int set, int other) => isCut[set] || (isStuck[set] && !isStuck[other]);
+        bool LacksRestarts(int set, int other) =>
+            hasCutRollout[set] || (hasStuckRollout[set] && !hasStuckRollout[other]);
 
         // A direction is a verdict with a margin of 0, so the same rules withhold it.
-        PairedVerdict ReserveBoth(PairedVerdict pair, ComparedMetric metric, int first, int later)
+        PairedVerdict ReserveVerdictAndDirection(PairedVerdict pair, ComparedMetric metric, int first, int later)
         {
             PairedVerdict reserved = Reserve(pair, metric, first, later);
             if (pair.Direction is not { } direction) return reserved;
@@ -41,18 +45,18 @@ internal sealed partial record StudyComparison
         {
             (SetSample reference, SetSample set) = (sets[first], sets[later]);
             VerdictKind leaning = Leaning(pair, metric.Metric);
-            pair = Marked(pair, metric.Metric, set, reference, criteria) with
+            pair = WithFlags(pair, metric.Metric, set, reference, criteria) with
             {
-                Verdict = WithoutHiddenHarm(ShortPeriods.Reserved(pair, metric, set, reference)),
+                Verdict = WithoutHiddenHarm(ShortPeriods.WithholdIfExplained(pair, metric, set, reference)),
                 HidesHarm = WithoutHiddenHarm(leaning) != leaning,
             };
-            return SlowerNetworks.Reserved(pair, metric.Metric, set, reference, criteria);
+            return SlowerNetworks.WithholdIfFavoursSlower(pair, metric.Metric, set, reference, criteria);
 
             VerdictKind WithoutHiddenHarm(VerdictKind verdict)
             {
                 MetricDefinition withStalls = PeriodChoice.WithStalls(metric.Metric, reference, set);
-                verdict = StallGuard.Reserved(verdict, withStalls, longer[first][later - first - 1]);
-                return CutRollouts.Reserved(
+                verdict = StallGuard.Guarded(verdict, withStalls, whichStalledLonger[first][later - first - 1]);
+                return CutRollouts.WithholdIfFavoursCut(
                     verdict, metric.Metric, LacksRestarts(later, first), LacksRestarts(first, later));
             }
         }
@@ -67,18 +71,18 @@ internal sealed partial record StudyComparison
     }
 
     /// <summary>Sets the flags that say why a pair of sets cannot be ranked in a metric.</summary>
-    private static PairedVerdict Marked(
+    private static PairedVerdict WithFlags(
         PairedVerdict pair, MetricDefinition metric, SetSample set, SetSample reference, Criteria criteria)
     {
-        bool areTwins = FirstTwinOf(reference) == FirstTwinOf(set);
+        bool areTwins = FirstIdenticalSetOf(reference) == FirstIdenticalSetOf(set);
         bool cannotDiffer = areTwins || (reference.RulesOut(metric) && set.RulesOut(metric));
         return pair with
         {
             IsCostOfChange = !criteria.IsPrimary(metric.Name) && PeriodChoice.IsCostOfChange(metric, reference, set),
-            IsDiluted = UnequalDisturbances.Dilute(metric, set, reference),
-            IsUntested = reference.Escapes(metric) || set.Escapes(metric),
+            IsDiluted = UnequalDisturbances.AreIncomparable(metric, set, reference),
+            IsUntested = reference.OverridesVariantIn(metric) || set.OverridesVariantIn(metric),
             IsUnpaired = pair.IsUnpaired || AreUnranked(reference, set, metric),
-            AreTwins = areTwins,
+            AreIdenticalSets = areTwins,
             CannotDiffer = cannotDiffer,
             SeedsNeeded = cannotDiffer ? null : pair.SeedsNeeded,
         };
@@ -88,7 +92,7 @@ internal sealed partial record StudyComparison
     internal bool IsUntested(string set)
     {
         int index = IndexOf(set);
-        return index >= 0 && Deciding.Any(metric => Groups[index].Escapes(metric.Metric));
+        return index >= 0 && RankingMetrics.Any(metric => Samples[index].OverridesVariantIn(metric.Metric));
     }
 
     /// <summary>Whether a set cannot be compared in a metric, because its nodes return at another time than the rules
@@ -96,15 +100,15 @@ internal sealed partial record StudyComparison
     internal bool IsUnranked(string set, ComparedMetric metric)
     {
         int index = IndexOf(set);
-        return index >= 0 && TimedRejoins.IsUnranked(Groups[index], metric.Metric);
+        return index >= 0 && TimedRejoins.IsUnranked(Samples[index], metric.Metric);
     }
 
     private static bool AreComparable(SetSample set, SetSample other, MetricDefinition metric, Criteria criteria) =>
-        criteria.ArePaired(set.Name, other.Name) && !set.Escapes(metric) && !other.Escapes(metric)
-        && !AreUnranked(set, other, metric) && !UnequalDisturbances.Dilute(metric, set, other);
+        criteria.ArePaired(set.Name, other.Name) && !set.OverridesVariantIn(metric) && !other.OverridesVariantIn(metric)
+        && !AreUnranked(set, other, metric) && !UnequalDisturbances.AreIncomparable(metric, set, other);
 
     private static bool AreUnranked(SetSample set, SetSample other, MetricDefinition metric) =>
         TimedRejoins.IsUnranked(set, metric) || TimedRejoins.IsUnranked(other, metric);
 
-    private static string FirstTwinOf(SetSample set) => set.Runs.First().Twin ?? set.Name;
+    private static string FirstIdenticalSetOf(SetSample set) => set.Runs.First().IdenticalSet ?? set.Name;
 }

@@ -16,14 +16,14 @@ internal sealed record PairedVerdict(SetEstimate Figure, Estimate? Difference, P
 {
     /// <summary>The mean difference, if outliers move it from the median by more than the equivalence margin; otherwise
     /// null.</summary>
-    public CensoredValue? MeanBeside { get; init; }
+    public CensoredValue? MeanIfSkewed { get; init; }
 
     /// <summary>Whether the verdict describes most runs only: rare outcomes may outweigh it in the mean.</summary>
     public bool HoldsForMostRuns =>
         !IsWindowMetric && EquivalenceTest.HoldsForMostRuns(Verdict, Sample?.N ?? 0, IsMeanUnknown);
 
     /// <summary>Whether censoring leaves the sign of a whole-run metric's mean difference unknown.</summary>
-    internal bool IsMeanUnknown => !IsWindowMetric && Sample is { HasSign: false };
+    internal bool IsMeanUnknown => !IsWindowMetric && Sample is { IsSignCertain: false };
 
     internal bool IsWindowMetric { get; init; }
 
@@ -36,7 +36,7 @@ internal sealed record PairedVerdict(SetEstimate Figure, Estimate? Difference, P
     internal bool IsUntested { get; init; }
 
     /// <summary>Whether the two sets have the same runs whatever the seed, so that more seeds add nothing.</summary>
-    internal bool AreTwins { get; init; }
+    internal bool AreIdenticalSets { get; init; }
 
     /// <summary>Whether the sets have the same runs, or the metric is zero by construction in both.</summary>
     internal bool CannotDiffer { get; init; }
@@ -56,7 +56,7 @@ internal sealed record PairedVerdict(SetEstimate Figure, Estimate? Difference, P
     internal bool HidesHarm { get; init; }
 
     /// <summary>Which set leads if every censored value is replaced by its worst case.</summary>
-    internal WorstCaseLead AtWorst { get; init; }
+    internal WorstCaseLead LeadAtWorst { get; init; }
 
     /// <summary>The direction that is significant with a margin of 0; null for none.</summary>
     internal PairedDirection? Direction { get; init; }
@@ -76,17 +76,17 @@ internal sealed record PairedVerdict(SetEstimate Figure, Estimate? Difference, P
 internal sealed record VariantComparison(string Condition, StudyComparison Judged)
 {
     /// <summary>The model variant, which changes the model's assumptions; empty for the assumed model.</summary>
-    public string Instead { get; init; } = "";
+    public string ModelVariant { get; init; } = "";
 
     /// <summary>Sets that break a limit under this condition and model variant.</summary>
-    public IReadOnlyList<string> Out { get; init; } = [];
+    public IReadOnlyList<string> SetsBreakingLimit { get; init; } = [];
 
     /// <summary>The name in reports, such as <c>bad-day with jitter=triple</c>.</summary>
-    public string Name => (Condition, Instead) switch
+    public string Name => (Condition, ModelVariant) switch
     {
         (_, "") => Condition,
-        (BaseCase, _) => Instead,
-        _ => $"{Condition} with {Instead}",
+        (BaseCase, _) => ModelVariant,
+        _ => $"{Condition} with {ModelVariant}",
     };
 
     /// <summary>The name of the base case.</summary>
@@ -104,7 +104,7 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
     public IReadOnlyList<PairedVerdict> Others => Against[0];
 
     /// <summary>Whether it is a primary latency over whole runs, whose periods rank the sets instead.</summary>
-    internal bool IsPooled { get; init; }
+    internal bool IsReplacedByPeriods { get; init; }
 
     /// <summary>Whether the scenario names it under <c>decides</c>.</summary>
     internal bool IsPrimary { get; init; }
@@ -147,13 +147,13 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
 /// would help.</remarks>
 /// <param name="Metrics">Every metric of the catalogue, and the main latencies by period. Those that rank the sets
 /// come first.</param>
-/// <param name="Decisive">The number of metrics that rank the sets: the primary ones, or in disturbed runs their
+/// <param name="RankingCount">The number of metrics that rank the sets: the primary ones, or in disturbed runs their
 /// periods.</param>
 /// <param name="Hypotheses">The number of tested hypotheses.</param>
 /// <param name="MinSeeds">The fewest seeds that can give significance in a primary metric or, without one, in any
 /// metric.</param>
 /// <param name="Broken">For each set, the runs that forked, halted or stalled.</param>
-internal sealed partial record StudyComparison(Study Study, IReadOnlyList<ComparedMetric> Metrics, int Decisive,
+internal sealed partial record StudyComparison(Study Study, IReadOnlyList<ComparedMetric> Metrics, int RankingCount,
     int Hypotheses, int MinSeeds, IReadOnlyList<BrokenRuns> Broken)
 {
     private static readonly ListIndex<SetSample, string> ByName = new(group => group.Name);
@@ -165,25 +165,25 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
         var study = Study.Of(runs);
         SetSample[] sets = SetSample.Group(runs);
         // Like the share of diverged nodes, which they stand for, the metrics of exposure precede that of halts.
-        MetricComparison[] metrics = [.. study.Metrics.OrderBy(metric => Decides(metric) ? 0 : 1)
-            .ThenByDescending(metric => Decides(metric) && ExposureMetrics.All.Contains(metric.Metric))];
-        int decisive = metrics.Count(Decides);
+        MetricComparison[] metrics = [.. study.Metrics.OrderBy(metric => IsPrimary(metric) ? 0 : 1)
+            .ThenByDescending(metric => IsPrimary(metric) && ExposureMetrics.All.Contains(metric.Metric))];
+        int decisive = metrics.Count(IsPrimary);
         Differences[][][] differences = [.. metrics.Select((metric, i) =>
-            Between(sets, metric, criteria, i < decisive ? Math.Max(1, sets.Length - 1) : 1))];
-        HypothesisFamily family = Joined(differences, decisive);
+            PairDifferences(sets, metric, criteria, i < decisive ? Math.Max(1, sets.Length - 1) : 1))];
+        HypothesisFamily family = FamilyOver(differences, decisive);
         ComparedMetric[] judged = [.. metrics.Select((metric, i) => Judge(metric, differences[i], family, criteria))];
-        return new StudyComparison(study, Reserved(judged, study, sets, criteria), decisive, family.Count,
-            SequentialTest.Min(family.MinEvidence),
+        return new StudyComparison(study, WithReservations(judged, study, sets, criteria), decisive, family.Count,
+            SequentialTest.MinPairs(family.MinEvidence),
             [.. sets.Select(set => BrokenRuns.Of(set.Runs))])
         {
             Runs = runs,
             IsUpgrade = runs.Any(run => run.ZeroByConstruction is not null),
-            Groups = sets,
+            Samples = sets,
             Criteria = criteria,
             PrimaryMetrics = [.. metrics[..decisive].Select(metric => metric.Metric)],
         }.WithPeriods(differences);
 
-        bool Decides(MetricComparison metric) => criteria.IsPrimary(metric.Metric.Name);
+        bool IsPrimary(MetricComparison metric) => criteria.IsPrimary(metric.Metric.Name);
     }
 
     internal IReadOnlyList<Measurement> Runs { get; private init; } = [];
@@ -199,12 +199,12 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     {
         if (IsUpgrade) return metric.IsWindowMetric;
         // The result's problems list the lost share, with its reasons.
-        if (RunPeriods.Has(metric.Name) || metric == LossMetrics.Lost) return false;
+        if (RunPeriods.IsMetricByPeriod(metric.Name) || metric == LossMetrics.Lost) return false;
         if (metric == LossMetrics.Expired && Runs.Any(run => run.Health?.Load is not null)) return true;
         return LossObserver.Kind.Metrics.Contains(metric) ? Runs.Any(run => run[metric.Name] > 0) : metric.IsHeadline;
     }
 
-    internal SetSample[] Groups { get; private init; } = [];
+    internal SetSample[] Samples { get; private init; } = [];
 
     /// <summary>The node counts of each set; empty unless they differ.</summary>
     public IReadOnlyList<CommitteeSize> Committees =>
@@ -218,32 +218,32 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
 
     /// <summary>Sets with a run that has no result, because more nodes were faulty than the protocol tolerates.
     /// </summary>
-    public IReadOnlyList<string> Violated { get; init; } = [];
+    public IReadOnlyList<string> SetsWithViolation { get; init; } = [];
 
     /// <summary>This study's verdicts, followed by the verdicts under each of <see cref="Conditions"/>.</summary>
     public IReadOnlyList<VariantComparison> Variants => [new VariantComparison(Condition, this), .. Conditions];
 
     /// <summary>This study, with the default primary metric if the scenario names none.</summary>
-    public StudyComparison WithDefaultMetric() => Decisive > 0 ? this : Of(Runs, Criteria.Deciding) with
+    public StudyComparison WithDefaultMetric() => RankingCount > 0 ? this : Of(Runs, Criteria.WithDefaultPrimary) with
     {
         Condition = Condition,
-        Violated = Violated,
+        SetsWithViolation = SetsWithViolation,
         Conditions = Conditions,
         Shortlist = Shortlist,
         Challenged = Challenged,
-        Assumed = Assumed,
+        AssumptionNames = AssumptionNames,
     };
 
     /// <summary>Compares only the given sets, with the first as the baseline.</summary>
-    internal StudyComparison Among(IEnumerable<string> sets) =>
-        Of([.. sets.Select(IndexOf).Where(at => at >= 0).SelectMany(at => Groups[at].Runs)], Criteria);
+    internal StudyComparison RestrictedTo(IEnumerable<string> sets) =>
+        Of([.. sets.Select(IndexOf).Where(index => index >= 0).SelectMany(index => Samples[index].Runs)], Criteria);
 
     /// <summary>A set's index; -1 if it has no runs in this study.</summary>
-    internal int IndexOf(string set) => ByName.IndexOf(Groups, set);
+    internal int IndexOf(string set) => ByName.IndexOf(Samples, set);
 
     /// <summary>A set's estimate; null if it has no runs in this study.</summary>
     internal SetEstimate? FigureOf(ComparedMetric metric, string set) =>
-        IndexOf(set) switch { < 0 => null, 0 => metric.Baseline, var at => metric.Others[at - 1].Figure };
+        IndexOf(set) switch { < 0 => null, 0 => metric.Baseline, var index => metric.Others[index - 1].Figure };
 
     internal Criteria Criteria { get; private init; } = Criteria.Default;
 
@@ -259,21 +259,21 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     public IReadOnlyList<VariedAnswer> Challenged { get; init; } = [];
 
     /// <summary>The names of the model assumptions.</summary>
-    public IReadOnlyList<string> Assumed { get; init; } = [];
+    public IReadOnlyList<string> AssumptionNames { get; init; } = [];
 
     /// <summary>The comparisons in primary metrics that more seeds may still decide.</summary>
     /// <remarks>
     /// The halt metric is left out if few pairs of runs differ in it and there is another primary metric, because its
     /// verdict would take hundreds of seeds.
     /// </remarks>
-    public IReadOnlyList<PairedVerdict> Open =>
+    public IReadOnlyList<PairedVerdict> OpenComparisons =>
     [
-        .. from metric in Metrics.Take(Decisive)
-           from set in metric.Others.Concat(IsUpgrade ? OfLeader(metric) : [])
+        .. from metric in Metrics.Take(RankingCount)
+           from set in metric.Others.Concat(IsUpgrade ? ComparisonsWithLeader(metric) : [])
            where set is { CannotDiffer: false, IsCostOfChange: false, IsDiluted: false }
            where !set.IsAtMargin(metric.Margin) && NeedsMoreSeeds(set)
-           where !(metric.Metric == WindowMetrics.Halted && Decisive > 1
-               && IsRare(set.Sample!.Above + set.Sample.Below, set.Sample.N))
+           where !(metric.Metric == WindowMetrics.Halted && RankingCount > 1
+               && IsRare(set.Sample!.PositivePairs + set.Sample.NegativePairs, set.Sample.N))
            select set,
     ];
 
@@ -281,23 +281,23 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     {
         if (pair.Verdict is VerdictKind.Undecided) return true;
         // A few seeds easily miss a rare harm that outweighs the typical runs, or that separates identical ones.
-        if (pair.HoldsForMostRuns && pair.Sample!.N < SequentialTest.MinForMean) return true;
-        if (pair.Verdict is not VerdictKind.Identical || Study.Seeds >= SequentialTest.MinForMean) return false;
+        if (pair.HoldsForMostRuns && pair.Sample!.N < SequentialTest.MinPairsForMean) return true;
+        if (pair.Verdict is not VerdictKind.Identical || Study.Seeds >= SequentialTest.MinPairsForMean) return false;
         // The CI of a window metric allows for such a harm, so one without any width rules it out.
         return !pair.IsWindowMetric || pair.Difference!.HasSpread;
     }
 
     /// <summary>The comparisons of the best set, by the first metric, with each other non-baseline set.</summary>
-    private IEnumerable<PairedVerdict> OfLeader(ComparedMetric metric)
+    private IEnumerable<PairedVerdict> ComparisonsWithLeader(ComparedMetric metric)
     {
         Criterion criterion = Metrics[0].Criterion;
         int sign = criterion.IsHigherGood is true ? -1 : 1;
         // A censored estimate counts with its highest possible value.
-        int leader = Enumerable.Range(0, Groups.Length).MinBy(set =>
-            FigureOf(Metrics[0], Groups[set].Name)?.Estimate is { } estimate
-                ? sign * criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value
+        int leader = Enumerable.Range(0, Samples.Length).MinBy(set =>
+            FigureOf(Metrics[0], Samples[set].Name)?.Estimate is { } estimate
+                ? sign * criterion.ComparedValue(estimate.PossibleMeans?.Most ?? estimate.Value).Value
                 : double.MaxValue);
-        return from set in Enumerable.Range(1, Groups.Length - 1)
+        return from set in Enumerable.Range(1, Samples.Length - 1)
                where leader > 0 && set != leader
                select metric.Against[Math.Min(set, leader)][Math.Abs(set - leader) - 1];
     }
@@ -310,9 +310,10 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     /// <summary>
     /// Whether more seeds cannot give a verdict, because a primary metric is censored or missing in some runs.
     /// </summary>
-    public bool IsHopeless => Decisions.Any(set => set.Verdict is VerdictKind.Incomplete or VerdictKind.NotMeasured);
+    public bool IsHopeless =>
+        RankingVerdicts.Any(set => set.Verdict is VerdictKind.Incomplete or VerdictKind.NotMeasured);
 
-    private IEnumerable<PairedVerdict> Decisions => Metrics.Take(Decisive).SelectMany(metric => metric.Others)
+    private IEnumerable<PairedVerdict> RankingVerdicts => Metrics.Take(RankingCount).SelectMany(metric => metric.Others)
         .Where(set => !(IsUpgrade && set.IsUnpaired) && set is { IsCostOfChange: false, IsDiluted: false });
 
     /// <summary>The total seeds for the next round; null if nothing more can be decided or the maximum is reached.
@@ -320,27 +321,28 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     /// <param name="max">The maximum number of seeds.</param>
     public int? NextSeeds(int max)
     {
-        IReadOnlyList<PairedVerdict> open = Open;
+        IReadOnlyList<PairedVerdict> open = OpenComparisons;
         if (open.Count == 0 || Study.Seeds >= max) return null;
         // Early estimates are rough, so each round at most doubles the seeds.
-        int likely = open.Max(set => set.HoldsForMostRuns || set.Verdict is VerdictKind.Identical
-            ? SequentialTest.MinForMean
+        int likelySeeds = open.Max(set => set.HoldsForMostRuns || set.Verdict is VerdictKind.Identical
+            ? SequentialTest.MinPairsForMean
             : set.SeedsNeeded ?? SeedsNeeded.Max);
-        return Math.Clamp(likely, Study.Seeds + 1, Math.Min(max, Math.Max(MinSeeds, 2 * Study.Seeds)));
+        return Math.Clamp(likelySeeds, Study.Seeds + 1, Math.Min(max, Math.Max(MinSeeds, 2 * Study.Seeds)));
     }
 
-    /// <summary>Pairs each of the first <paramref name="first"/> sets with all later sets.</summary>
-    private static Differences[][] Between(SetSample[] sets, MetricComparison metric, Criteria criteria, int first)
+    /// <summary>Pairs each of the first <paramref name="referenceCount"/> sets with all later sets.</summary>
+    private static Differences[][] PairDifferences(SetSample[] sets, MetricComparison metric, Criteria criteria,
+        int referenceCount)
     {
-        return [.. sets.Take(first)
+        return [.. sets.Take(referenceCount)
             .Select((against, i) => sets.Skip(i + 1).Select(set => Pair(set, against)).ToArray())];
 
         Differences Pair(SetSample set, SetSample against) => AreComparable(set, against, metric.Metric, criteria)
             ? Differences.Of(set, against, set.CommonSeeds(against), metric.Metric, criteria.MarginOf(metric))
-            : new Differences(Typical: null, Sample: null, Unpaired: 0, Margin: null, Fingerprint: "");
+            : new Differences(TypicalDifference: null, Sample: null, Unpaired: 0, Margin: null, Fingerprint: "");
     }
 
-    private static HypothesisFamily Joined(IEnumerable<Differences[][]> metrics, int decisive) =>
+    private static HypothesisFamily FamilyOver(IEnumerable<Differences[][]> metrics, int decisive) =>
         new([.. metrics.Select(metric => metric.SelectMany(pairs => pairs).ToArray())], decisive);
 
     private static ComparedMetric Judge(
@@ -370,11 +372,12 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
                 { Sample: null } => (VerdictKind.NotMeasured, null),
                 _ => family.Verdict(pairs, criterion),
             };
-            return new PairedVerdict(set, pairs.Typical, pairs.Sample, pairs.Unpaired, p, verdict, needed)
+            return new PairedVerdict(set, pairs.TypicalDifference, pairs.Sample, pairs.Unpaired, p, verdict, needed)
             {
-                MeanBeside = pairs.Typical is { } typical ? SetEstimate.Beside(typical, pairs.Sample!, margin) : null,
+                MeanIfSkewed = pairs.TypicalDifference is { } typical
+                    ? SetEstimate.MeanIfFarFromMedian(typical, pairs.Sample!, margin) : null,
                 IsWindowMetric = pairs.IsWindowMetric,
-                AtWorst = family.LeadAtWorst(pairs),
+                LeadAtWorst = family.LeadAtWorst(pairs),
                 Direction = verdict is VerdictKind.Undecided or VerdictKind.Equivalent
                     ? family.DirectionOf(pairs, criterion)
                     : verdict.AsDirection(),

@@ -9,20 +9,20 @@ namespace FlowSim.Analysis.Comparison;
 /// must also fail for a later halt. Only the judged value changes; the reported metric keeps its own.</remarks>
 internal static class SymptomMetrics
 {
-    private static readonly Dictionary<string, SymptomKind[]> OfWindow = new()
+    private static readonly Dictionary<string, SymptomKind[]> SymptomsByWindowMetric = new()
     {
         [WindowMetrics.Halted.Name] = [SymptomKind.Halt],
         [WindowMetrics.HaltRisk.Name] = [SymptomKind.Halt],
         [WindowMetrics.IncorrectSeal.Name] = [SymptomKind.IncorrectSeal],
         [WindowMetrics.HaltOrIncorrectSeal.Name] = [SymptomKind.Halt, SymptomKind.IncorrectSeal],
-        [WindowMetrics.Stuck.Name] = [SymptomKind.StuckNodes],
+        [WindowMetrics.StuckNodes.Name] = [SymptomKind.StuckNodes],
     };
 
     /// <summary>The other metrics that are above 0 only with a symptom.</summary>
-    private static readonly MetricDefinition[] Counts =
+    private static readonly MetricDefinition[] OtherSymptomMetrics =
     [
         IncorrectSeals.Count, RecoveryMetrics.Outages, ScriptedRecoveries.Count,
-        RecoveryMetrics.CalledOff, CollectionWatch.Longest, PipelineMetrics.UnverifiedSeals,
+        RecoveryMetrics.CalledOff, CollectionWatch.LongestOutage, PipelineMetrics.UnverifiedSeals,
         PipelineMetrics.EmergencySeals, PipelineMetrics.SealPoolCrashes, EpochMetrics.FallbackTime,
         RateMetrics.FallbackRun, ScheduleDrift.OffSchedule, ScheduleDrift.Drift,
     ];
@@ -32,31 +32,31 @@ internal static class SymptomMetrics
     public static bool IsFailedBySymptom(this Limit limit, Measurement run)
     {
         if (limit.IsOnSymptoms()) return true;
-        if (!limit.IsCap()) return false;
+        if (!limit.IsUpperLimit()) return false;
         string name = limit.Metric.Name;
-        if (OfWindow.ContainsKey(name) || Counts.Contains(limit.Metric)) return true;
-        return SymptomKinds.All.Any(row => row.Sizes.Contains(name)
+        if (SymptomsByWindowMetric.ContainsKey(name) || OtherSymptomMetrics.Contains(limit.Metric)) return true;
+        return SymptomKinds.All.Any(row => row.SizeMetrics.Contains(name)
             && Symptoms.InSet(run).Any(symptom => symptom.Kind == row.Kind || symptom.Kind is SymptomKind.Halt));
     }
 
     /// <summary>Whether a limit caps a window metric that counts a symptom, and so also counts that after the window.
     /// A limit that asks for the symptom refers to the window only.</summary>
     public static bool CoversWholeRun(this Limit limit) =>
-        limit.IsCap() && OfWindow.ContainsKey(limit.Metric.Name);
+        limit.IsUpperLimit() && SymptomsByWindowMetric.ContainsKey(limit.Metric.Name);
 
     /// <summary>Whether a limit is on the metric <c>symptoms</c>.</summary>
     public static bool IsOnSymptoms(this Limit limit) => limit.Metric == HealthObserver.Symptoms;
 
     /// <summary>The symptoms of some runs, if they are what a limit is about; otherwise none.</summary>
     public static IReadOnlyList<SharedSymptom> SymptomsIn(this Limit limit, IReadOnlyList<Measurement> runs) =>
-        limit.IsOnSymptoms() ? Symptoms.Shared(runs.SelectMany(Symptoms.InSet), runs.Count) : [];
+        limit.IsOnSymptoms() ? Symptoms.GroupByKind(runs.SelectMany(Symptoms.InSet), runs.Count) : [];
 
     /// <summary>A copy of a run in which a limit's metric has the value to judge. A run that lacks the metric still
     /// lacks it.</summary>
-    public static Measurement Judged(this Limit limit, Measurement run)
+    public static Measurement WithJudgedValue(this Limit limit, Measurement run)
     {
         string name = limit.Metric.Name;
-        if (Count(limit, run) is not { } count) return run;
+        if (JudgedValue(limit, run) is not { } count) return run;
         return run with
         {
             Values = [.. run.Values.Select(value =>
@@ -66,21 +66,22 @@ internal static class SymptomMetrics
 
     /// <summary>Whether a limit caps <c>off-schedule</c>, and a run has that symptom, even without a drift.</summary>
     public static bool IsMissedBySchedule(this Limit limit, Measurement run) =>
-        limit.Metric == ScheduleDrift.OffSchedule && limit.IsCap()
+        limit.Metric == ScheduleDrift.OffSchedule && limit.IsUpperLimit()
         && Symptoms.InSet(run).Any(symptom => symptom.Kind is SymptomKind.OffSchedule);
 
     /// <summary>Whether a limit has a maximum, and does not ask for a positive value.</summary>
-    private static bool IsCap(this Limit limit) => limit.Max is not null && !(limit.Min > 0);
+    private static bool IsUpperLimit(this Limit limit) => limit.Max is not null && !(limit.Min > 0);
 
     /// <summary>The value that replaces a run's own for a limit; null if the run's own is judged.</summary>
-    private static double? Count(Limit limit, Measurement run)
+    private static double? JudgedValue(Limit limit, Measurement run)
     {
         MetricDefinition metric = limit.Metric;
         if (limit.IsOnSymptoms()) return Symptoms.InSet(run).Count;
         // An estimated halt risk already allows for the halts that chance brought about.
         if (!limit.CoversWholeRun() || run.Risk.Estimate(metric) is not null) return null;
-        RunSymptom? symptom = Symptoms.Detect(run).FirstOrDefault(found => OfWindow[metric.Name].Contains(found.Kind));
+        RunSymptom? symptom =
+            Symptoms.Detect(run).FirstOrDefault(found => SymptomsByWindowMetric[metric.Name].Contains(found.Kind));
         if (symptom is null) return null;
-        return Math.Max(run[metric.Name] ?? 0, metric == WindowMetrics.Stuck ? symptom.Nodes.Count : 1);
+        return Math.Max(run[metric.Name] ?? 0, metric == WindowMetrics.StuckNodes ? symptom.Nodes.Count : 1);
     }
 }

@@ -64,22 +64,22 @@ public sealed record TimeCompression(int Factor)
         PlannedActivation = RealTime(result.PlannedActivation),
         Window = result.Window with
         {
-            From = Rounded(RealTime(result.Window.From)),
-            Until = Rounded(RealTime(result.Window.Until)),
+            From = RoundToMilliseconds(RealTime(result.Window.From)),
+            Until = RoundToMilliseconds(RealTime(result.Window.Until)),
             Pause = result.Window.Pause.Times(Factor),
-            Factor = Factor,
+            CompressionFactor = Factor,
         },
         Arms = [.. result.Arms.Select(InRealTime)],
     };
 
     /// <summary>Rounds to milliseconds, to remove the rounding error from dividing a real time by the factor.</summary>
-    private static SimTime Rounded(SimTime real) => SimTime.Zero + SimDuration.FromMilliseconds(
+    private static SimTime RoundToMilliseconds(SimTime real) => SimTime.Zero + SimDuration.FromMilliseconds(
         (real.Nanoseconds + SimDuration.NanosecondsPerMillisecond / 2) / SimDuration.NanosecondsPerMillisecond);
 
     /// <summary>Converts the events of each run by its own clock.</summary>
     private DivergenceArm InRealTime(DivergenceArm arm)
     {
-        ILookup<ulong, RunClock?> clocks = arm.Counted.ToLookup(run => run.Key.Seed, run => run.Clock);
+        ILookup<ulong, RunClock?> clocks = arm.CountedRuns.ToLookup(run => run.Key.Seed, run => run.Clock);
         return arm with
         {
             Cases = [.. arm.Cases.Select(windowed => windowed.InRealTime(ClockOf(windowed.Run.Seed)))],

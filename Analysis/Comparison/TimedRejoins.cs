@@ -18,9 +18,10 @@ internal sealed record TimedRejoins(bool IsMistimed, long? OldBlocks)
     {
         // Restarts without a mean uptime are that single outage.
         if (plan?.Upgrade?.Operators.Restarts is not { MeanUptime: null } outages) return null;
-        string[] nodes = [.. plan.Nodes.Where((node, at) => node.Role is Role.Execution && outages.Nodes.Contains(at))
+        string[] returningExecutors =
+            [.. plan.Nodes.Where((node, index) => node.Role is Role.Execution && outages.Nodes.Contains(index))
             .Select(node => node.Name)];
-        long[] missed = [.. runs.SelectMany(run => nodes, Missed).OfType<long>().Order()];
+        long[] missed = [.. runs.SelectMany(run => returningExecutors, MissedOldBlocks).OfType<long>().Order()];
         long? median = missed is [] ? null : (missed[(missed.Length - 1) / 2] + missed[missed.Length / 2]) / 2;
         return new TimedRejoins(AreMistimed(plan), median);
     }
@@ -30,20 +31,20 @@ internal sealed record TimedRejoins(bool IsMistimed, long? OldBlocks)
         plan.Upgrade is { Strategy: RollingUpgrade, Operators.Restarts: { MeanUptime: null } };
 
     /// <summary>Whether a metric is a rate per case that counts the returns from outages.</summary>
-    public static bool CountIn(string metric) =>
+    public static bool AreCountedIn(string metric) =>
         RateMetrics.Find(metric) is { CountsOnlyExposed: false } rate && rate.Kinds.Contains(CaseKind.Restart);
 
     /// <summary>Whether a set must not be compared in a metric, because its nodes miss fewer old blocks than was
     /// asked for.</summary>
     public static bool IsUnranked(SetSample set, MetricDefinition metric) =>
-        CountIn(metric.Name) && set.Runs.Any(run => run.HasMistimedRejoins);
+        AreCountedIn(metric.Name) && set.Runs.Any(run => run.HasMistimedRejoins);
 
-    private static long? Missed(Measurement run, string node)
+    private static long? MissedOldBlocks(Measurement run, string node)
     {
         if (run.Upgrade?.Changes is not [{ Height: { } activation }]) return null;
-        DivergenceCase? back = run.Divergence!.Cases
+        DivergenceCase? rejoin = run.Divergence!.Cases
             .FirstOrDefault(nodeCase => nodeCase.Kind is CaseKind.Restart && nodeCase.Node == node);
-        if (back?.StateHeight is not { } state) return null;
-        return long.Max(0, (long)activation - (long)state - 1) * (run.Clock?.Factor ?? 1);
+        if (rejoin?.StateHeight is not { } stateHeight) return null;
+        return long.Max(0, (long)activation - (long)stateHeight - 1) * (run.Clock?.Factor ?? 1);
     }
 }

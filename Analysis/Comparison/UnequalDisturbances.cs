@@ -11,26 +11,26 @@ internal static class UnequalDisturbances
 {
     /// <summary>The share by which two lengths may differ and count as equal. The same rollout varies by less between
     /// parameter sets.</summary>
-    private const double Tolerance = 0.1;
+    private const double LengthTolerance = 0.1;
 
     /// <summary>The metric that replaces one that a longer disturbance dilutes; null for any other.</summary>
     public static MetricDefinition? FindReplacement(MetricDefinition metric) =>
-        PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.Recovery } part
-            ? PeriodMetrics.In(part.Latency.Name, Period.Worst)
+        PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.Recovery } periodMetric
+            ? PeriodMetrics.In(periodMetric.Latency.Name, Period.Worst)
             : null;
 
     /// <summary>Whether two sets cannot be compared in a metric.</summary>
-    public static bool Dilute(MetricDefinition metric, SetSample set, SetSample other) =>
-        FindReplacement(metric) is not null && Differ(set, other);
+    public static bool AreIncomparable(MetricDefinition metric, SetSample set, SetSample other) =>
+        FindReplacement(metric) is not null && DifferInLength(set, other);
 
-    public static bool Differ(SetSample set, SetSample other) => Differ(set.Disturbed, other.Disturbed);
+    public static bool DifferInLength(SetSample set, SetSample other) => DifferInLength(set.Disturbed, other.Disturbed);
 
     /// <summary>Whether both sets have temporary disturbances, and those of one last longer.</summary>
-    public static bool Differ(DisturbedTime? time, DisturbedTime? otherTime)
+    public static bool DifferInLength(DisturbedTime? time, DisturbedTime? otherTime)
     {
         if (time is not { } ownTime || otherTime is not { } other) return false;
         // A further fault may be harmless, so even a brief one would make its set look better.
-        double tolerance = ownTime.Faults == other.Faults ? Tolerance : 0;
+        double tolerance = ownTime.Faults == other.Faults ? LengthTolerance : 0;
         return Math.Max(ownTime.Seconds, other.Seconds) > (1 + tolerance) * Math.Min(ownTime.Seconds, other.Seconds);
     }
 }
@@ -43,8 +43,8 @@ internal readonly record struct DisturbedTime(double Seconds, int Faults)
     public static DisturbedTime? Of(IEnumerable<Measurement> runs)
     {
         RunPeriods[] disturbed = [.. runs.Where(run => !run.Lacks(NotStored.WorstPeriod))
-            .Select(run => run.Periods).OfType<RunPeriods>().Where(run => run.HasDuring)];
-        if (Median.Compute([.. disturbed.Select(run => run.DuringSeconds)], "s") is not { } typical) return null;
+            .Select(run => run.Periods).OfType<RunPeriods>().Where(run => run.HasTemporaryDisturbance)];
+        if (Median.Compute([.. disturbed.Select(run => run.DisturbedSeconds)], "s") is not { } typical) return null;
         return new DisturbedTime(typical.Value,
             disturbed.Max(run => run.Disturbances.Count(disturbance => disturbance.Kind is DisturbanceKind.Fault)));
     }

@@ -11,15 +11,15 @@ internal static class UpgradeCounts
     /// <summary>A run's count, and what it could have risen to if a halt or the run's end hid nodes. Null without
     /// execution nodes, or for exposed starts where exposure never ends.</summary>
     /// <param name="nodes">The number of execution nodes.</param>
-    /// <param name="isZero">Whether the plan rules out that any of them diverges.</param>
+    /// <param name="isZeroByConstruction">Whether the plan rules out that any of them diverges.</param>
     public static (CensoredValue Value, double Worst)? Count(CountedRun run,
-        MetricDefinition metric, int nodes, bool isZero)
+        MetricDefinition metric, int nodes, bool isZeroByConstruction)
     {
-        if (nodes == 0 || (metric == ExposureMetrics.Starts && !run.Rule.EndsByItself)) return null;
-        int count = metric == ExposureMetrics.Starts ? run.ExposedStarts : run.DivergedNodes(Role.Execution);
+        if (nodes == 0 || (metric == ExposureMetrics.ExposedStarts && !run.Rule.EndsByItself)) return null;
+        int count = metric == ExposureMetrics.ExposedStarts ? run.ExposedStarts : run.DivergedNodes(Role.Execution);
         int unobserved = run.UnobservedOf(Role.Execution);
-        bool isFinal = isZero || (metric == ExposureMetrics.Diverged && count == nodes);
-        if (isFinal || (!run.IsCutShort && unobserved == 0)) return (count, count);
+        bool cannotRise = isZeroByConstruction || (metric == ExposureMetrics.DivergedPerUpgrade && count == nodes);
+        if (cannotRise || (!run.IsCutShort && unobserved == 0)) return (count, count);
         return (new CensoredValue(count, CensoringKind.AtLeast),
             run.IsCutShort ? Math.Max(count, nodes) : count + unobserved);
     }
@@ -29,27 +29,29 @@ internal static class UpgradeCounts
     /// the worst case of each censored run.</remarks>
     /// <param name="nodes">The execution nodes that can diverge in a run.</param>
     public static Estimate? Mean(
-        IReadOnlyList<(CensoredValue Value, double Worst)> runs, MetricDefinition metric, int nodes, bool isZero)
+        IReadOnlyList<(CensoredValue Value, double Worst)> runs, MetricDefinition metric, int nodes,
+        bool isZeroByConstruction)
     {
         if (runs.Count == 0) return null;
-        if (isZero) return new Estimate(Value: 0, Low: 0, High: 0, metric.Unit, runs.Count) { IsRange = true };
+        if (isZeroByConstruction)
+            return new Estimate(Value: 0, Low: 0, High: 0, metric.Unit, runs.Count) { IsAsymmetric = true };
         double[] observed = [.. runs.Select(run => run.Value.Value)], worst = [.. runs.Select(run => run.Worst)];
         int censored = runs.Count(run => run.Value.Censoring is not CensoringKind.None);
         Estimate mean = Interval(observed, metric, nodes);
         return censored == 0 ? mean : mean with
         {
             High = Math.Max(mean.High, Interval(worst, metric, nodes).High),
-            Span = (mean.Value, worst.Average()),
-            Unfinished = censored,
+            PossibleMeans = (mean.Value, worst.Average()),
+            CensoredRuns = censored,
         };
     }
 
     private static Estimate Interval(double[] counts, MetricDefinition metric, int nodes)
     {
-        if (metric == ExposureMetrics.Starts)
+        if (metric == ExposureMetrics.ExposedStarts)
             return CensoredMean.Compute(counts, 0, counts.Append(nodes).Max(), metric.Unit)!;
         Estimate share = ClusteredRate.OfShares(counts.Select(count => count / nodes))!;
         return new Estimate(counts.Average(), nodes * share.Low, nodes * share.High, metric.Unit, counts.Length)
-        { IsRange = true };
+        { IsAsymmetric = true };
     }
 }

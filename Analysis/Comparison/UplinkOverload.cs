@@ -18,14 +18,15 @@ internal static class UplinkOverload
     ];
 
     public static bool Understates(Measurement run, string metric) =>
-        run.ExceededUplink is not null && Latencies.Contains(PeriodMetrics.Plain(metric));
+        run.ExceededUplink is not null && Latencies.Contains(PeriodMetrics.WithoutPeriod(metric));
 
-    /// <param name="uplink">The bits per second that the run's nodes have, which its record does not hold.</param>
-    public static Measurement AddTo(Measurement run, long uplink)
+    /// <param name="uplinkBitsPerSecond">The bits per second that the run's nodes have, which its record does not
+    /// hold.</param>
+    public static Measurement AddTo(Measurement run, long uplinkBitsPerSecond)
     {
-        if (run is not { ExceededUplink: { } need, Health: { } health }) return run;
-        Overload gossip = new(LoadedStage.Gossip, StallCause.ExceededUplink, new Outage(need.Since, Until: null),
-            Offered: need.BitsPerSecond / Megabit, Capacity: uplink / Megabit, WorkUnit.Megabits);
+        if (run is not { ExceededUplink: { } neededRate, Health: { } health }) return run;
+        Overload gossip = new(LoadedStage.Gossip, StallCause.ExceededUplink, new Outage(neededRate.Since, Until: null),
+            Offered: neededRate.BitsPerSecond / Megabit, Capacity: uplinkBitsPerSecond / Megabit, WorkUnit.Megabits);
         return run with
         {
             Health = health with { Overloads = [.. health.Overloads.Union([gossip])] },

@@ -89,23 +89,23 @@ internal sealed record WindowedCase(
         DivergenceCase real = Case with
         {
             BeganAt = clock.Real(Case.BeganAt),
-            ObservedAt = Time(Case.ObservedAt),
-            EndedAt = Time(Case.EndedAt),
-            Exposure = Period(Case.Exposure),
-            Idle = Period(Case.Idle),
+            ObservedAt = RealTimeOf(Case.ObservedAt),
+            EndedAt = RealTimeOf(Case.EndedAt),
+            Exposure = RealPeriodOf(Case.Exposure),
+            Idle = RealPeriodOf(Case.Idle),
             Divergence = Case.Divergence is not { } divergence ? null : divergence with
             {
                 At = clock.Real(divergence.At),
                 DetectedAt = clock.Real(divergence.At) + (divergence.DetectedAt - divergence.At),
-                RepairedAt = Time(divergence.RepairedAt),
+                RepairedAt = RealTimeOf(divergence.RepairedAt),
             },
         };
         return this with { Simulated = this, RunEnd = clock.Real(RunEnd), Case = real };
 
-        SimTime? Time(SimTime? simulated) => simulated is { } at ? clock.Real(at) : null;
+        SimTime? RealTimeOf(SimTime? simulated) => simulated is { } at ? clock.Real(at) : null;
 
-        Outage? Period(Outage? simulated) =>
-            simulated is { } during ? new Outage(clock.Real(during.From), Time(during.Until)) : null;
+        Outage? RealPeriodOf(Outage? simulated) =>
+            simulated is { } during ? new Outage(clock.Real(during.From), RealTimeOf(during.Until)) : null;
     }
 
     /// <summary>Classifies a run's divergence cases. Nothing after the window's end, or its last block, changes an
@@ -119,21 +119,21 @@ internal sealed record WindowedCase(
         Measurement run, DivergenceWindow window, RunSpec? plan = null, UnobservedNode[]? unobserved = null)
     {
         UpgradeTimeline timeline = run.Upgrade!;
-        SimTime close = window.LastHeight is null ? SimTime.Min(window.Until, timeline.End) : timeline.End;
+        SimTime windowClose = window.LastHeight is null ? SimTime.Min(window.Until, timeline.End) : timeline.End;
         bool endedEarly = window.Outlasts(run);
         // When a halt or the run's early end cut the observation short; null if nothing did.
-        SimTime? cut = null;
+        SimTime? observationCutAt = null;
         if (window.LastHeight is null || endedEarly)
-            cut = RunHalt.CutSince(timeline, close) ?? (endedEarly ? close : null);
+            observationCutAt = RunHalt.ObservationCutSince(timeline, windowClose) ?? (endedEarly ? windowClose : null);
         Func<string, SimTime> followedUntil = window.FollowedUntil(plan);
-        HashSet<string> stuck = [];
+        HashSet<string> stuckNodes = [];
         DivergenceCase[] unfinished = [.. (unobserved ?? []).Select(node => node.Case).OfType<DivergenceCase>()];
         foreach (DivergenceCase nodeCase in
             run.Divergence!.Cases.Concat(unfinished.Where(candidate => candidate.BeganAt >= timeline.End)))
         {
             bool isUnfinished = unfinished.Contains(nodeCase);
             SimTime earliestWork = isUnfinished ? SimTime.Max(nodeCase.BeganAt, timeline.End) : nodeCase.BeganAt;
-            bool isAwaited = nodeCase.BeganAt > window.LastEntry && plan is not null
+            bool isAwaited = nodeCase.BeganAt > window.LatestCountedStart && plan is not null
                 && Absences.IsAwaited(run, plan, window, nodeCase, worksAt: nodeCase.ObservedAt ?? earliestWork);
             bool hasDiverged = HasDiverged(nodeCase, isAwaited);
             CaseOutcome outcome = CaseOutcome.OutsideWindow;
@@ -158,12 +158,13 @@ internal sealed record WindowedCase(
         bool HasDiverged(DivergenceCase nodeCase, bool isAwaited)
         {
             if (nodeCase.Divergence is not { At: var at, Height: var height } || at < window.From) return false;
-            return window.LastHeight is { } last
-                ? height <= last && (isAwaited || !window.Precedes(nodeCase))
-                : isAwaited || at <= close;
+            return window.LastHeight is { } lastHeight
+                ? height <= lastHeight && (isAwaited || !window.Precedes(nodeCase))
+                : isAwaited || at <= windowClose;
         }
 
-        bool IsLate(DivergenceCase nodeCase) => window.LastHeight is null && nodeCase.BeganAt > window.LastEntry;
+        bool IsLate(DivergenceCase nodeCase) =>
+            window.LastHeight is null && nodeCase.BeganAt > window.LatestCountedStart;
 
         // Restarts, restores and copies count only if enough of the window remains to observe them. Other late cases,
         // such as upgrades, are censored instead.
@@ -176,17 +177,20 @@ internal sealed record WindowedCase(
             if (nodeCase.WasDiverged) return CaseOutcome.AlreadyDiverged;
             if (hasDiverged) return CaseOutcome.Diverged;
             // A node counts as stuck only in its first such case.
-            if (IsStuck(nodeCase)) return stuck.Add(nodeCase.Node) ? CaseOutcome.Stuck : CaseOutcome.NotObserved;
-            SimTime last = isAwaited ? timeline.End : close;
-            SimTime until = isAwaited ? last : SimTime.Min(followedUntil(nodeCase.Node), close);
-            bool isOpen = !(nodeCase.EndedAt <= (cut ?? last));
-            if (isOpen && !(nodeCase.ObservedAt <= last))
-                return cut is null ? CaseOutcome.Censored : CaseOutcome.NotObserved;
-            bool isExposed = nodeCase.Exposure is { } exposure && exposure.From <= until && !(exposure.Until <= until);
-            bool isIdle = nodeCase.Idle is { } idle && idle.From <= until && !(idle.Until <= last);
-            bool lacksFollowUp = cut is not null || (IsLate(nodeCase) && !isAwaited) || isIdle;
+            if (IsStuck(nodeCase)) return stuckNodes.Add(nodeCase.Node) ? CaseOutcome.Stuck : CaseOutcome.NotObserved;
+            SimTime observedUntil = isAwaited ? timeline.End : windowClose;
+            SimTime exposureCountsUntil =
+                isAwaited ? observedUntil : SimTime.Min(followedUntil(nodeCase.Node), windowClose);
+            bool isStillCurrent = !(nodeCase.EndedAt <= (observationCutAt ?? observedUntil));
+            if (isStillCurrent && !(nodeCase.ObservedAt <= observedUntil))
+                return observationCutAt is null ? CaseOutcome.Censored : CaseOutcome.NotObserved;
+            bool isExposed = nodeCase.Exposure is { } exposure && exposure.From <= exposureCountsUntil
+                && !(exposure.Until <= exposureCountsUntil);
+            bool isIdle =
+                nodeCase.Idle is { } idle && idle.From <= exposureCountsUntil && !(idle.Until <= observedUntil);
+            bool lacksFollowUp = observationCutAt is not null || (IsLate(nodeCase) && !isAwaited) || isIdle;
             // Such a node might still have diverged, so counting it as correct would understate the rate.
-            return isExposed || (isOpen && lacksFollowUp) ? CaseOutcome.Censored : CaseOutcome.NotDiverged;
+            return isExposed || (isStillCurrent && lacksFollowUp) ? CaseOutcome.Censored : CaseOutcome.NotDiverged;
         }
     }
 }

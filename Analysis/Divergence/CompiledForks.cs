@@ -15,14 +15,14 @@ internal sealed class CompiledForks
     private readonly RunSpec run;
 
     /// <summary>When each height, from 1 on, was first executed.</summary>
-    private readonly List<SimTime> executed = [];
+    private readonly List<SimTime> executionTimes = [];
 
     /// <summary>When a node first ran each image.</summary>
-    private readonly SimTime?[] firstRuns;
+    private readonly SimTime?[] firstStartByImage;
 
     private CompiledForks(RunSpec run)
     {
-        (this.run, firstRuns) = (run, new SimTime?[run.Upgrade!.Images.Count]);
+        (this.run, firstStartByImage) = (run, new SimTime?[run.Upgrade!.Images.Count]);
         Schedule = ForkSchedule.Of(run.Upgrade!, HeightAt)!;
     }
 
@@ -30,7 +30,7 @@ internal sealed class CompiledForks
 
     /// <summary>The fork schedule's changes that fall within the run. The first change is always included.</summary>
     public IReadOnlyList<SpecifiedChange> Changes =>
-        [.. Schedule.Changes.Where((change, place) => place == 0 || IsInRun(change))];
+        [.. Schedule.Changes.Where((change, index) => index == 0 || IsInRun(change))];
 
     private double ViewSeconds => run.Epochs[0].TargetViewTimeSeconds;
 
@@ -44,33 +44,34 @@ internal sealed class CompiledForks
             : null;
 
     /// <summary>Records that an execution or verification node started with an image.</summary>
-    public void Runs(int image, SimTime at) => firstRuns[image] ??= at;
+    public void RecordStart(int image, SimTime at) => firstStartByImage[image] ??= at;
 
     /// <summary>Records that a node executed a height. Returns whether the fork schedule may have changed.</summary>
-    public bool Reach(Height height, SimTime at)
+    public bool RecordExecution(Height height, SimTime at)
     {
         // Only a release that moves or withdraws a fork makes the schedule depend on the run's timing.
-        if (Schedule.Revisions.Count == 0 || height.Value <= (ulong)executed.Count) return false;
-        while ((ulong)executed.Count < height.Value) executed.Add(at);
+        if (Schedule.Revisions.Count == 0 || height.Value <= (ulong)executionTimes.Count) return false;
+        while ((ulong)executionTimes.Count < height.Value) executionTimes.Add(at);
         // An image that no node has run yet will first run as planned, or just after now if it is overdue.
         Schedule = ForkSchedule.Of(run.Upgrade!, HeightAt,
-            firstRun: (image, planned) => firstRuns[image] ?? SimTime.Max(planned, at + new SimDuration(1)))!;
+            firstRun: (image, planned) => firstStartByImage[image] ?? SimTime.Max(planned, at + new SimDuration(1)))!;
         return true;
     }
 
     /// <summary>The highest height executed before a time. For the future, it assumes one block per target view
     /// time.</summary>
-    private long HeightAt(SimTime time) => executed.Count > 0 && time <= executed[^1]
-        ? executed.FindIndex(at => at >= time)
-        : long.Max(executed.Count, (long)(time.TotalSeconds / ViewSeconds));
+    private long HeightAt(SimTime time) => executionTimes.Count > 0 && time <= executionTimes[^1]
+        ? executionTimes.FindIndex(at => at >= time)
+        : long.Max(executionTimes.Count, (long)(time.TotalSeconds / ViewSeconds));
 
     private bool IsInRun(SpecifiedChange change)
     {
         long position = ForkSchedule.PositionOf(change); // A timestamp in nanoseconds, or a height.
-        (View last, SimTime end) = run.Stop;
-        double seconds = end == SimTime.Never ? last.Value * ViewSeconds : end.TotalSeconds;
-        if (run.HasTimestamps) return new SimTime(position).TotalSeconds < seconds;
+        (View lastView, SimTime end) = run.Stop;
+        double runSeconds = end == SimTime.Never ? lastView.Value * ViewSeconds : end.TotalSeconds;
+        if (run.HasTimestamps) return new SimTime(position).TotalSeconds < runSeconds;
         // Only cruise control keeps views at their target time.
-        return run.Parameters.CruiseControl.Enabled ? position * ViewSeconds <= seconds : (ulong)position <= last.Value;
+        return run.Parameters.CruiseControl.Enabled ? position * ViewSeconds <= runSeconds
+            : (ulong)position <= lastView.Value;
     }
 }

@@ -17,16 +17,16 @@ internal sealed class GrantedVersions
     private readonly BoundaryCalls finalizedCalls;
 
     /// <summary>Governance's calls to that contract that are not yet in a finalized block.</summary>
-    private readonly List<ContractCall> pending;
-    private readonly ServiceEvent.Activation[] activations;
-    private Height newest;
-    private Block? finalBlock;
+    private readonly List<ContractCall> pendingCalls;
+    private readonly ServiceEvent.Activation[] requestedActivations;
+    private Height highestSeenHeight;
+    private Block? lastFinalizedBlock;
 
     public GrantedVersions(ProtocolSpec? protocol)
     {
         GovernanceCalls = [.. (protocol?.Governance ?? []).OrderBy(act => act.At).Select(act => act.Call)];
-        pending = [.. GovernanceCalls.Where(BoundaryCalls.IsOne)];
-        activations = [.. GovernanceCalls.OfType<ContractCall.Emit>().Select(emit => emit.Event)
+        pendingCalls = [.. GovernanceCalls.Where(BoundaryCalls.IsBoundaryCall)];
+        requestedActivations = [.. GovernanceCalls.OfType<ContractCall.Emit>().Select(emit => emit.Event)
             .OfType<ServiceEvent.Activation>()];
         finalizedCalls = new BoundaryCalls(VersionTable.Empty(protocol?.FreezePeriod ?? 0));
         Boundaries = PredictBoundaries(finalizedCalls.Table);
@@ -39,37 +39,37 @@ internal sealed class GrantedVersions
     public IReadOnlyList<VersionBoundary> Boundaries { get; private set; }
 
     /// <summary>Handles the next finalized block. Returns whether the boundaries changed.</summary>
-    public bool Finalized(Block block)
+    public bool OnFinalized(Block block)
     {
-        finalBlock = block;
-        if (pending.Count == 0) return false;
-        foreach (ContractCall call in BoundaryCalls.In(block))
+        lastFinalizedBlock = block;
+        if (pendingCalls.Count == 0) return false;
+        foreach (ContractCall call in BoundaryCalls.CallsIn(block))
         {
             finalizedCalls.Execute(call, block.Height);
-            pending.Remove(call);
+            pendingCalls.Remove(call);
         }
 
         return UpdateBoundaries(finalizedCalls.Table, block.Height);
     }
 
     /// <summary>Handles an executed, possibly unfinalized block. Returns whether the boundaries changed.</summary>
-    public bool Executed(ExecutionResult result) => pending.Count > 0 && result.Height > newest
+    public bool OnExecuted(ExecutionResult result) => pendingCalls.Count > 0 && result.Height > highestSeenHeight
         && result.Contracts is SystemContracts contracts && UpdateBoundaries(contracts.Versions, result.Height);
 
     /// <summary>Whether all activation views requested for a version have passed without it activating.</summary>
-    public bool HasLapsed(SpecifiedChange change) => finalBlock is { State: KeyValueSnapshot state } block
+    public bool HasLapsed(SpecifiedChange change) => lastFinalizedBlock is { State: KeyValueSnapshot state } block
         && !change.Applies(block.Height, state, sporked: null)
-        && activations.Any(change.IsAnnouncedBy)
-        && activations.Where(change.IsAnnouncedBy).All(requested => requested.ActiveView <= block.View);
+        && requestedActivations.Any(change.IsAnnouncedBy)
+        && requestedActivations.Where(change.IsAnnouncedBy).All(requested => requested.ActiveView <= block.View);
 
     private bool UpdateBoundaries(VersionTable table, Height height)
     {
         // The prediction from a higher executed block is the better one.
-        if (height < newest && pending.Count > 0) return false;
-        if (height > newest) newest = height;
-        IReadOnlyList<VersionBoundary> before = Boundaries;
+        if (height < highestSeenHeight && pendingCalls.Count > 0) return false;
+        if (height > highestSeenHeight) highestSeenHeight = height;
+        IReadOnlyList<VersionBoundary> previousBoundaries = Boundaries;
         Boundaries = PredictBoundaries(table);
-        return !Boundaries.SequenceEqual(before);
+        return !Boundaries.SequenceEqual(previousBoundaries);
     }
 
     /// <summary>
@@ -78,12 +78,12 @@ internal sealed class GrantedVersions
     /// </summary>
     private List<VersionBoundary> PredictBoundaries(VersionTable table)
     {
-        BoundaryCalls next = new(table);
-        foreach (ContractCall call in pending) next.Execute(call, newest.Next);
+        BoundaryCalls predicted = new(table);
+        foreach (ContractCall call in pendingCalls) predicted.Execute(call, highestSeenHeight.Next);
         List<VersionBoundary> rising = [];
         SemanticVersion? minimum = null;
         // The table's first entry is the contract's initial boundary, which nobody requested.
-        foreach (VersionBoundary boundary in next.Table.Boundaries.Skip(1))
+        foreach (VersionBoundary boundary in predicted.Table.Boundaries.Skip(1))
         {
             if (SemanticVersion.Parse(boundary.Version) is not { } version || version.CompareTo(minimum) < 0) continue;
             minimum = version;

@@ -15,28 +15,28 @@ internal sealed class IdleRecorder
     /// The threshold for being stuck: how long a running node may be idle, and how long the network must progress
     /// without that node.
     /// </summary>
-    private static readonly SimDuration Threshold = SimDuration.FromSeconds(30);
+    private static readonly SimDuration StuckThreshold = SimDuration.FromSeconds(30);
 
     /// <summary>The random draw that gives the 99.99th percentile of the time to load a node's state.</summary>
     private const ulong SlowestLoadDraw = ulong.MaxValue - ulong.MaxValue / 10_000;
 
     private readonly ObservedState state;
-    private readonly IReadOnlyList<NodeCases> cases;
-    private readonly Watch[] watches;
-    private readonly SimDuration loading;
+    private readonly IReadOnlyList<NodeCases> casesByNode;
+    private readonly NodeIdleState[] idleStates;
+    private readonly SimDuration longestLoadTime;
     private readonly List<Period> periods = [];
 
     /// <summary>When the network reached each new height.</summary>
-    private readonly List<SimTime> finalized = [], executed = [];
+    private readonly List<SimTime> finalizationTimes = [], executionTimes = [];
 
     private Height highestFinal;
     private Height highestExecuted;
 
-    public IdleRecorder(ObservedState state, IReadOnlyList<NodeCases> cases)
+    public IdleRecorder(ObservedState state, IReadOnlyList<NodeCases> casesByNode)
     {
-        (this.state, this.cases) = (state, cases);
-        watches = [.. cases.Select(_ => new Watch())];
-        loading = state.Run.LongestLoad(SlowestLoadDraw);
+        (this.state, this.casesByNode) = (state, casesByNode);
+        idleStates = [.. casesByNode.Select(_ => new NodeIdleState())];
+        longestLoadTime = state.Run.LongestLoadTime(SlowestLoadDraw);
     }
 
     /// <summary>
@@ -45,76 +45,78 @@ internal sealed class IdleRecorder
     /// </summary>
     public void On(int node, Notice notice, SimTime at)
     {
-        Watch watch = watches[node];
+        NodeIdleState idleState = idleStates[node];
         switch (notice)
         {
             case Notice.Executed { Result.Height: var height }:
-                RecordHeight(ref highestExecuted, height, executed, at);
+                RecordHeight(ref highestExecuted, height, executionTimes, at);
                 RecordProgress(node, at);
                 break;
             case Notice.Finalized { Block.Height: var height }:
-                RecordHeight(ref highestFinal, height, finalized, at);
+                RecordHeight(ref highestFinal, height, finalizationTimes, at);
                 // An execution node whose last epoch is over has nothing left to execute.
                 if (state.RoleOf(node) == Role.Execution && !state.Run.Nodes[node].HasLeft(state.FinalState))
-                    RecordReceived(node, at);
+                    RecordBlockWithoutProgress(node, at);
                 else RecordProgress(node, at);
                 break;
             case Notice.Unreadable:
-                RecordReceived(node, at);
+                RecordBlockWithoutProgress(node, at);
                 break;
             case Notice.Ending { Cause: StopCause.Failure or StopCause.Outdated } ending:
-                bool isForGood = ending.Cause == StopCause.Failure
+                bool isPermanent = ending.Cause == StopCause.Failure
                     && !state.Run.Upgrade!.Operators.RestartsAfterFailure;
                 Open(node, at);
-                if (watch.HasExited || isForGood) watch.Open!.StuckAt ??= at;
-                watch.HasExited = true;
+                if (idleState.HasExited || isPermanent) idleState.OpenPeriod!.StuckAt ??= at;
+                idleState.HasExited = true;
                 break;
             case Notice.RefusedToStart or Notice.Skipped { Reason: SkipReason.NoSuitableImage }:
                 Open(node, at);
-                watch.Open!.StuckAt ??= at;
+                idleState.OpenPeriod!.StuckAt ??= at;
                 break;
             case Notice.Draining { Step: DrainStep.Stopped or DrainStep.Paused }:
-                (watch.IsHeld, watch.HasExited) = (true, false);
-                watch.Open?.StuckAt = null;
+                (idleState.IsHeldByOperator, idleState.HasExited) = (true, false);
+                idleState.OpenPeriod?.StuckAt = null;
                 break;
             case Notice.Started { Reload: StateReload.NewDisk }:
-                watch.ReloadedAt = at + state.Run.LongestLoad(SlowestLoadDraw, StateReload.NewDisk);
+                idleState.ReloadedAt = at + state.Run.LongestLoadTime(SlowestLoadDraw, StateReload.NewDisk);
                 break;
             case Notice.Runs { Image: var image }:
-                (watch.ReadyAt, watch.ReceivesSince, watch.IsHeld) = (ReadyAt(node, at), null, false);
+                (idleState.ReadyAt, idleState.ReceivesSince, idleState.IsHeldByOperator) =
+                    (ReadyAt(node, at), null, false);
                 if (image == state.ImageOf(node)) break;
                 // The new image may succeed where the previous one failed, so the node no longer counts as stuck.
-                (watch.HasExited, watch.FirstWithImage) = (false, cases[node].FirstOfStart);
-                watch.Open?.StuckAt = null;
+                (idleState.HasExited, idleState.FirstCaseWithImage) = (false, casesByNode[node].FirstCaseOfProcess);
+                idleState.OpenPeriod?.StuckAt = null;
                 break;
             case Notice.Bootstrapped:
-                (watch.ReadyAt, watch.ReceivesSince) = (ReadyAt(node, at), null);
+                (idleState.ReadyAt, idleState.ReceivesSince) = (ReadyAt(node, at), null);
                 break;
         }
     }
 
     /// <summary>Writes the idle periods into the given copy of all divergence cases.</summary>
-    public void Mark(DivergenceCase[] all)
+    public void MarkIdleCases(DivergenceCase[] allCases)
     {
         foreach (Period period in periods)
         {
-            NodeCases nodeCases = cases[period.Node];
-            List<SimTime> networkProgress = state.RoleOf(period.Node) == Role.Execution ? executed : finalized;
+            NodeCases nodeCases = casesByNode[period.Node];
+            List<SimTime> networkProgress =
+                state.RoleOf(period.Node) == Role.Execution ? executionTimes : finalizationTimes;
             bool isStuck = period is { Until: null, StuckAt: { } since } && !nodeCases.IsDiverged
                 && HasProgressedSince(networkProgress, since);
-            int first = period.FirstCase;
+            int firstCase = period.FirstCase;
             // An outdated node can stop just before the new rules activate. Attribute its idle period to being on the
             // old version, not to its preceding start.
-            if (period.HasWorkedInFirst && first + 1 < nodeCases.Indexes.Count
-                && all[nodeCases.Indexes[first + 1]].Kind == CaseKind.OldVersion) first++;
-            for (int i = first; i < nodeCases.Indexes.Count; i++)
+            if (period.HasWorkedInFirst && firstCase + 1 < nodeCases.Indexes.Count
+                && allCases[nodeCases.Indexes[firstCase + 1]].Kind == CaseKind.OldVersion) firstCase++;
+            for (int i = firstCase; i < nodeCases.Indexes.Count; i++)
             {
-                DivergenceCase nodeCase = all[nodeCases.Indexes[i]];
+                DivergenceCase nodeCase = allCases[nodeCases.Indexes[i]];
                 if (nodeCase.BeganAt > period.Until) break;
-                all[nodeCases.Indexes[i]] = nodeCase with
+                allCases[nodeCases.Indexes[i]] = nodeCase with
                 {
                     Idle = new Outage(SimTime.Max(period.From, nodeCase.BeganAt), period.Until),
-                    IsStuck = isStuck && i >= watches[period.Node].FirstWithImage,
+                    IsStuck = isStuck && i >= idleStates[period.Node].FirstCaseWithImage,
                 };
             }
         }
@@ -131,36 +133,36 @@ internal sealed class IdleRecorder
     private static bool HasProgressedSince(List<SimTime> progress, SimTime since)
     {
         int next = progress.FindIndex(at => at >= since);
-        return next >= 0 && progress[^1] >= progress[next] + Threshold;
+        return next >= 0 && progress[^1] >= progress[next] + StuckThreshold;
     }
 
     /// <summary>When a started node can work at the latest. Only a restarted or joining execution node must load its
     /// state first.</summary>
     private SimTime ReadyAt(int node, SimTime start) => state.RoleOf(node) == Role.Execution && start > SimTime.Zero
-        ? SimTime.Max(start + loading, watches[node].ReloadedAt)
+        ? SimTime.Max(start + longestLoadTime, idleStates[node].ReloadedAt)
         : start;
 
     private void RecordProgress(int node, SimTime at)
     {
-        Watch watch = watches[node];
-        watch.Open?.Until = at;
-        (watch.Open, watch.ReceivesSince, watch.HasExited) = (null, null, false);
-        watch.CasesAtProgress = cases[node].Indexes.Count;
+        NodeIdleState idleState = idleStates[node];
+        idleState.OpenPeriod?.Until = at;
+        (idleState.OpenPeriod, idleState.ReceivesSince, idleState.HasExited) = (null, null, false);
+        idleState.CasesAtProgress = casesByNode[node].Indexes.Count;
     }
 
-    private void RecordReceived(int node, SimTime at)
+    private void RecordBlockWithoutProgress(int node, SimTime at)
     {
-        Watch watch = watches[node];
+        NodeIdleState idleState = idleStates[node];
         bool isExecutionUnsimulated = state.Run.Pipeline is null && state.RoleOf(node) == Role.Execution;
-        if (at < watch.ReadyAt || isExecutionUnsimulated) return;
-        if (watch.ReceivesSince is not { } since)
+        if (at < idleState.ReadyAt || isExecutionUnsimulated) return;
+        if (idleState.ReceivesSince is not { } since)
         {
-            (watch.ReceivesSince, watch.CasesAtReceiving) = (at, cases[node].Indexes.Count);
+            (idleState.ReceivesSince, idleState.CasesAtReceiving) = (at, casesByNode[node].Indexes.Count);
         }
-        else if (at >= since + Threshold)
+        else if (at >= since + StuckThreshold)
         {
-            Open(node, since, watch.CasesAtReceiving);
-            if (!watch.IsHeld) watch.Open!.StuckAt ??= since;
+            Open(node, since, idleState.CasesAtReceiving);
+            if (!idleState.IsHeldByOperator) idleState.OpenPeriod!.StuckAt ??= since;
         }
     }
 
@@ -169,21 +171,22 @@ internal sealed class IdleRecorder
     /// <param name="caseCount">How many cases the node had when the period began; null if it begins now.</param>
     private void Open(int node, SimTime from, int? caseCount = null)
     {
-        Watch watch = watches[node];
-        if (watch.Open is not null) return;
-        bool hasWorked = watch.CasesAtProgress > 0 && watch.CasesAtProgress == (caseCount ?? cases[node].Indexes.Count);
-        int firstCase = hasWorked ? watch.CasesAtProgress - 1 : watch.CasesAtProgress;
-        periods.Add(watch.Open = new Period(node, from, firstCase, hasWorked));
+        NodeIdleState idleState = idleStates[node];
+        if (idleState.OpenPeriod is not null) return;
+        bool progressedInLatestCase = idleState.CasesAtProgress > 0
+            && idleState.CasesAtProgress == (caseCount ?? casesByNode[node].Indexes.Count);
+        int firstCase = progressedInLatestCase ? idleState.CasesAtProgress - 1 : idleState.CasesAtProgress;
+        periods.Add(idleState.OpenPeriod = new Period(node, from, firstCase, progressedInLatestCase));
     }
 
     /// <summary>A node's state since its last progress. Its cases are numbered per node.</summary>
-    private sealed class Watch
+    private sealed class NodeIdleState
     {
         /// <summary>How many cases the node had when it last made progress.</summary>
         public int CasesAtProgress { get; set; }
 
         /// <summary>The number of the node's first case with its current image.</summary>
-        public int FirstWithImage { get; set; }
+        public int FirstCaseWithImage { get; set; }
 
         /// <summary>When the node's process will have loaded its state.</summary>
         public SimTime ReadyAt { get; set; }
@@ -201,9 +204,9 @@ internal sealed class IdleRecorder
         public bool HasExited { get; set; }
 
         /// <summary>Whether the process waits at its operator's stop, or with execution paused.</summary>
-        public bool IsHeld { get; set; }
+        public bool IsHeldByOperator { get; set; }
 
-        public Period? Open { get; set; }
+        public Period? OpenPeriod { get; set; }
     }
 
     /// <summary>A period in which a node made no progress.</summary>

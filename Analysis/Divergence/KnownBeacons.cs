@@ -8,20 +8,20 @@ namespace FlowSim.Analysis.Divergence;
 /// strategy may make a node's rules depend on the beacons that it knows.</remarks>
 internal sealed class KnownBeacons
 {
-    private readonly BeaconKnowledge knowledge;
+    private readonly BeaconKnowledge joinerKnowledge;
     private readonly SealedBeacons[] byNode;
     private readonly Dictionary<(int Node, int Backup), SealedBeacons> backups = [];
 
     /// <summary>The beacons that were sealed since the last spork.</summary>
-    private SealedBeacons all = new();
+    private SealedBeacons allBeacons = new();
 
     /// <summary>A cache of the service events sealed by the latest finalized blocks, by height.</summary>
-    private readonly (Block? Block, List<ServiceEvent> Events)[] recent = new (Block?, List<ServiceEvent>)[4];
+    private readonly (Block? Block, List<ServiceEvent> Events)[] eventCache = new (Block?, List<ServiceEvent>)[4];
 
     /// <param name="run">A run with an upgrade.</param>
     public KnownBeacons(RunSpec run)
     {
-        knowledge = run.Upgrade!.Strategy.Knowledge;
+        joinerKnowledge = run.Upgrade!.Strategy.Knowledge;
         byNode = new SealedBeacons[run.Nodes.Count];
         for (int node = 0; node < byNode.Length; node++) byNode[node] = new SealedBeacons();
     }
@@ -29,12 +29,12 @@ internal sealed class KnownBeacons
     public SealedBeacons Get(int node) => byNode[node];
 
     /// <summary>The beacons that a node learns from a root snapshot at a height.</summary>
-    public IReadOnlyList<SealedBeacon> LearnedAt(Height head) => knowledge switch
+    public IReadOnlyList<SealedBeacon> LearnedAt(Height head) => joinerKnowledge switch
     {
         BeaconKnowledge.MemoryOnly => [],
-        BeaconKnowledge.Snapshot => [.. UpTo(head, all).TakeLast(1)],
-        BeaconKnowledge.ProtocolState => UpTo(head, all),
-        _ => throw new InvalidOperationException($"no node learns {knowledge}"),
+        BeaconKnowledge.Snapshot => [.. SealedUpTo(head, allBeacons).TakeLast(1)],
+        BeaconKnowledge.ProtocolState => SealedUpTo(head, allBeacons),
+        _ => throw new InvalidOperationException($"no node learns {joinerKnowledge}"),
     };
 
     public void On(int node, Notice notice)
@@ -42,17 +42,17 @@ internal sealed class KnownBeacons
         switch (notice)
         {
             case Notice.Finalized { Block: var block }:
-                ref (Block? Block, List<ServiceEvent> Events) last =
-                    ref recent[block.Height.Value % (ulong)recent.Length];
-                if (!ReferenceEquals(last.Block, block)) last = (block, EventsOf(block));
-                List<ServiceEvent> events = last.Events;
+                ref (Block? Block, List<ServiceEvent> Events) cached =
+                    ref eventCache[block.Height.Value % (ulong)eventCache.Length];
+                if (!ReferenceEquals(cached.Block, block)) cached = (block, EventsOf(block));
+                List<ServiceEvent> events = cached.Events;
                 if (events.Count == 0) break;
                 // Only a block's last beacon is stored.
                 byNode[node].AddLastOf(block.Height, events);
-                all.AddLastOf(block.Height, events);
+                allBeacons.AddLastOf(block.Height, events);
                 break;
             case Notice.Sporked:
-                all = new SealedBeacons();
+                allBeacons = new SealedBeacons();
                 break;
             case Notice.Bootstrapped { Head.Height: var head }:
                 byNode[node] = ToIndex(LearnedAt(head));
@@ -64,7 +64,7 @@ internal sealed class KnownBeacons
                 byNode[node] = saved;
                 break;
             case Notice.Restored { Head: var head }:
-                byNode[node] = ToIndex(UpTo(head, byNode[node]));
+                byNode[node] = ToIndex(SealedUpTo(head, byNode[node]));
                 break;
             case Notice.Cloned { From: var from }:
                 byNode[node] = ToIndex(byNode[from.Index].ToList());
@@ -80,7 +80,7 @@ internal sealed class KnownBeacons
         return events;
     }
 
-    private static List<SealedBeacon> UpTo(Height head, SealedBeacons beacons) =>
+    private static List<SealedBeacon> SealedUpTo(Height head, SealedBeacons beacons) =>
         [.. beacons.ToList().Where(beacon => beacon.SealHeight <= head)];
 
     private static SealedBeacons ToIndex(IEnumerable<SealedBeacon> beacons)

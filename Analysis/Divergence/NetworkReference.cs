@@ -14,38 +14,38 @@ namespace FlowSim.Analysis.Divergence;
 /// </remarks>
 internal sealed class NetworkReference
 {
-    private readonly KeyedRandom.Purpose sensitivity;
+    private readonly KeyedRandom.Purpose chunkDraws;
     private readonly IBehaviours[] behaviours;
 
     /// <summary>For each image, the index of the image that introduced its execution rules.</summary>
-    private readonly int[] rulesOf;
+    private readonly int[] rulesByImage;
     private readonly int[] rulesByNode;
 
     /// <summary>The index of the image whose rules applied at each decided height, from the root on.</summary>
-    private readonly List<int> rulesAt = [0];
-    private readonly Dictionary<ulong, List<Group>> undecided = [];
-    private readonly Dictionary<ulong, BlockId> finalized = [];
-    private readonly Queue<(TraceEvent Entry, ulong Awaits)> waiting = new();
+    private readonly List<int> rulesByHeight = [0];
+    private readonly Dictionary<ulong, List<Group>> undecidedGroups = [];
+    private readonly Dictionary<ulong, BlockId> undecidedFinalBlocks = [];
+    private readonly Queue<(TraceEvent Entry, ulong Awaits)> heldEvents = new();
     private ResultId? previousReference;
     private ulong highestFinalized;
-    private ulong highest;
+    private ulong highestSeenHeight;
 
     public NetworkReference(RunSpec run)
     {
         UpgradeSpec upgrade = run.Upgrade!;
-        sensitivity = Sensitivity.DrawsOf(run);
+        chunkDraws = Sensitivity.DrawsOf(run);
         behaviours = [.. upgrade.Images.Select(image => upgrade.Strategy.BehavioursOf(image, new SealedBeacons()))];
         rulesByNode = new int[run.Nodes.Count];
-        rulesOf = new int[upgrade.Images.Count];
-        for (int i = 1; i < rulesOf.Length; i++)
+        rulesByImage = new int[upgrade.Images.Count];
+        for (int i = 1; i < rulesByImage.Length; i++)
         {
             // A separate bug fix for the first image keeps that image's rules, 0.
             if (i == upgrade.Runbook?.PreviousFix && i != upgrade.Runbook.Fix) continue;
-            bool isSame = upgrade.Images[i].Behaviours.SequenceEqual(upgrade.Images[i - 1].Behaviours);
-            rulesOf[i] = isSame ? rulesOf[i - 1] : i;
+            bool hasSameRules = upgrade.Images[i].Behaviours.SequenceEqual(upgrade.Images[i - 1].Behaviours);
+            rulesByImage[i] = hasSameRules ? rulesByImage[i - 1] : i;
         }
 
-        Changes = [.. rulesOf.Distinct().Skip(1).Select(image => new Adoption(image, this))];
+        Changes = [.. rulesByImage.Distinct().Skip(1).Select(image => new Adoption(image, this))];
     }
 
     /// <summary>One rule change for each image with new rules.</summary>
@@ -54,41 +54,41 @@ internal sealed class NetworkReference
     /// <summary>The first height whose sealed result differs from what the first image's rules would give.</summary>
     public Height? FirstSealedChange { get; private set; }
 
-    private ulong DecidedHeight => (ulong)rulesAt.Count - 1;
+    private ulong DecidedHeight => (ulong)rulesByHeight.Count - 1;
 
     public void Add(in TraceEvent entry)
     {
         switch (entry.Notice)
         {
             case Notice.Runs runs:
-                rulesByNode[entry.Node.Index] = rulesOf[runs.Image];
+                rulesByNode[entry.Node.Index] = rulesByImage[runs.Image];
                 break;
             case Notice.Executed { Result: var result } when result.Height.Value > DecidedHeight:
-                GroupOf(result).Members[entry.Node.Index] = rulesByNode[entry.Node.Index];
-                highest = ulong.Max(highest, result.Height.Value);
+                GroupOf(result).RulesByMember[entry.Node.Index] = rulesByNode[entry.Node.Index];
+                highestSeenHeight = ulong.Max(highestSeenHeight, result.Height.Value);
                 break;
             case Notice.Finalized { Block: var block } when block.Height.Value > highestFinalized:
                 highestFinalized = block.Height.Value;
-                highest = ulong.Max(highest, highestFinalized);
-                finalized[highestFinalized] = block.Id;
-                foreach (Seal seal in (block.Payload as Payload.Main)?.Seals ?? []) Sealed(seal);
+                highestSeenHeight = ulong.Max(highestSeenHeight, highestFinalized);
+                undecidedFinalBlocks[highestFinalized] = block.Id;
+                foreach (Seal seal in (block.Payload as Payload.Main)?.Seals ?? []) OnSealed(seal);
                 break;
         }
 
-        waiting.Enqueue((entry, highest));
+        heldEvents.Enqueue((entry, highestSeenHeight));
     }
 
     /// <summary>At the end of the run, decides which rules applied at the heights that were never sealed.</summary>
     public void End()
     {
-        while (DecidedHeight < highest) Decide(FindLargestGroup(DecidedHeight + 1));
+        while (DecidedHeight < highestSeenHeight) Decide(FindLargestGroup(DecidedHeight + 1));
     }
 
     /// <summary>The height from which the network applied a change permanently; null if it never did.</summary>
     public Height? KeptFrom(SpecifiedChange change)
     {
-        if (rulesAt[^1] < change.Image) return null;
-        int lastHeightWithOlderRules = rulesAt.FindLastIndex(rules => rules < change.Image);
+        if (rulesByHeight[^1] < change.Image) return null;
+        int lastHeightWithOlderRules = rulesByHeight.FindLastIndex(rules => rules < change.Image);
         return new Height((ulong)lastHeightWithOlderRules + 1);
     }
 
@@ -97,21 +97,22 @@ internal sealed class NetworkReference
     /// </summary>
     public bool TryTake(out TraceEvent entry)
     {
-        bool isDue = waiting.TryPeek(out (TraceEvent Entry, ulong Awaits) oldest) && oldest.Awaits <= DecidedHeight;
-        entry = isDue ? waiting.Dequeue().Entry : default;
+        bool isDue = heldEvents.TryPeek(out (TraceEvent Entry, ulong Awaits) oldest) && oldest.Awaits <= DecidedHeight;
+        entry = isDue ? heldEvents.Dequeue().Entry : default;
         return isDue;
     }
 
-    private void Sealed(Seal seal)
+    private void OnSealed(Seal seal)
     {
         Decide(GroupOf(seal.Result));
-        if (FirstSealedChange is null && Differ(0, rulesAt[^1], seal.Result)) FirstSealedChange = seal.Height;
+        if (FirstSealedChange is null && GiveDifferentResults(0, rulesByHeight[^1], seal.Result))
+            FirstSealedChange = seal.Height;
     }
 
     private Group GroupOf(ExecutionResult result)
     {
-        if (!undecided.TryGetValue(result.Height.Value, out List<Group>? groups))
-            undecided.Add(result.Height.Value, groups = []);
+        if (!undecidedGroups.TryGetValue(result.Height.Value, out List<Group>? groups))
+            undecidedGroups.Add(result.Height.Value, groups = []);
         foreach (Group known in groups)
         {
             if (known.Result.Id == result.Id) return known;
@@ -125,15 +126,16 @@ internal sealed class NetworkReference
     /// The largest group of execution nodes with one result at a height. Ties go to the oldest rules, and results
     /// caused by a bug rank last.
     /// </summary>
-    private Group? FindLargestGroup(ulong height) => undecided.GetValueOrDefault(height)?
+    private Group? FindLargestGroup(ulong height) => undecidedGroups.GetValueOrDefault(height)?
         .Where(group => CouldBeSealed(group.Result, height))
-        .MinBy(group => (IsBuggy: HasBug(group), LargestFirst: -group.Members.Count, OldestFirst: group.Rules));
+        .MinBy(group =>
+            (IsBuggy: HasBug(group), LargestFirst: -group.RulesByMember.Count, OldestFirst: group.MajorityRules));
 
     /// <summary>Whether a result extends the previous reference, and is for the finalized block if there is
     /// one.</summary>
     private bool CouldBeSealed(ExecutionResult result, ulong height) =>
         (previousReference is null || result.PreviousId == previousReference)
-        && finalized.GetValueOrDefault(height, result.BlockId) == result.BlockId;
+        && undecidedFinalBlocks.GetValueOrDefault(height, result.BlockId) == result.BlockId;
 
     /// <summary>Records which rules applied at the next height.</summary>
     /// <remarks>
@@ -143,49 +145,51 @@ internal sealed class NetworkReference
     /// </remarks>
     private void Decide(Group? reference)
     {
-        int before = rulesAt[^1];
-        int rules = reference is { Members.Count: > 0 } ? reference.Rules : before;
-        bool onlySeemsToRevert = rules < before && reference!.Members.ContainsValue(before)
-            && !Differ(before, rules, reference.Result);
-        if (onlySeemsToRevert) rules = before;
-        rulesAt.Add(rules);
+        int previousRules = rulesByHeight[^1];
+        int rules = reference is { RulesByMember.Count: > 0 } ? reference.MajorityRules : previousRules;
+        bool onlySeemsToRevert = rules < previousRules && reference!.RulesByMember.ContainsValue(previousRules)
+            && !GiveDifferentResults(previousRules, rules, reference.Result);
+        if (onlySeemsToRevert) rules = previousRules;
+        rulesByHeight.Add(rules);
         previousReference = reference?.Result.Id ?? previousReference;
-        undecided.Remove(DecidedHeight);
-        finalized.Remove(DecidedHeight);
+        undecidedGroups.Remove(DecidedHeight);
+        undecidedFinalBlocks.Remove(DecidedHeight);
     }
 
-    private bool Differ(int image, int otherImage, ExecutionResult result) =>
+    private bool GiveDifferentResults(int image, int otherImage, ExecutionResult result) =>
         image != otherImage && result.Chunks.Any(chunk =>
             !OutcomeOf(image, result, chunk).Matches(OutcomeOf(otherImage, result, chunk)));
 
     private bool HasBug(Group group) =>
-        group.Result.Chunks.Any(chunk => !OutcomeOf(group.Rules, group.Result, chunk).Matches(chunk.Outcome));
+        group.Result.Chunks.Any(chunk => !OutcomeOf(group.MajorityRules, group.Result, chunk).Matches(chunk.Outcome));
 
     private ChunkOutcome OutcomeOf(int image, ExecutionResult result, Chunk chunk) =>
-        behaviours[image].Get(result.Height, result.State, result.Timestamp).OnChunk(result.IsSystemChunk(chunk.Index))
-            .Outcome(sensitivity, chunk.Start, chunk.Content);
+        behaviours[image].Get(result.Height, result.State, result.Timestamp).ForChunk(result.IsSystemChunk(chunk.Index))
+            .Outcome(chunkDraws, chunk.Start, chunk.Content);
 
     /// <summary>The execution nodes that computed one result.</summary>
     private sealed record Group(ExecutionResult Result)
     {
         /// <summary>The rules that each node of the group used.</summary>
-        public SortedList<int, int> Members { get; } = [];
+        public SortedList<int, int> RulesByMember { get; } = [];
 
         /// <summary>The rules that most nodes of the group used; on a tie, the older ones.</summary>
-        public int Rules
+        public int MajorityRules
         {
             get
             {
-                (int max, int chosen) = (0, 0);
-                for (int i = 0; i < Members.Count; i++)
+                (int bestCount, int bestRules) = (0, 0);
+                for (int i = 0; i < RulesByMember.Count; i++)
                 {
-                    (int rules, int count) = (Members.GetValueAtIndex(i), 0);
-                    for (int k = i; k < Members.Count; k++) count += Members.GetValueAtIndex(k) == rules ? 1 : 0;
-                    if (count > max || (count == max && rules < chosen)) (max, chosen) = (count, rules);
-                    if (2 * max > Members.Count) break;
+                    (int rules, int count) = (RulesByMember.GetValueAtIndex(i), 0);
+                    for (int k = i; k < RulesByMember.Count; k++)
+                        count += RulesByMember.GetValueAtIndex(k) == rules ? 1 : 0;
+                    if (count > bestCount || (count == bestCount && rules < bestRules))
+                        (bestCount, bestRules) = (count, rules);
+                    if (2 * bestCount > RulesByMember.Count) break;
                 }
 
-                return chosen;
+                return bestRules;
             }
         }
     }
@@ -196,7 +200,7 @@ internal sealed class NetworkReference
     private sealed record Adoption(int Image, NetworkReference Network) : SpecifiedChange(Image)
     {
         public override bool Applies(Height height, CommittedState? state, Height? sporked) =>
-            Network.rulesAt[(int)ulong.Min(height.Value, Network.DecidedHeight)] >= Image;
+            Network.rulesByHeight[(int)ulong.Min(height.Value, Network.DecidedHeight)] >= Image;
     }
 }
 

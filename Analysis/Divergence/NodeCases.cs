@@ -8,21 +8,21 @@ namespace FlowSim.Analysis.Divergence;
 /// <remarks>A case is an occasion to diverge, such as an upgrade, restart or restore. Fields identify a case by its
 /// index in the shared list. A node is exposed while it processes blocks under rules other than the specified ones. A
 /// cold bug strikes only in a process's first blocks.</remarks>
-/// <param name="all">The shared list of all nodes' cases, which this class extends and updates.</param>
-/// <param name="diverged">Called for each new divergence.</param>
-internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<DivergenceCase> diverged)
+/// <param name="allCases">The shared list of all nodes' cases, which this class extends and updates.</param>
+/// <param name="onDivergence">Called for each new divergence.</param>
+internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> allCases, Action<DivergenceCase> onDivergence)
 {
     private const int NoCase = -1;
 
     private readonly List<int> indexes = [];
-    private bool hasProcessed;
+    private bool hasExecutedSinceStart;
     private int latestCase = NoCase;
 
     /// <summary>The index of the case that began with the node's latest counted start.</summary>
     private int startCase = NoCase;
 
     /// <summary>If a cold bug made the node diverge, the height from which the process is too old for it.</summary>
-    private Height? warmAt;
+    private Height? coldBugEndsAt;
 
     /// <summary>The index of the latest case known to have its <c>ObservedAt</c> set.</summary>
     private int observedCase = NoCase;
@@ -37,12 +37,12 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     private (int Case, Height Height, bool WasExposed)? unrepaired;
 
     /// <summary>The case that brought the node's bugs, and the first height processed since.</summary>
-    private (int Case, Height? First) installed;
+    private (int Case, Height? First) bugOrigin;
 
     private string imageAtDivergence = "";
 
     /// <summary>Whether the node is part of the network: it has started with the run, or has joined.</summary>
-    public bool HasBegun => latestCase != NoCase;
+    public bool HasJoinedNetwork => latestCase != NoCase;
 
     public bool IsDiverged => unrepaired is not null;
 
@@ -50,24 +50,24 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     public IReadOnlyList<int> Indexes => indexes;
 
     /// <summary>The position in <see cref="Indexes"/> of the current process's first case.</summary>
-    public int FirstOfStart { get; private set; }
+    public int FirstCaseOfProcess { get; private set; }
 
     /// <summary>Marks a process start; call it before opening that start's divergence cases.</summary>
-    public void Start() => (FirstOfStart, hasProcessed) = (indexes.Count, false);
+    public void Start() => (FirstCaseOfProcess, hasExecutedSinceStart) = (indexes.Count, false);
 
     /// <summary>Ends the node's latest case, and opens a new one.</summary>
-    /// <param name="hadBugs">Whether the node's previous image had all bugs of this one.</param>
-    public void Open(CaseKind kind, string image, SimTime at, ulong stateHeight, bool hadBugs = false)
+    /// <param name="addsNoBugs">Whether the node's previous image had all bugs of this one.</param>
+    public void Open(CaseKind kind, string image, SimTime at, ulong stateHeight, bool addsNoBugs = false)
     {
-        bool hasNewImage = !HasBegun || image != all[latestCase].Image;
+        bool hasNewImage = !HasJoinedNetwork || image != allCases[latestCase].Image;
         bool hasNewRules = hasNewImage || kind == CaseKind.OldVersion;
-        if (hasNewImage && !(HasBegun && hadBugs)) installed = (all.Count, null);
+        if (hasNewImage && !(HasJoinedNetwork && addsNoBugs)) bugOrigin = (allCases.Count, null);
         if (hasNewRules) EndExposure(at);
-        if (HasBegun) EndLatest(at);
-        latestCase = all.Count;
+        if (HasJoinedNetwork) EndLatestCase(at);
+        latestCase = allCases.Count;
         if (kind.Traits().IsStart) startCase = latestCase;
         indexes.Add(latestCase);
-        all.Add(new DivergenceCase(node.Name, node.Role, kind, image, at)
+        allCases.Add(new DivergenceCase(node.Name, node.Role, kind, image, at)
         {
             WasDiverged = unrepaired is not null,
             StateHeight = stateHeight,
@@ -79,11 +79,12 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     }
 
     /// <summary>Records that the node had a chance to diverge in its latest case, unless it had one before.</summary>
-    public void Observe(SimTime at)
+    public void MarkObserved(SimTime at)
     {
         if (observedCase == latestCase) return;
         observedCase = latestCase;
-        if (all[latestCase].ObservedAt is null) all[latestCase] = all[latestCase] with { ObservedAt = at };
+        if (allCases[latestCase].ObservedAt is null)
+            allCases[latestCase] = allCases[latestCase] with { ObservedAt = at };
     }
 
     /// <summary>
@@ -97,15 +98,15 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
     public void Process(Height height, bool isExposed, bool isWrong, SimTime at, bool isBug = false,
         bool isInherited = false, BugTrigger? trigger = null)
     {
-        if (!HasBegun) return;
-        Observe(at);
-        if (isExposed) Expose(height, at);
+        if (!HasJoinedNetwork) return;
+        MarkObserved(at);
+        if (isExposed) RecordExposure(height, at);
         else if (height > exposure?.Last) EndExposure(at);
-        installed.First ??= height;
+        bugOrigin.First ??= height;
         if (isInherited) trigger = null;
         // A node that processes heights from before it got the bug was rewound, and the case that rewound it is to
         // blame.
-        int bugCase = height < installed.First ? causeCase : installed.Case;
+        int bugCase = height < bugOrigin.First ? causeCase : bugOrigin.Case;
         int blamedCase = trigger switch
         {
             { When: ProcessAge.Cold } => startCase,
@@ -115,26 +116,27 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
             _ => isBug ? bugCase : latestCase,
         };
         if (isWrong) Diverge(blamedCase, height, isExposed: isExposed && trigger is null, at, trigger);
-        else if (unrepaired is { } open && IsRepairedBy(open, height, isExposed)) Repair(open.Case, at);
+        else if (unrepaired is { } divergence && IsRepairedBy(divergence, height, isExposed))
+            Repair(divergence.Case, at);
     }
 
     /// <summary>
     /// Records an executed block. A process's first block shows where the node really resumed, as a rollback or fork
     /// may have rewound it. So the recorded <c>StateHeight</c> is lowered to below that block.
     /// </summary>
-    public void Executes(Height height)
+    public void RecordResumeHeight(Height height)
     {
-        if (hasProcessed) return;
-        for (int i = FirstOfStart; i < indexes.Count; i++)
+        if (hasExecutedSinceStart) return;
+        for (int i = FirstCaseOfProcess; i < indexes.Count; i++)
         {
-            if (all[indexes[i]].StateHeight >= height.Value)
-                all[indexes[i]] = all[indexes[i]] with { StateHeight = height.Value - 1 };
+            if (allCases[indexes[i]].StateHeight >= height.Value)
+                allCases[indexes[i]] = allCases[indexes[i]] with { StateHeight = height.Value - 1 };
         }
 
-        hasProcessed = true;
+        hasExecutedSinceStart = true;
     }
 
-    private void Expose(Height height, SimTime at)
+    private void RecordExposure(Height height, SimTime at)
     {
         // Extend the current period under the wrong rules, unless a later event, such as a restore, has rewound the
         // node below that period's first height.
@@ -146,54 +148,57 @@ internal sealed class NodeCases(NodeSpec node, List<DivergenceCase> all, Action<
 
         EndExposure(at);
         exposure = (causeCase, height, height);
-        all[causeCase] = all[causeCase] with { Exposure = new Outage(all[causeCase].Exposure?.From ?? at, null) };
+        allCases[causeCase] =
+            allCases[causeCase] with { Exposure = new Outage(allCases[causeCase].Exposure?.From ?? at, null) };
     }
 
     private void EndExposure(SimTime at)
     {
         if (exposure is not { Case: var sourceCase }) return;
-        all[sourceCase] = all[sourceCase] with { Exposure = new Outage(all[sourceCase].Exposure!.Value.From, at) };
+        allCases[sourceCase] =
+            allCases[sourceCase] with { Exposure = new Outage(allCases[sourceCase].Exposure!.Value.From, at) };
         exposure = null;
     }
 
-    private void EndLatest(SimTime at) =>
-        all[latestCase] = all[latestCase] with { EndedAt = all[latestCase].EndedAt ?? at };
+    private void EndLatestCase(SimTime at) =>
+        allCases[latestCase] = allCases[latestCase] with { EndedAt = allCases[latestCase].EndedAt ?? at };
 
     private void Diverge(int blamedCase, Height height, bool isExposed, SimTime at, BugTrigger? trigger)
     {
         if (unrepaired is not null) return;
-        warmAt = trigger is { When: ProcessAge.Cold }
+        coldBugEndsAt = trigger is { When: ProcessAge.Cold }
             ? new Height(height.Value + trigger.Memory - trigger.Blocks + 1)
             : null;
-        (unrepaired, imageAtDivergence) = ((blamedCase, height, isExposed), all[latestCase].Image);
-        EndLatest(at);
-        if (all[blamedCase].Divergence is { } earlier)
+        (unrepaired, imageAtDivergence) = ((blamedCase, height, isExposed), allCases[latestCase].Image);
+        EndLatestCase(at);
+        if (allCases[blamedCase].Divergence is { } earlier)
         {
             // A case has one divergence, which a relapse reopens.
-            all[blamedCase] = all[blamedCase] with { Divergence = earlier with { RepairedAt = null } };
+            allCases[blamedCase] = allCases[blamedCase] with { Divergence = earlier with { RepairedAt = null } };
             return;
         }
 
         var firstDivergence = new NodeDivergence(at, height.Value) { Trigger = trigger };
-        all[blamedCase] = all[blamedCase] with { Divergence = firstDivergence };
-        diverged(all[blamedCase]);
+        allCases[blamedCase] = allCases[blamedCase] with { Divergence = firstDivergence };
+        onDivergence(allCases[blamedCase]);
     }
 
     /// <summary>Whether a correct result proves that the node is repaired.</summary>
     /// <remarks>A diverged state carries over between blocks, so one correct block at or above the first incorrect one
     /// proves a repair. Chunk verdicts and scripts are independent and mostly correct even under the wrong rules, so
     /// for them the cause must be gone too.</remarks>
-    private bool IsRepairedBy((int Case, Height Height, bool WasExposed) open, Height height, bool isExposed)
+    private bool IsRepairedBy((int Case, Height Height, bool WasExposed) divergence, Height height, bool isExposed)
     {
-        if (height < open.Height) return false;
+        if (height < divergence.Height) return false;
         if (node.Role is not (Role.Verification or Role.Access)) return true;
         if (isExposed || exposure is not null) return false;
-        return open.WasExposed || height >= warmAt || imageAtDivergence != all[latestCase].Image;
+        return divergence.WasExposed || height >= coldBugEndsAt || imageAtDivergence != allCases[latestCase].Image;
     }
 
     private void Repair(int blamedCase, SimTime at)
     {
-        all[blamedCase] = all[blamedCase] with { Divergence = all[blamedCase].Divergence! with { RepairedAt = at } };
+        allCases[blamedCase] =
+            allCases[blamedCase] with { Divergence = allCases[blamedCase].Divergence! with { RepairedAt = at } };
         unrepaired = null;
     }
 }

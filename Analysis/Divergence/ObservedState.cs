@@ -14,12 +14,12 @@ namespace FlowSim.Analysis.Divergence;
 /// finalized.</remarks>
 internal sealed class ObservedState
 {
-    private static readonly SimDuration OutdatedAfter = SimDuration.FromSeconds(60);
+    private static readonly SimDuration OutdatedGracePeriod = SimDuration.FromSeconds(60);
 
     private readonly Role[] roles;
     private readonly bool[] isUp;
     private readonly int[] images;
-    private readonly Dictionary<SpecifiedChange, Progress> progress = [];
+    private readonly Dictionary<SpecifiedChange, ChangeProgress> progress = [];
     private readonly Specification specification;
 
     public ObservedState(RunSpec run)
@@ -47,7 +47,7 @@ internal sealed class ObservedState
     public Availability Availability { get; }
 
     /// <summary>The highest height finalized by any node.</summary>
-    public Height Final { get; private set; }
+    public Height FinalizedHeight { get; private set; }
 
     /// <summary>The protocol state of the highest finalized block.</summary>
     internal CommittedState? FinalState { get; private set; }
@@ -56,18 +56,18 @@ internal sealed class ObservedState
     public Height Sealed { get; private set; }
 
     /// <summary>The highest height executed by any node.</summary>
-    public Height Executed { get; private set; }
+    public Height ExecutedHeight { get; private set; }
 
     /// <summary>The root of the last spork; null when there was none.</summary>
-    public Block? Root { get; private set; }
+    public Block? SporkRoot { get; private set; }
 
     /// <summary>How many rule changes have activated: the network has finalized a block under their rules.</summary>
-    public int Passed => specification.Changes.Count(change => ProgressOf(change).Passed is not null);
+    public int Passed => specification.Changes.Count(change => ProgressOf(change).ActivatedAt is not null);
 
     /// <summary>Like <see cref="Passed"/>, but without compiled-in forks that a release postponed or
     /// withdrew.</summary>
     internal int Activations =>
-        specification.Changes.Count(change => ProgressOf(change).Passed is not null
+        specification.Changes.Count(change => ProgressOf(change).ActivatedAt is not null
             && specification.IsActivation(change));
 
     /// <summary>The boundaries of the latest sealed version beacon.</summary>
@@ -90,67 +90,70 @@ internal sealed class ObservedState
     public IReadOnlyList<Trigger> Triggers() =>
     [
         .. specification.Changes.Select(change =>
-            new Trigger(change, FirstOf(change), IsPassed: FirstOf(change) <= Final, ProgressOf(change).Announced)),
+            new Trigger(change, FirstHeightOf(change), HasActivated: FirstHeightOf(change) <= FinalizedHeight,
+                ProgressOf(change).SealingBlockHeight)),
     ];
 
     /// <summary>When each rule change was announced and activated.</summary>
-    public IReadOnlyList<RuleChange> Changes() =>
+    public IReadOnlyList<RuleChange> ChangeTimelines() =>
     [
         .. specification.Changes.Where(specification.IsActivation).Select(change => new RuleChange(
             Run.Upgrade!.Images[change.Image].Name,
-            FirstOf(change)?.Value, ProgressOf(change).Emitted, ProgressOf(change).Sealed, ProgressOf(change).Passed)),
+            FirstHeightOf(change)?.Value, ProgressOf(change).EmittedAt, ProgressOf(change).SealedAt,
+            ProgressOf(change).ActivatedAt)),
     ];
 
     /// <summary>Counts online nodes whose image does not support the last change that activated at least a minute
     /// ago.</summary>
     public int OutdatedNodes(SimTime at)
     {
-        SpecifiedChange? last = null;
+        SpecifiedChange? lastActivated = null;
         foreach (SpecifiedChange change in specification.Changes)
         {
-            if (ProgressOf(change).Passed is { } since && since + OutdatedAfter <= at) last = change;
+            if (ProgressOf(change).ActivatedAt is { } since && since + OutdatedGracePeriod <= at)
+                lastActivated = change;
         }
 
-        if (last is null) return 0;
+        if (lastActivated is null) return 0;
         return Enumerable.Range(0, isUp.Length)
-            .Count(node => isUp[node] && !specification.IsNewFor(last, images[node]));
+            .Count(node => isUp[node] && !specification.IsSupportedBy(lastActivated, images[node]));
     }
 
-    internal void Up(int node) => isUp[node] = true;
+    internal void MarkOnline(int node) => isUp[node] = true;
 
-    internal void Down(int node) => isUp[node] = false;
+    internal void MarkOffline(int node) => isUp[node] = false;
 
-    internal void Runs(int node, int image) => images[node] = image;
+    internal void SetImage(int node, int image) => images[node] = image;
 
-    internal void HasExecuted(ExecutionResult result, SimTime at)
+    internal void OnExecuted(ExecutionResult result, SimTime at)
     {
-        if (result.Height > Executed) Executed = result.Height;
+        if (result.Height > ExecutedHeight) ExecutedHeight = result.Height;
         foreach (ServiceEvent serviceEvent in result.ServiceEvents)
         {
-            foreach (Progress announced in AnnouncedBy(serviceEvent)) announced.Emitted ??= at;
+            foreach (ChangeProgress announced in AnnouncedBy(serviceEvent)) announced.EmittedAt ??= at;
         }
     }
 
     /// <summary>Handles the first finalization of a height by any node.</summary>
-    internal void Finalized(Block block, SimTime at)
+    internal void OnFinalized(Block block, SimTime at)
     {
-        (Final, FinalState) = (block.Height, block.State);
+        (FinalizedHeight, FinalState) = (block.Height, block.State);
         Availability.Finality.Reach(block.Height, at);
-        specification.Finalized(block);
+        specification.OnFinalized(block);
         RecordFirstHeights(block);
         foreach (SpecifiedChange change in specification.Changes)
         {
-            if (FirstOf(change) <= Final) ProgressOf(change).Passed ??= at;
+            if (FirstHeightOf(change) <= FinalizedHeight) ProgressOf(change).ActivatedAt ??= at;
         }
     }
 
     /// <summary>Handles a spork. Its root block is final by definition, and does not count as progress.</summary>
     internal void OnSpork(Notice.Sporked spork)
     {
-        Root = spork.Root;
-        Final = spork.Root.Height;
+        SporkRoot = spork.Root;
+        FinalizedHeight = spork.Root.Height;
         Sealed = ((Payload.Main)spork.Root.Payload!).LastSeal.Height;
-        specification.Learn(spork.FirstExecuted);
+        specification.RecordSpork(spork.FirstExecuted);
         Availability.OnSpork(spork.FirstExecuted);
         RecordFirstHeights(spork.Root);
     }
@@ -160,26 +163,27 @@ internal sealed class ObservedState
     {
         foreach (SpecifiedChange change in specification.Changes)
         {
-            if (FirstOf(change) is null && specification.Applies(change, block))
-                ProgressOf(change).First = block.Height;
+            if (FirstHeightOf(change) is null && specification.Applies(change, block))
+                ProgressOf(change).FirstHeight = block.Height;
         }
     }
 
-    private Height? FirstOf(SpecifiedChange change) => specification.FirstOf(change) ?? ProgressOf(change).First;
+    private Height? FirstHeightOf(SpecifiedChange change) =>
+        specification.FirstHeightOf(change) ?? ProgressOf(change).FirstHeight;
 
     /// <summary>Handles the first finalized seal of a height.</summary>
-    internal void SealFinalized(Seal seal, Block within, SimTime at)
+    internal void OnSealFinalized(Seal seal, Block sealingBlock, SimTime at)
     {
         Sealed = seal.Height;
         Availability.Sealing.Reach(seal.Height, at);
         foreach (ServiceEvent serviceEvent in seal.Result.ServiceEvents)
         {
             if (serviceEvent is ServiceEvent.VersionBeacon beacon) Boundaries = beacon.Boundaries;
-            if (IsRejected(serviceEvent, within)) continue;
-            foreach (Progress announced in AnnouncedBy(serviceEvent))
+            if (IsRejected(serviceEvent, sealingBlock)) continue;
+            foreach (ChangeProgress announced in AnnouncedBy(serviceEvent))
             {
-                announced.Announced ??= within.Height;
-                announced.Sealed ??= at;
+                announced.SealingBlockHeight ??= sealingBlock.Height;
+                announced.SealedAt ??= at;
             }
         }
     }
@@ -187,58 +191,58 @@ internal sealed class ObservedState
     /// <summary>
     /// Whether an event requests a version upgrade that the sealing block's protocol state did not schedule.
     /// </summary>
-    private static bool IsRejected(ServiceEvent serviceEvent, Block within)
+    private static bool IsRejected(ServiceEvent serviceEvent, Block sealingBlock)
     {
-        if (serviceEvent is not ServiceEvent.Activation requested || within.State is not KeyValueSnapshot state)
+        if (serviceEvent is not ServiceEvent.Activation requested || sealingBlock.State is not KeyValueSnapshot state)
             return false;
         var scheduled = requested is ServiceEvent.ExecutionVersionUpgrade ? state.Execution.Upgrade : state.Upgrade;
         return scheduled?.Version != requested.NewVersion;
     }
 
-    private IEnumerable<Progress> AnnouncedBy(ServiceEvent serviceEvent) =>
-        specification.Possible.Where(change => change.IsAnnouncedBy(serviceEvent)).Select(ProgressOf);
+    private IEnumerable<ChangeProgress> AnnouncedBy(ServiceEvent serviceEvent) =>
+        specification.PossibleChanges.Where(change => change.IsAnnouncedBy(serviceEvent)).Select(ProgressOf);
 
-    private Progress ProgressOf(SpecifiedChange change) =>
-        progress.TryGetValue(change, out Progress? known) ? known : progress[change] = new Progress();
+    private ChangeProgress ProgressOf(SpecifiedChange change) =>
+        progress.TryGetValue(change, out ChangeProgress? known) ? known : progress[change] = new ChangeProgress();
 
     /// <summary>When a rule change was first emitted, sealed and activated.</summary>
-    private sealed class Progress
+    private sealed class ChangeProgress
     {
-        public SimTime? Emitted { get; set; }
+        public SimTime? EmittedAt { get; set; }
 
-        public SimTime? Sealed { get; set; }
+        public SimTime? SealedAt { get; set; }
 
         /// <summary>The height of the block that sealed the announcement.</summary>
-        public Height? Announced { get; set; }
+        public Height? SealingBlockHeight { get; set; }
 
         /// <summary>The first finalized height under the change, if it is not known in advance.</summary>
-        public Height? First { get; set; }
+        public Height? FirstHeight { get; set; }
 
-        public SimTime? Passed { get; set; }
+        public SimTime? ActivatedAt { get; set; }
     }
 }
 
 /// <summary>The facts used to classify a process start.</summary>
-/// <param name="Before">The previous process's image; null at a first start.</param>
+/// <param name="PreviousImage">The previous process's image; null at a first start.</param>
 /// <param name="Image">The new process's image.</param>
 /// <param name="Head">The finalized height of its disk or root snapshot.</param>
 /// <param name="Cause">Why the previous process ended; null if there was none or the cause is unknown.</param>
 /// <param name="IsRestored">Whether a backup was restored meanwhile.</param>
 /// <param name="IsBootstrapped">Whether it bootstraps from a root snapshot.</param>
-/// <param name="HasDiverged">Whether its disk was copied from a node with a diverged state.</param>
+/// <param name="IsCopyOfDiverged">Whether its disk was copied from a node with a diverged state.</param>
 internal readonly record struct StartFacts(
-    int? Before, int Image, Height Head, StopCause? Cause, bool IsRestored, bool IsBootstrapped,
-    bool HasDiverged = false);
+    int? PreviousImage, int Image, Height Head, StopCause? Cause, bool IsRestored, bool IsBootstrapped,
+    bool IsCopyOfDiverged = false);
 
 /// <summary>The activation status of a rule change.</summary>
 /// <param name="Height">The first height under the change; null while unknown.</param>
-/// <param name="IsPassed">Whether any node has finalized a block under the change.</param>
+/// <param name="HasActivated">Whether any node has finalized a block under the change.</param>
 /// <param name="AnnouncedAt">The height at which its announcement was sealed; null if none was observed.</param>
-internal readonly record struct Trigger(SpecifiedChange Change, Height? Height, bool IsPassed, Height? AnnouncedAt);
+internal readonly record struct Trigger(SpecifiedChange Change, Height? Height, bool HasActivated, Height? AnnouncedAt);
 
 /// <summary>Classifies process starts.</summary>
 /// <remarks>A copy of a correct node's disk is treated like a backup: its head may precede an activation.</remarks>
-internal static class Rejoins
+internal static class StartClassifier
 {
     /// <param name="triggers">The run's rule changes, in order.</param>
     /// <param name="specification">Decides which images support which change.</param>
@@ -246,37 +250,38 @@ internal static class Rejoins
         in StartFacts start, IReadOnlyList<Trigger> triggers, Specification specification)
     {
         if (start.IsBootstrapped) return ClassifyNewNode(in start, triggers, specification);
-        if (start.Before is not { } before) return RejoinClass.First;
-        if (start.HasDiverged) return RejoinClass.ClonedDiverged;
-        int missed = 0;
-        Trigger? last = null;
+        if (start.PreviousImage is not { } previousImage) return RejoinClass.First;
+        if (start.IsCopyOfDiverged) return RejoinClass.ClonedDiverged;
+        int missedChanges = 0;
+        Trigger? lastMissed = null;
         foreach (Trigger trigger in triggers)
         {
-            if (!trigger.IsPassed || start.Head >= trigger.Height) continue;
-            missed++;
-            last = trigger;
+            if (!trigger.HasActivated || start.Head >= trigger.Height) continue;
+            missedChanges++;
+            lastMissed = trigger;
         }
 
-        if (last is not { } newest) return ClassifyWithoutMissedChange(in start, before, triggers, specification);
-        if (!specification.IsNewFor(newest.Change, start.Image)) return RejoinClass.ReturnedOutdated;
+        if (lastMissed is not { } newest)
+            return ClassifyWithoutMissedChange(in start, previousImage, triggers, specification);
+        if (!specification.IsSupportedBy(newest.Change, start.Image)) return RejoinClass.ReturnedOutdated;
         if (start.IsRestored) return RejoinClass.RestoredBackup;
-        if (missed > 1) return RejoinClass.SkippedUpgrade;
+        if (missedChanges > 1) return RejoinClass.SkippedUpgrade;
         return start.Cause == StopCause.Outdated ? RejoinClass.UpgradedAfterStop : RejoinClass.ReturnedUpgraded;
     }
 
     private static RejoinClass ClassifyWithoutMissedChange(
-        in StartFacts start, int before, IReadOnlyList<Trigger> triggers, Specification specification)
+        in StartFacts start, int previousImage, IReadOnlyList<Trigger> triggers, Specification specification)
     {
-        if (start.Image == before) return RejoinClass.RestartedUnchanged;
-        bool isNewForPassed = false;
+        if (start.Image == previousImage) return RejoinClass.RestartedUnchanged;
+        bool supportsActivatedChange = false;
         foreach (Trigger trigger in triggers)
         {
-            bool isNew = specification.IsNewFor(trigger.Change, start.Image);
-            if (!trigger.IsPassed && isNew) return RejoinClass.UpgradedEarly;
-            isNewForPassed |= trigger.IsPassed && isNew;
+            bool supportsChange = specification.IsSupportedBy(trigger.Change, start.Image);
+            if (!trigger.HasActivated && supportsChange) return RejoinClass.UpgradedEarly;
+            supportsActivatedChange |= trigger.HasActivated && supportsChange;
         }
 
-        return isNewForPassed && start.Cause == StopCause.Outdated
+        return supportsActivatedChange && start.Cause == StopCause.Outdated
             ? RejoinClass.UpgradedAfterStop
             : RejoinClass.Unclassified;
     }
@@ -292,10 +297,10 @@ internal static class Rejoins
         RejoinClass byLastActivation = RejoinClass.Unclassified;
         foreach (Trigger trigger in triggers)
         {
-            bool isNew = specification.IsNewFor(trigger.Change, start.Image);
-            if (trigger.IsPassed && start.Head >= trigger.Height)
-                byLastActivation = isNew ? RejoinClass.JoinedLateUpgraded : RejoinClass.JoinedLateOutdated;
-            else if (isNew) return RejoinClass.JoinedEarlyUpgraded;
+            bool supportsChange = specification.IsSupportedBy(trigger.Change, start.Image);
+            if (trigger.HasActivated && start.Head >= trigger.Height)
+                byLastActivation = supportsChange ? RejoinClass.JoinedLateUpgraded : RejoinClass.JoinedLateOutdated;
+            else if (supportsChange) return RejoinClass.JoinedEarlyUpgraded;
             else return start.Head >= trigger.AnnouncedAt ? RejoinClass.JoinedEarlyOutdated : byLastActivation;
         }
 

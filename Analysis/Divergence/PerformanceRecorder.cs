@@ -10,11 +10,11 @@ namespace FlowSim.Analysis.Divergence;
 /// up.</remarks>
 internal sealed class PerformanceRecorder(RunSpec run)
 {
-    private readonly Dictionary<BlockId, Pending> pending = [];
+    private readonly Dictionary<BlockId, PendingBlock> pendingBlocks = [];
     private readonly List<PerformanceBin> bins = [];
 
     /// <summary>When each transaction that is not yet sealed, expired or refused was first submitted.</summary>
-    private readonly Dictionary<TransactionId, SimTime> submitted = [];
+    private readonly Dictionary<TransactionId, SimTime> submissionTimes = [];
 
     /// <summary>The consensus committee, without Byzantine twins, for blocks that carry no protocol state to name
     /// it.</summary>
@@ -22,7 +22,7 @@ internal sealed class PerformanceRecorder(RunSpec run)
         .Where(node => run.Nodes[node] is { IsParticipant: true, TwinOf: null }).Select(node => new NodeId(node))];
 
     private Height finalizedHeight;
-    private bool hasBegun = run.Pipeline is null;
+    private bool isRecording = run.Pipeline is null;
 
     public IReadOnlyList<PerformanceBin> Bins => bins;
 
@@ -34,12 +34,12 @@ internal sealed class PerformanceRecorder(RunSpec run)
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
-                if (block.Height > finalizedHeight) FirstFinalized(block, entry.At);
-                if (pending.TryGetValue(block.Id, out Pending? open))
-                    CountFinalization(entry.Node, block, open, entry.At);
+                if (block.Height > finalizedHeight) OnFirstFinalization(block, entry.At);
+                if (pendingBlocks.TryGetValue(block.Id, out PendingBlock? pendingBlock))
+                    CountFinalization(entry.Node, block, pendingBlock, entry.At);
                 break;
             case Notice.Published { Block: var published }:
-                pending.TryAdd(published.Id, new Pending(entry.At, published.Height));
+                pendingBlocks.TryAdd(published.Id, new PendingBlock(entry.At, published.Height));
                 break;
             case Notice.Submitted or Notice.Unanswered or Notice.StatusChanged:
                 TimeTransaction(entry.Notice, entry.At);
@@ -53,58 +53,60 @@ internal sealed class PerformanceRecorder(RunSpec run)
         TransactionBin bin = bins[index].Transactions;
         switch (notice)
         {
-            case Notice.Submitted sent when submitted.TryAdd(sent.Transaction.Id, at):
+            case Notice.Submitted sent when submissionTimes.TryAdd(sent.Transaction.Id, at):
             case Notice.Unanswered { Call: { IsScript: false } call }
-                when submitted.TryAdd(new TransactionId(call.Id), at):
+                when submissionTimes.TryAdd(new TransactionId(call.Id), at):
                 bin = bin with { Submitted = bin.Submitted + 1 };
                 break;
-            case Notice.StatusChanged(var id, var status, _) when submitted.TryGetValue(id, out SimTime from):
-                if (status is TransactionStatus.Finalized) bin = bin with { Finalized = bin.Finalized.Plus(at - from) };
-                if (status is TransactionStatus.Sealed) bin = bin with { Sealed = bin.Sealed.Plus(at - from) };
+            case Notice.StatusChanged(var id, var status,
+                _) when submissionTimes.TryGetValue(id, out SimTime submittedAt):
+                if (status is TransactionStatus.Finalized)
+                    bin = bin with { Finalized = bin.Finalized.Plus(at - submittedAt) };
+                if (status is TransactionStatus.Sealed) bin = bin with { Sealed = bin.Sealed.Plus(at - submittedAt) };
                 if (status is TransactionStatus.Sealed or TransactionStatus.Expired or TransactionStatus.Refused)
-                    submitted.Remove(id);
+                    submissionTimes.Remove(id);
                 break;
         }
 
         bins[index] = bins[index] with { Transactions = bin };
     }
 
-    private void FirstFinalized(Block block, SimTime at)
+    private void OnFirstFinalization(Block block, SimTime at)
     {
         finalizedHeight = block.Height;
         // The other blocks of this height are orphaned.
-        foreach ((BlockId id, Pending other) in pending)
+        foreach ((BlockId id, PendingBlock other) in pendingBlocks)
         {
-            if (other.Height == finalizedHeight && id != block.Id) pending.Remove(id);
+            if (other.Height == finalizedHeight && id != block.Id) pendingBlocks.Remove(id);
         }
 
         ulong sealedHeight = (block.Payload as Payload.Main)?.LastSeal?.Height.Value ?? 0;
         if (sealedHeight == 0) return;
-        hasBegun = true;
+        isRecording = true;
         long sealingLag = (long)(finalizedHeight.Value - sealedHeight);
-        Add(at, new PerformanceBin(Timed: 0, FinalityMicroseconds: 0, Finalized: 1, sealingLag));
+        Add(at, new PerformanceBin(TimedBlocks: 0, FinalityMicroseconds: 0, FinalizedBlocks: 1, sealingLag));
     }
 
-    private void CountFinalization(NodeId node, Block block, Pending open, SimTime at)
+    private void CountFinalization(NodeId node, Block block, PendingBlock pendingBlock, SimTime at)
     {
         if (run.Nodes[node.Index].Role != Role.Consensus) return;
-        if (open.IsAwaited is null)
+        if (pendingBlock.IsAwaited is null)
         {
-            open.IsAwaited = new bool[run.Nodes.Count];
+            pendingBlock.IsAwaited = new bool[run.Nodes.Count];
             foreach (NodeId member in block.State?.Active(Role.Consensus) ?? participants)
             {
-                open.IsAwaited[member.Index] = true;
-                open.TotalWeight += (long)run.Nodes[member.Index].Weight;
+                pendingBlock.IsAwaited[member.Index] = true;
+                pendingBlock.TotalWeight += (long)run.Nodes[member.Index].Weight;
             }
         }
 
-        if (open.IsAwaited[node.Index]) open.Weight += (long)run.Nodes[node.Index].Weight;
-        open.IsAwaited[node.Index] = false;
-        if (2 * open.Weight <= open.TotalWeight) return;
-        pending.Remove(block.Id);
-        if (!hasBegun) return;
-        long microseconds = (at - open.Published).Nanoseconds / 1_000;
-        Add(at, new PerformanceBin(Timed: 1, microseconds, Finalized: 0, SealingLag: 0, LastTimed: at));
+        if (pendingBlock.IsAwaited[node.Index]) pendingBlock.FinalizedWeight += (long)run.Nodes[node.Index].Weight;
+        pendingBlock.IsAwaited[node.Index] = false;
+        if (2 * pendingBlock.FinalizedWeight <= pendingBlock.TotalWeight) return;
+        pendingBlocks.Remove(block.Id);
+        if (!isRecording) return;
+        long microseconds = (at - pendingBlock.Published).Nanoseconds / 1_000;
+        Add(at, new PerformanceBin(TimedBlocks: 1, microseconds, FinalizedBlocks: 0, SealingLagSum: 0, LastTimed: at));
     }
 
     /// <summary>The index of an instant's bin, which is added if necessary.</summary>
@@ -115,18 +117,19 @@ internal sealed class PerformanceRecorder(RunSpec run)
         return index;
     }
 
-    private void Add(SimTime at, PerformanceBin more)
+    private void Add(SimTime at, PerformanceBin addend)
     {
         int index = BinIndexOf(at);
         PerformanceBin bin = bins[index];
-        bins[index] = new PerformanceBin(bin.Timed + more.Timed, bin.FinalityMicroseconds + more.FinalityMicroseconds,
-            bin.Finalized + more.Finalized, bin.SealingLag + more.SealingLag,
-            SimTime.Max(bin.LastTimed, more.LastTimed))
+        bins[index] = new PerformanceBin(bin.TimedBlocks + addend.TimedBlocks, bin.FinalityMicroseconds
+            + addend.FinalityMicroseconds,
+            bin.FinalizedBlocks + addend.FinalizedBlocks, bin.SealingLagSum + addend.SealingLagSum,
+            SimTime.Max(bin.LastTimed, addend.LastTimed))
         { Transactions = bin.Transactions };
     }
 
     /// <summary>A published block that a majority of the consensus weight has not yet finalized.</summary>
-    private sealed class Pending(SimTime published, Height height)
+    private sealed class PendingBlock(SimTime published, Height height)
     {
         public SimTime Published => published;
 
@@ -137,6 +140,6 @@ internal sealed class PerformanceRecorder(RunSpec run)
 
         public long TotalWeight { get; set; }
 
-        public long Weight { get; set; }
+        public long FinalizedWeight { get; set; }
     }
 }

@@ -7,27 +7,27 @@ namespace FlowSim.Analysis.Divergence;
 /// </remarks>
 internal sealed class RejectedLeaders
 {
-    private readonly Dictionary<(View View, NodeId Proposer), Height> finalized = [];
-    private readonly List<(View View, NodeId Proposer, int Node)> open = [];
-    private View highest;
+    private readonly Dictionary<(View View, NodeId Proposer), Height> finalizedHeights = [];
+    private readonly List<(View View, NodeId Proposer, int Node)> undecidedRejections = [];
+    private View finalizedView;
 
     /// <summary>Records that a node rejected a proposal.</summary>
     /// <returns>The block's height, if it is already finalized.</returns>
     public Height? Reject(int node, View view, NodeId proposer)
     {
-        if (view > highest) open.Add((view, proposer, node));
-        return finalized.TryGetValue((view, proposer), out Height height) ? height : null;
+        if (view > finalizedView) undecidedRejections.Add((view, proposer, node));
+        return finalizedHeights.TryGetValue((view, proposer), out Height height) ? height : null;
     }
 
     /// <summary>Records the first finalization of a block.</summary>
     /// <returns>The nodes that rejected it.</returns>
     public int[] Finalize(Block block)
     {
-        (finalized[(block.View, block.Proposer)], highest) = (block.Height, block.View);
+        (finalizedHeights[(block.View, block.Proposer)], finalizedView) = (block.Height, block.View);
         int[] rejecting =
-            [.. open.Where(entry => (entry.View, entry.Proposer) == (block.View, block.Proposer))
+            [.. undecidedRejections.Where(entry => (entry.View, entry.Proposer) == (block.View, block.Proposer))
                 .Select(entry => entry.Node)];
-        open.RemoveAll(entry => entry.View <= block.View);
+        undecidedRejections.RemoveAll(entry => entry.View <= block.View);
         return rejecting;
     }
 }

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Divergence;
 internal sealed class ScheduleRecorder(IReadOnlyList<Rollout> rollouts)
 {
     private readonly List<PhaseStart> phases = [];
-    private readonly HashSet<(ulong Epoch, EpochPhase Before, EpochPhase After)> seen = [];
+    private readonly HashSet<(ulong Epoch, EpochPhase Before, EpochPhase After)> seenTransitions = [];
 
     /// <summary>Begins with the first wave of each rollout, at the rollout's index. Later waves are appended.</summary>
     private readonly List<WavePeriod> waves =
@@ -21,17 +21,17 @@ internal sealed class ScheduleRecorder(IReadOnlyList<Rollout> rollouts)
 
     public void On(Notice notice, SimTime at)
     {
-        if (notice is Notice.WaveReviewed review) Reviewed(review, at);
-        else if (notice is Notice.ProcedureReached { Stage: ProcedureStage.Ended, Rollout: var ended })
-            waves[ended] = waves[ended] with { Until = at };
+        if (notice is Notice.WaveReviewed review) EndWave(review, at);
+        else if (notice is Notice.ProcedureReached { Stage: ProcedureStage.Ended, Rollout: var endedRollout })
+            waves[endedRollout] = waves[endedRollout] with { Until = at };
         else if (notice is Notice.StateChanged { Before: KeyValueSnapshot before, After: KeyValueSnapshot after })
-            Changed(before.Epochs, after.Epochs, at);
+            RecordPhaseChange(before.Epochs, after.Epochs, at);
     }
 
-    private void Reviewed(Notice.WaveReviewed review, SimTime at)
+    private void EndWave(Notice.WaveReviewed review, SimTime at)
     {
-        int open = waves.FindLastIndex(wave => wave.Rollout == review.Rollout);
-        waves[open] = waves[open] with { Until = at };
+        int currentWave = waves.FindLastIndex(wave => wave.Rollout == review.Rollout);
+        waves[currentWave] = waves[currentWave] with { Until = at };
         bool startsNextWave = review.GoesOn && review.Wave + 1 < rollouts[review.Rollout].Waves.Count;
         if (startsNextWave) waves.Add(new WavePeriod(review.Rollout, review.Wave + 1, From: at, Until: null));
     }
@@ -40,11 +40,11 @@ internal sealed class ScheduleRecorder(IReadOnlyList<Rollout> rollouts)
     /// Records each epoch phase change once, although every node reports it, and a restored node reports old ones
     /// again.
     /// </summary>
-    private void Changed(EpochState before, EpochState after, SimTime at)
+    private void RecordPhaseChange(EpochState before, EpochState after, SimTime at)
     {
         ulong epoch = after.Current.Counter;
         if ((before.Current.Counter, before.Phase) == (epoch, after.Phase)) return;
-        if (!seen.Add((epoch, before.Phase, after.Phase))) return;
+        if (!seenTransitions.Add((epoch, before.Phase, after.Phase))) return;
         if (phases.Count == 0) phases.Add(new PhaseStart(before.Current.Counter, before.Phase, SimTime.Zero));
         phases.Add(new PhaseStart(epoch, after.Phase, at));
     }

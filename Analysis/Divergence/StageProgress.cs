@@ -44,7 +44,7 @@ internal sealed class StageProgress(StageProgress? finality = null)
     public bool IsStalled(SimTime at) => at > reachedAt[^1] + Tolerance;
 
     /// <summary>The stalls: gaps between heights that exceed the tolerance.</summary>
-    public IEnumerable<Outage> Standstills(SimTime end)
+    public IEnumerable<Outage> Stalls(SimTime end)
     {
         for (int height = 1; height < reachedAt.Count; height++)
         {
@@ -56,18 +56,18 @@ internal sealed class StageProgress(StageProgress? finality = null)
     }
 
     /// <summary>Seconds stalled, minus the tolerance per stall; a censored value if still stalled at the end.</summary>
-    public CensoredValue Lost(SimTime end) => new(
-        Standstills(end).Sum(stall => ((stall.Until ?? end) - stall.From - Tolerance).TotalSeconds),
+    public CensoredValue Downtime(SimTime end) => new(
+        Stalls(end).Sum(stall => ((stall.Until ?? end) - stall.From - Tolerance).TotalSeconds),
         IsStalled(end) ? CensoringKind.AtLeast : CensoringKind.None);
 
     /// <summary>The degraded periods.</summary>
-    public IReadOnlyList<Outage> Outages(SimTime end) => Outage.Union([.. Standstills(end), .. Delays(end)]);
+    public IReadOnlyList<Outage> DegradedPeriods(SimTime end) => Outage.Union([.. Stalls(end), .. SlowPeriods(end)]);
 
-    public StageTimeline Course(string name, SimTime end) => new(name, [.. Standstills(end)], Outages(end));
+    public StageTimeline Timeline(string name, SimTime end) => new(name, [.. Stalls(end)], DegradedPeriods(end));
 
     /// <summary>For each height whose latency exceeds the normal one by more than the tolerance, the period from when
     /// it was due until it was reached.</summary>
-    private IEnumerable<Outage> Delays(SimTime end)
+    private IEnumerable<Outage> SlowPeriods(SimTime end)
     {
         SimDuration normal = NormalLatency();
         for (int height = 1; LatencyStart(height) is { } start; height++)
@@ -81,12 +81,12 @@ internal sealed class StageProgress(StageProgress? finality = null)
 
     private SimDuration NormalLatency()
     {
-        List<SimDuration> delays = [];
+        List<SimDuration> latencies = [];
         for (int height = 1; height < reachedAt.Count && LatencyStart(height) is { } start; height++)
-            delays.Add(SimDuration.Max(SimDuration.Zero, reachedAt[height] - start));
+            latencies.Add(SimDuration.Max(SimDuration.Zero, reachedAt[height] - start));
         // An incomplete batch counts only if it is the only one.
-        IEnumerable<SimDuration> medians = delays.Chunk(BatchBlocks)
-            .Where(batch => batch.Length == BatchBlocks || delays.Count < BatchBlocks)
+        IEnumerable<SimDuration> medians = latencies.Chunk(BatchBlocks)
+            .Where(batch => batch.Length == BatchBlocks || latencies.Count < BatchBlocks)
             .Select(batch => batch.Order().ElementAt(batch.Length / 2));
         return medians.DefaultIfEmpty(SimDuration.Zero).Min();
     }
@@ -102,11 +102,11 @@ internal sealed class StageProgress(StageProgress? finality = null)
 /// <summary>What an upgrade costs clients: the progress of each stage, and incorrect script answers.</summary>
 internal sealed class Availability
 {
-    private readonly Height[] executed;
+    private readonly Height[] executedHeights;
 
     public Availability(int nodes)
     {
-        executed = new Height[nodes];
+        executedHeights = new Height[nodes];
         Execution = new StageProgress(Finality);
         Sealing = new StageProgress(Finality);
     }
@@ -121,38 +121,38 @@ internal sealed class Availability
     public StageProgress Sealing { get; }
 
     /// <summary>Scripts with an incorrect answer.</summary>
-    public long Wrong { get; private set; }
+    public long IncorrectScripts { get; private set; }
 
     /// <summary>Whether the run simulates execution and sealing. If not, their absence is not a stall.</summary>
     internal bool HasPipeline { get; init; } = true;
 
     /// <summary>The periods in which any stage was degraded.</summary>
-    public IReadOnlyList<Outage> Outages(SimTime end) => Outage.Union(HasPipeline
-        ? [.. Finality.Outages(end), .. Execution.Outages(end), .. Sealing.Outages(end)]
-        : [.. Finality.Outages(end)]);
+    public IReadOnlyList<Outage> DegradedPeriods(SimTime end) => Outage.Union(HasPipeline
+        ? [.. Finality.DegradedPeriods(end), .. Execution.DegradedPeriods(end), .. Sealing.DegradedPeriods(end)]
+        : [.. Finality.DegradedPeriods(end)]);
 
     /// <summary>Each stage's stalls and degraded periods.</summary>
-    public IReadOnlyList<StageTimeline> Courses(SimTime end) => HasPipeline
-        ? [Finality.Course("finality", end), Execution.Course("execution", end), Sealing.Course("sealing", end)]
-        : [Finality.Course("finality", end)];
+    public IReadOnlyList<StageTimeline> Timelines(SimTime end) => HasPipeline
+        ? [Finality.Timeline("finality", end), Execution.Timeline("execution", end), Sealing.Timeline("sealing", end)]
+        : [Finality.Timeline("finality", end)];
 
-    public void Executed(int node, Height height, SimTime at)
+    public void RecordExecution(int node, Height height, SimTime at)
     {
-        if (height <= executed[node]) return;
-        executed[node] = height;
-        (Height first, Height second) = (default, default);
-        foreach (Height candidate in executed)
+        if (height <= executedHeights[node]) return;
+        executedHeights[node] = height;
+        (Height highest, Height secondHighest) = (default, default);
+        foreach (Height candidate in executedHeights)
         {
-            if (candidate > first) (first, second) = (candidate, first);
-            else if (candidate > second) second = candidate;
+            if (candidate > highest) (highest, secondHighest) = (candidate, highest);
+            else if (candidate > secondHighest) secondHighest = candidate;
         }
 
-        Execution.Reach(second, at);
+        Execution.Reach(secondHighest, at);
     }
 
     /// <summary>Handles a spork: all execution nodes restart from one height.</summary>
-    public void OnSpork(Height first) => Array.Fill(executed, new Height(first.Value - 1));
+    public void OnSpork(Height firstExecuted) => Array.Fill(executedHeights, new Height(firstExecuted.Value - 1));
 
-    public void Answered(Commitment? state, Commitment? specified) =>
-        Wrong += state is not null && specified is not null && state != specified ? 1 : 0;
+    public void RecordScriptAnswer(Commitment? answer, Commitment? correctAnswer) =>
+        IncorrectScripts += answer is not null && correctAnswer is not null && answer != correctAnswer ? 1 : 0;
 }

@@ -6,18 +6,18 @@ namespace FlowSim.Analysis.Divergence;
 /// </remarks>
 internal sealed class StateHeights(IReadOnlyList<NodeSpec> nodes)
 {
-    private readonly ulong[] heads = new ulong[nodes.Count];
-    private readonly ulong[] executed = new ulong[nodes.Count];
-    private readonly Dictionary<(int Node, int Backup), ulong> backups = [];
+    private readonly ulong[] finalizedHeights = new ulong[nodes.Count];
+    private readonly ulong[] executedHeights = new ulong[nodes.Count];
+    private readonly Dictionary<(int Node, int Backup), ulong> executedHeightsInBackups = [];
 
     /// <summary>The sealed height as of each finalized height.</summary>
-    private readonly List<ulong> seals = [0];
+    private readonly List<ulong> sealedHeights = [0];
 
     public ulong Get(int node) => nodes[node].Role switch
     {
-        Role.Execution => executed[node],
-        Role.Verification or Role.Access => SealedAt(heads[node]),
-        _ => heads[node],
+        Role.Execution => executedHeights[node],
+        Role.Verification or Role.Access => SealedHeightAsOf(finalizedHeights[node]),
+        _ => finalizedHeights[node],
     };
 
     public void On(int node, Notice notice)
@@ -25,46 +25,48 @@ internal sealed class StateHeights(IReadOnlyList<NodeSpec> nodes)
         switch (notice)
         {
             case Notice.Finalized { Block: var block }:
-                heads[node] = block.Height.Value;
-                while ((ulong)seals.Count <= heads[node]) seals.Add(SealedBy(block));
+                finalizedHeights[node] = block.Height.Value;
+                while ((ulong)sealedHeights.Count <= finalizedHeights[node])
+                    sealedHeights.Add(LastSealedHeightIn(block));
                 break;
             case Notice.Executed { Result.Height: var height }:
-                executed[node] = height.Value;
+                executedHeights[node] = height.Value;
                 break;
             // A process starts. Height 0 means that its disk is empty.
             case Notice.Runs { Head: var head }:
-                heads[node] = head.Value;
-                if (head.Value == 0) executed[node] = 0;
+                finalizedHeights[node] = head.Value;
+                if (head.Value == 0) executedHeights[node] = 0;
                 break;
             case Notice.Bootstrapped { Head: var head }:
-                (heads[node], executed[node]) = (head.Height.Value, SealedBy(head));
+                (finalizedHeights[node], executedHeights[node]) = (head.Height.Value, LastSealedHeightIn(head));
                 break;
             case Notice.Sporked { Root: var root }:
-                while ((ulong)seals.Count <= root.Height.Value) seals.Add(SealedBy(root));
-                seals[(int)root.Height.Value] = SealedBy(root);
-                Array.Fill(heads, root.Height.Value);
-                Array.Fill(executed, SealedBy(root));
+                while ((ulong)sealedHeights.Count <= root.Height.Value) sealedHeights.Add(LastSealedHeightIn(root));
+                sealedHeights[(int)root.Height.Value] = LastSealedHeightIn(root);
+                Array.Fill(finalizedHeights, root.Height.Value);
+                Array.Fill(executedHeights, LastSealedHeightIn(root));
                 break;
-            case Notice.BackedUp { Backup: var backup }:
-                backups[(node, backup)] = executed[node];
+            case Notice.BackedUp { Backup: var backupNumber }:
+                executedHeightsInBackups[(node, backupNumber)] = executedHeights[node];
                 break;
             case Notice.Restored restored:
-                heads[node] = restored.Head.Value;
-                executed[node] = restored.Backup is { } number && backups.Remove((node, number), out ulong saved)
+                finalizedHeights[node] = restored.Head.Value;
+                executedHeights[node] =
+                    restored.Backup is { } backup && executedHeightsInBackups.Remove((node, backup), out ulong saved)
                     ? saved
-                    : SealedAt(heads[node]);
+                    : SealedHeightAsOf(finalizedHeights[node]);
                 break;
             case Notice.Cloned { From: var from }:
-                executed[node] = executed[from.Index];
+                executedHeights[node] = executedHeights[from.Index];
                 break;
             case Notice.Mended { What: Remedy.RollBack }:
                 // The rollback may go further back; the node's next execution reveals how far.
-                executed[node] = ulong.Min(executed[node], SealedAt(heads[node]));
+                executedHeights[node] = ulong.Min(executedHeights[node], SealedHeightAsOf(finalizedHeights[node]));
                 break;
         }
     }
 
-    private static ulong SealedBy(Block block) => (block.Payload as Payload.Main)?.LastSeal.Height.Value ?? 0;
+    private static ulong LastSealedHeightIn(Block block) => (block.Payload as Payload.Main)?.LastSeal.Height.Value ?? 0;
 
-    private ulong SealedAt(ulong head) => seals[(int)ulong.Min(head, (ulong)seals.Count - 1)];
+    private ulong SealedHeightAsOf(ulong head) => sealedHeights[(int)ulong.Min(head, (ulong)sealedHeights.Count - 1)];
 }

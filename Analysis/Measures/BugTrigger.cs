@@ -22,6 +22,7 @@ internal sealed record BugTrigger(ProcessAge When, ulong Blocks, ulong Memory, b
         }
     }
 
-    public static BugTrigger Of(BugConditions met, ulong blocks) => new(met.When, blocks, met.Memory,
-        IsByChance: met.SharePerMillion is not null, IsNodeSpecific: met.Nodes is not null);
+    public static BugTrigger Of(BugConditions conditions,
+        ulong blocks) => new(conditions.When, blocks, conditions.Memory,
+        IsByChance: conditions.SharePerMillion is not null, IsNodeSpecific: conditions.Nodes is not null);
 }

@@ -6,9 +6,11 @@ namespace FlowSim.Analysis.Measures;
 /// <param name="IsRejoin">Whether the node returns to the network, or enters it, without a planned upgrade.</param>
 /// <param name="Recurs">Whether such cases keep occurring at their own rate for as long as a run lasts.</param>
 /// <param name="Noun">The word for one case in a count, such as "restore".</param>
-/// <param name="OfMany">Ends a sentence on several nodes that diverged: "after restores".</param>
-/// <param name="OfOne">Follows one node that diverged, and precedes its image's name: "after a restart on".</param>
-internal sealed record CaseTraits(bool IsStart, bool IsRejoin, bool Recurs, string Noun, string OfMany, string OfOne);
+/// <param name="PhraseForMany">Ends a sentence on several nodes that diverged: "after restores".</param>
+/// <param name="PhraseForOne">Follows one node that diverged, and precedes its image's name: "after a restart
+/// on".</param>
+internal sealed record CaseTraits(bool IsStart, bool IsRejoin, bool Recurs, string Noun, string PhraseForMany,
+    string PhraseForOne);
 
 /// <summary>The table of the kinds of divergence case. Every list of kinds is derived from it.</summary>
 internal static class CaseKinds
@@ -17,9 +19,9 @@ internal static class CaseKinds
 
     public static CaseTraits Traits(this CaseKind kind) => Table[(int)kind];
 
-    private static readonly CaseTraits[] Table = [.. Enum.GetValues<CaseKind>().Select(Row)];
+    private static readonly CaseTraits[] Table = [.. Enum.GetValues<CaseKind>().Select(DefineTraits)];
 
-    private static CaseTraits Row(CaseKind kind) => kind switch
+    private static CaseTraits DefineTraits(CaseKind kind) => kind switch
     {
         CaseKind.Upgrade => new(IsStart: true, IsRejoin: false, Recurs: false,
             "upgrade", "after upgrades", "after a switch to"),

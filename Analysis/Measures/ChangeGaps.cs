@@ -12,14 +12,15 @@ internal sealed record ChangeGaps(int Missed, int Refused, int Undone)
         numbers is [var missed, var refused, var undone, ..] ? new((int)missed, (int)refused, (int)undone) : null;
 
     /// <summary>Counts the nodes; null if all got and kept every change.</summary>
-    public static ChangeGaps? In(RecordedTimeline timeline)
+    public static ChangeGaps? CountIn(RecordedTimeline timeline)
     {
-        ChangeGaps gaps = new(Nodes(ConfigOutcome.Missed), Nodes(ConfigOutcome.Refused), Nodes(ConfigOutcome.Undone));
+        ChangeGaps gaps =
+            new(CountNodes(ConfigOutcome.Missed), CountNodes(ConfigOutcome.Refused), CountNodes(ConfigOutcome.Undone));
         return gaps is (0, 0, 0) ? null : gaps;
 
-        int Nodes(ConfigOutcome outcome) => timeline.Events
+        int CountNodes(ConfigOutcome outcome) => timeline.Events
             .Where(entry => entry.Kind is TimelineEventKind.ConfigSet
-                && RecordedTimeline.ConfigOf(entry).Outcome == outcome)
+                && RecordedTimeline.DecodeConfigChange(entry).Outcome == outcome)
             .DistinctBy(entry => entry.Node).Count();
     }
 }

@@ -17,7 +17,7 @@ public sealed class DurationHistogram
     private const int PageBins = 1024;
 
     private long[]?[] pages = [];
-    private int used;
+    private int usedBins;
     private SimDuration shortest = new(long.MaxValue);
     private SimDuration longest = new(long.MinValue);
 
@@ -45,9 +45,9 @@ public sealed class DurationHistogram
     internal long Overflow { get; private set; }
 
     /// <summary>The number of bins up to the last non-empty one.</summary>
-    internal int UsedBins => used;
+    internal int UsedBins => usedBins;
 
-    internal long CountAt(int bin) => bin < used && pages[bin / PageBins] is { } page ? page[bin % PageBins] : 0;
+    internal long CountAt(int bin) => bin < usedBins && pages[bin / PageBins] is { } page ? page[bin % PageBins] : 0;
 
     /// <summary>Adds a sample. A negative one, caused by a clock being set back, goes in the first bin.</summary>
     internal void Add(SimDuration sample)
@@ -59,7 +59,7 @@ public sealed class DurationHistogram
 
     internal void Add(DurationHistogram other)
     {
-        for (int bin = 0; bin < other.used; bin++) AddAt(bin, other.CountAt(bin));
+        for (int bin = 0; bin < other.usedBins; bin++) AddAt(bin, other.CountAt(bin));
         AddAt(Bins, other.Overflow);
         shortest = SimDuration.Min(shortest, other.shortest);
         longest = SimDuration.Max(longest, other.longest);
@@ -70,20 +70,20 @@ public sealed class DurationHistogram
     internal double? Quantile(double q)
     {
         double rank = q * Total;
-        long below = 0;
-        for (int bin = 0; bin < used; bin++)
+        long samplesBelow = 0;
+        for (int bin = 0; bin < usedBins; bin++)
         {
             long count = CountAt(bin);
-            if (count > 0 && below + count >= rank)
+            if (count > 0 && samplesBelow + count >= rank)
             {
-                double share = (rank - below) / count;
-                double within = (bin + share) * BinSeconds;
+                double shareOfBin = (rank - samplesBelow) / count;
+                double seconds = (bin + shareOfBin) * BinSeconds;
                 // The first bin also holds the negative samples, so it reaches down to the shortest.
-                if (bin == 0 && shortest < SimDuration.Zero) within += (1 - share) * shortest.TotalSeconds;
-                return Math.Clamp(within, shortest.TotalSeconds, longest.TotalSeconds);
+                if (bin == 0 && shortest < SimDuration.Zero) seconds += (1 - shareOfBin) * shortest.TotalSeconds;
+                return Math.Clamp(seconds, shortest.TotalSeconds, longest.TotalSeconds);
             }
 
-            below += count;
+            samplesBelow += count;
         }
 
         return null;
@@ -102,6 +102,6 @@ public sealed class DurationHistogram
         int page = (int)bin / PageBins;
         if (page >= pages.Length) Array.Resize(ref pages, page + 1);
         (pages[page] ??= new long[PageBins])[bin % PageBins] += count;
-        used = Math.Max(used, (int)bin + 1);
+        usedBins = Math.Max(usedBins, (int)bin + 1);
     }
 }

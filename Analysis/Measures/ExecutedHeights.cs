@@ -21,7 +21,7 @@ internal sealed class ExecutedHeights(int node, int image)
 
     /// <summary>The slopes from the last fixed point that fit all executions since, in blocks per millisecond.
     /// </summary>
-    private (double Least, double Most) slopes;
+    private (double Least, double Most) fittingSlopes;
 
     public int Node => node;
 
@@ -33,7 +33,7 @@ internal sealed class ExecutedHeights(int node, int image)
     {
         ExecutedHeights process = new(bytes.Read7BitEncodedInt(), bytes.Read7BitEncodedInt());
         long at = 0;
-        for (int left = bytes.Read7BitEncodedInt(); left > 0; left--)
+        for (int remaining = bytes.Read7BitEncodedInt(); remaining > 0; remaining--)
         {
             at += bytes.Read7BitEncodedInt64();
             process.points.Add(new Point(at, bytes.Read7BitEncodedInt64()));
@@ -44,8 +44,8 @@ internal sealed class ExecutedHeights(int node, int image)
 
     public void Add(SimTime at, long height)
     {
-        Append(new Point(StepSeries.Milliseconds(at), height));
-        while (points.Count > Capacity) Thin();
+        Append(new Point(StepSeries.ToMilliseconds(at), height));
+        while (points.Count > Capacity) DoubleTolerance();
     }
 
     public void Write(BinaryWriter bytes)
@@ -53,24 +53,24 @@ internal sealed class ExecutedHeights(int node, int image)
         bytes.Write7BitEncodedInt(node);
         bytes.Write7BitEncodedInt(image);
         bytes.Write7BitEncodedInt(points.Count);
-        long last = 0;
+        long previousAt = 0;
         foreach (Point point in points)
         {
-            bytes.Write7BitEncodedInt64(point.At - last);
+            bytes.Write7BitEncodedInt64(point.At - previousAt);
             bytes.Write7BitEncodedInt64(point.Height);
-            last = point.At;
+            previousAt = point.At;
         }
     }
 
-    private static double Slope(Point from, Point to, double offset) =>
-        (to.Height + offset - from.Height) / Math.Max(1, to.At - from.At);
+    private static double Slope(Point from, Point to, double heightOffset) =>
+        (to.Height + heightOffset - from.Height) / Math.Max(1, to.At - from.At);
 
-    private void Thin()
+    private void DoubleTolerance()
     {
-        Point[] all = [.. points];
+        Point[] previousPoints = [.. points];
         tolerance *= 2;
         points.Clear();
-        foreach (Point point in all) Append(point);
+        foreach (Point point in previousPoints) Append(point);
     }
 
     /// <summary>Adds a point. It replaces the last point if a straight line to it still passes within the tolerance of
@@ -78,12 +78,12 @@ internal sealed class ExecutedHeights(int node, int image)
     private void Append(Point next)
     {
         if (ContinuesLine(next)) points.RemoveAt(points.Count - 1);
-        else slopes = (double.NegativeInfinity, double.PositiveInfinity);
+        else fittingSlopes = (double.NegativeInfinity, double.PositiveInfinity);
 
         if (points is [.., var from])
         {
-            slopes = (Math.Max(slopes.Least, Slope(from, next, -tolerance)),
-                Math.Min(slopes.Most, Slope(from, next, tolerance)));
+            fittingSlopes = (Math.Max(fittingSlopes.Least, Slope(from, next, -tolerance)),
+                Math.Min(fittingSlopes.Most, Slope(from, next, tolerance)));
         }
 
         points.Add(next);
@@ -92,8 +92,8 @@ internal sealed class ExecutedHeights(int node, int image)
     private bool ContinuesLine(Point next)
     {
         if (points.Count < 2) return false;
-        double slope = Slope(points[^2], next, offset: 0);
-        return slope >= slopes.Least && slope <= slopes.Most;
+        double slope = Slope(points[^2], next, heightOffset: 0);
+        return slope >= fittingSlopes.Least && slope <= fittingSlopes.Most;
     }
 
     /// <summary>The execution of a block, at a time in milliseconds.</summary>

@@ -35,10 +35,10 @@ internal sealed record Health
     public RealTimeBlocks? RealTimeBlocks { get; init; }
 
     /// <summary>The operators' waits that bear on the real length of stalls and disruptions.</summary>
-    public IReadOnlyList<OperatorWait> Waits { get; init; } = [];
+    public IReadOnlyList<OperatorWait> OperatorWaits { get; init; } = [];
 
     /// <summary>The seconds in epoch fallback mode; null unless the network entered it during the run.</summary>
-    public CensoredValue? Fallback { get; init; }
+    public CensoredValue? FallbackSeconds { get; init; }
 
     /// <summary>The share of transactions that were refused, lost or late; null without clients.</summary>
     public double? UnsealedShare { get; init; }
@@ -61,13 +61,13 @@ internal sealed record Health
 
     /// <summary>The two minutes with the largest share of refused, lost and late transactions; null without clients.
     /// </summary>
-    public LossWindow? WorstLoss { get; init; }
+    public LossWindow? WorstTransactionLoss { get; init; }
 
     /// <summary>The same for failed scripts; null without scripts.</summary>
-    public LossWindow? WorstScripts { get; init; }
+    public LossWindow? WorstScriptLoss { get; init; }
 
     /// <summary>The transactions that full pools dropped; null for none.</summary>
-    public PoolDrops? Drops { get; init; }
+    public PoolDrops? PoolDrops { get; init; }
 
     /// <summary>The nodes' exits on errors.</summary>
     public IReadOnlyList<NodeCrashes> Crashes { get; init; } = [];
@@ -77,13 +77,13 @@ internal sealed record Health
 
     /// <summary>What became of the nodes that the scenario took offline, added or removed; null if that is not
     /// stored.</summary>
-    public IReadOnlyList<NodeFate>? Nodes { get; init; }
+    public IReadOnlyList<NodeFate>? NodeFates { get; init; }
 
     /// <summary>The nodes that stopped working for good while the network stayed live.</summary>
-    public IReadOnlyList<string> Stuck { get; init; } = [];
+    public IReadOnlyList<string> StuckNodes { get; init; } = [];
 
     /// <summary>The other nodes that end far behind the chain, and do not close the gap.</summary>
-    public IReadOnlyList<LaggingNode> Behind { get; init; } = [];
+    public IReadOnlyList<LaggingNode> LaggingNodes { get; init; } = [];
 
     /// <summary>The rollouts that would never finish, however long the run.</summary>
     public IReadOnlyList<HeldRollout> HeldRollouts { get; init; } = [];
@@ -103,7 +103,7 @@ internal sealed record Health
 
     /// <summary>The nodes that were offline at the end but would have returned, except those that a fault kept
     /// offline.</summary>
-    public IReadOnlyList<AwaitedNode> Awaited { get; init; } = [];
+    public IReadOnlyList<AwaitedNode> AwaitedNodes { get; init; } = [];
 
     /// <summary>The planned times of the governance transactions that were sent too late to be sealed in the run.
     /// </summary>
@@ -141,10 +141,10 @@ internal sealed record Stall(StalledStage Stage, SimTime? From, SimDuration Leng
 
 /// <summary>The planned length of a pause.</summary>
 /// <param name="Wait">The part that is an operator's wait of this kind.</param>
-/// <param name="Rest">The part that time compression never shortens, such as state loading.</param>
-internal readonly record struct PauseBudget(WaitKind Kind, SimDuration Wait, SimDuration Rest)
+/// <param name="FixedPart">The part that time compression never shortens, such as state loading.</param>
+internal readonly record struct PauseBudget(WaitKind Kind, SimDuration Wait, SimDuration FixedPart)
 {
-    public SimDuration Length => Wait + Rest;
+    public SimDuration Length => Wait + FixedPart;
 }
 
 /// <summary>The waits that time compression shortens. Run records store the name.</summary>
@@ -175,25 +175,25 @@ internal readonly record struct OperatorWait(
     /// pipeline.</summary>
     /// <remarks>The first nodes to return may process a block that they already have. That ends one stall and begins
     /// another just before the wait is over, so the wait belongs to the stall that is open after 90% of it.</remarks>
-    public bool BearsOn(StalledStage stage, Outage stall)
+    public bool Affects(StalledStage stage, Outage stall)
     {
         if (Effect is WaitEffect.BacksOff) return During.Overlaps(stall);
-        SimTime late = From + (Until - From).Times(9, 10);
-        bool isOpenThen = stall.From <= late && (stall.Until is null || late <= stall.Until);
+        SimTime nearEnd = From + (Until - From).Times(9, 10);
+        bool isOpenThen = stall.From <= nearEnd && (stall.Until is null || nearEnd <= stall.Until);
         return isOpenThen && (Stage == stage || stage.Follows(Stage));
     }
 }
 
 /// <summary>A node and the blocks by which it ends behind.</summary>
-/// <param name="IsWithRole">Whether it is an execution node, and all execution nodes lag far behind.</param>
-internal readonly record struct LaggingNode(string Name, long Blocks, bool IsWithRole);
+/// <param name="IsWholeRoleBehind">Whether it is an execution node, and all execution nodes lag far behind.</param>
+internal readonly record struct LaggingNode(string Name, long Blocks, bool IsWholeRoleBehind);
 
 /// <summary>A rollout that waits for a node which does not return.</summary>
 /// <param name="Restarted">How many nodes it has restarted.</param>
 /// <param name="Planned">How many it was to restart.</param>
-/// <param name="IsOver">Whether the awaited node is stuck permanently. Otherwise it works, but falls further
+/// <param name="IsPermanent">Whether the awaited node is stuck permanently. Otherwise it works, but falls further
 /// behind.</param>
-internal sealed record HeldRollout(string Image, int Restarted, int Planned, bool IsOver);
+internal sealed record HeldRollout(string Image, int Restarted, int Planned, bool IsPermanent);
 
 /// <summary>The real seconds per simulated second in a compressed run.</summary>
 /// <param name="Factor">The factor of the operators' schedule.</param>

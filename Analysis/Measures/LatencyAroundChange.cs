@@ -5,9 +5,9 @@ namespace FlowSim.Analysis.Measures;
 /// <summary>A run's latency around its upgrade or live change. Its size does not grow with the run's length.</summary>
 /// <param name="Steps">When images, rules or settings changed. Steps in quick succession are joined.</param>
 /// <param name="Measures">Each measure's values before, during and after the change.</param>
-/// <param name="Seconds">The time that each point of a curve covers.</param>
+/// <param name="SecondsPerPoint">The time that each point of a curve covers.</param>
 internal sealed record LatencyAroundChange(
-    IReadOnlyList<RunPeriod> Steps, ChangePhases Phases, IReadOnlyList<PhaseValues> Measures, int Seconds,
+    IReadOnlyList<RunPeriod> Steps, ChangePhases Phases, IReadOnlyList<PhaseValues> Measures, int SecondsPerPoint,
     IReadOnlyList<MeasureCurve> Curves)
 {
     /// <summary>When the parameters of a consensus node last changed; null if never.</summary>

@@ -32,9 +32,9 @@ internal sealed record LatencyBudget(long Transactions, long Sealed, IReadOnlyLi
     public const int StageCount = (int)LatencyStage.SealFinalized + 1;
 
     /// <summary>The budget as records store it.</summary>
-    public IReadOnlyList<long> Numbers => [Transactions, Sealed, .. Microseconds];
+    public IReadOnlyList<long> StoredNumbers => [Transactions, Sealed, .. Microseconds];
 
-    /// <summary>Reads <see cref="Numbers"/>; null if a record has none.</summary>
+    /// <summary>Reads <see cref="StoredNumbers"/>; null if a record has none.</summary>
     public static LatencyBudget? Of(IReadOnlyList<long>? numbers)
     {
         if (numbers is not [var transactions, var sealedCount, ..] || transactions <= 0 || sealedCount < 0) return null;

@@ -8,14 +8,17 @@ namespace FlowSim.Analysis.Measures;
 /// take part in their equality, and be stale after a <c>with</c> that replaces the list.</remarks>
 internal sealed class ListIndex<TItem, TKey>(Func<TItem, TKey> keyOf)
 {
-    private readonly ConditionalWeakTable<IReadOnlyList<TItem>, ILookup<TKey, int>> known = [];
+    private readonly ConditionalWeakTable<IReadOnlyList<TItem>, ILookup<TKey, int>> indexByList = [];
 
     /// <summary>The position of the first item with a key; -1 for none.</summary>
-    public int IndexOf(IReadOnlyList<TItem> list, TKey key) => PlacesIn(list)[key].FirstOrDefault(-1);
+    public int IndexOf(IReadOnlyList<TItem> list, TKey key) => PositionsByKey(list)[key].FirstOrDefault(-1);
 
     /// <summary>The items with a key, in the order of the list.</summary>
-    public IEnumerable<TItem> Find(IReadOnlyList<TItem> list, TKey key) => PlacesIn(list)[key].Select(at => list[at]);
+    public IEnumerable<TItem> Find(IReadOnlyList<TItem> list, TKey key) =>
+        PositionsByKey(list)[key].Select(position => list[position]);
 
-    private ILookup<TKey, int> PlacesIn(IReadOnlyList<TItem> list) => known.TryGetValue(list, out var places) ? places
-        : known.GetValue(list, all => Enumerable.Range(0, all.Count).ToLookup(at => keyOf(all[at])));
+    private ILookup<TKey, int> PositionsByKey(IReadOnlyList<TItem> list) => indexByList
+        .TryGetValue(list, out var positions) ? positions
+        : indexByList.GetValue(list, items => Enumerable.Range(0, items.Count)
+            .ToLookup(position => keyOf(items[position])));
 }

@@ -18,10 +18,10 @@ internal sealed record MetricDefinition(
 {
     /// <summary>The equivalent Prometheus metric in flow-go (module/metrics at dd885b28462c), for comparison with a
     /// live dashboard; null if flow-go has none.</summary>
-    public string? FlowGo { get; init; }
+    public string? PrometheusName { get; init; }
 
     /// <summary>Whether the metric counts failures, which are usually absent.</summary>
-    public bool CountsCases => Criterion == Criterion.NoneIsBest;
+    public bool CountsFailures => Criterion == Criterion.NoneIsBest;
 
     /// <summary>
     /// Whether this is a window metric: computed after the run, within the scenario's observation window. Its estimates
@@ -30,7 +30,7 @@ internal sealed record MetricDefinition(
     public bool IsWindowMetric { get; internal init; }
 
     /// <summary>Whether any nonzero value indicates a failure, which reports must highlight.</summary>
-    public bool IsTrouble { get => field || CountsCases; init; }
+    public bool IsTrouble { get => field || CountsFailures; init; }
 
     /// <summary>Whether the metric is an extreme value, which grows with the run's length.</summary>
     public bool IsExtreme { get; init; }
@@ -61,7 +61,7 @@ internal sealed record MetricDefinition(
     /// For a metric that counts process starts with some outcome, its denominator: the metric that counts all starts of
     /// the same category. Null for other metrics.
     /// </summary>
-    public MetricDefinition? Among { get; init; }
+    public MetricDefinition? Denominator { get; init; }
 
     /// <summary>What a run needs for this metric, beyond <c>MeterKind.Needs</c>; null for nothing more.</summary>
     public Requirement? Needs { get; init; }
@@ -77,7 +77,7 @@ internal sealed record MetricDefinition(
     /// </summary>
     public Estimate Reported(Estimate estimate)
     {
-        if (!CountsCases) return estimate;
+        if (!CountsFailures) return estimate;
         return estimate with
         {
             Low = double.IsInfinity(estimate.Low) ? estimate.Low : double.NaN,
@@ -106,8 +106,8 @@ internal enum PreferredDirection
 /// it. A scenario may set others.
 /// </remarks>
 /// <param name="Margin">The equivalence margin.</param>
-/// <param name="Why">Why differences within the margin do not matter.</param>
-internal sealed record Criterion(PreferredDirection Preferred, Margin Margin, string Why)
+/// <param name="MarginReason">Why differences within the margin do not matter.</param>
+internal sealed record Criterion(PreferredDirection Preferred, Margin Margin, string MarginReason)
 {
     /// <summary>The criterion for failure counts: every occurrence matters.</summary>
     public static readonly Criterion NoneIsBest =
@@ -134,14 +134,14 @@ internal sealed record Criterion(PreferredDirection Preferred, Margin Margin, st
     };
 
     /// <summary>The value used in comparisons: the absolute value if 0 is best.</summary>
-    public CensoredValue Compared(CensoredValue value) =>
+    public CensoredValue ComparedValue(CensoredValue value) =>
         Preferred == PreferredDirection.Zero ? value.Magnitude : value;
 
     /// <summary>
     /// The kind of bound to report when a metric's true value may be worse than measured: a lower bound if lower is
     /// better.
     /// </summary>
-    public CensoringKind OrWorse => Preferred switch
+    public CensoringKind CensoringIfWorse => Preferred switch
     {
         PreferredDirection.Neither or PreferredDirection.Zero => CensoringKind.InPart,
         PreferredDirection.Lower => CensoringKind.AtLeast,
@@ -225,12 +225,12 @@ internal sealed class CensoringPolicy
     public static readonly CensoringPolicy UpToTheEnd = new("counted up to the end of the run");
 
     /// <summary>A quantile that falls among unfinished durations is censored.</summary>
-    public static readonly CensoringPolicy Longer = new("censored: counted once it exceeds the quantile");
+    public static readonly CensoringPolicy CountedOnceLonger = new("censored: counted once it exceeds the quantile");
 
     /// <summary>Unfinished work counts only once overdue.</summary>
-    public static readonly CensoringPolicy Overdue = new("counted up to the end of the run if overdue");
+    public static readonly CensoringPolicy CountedIfOverdue = new("counted up to the end of the run if overdue");
 
-    public static readonly CensoringPolicy Failed = new("counted as failed");
+    public static readonly CensoringPolicy CountedAsFailed = new("counted as failed");
 
     private CensoringPolicy(string text) => Text = text;
 

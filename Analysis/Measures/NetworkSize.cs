@@ -11,8 +11,8 @@ internal readonly record struct NetworkSize(int Collection, int Consensus, int E
         From(role => nodes.Count(node => node.Role == role && node.TwinOf is null));
 
     /// <summary>The roles whose count is not the same in all networks.</summary>
-    public static Role[] VariedIn(IReadOnlyList<NetworkSize> all) =>
-        [.. Enum.GetValues<Role>().Where(role => all.Any(size => size.Get(role) != all[0].Get(role)))];
+    public static Role[] RolesThatVaryIn(IReadOnlyList<NetworkSize> networks) =>
+        [.. Enum.GetValues<Role>().Where(role => networks.Any(size => size.Get(role) != networks[0].Get(role)))];
 
     public int Get(Role role) => role switch
     {

@@ -55,7 +55,7 @@ internal enum KeyLack : byte { MissedDkg, LostKeys, NotRecovered }
 internal sealed record KeylessNodes(int Nodes, int Participants)
 {
     /// <summary>Each node without a key, and why it has none; empty if only their number is stored.</summary>
-    public IReadOnlyList<(string Name, KeyLack Why)> Each { get; init; } = [];
+    public IReadOnlyList<(string Name, KeyLack Why)> Members { get; init; } = [];
 
     public double Share => Nodes / (double)Participants;
 }

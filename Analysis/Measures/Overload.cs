@@ -22,7 +22,7 @@ internal sealed record Overload(
     public WorkerTime PerChunk { get; init; }
 
     /// <summary>The offered load as a multiple of the capacity.</summary>
-    public double Load => Offered / Capacity;
+    public double LoadFactor => Offered / Capacity;
 
     /// <summary>The cause in the form that stalls use, without a block or nodes.</summary>
     public Blocker Obstacle => new(Cause, Height: 0, Nodes: []);
@@ -30,32 +30,34 @@ internal sealed record Overload(
 
 /// <summary>The seconds that a verifier's worker spends on a chunk: waiting for the timer tick that sends its request,
 /// waiting for the chunk's data, and verifying.</summary>
-internal readonly record struct WorkerTime(double Tick, double Data, double Work)
+internal readonly record struct WorkerTime(double TickWait, double DataWait, double Work)
 {
-    public double Total => Tick + Data + Work;
+    public double Total => TickWait + DataWait + Work;
 
     /// <summary>The largest part, as the cause of an overload.</summary>
     public StallCause Cause
     {
         get
         {
-            if (Work >= Math.Max(Tick, Data)) return StallCause.SlowVerification;
-            return Tick >= Data ? StallCause.ChunkRequestTick : StallCause.SlowChunkData;
+            if (Work >= Math.Max(TickWait, DataWait)) return StallCause.SlowVerification;
+            return TickWait >= DataWait ? StallCause.ChunkRequestTick : StallCause.SlowChunkData;
         }
     }
 
-    public WorkerTime Plus(WorkerTime other) => new(Tick + other.Tick, Data + other.Data, Work + other.Work);
+    public WorkerTime Plus(WorkerTime other) =>
+        new(TickWait + other.TickWait, DataWait + other.DataWait, Work + other.Work);
 
-    public WorkerTime Per(int count) => count == 0 ? this : new(Tick / count, Data / count, Work / count);
+    public WorkerTime DividedBy(int count) => count == 0 ? this : new(TickWait / count, DataWait / count, Work / count);
 }
 
 /// <summary>The load and the sealing lag of a run with load steps.</summary>
 /// <param name="PeakRate">The highest rate that the run reached, in requests per second.</param>
 /// <param name="Transactions">How many transactions clients submitted.</param>
-/// <param name="Lags">The largest sealing lag in each interval of <paramref name="Seconds"/>.</param>
+/// <param name="SealingLags">The largest sealing lag in each interval of <paramref name="IntervalSeconds"/>.</param>
 /// <param name="Steps">The periods of the load steps.</param>
 internal sealed record LoadTimeline(
-    double PeakRate, long Transactions, int Seconds, IReadOnlyList<int> Lags, IReadOnlyList<Outage> Steps)
+    double PeakRate, long Transactions, int IntervalSeconds, IReadOnlyList<int> SealingLags,
+    IReadOnlyList<Outage> Steps)
 {
     /// <summary>The longest time at the peak rate.</summary>
     public double PeakSeconds { get; init; }

@@ -1,13 +1,14 @@
 namespace FlowSim.Analysis.Measures;
 
 /// <summary>Finalization time and sealing lag in one time bin. Values are sums, so bins add up to periods.</summary>
-/// <param name="Timed">Blocks whose finalization reached more than half of the consensus weight in this bin.</param>
+/// <param name="TimedBlocks">Blocks whose finalization reached more than half of the consensus weight in this
+/// bin.</param>
 /// <param name="FinalityMicroseconds">The summed time from those blocks' publication to that majority.</param>
-/// <param name="Finalized">Blocks that were first finalized in this bin; 0 without a pipeline.</param>
-/// <param name="SealingLag">The finalized height minus the sealed height, summed over those blocks.</param>
+/// <param name="FinalizedBlocks">Blocks that were first finalized in this bin; 0 without a pipeline.</param>
+/// <param name="SealingLagSum">The finalized height minus the sealed height, summed over those blocks.</param>
 /// <param name="LastTimed">When the last timed block reached that majority; zero without any.</param>
 internal readonly record struct PerformanceBin(
-    int Timed, long FinalityMicroseconds, int Finalized, long SealingLag, SimTime LastTimed = default)
+    int TimedBlocks, long FinalityMicroseconds, int FinalizedBlocks, long SealingLagSum, SimTime LastTimed = default)
 {
     /// <summary>The bin width; the first bin begins with the run.</summary>
     public static readonly SimDuration Width = SimDuration.FromSeconds(5);

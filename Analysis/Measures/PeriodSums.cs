@@ -21,50 +21,50 @@ internal sealed class PeriodSums
     /// <param name="until">The index after the last bin.</param>
     public PeriodSums(IReadOnlyList<PerformanceBin> bins, int from, int until)
     {
-        Length = (until - from) * PerformanceBin.Width.TotalSeconds;
+        LengthSeconds = (until - from) * PerformanceBin.Width.TotalSeconds;
         until = Math.Min(until, bins.Count);
         for (int index = from; index < until; index++)
         {
             PerformanceBin bin = bins[index];
-            Timed += bin.Timed;
+            TimedBlocks += bin.TimedBlocks;
             finalityMicroseconds += bin.FinalityMicroseconds;
-            Finalized += bin.Finalized;
-            sealingLagSum += bin.SealingLag;
+            FinalizedBlocks += bin.FinalizedBlocks;
+            sealingLagSum += bin.SealingLagSum;
             submitted += bin.Transactions.Submitted;
             waitedBins += (long)bin.Transactions.Submitted * (until - 1 - index);
             finalTransactions = finalTransactions.Plus(bin.Transactions.Finalized);
             sealedTransactions = sealedTransactions.Plus(bin.Transactions.Sealed);
-            if (bin.Timed == 0 || LastTimedBefore(bins, index) is not { } earlier) continue;
-            Spanned += bin.Timed;
-            intervalSum += bin.LastTimed - earlier;
+            if (bin.TimedBlocks == 0 || LastTimedBefore(bins, index) is not { } previousBlockAt) continue;
+            BlockIntervals += bin.TimedBlocks;
+            intervalSum += bin.LastTimed - previousBlockAt;
         }
     }
 
     /// <summary>The period's length in seconds.</summary>
-    public double Length { get; }
+    public double LengthSeconds { get; }
 
     /// <summary>The number of blocks whose finalization time was measured.</summary>
-    public long Timed { get; }
+    public long TimedBlocks { get; }
 
-    public long Finalized { get; }
+    public long FinalizedBlocks { get; }
 
     /// <summary>The number of timed blocks whose predecessor's time is known.</summary>
-    public long Spanned { get; }
+    public long BlockIntervals { get; }
 
     /// <summary>The mean finalization time of a block.</summary>
-    public double Seconds => finalityMicroseconds / 1e6 / Timed;
+    public double MeanFinalitySeconds => finalityMicroseconds / 1e6 / TimedBlocks;
 
-    public double Lag => (double)sealingLagSum / Finalized;
+    public double MeanSealingLag => (double)sealingLagSum / FinalizedBlocks;
 
     /// <summary>The mean seconds between two blocks.</summary>
-    public double Interval => intervalSum.TotalSeconds / Spanned;
+    public double MeanIntervalSeconds => intervalSum.TotalSeconds / BlockIntervals;
 
-    public static int IndexOf(SimTime at) => (int)(at.Nanoseconds / PerformanceBin.Width.Nanoseconds);
+    public static int BinIndexOf(SimTime at) => (int)(at.Nanoseconds / PerformanceBin.Width.Nanoseconds);
 
     /// <summary>Every window of 30 s in a range of bins, or the whole range if it is shorter.</summary>
-    public static PeriodSums[] Sliding(IReadOnlyList<PerformanceBin> bins, int from, int until)
+    public static PeriodSums[] SlidingWindows(IReadOnlyList<PerformanceBin> bins, int from, int until)
     {
-        int width = IndexOf(SimTime.FromSeconds(PeakSeconds));
+        int width = BinIndexOf(SimTime.FromSeconds(PeakSeconds));
         until = Math.Min(until, bins.Count);
         return [.. Enumerable.Range(from, Math.Max(1, until - from - width + 1))
             .Select(first => new PeriodSums(bins, first, Math.Min(until, first + width)))];
@@ -75,28 +75,28 @@ internal sealed class PeriodSums
     {
         ChangeMeasure.TransactionFinality => finalTransactions.Mean,
         ChangeMeasure.TransactionSeal => sealedTransactions.Mean,
-        ChangeMeasure.BlockFinality when Timed > 0 => Seconds,
-        ChangeMeasure.SealingLag when Finalized > 0 => Lag,
-        ChangeMeasure.BlockInterval when Spanned > 0 => Interval,
+        ChangeMeasure.BlockFinality when TimedBlocks > 0 => MeanFinalitySeconds,
+        ChangeMeasure.SealingLag when FinalizedBlocks > 0 => MeanSealingLag,
+        ChangeMeasure.BlockInterval when BlockIntervals > 0 => MeanIntervalSeconds,
         _ => null,
     };
 
     /// <summary>The mean time to finalize or seal a transaction. It is a lower bound if transactions queue up, and null
     /// if none was submitted.</summary>
-    /// <param name="usual">The mean time of an undisturbed transaction.</param>
-    public CensoredValue? TransactionTime(ChangeMeasure measure, double usual)
+    /// <param name="usualSeconds">The mean time of an undisturbed transaction.</param>
+    public CensoredValue? TransactionTime(ChangeMeasure measure, double usualSeconds)
     {
         if (submitted == 0) return null;
-        LatencySum reached = measure is ChangeMeasure.TransactionSeal ? sealedTransactions : finalTransactions;
-        if (reached.Mean is not { } mean)
+        LatencySum completed = measure is ChangeMeasure.TransactionSeal ? sealedTransactions : finalTransactions;
+        if (completed.Mean is not { } mean)
             return new CensoredValue((double)waitedBins / submitted * PerformanceBin.Width.TotalSeconds,
                 CensoringKind.AtLeast);
 
         // The mean omits transactions that queue up or are lost. By chance, the counts differ by those in flight
         // at either end of the period: two Poisson numbers, of whose difference three standard deviations are allowed.
-        double inFlight = submitted * usual / Length;
-        double byChance = 3 * Math.Sqrt(2 * Math.Max(1, inFlight));
-        return new CensoredValue(mean, submitted - reached.Count > byChance
+        double inFlight = submitted * usualSeconds / LengthSeconds;
+        double toleratedShortfall = 3 * Math.Sqrt(2 * Math.Max(1, inFlight));
+        return new CensoredValue(mean, submitted - completed.Count > toleratedShortfall
             ? CensoringKind.AtLeast : CensoringKind.None);
     }
 
@@ -104,7 +104,7 @@ internal sealed class PeriodSums
     {
         while (--index >= 0)
         {
-            if (bins[index].Timed > 0) return bins[index].LastTimed;
+            if (bins[index].TimedBlocks > 0) return bins[index].LastTimed;
         }
 
         return null;

@@ -65,22 +65,22 @@ internal sealed record ProcessStart(
     public long ExposedChunks { get; init; }
 
     /// <summary>The probability that any of the <see cref="ExposedChunks"/> diverges, given their number.</summary>
-    public double ManifestChance { get; init; }
+    public double DivergenceChance { get; init; }
 
     /// <summary>
     /// The first height with an incorrect result; null if none. For a process that started from a diverged state, it is
     /// the finalized height at the start.
     /// </summary>
-    public ulong? ManifestHeight { get; init; }
+    public ulong? DivergenceHeight { get; init; }
 
     /// <summary>When the process diverged; NaN if it did not.</summary>
-    public double ManifestAtSeconds { get; init; } = double.NaN;
+    public double DivergedAtSeconds { get; init; } = double.NaN;
 
     /// <summary>Blocks with an incorrect result inherited from their parent.</summary>
-    public long Heirs { get; init; }
+    public long InheritedResults { get; init; }
 
     /// <summary>The blocks with incorrect results, whether caused by the process's own rules or inherited.</summary>
-    public IReadOnlyList<WrongBlocks> Wrong { get; init; } = [];
+    public IReadOnlyList<WrongBlocks> IncorrectBlocks { get; init; } = [];
 
     /// <summary>
     /// Each detector's first detection of this process's divergence, in time order. Without any, a process that
@@ -91,13 +91,13 @@ internal sealed record ProcessStart(
     /// <summary>When the divergence was first detected; NaN if never.</summary>
     public double DetectedAtSeconds => Detections is [var first, ..] ? first.AtSeconds : double.NaN;
 
-    public Detector By => Detections is [var first, ..] ? first.By : Detector.Nobody;
+    public Detector DetectedBy => Detections is [var first, ..] ? first.By : Detector.Nobody;
 
     /// <summary>When the node's own checker detected the divergence; NaN if never.</summary>
     public double CheckedAtSeconds =>
         Detections.FirstOrDefault(detection => detection.By == Detector.Checker)?.AtSeconds ?? double.NaN;
 
-    /// <summary>When the node was correct again at <see cref="ManifestHeight"/> or above; NaN if never.</summary>
+    /// <summary>When the node was correct again at <see cref="DivergenceHeight"/> or above; NaN if never.</summary>
     public double RepairedAtSeconds { get; init; } = double.NaN;
 
     /// <summary>Whether the node is new, starting from a snapshot or the root block.</summary>
@@ -106,7 +106,7 @@ internal sealed record ProcessStart(
     /// <summary>
     /// Whether reports list this start. First starts appear only if they used the wrong rules or diverged.
     /// </summary>
-    public bool IsNotable => Class != RejoinClass.First || IsExposed || IsManifest;
+    public bool IsNotable => Class != RejoinClass.First || IsExposed || HasDiverged;
 
     public bool IsExposed => ExposedBlocks > 0;
 
@@ -114,9 +114,9 @@ internal sealed record ProcessStart(
     /// Whether the process diverged: it misjudged a chunk, or its node's state differed from the specified one,
     /// whichever process caused that.
     /// </summary>
-    public bool IsManifest => ManifestHeight is not null;
+    public bool HasDiverged => DivergenceHeight is not null;
 
-    public bool IsUndetected => IsManifest && By == Detector.Nobody;
+    public bool IsUndetected => HasDiverged && DetectedBy == Detector.Nobody;
 }
 
 /// <summary>
@@ -173,21 +173,22 @@ internal enum RejoinClass : byte
 
 /// <summary>Outcome counts for a subset of a run's starts.</summary>
 /// <param name="Exposed">Starts that used rules other than the specified ones.</param>
-/// <param name="Manifest">Starts with an incorrect result.</param>
+/// <param name="Diverged">Starts with an incorrect result.</param>
 /// <param name="Undetected">Starts whose incorrect result went undetected.</param>
-/// <param name="Expected">The expected number of divergences given their exposed chunks: a sum of
+/// <param name="ExpectedDivergences">The expected number of divergences given their exposed chunks: a sum of
 /// probabilities.</param>
-internal readonly record struct StartCounts(int Starts, int Exposed, int Manifest, int Undetected, double Expected)
+internal readonly record struct StartCounts(int Starts, int Exposed, int Diverged, int Undetected,
+    double ExpectedDivergences)
 {
-    public static StartCounts Of(IReadOnlyList<ProcessStart> starts, Predicate<ProcessStart> counts)
+    public static StartCounts Of(IReadOnlyList<ProcessStart> starts, Predicate<ProcessStart> isCounted)
     {
         StartCounts sum = default;
         foreach (ProcessStart start in starts)
         {
-            if (!counts(start)) continue;
+            if (!isCounted(start)) continue;
             sum = new StartCounts(sum.Starts + 1, sum.Exposed + (start.IsExposed ? 1 : 0),
-                sum.Manifest + (start.IsManifest ? 1 : 0), sum.Undetected + (start.IsUndetected ? 1 : 0),
-                sum.Expected + start.ManifestChance);
+                sum.Diverged + (start.HasDiverged ? 1 : 0), sum.Undetected + (start.IsUndetected ? 1 : 0),
+                sum.ExpectedDivergences + start.DivergenceChance);
         }
 
         return sum;
@@ -197,20 +198,20 @@ internal readonly record struct StartCounts(int Starts, int Exposed, int Manifes
 /// <summary>The network-wide timeline of an upgrade; process starts hold the per-node details.</summary>
 /// <param name="End">When the run ended.</param>
 /// <param name="Changes">The rule changes, in order.</param>
-/// <param name="Layers">Finality, execution and sealing.</param>
+/// <param name="Stages">Finality, execution and sealing.</param>
 internal sealed record UpgradeTimeline(
-    SimTime End, IReadOnlyList<RuleChange> Changes, IReadOnlyList<StageTimeline> Layers);
+    SimTime End, IReadOnlyList<RuleChange> Changes, IReadOnlyList<StageTimeline> Stages);
 
 /// <summary>A change of the specified execution rules. Times are null for what did not happen.</summary>
 /// <param name="Image">The image whose rules apply from then on.</param>
 /// <param name="Height">The first height under the new rules; null while unknown.</param>
 /// <param name="AnnouncedAt">When an execution node first executed the block that announces it.</param>
 /// <param name="SealedAt">When that block's seal was finalized, which informs the nodes.</param>
-/// <param name="PassedAt">When the first block under the new rules was finalized.</param>
+/// <param name="ActivatedAt">When the first block under the new rules was finalized.</param>
 internal sealed record RuleChange(
-    string Image, ulong? Height, SimTime? AnnouncedAt, SimTime? SealedAt, SimTime? PassedAt);
+    string Image, ulong? Height, SimTime? AnnouncedAt, SimTime? SealedAt, SimTime? ActivatedAt);
 
 /// <summary>The stalls and degraded periods of finalization, execution or sealing.</summary>
-/// <param name="Standstills">The stalls.</param>
-/// <param name="Outages">The degraded periods: stalled, or still catching up.</param>
-internal sealed record StageTimeline(string Name, IReadOnlyList<Outage> Standstills, IReadOnlyList<Outage> Outages);
+/// <param name="Stalls">The stalls.</param>
+/// <param name="DegradedPeriods">The degraded periods: stalled, or still catching up.</param>
+internal sealed record StageTimeline(string Name, IReadOnlyList<Outage> Stalls, IReadOnlyList<Outage> DegradedPeriods);

@@ -11,12 +11,13 @@ internal sealed record RealTimeBlocks(SimTime From, SimTime Activation, SimTime 
     /// that was never finalized gets the run's end.</summary>
     public static RealTimeBlocks? Of(Measurement run, RunSpec spec)
     {
-        if (spec.Upgrade?.RealTime is not { Boundary.Value: var height } around) return null;
-        if (RecordedTimeline.Of(run.Course) is not { } timeline) return null;
-        ulong firstHeight = height - Math.Min(height, around.Before);
-        return new(From: Reached(firstHeight), Activation: Reached(height), Until: Reached(height + around.After));
+        if (spec.Upgrade?.RealTime is not { Boundary.Value: var height } realTime) return null;
+        if (RecordedTimeline.Of(run.PackedTimeline) is not { } timeline) return null;
+        ulong firstHeight = height - Math.Min(height, realTime.Before);
+        return new(From: FinalizedAt(firstHeight), Activation: FinalizedAt(height),
+            Until: FinalizedAt(height + realTime.After));
 
-        SimTime Reached(ulong block) => timeline.Finalized.Steps.Where(step => step.Value >= (long)block)
-            .Select(step => StepSeries.Time(step.At)).FirstOrDefault(timeline.EndedAt);
+        SimTime FinalizedAt(ulong block) => timeline.Finalized.Steps.Where(step => step.Value >= (long)block)
+            .Select(step => StepSeries.FromMilliseconds(step.At)).FirstOrDefault(timeline.EndedAt);
     }
 }

@@ -56,7 +56,7 @@ internal sealed class RecordedTimeline
         using BinaryReader bytes = new(new MemoryStream(packed, 1, packed.Length - 1));
         RecordedTimeline timeline = new() { EndedAt = new SimTime(bytes.Read7BitEncodedInt64()) };
         long at = 0;
-        for (int left = bytes.Read7BitEncodedInt(); left > 0; left--)
+        for (int remaining = bytes.Read7BitEncodedInt(); remaining > 0; remaining--)
         {
             at += bytes.Read7BitEncodedInt64();
             timeline.Events.Add(new TimelineEvent(
@@ -73,16 +73,16 @@ internal sealed class RecordedTimeline
 
     /// <summary>Encodes a planned pause as an event's value: its milliseconds, and its role in the lowest byte.
     /// </summary>
-    public static long ValueOf(Notice.PausePlanned pause) =>
+    public static long Encode(Notice.PausePlanned pause) =>
         (pause.Length.Nanoseconds / SimDuration.NanosecondsPerMillisecond << 8) | (long)pause.Role;
 
-    public static Notice.PausePlanned PauseOf(TimelineEvent entry) =>
+    public static Notice.PausePlanned DecodePause(TimelineEvent entry) =>
         new(Rollout: (int)entry.Block, (Role)(entry.Value & 0xFF), SimDuration.FromMilliseconds(entry.Value >> 8));
 
     /// <summary>Encodes a live change as an event's value: the setting, and the outcome in the lowest byte.</summary>
-    public static long ValueOf(Notice.ConfigSet set) => ((long)set.Value.Setting << 8) | (long)set.Outcome;
+    public static long Encode(Notice.ConfigSet set) => ((long)set.Value.Setting << 8) | (long)set.Outcome;
 
-    public static (LiveSetting Setting, ConfigOutcome Outcome) ConfigOf(TimelineEvent entry) =>
+    public static (LiveSetting Setting, ConfigOutcome Outcome) DecodeConfigChange(TimelineEvent entry) =>
         ((LiveSetting)(entry.Value >> 8), (ConfigOutcome)(entry.Value & 0xFF));
 
     public byte[] Pack()
@@ -92,15 +92,15 @@ internal sealed class RecordedTimeline
         bytes.Write(Executions is [] ? Version : VersionWithExecutions);
         bytes.Write7BitEncodedInt64(EndedAt.Nanoseconds);
         bytes.Write7BitEncodedInt(Events.Count);
-        SimTime last = SimTime.Zero;
+        SimTime previousAt = SimTime.Zero;
         foreach (TimelineEvent entry in Events)
         {
-            bytes.Write7BitEncodedInt64((entry.At - last).Nanoseconds);
+            bytes.Write7BitEncodedInt64((entry.At - previousAt).Nanoseconds);
             bytes.Write((byte)entry.Kind);
             bytes.Write7BitEncodedInt(entry.Node);
             bytes.Write7BitEncodedInt64(entry.Value);
             bytes.Write7BitEncodedInt64(unchecked((long)entry.Block));
-            last = entry.At;
+            previousAt = entry.At;
         }
 
         foreach (StepSeries series in Series) series.Write(bytes);

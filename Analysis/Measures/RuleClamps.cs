@@ -5,10 +5,10 @@ namespace FlowSim.Analysis.Measures;
 internal sealed record RuleClamps(ClampCount Controller, ClampCount Timeouts)
 {
     /// <summary>The counts as records store them.</summary>
-    public long[] Numbers =>
+    public long[] StoredNumbers =>
         [Controller.Calls, Controller.Raised, Controller.Lowered, Timeouts.Calls, Timeouts.Raised, Timeouts.Lowered];
 
-    /// <summary>Reads <see cref="Numbers"/>; null if a record has none.</summary>
+    /// <summary>Reads <see cref="StoredNumbers"/>; null if a record has none.</summary>
     public static RuleClamps? Of(IReadOnlyList<long>? numbers)
     {
         if (numbers is not { Count: 6 }) return null;
@@ -24,5 +24,6 @@ internal readonly record struct ClampCount(long Calls, long Raised, long Lowered
     /// <summary>These counts with one more call.</summary>
     /// <param name="excess">Negative if the rule's result was raised, positive if it was lowered, and otherwise
     /// 0.</param>
-    public ClampCount With(int excess) => new(Calls + 1, Raised + (excess < 0 ? 1 : 0), Lowered + (excess > 0 ? 1 : 0));
+    public ClampCount WithCall(int excess) =>
+        new(Calls + 1, Raised + (excess < 0 ? 1 : 0), Lowered + (excess > 0 ? 1 : 0));
 }

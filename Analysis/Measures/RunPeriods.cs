@@ -48,7 +48,7 @@ internal sealed record RunPeriods(
     public const string RecoveryLength = "recovery-length";
 
     /// <summary>The periods that follow each other.</summary>
-    public static readonly Period[] Parts = [Period.Before, Period.During, Period.Recovery, Period.After];
+    public static readonly Period[] ConsecutivePeriods = [Period.Before, Period.During, Period.Recovery, Period.After];
 
     /// <summary>For a run that does not settle, the values of its last two minutes. They have the metric names of
     /// <see cref="Period.After"/>.</summary>
@@ -59,25 +59,25 @@ internal sealed record RunPeriods(
     public SimTime? AfterFrom { get; init; }
 
     /// <summary>For a run that is too short, a length that is likely to suffice.</summary>
-    public SimTime? NeededEnd { get; init; }
+    public SimTime? SuggestedEnd { get; init; }
 
     /// <summary>The seconds from the start of the schedule's recovery until the delay was first made up. Null unless
     /// the recovery has a single start.</summary>
     public double? CatchUpSeconds { get; init; }
 
     /// <summary>The packed <see cref="WaitCurve"/>s; null in shard files.</summary>
-    public byte[]? Curves { get; init; }
+    public byte[]? PackedCurves { get; init; }
 
     /// <summary>A key that is equal for parameter sets with the same temporary disturbances; null unless the plan has
     /// set it.</summary>
-    public string? Plan { get; init; }
+    public string? DisturbancePlanKey { get; init; }
 
     public bool IsDisturbed => Disturbances.Count > 0;
 
-    public bool HasDuring => Disturbances.Any(disturbance => disturbance.IsTemporary);
+    public bool HasTemporaryDisturbance => Disturbances.Any(disturbance => disturbance.IsTemporary);
 
     /// <summary>The total time in which any temporary disturbance is active.</summary>
-    public double DuringSeconds => Outage.Total(Outage.Union(Disturbances.Select(ActivePeriodOf)), End).Value;
+    public double DisturbedSeconds => Outage.Total(Outage.Union(Disturbances.Select(ActivePeriodOf)), End).Value;
 
     /// <summary>Whether no length of the run would give the recovery an end: the network keeps fluctuating, or has
     /// reached a steady drift.</summary>
@@ -85,16 +85,16 @@ internal sealed record RunPeriods(
         && Values.Any(value => value is { Name: RecoveryLength, Censoring: not CensoringKind.None }));
 
     /// <summary>Whether a metric's name has a period, or is <see cref="RecoveryLength"/>.</summary>
-    public static bool Has(string metric) => metric is RecoveryLength || metric.Contains(Separator);
+    public static bool IsMetricByPeriod(string metric) => metric is RecoveryLength || metric.Contains(Separator);
 
     /// <summary>A metric by period; null if the run lacks the period, or the metric's whole-run value.</summary>
     public CensoredValue? Find(string metric, Measurement run)
     {
         if (run.Values.Count == 0 || run.Biased.Unmeasured.Contains(metric)) return null;
-        string plain = metric.Split(Separator)[0];
-        CensoredValue? undisturbed = metric is RecoveryLength ? 0 : run.Find(plain);
+        string wholeRunMetric = metric.Split(Separator)[0];
+        CensoredValue? undisturbed = metric is RecoveryLength ? 0 : run.Find(wholeRunMetric);
         // Time compression removes a whole-run value, but leaves its periods without operator actions.
-        if (undisturbed is null && !run.Biased.Unmeasured.Contains(plain)) return null;
+        if (undisturbed is null && !run.Biased.Unmeasured.Contains(wholeRunMetric)) return null;
         if (!IsDisturbed) return undisturbed;
         foreach (MetricValue value in Values)
         {

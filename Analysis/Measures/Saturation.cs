@@ -6,9 +6,10 @@ namespace FlowSim.Analysis.Measures;
 internal sealed record Saturation(SaturatedViews Fastest, SaturatedViews Slowest)
 {
     /// <summary>The times as records store them.</summary>
-    public long[] Numbers => [Fastest.Planned, Fastest.Excess, Slowest.Planned, Slowest.Excess];
+    public long[] StoredNumbers => [Fastest.TargetMilliseconds, Fastest.ExcessMilliseconds, Slowest.TargetMilliseconds,
+        Slowest.ExcessMilliseconds];
 
-    /// <summary>Reads <see cref="Numbers"/>; null if a record has none.</summary>
+    /// <summary>Reads <see cref="StoredNumbers"/>; null if a record has none.</summary>
     public static Saturation? Of(IReadOnlyList<long>? numbers) => numbers is { Count: 4 }
         ? new Saturation(Fastest: new(numbers[0], numbers[1]), Slowest: new(numbers[2], numbers[3]))
         : null;
@@ -16,14 +17,14 @@ internal sealed record Saturation(SaturatedViews Fastest, SaturatedViews Slowest
     /// <summary>The share by which the saturated views of all runs exceed the target; null without any.</summary>
     /// <remarks>It is a ratio of sums, because a long epoch also adds up its fast and slow periods.</remarks>
     /// <param name="isLate">Whether to take the fastest views, which decide whether epochs end late.</param>
-    public static double? Pooled(IEnumerable<Measurement> runs, bool isLate)
+    public static double? PooledExcessShare(IEnumerable<Measurement> runs, bool isLate)
     {
-        SaturatedViews[] all =
+        SaturatedViews[] saturatedViews =
             [.. runs.Select(run => (isLate ? run.Saturation?.Fastest : run.Saturation?.Slowest) ?? default)];
-        long planned = all.Sum(views => views.Planned);
-        return planned > 0 ? all.Sum(views => views.Excess) / (double)planned : null;
+        long planned = saturatedViews.Sum(views => views.TargetMilliseconds);
+        return planned > 0 ? saturatedViews.Sum(views => views.ExcessMilliseconds) / (double)planned : null;
     }
 }
 
 /// <summary>The total target time of some views, and how much longer they took, in milliseconds.</summary>
-internal readonly record struct SaturatedViews(long Planned, long Excess);
+internal readonly record struct SaturatedViews(long TargetMilliseconds, long ExcessMilliseconds);

@@ -8,11 +8,11 @@ internal sealed record ScenarioName
 
     public ScenarioName(string inFile, string? variant)
     {
-        (InFile, Variant, Parts) = (inFile, variant, VariantPart.Decode(variant));
+        (NameInFile, Variant, Parts) = (inFile, variant, VariantPart.Decode(variant));
         Text = variant is null ? inFile : inFile + Separator + variant;
     }
 
-    public string InFile { get; }
+    public string NameInFile { get; }
 
     /// <summary>For instance <c>tenth-away,jitter=triple</c>; null for the scenario as written.</summary>
     public string? Variant { get; }
@@ -48,8 +48,9 @@ internal sealed record VariantPart(string Name, string? Value)
     public string Text => IsCondition ? Name : $"{Name}={Value}";
 
     /// <summary>Reads a variant as users write it; null has no parts.</summary>
-    public static VariantPart[] Decode(string? variant) => variant is null ? [] : [.. variant.Split(',').Select(Of)];
+    public static VariantPart[] Decode(string? variant) =>
+        variant is null ? [] : [.. variant.Split(',').Select(DecodePart)];
 
-    private static VariantPart Of(string text) =>
+    private static VariantPart DecodePart(string text) =>
         text.Split('=', 2) is [var name, var value] ? new(name, value) : new(text, null);
 }

@@ -54,17 +54,17 @@ internal static class StallCauses
 
     public static CauseRow Row(this StallCause cause) => Table[(int)cause];
 
-    public static bool Has(this StallCause cause, CauseTrait trait) => cause.Row().Traits.HasFlag(trait);
+    public static bool HasTrait(this StallCause cause, CauseTrait trait) => cause.Row().Traits.HasFlag(trait);
 
     /// <summary>The row of a blocker's cause, with its block, chunk or epoch in the reason.</summary>
-    /// <param name="isGeneral">Whether to leave those out, as the reason stands for several runs.</param>
-    public static CauseRow Row(this Blocker found, bool isGeneral = false)
+    /// <param name="omitsDetails">Whether to leave those out, as the reason stands for several runs.</param>
+    public static CauseRow Row(this Blocker blocker, bool omitsDetails = false)
     {
-        CauseRow row = RowOfCause(found, isGeneral);
-        if (row.Traits.HasFlag(CauseTrait.Residual)) return WithFaults(row, found.Faults);
+        CauseRow row = RowOfCause(blocker, omitsDetails);
+        if (row.Traits.HasFlag(CauseTrait.Residual)) return WithFaults(row, blocker.Faults);
         // A refusal or two differing results keep a block unsealed, whichever other nodes crash.
         bool isFromCrashes = !row.Traits.HasFlag(CauseTrait.BlocksSeal)
-            && found.Nodes.Any(node => node.How is NodeStallState.CrashedOnChunk);
+            && blocker.Nodes.Any(node => node.How is NodeStallState.CrashedOnChunk);
         if (!isFromCrashes) return row;
         return row with { Name = $"{row.Name} after crashes", Reason = $"a bug crashed nodes and {row.Reason}" };
     }
@@ -77,13 +77,13 @@ internal static class StallCauses
         return row with { Name = $"{row.Name} with {names}", Reason = $"{row.Reason} in a network with {names}" };
     }
 
-    private static CauseRow RowOfCause(Blocker found, bool isGeneral)
+    private static CauseRow RowOfCause(Blocker blocker, bool omitsDetails)
     {
-        string block = isGeneral ? "a block" : Invariant($"block {found.Height}");
-        string chunk = isGeneral ? "a chunk" : Invariant($"chunk {found.Index} of {block}");
-        string cluster = isGeneral ? "a cluster" : Invariant($"cluster {found.Index}");
-        string neededOfExecutors = found.IsExecuted ? "chunk data" : "a result";
-        return found.Cause switch
+        string block = omitsDetails ? "a block" : Invariant($"block {blocker.Height}");
+        string chunk = omitsDetails ? "a chunk" : Invariant($"chunk {blocker.Index} of {block}");
+        string cluster = omitsDetails ? "a cluster" : Invariant($"cluster {blocker.Index}");
+        string neededOfExecutors = blocker.IsExecuted ? "chunk data" : "a result";
+        return blocker.Cause switch
         {
             StallCause.NotIdentified => new("cause not identified", Reason: null, CauseTrait.Residual),
             StallCause.NotExecuted => Residual("a wait for execution", $"{block} waited for execution"),
@@ -108,24 +108,25 @@ internal static class StallCauses
                 $"a live change to 0 approvals made consensus nodes drop those that {block} still needed",
                 CauseTrait.BlocksSeal),
             StallCause.MissingChunkData => new("missing chunk data", $"no execution node could serve {chunk}"),
-            StallCause.MissingCollection when AreAll(NodeStallState.Departed) =>
+            StallCause.MissingCollection when AllNodesAre(NodeStallState.Departed) =>
                 new("a collection whose guarantors have left",
                     $"all guarantors of a collection of {block} had left the network"),
-            StallCause.MissingCollection when AreAll(NodeStallState.Leaving) => new("leaving execution nodes",
+            StallCause.MissingCollection when AllNodesAre(NodeStallState.Leaving) => new("leaving execution nodes",
                 $"{block} needed leaving execution nodes, which collection nodes no longer served"),
             StallCause.MissingCollection => new("a missing collection", $"no node could serve a collection of {block}"),
             StallCause.TooFewExecutionNodes => new("too few execution nodes",
                 "too few execution nodes "
-                    + (isGeneral ? "were available" : $"could supply {neededOfExecutors} for {block}"),
+                    + (omitsDetails ? "were available" : $"could supply {neededOfExecutors} for {block}"),
                 CauseTrait.LacksNodes),
             StallCause.NoMatchingResults => new("no two execution nodes have the same result",
                 $"no two execution nodes have the same result for {block}", CauseTrait.BlocksSeal),
             StallCause.ExecutionFork =>
-                new("an execution fork", isGeneral ? "of an execution fork" : $"of an execution fork at {block}"),
+                new("an execution fork", omitsDetails ? "of an execution fork" : $"of an execution fork at {block}"),
             // These two errors make every running consensus node exit, so it does not matter why others are offline.
-            StallCause.LostQuorum when HasAny(NodeStallState.LacksVerifiers) => new("too few verification nodes",
+            StallCause.LostQuorum when AnyNodeIs(NodeStallState.LacksVerifiers) => new("too few verification nodes",
                 "too few verification nodes remained for a chunk, so consensus nodes exited", CauseTrait.LacksNodes),
-            StallCause.LostQuorum when HasAny(NodeStallState.SawEarlyRecovery) => new("a recovery in the staking phase",
+            StallCause.LostQuorum when AnyNodeIs(NodeStallState.SawEarlyRecovery) =>
+                new("a recovery in the staking phase",
                 "an epoch recovery was sealed in the staking phase, so nodes exited", CauseTrait.LacksNodes),
             StallCause.LostQuorum => new("a lost quorum", "consensus lost its quorum", CauseTrait.LacksNodes),
             StallCause.LostClusterQuorum => new("a lost cluster quorum", $"{cluster} lost its quorum"),
@@ -133,7 +134,7 @@ internal static class StallCauses
             StallCause.UnavailableLeaders => new("unavailable leaders", "leaders were unavailable",
                 CauseTrait.Vague | CauseTrait.Accumulates | CauseTrait.LacksLeaders),
             StallCause.TimeoutBackOff => new("timeout back-off", "leaders were unavailable and the timeout backed off"
-                + (isGeneral ? "" : Invariant($" to {found.Timeout.TotalSeconds:0.#} s")),
+                + (omitsDetails ? "" : Invariant($" to {blocker.Timeout.TotalSeconds:0.#} s")),
                 CauseTrait.LacksLeaders),
             StallCause.ShortTimeout => new("a timeout that is too short", "the timeout was too short for a view"),
             StallCause.Repair => new("a repair", "a repair stopped nodes that were working", CauseTrait.LacksNodes),
@@ -141,7 +142,7 @@ internal static class StallCauses
             StallCause.MessageFormat => Residual("a message format", "nodes could not read a message format"),
             StallCause.NoCommittedEpoch => new("no committed epoch", "the views ran past the last committed epoch"),
             StallCause.EpochFallback =>
-                new("a missed commit deadline", Invariant($"epoch {found.Index} was not committed by its deadline")),
+                new("a missed commit deadline", Invariant($"epoch {blocker.Index} was not committed by its deadline")),
             StallCause.InvalidEpochEvent => new("an invalid epoch event", $"{block} sealed an invalid epoch event"),
             StallCause.InvalidVersionBeacon => new("an invalid version beacon",
                 "an invalid version beacon failed the system transaction, which prepares the next epoch"),
@@ -177,12 +178,13 @@ internal static class StallCauses
             StallCause.RefusedSubmissions => new("refused submissions", "no collection node accepted them"),
             StallCause.LostTransactionPools => new("lost transaction pools", "collection nodes lost their pools"),
             StallCause.LostGuarantees => new("lost guarantees", "no consensus node held their guarantees"),
-            _ => throw new ArgumentOutOfRangeException(nameof(found)),
+            _ => throw new ArgumentOutOfRangeException(nameof(blocker)),
         };
 
-        bool HasAny(NodeStallState how) => found.Nodes.Any(node => node.How == how);
+        bool AnyNodeIs(NodeStallState state) => blocker.Nodes.Any(node => node.How == state);
 
-        bool AreAll(NodeStallState how) => found.Nodes.Count > 0 && found.Nodes.All(node => node.How == how);
+        bool AllNodesAre(NodeStallState state) =>
+            blocker.Nodes.Count > 0 && blocker.Nodes.All(node => node.How == state);
 
         static CauseRow Residual(string name, string reason) => new(name, reason, CauseTrait.Residual);
 

@@ -16,38 +16,38 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
     /// <summary>The series is exact at multiples of this many milliseconds.</summary>
     public long Resolution { get; private set; } = 1;
 
-    public long Last => steps.Count == 0 ? 0 : steps[^1].Value;
+    public long LastValue => steps.Count == 0 ? 0 : steps[^1].Value;
 
     /// <summary>Rounds up, so that at a whole millisecond exactly the events up to then have happened.</summary>
-    public static long Milliseconds(SimTime at) => at.Nanoseconds / 1_000_000 + Math.Sign(at.Nanoseconds % 1_000_000);
+    public static long ToMilliseconds(SimTime at) => at.Nanoseconds / 1_000_000 + Math.Sign(at.Nanoseconds % 1_000_000);
 
-    public static SimTime Time(long milliseconds) => new(milliseconds * 1_000_000);
+    public static SimTime FromMilliseconds(long milliseconds) => new(milliseconds * 1_000_000);
 
     public void Add(SimTime at, long value)
     {
-        long now = Milliseconds(at);
+        long now = ToMilliseconds(at);
         long previousAt = steps.Count == 0 ? 0 : steps[^1].At;
         Append(new Step(now, value, EndsStall: now - previousAt > StallMilliseconds));
         if (steps.Count <= capacity) return;
-        Step[] all = [.. steps];
+        Step[] previousSteps = [.. steps];
         // Both ends of a stall are kept, and may fill at most a quarter of the capacity. The new resolution lets the
         // other steps fill at most half.
-        capacity = Math.Max(capacity, 8 * all.Count(step => step.EndsStall));
+        capacity = Math.Max(capacity, 8 * previousSteps.Count(step => step.EndsStall));
         while (Resolution * capacity < 2 * now) Resolution *= 2;
         steps.Clear();
-        foreach (Step step in all) Append(step);
+        foreach (Step step in previousSteps) Append(step);
     }
 
-    public long At(SimTime at) => steps.FindLast(step => step.At <= Milliseconds(at)).Value;
+    public long At(SimTime at) => steps.FindLast(step => step.At <= ToMilliseconds(at)).Value;
 
     /// <summary>For a series that counts up, the first value that it reaches after a time. It is interpolated if the
     /// series is downsampled.</summary>
-    public long After(SimTime at)
+    public long NextValueAfter(SimTime at)
     {
-        int next = steps.FindIndex(step => step.At > Milliseconds(at));
+        int next = steps.FindIndex(step => step.At > ToMilliseconds(at));
         if (next <= 0) return At(at) + 1;
         (Step from, Step to) = (steps[next - 1], steps[next]);
-        return from.Value + 1 + (to.Value - from.Value) * (Milliseconds(at) - from.At) / (to.At - from.At);
+        return from.Value + 1 + (to.Value - from.Value) * (ToMilliseconds(at) - from.At) / (to.At - from.At);
     }
 
     public IEnumerable<Outage> Stalls(SimTime end)
@@ -55,11 +55,11 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
         long last = 0;
         foreach (Step step in steps)
         {
-            if (step.EndsStall) yield return new Outage(Time(last), Time(step.At));
+            if (step.EndsStall) yield return new Outage(FromMilliseconds(last), FromMilliseconds(step.At));
             last = step.At;
         }
 
-        if (Milliseconds(end) - last > StallMilliseconds) yield return new Outage(Time(last), null);
+        if (ToMilliseconds(end) - last > StallMilliseconds) yield return new Outage(FromMilliseconds(last), null);
     }
 
     /// <summary>Writes the differences between steps. A time's lowest bit says whether it ends a stall, and values are
@@ -82,11 +82,11 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
     {
         Resolution = bytes.Read7BitEncodedInt64();
         Step last = default;
-        for (int left = bytes.Read7BitEncodedInt(); left > 0; left--)
+        for (int remaining = bytes.Read7BitEncodedInt(); remaining > 0; remaining--)
         {
-            (long time, long change) = (bytes.Read7BitEncodedInt64(), bytes.Read7BitEncodedInt64());
+            (long packedTime, long change) = (bytes.Read7BitEncodedInt64(), bytes.Read7BitEncodedInt64());
             long signedChange = (change >> 1) ^ -(change & 1);
-            last = new Step(last.At + time / 2, last.Value + signedChange, EndsStall: time % 2 == 1);
+            last = new Step(last.At + packedTime / 2, last.Value + signedChange, EndsStall: packedTime % 2 == 1);
             steps.Add(last);
         }
     }

@@ -68,14 +68,15 @@ internal sealed record TransactionFates(long Sealed, long UnderWay, IReadOnlyLis
     public double FailedShare => Failed / (double)Submitted;
 
     /// <summary>The latencies that have any endless wait.</summary>
-    public IReadOnlyList<EndlessLatency> Endless { get; init; } = [];
+    public IReadOnlyList<EndlessLatency> EndlessLatencies { get; init; } = [];
 
     /// <summary>The transactions that full pools dropped; null for none.</summary>
-    public PoolDrops? Drops()
+    public PoolDrops? PoolDrops()
     {
-        PoolDrops drops = new(Submitted, Count(LossReason.FullTransactionPool), Count(LossReason.FullGuaranteePool));
+        PoolDrops drops =
+            new(Submitted, CountOf(LossReason.FullTransactionPool), CountOf(LossReason.FullGuaranteePool));
         return drops.Count > 0 ? drops : null;
     }
 
-    private long Count(LossReason reason) => Losses.FirstOrDefault(loss => loss.Reason == reason).Count;
+    private long CountOf(LossReason reason) => Losses.FirstOrDefault(loss => loss.Reason == reason).Count;
 }

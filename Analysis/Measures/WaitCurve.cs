@@ -14,15 +14,16 @@ internal enum LatencyKind : byte
 
 /// <summary>One kind of latency over a run. Each point has the mean and the longest of the finished waits that began in
 /// its interval, in seconds, or NaN without any.</summary>
-/// <param name="Seconds">The time that each point covers: a power of two.</param>
-internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(double Mean, double Longest)> Points)
+/// <param name="SecondsPerPoint">The time that each point covers: a power of two.</param>
+internal sealed record WaitCurve(LatencyKind Kind, int SecondsPerPoint,
+    IReadOnlyList<(double Mean, double Longest)> Points)
 {
     /// <summary>Set in the kind of a packed curve that holds the shares of unfinished waits.</summary>
-    private const LatencyKind SharesFlag = (LatencyKind)0x80;
+    private const LatencyKind UnfinishedSharesFlag = (LatencyKind)0x80;
 
     /// <summary>Each point's share of waits that did not finish; it may leave out zeros at the end. Null if that is
     /// not stored.</summary>
-    public IReadOnlyList<double>? Unfinished { get; init; }
+    public IReadOnlyList<double>? UnfinishedShares { get; init; }
 
     /// <summary>Packs curves into bytes, each followed by its unfinished shares as a curve of their own. It keeps three
     /// digits of each value, which suffice for a chart.</summary>
@@ -30,10 +31,11 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
     {
         using MemoryStream bytes = new();
         using BinaryWriter writer = new(bytes);
-        foreach (WaitCurve curve in curves.SelectMany(waitCurve => (WaitCurve[])[waitCurve, waitCurve.Shares()]))
+        foreach (WaitCurve curve in curves
+            .SelectMany(waitCurve => (WaitCurve[])[waitCurve, waitCurve.UnfinishedSharesAsCurve()]))
         {
             writer.Write((byte)curve.Kind);
-            writer.Write(curve.Seconds);
+            writer.Write(curve.SecondsPerPoint);
             writer.Write((byte)curve.Points.Count);
             foreach ((double mean, double longest) in curve.Points)
             {
@@ -49,14 +51,15 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
     public static WaitCurve? Of(byte[]? packed, LatencyKind kind)
     {
         if (Find(packed, kind) is not { } curve) return null;
-        WaitCurve? shares = Find(packed, kind | SharesFlag);
-        return curve with { Unfinished = shares?.Points.Select(point => point.Mean).ToArray() };
+        WaitCurve? shares = Find(packed, kind | UnfinishedSharesFlag);
+        return curve with { UnfinishedShares = shares?.Points.Select(point => point.Mean).ToArray() };
     }
 
-    private WaitCurve Shares()
+    private WaitCurve UnfinishedSharesAsCurve()
     {
-        IEnumerable<double> withoutTrailingZeros = Unfinished!.Reverse().SkipWhile(share => share == 0).Reverse();
-        return new(Kind | SharesFlag, Seconds, [.. withoutTrailingZeros.Select(share => (Mean: share, Longest: 0.0))]);
+        IEnumerable<double> withoutTrailingZeros = UnfinishedShares!.Reverse().SkipWhile(share => share == 0).Reverse();
+        return new(Kind | UnfinishedSharesFlag, SecondsPerPoint,
+            [.. withoutTrailingZeros.Select(share => (Mean: share, Longest: 0.0))]);
     }
 
     private static WaitCurve? Find(byte[]? packed, LatencyKind kind)
@@ -64,11 +67,11 @@ internal sealed record WaitCurve(LatencyKind Kind, int Seconds, IReadOnlyList<(d
         using BinaryReader reader = new(new MemoryStream(packed ?? []));
         while (reader.BaseStream.Position < reader.BaseStream.Length)
         {
-            var stored = (LatencyKind)reader.ReadByte();
+            var storedKind = (LatencyKind)reader.ReadByte();
             int seconds = reader.ReadInt32();
             var points = new (double, double)[reader.ReadByte()];
             for (int i = 0; i < points.Length; i++) points[i] = ((double)reader.ReadHalf(), (double)reader.ReadHalf());
-            if (stored == kind) return new WaitCurve(kind, seconds, points);
+            if (storedKind == kind) return new WaitCurve(kind, seconds, points);
         }
 
         return null;

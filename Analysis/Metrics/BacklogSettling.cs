@@ -36,30 +36,33 @@ internal static class BacklogSettling
         WaitSlice[] slices = [.. log.Slices.Where(slice => slice.From >= start && Mean([slice]) is not null)];
         if (slices is []) return new SettledAt(start.TotalSeconds);
         // The ages of the last, open waits fall towards the end of the run, even while the backlog grows.
-        int complete = Array.FindLastIndex(slices, slice => !slice[kind]!.HasOpen) + 1;
-        bool isCutOff = complete == 0 || slices[^1].From - slices[complete - 1].From > TransactionTimes.Horizon;
+        int completeSlices = Array.FindLastIndex(slices, slice => !slice[kind]!.HasUnfinishedWaits) + 1;
+        bool endsWithLongOpenWaits =
+            completeSlices == 0 || slices[^1].From - slices[completeSlices - 1].From > TransactionTimes.Horizon;
         SettledAt unsteady = new(start.TotalSeconds, IsSteady: false);
         // Lost transactions are no backlog, and a longer run would only lose more of them.
-        bool mayKeepLosing = isLasting || HasLosses(log.Before);
+        bool mayKeepLosing = isLasting || HasLosses(log.BeforeFirstCut);
         if (mayKeepLosing && slices.Any(slice => IsNearEnd(slice) && HasLosses(slice))) return unsteady;
-        if (complete < MinSlices && isCutOff) return slices[^1].From - start > PermanentAfter ? unsteady : null;
+        if (completeSlices < MinSlices && endsWithLongOpenWaits)
+            return slices[^1].From - start > PermanentAfter ? unsteady : null;
 
-        slices = slices[..complete];
+        slices = slices[..completeSlices];
         SimDuration quarter = (slices[^1].From - start).Times(1, 4);
-        SimTime lastQuarter = slices[^1].From - quarter;
-        double finalMean = Mean(slices.Where(slice => slice.From >= lastQuarter))!.Value;
-        double? earlier = Mean(slices.Where(slice => slice.From >= lastQuarter - quarter && slice.From < lastQuarter));
-        double usualMean = Mean([log.Before]) ?? TypicalSeconds;
+        SimTime lastQuarterFrom = slices[^1].From - quarter;
+        double finalMean = Mean(slices.Where(slice => slice.From >= lastQuarterFrom))!.Value;
+        double? thirdQuarterMean =
+            Mean(slices.Where(slice => slice.From >= lastQuarterFrom - quarter && slice.From < lastQuarterFrom));
+        double usualMean = Mean([log.BeforeFirstCut]) ?? TypicalSeconds;
 
         // The next block takes all that waits for finality, so finality has no queue to drain.
         bool hasQueue = kind is not LatencyKind.ToFinality;
         if (hasQueue && finalMean > RaisedFactor * usualMean)
         {
-            if (earlier - finalMean > TrendSeconds) return null;
-            if (finalMean - earlier > TrendSeconds) return unsteady;
+            if (thirdQuarterMean - finalMean > TrendSeconds) return null;
+            if (finalMean - thirdQuarterMean > TrendSeconds) return unsteady;
         }
 
-        if (hasQueue && isCutOff) return unsteady;
+        if (hasQueue && endsWithLongOpenWaits) return unsteady;
 
         return new SettledAt(slices.First(slice => Mean([slice]) <= SettledFactor * finalMean).From.TotalSeconds);
 

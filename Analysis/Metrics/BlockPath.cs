@@ -15,10 +15,10 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
     /// <summary>For each chunk, a linked list of its assignments, newest first. Each collection is a chunk, and the
     /// system chunk follows.</summary>
-    private Assignment?[]? chunks;
-    private SimTime? certified;
-    private int systemApprovals;
-    private SimTime systemApproved;
+    private Assignment?[]? newestAssignments;
+    private SimTime? certifiedAt;
+    private int systemChunkApprovals;
+    private SimTime systemChunkApprovedAt;
 
     public BlockId Id { get; } = block.Id;
 
@@ -30,11 +30,11 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
     /// <summary>The end of each <see cref="LatencyStage"/> that the block's transactions share; zero for a stage that
     /// did not occur. Null until the seal is finalized.</summary>
-    public SimTime[]? Ends { get; private set; }
+    public SimTime[]? StageEnds { get; private set; }
 
-    public void Certified(SimTime at) => certified ??= at;
+    public void OnCertified(SimTime at) => certifiedAt ??= at;
 
-    public void ExecutionBegan(SimTime at, NodeId executor)
+    public void OnExecutionBegan(SimTime at, NodeId executor)
     {
         executions ??= [];
         // An unfinished execution by the same node was lost in a crash.
@@ -44,7 +44,7 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
     }
 
     /// <summary>Moves the execution to the end of the list, so that finished ones are in the order of time.</summary>
-    public void Executed(SimTime at, NodeId executor, ResultId result)
+    public void OnExecuted(SimTime at, NodeId executor, ResultId result)
     {
         int index = IndexOfUnfinished(executor);
         if (index < 0) return;
@@ -55,7 +55,7 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
     /// <summary>Records a carrier: a finalized block with a receipt for this one. Only the first carrier of a result
     /// counts, as that one assigns its chunks to verifiers.</summary>
-    public void CarriedBy(BlockPath carrier, ResultId result)
+    public void AddCarrier(BlockPath carrier, ResultId result)
     {
         if (CarrierOf(result) is null) (carriers ??= new(1)).Add((result, carrier.Id, carrier.Published));
     }
@@ -63,21 +63,22 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
     /// <summary>When the first block with a result was published; if that is unknown, when this one was.</summary>
     public SimTime CarriedAt(ResultId result) => CarrierOf(result)?.Published ?? Published;
 
-    public void ChunkAssigned(SimTime at, NodeId verifier, ResultId result, int chunk, BlockId within)
+    public void OnChunkAssigned(SimTime at, NodeId verifier, ResultId result, int chunk, BlockId carrierId)
     {
-        chunks ??= new Assignment?[collections + 1];
+        newestAssignments ??= new Assignment?[collections + 1];
         ChunkWork? work = null;
-        for (Assignment? assignment = chunks[chunk]; assignment is not null; assignment = assignment.Earlier)
+        for (Assignment? assignment = newestAssignments[chunk]; assignment is not null; assignment = assignment.Earlier)
         {
             if (!assignment.Work.BelongsTo(verifier, result)) continue;
-            if (assignment.Within == within) return;
+            if (assignment.Carrier == carrierId) return;
             work = assignment.Work;
         }
 
-        chunks[chunk] = new Assignment(within, at, work ?? new ChunkWork(verifier, result), chunks[chunk]);
+        newestAssignments[chunk] =
+            new Assignment(carrierId, at, work ?? new ChunkWork(verifier, result), newestAssignments[chunk]);
     }
 
-    public void ChunkReached(SimTime at, NodeId verifier, ResultId result, int chunk, ChunkStep step)
+    public void OnChunkStep(SimTime at, NodeId verifier, ResultId result, int chunk, ChunkStep step)
     {
         if (FindUnapproved(verifier, result, chunk) is not { } work) return;
         if (step is ChunkStep.TakenUp) work.TakenUp = at;
@@ -88,65 +89,66 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
     /// <summary>Records an approval. An empty block has no transactions to time and can only delay later seals, so it
     /// keeps just the time of its last required approval.</summary>
-    public void Approved(SimTime at, ResultApproval approval, int required)
+    public void Approved(SimTime at, ResultApproval approval, int requiredApprovals)
     {
         if (collections > 0) FindUnapproved(approval.Approver, approval.ResultId, approval.Chunk)?.Approved = at;
-        else if (systemApprovals++ < required) systemApproved = at;
+        else if (systemChunkApprovals++ < requiredApprovals) systemChunkApprovedAt = at;
     }
 
-    /// <summary>Fills in the <see cref="Ends"/>, and returns the time from which this block and all earlier ones could
-    /// be sealed.</summary>
-    /// <param name="within">The finalized block with the seal.</param>
+    /// <summary>Fills in the <see cref="StageEnds"/>, and returns the time from which this block and all earlier ones
+    /// could be sealed.</summary>
+    /// <param name="sealingBlock">The finalized block with the seal.</param>
     /// <param name="rules">The sealing rules of that block's proposer.</param>
-    /// <param name="earlier">When the earlier blocks could be sealed.</param>
-    public SimTime Sealed(Seal seal, BlockPath within, Sealing.SealingSpec rules, SimTime earlier)
+    /// <param name="earlierSealableAt">When the earlier blocks could be sealed.</param>
+    public SimTime OnSealed(Seal seal, BlockPath sealingBlock, Sealing.SealingSpec rules, SimTime earlierSealableAt)
     {
-        SimTime approved = SimTime.Zero;
-        if (seal.IsEmergency) approved = within.Built;
-        else if (rules.RequiredApprovals > 0) approved = SimTime.Min(systemApproved, within.Built);
-        if (CarrierOf(seal.Result.Id) is not { } carrier) return SimTime.Max(earlier, approved);
+        SimTime approvedAt = SimTime.Zero;
+        if (seal.IsEmergency) approvedAt = sealingBlock.Built;
+        else if (rules.RequiredApprovals > 0) approvedAt = SimTime.Min(systemChunkApprovedAt, sealingBlock.Built);
+        if (CarrierOf(seal.Result.Id) is not { } carrier) return SimTime.Max(earlierSealableAt, approvedAt);
 
-        Ends = new SimTime[LatencyBudget.StageCount];
-        Execution first = NthExecution(seal.Result.Id, rank: 1);
-        SetEnd(LatencyStage.CollectionIntoBlock, Published);
-        SetEnd(LatencyStage.BlockCertified, certified ?? Published);
-        SetEnd(LatencyStage.WaitForExecution, first.Began);
-        SetEnd(LatencyStage.Execution, first.Ended);
-        SetEnd(LatencyStage.ResultIntoBlock, carrier.Published);
+        StageEnds = new SimTime[LatencyBudget.StageCount];
+        Execution firstExecution = NthExecution(seal.Result.Id, rank: 1);
+        SetStageEnd(LatencyStage.CollectionIntoBlock, Published);
+        SetStageEnd(LatencyStage.BlockCertified, certifiedAt ?? Published);
+        SetStageEnd(LatencyStage.WaitForExecution, firstExecution.Began);
+        SetStageEnd(LatencyStage.Execution, firstExecution.Ended);
+        SetStageEnd(LatencyStage.ResultIntoBlock, carrier.Published);
         if (seal.IsEmergency)
         {
-            SetEnd(LatencyStage.WaitForEmergencySeal, approved);
+            SetStageEnd(LatencyStage.WaitForEmergencySeal, approvedAt);
         }
-        else if (FindLastApproved(seal.Result.Id, carrier.Block, rules.RequiredApprovals) is { } last
-            && last.Work.Approved <= within.Built)
+        else if (FindLastApproved(seal.Result.Id, carrier.Block, rules.RequiredApprovals) is { } lastApproved
+            && lastApproved.Work.Approved <= sealingBlock.Built)
         {
-            approved = last.Work.Approved;
-            EndVerification(last);
+            approvedAt = lastApproved.Work.Approved;
+            SetVerificationEnds(lastApproved);
         }
 
-        SimTime confirmed = SimTime.Min(NthExecution(seal.Result.Id, rules.RequiredExecutors).Ended, within.Built);
-        SimTime sealable = SimTime.Max(earlier, SimTime.Max(approved, confirmed));
-        SetEnd(LatencyStage.WaitForEarlierBlocks, sealable);
-        SetEnd(LatencyStage.SealIntoBlock, within.Published);
-        return sealable;
+        SimTime executorsAgreedAt =
+            SimTime.Min(NthExecution(seal.Result.Id, rules.RequiredExecutors).Ended, sealingBlock.Built);
+        SimTime sealableAt = SimTime.Max(earlierSealableAt, SimTime.Max(approvedAt, executorsAgreedAt));
+        SetStageEnd(LatencyStage.WaitForEarlierBlocks, sealableAt);
+        SetStageEnd(LatencyStage.SealIntoBlock, sealingBlock.Published);
+        return sealableAt;
     }
 
-    private void SetEnd(LatencyStage stage, SimTime at) => Ends![(int)stage] = at;
+    private void SetStageEnd(LatencyStage stage, SimTime at) => StageEnds![(int)stage] = at;
 
-    private void EndVerification(Assignment last)
+    private void SetVerificationEnds(Assignment lastApproved)
     {
-        SetEnd(LatencyStage.ChunkAssignment, last.At);
-        SetEnd(LatencyStage.WaitForWorker, last.Work.TakenUp);
-        SetEnd(LatencyStage.WaitForRequestTick, last.Work.Requested);
-        SetEnd(LatencyStage.ChunkData, last.Work.Received);
-        SetEnd(LatencyStage.Verification, last.Work.Withheld ?? last.Work.Approved);
+        SetStageEnd(LatencyStage.ChunkAssignment, lastApproved.At);
+        SetStageEnd(LatencyStage.WaitForWorker, lastApproved.Work.TakenUp);
+        SetStageEnd(LatencyStage.WaitForRequestTick, lastApproved.Work.Requested);
+        SetStageEnd(LatencyStage.ChunkData, lastApproved.Work.Received);
+        SetStageEnd(LatencyStage.Verification, lastApproved.Work.Withheld ?? lastApproved.Work.Approved);
     }
 
     private int IndexOfUnfinished(NodeId executor)
     {
-        ReadOnlySpan<Execution> all = executions.Items();
-        int index = all.Length - 1;
-        while (index >= 0 && (all[index].Executor != executor || all[index].Result is not null)) index--;
+        ReadOnlySpan<Execution> entries = executions.Items();
+        int index = entries.Length - 1;
+        while (index >= 0 && (entries[index].Executor != executor || entries[index].Result is not null)) index--;
         return index;
     }
 
@@ -173,43 +175,45 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
     private ChunkWork? FindUnapproved(NodeId verifier, ResultId result, int chunk)
     {
-        Assignment? assignment = chunks?[chunk];
+        Assignment? assignment = newestAssignments?[chunk];
         while (assignment is not null && !assignment.Work.BelongsTo(verifier, result)) assignment = assignment.Earlier;
         return assignment?.Work.Approved == SimTime.Never ? assignment.Work : null;
     }
 
     /// <summary>The assignment whose approval completed a result; null if it needed none, or some chunk has none.
     /// </summary>
-    private Assignment? FindLastApproved(ResultId result, BlockId within, int required)
+    private Assignment? FindLastApproved(ResultId result, BlockId carrierId, int requiredApprovals)
     {
-        if (required == 0 || chunks is null) return null;
-        Assignment? last = null;
-        foreach (Assignment? newest in chunks)
+        if (requiredApprovals == 0 || newestAssignments is null) return null;
+        Assignment? lastApproved = null;
+        foreach (Assignment? newest in newestAssignments)
         {
-            if (FindDecidingAssignment(newest, result, within, required) is not { } deciding) return null;
-            if (last is null || deciding.Work.Approved > last.Work.Approved) last = deciding;
+            if (FindDecidingAssignment(newest, result, carrierId, requiredApprovals) is not { } deciding) return null;
+            if (lastApproved is null || deciding.Work.Approved > lastApproved.Work.Approved) lastApproved = deciding;
         }
 
-        return last;
+        return lastApproved;
     }
 
     /// <summary>The assignment whose approval brought a chunk to the required number; null if it has too few.</summary>
-    private static Assignment? FindDecidingAssignment(Assignment? newest, ResultId result, BlockId within, int required)
+    private static Assignment? FindDecidingAssignment(Assignment? newest, ResultId result, BlockId carrierId,
+        int requiredApprovals)
     {
-        Assignment? first = null;
+        Assignment? earliest = null;
         for (Assignment? assignment = newest; assignment is not null; assignment = assignment.Earlier)
         {
-            if (!assignment.CountsFor(result, within) || first?.Work.Approved <= assignment.Work.Approved) continue;
+            if (!assignment.CountsFor(result, carrierId) || earliest?.Work.Approved <= assignment.Work.Approved)
+                continue;
             int approvals = 0;
             for (Assignment? other = newest; other is not null; other = other.Earlier)
             {
-                if (other.CountsFor(result, within) && other.Work.Approved <= assignment.Work.Approved) approvals++;
+                if (other.CountsFor(result, carrierId) && other.Work.Approved <= assignment.Work.Approved) approvals++;
             }
 
-            if (approvals >= required) first = assignment;
+            if (approvals >= requiredApprovals) earliest = assignment;
         }
 
-        return first;
+        return earliest;
     }
 
     private readonly record struct Execution(
@@ -217,9 +221,9 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
 
     /// <summary>A chunk's assignment to a verifier by one carrier. Assignments by the carriers of several forks share
     /// the verifier's work.</summary>
-    private sealed record Assignment(BlockId Within, SimTime At, ChunkWork Work, Assignment? Earlier)
+    private sealed record Assignment(BlockId Carrier, SimTime At, ChunkWork Work, Assignment? Earlier)
     {
-        public bool CountsFor(ResultId result, BlockId carrier) => Within == carrier && Work.Result == result;
+        public bool CountsFor(ResultId result, BlockId carrier) => Carrier == carrier && Work.Result == result;
     }
 
     /// <summary>When a verifier took a chunk up, requested and received its data, withheld its approval, and

@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Metrics;
 /// </remarks>
 internal sealed class BlockShares(CheckedNodes checkedNodes, ObservedCommittee committee)
 {
-    public static readonly MetricDefinition Min = new("block-share-min", "share",
+    public static readonly MetricDefinition LowestShare = new("block-share-min", "share",
         "The smallest ratio of a node's share of finalized blocks to its share of weight, among honest consensus nodes "
         + "that never go offline, after the warm-up. To remove sampling noise, the views that flow-go's weighted draw "
         + "gives a node represent its weight, and only significant shortfalls count (binomial test, 1% per run). It is "
@@ -22,56 +22,57 @@ internal sealed class BlockShares(CheckedNodes checkedNodes, ObservedCommittee c
     { Label = "lowest block share by weight", IsHiddenIfUnmeasured = true };
 
     private const double Alpha = 0.01;
-    private const int MinViews = 5;
+    private const int MinViewsPerNode = 5;
 
-    private readonly Tally[] nodes = new Tally[checkedNodes.Nodes];
+    private readonly Tally[] tallies = new Tally[checkedNodes.NodeCount];
     private readonly bool hasUserRule = checkedNodes.Spec.AllRules.Any(rules => rules.Leaders is not null);
 
-    public void Heard(int node, Notice notice)
+    public void OnStartOrStop(int node, Notice notice)
     {
-        nodes[node].HasStarted |= notice is Notice.Started;
-        nodes[node].WasOffline |= notice is not Notice.Started { IsRestart: false };
+        tallies[node].HasStarted |= notice is Notice.Started;
+        tallies[node].WasOffline |= notice is not Notice.Started { IsRestart: false };
     }
 
     /// <summary>Counts a block when the first node finalizes it, and the failed views since its parent.</summary>
-    public void Finalized(Block block)
+    public void OnFinalized(Block block)
     {
-        if (block.View.Value < committee.FirstCounted) return;
-        nodes[block.Proposer.Index].Blocks++;
-        View first = View.Max(block.Qc.View.Next, new View(committee.FirstCounted));
+        if (block.View.Value < committee.FirstViewAfterWarmup) return;
+        tallies[block.Proposer.Index].Blocks++;
+        View first = View.Max(block.Qc.View.Next, new View(committee.FirstViewAfterWarmup));
         for (View view = first; view <= block.View; view = view.Next)
         {
-            if (checkedNodes.Epochs.Leader(view) is not { } drawn) continue;
-            nodes[drawn.Index].Drawn++;
-            if (view == block.View && drawn == block.Proposer) nodes[drawn.Index].Kept++;
+            if (checkedNodes.Epochs.Leader(view) is not { } drawnLeader) continue;
+            tallies[drawnLeader.Index].DrawnViews++;
+            if (view == block.View && drawnLeader == block.Proposer) tallies[drawnLeader.Index].SuccessfulViews++;
         }
 
         if (!hasUserRule || checkedNodes.CommitteeAt(block.View) is not { } members) return;
         for (int member = 0; member < members.Size; member++)
-            nodes[members.Members[member].Index].Weight += members.WeightOf(member) / (double)members.TotalWeight;
+            tallies[members.Members[member].Index].Weight += members.WeightOf(member) / (double)members.TotalWeight;
     }
 
     public void Report(MetricSheet sheet)
     {
-        Tally[] online =
-            [.. nodes.Where((tally, node) => tally.HasStarted && !tally.WasOffline
+        Tally[] alwaysOnline =
+            [.. tallies.Where((tally, node) => tally.HasStarted && !tally.WasOffline
                 && checkedNodes.IsHonest(new NodeId(node)))];
-        (int blocks, double drawn) = (online.Sum(tally => tally.Blocks), online.Sum(tally => tally.Drawn));
-        if (blocks == 0 || drawn < MinViews * online.Length) return;
-        double successRate = online.Sum(tally => tally.Kept) / drawn;
-        double weight = online.Sum(tally => tally.Weight);
+        (int totalBlocks, double totalDrawn) =
+            (alwaysOnline.Sum(tally => tally.Blocks), alwaysOnline.Sum(tally => tally.DrawnViews));
+        if (totalBlocks == 0 || totalDrawn < MinViewsPerNode * alwaysOnline.Length) return;
+        double successRate = alwaysOnline.Sum(tally => tally.SuccessfulViews) / totalDrawn;
+        double totalWeight = alwaysOnline.Sum(tally => tally.Weight);
         // Bonferroni correction: each node has one test, or two under a user's leader rule.
-        double level = Alpha / online.Length / (hasUserRule ? 2 : 1);
-        sheet.Put(Min, online.Min(RelativeShare));
+        double level = Alpha / alwaysOnline.Length / (hasUserRule ? 2 : 1);
+        sheet.Put(LowestShare, alwaysOnline.Min(RelativeShare));
 
         double RelativeShare(Tally tally)
         {
-            if (IsSignificantlyBelow(tally.Blocks, tally.Drawn, successRate))
-                return tally.Blocks / (blocks * (tally.Drawn / drawn));
+            if (IsSignificantlyBelow(tally.Blocks, tally.DrawnViews, successRate))
+                return tally.Blocks / (totalBlocks * (tally.DrawnViews / totalDrawn));
 
-            double weightShare = tally.Weight / weight;
-            bool isBelowWeight = hasUserRule && IsSignificantlyBelow(tally.Blocks, blocks, weightShare);
-            return isBelowWeight ? tally.Blocks / (blocks * weightShare) : 1;
+            double weightShare = tally.Weight / totalWeight;
+            bool isBelowWeight = hasUserRule && IsSignificantlyBelow(tally.Blocks, totalBlocks, weightShare);
+            return isBelowWeight ? tally.Blocks / (totalBlocks * weightShare) : 1;
         }
 
         bool IsSignificantlyBelow(int count, int trials, double chance) =>
@@ -79,8 +80,9 @@ internal sealed class BlockShares(CheckedNodes checkedNodes, ObservedCommittee c
     }
 
     /// <summary>One node's counts.</summary>
-    /// <param name="Drawn">The views for which flow-go's lottery drew it.</param>
-    /// <param name="Kept">Those of them in which its block was finalized.</param>
+    /// <param name="DrawnViews">The views for which flow-go's lottery drew it.</param>
+    /// <param name="SuccessfulViews">Those of them in which its block was finalized.</param>
     /// <param name="Weight">Its share of the weight, summed over all blocks.</param>
-    private record struct Tally(int Blocks, int Drawn, int Kept, double Weight, bool HasStarted, bool WasOffline);
+    private record struct Tally(int Blocks, int DrawnViews, int SuccessfulViews, double Weight, bool HasStarted,
+        bool WasOffline);
 }

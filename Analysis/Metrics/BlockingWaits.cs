@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Metrics;
 /// node. Such a wait is longer in real time than in a compressed run.</summary>
 /// <remarks>A node may return near the end of a stall by coincidence. So its wait counts only if too few nodes of its
 /// role were online without it, or if the stall's diagnosed cause names it.</remarks>
-internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime end)
+internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime runEnd)
 {
     /// <summary>Nodes that stop at one block or view do so within this time.</summary>
     private static readonly SimDuration SimultaneousWithin = SimDuration.FromSeconds(2);
@@ -24,81 +24,84 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         [
             .. FindPreparation(),
             .. FindShortages(StalledStage.Finalization, Role.Consensus,
-                weightOf: node => node.Weight, needed: total => 2 * total / 3 + 1),
-            .. FindShortages(StalledStage.Execution, Role.Execution, weightOf: _ => 1, needed: _ => 1),
+                weightOf: node => node.Weight, neededOf: totalWeight => 2 * totalWeight / 3 + 1),
+            .. FindShortages(StalledStage.Execution, Role.Execution, weightOf: _ => 1, neededOf: _ => 1),
             // A seal needs two receipts.
             .. FindShortages(StalledStage.Sealing, Role.Execution,
-                weightOf: _ => 1, needed: total => ulong.Min(2, total)),
-            .. FindShortages(StalledStage.Collection, Role.Access, weightOf: _ => 1, needed: _ => 1),
+                weightOf: _ => 1, neededOf: totalWeight => ulong.Min(2, totalWeight)),
+            .. FindShortages(StalledStage.Collection, Role.Access, weightOf: _ => 1, neededOf: _ => 1),
         ];
         // Each group is complete before it is added, as its filter reads the list.
         OperatorWait[] named =
-            [.. disruptions.Where(disruption => !IsCounted(disruption)).Select(FindWaitOfNamedNode)
+            [.. disruptions.Where(disruption => !HasShortageWait(disruption)).Select(FindWaitOfNamedNode)
                 .OfType<OperatorWait>()];
         waits.AddRange(named);
         // A cluster without a quorum also blocks execution, which needs its collections.
-        waits.AddRange([.. from lost in disruptions
-            where lost.Obstacle.Cause is StallCause.LostClusterQuorum
-            let wait = FindWaitOfNamedNode(lost)
+        waits.AddRange([.. from disruption in disruptions
+            where disruption.Obstacle.Cause is StallCause.LostClusterQuorum
+            let wait = FindWaitOfNamedNode(disruption)
             where wait is { } clusterWait && ExplainsExecutionStall(clusterWait)
             select wait!.Value with { Stage = StalledStage.Execution }]);
         return [.. waits, .. FindBackOffs(waits)];
 
-        bool ExplainsExecutionStall(OperatorWait clusterWait) => stalls.Any(stall => Spans(stall, clusterWait))
+        bool ExplainsExecutionStall(OperatorWait clusterWait) => stalls
+            .Any(stall => MatchesClusterWait(stall, clusterWait))
             && !waits.Exists(other =>
                 other.Stage is StalledStage.Execution && other.During.Overlaps(clusterWait.During));
 
-        bool IsCounted(Disruption disruption) => disruption.Obstacle.Cause.Has(CauseTrait.LacksNodes)
+        bool HasShortageWait(Disruption disruption) => disruption.Obstacle.Cause.HasTrait(CauseTrait.LacksNodes)
             && waits.Exists(wait => wait.Stage == disruption.Stage && wait.During.Overlaps(disruption.During));
     }
 
     /// <summary>The wait for a planned spork's root, which holds up every stage.</summary>
     private IEnumerable<OperatorWait> FindPreparation()
     {
-        if (spec.Upgrade?.Strategy.Spork is not { Preparation.Nanoseconds: > 0 } spork || end <= spork.At) yield break;
-        SimTime ready = SimTime.Min(end, spork.At + spork.Preparation);
+        if (spec.Upgrade?.Strategy.Spork is not { Preparation.Nanoseconds: > 0 } spork || runEnd <= spork.At)
+            yield break;
+        SimTime ready = SimTime.Min(runEnd, spork.At + spork.Preparation);
         foreach (StalledStage stage in (StalledStage[])[StalledStage.Finalization, StalledStage.Collection])
             yield return new OperatorWait(stage, WaitKind.Preparation, WaitEffect.Blocks, spork.At, ready);
     }
 
     /// <summary>Whether execution stalled just as long as a cluster was down, so that it lacked a collection. Another
     /// obstacle can hide that in the stall of sealing.</summary>
-    private static bool Spans(Stall stall, OperatorWait wait) =>
+    private static bool MatchesClusterWait(Stall stall, OperatorWait wait) =>
         stall is { Stage: StalledStage.Execution, During: { } during }
         && during.From <= wait.From + ExecutionLag && wait.Until <= during.Until
         && during.Until <= wait.Until + ExecutionLag;
 
     /// <summary>The waits that ended the periods in which a role had too few nodes online.</summary>
     private IEnumerable<OperatorWait> FindShortages(
-        StalledStage stage, Role role, Func<NodeSpec, ulong> weightOf, Func<ulong, ulong> needed)
+        StalledStage stage, Role role, Func<NodeSpec, ulong> weightOf, Func<ulong, ulong> neededOf)
     {
-        bool Counts(NodeSpec node) => node.Role == role && node.FirstEpoch == 0;
-        ulong online = spec.Nodes.Where(Counts).Aggregate(0UL, (sum, node) => sum + weightOf(node));
-        (ulong total, ulong neededWeight) = (online, needed(online));
-        SimTime? since = null;
+        bool IsInitialMember(NodeSpec node) => node.Role == role && node.FirstEpoch == 0;
+        ulong onlineWeight = spec.Nodes.Where(IsInitialMember).Aggregate(0UL, (sum, node) => sum + weightOf(node));
+        (ulong totalWeight, ulong neededWeight) = (onlineWeight, neededOf(onlineWeight));
+        SimTime? shortSince = null;
         OfflinePeriod[] periods =
-            [.. offline.All.Concat(offline.ShortenedLoadings).Where(period => Counts(spec.Nodes[period.Node]))];
+            [.. offline.All.Concat(offline.ShortenedLoadings)
+                .Where(period => IsInitialMember(spec.Nodes[period.Node]))];
         IEnumerable<(SimTime At, bool IsStop, OfflinePeriod Period)> stopsAndReturns = periods.SelectMany(absence =>
             new[] { (absence.From, IsStop: true, absence), (EndOf(absence), IsStop: false, absence) });
         foreach ((SimTime at, bool isStop, OfflinePeriod period) in stopsAndReturns.OrderBy(edge => edge.At))
         {
             ulong weight = weightOf(spec.Nodes[period.Node]);
-            online = isStop ? online - weight : online + weight;
-            if (online < neededWeight) since ??= at;
-            if (online < neededWeight || since is not { } from) continue;
-            since = null;
-            if (WaitOf(stage, FindDecisive(period, from), from) is { } wait) yield return wait;
+            onlineWeight = isStop ? onlineWeight - weight : onlineWeight + weight;
+            if (onlineWeight < neededWeight) shortSince ??= at;
+            if (onlineWeight < neededWeight || shortSince is not { } from) continue;
+            shortSince = null;
+            if (WaitOf(stage, FindDecisiveReturn(period, from), from) is { } wait) yield return wait;
         }
 
         // Compression shortens an outage more than a restart. So in real time, restarts that caused a shortage also end
         // it, even if a node returns from its outage first in the run.
-        OfflinePeriod FindDecisive(OfflinePeriod ending, SimTime from)
+        OfflinePeriod FindDecisiveReturn(OfflinePeriod ending, SimTime from)
         {
             if (ending.Kind is not WaitKind.Outage) return ending;
-            ulong inOutage = periods
+            ulong weightInOutage = periods
                 .Where(period => period.Kind is WaitKind.Outage && period.From <= from && from < EndOf(period))
                 .Aggregate(0UL, (sum, period) => sum + weightOf(spec.Nodes[period.Node]));
-            if (total - inOutage < neededWeight) return ending;
+            if (totalWeight - weightInOutage < neededWeight) return ending;
             return periods.Where(period => period.Kind is not WaitKind.Outage
                 && period.From <= from && period.Until > ending.Until)
                 .MinBy(period => period.Until) ?? ending;
@@ -109,8 +112,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
     private OperatorWait? FindWaitOfNamedNode(Disruption stall)
     {
         if (stall.Stage is StalledStage.Epochs or StalledStage.Execution
-            || stall.Obstacle.Cause.Has(CauseTrait.LacksLeaders)
-            || stall.Obstacle.Cause.Has(CauseTrait.Residual)) return null;
+            || stall.Obstacle.Cause.HasTrait(CauseTrait.LacksLeaders)
+            || stall.Obstacle.Cause.HasTrait(CauseTrait.Residual)) return null;
         // A lagging member might have caught up during the longer, real wait for another.
         if (stall.Obstacle.Nodes.Any(node => node.How is NodeStallState.BehindCluster)) return null;
         HashSet<string> names = [.. stall.Obstacle.Nodes.Where(node => node.How
@@ -119,17 +122,18 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         OfflinePeriod[] periods = [.. offline.All.Where(period => names.Contains(spec.Nodes[period.Node].Name)
             && new Outage(period.From, period.Until).Overlaps(stall.During))];
         // The first node to return once the cause was last seen ended the stall, or else the last one before.
-        SimTime cleared = stall.SeenAt + stall.Held - StallTracker.Onset;
-        OfflinePeriod[] returned = [.. periods.Where(period => EndOf(period) <= (stall.During.Until ?? end))
+        SimTime causeEndedAt = stall.SeenAt + stall.Held - StallTracker.Onset;
+        OfflinePeriod[] returned = [.. periods.Where(period => EndOf(period) <= (stall.During.Until ?? runEnd))
             .OrderBy(EndOf)];
-        OfflinePeriod? last = returned.FirstOrDefault(period => period.Until is null || period.Until >= cleared)
+        OfflinePeriod? decisive = returned.FirstOrDefault(period => period.Until is null
+            || period.Until >= causeEndedAt)
             ?? returned.LastOrDefault();
-        if (last is null) return null;
+        if (decisive is null) return null;
         SimTime since = periods.Select(period => period.From).Where(from => from <= stall.SeenAt)
-            .Append(last.From).Max();
+            .Append(decisive.From).Max();
         // Execution needs a collection's guarantors, and sealing follows it.
-        bool isOfExecution = stall.Stage is StalledStage.Sealing && spec.Nodes[last.Node].Role is Role.Collection;
-        return WaitOf(isOfExecution ? StalledStage.Execution : stall.Stage, last, since);
+        bool blocksExecution = stall.Stage is StalledStage.Sealing && spec.Nodes[decisive.Node].Role is Role.Collection;
+        return WaitOf(blocksExecution ? StalledStage.Execution : stall.Stage, decisive, since);
     }
 
     /// <summary>The periods in which consensus nodes waited for their operators while the others kept a quorum, merged
@@ -145,7 +149,7 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
         select new OperatorWait(
             StalledStage.Finalization, kind.Key, WaitEffect.BacksOff, merged.From, merged.Until!.Value);
 
-    private SimTime EndOf(OfflinePeriod period) => SimTime.Min(period.Until ?? end, end);
+    private SimTime EndOf(OfflinePeriod period) => SimTime.Min(period.Until ?? runEnd, runEnd);
 
     /// <summary>The part of a node's wait for its operator from when a stage depended on it; null if a fault kept the
     /// node offline.</summary>

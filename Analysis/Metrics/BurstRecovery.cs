@@ -12,15 +12,15 @@ internal sealed class BurstRecovery(Workload workload)
     private static readonly SimDuration QuietPeriod = SimDuration.FromSeconds(20);
 
     /// <summary>A longer time without a finalized block is a stall, in which all work waits.</summary>
-    private static readonly SimDuration LongestGap = SimDuration.FromSeconds(10);
+    private static readonly SimDuration StallThreshold = SimDuration.FromSeconds(10);
 
     private readonly Queue<Outage> bursts = new(BurstsOf(workload));
 
     /// <summary>The end of the burst from which the network has yet to recover; null for none.</summary>
     private SimTime? burstEnd;
 
-    private SimTime lastBacklog, lastSample;
-    private double? longest;
+    private SimTime lastBacklogAt, lastSampleAt;
+    private double? longestSeconds;
 
     /// <summary>When the first burst begins; zero for none.</summary>
     public SimTime Start { get; } = BurstsOf(workload) is [var first, ..] ? first.From : SimTime.Zero;
@@ -29,20 +29,20 @@ internal sealed class BurstRecovery(Workload workload)
     public void Sample(SimTime at, bool hasBacklog)
     {
         BeginBursts(at);
-        if (hasBacklog || at - lastSample > LongestGap) lastBacklog = at;
-        lastSample = at;
+        if (hasBacklog || at - lastSampleAt > StallThreshold) lastBacklogAt = at;
+        lastSampleAt = at;
         if (burstEnd is not { } end || at < end) return;
-        bool hasRecovered = at - SimTime.Max(end, lastBacklog) >= QuietPeriod;
-        if (hasRecovered) (longest, burstEnd) = (LongestWith(end), null);
+        bool hasRecovered = at - SimTime.Max(end, lastBacklogAt) >= QuietPeriod;
+        if (hasRecovered) (longestSeconds, burstEnd) = (LongestIncludingRecoveryFrom(end), null);
     }
 
     /// <summary>The longest recovery in seconds; null without a burst that has an end.</summary>
-    public CensoredValue? Longest(SimTime runEnd)
+    public CensoredValue? LongestRecovery(SimTime runEnd)
     {
         BeginBursts(runEnd);
         if (burstEnd is { } end && end != SimTime.Never)
-            return new CensoredValue(LongestWith(end), CensoringKind.AtLeast);
-        return longest;
+            return new CensoredValue(LongestIncludingRecoveryFrom(end), CensoringKind.AtLeast);
+        return longestSeconds;
     }
 
     /// <summary>The periods of the load steps above the base rate. If there are none, steps at the base rate count, so
@@ -60,10 +60,11 @@ internal sealed class BurstRecovery(Workload workload)
     {
         while (bursts.TryPeek(out Outage next) && next.From < at)
         {
-            if (burstEnd is { } end) longest = LongestWith(end);
+            if (burstEnd is { } end) longestSeconds = LongestIncludingRecoveryFrom(end);
             burstEnd = bursts.Dequeue().Until;
         }
     }
 
-    private double LongestWith(SimTime end) => Math.Max(longest ?? 0, (lastBacklog - end).TotalSeconds);
+    private double LongestIncludingRecoveryFrom(SimTime end) =>
+        Math.Max(longestSeconds ?? 0, (lastBacklogAt - end).TotalSeconds);
 }

@@ -14,7 +14,7 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
     {
         Needs = new("an upgrade or a live change",
             spec => spec.Upgrade is not null || spec.LiveChanges.Count + spec.AgreedParameters.Count > 0),
-        Frequent = [typeof(Notice.Finalized)],
+        NeededFrequentNotices = [typeof(Notice.Finalized)],
     };
 
     /// <summary>Whether clients send transactions. If not, none is timed, as governance's few would give an arbitrary
@@ -29,7 +29,7 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
     private readonly SimTime?[] stoppedAt = new SimTime?[spec.Nodes.Count];
 
     /// <summary>The nodes that have exited for their version. Further exits of a crash loop are no steps.</summary>
-    private readonly HashSet<int> outdated = [];
+    private readonly HashSet<int> outdatedNodes = [];
 
     public void On(in TraceEvent entry)
     {
@@ -41,17 +41,17 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
                 break;
             case Notice.Ending { Cause: StopCause.Plan or StopCause.Outdated } ending:
                 stoppedAt[node] ??= entry.At;
-                if (ending.Cause is StopCause.Outdated && outdated.Add(node)) steps.Add(Instant(entry.At));
+                if (ending.Cause is StopCause.Outdated && outdatedNodes.Add(node)) steps.Add(InstantStep(entry.At));
                 break;
             case Notice.Installed installed when stoppedAt[node] is { } since && installed.Image != images[node]:
                 steps.Add(new Outage(since, entry.At));
                 break;
             case Notice.Runs runs:
-                Started(node, runs.Image, entry.At);
+                OnProcessStart(node, runs.Image, entry.At);
                 break;
             case Notice.ConfigSet { Outcome: ConfigOutcome.Applied or ConfigOutcome.Undone }
                 when entry.At > SimTime.Zero:
-                steps.Add(Instant(entry.At));
+                steps.Add(InstantStep(entry.At));
                 break;
         }
     }
@@ -61,25 +61,25 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
     }
 
     /// <summary>The latency around the steps; null if the run reached none.</summary>
-    /// <param name="parameters">When the parameters of consensus nodes changed.</param>
-    public LatencyAroundChange? Course(Measurement run, IReadOnlyList<SimTime> parameters, SimTime end)
+    /// <param name="parameterChangeTimes">When the parameters of consensus nodes changed.</param>
+    public LatencyAroundChange? Summarize(Measurement run, IReadOnlyList<SimTime> parameterChangeTimes, SimTime end)
     {
-        IEnumerable<SimTime> activations = (run.Upgrade?.Changes ?? []).Select(change => change.PassedAt)
+        IEnumerable<SimTime> activations = (run.Upgrade?.Changes ?? []).Select(change => change.ActivatedAt)
             .OfType<SimTime>();
-        Outage[] all = [.. steps, .. activations.Concat(parameters).Select(Instant)];
-        if (all is []) return null;
-        SimTime? lastParameterChange = parameters is [.., var last] ? last : null;
-        return new ChangeSummary(run, performance.Bins, end).Summarize(all, lastParameterChange);
+        Outage[] allSteps = [.. steps, .. activations.Concat(parameterChangeTimes).Select(InstantStep)];
+        if (allSteps is []) return null;
+        SimTime? lastParameterChange = parameterChangeTimes is [.., var last] ? last : null;
+        return new ChangeSummary(run, performance.Bins, end).Summarize(allSteps, lastParameterChange);
     }
 
-    private static Outage Instant(SimTime at) => new(at, at);
+    private static Outage InstantStep(SimTime at) => new(at, at);
 
-    private void Started(int node, int image, SimTime at)
+    private void OnProcessStart(int node, int image, SimTime at)
     {
-        if (images[node] is { } earlier && earlier != image)
+        if (images[node] is { } previousImage && previousImage != image)
         {
             steps.Add(new Outage(stoppedAt[node] ?? at, at));
-            outdated.Remove(node);
+            outdatedNodes.Remove(node);
         }
 
         images[node] = image;

@@ -13,7 +13,7 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     /// <summary>The seconds after the last step that still belong to the change.</summary>
     private const int SettlingSeconds = 30;
 
-    private const int MaxPoints = 240;
+    private const int MaxCurvePoints = 240;
 
     private static readonly int BinSeconds = (int)PerformanceBin.Width.TotalSeconds;
 
@@ -21,23 +21,25 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     private readonly int endSecond = FloorToBin(end.TotalSeconds);
 
     /// <summary>The seconds per point of a curve: at least two bins, and enough to stay within
-    /// <see cref="MaxPoints"/>.</summary>
-    private int PointSeconds => BinSeconds * Math.Max(2, (endSecond / BinSeconds + MaxPoints - 1) / MaxPoints);
+    /// <see cref="MaxCurvePoints"/>.</summary>
+    private int PointSeconds =>
+        BinSeconds * Math.Max(2, (endSecond / BinSeconds + MaxCurvePoints - 1) / MaxCurvePoints);
 
     public LatencyAroundChange Summarize(IReadOnlyList<Outage> steps, SimTime? parametersChangedAt)
     {
-        RunPeriod[] joined = JoinSteps(steps);
-        ChangePhases phases = FindPhases(joined[0].From, joined[^1].Until);
-        PeriodSums whole = Sums(new RunPeriod(0, endSecond));
+        RunPeriod[] joinedSteps = JoinSteps(steps);
+        ChangePhases phases = FindPhases(joinedSteps[0].From, joinedSteps[^1].Until);
+        PeriodSums wholeRun = SumsOver(new RunPeriod(0, endSecond));
         ChangeMeasure[] measures =
-            [.. Enum.GetValues<ChangeMeasure>().Where(measure => whole.Mean(measure) is not null)];
+            [.. Enum.GetValues<ChangeMeasure>().Where(measure => wholeRun.Mean(measure) is not null)];
         int peakUntilBin = (int)(phases.After?.From ?? endSecond) / BinSeconds;
-        PeriodSums[] sliding =
-            phases.During is { } during ? PeriodSums.Sliding(bins, (int)during.From / BinSeconds, peakUntilBin) : [];
+        PeriodSums[] peakWindows =
+            phases.During is { } during ? PeriodSums.SlidingWindows(bins, (int)during.From / BinSeconds, peakUntilBin)
+                : [];
         List<MeasureCurve> curves = [.. Curves(measures)];
         if (parametersChangedAt is not null) curves.Add(ScheduleErrors());
-        return new LatencyAroundChange(joined, phases,
-            [.. measures.Select(measure => MeasurePhases(measure, phases, sliding))], PointSeconds, curves)
+        return new LatencyAroundChange(joinedSteps, phases,
+            [.. measures.Select(measure => MeasurePhases(measure, phases, peakWindows))], PointSeconds, curves)
         { ParametersChangedAt = parametersChangedAt?.TotalSeconds };
     }
 
@@ -57,15 +59,15 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     /// </remarks>
     private ChangePhases FindPhases(double firstStep, double lastStep)
     {
-        int start = FloorToBin(firstStep);
-        int before = Math.Max(FloorToBin(start / 2.0), start - LongestPhase);
-        int settled = Math.Min(endSecond,
+        int changeFrom = FloorToBin(firstStep);
+        int beforeFrom = Math.Max(FloorToBin(changeFrom / 2.0), changeFrom - LongestPhase);
+        int settledAt = Math.Min(endSecond,
             BinSeconds * (int)Math.Ceiling(FindRecovery(lastStep + SettlingSeconds) / BinSeconds));
-        int after = endSecond - Math.Clamp(FloorToBin((endSecond - settled) / 2.0), ShortestAfter, LongestPhase);
+        int afterFrom = endSecond - Math.Clamp(FloorToBin((endSecond - settledAt) / 2.0), ShortestAfter, LongestPhase);
         return new ChangePhases(
-            Before: start - before >= ShortestBefore ? new RunPeriod(before, start) : null,
-            During: settled > start ? new RunPeriod(start, settled) : null,
-            After: after >= settled ? new RunPeriod(after, endSecond) : null);
+            Before: changeFrom - beforeFrom >= ShortestBefore ? new RunPeriod(beforeFrom, changeFrom) : null,
+            During: settledAt > changeFrom ? new RunPeriod(changeFrom, settledAt) : null,
+            After: afterFrom >= settledAt ? new RunPeriod(afterFrom, endSecond) : null);
     }
 
     /// <summary>The first time from a given one at which no stage stalls or catches up, or else the run's end.
@@ -73,40 +75,41 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     private double FindRecovery(double from)
     {
         // A stage that is degraded from the start of the run is not recovering from the change.
-        IEnumerable<Outage> degraded = (run.Upgrade?.Layers ?? []).SelectMany(layer => layer.Outages)
+        IEnumerable<Outage> degraded = (run.Upgrade?.Stages ?? []).SelectMany(layer => layer.DegradedPeriods)
             .Where(outage => outage.From > SimTime.Zero);
         return Outage.Union(degraded).Where(outage => outage.From.TotalSeconds <= from)
             .Select(outage => (outage.Until ?? end).TotalSeconds).Append(from).Max();
     }
 
-    private PeriodSums Sums(RunPeriod period) =>
+    private PeriodSums SumsOver(RunPeriod period) =>
         new(bins, (int)period.From / BinSeconds, (int)period.Until / BinSeconds);
 
-    private PhaseValues MeasurePhases(ChangeMeasure measure, ChangePhases phases, PeriodSums[] sliding)
+    private PhaseValues MeasurePhases(ChangeMeasure measure, ChangePhases phases, PeriodSums[] peakWindows)
     {
         // Early in a run, nothing may have completed yet.
-        double? usual = phases.Before is null ? null : Sums(phases.Before).Mean(measure);
-        CensoredValue? before = usual is null ? null : Mean(measure, phases.Before, usual);
-        CensoredValue? during = Mean(measure, phases.During, usual), after = Mean(measure, phases.After, usual);
+        double? meanBefore = phases.Before is null ? null : SumsOver(phases.Before).Mean(measure);
+        CensoredValue? before = meanBefore is null ? null : Mean(measure, phases.Before, meanBefore);
+        CensoredValue? during = Mean(measure, phases.During, meanBefore), after =
+            Mean(measure, phases.After, meanBefore);
         if (during is not { } mean) return new PhaseValues(measure, before, During: null, Peak: null, after);
-        double peak = Math.Max(mean.Value, sliding.Max(sums => sums.Mean(measure)) ?? 0);
+        double peak = Math.Max(mean.Value, peakWindows.Max(sums => sums.Mean(measure)) ?? 0);
         // The peak is a lower bound only if the held-up work is still incomplete at the end of the run.
-        CensoringKind censoring = Mean(measure, phases.During! with { Until = endSecond }, usual)?.Censoring
+        CensoringKind censoring = Mean(measure, phases.During! with { Until = endSecond }, meanBefore)?.Censoring
             ?? mean.Censoring;
         return new PhaseValues(measure, before, during, new CensoredValue(peak, censoring), after);
     }
 
     /// <summary>A period's mean. It is a lower bound if it lacks work that a stall or a backlog holds up.</summary>
-    private CensoredValue? Mean(ChangeMeasure measure, RunPeriod? period, double? usual)
+    private CensoredValue? Mean(ChangeMeasure measure, RunPeriod? period, double? meanBefore)
     {
         if (period is null) return null;
-        PeriodSums sums = Sums(period);
+        PeriodSums sums = SumsOver(period);
         bool isOfSealing = measure is ChangeMeasure.TransactionSeal or ChangeMeasure.SealingLag;
         SimTime? stalledSince = run.Halted?.Since ?? (isOfSealing ? run.UnsealedSince : null);
         double? completed = sums.Mean(measure);
         CensoredValue? mean = completed;
         if (measure is ChangeMeasure.TransactionFinality or ChangeMeasure.TransactionSeal)
-            mean = sums.TransactionTime(measure, usual ?? completed ?? 0) ?? mean;
+            mean = sums.TransactionTime(measure, meanBefore ?? completed ?? 0) ?? mean;
 
         // A stall dates from the last progress, which may be just before the step that caused it.
         bool isStalled = stalledSince?.TotalSeconds < period.Until - BinSeconds;
@@ -117,7 +120,7 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
     private IEnumerable<MeasureCurve> Curves(ChangeMeasure[] measures)
     {
         PeriodSums[] points = [.. Enumerable.Range(0, endSecond / PointSeconds)
-            .Select(point => Sums(new RunPeriod(point * PointSeconds, (point + 1) * PointSeconds)))];
+            .Select(point => SumsOver(new RunPeriod(point * PointSeconds, (point + 1) * PointSeconds)))];
         ChangeMeasure[] replaced = measures.Contains(ChangeMeasure.TransactionSeal)
             ? [ChangeMeasure.BlockFinality, ChangeMeasure.SealingLag]
             : [];

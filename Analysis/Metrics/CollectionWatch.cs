@@ -12,31 +12,31 @@ namespace FlowSim.Analysis.Metrics;
 /// <param name="maxReferenceAge">The age in blocks at which clusters reject a transaction's reference block.</param>
 internal sealed class CollectionWatch(int clusters, ulong maxReferenceAge)
 {
-    public static readonly MetricDefinition Longest = new("collection-outage", "s",
+    public static readonly MetricDefinition LongestOutage = new("collection-outage", "s",
         "Longest period of a minute or more in which transactions waited, also for an access node, and their cluster "
         + "finalized no collection, or no block included one; 0 without such a period. Outages of finalization are "
         + "left out, so a 0 is censored if finalization ends halted.",
         Absolute(PreferredDirection.Lower, 10, MarginReasons.TenViews), CensoringPolicy.UpToTheEnd, 0)
     { IsHiddenIfUnmeasured = true, IsTrouble = true, Label = "longest collection outage" };
 
-    public static readonly MetricDefinition Start = new("collection-outage-start", "s",
+    public static readonly MetricDefinition FirstOutageStart = new("collection-outage-start", "s",
         "When the first collection outage began. Not measured without one.",
         Absolute(PreferredDirection.Neither, 10, MarginReasons.TenViews), CensoringPolicy.UpToTheEnd, 0)
     { IsHiddenIfUnmeasured = true, Label = "start of collection outage" };
 
     /// <summary>A healthy cluster collects a transaction well within this time.</summary>
-    private static readonly SimDuration Threshold = SimDuration.FromSeconds(10);
+    private static readonly SimDuration StallThreshold = SimDuration.FromSeconds(10);
 
     /// <summary>For each queue, when its oldest waiting item arrived, and the first arrival at least
-    /// <see cref="Threshold"/> later. Each cluster's transactions form a queue, and so do the guarantees that wait for
-    /// a block.</summary>
-    private readonly (SimTime? Oldest, SimTime? Later)[] waiting = new (SimTime?, SimTime?)[clusters + 1];
+    /// <see cref="StallThreshold"/> later. Each cluster's transactions form a queue, and so do the guarantees that wait
+    /// for a block.</summary>
+    private readonly (SimTime? Oldest, SimTime? Later)[] waitingSince = new (SimTime?, SimTime?)[clusters + 1];
 
     /// <summary>Each cluster's newest guarantee: its height in the cluster's chain, and the highest reference
     /// block.</summary>
-    private readonly Dictionary<ClusterId, (Height Own, Height Reference)> newest = [];
+    private readonly Dictionary<ClusterId, (Height Own, Height Reference)> newestGuarantees = [];
     private readonly List<Stall> stalls = [];
-    private Height finalized;
+    private Height finalizedHeight;
     private SimTime finalizedAt;
 
     /// <summary>The outages, and the shorter waits that may be outages in real time.</summary>
@@ -46,75 +46,77 @@ internal sealed class CollectionWatch(int clusters, ulong maxReferenceAge)
     private int GuaranteeQueue => clusters;
 
     /// <summary>Handles a transaction whose client waits for an access node.</summary>
-    public void Unanswered(TransactionId transaction, SimTime at)
+    public void OnUnanswered(TransactionId transaction, SimTime at)
     {
-        if (clusters > 0) BeginWait(ClusterPlan.PlaceOf(transaction, clusters), at);
+        if (clusters > 0) BeginWait(ClusterPlan.PositionOf(transaction, clusters), at);
     }
 
     /// <summary>Handles a new transaction. After a long stall of sealing, its reference block is too old already, so it
     /// waits for no cluster.</summary>
-    public void Submitted(Transaction transaction, SimTime at)
+    public void OnSubmitted(Transaction transaction, SimTime at)
     {
-        if (clusters == 0 || transaction.ReferenceHeight.Value + maxReferenceAge <= finalized.Value) return;
-        BeginWait(ClusterPlan.PlaceOf(transaction.Id, clusters), at);
+        if (clusters == 0 || transaction.ReferenceHeight.Value + maxReferenceAge <= finalizedHeight.Value) return;
+        BeginWait(ClusterPlan.PositionOf(transaction.Id, clusters), at);
     }
 
     /// <summary>Handles a guarantee. Every member sends it, and one that catches up repeats old ones.</summary>
-    public void Guaranteed(Guarantee guarantee, SimTime at)
+    public void OnGuaranteed(Guarantee guarantee, SimTime at)
     {
-        (Height height, Height reference) = newest.GetValueOrDefault(guarantee.Cluster);
+        (Height height, Height reference) = newestGuarantees.GetValueOrDefault(guarantee.Cluster);
         // A cluster that lost all its disks repeats the heights, but with later reference blocks.
         bool refersToLater = guarantee.ReferenceHeight > reference;
         if (guarantee.ClusterHeight <= height && !refersToLater) return;
-        newest[guarantee.Cluster] = (guarantee.ClusterHeight, refersToLater ? guarantee.ReferenceHeight : reference);
-        Close(ClusterPlan.PlaceOf(guarantee.Collection.Transactions[0].Id, clusters), at, isOpen: false);
+        newestGuarantees[guarantee.Cluster] =
+            (guarantee.ClusterHeight, refersToLater ? guarantee.ReferenceHeight : reference);
+        EndWait(ClusterPlan.PositionOf(guarantee.Collection.Transactions[0].Id, clusters), at, isOpen: false);
         BeginWait(GuaranteeQueue, at);
     }
 
     /// <summary>Handles a newly finalized block of the main chain.</summary>
-    public void Finalized(Height height, bool hasGuarantees, SimTime at)
+    public void OnFinalized(Height height, bool hasGuarantees, SimTime at)
     {
         // A stall of finalization is no collection outage, so waits count only up to the last finalized block.
-        if (IsFinalizationStalled(at)) CloseAll(at, isOpen: false);
-        if (hasGuarantees || at - finalizedAt >= Threshold) Close(GuaranteeQueue, finalizedAt, isOpen: false);
-        (finalized, finalizedAt) = (height, at);
+        if (IsFinalizationStalled(at)) EndAllWaits(at, isOpen: false);
+        if (hasGuarantees || at - finalizedAt >= StallThreshold) EndWait(GuaranteeQueue, finalizedAt, isOpen: false);
+        (finalizedHeight, finalizedAt) = (height, at);
     }
 
     public void Report(MetricSheet sheet, SimTime end)
     {
-        CloseAll(end, isOpen: true);
+        EndAllWaits(end, isOpen: true);
         List<Stall> outages = stalls.FindAll(stall => stall.Length >= EndedOutages.Shortest);
-        sheet.Put(Longest, new CensoredValue(outages.Select(stall => stall.Length.TotalSeconds).DefaultIfEmpty().Max(),
+        sheet.Put(LongestOutage,
+            new CensoredValue(outages.Select(stall => stall.Length.TotalSeconds).DefaultIfEmpty().Max(),
             outages.Exists(stall => stall.IsOpen) ? CensoringKind.AtLeast : CensoringKind.None));
-        sheet.Put(Start, outages.Min(stall => stall.From)?.TotalSeconds);
+        sheet.Put(FirstOutageStart, outages.Min(stall => stall.From)?.TotalSeconds);
     }
 
     private void BeginWait(int queue, SimTime at)
     {
-        ref (SimTime? Oldest, SimTime? Later) wait = ref waiting[queue];
+        ref (SimTime? Oldest, SimTime? Later) wait = ref waitingSince[queue];
         wait.Oldest ??= at;
-        if (at - wait.Oldest.Value >= Threshold) wait.Later ??= at;
+        if (at - wait.Oldest.Value >= StallThreshold) wait.Later ??= at;
     }
 
     private bool IsFinalizationStalled(SimTime at) => at - finalizedAt >= EndedOutages.Shortest;
 
-    private void CloseAll(SimTime at, bool isOpen)
+    private void EndAllWaits(SimTime at, bool isOpen)
     {
-        for (int cluster = 0; cluster < clusters; cluster++) Close(cluster, at, isOpen);
-        Close(GuaranteeQueue, finalizedAt, isOpen);
+        for (int cluster = 0; cluster < clusters; cluster++) EndWait(cluster, at, isOpen);
+        EndWait(GuaranteeQueue, finalizedAt, isOpen);
     }
 
     /// <summary>Ends a queue's wait, and records it if it was a stall.</summary>
-    private void Close(int queue, SimTime at, bool isOpen)
+    private void EndWait(int queue, SimTime at, bool isOpen)
     {
-        (SimTime? oldest, SimTime? later) = waiting[queue];
-        waiting[queue] = default;
+        (SimTime? oldest, SimTime? later) = waitingSince[queue];
+        waitingSince[queue] = default;
         SimTime until = IsFinalizationStalled(at) ? finalizedAt : at;
-        if (oldest is not { } since || until < since + Threshold) return;
+        if (oldest is not { } since || until < since + StallThreshold) return;
 
         // One transaction shows no outage: its access node may have lost it, at a load so low that no other follows.
         bool isOutageLength = until >= since + EndedOutages.Shortest;
-        bool hasAnotherWaited = later + Threshold <= until;
+        bool hasAnotherWaited = later + StallThreshold <= until;
         if (!isOutageLength || hasAnotherWaited)
             stalls.Add(new Stall(StalledStage.Collection, since, until - since, isOpen));
     }

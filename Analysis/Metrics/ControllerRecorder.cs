@@ -17,8 +17,8 @@ internal sealed class ControllerRecorder
     private readonly bool[] isOffline;
 
     /// <summary>Whether a user's rule replaces each node's PID controller.</summary>
-    private readonly bool[] hasOwnRule;
-    private readonly List<ControllerSetting> settings = [];
+    private readonly bool[] hasUserRule;
+    private readonly List<ControllerSetting> settingChanges = [];
     private int offlineCount;
     private ulong newestView;
 
@@ -28,11 +28,11 @@ internal sealed class ControllerRecorder
         configs = new CruiseControlConfig[committee.Population];
         nodeSettings = new NodeSettings(checkedNodes.Spec);
         isOffline = new bool[committee.Population];
-        hasOwnRule = new bool[committee.Population];
+        hasUserRule = new bool[committee.Population];
         for (int node = 0; node < configs.Length; node++)
         {
             // A rule with an activation applies only later.
-            hasOwnRule[node] =
+            hasUserRule[node] =
                 checkedNodes.ParametersOf(new NodeId(node)).Rules is { Controller: not null, Activation: null };
             configs[node] = checkedNodes.ParametersOf(new NodeId(node)).CruiseControl;
             // A node that is down from the start never reports a stop.
@@ -41,49 +41,49 @@ internal sealed class ControllerRecorder
         }
     }
 
-    public IReadOnlyList<ControllerSetting> Settings => [.. settings];
+    public IReadOnlyList<ControllerSetting> Settings => [.. settingChanges];
 
     /// <summary>Adds the PID terms of a node's observation. Images may have their own gains.</summary>
-    public void Observed(int node, ref ViewSlot slot, in ControllerObservation observation)
+    public void AddObservation(int node, ref ViewSlot slot, in ControllerObservation observation)
     {
         CruiseControlConfig config = configs[node];
-        hasOwnRule[node] = double.IsNaN(observation.ProportionalSeconds); // A user's rule has no PID terms.
+        hasUserRule[node] = double.IsNaN(observation.ProportionalSeconds); // A user's rule has no PID terms.
         slot.PTermSum += config.Kp * observation.ProportionalSeconds;
         slot.ITermSum += config.Ki * observation.IntegralSeconds;
         slot.DTermSum += config.Kd * observation.DerivativeSeconds;
-        Windup.Observed(ref slot, observation.IntegralSeconds, config);
+        Windup.RecordIntegral(ref slot, observation.IntegralSeconds, config);
     }
 
-    public void Entered(Notice.EnteredView entry)
+    public void OnEntered(Notice.EnteredView entry)
     {
         if (entry.ByTc) window.At(entry.View.Value - 1).EndedByTc = true;
         if (entry.View.Value <= newestView) return;
         newestView = entry.View.Value;
-        window.At(newestView).Offline = offlineCount;
+        window.At(newestView).OfflineNodes = offlineCount;
     }
 
     /// <summary>Counts a node's first timeout in a view.</summary>
-    public void TimedOut(Message.Timeout timeout)
+    public void OnTimedOut(Message.Timeout timeout)
     {
         if (timeout.Tick == 0) window.At(timeout.View.Value).Timeouts++;
     }
 
     /// <summary>Records the leader's controller settings when it publishes a block, if they changed.</summary>
-    public void Published(int leader, View view)
+    public void OnPublished(int leader, View view)
     {
-        ControllerSetting? last = settings.Count == 0 ? null : settings[^1];
+        ControllerSetting? last = settingChanges.Count == 0 ? null : settingChanges[^1];
         if (view.Value <= last?.View || checkedNodes.Epochs.Find(view) is not { } epoch) return;
         CruiseControlConfig config = configs[leader];
         ControllerSetting setting = new(view.Value, epoch.Timing.TargetViewTimeSeconds,
             config.MinViewDuration.TotalSeconds, config.MaxViewDuration.TotalSeconds,
             config.Kp, config.Ki, config.Kd, config.Enabled)
-        { IsOwnRule = hasOwnRule[leader] };
+        { IsOwnRule = hasUserRule[leader] };
         bool hasChanged = last is null || setting != last with { View = setting.View };
-        if (hasChanged) settings.Add(setting);
+        if (hasChanged) settingChanges.Add(setting);
     }
 
     /// <summary>Handles a node's start, stop, or change of settings.</summary>
-    public void Heard(int node, Notice notice, SimTime at)
+    public void OnNodeChange(int node, Notice notice, SimTime at)
     {
         if (notice is Notice.Started or Notice.Stopped) SetOffline(node, notice is Notice.Stopped);
         nodeSettings.On(node, notice, at);
@@ -96,6 +96,6 @@ internal sealed class ControllerRecorder
         isOffline[node] = isOfflineNow;
         offlineCount += isOfflineNow ? 1 : -1;
         ref ViewSlot slot = ref window.At(newestView);
-        slot.Offline = Math.Max(slot.Offline, offlineCount);
+        slot.OfflineNodes = Math.Max(slot.OfflineNodes, offlineCount);
     }
 }

@@ -10,28 +10,28 @@ internal sealed class CrashWatch(RunSpec spec)
 {
     /// <summary>The cause to which each node's next exit would be attributed. Null stands for conflicting seals or a
     /// full seal pool.</summary>
-    private readonly CrashCause?[] causes = new CrashCause?[spec.Nodes.Count];
+    private readonly CrashCause?[] pendingCauses = new CrashCause?[spec.Nodes.Count];
 
-    private readonly SortedDictionary<(int Node, CrashCause? Cause), int> counts = [];
+    private readonly SortedDictionary<(int Node, CrashCause? Cause), int> exitCounts = [];
 
     /// <param name="hasStalls">Whether the run's health has a stall or a repair.</param>
     public IEnumerable<NodeCrashes> Summarize(Measurement run, bool hasStalls)
     {
-        bool hasStopped = hasStalls || run.Halted is not null || run.UnsealedSince is not null
+        bool hasChainStopped = hasStalls || run.Halted is not null || run.UnsealedSince is not null
             || run.Disruptions!
                 .Any(disruption => disruption.Obstacle.Cause is StallCause.ExecutionFork or StallCause.LostQuorum);
-        return counts.Where(count => count.Key.Cause is not null || !hasStopped)
+        return exitCounts.Where(count => count.Key.Cause is not null || !hasChainStopped)
             .GroupBy(count => (count.Key.Node, Cause: count.Key.Cause ?? CrashCause.OtherError), count => count.Value)
-            .Select(same => new NodeCrashes(spec.Nodes[same.Key.Node].Name, same.Key.Cause, same.Sum()));
+            .Select(exits => new NodeCrashes(spec.Nodes[exits.Key.Node].Name, exits.Key.Cause, exits.Sum()));
     }
 
     public void On(int node, Notice notice)
     {
         // Only a run with an upgrade reports why a process ends, but a node without a beacon key exits in any run.
         if (notice is Notice.BeaconKeyMissing) Count(node, CrashCause.NoBeaconKey);
-        if (notice is Notice.Ending { Cause: StopCause.Failure } && causes[node] is not CrashCause.NoBeaconKey)
-            Count(node, causes[node]);
-        causes[node] = notice switch
+        if (notice is Notice.Ending { Cause: StopCause.Failure } && pendingCauses[node] is not CrashCause.NoBeaconKey)
+            Count(node, pendingCauses[node]);
+        pendingCauses[node] = notice switch
         {
             Notice.Started => CrashCause.OtherError,
             Notice.ChunkCrashed => CrashCause.Bug,
@@ -39,10 +39,10 @@ internal sealed class CrashWatch(RunSpec spec)
             Notice.NotInSnapshot => CrashCause.NotInSnapshot,
             Notice.Diverged or Notice.StateMismatch => CrashCause.DivergedState,
             Notice.ExecutionFork or Notice.SealPoolOverflow => null,
-            _ => causes[node],
+            _ => pendingCauses[node],
         };
     }
 
     private void Count(int node, CrashCause? cause) =>
-        counts[(node, cause)] = counts.GetValueOrDefault((node, cause)) + 1;
+        exitCounts[(node, cause)] = exitCounts.GetValueOrDefault((node, cause)) + 1;
 }

@@ -15,13 +15,13 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
 {
     public const long Billion = 1_000_000_000;
 
-    public static readonly MetricDefinition Count = new("critical-chunks", "chunks",
+    public static readonly MetricDefinition CriticalCount = new("critical-chunks", "chunks",
         "Chunks that would halt sealing if the release changed them: those that never get their approvals when the "
         + "seed is simulated again with every chunk changed. Not measured where the halt risk needs direct runs.",
         Criterion.Absolute(PreferredDirection.Lower, 0.5, MarginReasons.Chosen), CensoringPolicy.Nothing, 1)
     { IsHiddenIfUnmeasured = true, Label = "critical chunks" };
 
-    public static readonly MetricDefinition Transition = new("transition-chunks", "chunks",
+    public static readonly MetricDefinition TransitionCount = new("transition-chunks", "chunks",
         "Chunks that are finalized but unsealed at some time while execution and verification nodes leave the old "
         + "image, plus those of 30 s for an unobserved backlog.", Criterion.HowOften, CensoringPolicy.Nothing, 1)
     { IsHiddenIfUnmeasured = true, Label = "transition chunks" };
@@ -35,8 +35,8 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
         new("'halt-risk: by-critical-chunks'", spec => spec.Upgrade?.CountsCriticalChunks == true);
 
     public static readonly MeterKind Kind =
-        new([Count, Transition, PlannedDowntime], (spec, _) => new CriticalChunks(spec))
-        { Needs = Requested, Frequent = [typeof(Notice.Finalized)] };
+        new([CriticalCount, TransitionCount, PlannedDowntime], (spec, _) => new CriticalChunks(spec))
+        { Needs = Requested, NeededFrequentNotices = [typeof(Notice.Finalized)] };
 
     private readonly SealingProbe probe = new();
 
@@ -45,7 +45,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
 
     /// <summary>The feature of a run that prevents estimating its halt risk from critical chunks; null if it has none.
     /// </summary>
-    public static string? Obstacle(RunSpec spec)
+    public static string? UnsupportedFeature(RunSpec spec)
     {
         UpgradeSpec upgrade = spec.Upgrade!;
         return spec switch
@@ -80,12 +80,12 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        if (Obstacle(spec) is not null || MeasurePlannedDowntime(end) is not { } planned) return;
-        RunSpec saturated = WithSensitivity(Billion);
-        RunSpec unrepaired = saturated with { Upgrade = saturated.Upgrade! with { Runbook = null } };
+        if (UnsupportedFeature(spec) is not null || MeasurePlannedDowntime(end) is not { } planned) return;
+        RunSpec allChanged = WithChangedShare(Billion);
+        RunSpec unrepaired = allChanged with { Upgrade = allChanged.Upgrade! with { Runbook = null } };
         if (SaturatedRun.Count(unrepaired, Cancel) is not var (critical, transition)) return;
-        sheet.Put(Count, critical);
-        sheet.Put(Transition, transition);
+        sheet.Put(CriticalCount, critical);
+        sheet.Put(TransitionCount, transition);
         sheet.Put(PlannedDowntime, planned);
     }
 
@@ -93,13 +93,13 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
     /// fault.</summary>
     private double? MeasurePlannedDowntime(SimTime end)
     {
-        if (!probe.HasFault) return probe.Seconds(end);
+        if (!probe.HasChunkFault) return probe.DowntimeSeconds(end);
         SealingProbe unchanged = new();
-        return unchanged.Seconds(Simulation.Run(WithSensitivity(0), [unchanged], cancel: Cancel).EndedAt);
+        return unchanged.DowntimeSeconds(Simulation.Run(WithChangedShare(0), [unchanged], cancel: Cancel).EndedAt);
     }
 
     /// <summary>The run with another share of chunks that its rule changes affect.</summary>
-    private RunSpec WithSensitivity(long perBillion)
+    private RunSpec WithChangedShare(long perBillion)
     {
         return spec with { Upgrade = spec.Upgrade! with { Images = [.. spec.Upgrade.Images.Select(ChangeImage)] } };
 
@@ -114,14 +114,15 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
         private readonly StageProgress sealing = new();
         private bool isRepaired;
 
-        public bool HasFault { get; private set; }
+        public bool HasChunkFault { get; private set; }
 
         /// <summary>The downtime of sealing; null if it did not end without a repair.</summary>
-        public double? Seconds(SimTime end) => isRepaired || sealing.IsStalled(end) ? null : sealing.Lost(end).Value;
+        public double? DowntimeSeconds(SimTime end) =>
+            isRepaired || sealing.IsStalled(end) ? null : sealing.Downtime(end).Value;
 
         public void On(in TraceEvent entry)
         {
-            HasFault |= entry.Notice is Notice.ChunkFault;
+            HasChunkFault |= entry.Notice is Notice.ChunkFault;
             isRepaired |= entry.Notice is Notice.StepTaken or Notice.Mended;
             if (entry.Notice is Notice.Finalized { Block.Payload: Payload.Main payload })
                 sealing.Reach(payload.LastSeal.Height, entry.At);

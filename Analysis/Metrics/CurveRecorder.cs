@@ -9,24 +9,24 @@ internal sealed class CurveRecorder(LatencyKind kind)
     private const int MaxPoints = 128;
 
     private readonly Point[] points = new Point[MaxPoints];
-    private long width = 4 * SimDuration.NanosecondsPerSecond;
-    private int used;
+    private long pointNanoseconds = 4 * SimDuration.NanosecondsPerSecond;
+    private int usedPoints;
 
-    public WaitCurve Curve => new(kind, (int)(width / SimDuration.NanosecondsPerSecond),
-        [.. points.Take(used).Select(point => point.MeanAndLongest)])
-    { Unfinished = [.. points.Take(used).Select(point => point.OpenShare)] };
+    public WaitCurve Curve => new(kind, (int)(pointNanoseconds / SimDuration.NanosecondsPerSecond),
+        [.. points.Take(usedPoints).Select(point => point.MeanAndLongest)])
+    { UnfinishedShares = [.. points.Take(usedPoints).Select(point => point.OpenShare)] };
 
-    public void Add(SimTime began, SimDuration took, bool isOpen) =>
-        Add(PointAt(began), mean: took.TotalSeconds, weight: 1, longest: took.TotalSeconds, isOpen);
+    public void Add(SimTime began, SimDuration latency, bool isOpen) =>
+        Add(PointAt(began), mean: latency.TotalSeconds, weight: 1, longest: latency.TotalSeconds, isOpen);
 
     /// <summary>Adds the waits that begin evenly over some time, and end together.</summary>
-    public void AddEvenly(SimTime from, SimTime until, SimTime served, bool isOpen)
+    public void AddEvenly(SimTime from, SimTime until, SimTime endedAt, bool isOpen)
     {
         while (from < until)
         {
             int point = PointAt(from);
-            SimTime next = SimTime.Min(until, new SimTime((point + 1) * width));
-            double longest = (served - from).TotalSeconds, length = (next - from).TotalSeconds;
+            SimTime next = SimTime.Min(until, new SimTime((point + 1) * pointNanoseconds));
+            double longest = (endedAt - from).TotalSeconds, length = (next - from).TotalSeconds;
             Add(point, mean: longest - length / 2, weight: length, longest, isOpen);
             from = next;
         }
@@ -36,34 +36,34 @@ internal sealed class CurveRecorder(LatencyKind kind)
     {
         // An open wait's age is only the time left in the run. As a latency, it would look like a recovery.
         Point added = isOpen
-            ? new Point(Sum: 0, Weight: 0, Longest: 0, Open: weight)
-            : new Point(Sum: mean * weight, weight, longest, Open: 0);
+            ? new Point(Sum: 0, Weight: 0, Longest: 0, OpenWeight: weight)
+            : new Point(Sum: mean * weight, weight, longest, OpenWeight: 0);
         points[index] = points[index].Plus(added);
-        used = Math.Max(used, index + 1);
+        usedPoints = Math.Max(usedPoints, index + 1);
     }
 
     private int PointAt(SimTime at)
     {
-        while (at.Nanoseconds / MaxPoints >= width) Widen();
-        return (int)(at.Nanoseconds / width);
+        while (at.Nanoseconds / MaxPoints >= pointNanoseconds) MergePairsOfPoints();
+        return (int)(at.Nanoseconds / pointNanoseconds);
     }
 
-    private void Widen()
+    private void MergePairsOfPoints()
     {
         for (int i = 0; i < MaxPoints / 2; i++) points[i] = points[2 * i].Plus(points[2 * i + 1]);
         Array.Clear(points, MaxPoints / 2, MaxPoints / 2);
-        (width, used) = (2 * width, (used + 1) / 2);
+        (pointNanoseconds, usedPoints) = (2 * pointNanoseconds, (usedPoints + 1) / 2);
     }
 
-    /// <param name="Open">The weight of the unfinished waits, which the other members leave out.</param>
-    private readonly record struct Point(double Sum, double Weight, double Longest, double Open)
+    /// <param name="OpenWeight">The weight of the unfinished waits, which the other members leave out.</param>
+    private readonly record struct Point(double Sum, double Weight, double Longest, double OpenWeight)
     {
         /// <summary>Of the finished waits; NaN without any.</summary>
         public (double Mean, double Longest) MeanAndLongest => (Sum / Weight, Weight > 0 ? Longest : double.NaN);
 
-        public double OpenShare => Open > 0 ? Open / (Open + Weight) : 0;
+        public double OpenShare => OpenWeight > 0 ? OpenWeight / (OpenWeight + Weight) : 0;
 
         public Point Plus(Point more) =>
-            new(Sum + more.Sum, Weight + more.Weight, Math.Max(Longest, more.Longest), Open + more.Open);
+            new(Sum + more.Sum, Weight + more.Weight, Math.Max(Longest, more.Longest), OpenWeight + more.OpenWeight);
     }
 }

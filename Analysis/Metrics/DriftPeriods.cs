@@ -3,11 +3,12 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>The views from one finalized block to the next, and their duration.</summary>
-/// <param name="Target">The target time of its views, in seconds.</param>
-/// <param name="Actual">The time that they took.</param>
+/// <param name="TargetSeconds">The target time of its views, in seconds.</param>
+/// <param name="ActualSeconds">The time that they took.</param>
 /// <param name="IsFastest">Whether cruise control could not shorten them.</param>
 /// <param name="IsSlowest">Whether it could not lengthen them.</param>
-internal readonly record struct PacedViews(ulong Views, double Target, double Actual, bool IsFastest, bool IsSlowest);
+internal readonly record struct PacedViews(ulong Views, double TargetSeconds, double ActualSeconds, bool IsFastest,
+    bool IsSlowest);
 
 /// <summary>Decides whether a run drifts off schedule. Changes of parameters or of lasting faults divide the run into
 /// periods, which are judged separately.</summary>
@@ -19,7 +20,7 @@ internal readonly record struct PacedViews(ulong Views, double Target, double Ac
 internal sealed class DriftPeriods
 {
     /// <summary>Views that suffice to judge the network after a lasting change.</summary>
-    public const int JudgedViews = 2 * Recovery.HoldViews;
+    public const int MinViewsToJudge = 2 * Recovery.HoldViews;
 
     /// <summary>The views in a batch: roughly as many as one episode of timeout back-off lasts.</summary>
     private const int BatchViews = Recovery.HoldViews / 2;
@@ -29,14 +30,14 @@ internal sealed class DriftPeriods
     private readonly List<Period> periods = [new()];
 
     /// <summary>The views since the last verdict, across changes too frequent to be judged one by one.</summary>
-    private Period spanning = new();
+    private Period sinceLastVerdict = new();
 
     /// <summary>The period that was drifting at the last change of parameters; null for none.</summary>
     private Period? earlierDrift;
 
     /// <summary>The drift at the last change of lasting faults. It is kept until the views since then can be
     /// judged.</summary>
-    private (double Drift, Saturation Saturation)? beforeFaults;
+    private (double Drift, Saturation Saturation)? driftBeforeFaultChange;
 
     private bool hasNewParameters;
 
@@ -45,32 +46,34 @@ internal sealed class DriftPeriods
     {
         get
         {
-            if ((FindDrifting()?.Drift ?? beforeFaults?.Drift) is { } drift) return drift;
-            return IsDecided() ? 0 : null;
+            if ((FindDrifting()?.Drift ?? driftBeforeFaultChange?.Drift) is { } drift) return drift;
+            return RulesOutDrift() ? 0 : null;
         }
     }
 
-    public Saturation Saturation => FindDrifting()?.Saturation ?? beforeFaults?.Saturation ?? MostDrifting.Saturation;
+    public Saturation Saturation =>
+        FindDrifting()?.Saturation ?? driftBeforeFaultChange?.Saturation ?? MostDrifting.Saturation;
 
     /// <summary>Whether the views since the last change lose time, but are too few to tell a drift.</summary>
-    public bool HasBegunToSlip => periods[^1] is { Counted: < JudgedViews, IsSlipping: true };
+    public bool HasBegunToSlip => periods[^1] is { Counted: < MinViewsToJudge, IsSlipping: true };
 
     private Period MostDrifting => periods.MaxBy(period => Math.Abs(period.Drift))!;
 
-    public void ChangeFaults()
+    public void OnFaultsChanged()
     {
         // The first timeouts of a fault would otherwise cancel an early drift.
-        if (FindDrifting() is { } drifting) beforeFaults = (drifting.Drift, drifting.Saturation);
+        if (FindDrifting() is { } drifting) driftBeforeFaultChange = (drifting.Drift, drifting.Saturation);
         periods.Add(new Period());
     }
 
-    public void ChangeParameters()
+    public void OnParametersChanged()
     {
         Period? drifting = FindDrifting();
-        bool hasVerdict = drifting != earlierDrift || MostDrifting.IsSettled || MostDrifting.Refutes(spanning);
+        bool hasVerdict =
+            drifting != earlierDrift || MostDrifting.IsSettled || MostDrifting.ShowsEndOfDrift(sinceLastVerdict);
         // Healthy views would cancel the loss after a later change.
-        bool isHealthy = drifting is null && !spanning.MayBeginToDrift;
-        if (hasVerdict || isHealthy) spanning = new Period();
+        bool isHealthy = drifting is null && !sinceLastVerdict.MayBeginToDrift;
+        if (hasVerdict || isHealthy) sinceLastVerdict = new Period();
         earlierDrift = drifting;
         hasNewParameters = true;
         periods.Clear();
@@ -81,10 +84,10 @@ internal sealed class DriftPeriods
     /// </param>
     public void Add(in PacedViews views, bool isCounted)
     {
-        spanning.Add(in views, isCounted);
+        sinceLastVerdict.Add(in views, isCounted);
         foreach (Period period in periods) period.Add(in views, isCounted);
-        if (periods.Count > 1 && periods[1].Passed >= JudgedViews) periods.RemoveAt(0);
-        if (periods.Count == 1 && periods[0].Passed >= JudgedViews) beforeFaults = null;
+        if (periods.Count > 1 && periods[1].Passed >= MinViewsToJudge) periods.RemoveAt(0);
+        if (periods.Count == 1 && periods[0].Passed >= MinViewsToJudge) driftBeforeFaultChange = null;
     }
 
     /// <summary>The period whose drift is the current verdict; null for none.</summary>
@@ -93,23 +96,23 @@ internal sealed class DriftPeriods
         Period worst = MostDrifting;
         if (worst.Drift != 0) return worst;
         if (!hasNewParameters) return null;
-        Period? earlier = spanning.Drift != 0 ? spanning : earlierDrift;
-        if (earlier is null || worst.Refutes(earlier) || spanning.Refutes(earlier)) return null;
+        Period? earlier = sinceLastVerdict.Drift != 0 ? sinceLastVerdict : earlierDrift;
+        if (earlier is null || worst.ShowsEndOfDrift(earlier) || sinceLastVerdict.ShowsEndOfDrift(earlier)) return null;
         return earlier;
     }
 
     /// <summary>Whether the views suffice to say that there is no drift.</summary>
-    private bool IsDecided()
+    private bool RulesOutDrift()
     {
         Period worst = MostDrifting;
         if (hasNewParameters) return worst.IsSettled;
         if (worst.Counted < BatchViews) return false;
-        return worst.Passed >= JudgedViews || !worst.IsSlipping;
+        return worst.Passed >= MinViewsToJudge || !worst.IsSlipping;
     }
 
     private sealed class Period
     {
-        private readonly Side late = new(sign: 1), early = new(sign: -1);
+        private readonly SaturationSide late = new(sign: 1), early = new(sign: -1);
 
         /// <summary>Whether these views have shown, at any time, that a drift in that direction was over.</summary>
         private bool lateDriftEnded, earlyDriftEnded;
@@ -129,10 +132,10 @@ internal sealed class DriftPeriods
         /// <summary>Whether the controller has held the schedule for long enough. While it catches up at one limit,
         /// nothing shows whether the other limit lets it stay on schedule.</summary>
         public bool IsSettled =>
-            Counted >= JudgedViews + Math.Max(late.LongestSaturation, early.LongestSaturation) && !IsSlipping;
+            Counted >= MinViewsToJudge + Math.Max(late.LongestSaturation, early.LongestSaturation) && !IsSlipping;
 
         /// <summary>Whether these views show that the drift of an earlier period is over.</summary>
-        public bool Refutes(Period earlier) => Drift == 0 && earlier.Drift switch
+        public bool ShowsEndOfDrift(Period earlier) => Drift == 0 && earlier.Drift switch
         {
             > 0 => lateDriftEnded,
             < 0 => earlyDriftEnded,
@@ -144,8 +147,8 @@ internal sealed class DriftPeriods
             Passed += views.Views;
             if (!isCounted) return;
             Counted += views.Views;
-            late.Add(views.IsFastest, views.Views, views.Target, views.Actual);
-            early.Add(views.IsSlowest, views.Views, views.Target, views.Actual);
+            late.Add(views.IsFastest, views.Views, views.TargetSeconds, views.ActualSeconds);
+            early.Add(views.IsSlowest, views.Views, views.TargetSeconds, views.ActualSeconds);
             lateDriftEnded |= IsSettled || late.IsGaining;
             earlyDriftEnded |= IsSettled || early.IsGaining;
         }
@@ -153,31 +156,32 @@ internal sealed class DriftPeriods
 
     /// <summary>The views that began with the controller saturated in one direction.</summary>
     /// <param name="sign">1 if views cannot be shorter, -1 if they cannot be longer.</param>
-    private sealed class Side(int sign)
+    private sealed class SaturationSide(int sign)
     {
         private double targetSeconds;
         private double lostSeconds;
         private double worstBatchLoss;
         private (ulong Views, double Loss) batch;
-        private ulong consecutive;
+        private ulong consecutiveViews;
 
         /// <summary>The lasting drift; null for none. A single stall is no drift, so the worst batch of views cannot
         /// decide.</summary>
-        public double? Drift => consecutive >= Recovery.HoldViews && lostSeconds - worstBatchLoss > Recovery.BandSeconds
+        public double? Drift => consecutiveViews >= Recovery.HoldViews
+            && lostSeconds - worstBatchLoss > Recovery.BandSeconds
             ? sign * lostSeconds / targetSeconds
             : null;
 
         /// <summary>Whether the controller is still saturated, and has lost time in that state.</summary>
-        private bool IsLosing => consecutive > 0 && lostSeconds > Recovery.BandSeconds;
+        private bool IsLosing => consecutiveViews > 0 && lostSeconds > Recovery.BandSeconds;
 
         /// <summary>Whether the controller has been saturated for a batch of views, and has lost any time.</summary>
-        public bool IsSlipping => IsLosing || (consecutive >= BatchViews && lostSeconds > 0);
+        public bool IsSlipping => IsLosing || (consecutiveViews >= BatchViews && lostSeconds > 0);
 
         /// <summary>Whether the controller is saturated, and has lost any time in that state.</summary>
-        public bool MayBeginToDrift => consecutive > 0 && lostSeconds > 0;
+        public bool MayBeginToDrift => consecutiveViews > 0 && lostSeconds > 0;
 
         /// <summary>Whether the controller has long been making up time at this limit.</summary>
-        public bool IsGaining => consecutive >= JudgedViews && lostSeconds < -Recovery.BandSeconds;
+        public bool IsGaining => consecutiveViews >= MinViewsToJudge && lostSeconds < -Recovery.BandSeconds;
 
         /// <summary>The most views in a row that were saturated; 0 if they are fewer than a batch.</summary>
         public ulong LongestSaturation { get; private set; }
@@ -187,9 +191,9 @@ internal sealed class DriftPeriods
 
         public void Add(bool isSaturated, ulong views, double target, double actual)
         {
-            consecutive = isSaturated ? consecutive + views : 0;
+            consecutiveViews = isSaturated ? consecutiveViews + views : 0;
             if (!isSaturated) return;
-            if (consecutive >= BatchViews) LongestSaturation = Math.Max(LongestSaturation, consecutive);
+            if (consecutiveViews >= BatchViews) LongestSaturation = Math.Max(LongestSaturation, consecutiveViews);
             double loss = sign * (actual - target);
             batch = batch.Views < BatchViews ? (batch.Views + views, batch.Loss + loss) : (views, loss);
             (targetSeconds, lostSeconds) = (targetSeconds + target, lostSeconds + loss);

@@ -9,15 +9,16 @@ internal static class ExposureMetrics
 {
     private const string DivergedNoun = "diverged execution nodes", StartsNoun = "exposed starts";
 
-    public static readonly MetricDefinition Diverged = Count("diverged-per-upgrade", "nodes", DivergedNoun,
+    public static readonly MetricDefinition DivergedPerUpgrade = DefineCount("diverged-per-upgrade", "nodes",
+        DivergedNoun,
         "Execution nodes that diverged. A node counts once.");
 
-    public static readonly MetricDefinition Starts = Count("exposed-starts", "starts", StartsNoun,
+    public static readonly MetricDefinition ExposedStarts = DefineCount("exposed-starts", "starts", StartsNoun,
         "[Exposed starts](../divergence.md#exposure-and-risk) of execution nodes. It is not measured where exposure "
         + "never ends: under `rolling`, or with a bug.");
 
     /// <summary>The metrics that are means of a count per run.</summary>
-    public static readonly IReadOnlyList<MetricDefinition> Counts = [Diverged, Starts];
+    public static readonly IReadOnlyList<MetricDefinition> Counts = [DivergedPerUpgrade, ExposedStarts];
 
     public static readonly RatePerCase Risk = RateMetrics.ExposedStart;
 
@@ -26,12 +27,12 @@ internal static class ExposureMetrics
     public static bool IsCount(string metric) => Counts.Any(count => count.Name == metric);
 
     /// <summary>Labels a count as one per <c>upgrade</c> or per <c>run</c>. Other metrics stay as they are.</summary>
-    public static MetricDefinition Per(string noun, MetricDefinition metric) => IsCount(metric.Name)
-        ? metric with { Label = $"{(metric.Name == Diverged.Name ? DivergedNoun : StartsNoun)} per {noun}" }
+    public static MetricDefinition LabelledPer(string noun, MetricDefinition metric) => IsCount(metric.Name)
+        ? metric with { Label = $"{(metric.Name == DivergedPerUpgrade.Name ? DivergedNoun : StartsNoun)} per {noun}" }
         : metric;
 
-    private static MetricDefinition Count(string name, string unit, string counted, string meaning) =>
-        WindowMetrics.Get(name, unit, $"{counted} per upgrade", meaning,
+    private static MetricDefinition DefineCount(string name, string unit, string counted, string meaning) =>
+        WindowMetrics.Define(name, unit, $"{counted} per upgrade", meaning,
             Criterion.Absolute(PreferredDirection.Lower, 0.05, "one in 20 upgrades")) with
         { Decimals = 2 };
 }

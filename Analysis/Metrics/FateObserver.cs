@@ -17,50 +17,52 @@ internal sealed class FateObserver : IMeter
         "Longest time that a [node which the scenario singles out](../read-results.md#fates-of-nodes) took from its "
         + "return, or its snapshot, to within five blocks of the finalized height. An execution node must have "
         + "executed those blocks. It is a lower bound if such a node diverged, or had yet to catch up.",
-        Criterion.Relative(PreferredDirection.Lower, 0.1, MarginReasons.Chosen), CensoringPolicy.Overdue, 1)
+        Criterion.Relative(PreferredDirection.Lower, 0.1, MarginReasons.Chosen), CensoringPolicy.CountedIfOverdue, 1)
     { IsHiddenIfUnmeasured = true, Label = "time to catch up" };
 
     public static readonly MeterKind Kind = new([CatchUpTime], (spec, _) => new FateObserver(spec))
     {
-        Needs = SingledOutNodes.Any,
-        Frequent = [typeof(Notice.Finalized)],
+        Needs = SingledOutNodes.AnyNode,
+        NeededFrequentNotices = [typeof(Notice.Finalized)],
     };
 
     private readonly RunSpec spec;
-    private readonly SingledOutNodes selection;
-    private readonly Queue<(SimTime At, int Node, FateKind Kind)> planned;
+    private readonly SingledOutNodes singledOut;
+    private readonly Queue<(SimTime At, int Node, FateKind Kind)> plannedEvents;
 
     /// <summary>When nodes resume without a restart, so that no notice tells of their return.</summary>
     private readonly Queue<(SimTime At, int Node)> resumptions;
-    private readonly NodeWatch[] nodes;
+    private readonly NodeWatch[] watches;
     private TimelineRecorder timeline = null!;
     private DivergenceObserver? divergence;
     private long highestFinalized;
 
     private FateObserver(RunSpec spec)
     {
-        (this.spec, selection) = (spec, new SingledOutNodes(spec));
-        (planned, resumptions) = (new(selection.Planned()), new(selection.Resumptions()));
-        nodes = [.. spec.Nodes.Select(node => new NodeWatch(spec.Pipeline is not null && node.Role is Role.Execution))];
+        (this.spec, singledOut) = (spec, new SingledOutNodes(spec));
+        (plannedEvents, resumptions) = (new(singledOut.ListPlannedEvents()), new(singledOut.ListResumptions()));
+        watches =
+            [.. spec.Nodes.Select(node => new NodeWatch(spec.Pipeline is not null && node.Role is Role.Execution))];
     }
 
     /// <summary>Connects the run's other meters.</summary>
-    public void Use(TimelineRecorder recorder, DivergenceObserver? cases) => (timeline, divergence) = (recorder, cases);
+    public void Connect(TimelineRecorder recorder, DivergenceObserver? cases) => (timeline, divergence) =
+        (recorder, cases);
 
     public void On(in TraceEvent entry)
     {
-        FollowPlan(entry.At);
-        NodeWatch watch = nodes[entry.Node.Index];
+        BeginDueEvents(entry.At);
+        NodeWatch watch = watches[entry.Node.Index];
         switch (entry.Notice)
         {
             case Notice.Finalized { Block.Height.Value: var height }:
-                watch.Finalized = (long)height;
-                highestFinalized = Math.Max(highestFinalized, watch.Finalized);
-                watch.Progress(highestFinalized, entry.At, hasWorked: !watch.Executes);
+                watch.FinalizedHeight = (long)height;
+                highestFinalized = Math.Max(highestFinalized, watch.FinalizedHeight);
+                watch.CheckCaughtUp(highestFinalized, entry.At, hasWorked: !watch.IsExecutionNode);
                 break;
             case Notice.Executed { Result.Height.Value: var height }:
-                watch.Executed = (long)height;
-                watch.Progress(highestFinalized, entry.At, hasWorked: true);
+                watch.ExecutedHeight = (long)height;
+                watch.CheckCaughtUp(highestFinalized, entry.At, hasWorked: true);
                 break;
             default:
                 OnLifecycleNotice(entry.Node.Index, entry.Notice, entry.At);
@@ -68,56 +70,57 @@ internal sealed class FateObserver : IMeter
         }
     }
 
-    public void End(SimTime at) => FollowPlan(at);
+    public void End(SimTime at) => BeginDueEvents(at);
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        (int Node, NodeFate Fate)[] returns = [.. ListFates(end)];
-        if (returns.Max(entry => entry.Fate.CatchUp ?? end - entry.Fate.BackAt) is not { } longest) return;
+        (int Node, NodeFate Fate)[] fates = [.. ListFates(end)];
+        if (fates.Max(entry => entry.Fate.CatchUp ?? end - entry.Fate.BackAt) is not { } longest) return;
 
         // A node that has not caught up makes the time a lower bound, unless a fault still keeps it offline.
-        bool isOpen = returns.Any(entry => entry.Fate.CatchUp is null
-            && (entry.Fate.BackAt is not null || !selection.IsHeldOffline(entry.Node, end)));
+        bool isLowerBound = fates.Any(entry => entry.Fate.CatchUp is null
+            && (entry.Fate.BackAt is not null || !singledOut.IsHeldOffline(entry.Node, end)));
         sheet.Put(CatchUpTime,
-            new CensoredValue(longest.TotalSeconds, isOpen ? CensoringKind.AtLeast : CensoringKind.None));
+            new CensoredValue(longest.TotalSeconds, isLowerBound ? CensoringKind.AtLeast : CensoringKind.None));
     }
 
     /// <summary>The fates of a finished run, by node.</summary>
     /// <param name="stuck">The nodes that stopped working for good.</param>
     public NodeFate[] Conclude(SimTime end, IReadOnlyCollection<string> stuck)
     {
-        ILookup<int, NodeFate> returns = ListFates(end).ToLookup(entry => entry.Node, entry => entry.Fate);
-        List<NodeFate> all = [];
-        for (int node = 0; node < nodes.Length; node++)
+        ILookup<int, NodeFate> fatesByNode = ListFates(end).ToLookup(entry => entry.Node, entry => entry.Fate);
+        List<NodeFate> allFates = [];
+        for (int node = 0; node < watches.Length; node++)
         {
-            NodeFate[] fates = [.. returns[node]];
+            NodeFate[] fates = [.. fatesByNode[node]];
             if (fates is [.., { Ending: < FateEnding.Stuck } last] && stuck.Contains(last.Node))
                 fates[^1] = last with { Ending = FateEnding.Stuck, EndedAt = null };
-            all.AddRange(fates.Where(fate => !fate.IsRandom));
+            allFates.AddRange(fates.Where(fate => !fate.IsRandom));
             // Of random events, keep each kind's most severe ending, and among those the slowest catch-up.
-            all.AddRange(fates.Where(fate => fate.IsRandom)
-                .GroupBy(fate => fate.Kind, (_, same) => same.MaxBy(fate => (fate.Ending, fate.CatchUp))!));
-            if (FindDeparture(node) is { } departure) all.Add(departure);
+            allFates.AddRange(fates.Where(fate => fate.IsRandom)
+                .GroupBy(fate => fate.Kind, (_, sameKind) => sameKind.MaxBy(fate => (fate.Ending, fate.CatchUp))!));
+            if (FindDeparture(node) is { } departure) allFates.Add(departure);
         }
 
-        return [.. all];
+        return [.. allFates];
     }
 
-    private void FollowPlan(SimTime now)
+    private void BeginDueEvents(SimTime now)
     {
-        while (planned.TryPeek(out var due) && due.At <= now)
+        while (plannedEvents.TryPeek(out var due) && due.At <= now)
         {
-            (NodeWatch watch, bool isCut) = (nodes[planned.Dequeue().Node], due.Kind is FateKind.CutOff);
+            (NodeWatch watch, bool isCutOff) = (watches[plannedEvents.Dequeue().Node], due.Kind is FateKind.CutOff);
             // A cut is due when it ends, and counts only if it left a running node far behind.
-            if (isCut && (!watch.IsUp || highestFinalized - watch.Height < TimelineRecorder.Far)) continue;
+            if (isCutOff && (!watch.IsUp || highestFinalized - watch.Height < TimelineRecorder.BehindBlocks)) continue;
 
             // A node that restarts while it is cut off is back only when the cut ends.
-            bool returnedDuringCut = isCut && watch.Open?.BackAt is { } back && selection.IsCutOff(due.Node, back);
-            if (isCut && watch.Open is not null && !returnedDuringCut) continue;
-            watch.Begin(due.Kind, due.At, isRandom: false);
+            bool returnedDuringCut =
+                isCutOff && watch.CurrentEpisode?.BackAt is { } back && singledOut.IsCutOff(due.Node, back);
+            if (isCutOff && watch.CurrentEpisode is not null && !returnedDuringCut) continue;
+            watch.BeginEpisode(due.Kind, due.At, isRandom: false);
             watch.AwaitsOperator |= due.Kind is FateKind.Late;
             watch.AwaitsSnapshot |= due.Kind is FateKind.Joining && spec.Protocol is not null;
-            if (isCut) RecordReturn(due.Node, due.At);
+            if (isCutOff) RecordReturn(due.Node, due.At);
         }
 
         while (resumptions.TryPeek(out var due) && due.At <= now) RecordReturn(resumptions.Dequeue().Node, due.At);
@@ -125,7 +128,7 @@ internal sealed class FateObserver : IMeter
 
     private void OnLifecycleNotice(int node, Notice notice, SimTime at)
     {
-        NodeWatch watch = nodes[node];
+        NodeWatch watch = watches[node];
         switch (notice)
         {
             case Notice.Started:
@@ -136,7 +139,7 @@ internal sealed class FateObserver : IMeter
                 watch.IsUp = false;
                 break;
             case Notice.Bootstrapped { Head.Height.Value: var head }:
-                (watch.Finalized, watch.Executed, watch.AwaitsSnapshot) = ((long)head, (long)head, false);
+                (watch.FinalizedHeight, watch.ExecutedHeight, watch.AwaitsSnapshot) = ((long)head, (long)head, false);
                 RecordReturn(node, at);
                 break;
             case Notice.OperatorReturned:
@@ -146,26 +149,28 @@ internal sealed class FateObserver : IMeter
                 watch.FoundDivergedAt ??= at;
                 break;
             case Notice.Ending or Notice.Restored or Notice.Cloned:
-                if (selection.Find(node, notice, at) is var (kind, isRandom)) watch.Begin(kind, at, isRandom);
+                if (singledOut.FindEvent(node, notice, at) is var (kind, isRandom))
+                    watch.BeginEpisode(kind, at, isRandom);
                 break;
         }
     }
 
     private void RecordReturn(int node, SimTime at)
     {
-        if (nodes[node] is { IsUp: true, AwaitsOperator: false, AwaitsSnapshot: false, Open: { BackAt: null } open }
-            && !selection.IsHeldOffline(node, at)) open.BackAt = at;
+        if (watches[node] is { IsUp: true, AwaitsOperator: false, AwaitsSnapshot: false, CurrentEpisode: { BackAt: null } episode }
+            && !singledOut.IsHeldOffline(node, at)) episode.BackAt = at;
     }
 
     private IEnumerable<(int Node, NodeFate Fate)> ListFates(SimTime end)
     {
         ILookup<string, NodeDivergence> diverged = (divergence?.Log.Cases ?? [])
-            .Where(found => found.Divergence is not null).ToLookup(found => found.Node, found => found.Divergence!);
-        (int Node, NodeFate Fate)[] all =
+            .Where(nodeCase => nodeCase.Divergence is not null)
+            .ToLookup(nodeCase => nodeCase.Node, nodeCase => nodeCase.Divergence!);
+        (int Node, NodeFate Fate)[] allFates =
         [
-            .. from node in Enumerable.Range(0, nodes.Length)
+            .. from node in Enumerable.Range(0, watches.Length)
                let divergences = diverged[spec.Nodes[node].Name]
-               from episode in nodes[node].Episodes
+               from episode in watches[node].Episodes
                let fate = DetermineFate(node, episode, divergences, end)
                where fate is not null
                select (node, fate),
@@ -173,8 +178,9 @@ internal sealed class FateObserver : IMeter
 
         // With random outages, some node is always catching up when a run ends. So an unfinished random event is listed
         // only if it has taken longer than usual.
-        SimDuration usualCatchUp = all.Select(entry => entry.Fate.CatchUp).Append(LagWatch.Period).Max()!.Value;
-        return all.Where(entry => !entry.Fate.IsRandom || !IsUnfinished(entry.Fate.Ending)
+        SimDuration usualCatchUp =
+            allFates.Select(entry => entry.Fate.CatchUp).Append(LagWatch.TrendPeriod).Max()!.Value;
+        return allFates.Where(entry => !entry.Fate.IsRandom || !IsUnfinished(entry.Fate.Ending)
             || end - entry.Fate.BackAt > usualCatchUp);
 
         static bool IsUnfinished(FateEnding ending) => ending is >= FateEnding.Pending and <= FateEnding.Behind;
@@ -184,7 +190,7 @@ internal sealed class FateObserver : IMeter
     /// </summary>
     private NodeFate? DetermineFate(int node, Episode episode, IEnumerable<NodeDivergence> divergences, SimTime end)
     {
-        NodeWatch watch = nodes[node];
+        NodeWatch watch = watches[node];
         NodeFate fate = new(spec.Nodes[node].Name, spec.Nodes[node].Role, episode.Kind, FateEnding.CaughtUp)
         {
             BackAt = episode.BackAt,
@@ -193,8 +199,8 @@ internal sealed class FateObserver : IMeter
         };
 
         // Without an upgrade, only the node's own check tells of a divergence.
-        if (divergence is null && watch.FoundDivergedAt is { } found)
-            divergences = [new NodeDivergence(found, Height: 0)];
+        if (divergence is null && watch.FoundDivergedAt is { } foundAt)
+            divergences = [new NodeDivergence(foundAt, Height: 0)];
         if (divergences.LastOrDefault(episode.Overlaps) is { } last)
         {
             FateEnding ending = last.RepairedAt is null ? FateEnding.Diverged : FateEnding.Repaired;
@@ -202,12 +208,12 @@ internal sealed class FateObserver : IMeter
         }
 
         if (episode.CaughtUpAt is { } at) return fate with { EndedAt = at };
-        if (timeline.FindFirst(TimelineEventKind.NoLongerMember, node) is { } left
-            && (episode.From >= left || episode.BackAt is not null)) return null;
-        if (!watch.IsUp || selection.IsHeldOffline(node, end)) return fate with { Ending = FateEnding.Offline };
+        if (timeline.FindFirst(TimelineEventKind.NoLongerMember, node) is { } leftAt
+            && (episode.From >= leftAt || episode.BackAt is not null)) return null;
+        if (!watch.IsUp || singledOut.IsHeldOffline(node, end)) return fate with { Ending = FateEnding.Offline };
         if (watch.AwaitsOperator || watch.AwaitsSnapshot) return fate with { Ending = FateEnding.Pending };
         if (episode.BackAt is null) return null;
-        bool isBehind = episode.WasBehind || highestFinalized - watch.Height > TimelineRecorder.Close;
+        bool isBehind = episode.WasBehind || highestFinalized - watch.Height > TimelineRecorder.CaughtUpBlocks;
         return fate with { Ending = isBehind ? FateEnding.Behind : FateEnding.Idle };
     }
 
@@ -216,11 +222,11 @@ internal sealed class FateObserver : IMeter
     private NodeFate? FindDeparture(int node)
     {
         NodeSpec nodeSpec = spec.Nodes[node];
-        SimTime? left = timeline.FindFirst(TimelineEventKind.NoLongerMember, node);
-        if (nodeSpec.TwinOf is not null || (left is null && nodeSpec.LastEpoch is int.MaxValue)) return null;
-        FateKind kind = left is { } at && !timeline.HasSwitchover(at) ? FateKind.Ejected : FateKind.Leaving;
-        return new NodeFate(nodeSpec.Name, nodeSpec.Role, kind, left is null ? FateEnding.Pending : FateEnding.Left)
-        { SwitchedAt = left };
+        SimTime? leftAt = timeline.FindFirst(TimelineEventKind.NoLongerMember, node);
+        if (nodeSpec.TwinOf is not null || (leftAt is null && nodeSpec.LastEpoch is int.MaxValue)) return null;
+        FateKind kind = leftAt is { } at && !timeline.HasSwitchover(at) ? FateKind.Ejected : FateKind.Leaving;
+        return new NodeFate(nodeSpec.Name, nodeSpec.Role, kind, leftAt is null ? FateEnding.Pending : FateEnding.Left)
+        { SwitchedAt = leftAt };
     }
 
     /// <summary>The time from an event, such as a restart, until the node has caught up.</summary>
@@ -244,15 +250,15 @@ internal sealed class FateObserver : IMeter
             divergence.At < NextFrom && (divergence.RepairedAt is null || divergence.RepairedAt > From);
     }
 
-    private sealed class NodeWatch(bool executes)
+    private sealed class NodeWatch(bool isExecutionNode)
     {
-        public bool Executes => executes;
+        public bool IsExecutionNode => isExecutionNode;
 
-        public long Finalized { get; set; }
+        public long FinalizedHeight { get; set; }
 
-        public long Executed { get; set; }
+        public long ExecutedHeight { get; set; }
 
-        public long Height => executes ? Math.Min(Finalized, Executed) : Finalized;
+        public long Height => isExecutionNode ? Math.Min(FinalizedHeight, ExecutedHeight) : FinalizedHeight;
 
         public bool IsUp { get; set; }
 
@@ -265,33 +271,33 @@ internal sealed class FateObserver : IMeter
         public List<Episode> Episodes { get; } = [];
 
         /// <summary>The episode in progress; null once the node has caught up.</summary>
-        public Episode? Open { get; private set; }
+        public Episode? CurrentEpisode { get; private set; }
 
         /// <summary>Starts an episode. If the node has not caught up from the previous one, that is extended instead.
         /// </summary>
-        public void Begin(FateKind kind, SimTime at, bool isRandom)
+        public void BeginEpisode(FateKind kind, SimTime at, bool isRandom)
         {
-            if (Open is null)
+            if (CurrentEpisode is null)
             {
                 Episodes.LastOrDefault()?.NextFrom = at;
-                Episodes.Add(Open = new Episode(at, isRandom));
+                Episodes.Add(CurrentEpisode = new Episode(at, isRandom));
             }
 
             // A late node may exit several times on its way, and the first return counts.
-            if (kind is not FateKind.Late) (Open.BackAt, Open.HasWorked) = (null, false);
-            if (kind > Open.Kind) Open.Kind = kind;
+            if (kind is not FateKind.Late) (CurrentEpisode.BackAt, CurrentEpisode.HasWorked) = (null, false);
+            if (kind > CurrentEpisode.Kind) CurrentEpisode.Kind = kind;
         }
 
-        public void Progress(long highestFinalized, SimTime at, bool hasWorked)
+        public void CheckCaughtUp(long highestFinalized, SimTime at, bool hasWorked)
         {
-            if (Open is not { BackAt: { } back } open) return;
-            bool isBehind = highestFinalized - Height > TimelineRecorder.Close;
-            open.HasWorked |= hasWorked;
-            open.WasBehind |= isBehind;
-            if (isBehind || !open.HasWorked) return;
+            if (CurrentEpisode is not { BackAt: { } back } episode) return;
+            bool isBehind = highestFinalized - Height > TimelineRecorder.CaughtUpBlocks;
+            episode.HasWorked |= hasWorked;
+            episode.WasBehind |= isBehind;
+            if (isBehind || !episode.HasWorked) return;
 
             // A node that was never behind counts as caught up on its return: it only waited for the next block.
-            (open.CaughtUpAt, Open) = (open.WasBehind ? at : back, null);
+            (episode.CaughtUpAt, CurrentEpisode) = (episode.WasBehind ? at : back, null);
         }
     }
 }

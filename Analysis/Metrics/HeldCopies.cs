@@ -5,19 +5,19 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Why and when a pool lost its copy of a transaction or guarantee.</summary>
 /// <param name="Height">The finalized height at that time.</param>
-internal readonly record struct CopyEnd(LossReason Reason, SimTime At, ulong Height);
+internal readonly record struct CopyLoss(LossReason Reason, SimTime At, ulong Height);
 
 /// <summary>Tracks where copies of one transaction or guarantee exist: in nodes' pools, and in unfinalized blocks. It
 /// is lost once there are none.</summary>
 /// <param name="pools">The number of nodes that have such a pool.</param>
-/// <param name="unreceived">The loss to report if no pool ever takes a copy.</param>
-internal sealed class HeldCopies(int pools, CopyEnd unreceived)
+/// <param name="lossIfNeverPooled">The loss to report if no pool ever takes a copy.</param>
+internal sealed class HeldCopies(int pools, CopyLoss lossIfNeverPooled)
 {
     private const int PoolsPerWord = 64;
 
     /// <summary>One bit per pool, set while that holds a copy.</summary>
     private readonly ulong[] holders = new ulong[pools / PoolsPerWord + 1];
-    private CopyEnd lastEnd = unreceived;
+    private CopyLoss lastLoss = lossIfNeverPooled;
 
     public bool IsGuarantee { get; init; }
 
@@ -27,17 +27,17 @@ internal sealed class HeldCopies(int pools, CopyEnd unreceived)
     public bool IsPooled => holders.AsSpan().ContainsAnyExcept(0UL);
 
     /// <summary>How the last copy was lost; null while a copy exists.</summary>
-    public CopyEnd? End => Proposals > 0 || IsPooled ? null : lastEnd;
+    public CopyLoss? LastLoss => Proposals > 0 || IsPooled ? null : lastLoss;
 
     public void Add(int pool) => holders[pool / PoolsPerWord] |= Bit(pool);
 
-    public void Remove(int pool, CopyEnd end)
+    public void Remove(int pool, CopyLoss loss)
     {
         if ((holders[pool / PoolsPerWord] & Bit(pool)) == 0) return;
         holders[pool / PoolsPerWord] &= ~Bit(pool);
 
         // Guarantees are delivered in batches, so an earlier eviction may be reported later.
-        if (end.At >= lastEnd.At) lastEnd = end;
+        if (loss.At >= lastLoss.At) lastLoss = loss;
     }
 
     private static ulong Bit(int pool) => 1UL << (pool % PoolsPerWord);
@@ -65,7 +65,7 @@ internal sealed class RolePools
 
     public bool AreAllStopped => stopped.Count == Count;
 
-    public bool Has(NodeId node) => poolOfNode[node.Index] is not null;
+    public bool Contains(NodeId node) => poolOfNode[node.Index] is not null;
 
     public void Add(NodeId node, HeldCopies copies)
     {
@@ -73,9 +73,9 @@ internal sealed class RolePools
         copies.Add(poolOfNode[node.Index]!.Value);
     }
 
-    public void Evict(NodeId node, HeldCopies copies, CopyEnd end)
+    public void Evict(NodeId node, HeldCopies copies, CopyLoss loss)
     {
-        copies.Remove(poolOfNode[node.Index]!.Value, end);
+        copies.Remove(poolOfNode[node.Index]!.Value, loss);
         if (!copies.IsPooled) Forget(copies);
     }
 
@@ -83,11 +83,11 @@ internal sealed class RolePools
 
     public void Start(NodeId node) => stopped.Remove(node);
 
-    public void Stop(NodeId node, CopyEnd end)
+    public void Stop(NodeId node, CopyLoss loss)
     {
         if (poolOfNode[node.Index] is not { } pool) return;
         stopped.Add(node);
-        foreach (HeldCopies copies in pooled) copies.Remove(pool, end);
+        foreach (HeldCopies copies in pooled) copies.Remove(pool, loss);
         pooled.RemoveWhere(copies => !copies.IsPooled);
     }
 }
@@ -96,17 +96,18 @@ internal sealed class RolePools
 /// height.</summary>
 internal sealed class ProposedCopies
 {
-    private readonly PriorityQueue<HeldCopies, ulong> byHeight = new();
+    private readonly PriorityQueue<HeldCopies, ulong> byReleaseHeight = new();
 
     public void Hold(HeldCopies? copies, ulong untilHeight)
     {
         if (copies is null) return;
         copies.Proposals++;
-        byHeight.Enqueue(copies, untilHeight);
+        byReleaseHeight.Enqueue(copies, untilHeight);
     }
 
     public void ReleaseUpTo(ulong height)
     {
-        while (byHeight.TryPeek(out _, out ulong until) && until <= height) byHeight.Dequeue().Proposals--;
+        while (byReleaseHeight.TryPeek(out _, out ulong until) && until <= height)
+            byReleaseHeight.Dequeue().Proposals--;
     }
 }

@@ -14,17 +14,17 @@ internal sealed class IncorrectSeals : IMeter
     public static readonly MeterKind Kind = new([Count], (_, _) => new IncorrectSeals())
     {
         Needs = new Requirement("'behaviours' under 'pipeline'", spec => spec.Pipeline?.Deviations.Count > 0),
-        Frequent = [typeof(Notice.Finalized)],
+        NeededFrequentNotices = [typeof(Notice.Finalized)],
     };
 
-    private Height finalized;
+    private Height finalizedHeight;
     private int count;
 
     public void On(in TraceEvent entry)
     {
         if (entry.Notice is not Notice.Finalized { Block: { Payload: Payload.Main payload } block }
-            || block.Height <= finalized) return;
-        finalized = block.Height;
+            || block.Height <= finalizedHeight) return;
+        finalizedHeight = block.Height;
         count += payload.Seals.Count(OriginalRules.IsIncorrect);
     }
 

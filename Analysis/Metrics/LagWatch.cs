@@ -10,35 +10,36 @@ namespace FlowSim.Analysis.Metrics;
 internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
 {
     /// <summary>The smallest lag that counts, in blocks.</summary>
-    private const long MinLag = 100;
+    private const long MinLagBlocks = 100;
 
     /// <summary>A steady lag varies by fewer blocks than this between two samples.</summary>
-    private const long Jitter = 10;
+    private const long JitterBlocks = 10;
 
     private const double CatchUpSeconds = 300;
 
-    public static readonly SimDuration Interval = SimDuration.FromSeconds(10), Period = SimDuration.FromSeconds(60);
+    public static readonly SimDuration SampleInterval = SimDuration.FromSeconds(10), TrendPeriod =
+        SimDuration.FromSeconds(60);
 
     /// <summary>The samples of the last period, and one before it.</summary>
-    public static readonly long KeptSamples = Period.Nanoseconds / Interval.Nanoseconds + 2;
+    public static readonly long KeptSamples = TrendPeriod.Nanoseconds / SampleInterval.Nanoseconds + 2;
 
     /// <summary>How long the network must progress without a node before that counts as stuck or behind.</summary>
     private static readonly SimDuration Threshold = SimDuration.FromSeconds(30);
 
-    private readonly NodeFault[] nodeFaults = spec.NodeFaults.Joined();
-    private readonly LinkFault[] linkFaults = spec.LinkFaults.Joined();
+    private readonly NodeFault[] nodeFaults = spec.NodeFaults.Merged();
+    private readonly LinkFault[] linkFaults = spec.LinkFaults.Merged();
     private readonly Queue<LagSample> samples = new();
 
     private TimelineRecorder recorder = null!;
     private SimTime nextSampleAt;
 
-    public void Use(TimelineRecorder heights) => recorder = heights;
+    public void Connect(TimelineRecorder timeline) => recorder = timeline;
 
     /// <summary>Handles a newly finalized height.</summary>
     public void Sample(SimTime at)
     {
         if (at < nextSampleAt) return;
-        nextSampleAt = at + Interval;
+        nextSampleAt = at + SampleInterval;
         long[] lags = samples.Count >= KeptSamples ? samples.Dequeue().Lags : new long[spec.Nodes.Count];
         for (int node = 0; node < lags.Length; node++) lags[node] = recorder.LagOf(node);
         samples.Enqueue(new LagSample(at, lags));
@@ -46,51 +47,53 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
 
     /// <summary>The nodes that exited by themselves in a run without operators, which nothing restarts.</summary>
     /// <remarks>In a run with an upgrade, the divergence cases tell which nodes are stuck.</remarks>
-    public IEnumerable<string> Stuck(SimTime end, SimTime finalizedAt) =>
+    public IEnumerable<string> FindStuck(SimTime end, SimTime finalizedAt) =>
         from node in Enumerable.Range(0, spec.Upgrade is null ? spec.Nodes.Count : 0)
-        where recorder.IsMember(node) && offline.Open(node) is { } down
+        where recorder.IsMember(node) && offline.CurrentPeriod(node) is { } down
             && down.From + Threshold + PlannedOutageOf(node) < finalizedAt && !IsKeptOfflineByFault(node, end)
         select spec.Nodes[node].Name;
 
     /// <summary>The members whose lag is large, and persists although they could have caught up.</summary>
-    public IEnumerable<LaggingNode> Behind(SimTime end)
+    public IEnumerable<LaggingNode> FindLagging(SimTime end)
     {
         int[] executors = [.. Enumerable.Range(0, spec.Nodes.Count)
             .Where(node => spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution)];
-        bool allLag = executors.All(node => recorder.LagOf(node) >= MinLag);
+        bool allLag = executors.All(node => recorder.LagOf(node) >= MinLagBlocks);
         return
             from node in Enumerable.Range(0, spec.Nodes.Count)
             let lag = recorder.LagOf(node)
-            where lag >= MinLag && recorder.IsMember(node)
-                && FindEarlierSample(end, WorksSince(node, end)) is { } before
-                && Persists(lag, before.Lags[node], end - before.At) && !HasBegunToCatchUp(node, lag, end)
-            select new LaggingNode(spec.Nodes[node].Name, lag, IsWithRole: allLag && executors.Contains(node));
+            where lag >= MinLagBlocks && recorder.IsMember(node)
+                && FindEarlierSample(end, WorksSince(node, end)) is { } earlierSample
+                && Persists(lag, earlierSample.Lags[node], end - earlierSample.At) && !HasBegunToCatchUp(node, lag, end)
+            select new LaggingNode(spec.Nodes[node].Name, lag, IsWholeRoleBehind: allLag && executors.Contains(node));
     }
 
     /// <summary>Whether a node's lag, however small, has recently grown although it could have caught up.</summary>
     public bool FallsBehind(int node, SimTime end) =>
-        FindEarlierSample(end, WorksSince(node, end)) is { } before && recorder.LagOf(node) > before.Lags[node];
+        FindEarlierSample(end, WorksSince(node, end)) is { } earlierSample
+            && recorder.LagOf(node) > earlierSample.Lags[node];
 
     private SimDuration PlannedOutageOf(int node) =>
         spec.Outages is { } outages && outages.Nodes.Contains(node) ? outages.Lasting : SimDuration.Zero;
 
     private bool IsKeptOfflineByFault(int node, SimTime end) => nodeFaults.Any(fault => fault.Nodes.Contains(node)
-        && fault.Effect.KeepsAway && fault.During.From + Threshold < end && fault.During.LastsUntil(end));
+        && fault.Effect.IsOffline && fault.During.From + Threshold < end && fault.During.LastsUntil(end));
 
     /// <summary>Whether a node gains fast at the end, as a joiner does once it has its first collections.</summary>
     private bool HasBegunToCatchUp(int node, long lag, SimTime end) =>
-        samples.LastOrDefault(sample => sample.At + Interval <= end) is { } recent && recent.Lags[node] - lag >= Jitter
+        samples.LastOrDefault(sample => sample.At + SampleInterval <= end) is { } recent
+            && recent.Lags[node] - lag >= JitterBlocks
         && !Persists(lag, recent.Lags[node], end - recent.At);
 
     /// <summary>Whether a gap would not close within five minutes, at the rate at which it has shrunk since an earlier
     /// time.</summary>
-    public static bool Persists(double gap, double before, SimDuration ago) =>
-        gap > (before - gap) * CatchUpSeconds / ago.TotalSeconds;
+    public static bool Persists(double gap, double earlierGap, SimDuration ago) =>
+        gap > (earlierGap - gap) * CatchUpSeconds / ago.TotalSeconds;
 
     /// <summary>The sample of a period ago, or else the first since a time; null if that is too recent.</summary>
     private LagSample? FindEarlierSample(SimTime end, SimTime since) =>
-        samples.LastOrDefault(sample => since <= sample.At && sample.At + Period <= end)
-            ?? samples.FirstOrDefault(sample => since <= sample.At && sample.At + Interval <= end
+        samples.LastOrDefault(sample => since <= sample.At && sample.At + TrendPeriod <= end)
+            ?? samples.FirstOrDefault(sample => since <= sample.At && sample.At + SampleInterval <= end
                 && since + Threshold <= end);
 
     /// <summary>Since when a node could have caught up. One that keeps exiting on an error is not excused.</summary>
@@ -98,10 +101,10 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
     {
         SimTime undisturbed = DisturbedUntil(node, end);
         if (offline.HasFailed(node)) return undisturbed;
-        if (offline.Open(node) is not null || offline.StartedAt(node) is not { } start) return SimTime.Never;
-        const ulong SlowLoad = ulong.MaxValue / 1_000 * 999; // The 99.9th percentile.
-        bool loads = start > SimTime.Zero && spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution;
-        return SimTime.Max(undisturbed, loads ? offline.LoadedAt(node, SlowLoad) : start);
+        if (offline.CurrentPeriod(node) is not null || offline.StartedAt(node) is not { } start) return SimTime.Never;
+        const ulong SlowLoadDraw = ulong.MaxValue / 1_000 * 999; // The 99.9th percentile.
+        bool loadsState = start > SimTime.Zero && spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution;
+        return SimTime.Max(undisturbed, loadsState ? offline.LoadedAt(node, SlowLoadDraw) : start);
     }
 
     /// <summary>Until when faults excuse a node's lag: the latest end of a fault that keeps it offline, or of another
@@ -112,7 +115,7 @@ internal sealed class LagWatch(RunSpec spec, OfflineNodes offline)
         IEnumerable<Window> faults =
         [
             .. nodeFaults.Where(fault => fault.Nodes.Contains(node)
-                && (fault.Effect.KeepsAway || fault.During.Until < end)).Select(fault => fault.During),
+                && (fault.Effect.IsOffline || fault.During.Until < end)).Select(fault => fault.During),
             .. linkFaults.Where(fault => fault.During.Until < end
                 && (fault.LosesAll || fault.Receivers.Contains(node))).Select(fault => fault.During),
         ];

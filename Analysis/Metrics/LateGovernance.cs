@@ -9,24 +9,24 @@ internal sealed class LateGovernance(RunSpec spec)
     /// </summary>
     private static readonly SimDuration LongestSealing = SimDuration.FromSeconds(60);
 
-    private readonly Dictionary<TransactionId, ContractCall> submitted = [];
-    private readonly List<(ContractCall Call, SimTime At)> seals = [];
+    private readonly Dictionary<TransactionId, ContractCall> unsealedCalls = [];
+    private readonly List<(ContractCall Call, SimTime At)> sealedCalls = [];
 
-    public void Submitted(Transaction transaction)
+    public void OnSubmitted(Transaction transaction)
     {
-        if (transaction.Call is { } call) submitted.TryAdd(transaction.Id, call);
+        if (transaction.Call is { } call) unsealedCalls.TryAdd(transaction.Id, call);
     }
 
-    public void Changed(Notice.StatusChanged changed, SimTime at)
+    public void OnStatusChanged(Notice.StatusChanged changed, SimTime at)
     {
-        if (changed.Status is TransactionStatus.Sealed && submitted.Remove(changed.TransactionId, out var call))
-            seals.Add((call, at));
+        if (changed.Status is TransactionStatus.Sealed && unsealedCalls.Remove(changed.TransactionId, out var call))
+            sealedCalls.Add((call, at));
     }
 
     /// <summary>The planned times of the governance transactions that are due in the run's last minute or later, and
     /// were not sealed.</summary>
-    public IEnumerable<SimTime> Unsealed(SimTime end) => (spec.Protocol?.Governance ?? [])
+    public IEnumerable<SimTime> PlannedTimesOfUnsealed(SimTime end) => (spec.Protocol?.Governance ?? [])
         .Where(act => act.At + LongestSealing > end && !WasSealed(act)).Select(act => act.At).Distinct();
 
-    private bool WasSealed(GovernanceAct act) => seals.Exists(seal => seal.Call == act.Call && seal.At > act.At);
+    private bool WasSealed(GovernanceAct act) => sealedCalls.Exists(seal => seal.Call == act.Call && seal.At > act.At);
 }

@@ -21,7 +21,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     public static readonly MeterKind Kind = new([RecoveryTime], (spec, _) => new LoadObserver(spec, spec.Pipeline!))
     {
         Needs = new("'steps' under 'workload'", spec => spec.Pipeline?.Workload.Steps.Count > 0),
-        Frequent = [typeof(Notice.Finalized)],
+        NeededFrequentNotices = [typeof(Notice.Finalized)],
     };
 
     /// <summary>The metrics that every answer on load steps shows.</summary>
@@ -31,10 +31,10 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     private const int MaxPoints = 256;
 
     /// <summary>A lag is normal up to this many blocks, or up to twice the run's smallest.</summary>
-    private const int NormalLag = 15;
+    private const int NormalLagBlocks = 15;
 
     /// <summary>A lag is also normal up to this many blocks above the largest just before the first burst.</summary>
-    private const int LagJitter = 3;
+    private const int LagJitterBlocks = 3;
 
     /// <summary>How long before the first burst that lag is taken. An earlier stall does not raise it.</summary>
     private static readonly SimDuration LeadIn = SimDuration.FromSeconds(30);
@@ -50,10 +50,10 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     /// <summary>The largest sealing lag in each interval of the run. The intervals double to stay within
     /// <see cref="MaxPoints"/>.</summary>
     private List<int> lagSeries = [];
-    private int secondsPerPoint = 1, lag, lagBeforeBurst;
+    private int secondsPerPoint = 1, currentLag, lagBeforeBurst;
     private int? smallestLag;
-    private ulong finalized;
-    private SimTime finalizedAt, normalLagAt;
+    private ulong finalizedHeight;
+    private SimTime finalizedAt, lastNormalLagAt;
 
     /// <summary>When a block last had room for all collections that waited.</summary>
     private SimTime roomAt;
@@ -66,31 +66,33 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     public void On(in TraceEvent entry)
     {
         if (entry.Notice is Notice.Finalized { Block: { Payload: Payload.Main payload, Height.Value: var height } }
-            && height > finalized && spec.Nodes[entry.Node.Index].Role is Role.Consensus)
-            Finalized(height, payload, entry.At);
+            && height > finalizedHeight && spec.Nodes[entry.Node.Index].Role is Role.Consensus)
+            OnFinalized(height, payload, entry.At);
     }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        CensoredValue? recovered = recovery.Longest(end);
-        sheet.Put(RecoveryTime, recovered);
+        CensoredValue? recoveryTime = recovery.LongestRecovery(end);
+        sheet.Put(RecoveryTime, recoveryTime);
         // The lag of a backlog can peak long after its burst, so a run that ends near its maximum has only a lower
         // bound.
-        bool hasRecovered = recovered?.Censoring is CensoringKind.None;
-        if (!hasRecovered && IsLagging && lag + NormalLag >= lagSeries.Max())
-            sheet.Grows([PipelineMetrics.SealingLagMax]);
+        bool hasRecovered = recoveryTime?.Censoring is CensoringKind.None;
+        if (!hasRecovered && IsLagging && currentLag + NormalLagBlocks >= lagSeries.Max())
+            sheet.MarkAsLowerBounds([PipelineMetrics.SealingLagMax]);
     }
 
-    public bool EndsWithBacklog(SimTime end) => recovery.Longest(end)?.Censoring is CensoringKind.AtLeast;
+    public bool EndsWithBacklog(SimTime end) => recovery.LongestRecovery(end)?.Censoring is CensoringKind.AtLeast;
 
-    public LoadTimeline Course(SimTime end, long transactions)
+    public LoadTimeline Timeline(SimTime end, long transactions)
     {
         Workload load = pipeline.Workload;
-        long peak = load.Periods().Where(IsReached).Select(step => step.CallsPerThousandSeconds).DefaultIfEmpty().Max();
+        long peakRate =
+            load.Periods().Where(IsReached).Select(step => step.CallsPerThousandSeconds).DefaultIfEmpty().Max();
         Outage[] steps = [.. load.Steps.Where(IsReached).Select(ClipToRun)];
         IReadOnlyList<Outage> peaks = Outage.Union(
-            load.Periods().Where(step => IsReached(step) && step.CallsPerThousandSeconds == peak).Select(ClipToRun));
-        return new LoadTimeline(PeakRate: peak / 1e3, transactions, secondsPerPoint, lagSeries, steps)
+            load.Periods().Where(step => IsReached(step) && step.CallsPerThousandSeconds == peakRate)
+                .Select(ClipToRun));
+        return new LoadTimeline(PeakRate: peakRate / 1e3, transactions, secondsPerPoint, lagSeries, steps)
         {
             PeakSeconds = peaks.Select(outage => (outage.Until!.Value - outage.From).TotalSeconds)
                 .DefaultIfEmpty().Max(),
@@ -101,22 +103,24 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         bool IsReached(LoadStep step) => step.During.From < end;
     }
 
-    private bool IsLagging => lag > Math.Max(NormalLag, 2 * smallestLag ?? 0) && lag > lagBeforeBurst + LagJitter;
+    private bool IsLagging =>
+        currentLag > Math.Max(NormalLagBlocks, 2 * smallestLag ?? 0) && currentLag > lagBeforeBurst + LagJitterBlocks;
 
-    private bool IsFull => finalizedAt - roomAt > ToleratedFullTime
+    private bool AreBlocksOrCollectionsFull => finalizedAt - roomAt > ToleratedFullTime
         || Array.Exists(clusters, room => finalizedAt - room.RoomAt > ToleratedFullTime);
 
-    private void Finalized(ulong height, Payload.Main payload, SimTime at)
+    private void OnFinalized(ulong height, Payload.Main payload, SimTime at)
     {
-        (finalized, finalizedAt) = (height, at);
+        (finalizedHeight, finalizedAt) = (height, at);
         RecordLag((int)(height - payload.LastSeal.Height.Value), at);
-        if (payload.Seals.Count > 0) smallestLag = Math.Min(lag, smallestLag ?? lag);
-        if (at <= recovery.Start && recovery.Start - at < LeadIn) lagBeforeBurst = Math.Max(lagBeforeBurst, lag);
+        if (payload.Seals.Count > 0) smallestLag = Math.Min(currentLag, smallestLag ?? currentLag);
+        if (at <= recovery.Start && recovery.Start - at < LeadIn) lagBeforeBurst = Math.Max(lagBeforeBurst, currentLag);
         foreach (ref ClusterRoom cluster in clusters.AsSpan()) cluster.Sample(at);
         if (payload.Guarantees.Count < pipeline.Sealing.MaxGuarantees) roomAt = at;
-        if (!IsLagging) normalLagAt = at;
+        if (!IsLagging) lastNormalLagAt = at;
         // Between two request ticks of the verifiers, the lag rises without any backlog.
-        recovery.Sample(at, hasBacklog: at - normalLagAt > pipeline.Verification.RequestInterval || IsFull);
+        recovery.Sample(at, hasBacklog: at - lastNormalLagAt > pipeline.Verification.RequestInterval
+            || AreBlocksOrCollectionsFull);
     }
 
     private void RecordLag(int blocks, SimTime at)
@@ -128,9 +132,9 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         }
 
         int point = (int)(at.TotalSeconds / secondsPerPoint);
-        while (lagSeries.Count <= point) lagSeries.Add(lag);
-        lag = blocks;
-        lagSeries[point] = Math.Max(lagSeries[point], lag);
+        while (lagSeries.Count <= point) lagSeries.Add(currentLag);
+        currentLag = blocks;
+        lagSeries[point] = Math.Max(lagSeries[point], currentLag);
     }
 
     /// <summary>Tracks whether a cluster's collections are full, and so leave transactions waiting.</summary>
@@ -150,7 +154,7 @@ internal sealed class LoadObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         {
             if (proposed.Blocks > 0)
             {
-                isFull = proposed.Limit is not null;
+                isFull = proposed.LimitingCause is not null;
                 proposed = default;
             }
 

@@ -30,14 +30,14 @@ internal sealed class LossMetrics(TransactionAccount account)
         CensoringPolicy.UpToTheEnd, 4)
     { IsHiddenIfUnmeasured = true, Label = "refused or lost share", Needs = Requirement.Transactions };
 
-    private readonly long[] byReason = new long[Enum.GetValues<LossReason>().Length];
+    private readonly long[] failuresByReason = new long[Enum.GetValues<LossReason>().Length];
     private long sealedCount, underWay, expired;
 
     /// <summary>Whether transactions under way may still raise each count, which is then a lower bound.</summary>
     private bool mayExpire, mayDrop, mayLose;
 
     /// <summary>The transactions whose call an access node took.</summary>
-    public long Taken { get; private set; }
+    public long TakenByAccessNodes { get; private set; }
 
     /// <summary>Whether a metric counts refused or lost transactions.</summary>
     public static bool CountsFailures(MetricDefinition metric) => metric == Expired || metric == Dropped
@@ -45,30 +45,30 @@ internal sealed class LossMetrics(TransactionAccount account)
 
     public TransactionFates Fates() => new(sealedCount, underWay,
     [
-        .. byReason.Select((count, reason) => new Loss((LossReason)reason, count))
+        .. failuresByReason.Select((count, reason) => new Loss((LossReason)reason, count))
             .Where(loss => loss.Count > 0).OrderByDescending(loss => loss.Count),
     ]);
 
     /// <summary>Counts a transaction whose record is closed, at the latest when the run ends.</summary>
-    public void Count(TransactionRecord record, SimTime now)
+    public void CountClosed(TransactionRecord record, SimTime now)
     {
         LossReason? failure = account.WhyFailed(record, now);
         if (record.IsSealed) sealedCount++;
-        else if (failure is { } reason) byReason[(int)reason]++;
+        else if (failure is { } reason) failuresByReason[(int)reason]++;
         else CountUnderWay(record, now);
 
         bool reachedAccessNode = record.Transaction is not null, isInFinalizedBlock = record.Block is not null;
         if (!reachedAccessNode) return;
-        Taken++;
+        TakenByAccessNodes++;
         if (!isInFinalizedBlock) CountExpiry(record, now);
     }
 
     public void Report(MetricSheet sheet, bool endsWithBacklog)
     {
         TransactionFates fates = Fates();
-        if (Taken == 0 && fates.Failed == 0) return;
+        if (TakenByAccessNodes == 0 && fates.Failed == 0) return;
         Put(Expired, expired, mayExpire || endsWithBacklog);
-        Put(Dropped, fates.Drops()?.Count ?? 0, mayDrop);
+        Put(Dropped, fates.PoolDrops()?.Count ?? 0, mayDrop);
         Put(Lost, fates.FailedShare, mayLose || mayDrop);
 
         void Put(MetricDefinition metric, double value, bool mayGrow) =>
@@ -78,15 +78,15 @@ internal sealed class LossMetrics(TransactionAccount account)
     /// <summary>Whether the client's last call is so long ago that a healthy network would have sealed the
     /// transaction.</summary>
     private static bool IsHeldUp(TransactionRecord record, SimTime now) =>
-        now - record.LastCall > TransactionTimes.Horizon;
+        now - record.LastCallAt > TransactionTimes.Horizon;
 
     private void CountUnderWay(TransactionRecord record, SimTime now)
     {
         underWay++;
         if (record.Block is not null) return;
-        LossReason? recentEnd = record.Copies?.End?.Reason;
-        mayDrop |= recentEnd is LossReason.FullTransactionPool or LossReason.FullGuaranteePool;
-        mayLose |= IsHeldUp(record, now) || recentEnd is LossReason.AccessNodeStopped
+        LossReason? lastLossReason = record.Copies?.LastLoss?.Reason;
+        mayDrop |= lastLossReason is LossReason.FullTransactionPool or LossReason.FullGuaranteePool;
+        mayLose |= IsHeldUp(record, now) || lastLossReason is LossReason.AccessNodeStopped
             or LossReason.CollectionNodesStopped or LossReason.ConsensusNodesStopped;
     }
 

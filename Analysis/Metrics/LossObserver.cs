@@ -13,7 +13,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         (spec, _) => new LossObserver(spec, spec.Pipeline!))
     {
         Needs = Requirement.Pipeline,
-        Frequent = [typeof(Notice.Finalized), typeof(Notice.Pledged)],
+        NeededFrequentNotices = [typeof(Notice.Finalized), typeof(Notice.Pledged)],
     };
 
     /// <summary>A cluster block this far below the newest is taken as finalized or orphaned. Tracking the clusters'
@@ -21,60 +21,60 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     private const ulong DecidedDepth = 10;
 
     /// <summary>The age of a reference block from which some node refuses a transaction.</summary>
-    private readonly ulong greatestAge = spec.SwitchesOf(Role.Collection)
+    private readonly ulong maxReferenceAge = spec.SwitchesOf(Role.Collection)
         .Select(switches => switches.Clusters.TransactionExpiry - switches.Clusters.IngestExpiryBuffer)
         .Append(pipeline.Access.GreatestAge).Min();
 
     private readonly RolePools transactionPools = new(spec, Role.Collection);
     private readonly RolePools guaranteePools = new(spec, Role.Consensus);
-    private readonly ProposedCopies inBlocks = new();
-    private readonly Dictionary<ClusterId, ProposedCopies> inClusterBlocks = [];
+    private readonly ProposedCopies copiesInBlocks = new();
+    private readonly Dictionary<ClusterId, ProposedCopies> copiesInClusterBlocks = [];
     private TransactionAccount account = null!;
     private LoadObserver? load;
-    private Height finalized;
+    private Height finalizedHeight;
 
     public LossMetrics Counts { get; private set; } = null!;
 
     /// <summary>Connects the transactions' records, and the load observer, which is null without load steps.</summary>
-    public void Use(TransactionAccount records, LoadObserver? steps)
+    public void Connect(TransactionAccount records, LoadObserver? loadObserver)
     {
-        (account, load, Counts) = (records, steps, new LossMetrics(records));
-        account.Closed += Counts.Count;
+        (account, load, Counts) = (records, loadObserver, new LossMetrics(records));
+        account.Closed += Counts.CountClosed;
         account.Closed += (record, _) => Forget(record.Copies);
     }
 
     public void Ingested(SimTime at, ClusterId cluster, TransactionId transaction)
     {
         account.Find(transaction)?.Cluster ??= cluster;
-        BeginCopies(transaction, LossReason.TransactionNotReceived, at);
+        BeginTracking(transaction, LossReason.TransactionNotReceived, at);
     }
 
     /// <summary>Handles a transaction that an access node failed to submit again, without telling its client.</summary>
     public void Abandoned(SimTime at, TransactionId transaction)
     {
         account.Find(transaction)?.IsCallOver = true;
-        BeginCopies(transaction, LossReason.AccessNodeStopped, at);
+        BeginTracking(transaction, LossReason.AccessNodeStopped, at);
     }
 
     public void Pooled(SimTime at, NodeId node, Transaction added, Transaction? evicted)
     {
-        if (CopiesOf(added) is { } taken) transactionPools.Add(node, taken);
-        if (evicted is not null && CopiesOf(evicted) is { } lost)
-            transactionPools.Evict(node, lost, Ending(LossReason.FullTransactionPool, at));
+        if (CopiesOf(added) is { } addedCopies) transactionPools.Add(node, addedCopies);
+        if (evicted is not null && CopiesOf(evicted) is { } evictedCopies)
+            transactionPools.Evict(node, evictedCopies, LossNow(LossReason.FullTransactionPool, at));
     }
 
     public void Pooled(SimTime at, NodeId node, Guarantee added, Guarantee? evicted)
     {
-        if (CopiesOf(added) is { } taken) guaranteePools.Add(node, taken);
-        if (evicted is not null && CopiesOf(evicted) is { } lost)
-            guaranteePools.Evict(node, lost, Ending(LossReason.FullGuaranteePool, at));
+        if (CopiesOf(added) is { } addedCopies) guaranteePools.Add(node, addedCopies);
+        if (evicted is not null && CopiesOf(evicted) is { } evictedCopies)
+            guaranteePools.Evict(node, evictedCopies, LossNow(LossReason.FullGuaranteePool, at));
     }
 
     public void Collected(SimTime at, ClusterId cluster, Block clusterBlock)
     {
         if (clusterBlock.Payload is not Payload.OfCluster payload) return;
-        if (!inClusterBlocks.TryGetValue(cluster, out ProposedCopies? proposed))
-            inClusterBlocks[cluster] = proposed = new ProposedCopies();
+        if (!copiesInClusterBlocks.TryGetValue(cluster, out ProposedCopies? proposed))
+            copiesInClusterBlocks[cluster] = proposed = new ProposedCopies();
         proposed.ReleaseUpTo(clusterBlock.Height.Value);
         foreach (Transaction transaction in payload.Collection.Transactions.Items())
             proposed.Hold(CopiesOf(transaction), clusterBlock.Height.Value + DecidedDepth);
@@ -85,14 +85,15 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
-                bool isConsensusNode = guaranteePools.Has(entry.Node);
-                if (block.Height > finalized && isConsensusNode) Finalized(block);
+                bool isConsensusNode = guaranteePools.Contains(entry.Node);
+                if (block.Height > finalizedHeight && isConsensusNode) OnFinalized(block);
                 break;
             case Notice.Pledged { Guarantee: var guarantee }:
-                if (CopiesOf(guarantee) is null) Guaranteed(guarantee.Collection, entry.At);
+                if (CopiesOf(guarantee) is null) OnFirstGuarantee(guarantee.Collection, entry.At);
                 break;
             case Notice.Published { Block: { Payload: Payload.Main payload, Height.Value: var height } }:
-                foreach (Guarantee included in payload.Guarantees.Items()) inBlocks.Hold(CopiesOf(included), height);
+                foreach (Guarantee included in payload.Guarantees.Items())
+                    copiesInBlocks.Hold(CopiesOf(included), height);
                 break;
             case Notice.StatusChanged { Status: TransactionStatus.Refused, TransactionId: var id }:
                 if (account.Find(id) is { Transaction: { } refused } record) record.Refusal = WhyRefused(refused);
@@ -102,8 +103,8 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
                 transactionPools.Start(entry.Node);
                 break;
             case Notice.Stopped:
-                guaranteePools.Stop(entry.Node, Ending(LossReason.ConsensusNodesStopped, entry.At));
-                transactionPools.Stop(entry.Node, Ending(LossReason.CollectionNodesStopped, entry.At));
+                guaranteePools.Stop(entry.Node, LossNow(LossReason.ConsensusNodesStopped, entry.At));
+                transactionPools.Stop(entry.Node, LossNow(LossReason.CollectionNodesStopped, entry.At));
                 break;
         }
     }
@@ -114,21 +115,23 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         if (Requirement.Transactions.IsMet(spec)) Counts.Report(sheet, load?.EndsWithBacklog(end) is true);
     }
 
-    private CopyEnd Ending(LossReason reason, SimTime at) => new(reason, at, finalized.Value);
+    private CopyLoss LossNow(LossReason reason, SimTime at) => new(reason, at, finalizedHeight.Value);
 
     private LossReason WhyRefused(Transaction transaction)
     {
-        if (transaction.ReferenceHeight.Value + greatestAge <= finalized.Value) return LossReason.OldReference;
-        bool isOverLimit = pipeline.Access.RefusalOf(transaction, finalized) is AccessRefusal.Size or AccessRefusal.Gas
-            || IngestRules.RefusalOf(pipeline.Clusters, transaction, finalized)
+        if (transaction.ReferenceHeight.Value + maxReferenceAge <= finalizedHeight.Value)
+            return LossReason.OldReference;
+        bool isOverLimit = pipeline.Access.RefusalOf(transaction, finalizedHeight) is AccessRefusal.Size
+            or AccessRefusal.Gas
+            || IngestRules.RefusalOf(pipeline.Clusters, transaction, finalizedHeight)
                 is IngestRefusal.Size or IngestRefusal.Gas;
         return isOverLimit ? LossReason.OverLimit : LossReason.NotAccepted;
     }
 
-    private void BeginCopies(TransactionId transaction, LossReason ifUnreceived, SimTime at)
+    private void BeginTracking(TransactionId transaction, LossReason ifUnreceived, SimTime at)
     {
         if (account.Find(transaction) is { Block: null, Copies: null } record)
-            record.Copies = new HeldCopies(transactionPools.Count, Ending(ifUnreceived, at));
+            record.Copies = new HeldCopies(transactionPools.Count, LossNow(ifUnreceived, at));
     }
 
     /// <summary>A transaction's own copies; null once it is guaranteed, as no cluster collects it twice.</summary>
@@ -150,11 +153,11 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     }
 
     /// <summary>From now on, a collection's transactions share the copies of its guarantee.</summary>
-    private void Guaranteed(Collection collection, SimTime at)
+    private void OnFirstGuarantee(Collection collection, SimTime at)
     {
         LossReason ifUnreceived =
             guaranteePools.AreAllStopped ? LossReason.ConsensusNodesStopped : LossReason.GuaranteeNotReceived;
-        HeldCopies shared = new(guaranteePools.Count, Ending(ifUnreceived, at)) { IsGuarantee = true };
+        HeldCopies shared = new(guaranteePools.Count, LossNow(ifUnreceived, at)) { IsGuarantee = true };
         foreach (Transaction transaction in collection.Transactions.Items())
         {
             if (account.Find(transaction.Id) is not { Block: null } record) continue;
@@ -168,16 +171,16 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         if (copies is not null) (copies.IsGuarantee ? guaranteePools : transactionPools).Forget(copies);
     }
 
-    private void Finalized(Block block)
+    private void OnFinalized(Block block)
     {
         // Nodes begin at a spork's root without finalizing it, and the old clusters' blocks are gone.
-        if (block.IsSporkRoot() || block.Height > finalized.Next)
+        if (block.IsSporkRoot() || block.Height > finalizedHeight.Next)
         {
-            foreach (ProposedCopies proposed in inClusterBlocks.Values) proposed.ReleaseUpTo(ulong.MaxValue);
+            foreach (ProposedCopies proposed in copiesInClusterBlocks.Values) proposed.ReleaseUpTo(ulong.MaxValue);
         }
 
-        finalized = block.Height;
-        inBlocks.ReleaseUpTo(finalized.Value);
+        finalizedHeight = block.Height;
+        copiesInBlocks.ReleaseUpTo(finalizedHeight.Value);
         foreach (Guarantee guarantee in ((block.Payload as Payload.Main)?.Guarantees).Items())
             Forget(CopiesOf(guarantee));
     }

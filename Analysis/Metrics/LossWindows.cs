@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Metrics;
 internal static class LossWindows
 {
     /// <summary>In a network with few clients, fewer failures would be a large share by chance.</summary>
-    private const int MinFailed = 10;
+    private const int MinFailedCalls = 10;
 
     /// <summary>Two minutes of a nearly idle network never have ten failures, so a window is extended until it has this
     /// many calls.</summary>
@@ -15,27 +15,27 @@ internal static class LossWindows
     /// <param name="calls">For each second, all calls (<c>Whole</c>) and the failed ones (<c>Part</c>).</param>
     public static LossWindow FindWorst(TimedShares calls, SimTime end)
     {
-        int seconds = SecondRange.SecondOf(end), until = 0;
+        int runSeconds = SecondRange.SecondOf(end), until = 0;
         LossWindow worst = default;
-        foreach (SecondRange window in SecondRange.ListWindows(seconds))
+        foreach (SecondRange window in SecondRange.ListWindows(runSeconds))
         {
             until = Math.Max(until, window.Until);
-            while (until < seconds && calls.Sum(window with { Until = until }).Whole < MinCalls) until++;
+            while (until < runSeconds && calls.Sum(window with { Until = until }).Whole < MinCalls) until++;
             SecondRange grown = window with { Until = until };
-            (double all, double failed) = calls.Sum(grown);
-            if (failed >= MinFailed && failed / all > worst.Share)
-                worst = new LossWindow(failed / all, grown.During);
+            (double total, double failed) = calls.Sum(grown);
+            if (failed >= MinFailedCalls && failed / total > worst.Share)
+                worst = new LossWindow(failed / total, grown.During);
         }
 
-        return seconds < SecondRange.WindowLength ? Complete(worst, calls, seconds) : worst;
+        return runSeconds < SecondRange.WindowSeconds ? ScaleToFullWindow(worst, calls, runSeconds) : worst;
     }
 
     /// <summary>For a run under two minutes whose failures are over, dilutes their share as if it had lasted two
     /// minutes.</summary>
-    private static LossWindow Complete(LossWindow whole, TimedShares calls, int seconds)
+    private static LossWindow ScaleToFullWindow(LossWindow wholeRun, TimedShares calls, int runSeconds)
     {
-        SecondRange recent = new(Math.Max(0, seconds - (int)TransactionTimes.Horizon.TotalSeconds), seconds);
-        if (calls.Sum(recent).Part > 0) return whole;
-        return whole with { Share = whole.Share * seconds / SecondRange.WindowLength };
+        SecondRange recent = new(Math.Max(0, runSeconds - (int)TransactionTimes.Horizon.TotalSeconds), runSeconds);
+        if (calls.Sum(recent).Part > 0) return wholeRun;
+        return wholeRun with { Share = wholeRun.Share * runSeconds / SecondRange.WindowSeconds };
     }
 }

@@ -24,91 +24,92 @@ internal sealed record OfflinePeriod(int Node, SimTime From, StopCause? Cause)
 /// <summary>Records when each node was down, and what it waited for.</summary>
 internal sealed class OfflineNodes(RunSpec spec)
 {
-    private readonly Status[] nodes = new Status[spec.Nodes.Count];
-    private readonly List<OfflinePeriod> all = [];
+    private readonly Status[] statuses = new Status[spec.Nodes.Count];
+    private readonly List<OfflinePeriod> allPeriods = [];
     private readonly List<OfflinePeriod> loadings = [];
 
     /// <summary>Every period of a run with an upgrade, in the order in which they began.</summary>
-    public IReadOnlyList<OfflinePeriod> All => all;
+    public IReadOnlyList<OfflinePeriod> All => allPeriods;
 
     /// <summary>The periods in which restored nodes loaded their state, if time compression shortened that.</summary>
     public IReadOnlyList<OfflinePeriod> ShortenedLoadings => loadings;
 
     /// <summary>The period in which a node is down now; null if it is up, or has never run.</summary>
-    public OfflinePeriod? Open(int node) => nodes[node].Open;
+    public OfflinePeriod? CurrentPeriod(int node) => statuses[node].CurrentPeriod;
 
     /// <summary>When a node last started; null if it has never run.</summary>
-    public SimTime? StartedAt(int node) => nodes[node].StartedAt;
+    public SimTime? StartedAt(int node) => statuses[node].StartedAt;
 
     /// <summary>Whether a node exited on an error, and its operator has changed nothing since.</summary>
-    public bool HasFailed(int node) => nodes[node].HasFailed;
+    public bool HasFailed(int node) => statuses[node].HasFailed;
 
     /// <summary>The time that a started execution node needs to load its state, at the quantile that a uniform random
     /// <paramref name="draw"/> selects.</summary>
-    public SimDuration Loading(ulong draw) => spec.LongestLoad(draw);
+    public SimDuration LoadTime(ulong draw) => spec.LongestLoadTime(draw);
 
     /// <summary>When a started execution node has loaded its state, at the quantile of <paramref name="draw"/>.
     /// </summary>
     public SimTime LoadedAt(int node, ulong draw)
     {
-        SimTime afterStart = nodes[node].StartedAt!.Value + Loading(draw);
-        if (nodes[node].Reloads is not var (from, why)) return afterStart;
-        return SimTime.Max(afterStart, from + spec.LongestLoad(draw, why));
+        SimTime afterStart = statuses[node].StartedAt!.Value + LoadTime(draw);
+        if (statuses[node].LastReload is not var (from, why)) return afterStart;
+        return SimTime.Max(afterStart, from + spec.LongestLoadTime(draw, why));
     }
 
     public void On(int node, Notice notice, SimTime at)
     {
-        ref Status status = ref nodes[node];
+        ref Status status = ref statuses[node];
         // A node's loading is over once it executes a block, or stops.
-        if (status.Loading is { } loading && notice is Notice.Stopped or Notice.Executed)
-            (loading.Until, status.Loading) = (SimTime.Min(loading.Until!.Value, at), null);
+        if (status.LoadTime is { } loading && notice is Notice.Stopped or Notice.Executed)
+            (loading.Until, status.LoadTime) = (SimTime.Min(loading.Until!.Value, at), null);
         switch (notice)
         {
             // An outage of a node that is already down begins a new period.
-            case Notice.Ending { Cause: StopCause.Outage } when status.Open is { } earlier:
+            case Notice.Ending { Cause: StopCause.Outage } when status.CurrentPeriod is { } earlier:
                 (earlier.Until, status.Cause) = (at, StopCause.Outage);
-                status.Open = new OfflinePeriod(node, at, status.Cause) { Kind = WaitKind.Outage };
-                all.Add(status.Open);
+                status.CurrentPeriod = new OfflinePeriod(node, at, status.Cause) { Kind = WaitKind.Outage };
+                allPeriods.Add(status.CurrentPeriod);
                 break;
             case Notice.Ending ending:
                 status.Cause = ending.Cause;
                 status.HasFailed = ending.Cause is StopCause.Failure;
                 break;
             case Notice.Stopped:
-                status.Open = new OfflinePeriod(node, at, status.Cause);
+                status.CurrentPeriod = new OfflinePeriod(node, at, status.Cause);
                 if (status.Cause is StopCause.Outdated or StopCause.Failure && AwaitsLateOperator(node))
-                    status.Open.Kind = WaitKind.Lateness;
-                if (status.Cause is StopCause.Outage) status.Open.Kind = WaitKind.Outage;
-                if (spec.Upgrade is not null) all.Add(status.Open);
+                    status.CurrentPeriod.Kind = WaitKind.Lateness;
+                if (status.Cause is StopCause.Outage) status.CurrentPeriod.Kind = WaitKind.Outage;
+                if (spec.Upgrade is not null) allPeriods.Add(status.CurrentPeriod);
                 break;
             case Notice.Started started:
-                status.Open?.Until = at;
-                (status.Open, status.StartedAt) = (null, at);
-                if (started.Reload is not StateReload.None) status.Reloads = (at, started.Reload);
+                status.CurrentPeriod?.Until = at;
+                (status.CurrentPeriod, status.StartedAt) = (null, at);
+                if (started.Reload is not StateReload.None) status.LastReload = (at, started.Reload);
                 if (started.Reload is not StateReload.NewDisk || !ShortensLoading(node)) break;
-                SimTime latest = at + spec.LongestLoad(ulong.MaxValue, StateReload.NewDisk);
-                status.Loading = new OfflinePeriod(node, at, StopCause.Plan)
-                { Kind = WaitKind.Loading, Until = latest };
-                loadings.Add(status.Loading);
+                SimTime latestEnd = at + spec.LongestLoadTime(ulong.MaxValue, StateReload.NewDisk);
+                status.LoadTime = new OfflinePeriod(node, at, StopCause.Plan)
+                { Kind = WaitKind.Loading, Until = latestEnd };
+                loadings.Add(status.LoadTime);
                 break;
             case Notice.Installed:
                 status.HasFailed = false;
-                if (status.Open is { Cause: StopCause.Outdated, Kind: WaitKind.Downtime })
-                    status.Open.Kind = WaitKind.SwapDelay;
+                if (status.CurrentPeriod is { Cause: StopCause.Outdated, Kind: WaitKind.Downtime })
+                    status.CurrentPeriod.Kind = WaitKind.SwapDelay;
                 break;
             case Notice.OperatorReturned:
                 status.HasOperatorReturned = true;
-                if (status.Open is { Kind: WaitKind.Lateness }) status.Open.LaunchedAt ??= at;
+                if (status.CurrentPeriod is { Kind: WaitKind.Lateness }) status.CurrentPeriod.LaunchedAt ??= at;
                 break;
             case Notice.Restored or Notice.Mended:
                 status.HasFailed = false;
                 break;
             case Notice.StartsUp or Notice.Migrates:
-                status.Open?.LaunchedAt ??= at;
+                status.CurrentPeriod?.LaunchedAt ??= at;
                 break;
             case Notice.Sporked:
                 SimDuration preparation = spec.Upgrade!.Strategy.Spork?.Preparation ?? SimDuration.Zero;
-                foreach (OfflinePeriod open in nodes.Select(candidate => candidate.Open).OfType<OfflinePeriod>())
+                foreach (OfflinePeriod open in statuses.Select(candidate => candidate.CurrentPeriod)
+                    .OfType<OfflinePeriod>())
                 {
                     open.Kind = AwaitsLateOperator(open.Node) ? WaitKind.Lateness : WaitKind.SwapDelay;
                     open.WaitsFrom = at + preparation;
@@ -128,19 +129,19 @@ internal sealed class OfflineNodes(RunSpec spec)
     /// in-process, and so loads in real time, or if loading takes only seconds.</summary>
     private bool ShortensLoading(int node)
     {
-        const ulong Median = 1UL << 63;
+        const ulong MedianDraw = 1UL << 63;
         if (spec.Nodes[node].Role is not Role.Execution) return false;
-        return spec.CompressionOf(StateReload.NewDisk) > 1 && spec.LongestLoad(Median, StateReload.RollBack)
-            > SimDuration.Max(Divergence.StageProgress.Tolerance, Loading(Median));
+        return spec.CompressionOf(StateReload.NewDisk) > 1 && spec.LongestLoadTime(MedianDraw, StateReload.RollBack)
+            > SimDuration.Max(Divergence.StageProgress.Tolerance, LoadTime(MedianDraw));
     }
 
     private bool AwaitsLateOperator(int node) =>
-        !nodes[node].HasOperatorReturned && spec.Upgrade!.Late?.Nodes.Contains(node) == true;
+        !statuses[node].HasOperatorReturned && spec.Upgrade!.Late?.Nodes.Contains(node) == true;
 
     /// <param name="Cause">Why the node's process last ended.</param>
-    /// <param name="Reloads">When and why its ledger service last began to load the state.</param>
-    /// <param name="Loading">Its entry in <see cref="ShortenedLoadings"/>, while it loads.</param>
+    /// <param name="LastReload">When and why its ledger service last began to load the state.</param>
+    /// <param name="LoadTime">Its entry in <see cref="ShortenedLoadings"/>, while it loads.</param>
     private record struct Status(
-        OfflinePeriod? Open, StopCause? Cause, SimTime? StartedAt, bool HasFailed, bool HasOperatorReturned,
-        (SimTime From, StateReload Why)? Reloads, OfflinePeriod? Loading);
+        OfflinePeriod? CurrentPeriod, StopCause? Cause, SimTime? StartedAt, bool HasFailed, bool HasOperatorReturned,
+        (SimTime From, StateReload Why)? LastReload, OfflinePeriod? LoadTime);
 }

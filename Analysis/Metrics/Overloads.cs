@@ -14,8 +14,8 @@ internal static class Overloads
     private static readonly SimDuration PipelineTransit = SimDuration.FromSeconds(15);
 
     /// <summary>The largest overload of each stage, the largest backlog first.</summary>
-    /// <param name="measured">The run's long stalls, with or without a known cause.</param>
-    public static Overload[] Among(BacklogGrowth[] backlogs, Measurement run, Stall[] measured, SimTime end)
+    /// <param name="measuredStalls">The run's long stalls, with or without a known cause.</param>
+    public static Overload[] Find(BacklogGrowth[] backlogs, Measurement run, Stall[] measuredStalls, SimTime end)
     {
         IReadOnlyList<Disruption> disruptions = run.Disruptions!;
         (Outage During, LoadedStage First)[] stalls =
@@ -23,17 +23,17 @@ internal static class Overloads
             .. disruptions
                 .Where(disruption => disruption.Stage is not StalledStage.Collection && IsIndependent(disruption))
                 .Select(disruption => (disruption.During, FirstHeldUp(disruption))),
-            .. FindCollectionStalls(disruptions, measured).Select(during => (during, LoadedStage.Collection)),
+            .. FindCollectionStalls(disruptions, measuredStalls).Select(during => (during, LoadedStage.Collection)),
         ];
         BacklogGrowth[] throttled = [.. backlogs.Where(growth => growth.Overload.Cause is StallCause.Throttle)];
-        BacklogGrowth[] growths = [.. backlogs.Except(throttled)];
+        BacklogGrowth[] unthrottled = [.. backlogs.Except(throttled)];
         Outage[] throttling =
         [
             .. throttled.Select(growth => growth.Overload.During),
             .. disruptions.Where(disruption => disruption.Obstacle.Cause is StallCause.Throttle)
                 .Select(disruption => disruption.During),
         ];
-        BacklogGrowth[] large = [.. growths.Where(growth => IsLarge(growth, run, AllHoldUpsOf(growth.Overload)))];
+        BacklogGrowth[] large = [.. unthrottled.Where(growth => IsLarge(growth, run, AllHoldUpsOf(growth.Overload)))];
         // The throttle answers a sealing lag. It is the bottleneck only if nothing else explains that lag.
         if (large is [])
             large = [.. throttled.Where(growth => PrecedesStalls(growth) && IsLarge(growth, run, holdUps: []))];
@@ -41,16 +41,16 @@ internal static class Overloads
             .DistinctBy(overload => overload.Stage)];
 
         IEnumerable<HoldUp> AllHoldUpsOf(Overload overload) =>
-            StallsOf(overload.Stage).Concat(FindUpstreamBacklogs(overload, growths));
+            HoldUpsOf(overload.Stage).Concat(FindUpstreamBacklogs(overload, unthrottled));
 
         bool PrecedesStalls(BacklogGrowth growth) => stalls.All(stall => growth.LargeAt < stall.During.From);
 
         // Through the throttle, a stall holds up the earlier stages too.
-        IEnumerable<HoldUp> StallsOf(LoadedStage stage) =>
+        IEnumerable<HoldUp> HoldUpsOf(LoadedStage stage) =>
             from stall in stalls
-            let held = new HoldUp(stall.During, (stall.During.Until ?? end) - stall.During.From)
-            where stall.First <= stage || throttling.Any(period => period.Overlaps(held.Aftermath))
-            select held;
+            let holdUp = new HoldUp(stall.During, (stall.During.Until ?? end) - stall.During.From)
+            where stall.First <= stage || throttling.Any(period => period.Overlaps(holdUp.Aftermath))
+            select holdUp;
     }
 
     /// <summary>The metric that estimates a stage's load from the trend of its latency.</summary>
@@ -62,13 +62,14 @@ internal static class Overloads
     };
 
     /// <summary>The periods in which collection held work up. Overlapping ones count once.</summary>
-    private static IEnumerable<Outage> FindCollectionStalls(IReadOnlyList<Disruption> disruptions, Stall[] measured)
+    private static IEnumerable<Outage> FindCollectionStalls(IReadOnlyList<Disruption> disruptions,
+        Stall[] measuredStalls)
     {
         ILookup<bool, Outage> byIndependence = disruptions
             .Where(disruption => disruption.Stage is StalledStage.Collection)
             .ToLookup(IsIndependent, disruption => disruption.During);
         IEnumerable<Outage> independent = byIndependence[true], fromOverload = byIndependence[false];
-        IEnumerable<Outage> periods = measured
+        IEnumerable<Outage> periods = measuredStalls
             .Where(stall => stall.Stage is StalledStage.Collection
                 && !fromOverload.Any(outage => stall.Overlaps(outage)))
             .Select(stall => stall.During!.Value).Concat(independent);
@@ -81,7 +82,7 @@ internal static class Overloads
     {
         StalledStage.Epochs => false,
         // A residual cause only says where the chain waits, which is normal under load.
-        StalledStage.Sealing when disruption.Obstacle.Cause.Has(CauseTrait.Residual) => false,
+        StalledStage.Sealing when disruption.Obstacle.Cause.HasTrait(CauseTrait.Residual) => false,
         _ => disruption.Obstacle.Cause
             is not (StallCause.SlowExecution or StallCause.Throttle or StallCause.ExpiredTransactions),
     };
@@ -96,8 +97,8 @@ internal static class Overloads
     };
 
     /// <summary>The backlogs of earlier stages that were already draining when this one began.</summary>
-    private static IEnumerable<HoldUp> FindUpstreamBacklogs(Overload later, BacklogGrowth[] all) =>
-        from overload in all.Select(growth => growth.Overload)
+    private static IEnumerable<HoldUp> FindUpstreamBacklogs(Overload later, BacklogGrowth[] growths) =>
+        from overload in growths.Select(growth => growth.Overload)
         where overload.Stage < later.Stage && overload.During.Until <= later.During.From
         select new HoldUp(overload.During, SimDuration.FromSeconds((long)overload.BacklogSeconds));
 
@@ -106,13 +107,13 @@ internal static class Overloads
     private static bool IsLarge(BacklogGrowth growth, Measurement run, IEnumerable<HoldUp> holdUps)
     {
         Overload overload = growth.Overload;
-        HoldUp[] near = [.. holdUps.Where(held => held.Aftermath.Overlaps(overload.During))];
-        bool wasLargeBefore = growth.LargeAt is { } largeAt && near.All(held => largeAt < held.During.From);
+        HoldUp[] relevant = [.. holdUps.Where(holdUp => holdUp.Aftermath.Overlaps(overload.During))];
+        bool wasLargeBefore = growth.LargeAt is { } largeAt && relevant.All(holdUp => largeAt < holdUp.During.From);
         if (wasLargeBefore) return true;
-        double excused = near.Sum(held => held.Time.TotalSeconds);
+        double explainedSeconds = relevant.Sum(holdUp => holdUp.Time.TotalSeconds);
         bool isStillOverloaded = overload.During.Until is null && run[MetricOf(overload.Stage).Name] > 1;
-        if (excused == 0 && isStillOverloaded) return true;
-        return overload.BacklogSeconds - excused >= Backlog.LargeSeconds;
+        if (explainedSeconds == 0 && isStillOverloaded) return true;
+        return overload.BacklogSeconds - explainedSeconds >= Backlog.LargeSeconds;
     }
 
     /// <summary>A period that delayed work by some time.</summary>

@@ -8,24 +8,24 @@ namespace FlowSim.Analysis.Metrics;
 internal sealed class ParameterChanges(RunSpec spec)
 {
     private readonly Parameters?[] lastStartParameters = new Parameters?[spec.Nodes.Count];
-    private readonly int?[] agreed = new int?[spec.Nodes.Count];
+    private readonly int?[] agreedNumberByNode = new int?[spec.Nodes.Count];
     private readonly List<ConsensusRules> inactiveRules =
         [.. spec.RulesByImage.Where(rules => rules.Activation is not null)];
     private readonly NodeSettings settings = new(spec);
-    private int? newestAgreed;
+    private int? newestAgreedNumber;
 
     public List<SimTime> Times { get; } = [];
 
     /// <summary>Takes a notice of a consensus node, and returns whether it is a change.</summary>
-    public bool Heard(int node, Notice notice, SimTime at)
+    public bool RecordIfChange(int node, Notice notice, SimTime at)
     {
         bool isChange = notice switch
         {
-            Notice.Runs runs => StartsWithOthers(node, spec.ParametersOf(runs.Image)),
-            Notice.ParametersAgreed now => Adopts(node, now.Number),
-            Notice.Published published => inactiveRules.Count > 0 && Activates(published.Block),
+            Notice.Runs runs => StartsWithOtherParameters(node, spec.ParametersOf(runs.Image)),
+            Notice.ParametersAgreed agreement => AdoptsNewAgreement(node, agreement.Number),
+            Notice.Published published => inactiveRules.Count > 0 && ActivatesRules(published.Block),
             Notice.ConfigSet { Outcome: ConfigOutcome.Applied, Value: var value } =>
-                value.IsCruiseControl && !settings.Has(node, value),
+                value.IsCruiseControl && !settings.IsInEffect(node, value),
             Notice.ConfigSet { Outcome: ConfigOutcome.Undone } undone => undone.Value.IsCruiseControl,
             _ => false,
         };
@@ -35,25 +35,26 @@ internal sealed class ParameterChanges(RunSpec spec)
         return true;
     }
 
-    private bool StartsWithOthers(int node, Parameters now)
+    private bool StartsWithOtherParameters(int node, Parameters current)
     {
-        Parameters before = lastStartParameters[node] ?? now;
-        lastStartParameters[node] = now;
-        return (before.Pacemaker, before.CruiseControl, before.Rules) != (now.Pacemaker, now.CruiseControl, now.Rules);
+        Parameters before = lastStartParameters[node] ?? current;
+        lastStartParameters[node] = current;
+        return (before.Pacemaker, before.CruiseControl, before.Rules) != (current.Pacemaker, current.CruiseControl,
+            current.Rules);
     }
 
     /// <summary>Whether a node is the first to report a set of parameters that governance agreed on. Nodes report the
     /// same set again after each restart.</summary>
-    private bool Adopts(int node, int number)
+    private bool AdoptsNewAgreement(int node, int number)
     {
-        bool isNew = agreed[node] != number && newestAgreed != number;
-        agreed[node] = number;
-        if (isNew) newestAgreed = number;
+        bool isNew = agreedNumberByNode[node] != number && newestAgreedNumber != number;
+        agreedNumberByNode[node] = number;
+        if (isNew) newestAgreedNumber = number;
         return isNew;
     }
 
     /// <summary>Whether some rules first apply in a block. <c>In</c> returns the rules themselves once they are
     /// active.</summary>
-    private bool Activates(Block block) =>
-        inactiveRules.RemoveAll(rules => ReferenceEquals(rules.In(block.View, block), rules)) > 0;
+    private bool ActivatesRules(Block block) =>
+        inactiveRules.RemoveAll(rules => ReferenceEquals(rules.InForceAt(block.View, block), rules)) > 0;
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Metrics;
 internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes recoveries, SimTime end)
 {
     /// <summary>The seconds that a run must last beyond its recovery.</summary>
-    public const int ShortestAfter = 60;
+    public const int ShortestAfterSeconds = 60;
 
     /// <summary>The recovery time to allow per second of schedule error. With flow-go's limits, an epoch that is one
     /// second ahead needs about eight to get back.</summary>
@@ -21,11 +21,11 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         [LatencyKind.ToFinality, LatencyKind.ToSeal, LatencyKind.TxSeal];
 
     private readonly IReadOnlyList<Disturbance> disturbances = recoveries.Disturbances;
-    private readonly SimTime lastEnd = recoveries.Disturbances.Max(disturbance => disturbance.Until);
+    private readonly SimTime lastDisturbanceEnd = recoveries.Disturbances.Max(disturbance => disturbance.Until);
 
     private bool IsHalted => run.Halted is not null || run.UnsealedSince is not null;
 
-    private double SecondsSinceLastEnd => (end - lastEnd).TotalSeconds;
+    private double SecondsSinceLastEnd => (end - lastDisturbanceEnd).TotalSeconds;
 
     /// <summary>When the last repaired halt of finalization ended. It is no disturbance, but delays the schedule.
     /// </summary>
@@ -34,26 +34,26 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
         .Where(disruption => disruption.WasDiagnosed || disruption.Obstacle.Cause is StallCause.ExecutionFork)
         .Max(disruption => disruption.During.Until);
 
-    public RunPeriods Periods()
+    public RunPeriods Divide()
     {
-        SettledAt? settled = IsHalted || lastEnd >= end ? null : FindSettling();
-        SimTime? afterFrom = settled is { } known ? AfterFrom(known) : null;
+        SettledAt? settled = IsHalted || lastDisturbanceEnd >= end ? null : FindSettling();
+        SimTime? afterFrom = settled is { } known ? StartOfAfter(known) : null;
         Settling settling = afterFrom is null ? Settling.TooShort : Settling.Settled;
         if (afterFrom is not null && settled is { IsSteady: false }) settling = Settling.Unsteady;
-        if (IsHalted && lastEnd < end) settling = Settling.Halted;
+        if (IsHalted && lastDisturbanceEnd < end) settling = Settling.Halted;
         return new RunPeriods(disturbances, end, settling,
             [.. MeasureLatencies(afterFrom), .. MeasureRecovery(settled, settling)])
         {
             AfterFrom = afterFrom,
-            NeededEnd = settling is Settling.TooShort ? NeededEnd() : null,
+            SuggestedEnd = settling is Settling.TooShort ? EstimateNeededEnd() : null,
         };
     }
 
     /// <summary>For each period and kind of latency, the waits that never end because their transactions were refused
     /// or lost.</summary>
-    public IEnumerable<EndlessLatency> Endless(SimTime? afterFrom) =>
-        from slice in log.Slices.Prepend(log.Before)
-        group slice by slice == log.Before ? Period.Before : PeriodAt(slice.From, afterFrom) into period
+    public IEnumerable<EndlessLatency> CountEndlessWaits(SimTime? afterFrom) =>
+        from slice in log.Slices.Prepend(log.BeforeFirstCut)
+        group slice by slice == log.BeforeFirstCut ? Period.Before : PeriodAt(slice.From, afterFrom) into period
         from kind in Enum.GetValues<LatencyKind>()
         let waits = period.Select(slice => slice.Endless[(int)kind]).Aggregate((sum, more) => sum.Plus(more))
         select new EndlessLatency(kind, period.Key, waits);
@@ -61,53 +61,54 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     /// <summary>When the schedule and all queues have settled; null if one of them is still catching up.</summary>
     private SettledAt? FindSettling()
     {
-        bool isLasting = disturbances.Any(disturbance => disturbance.From == lastEnd
+        bool isLasting = disturbances.Any(disturbance => disturbance.From == lastDisturbanceEnd
             && disturbance.Kind is not DisturbanceKind.Activation);
-        List<SettledAt?> parts =
-            [.. QueueLatencies.Select(kind => BacklogSettling.Compute(log, kind, lastEnd, isLasting))];
+        List<SettledAt?> settlings =
+            [.. QueueLatencies.Select(kind => BacklogSettling.Compute(log, kind, lastDisturbanceEnd, isLasting))];
         Disturbance? lastOfConsensus =
             disturbances.Where(disturbance => disturbance.AffectsConsensus).MaxBy(disturbance => disturbance.Until);
         if (lastOfConsensus is { Until: var start })
         {
             ScheduleSettling schedule = new(run.Views, start);
-            parts.Add(schedule.Find(recoveries.RecoveredAt(start), recoveries.UnwoundAt(start)));
+            settlings.Add(schedule.Find(recoveries.RecoveredAt(start), recoveries.UnwoundAt(start)));
         }
         else if (RepairedAt is { } repaired)
         {
-            parts.Add(new ScheduleSettling(run.Views, repaired).FindFromViews());
+            settlings.Add(new ScheduleSettling(run.Views, repaired).FindFromViews());
         }
 
-        if (parts.Contains(null)) return null;
-        return new SettledAt(parts.Max(at => at!.Value.Seconds), parts.TrueForAll(at => at!.Value.IsSteady))
-        { Drifts = parts.Exists(at => at!.Value.Drifts) };
+        if (settlings.Contains(null)) return null;
+        return new SettledAt(settlings.Max(at => at!.Value.Seconds), settlings.TrueForAll(at => at!.Value.IsSteady))
+        { Drifts = settlings.Exists(at => at!.Value.Drifts) };
     }
 
     /// <summary>When the period after the recovery begins; null if too little of the run remains. In a network that
     /// never settles, it begins no earlier than halfway through the remaining time.</summary>
     /// <remarks>The first slice after a disturbance holds the waits that were in progress during it, so it always
     /// belongs to the recovery.</remarks>
-    private SimTime? AfterFrom(SettledAt settled)
+    private SimTime? StartOfAfter(SettledAt settled)
     {
         double from = settled.Seconds;
-        if (!settled.IsSteady) from = Math.Max(from, lastEnd.TotalSeconds + SecondsSinceLastEnd / 2);
+        if (!settled.IsSteady) from = Math.Max(from, lastDisturbanceEnd.TotalSeconds + SecondsSinceLastEnd / 2);
         SimTime? first =
-            log.Slices.FirstOrDefault(slice => slice.From > lastEnd && slice.From.TotalSeconds >= from)?.From;
-        return (end - first)?.TotalSeconds >= ShortestAfter ? first : null;
+            log.Slices.FirstOrDefault(slice => slice.From > lastDisturbanceEnd
+                && slice.From.TotalSeconds >= from)?.From;
+        return (end - first)?.TotalSeconds >= ShortestAfterSeconds ? first : null;
     }
 
     private MetricValue[] MeasureRecovery(SettledAt? settled, Settling settling)
     {
-        if (lastEnd >= end) return [];
-        double seconds = (settled?.Seconds ?? end.TotalSeconds) - lastEnd.TotalSeconds;
+        if (lastDisturbanceEnd >= end) return [];
+        double seconds = (settled?.Seconds ?? end.TotalSeconds) - lastDisturbanceEnd.TotalSeconds;
         // A schedule that drifts has settled, but must not pass for one that recovered quickly.
-        bool isOver = settling is Settling.Settled && settled is { Drifts: false };
-        return [new(RunPeriods.RecoveryLength, seconds, isOver ? CensoringKind.None : CensoringKind.AtLeast)];
+        bool hasRecovered = settling is Settling.Settled && settled is { Drifts: false };
+        return [new(RunPeriods.RecoveryLength, seconds, hasRecovered ? CensoringKind.None : CensoringKind.AtLeast)];
     }
 
     private IEnumerable<MetricValue> MeasureLatencies(SimTime? afterFrom)
     {
-        WaitSlice[] periods = [.. RunPeriods.Parts.Select(_ => new WaitSlice(default))];
-        periods[(int)Period.Before].Add(log.Before);
+        WaitSlice[] periods = [.. RunPeriods.ConsecutivePeriods.Select(_ => new WaitSlice(default))];
+        periods[(int)Period.Before].Add(log.BeforeFirstCut);
         foreach (WaitSlice slice in log.Slices) periods[(int)PeriodAt(slice.From, afterFrom)].Add(slice);
         foreach (PeriodMetric metric in PeriodMetrics.Quantiles.Where(metric => metric.Period is not Period.Worst))
         {
@@ -129,20 +130,21 @@ internal sealed class PeriodDivision(Measurement run, WaitLog log, RecoveryTimes
     /// rollout is unfinished, as restarts are still to come.</summary>
     private CensoringKind CensoringOf(Period period, CensoredValue value)
     {
-        bool hasUnfinishedRollout = lastEnd == SimTime.Never;
+        bool hasUnfinishedRollout = lastDisturbanceEnd == SimTime.Never;
         if (period is Period.During && hasUnfinishedRollout) return CensoringKind.AtLeast;
         if (run.Halted is not { Since: var since } || period is Period.Before) return value.Censoring;
-        return period is Period.During && lastEnd < since ? value.Censoring : CensoringKind.AtLeast;
+        return period is Period.During && lastDisturbanceEnd < since ? value.Censoring : CensoringKind.AtLeast;
     }
 
     /// <summary>Estimates how long the run would have to last to include a period after its recovery.</summary>
-    private SimTime NeededEnd()
+    private SimTime EstimateNeededEnd()
     {
-        const int MinExtraSeconds = 5 * ShortestAfter;
-        double baseSeconds = lastEnd == SimTime.Never ? 2 * end.TotalSeconds : SimTime.Max(lastEnd, end).TotalSeconds;
+        const int MinExtraSeconds = 5 * ShortestAfterSeconds;
+        double baseSeconds = lastDisturbanceEnd == SimTime.Never ? 2 * end.TotalSeconds
+            : SimTime.Max(lastDisturbanceEnd, end).TotalSeconds;
         double error = run.Views.Rows.Select(row => Math.Abs(row.ScheduleErrorSeconds)).LastOrDefault(double.IsFinite);
         double extraSeconds =
-            Math.Max(MinExtraSeconds, lastEnd < end ? SecondsSinceLastEnd : 0) + SecondsPerError * error;
+            Math.Max(MinExtraSeconds, lastDisturbanceEnd < end ? SecondsSinceLastEnd : 0) + SecondsPerError * error;
         return new SimTime(
             (long)Math.Min(long.MaxValue / 2.0, (baseSeconds + extraSeconds) * SimDuration.NanosecondsPerSecond));
     }

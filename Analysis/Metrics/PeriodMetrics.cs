@@ -22,7 +22,7 @@ internal sealed record PeriodMetric(MetricDefinition Latency, LatencyKind Kind, 
 internal static class PeriodMetrics
 {
     /// <summary>The suffix with which a scenario asks for a latency over the whole run, instead of by period.</summary>
-    public const string WholeRun = ":run";
+    public const string WholeRunSuffix = ":run";
 
     public static readonly MetricDefinition RecoveryLength = new(RunPeriods.RecoveryLength, "s",
         "Time from the end of the last [disturbance](../statistics.md#periods) until the backlog has cleared, the "
@@ -57,23 +57,24 @@ internal static class PeriodMetrics
     /// </summary>
     /// <remarks>The order matters: the first is reported in a tie, as when the worst period only copies the value
     /// after.</remarks>
-    public static readonly Period[] OfBounds = [Period.After, Period.Worst];
+    public static readonly Period[] PeriodsForBounds = [Period.After, Period.Worst];
 
     private static readonly Dictionary<(string Plain, Period Period), MetricDefinition> ByPeriod = Quantiles
         .Select(quantile => ((quantile.Latency.Name, quantile.Period), quantile.Metric))
-        .Concat(Shares.SelectMany(_ => OfBounds, (share, period) => ((share.Name, period), Restrict(share, period))))
+        .Concat(Shares
+            .SelectMany(_ => PeriodsForBounds, (share, period) => ((share.Name, period), Restrict(share, period))))
         .ToDictionary();
 
-    private static readonly Dictionary<string, (string Plain, Period Period)> Parts =
+    private static readonly Dictionary<string, (string Plain, Period Period)> PartsByName =
         ByPeriod.ToDictionary(entry => entry.Value.Name, entry => entry.Key);
 
     public static readonly IReadOnlyList<MetricDefinition> All =
     [
         .. Quantiles.Select(quantile => quantile.Metric),
-        .. Shares.SelectMany(_ => OfBounds, (share, period) => In(share.Name, period)), RecoveryLength,
+        .. Shares.SelectMany(_ => PeriodsForBounds, (share, period) => In(share.Name, period)), RecoveryLength,
     ];
 
-    private static readonly Dictionary<string, PeriodMetric> ByName =
+    private static readonly Dictionary<string, PeriodMetric> QuantilesByName =
         Quantiles.ToDictionary(periodMetric => periodMetric.Metric.Name);
 
     /// <summary>The whole-run metrics that have periods.</summary>
@@ -81,11 +82,11 @@ internal static class PeriodMetrics
         Quantiles.Where(metric => metric.Period is Period.After).Select(metric => metric.Latency);
 
     /// <summary>The quantile by period with a name; null for any other metric.</summary>
-    public static PeriodMetric? Find(string metric) => ByName.GetValueOrDefault(metric);
+    public static PeriodMetric? Find(string metric) => QuantilesByName.GetValueOrDefault(metric);
 
     /// <summary>The waits of which a metric is a quantile, in any period; null for other metrics.</summary>
     public static LatencyKind? KindOf(string metric) =>
-        IsLatency(Plain(metric)) ? ByName[In(Plain(metric), Period.After).Name].Kind : null;
+        IsLatency(WithoutPeriod(metric)) ? QuantilesByName[In(WithoutPeriod(metric), Period.After).Name].Kind : null;
 
     /// <summary>Whether a wait runs from a submission until after the transaction's collection.</summary>
     public static bool IncludesCollection(this LatencyKind kind) => kind is LatencyKind.TxFinality
@@ -103,28 +104,29 @@ internal static class PeriodMetrics
 
     /// <summary>The name of a metric in a period, or as it is without one.</summary>
     public static string NameIn(string metric, Period? period) =>
-        period is { } known ? In(Plain(metric), known).Name : metric;
+        period is { } known ? In(WithoutPeriod(metric), known).Name : metric;
 
     public static MetricDefinition Restrict(MetricDefinition metric, Period period) => metric with
     {
         Name = $"{metric.Name}{RunPeriods.Separator}{NameOf(period)}",
-        Meaning = $"`{metric.Name}` over the waits that began {When(period)}.",
+        Meaning = $"`{metric.Name}` over the waits that began {PeriodPhrase(period)}.",
         Headline = null,
-        Label = $"{metric.DisplayName} {When(period)}",
+        Label = $"{metric.DisplayName} {PeriodPhrase(period)}",
         IsHiddenIfUnmeasured = true,
     };
 
     /// <summary>A metric's name without its period.</summary>
-    public static string Plain(string metric) =>
-        Parts.TryGetValue(metric, out var parts) ? parts.Plain : Stored(metric);
+    public static string WithoutPeriod(string metric) =>
+        PartsByName.TryGetValue(metric, out var parts) ? parts.Plain : WithoutRunSuffix(metric);
 
-    public static bool CoversWholeRun(string metric) => metric.EndsWith(WholeRun, StringComparison.Ordinal);
+    public static bool CoversWholeRun(string metric) => metric.EndsWith(WholeRunSuffix, StringComparison.Ordinal);
 
     public static bool IsWorstPeriod(string metric) =>
-        Parts.TryGetValue(metric, out var parts) && parts.Period is Period.Worst;
+        PartsByName.TryGetValue(metric, out var parts) && parts.Period is Period.Worst;
 
     /// <summary>The name under which runs have a metric that a user named.</summary>
-    public static string Stored(string metric) => CoversWholeRun(metric) ? metric[..^WholeRun.Length] : metric;
+    public static string WithoutRunSuffix(string metric) =>
+        CoversWholeRun(metric) ? metric[..^WholeRunSuffix.Length] : metric;
 
     /// <summary>A run's values of some metrics. An undisturbed run has its whole-run value in every period.</summary>
     public static IEnumerable<MetricValue> ValuesOf(this Measurement run, IEnumerable<MetricDefinition> metrics) =>
@@ -135,7 +137,7 @@ internal static class PeriodMetrics
 
     public static string NameOf(Period period) => period.ToString().ToLowerInvariant();
 
-    public static string When(Period period) => period switch
+    public static string PeriodPhrase(Period period) => period switch
     {
         Period.Before => "before the disturbance",
         Period.During => "during the disturbance",

@@ -8,15 +8,15 @@ namespace FlowSim.Analysis.Metrics;
 /// after them.</summary>
 /// <remarks>Faults, load steps and live changes are known in advance, whereas rollouts and activations are found as
 /// they happen. Other meters write their latencies to this one's <see cref="WaitLog"/>. At the end, call
-/// <see cref="Conclude"/> before the meters report, and <see cref="Periods"/> afterwards.</remarks>
+/// <see cref="CompleteDisturbances"/> before the meters report, and <see cref="Periods"/> afterwards.</remarks>
 internal sealed class PeriodObserver : IMeter
 {
     public static readonly MeterKind Kind = new([], (spec, warmupViews) => new PeriodObserver(spec, warmupViews))
-    { Frequent = [typeof(Notice.Finalized)] };
+    { NeededFrequentNotices = [typeof(Notice.Finalized)] };
 
     private readonly RunSpec spec;
-    private readonly ulong firstCounted;
-    private readonly Disturbance[] planned;
+    private readonly ulong firstViewAfterWarmup;
+    private readonly Disturbance[] plannedDisturbances;
     private readonly List<Disturbance> activations = [];
     private readonly UpgradeDisturbances? upgrade;
     private readonly ParameterChanges parameters;
@@ -34,34 +34,34 @@ internal sealed class PeriodObserver : IMeter
     private PeriodObserver(RunSpec spec, ulong warmupViews)
     {
         this.spec = spec;
-        planned = PlannedDisturbances.FindAll(spec);
+        plannedDisturbances = PlannedDisturbances.FindAll(spec);
         log = new WaitLog(
-            planned.SelectMany(disturbance => (SimTime[])[disturbance.From, disturbance.Until]),
-            PlannedDisturbances.MayGetMore(spec));
-        upgrade = spec.Upgrade is null ? null : new UpgradeDisturbances(spec, spec.Upgrade, Cut);
+            plannedDisturbances.SelectMany(disturbance => (SimTime[])[disturbance.From, disturbance.Until]),
+            PlannedDisturbances.MayHaveUnplanned(spec));
+        upgrade = spec.Upgrade is null ? null : new UpgradeDisturbances(spec, spec.Upgrade, MarkBoundary);
         parameters = new ParameterChanges(spec);
         arrivals = new ArrivalObserver(spec, log);
-        firstCounted = arrivals.FirstView + warmupViews;
+        firstViewAfterWarmup = arrivals.FirstView + warmupViews;
     }
 
     /// <summary>Each period's waits of refused and lost transactions, once <see cref="Periods"/> has divided the
     /// run.</summary>
-    public IEnumerable<EndlessLatency> Endless { get; private set; } = [];
+    public IEnumerable<EndlessLatency> EndlessLatencies { get; private set; } = [];
 
-    /// <summary>What holds up the rollouts, once <see cref="Conclude"/> has been called.</summary>
+    /// <summary>What holds up the rollouts, once <see cref="CompleteDisturbances"/> has been called.</summary>
     public RolloutHolds Holds { get; private set; } = null!;
 
     /// <summary>Connects the meters that time blocks, transactions and activations.</summary>
-    public void Use(ConsensusObserver consensus, PipelineObserver? pipeline, DivergenceObserver? divergence)
+    public void Connect(ConsensusObserver consensus, PipelineObserver? pipeline, DivergenceObserver? divergence)
     {
         (recoveries, divergenceObserver) = (consensus.Recoveries, divergence);
-        foreach (Disturbance disturbance in planned.Where(candidate => candidate.AffectsConsensus))
-            recoveries.Watch(disturbance.Until);
+        foreach (Disturbance disturbance in plannedDisturbances.Where(candidate => candidate.AffectsConsensus))
+            recoveries.TimeFrom(disturbance.Until);
         consensus.FinalityTimes.Log = log;
         consensus.PublicationDelays.Log = log;
         // Without clients, no transaction is timed, as governance's few would give an arbitrary latency.
         if (!Requirement.Transactions.IsMet(spec)) return;
-        pipeline?.Use(log);
+        pipeline?.LogTo(log);
         transactions = pipeline?.Harm;
     }
 
@@ -71,20 +71,21 @@ internal sealed class PeriodObserver : IMeter
         switch (entry.Notice)
         {
             case Notice.Finalized { Block.View: var view }:
-                if (view > newestFinal && spec.Nodes[node].IsParticipant) Finalized(view, in entry);
+                if (view > newestFinal && spec.Nodes[node].IsParticipant) OnFinalized(view, in entry);
                 break;
             case Notice.Built { Block.View.Value: var view } when spec.Nodes[node].IsParticipant:
-                if (view >= firstCounted) log.WarmedUp = SimTime.Min(log.WarmedUp, entry.At);
+                if (view >= firstViewAfterWarmup) log.WarmUpEnd = SimTime.Min(log.WarmUpEnd, entry.At);
                 arrivals.On(in entry);
                 break;
             case Notice.Executed:
                 arrivals.On(in entry);
                 break;
             case Notice.ParametersAgreed or Notice.Published when spec.Nodes[node].IsParticipant:
-                if (parameters.Heard(node, entry.Notice, entry.At)) Activate(entry.At, isOfConsensus: true);
+                if (parameters.RecordIfChange(node, entry.Notice, entry.At))
+                    RecordActivation(entry.At, affectsConsensus: true);
                 break;
             default:
-                upgrade?.Heard(node, entry.Notice, entry.At);
+                upgrade?.OnNotice(node, entry.Notice, entry.At);
                 break;
         }
     }
@@ -92,13 +93,13 @@ internal sealed class PeriodObserver : IMeter
     public void End(SimTime at) => arrivals.LogPending(at);
 
     /// <summary>Completes the list of disturbances, which the other meters need for their reports.</summary>
-    public void Conclude(SimTime at, RunResult? result)
+    public void CompleteDisturbances(SimTime at, RunResult? result)
     {
         Holds = new RolloutHolds(spec, result?.Rollouts ?? [], divergenceObserver, node => upgrade!.IsStopped(node));
         // A disturbance that spans the whole run divides nothing.
-        IEnumerable<Disturbance> changes =
-            planned.Where(disturbance => disturbance.From > SimTime.Zero || disturbance.Until < at);
-        recoveries.Disturbances = [.. changes.Concat(activations).Concat(upgrade?.Conclude(Holds) ?? [])
+        IEnumerable<Disturbance> dividing =
+            plannedDisturbances.Where(disturbance => disturbance.From > SimTime.Zero || disturbance.Until < at);
+        recoveries.Disturbances = [.. dividing.Concat(activations).Concat(upgrade?.Conclude(Holds) ?? [])
             .Where(disturbance => disturbance.From < at).Distinct().OrderBy(disturbance => disturbance.From)];
     }
 
@@ -114,7 +115,7 @@ internal sealed class PeriodObserver : IMeter
             : Divide(run, end);
         return periods with
         {
-            Curves = WaitCurve.Pack(log.Curves),
+            PackedCurves = WaitCurve.Pack(log.Curves),
             CatchUpSeconds = run[Recovery.Time.Name] is null ? null : recoveries.CatchUpSeconds,
         };
     }
@@ -122,35 +123,35 @@ internal sealed class PeriodObserver : IMeter
     private RunPeriods Divide(Measurement run, SimTime end)
     {
         PeriodDivision division = new(run, log, recoveries, end);
-        RunPeriods parts = division.Periods();
-        WindowPeriods windows = new(run, parts, log, transactions);
-        Endless = division.Endless(parts.AfterFrom).Concat(windows.CountEndless());
-        return windows.Complete();
+        RunPeriods periods = division.Divide();
+        WindowPeriods windows = new(run, periods, log, transactions);
+        EndlessLatencies = division.CountEndlessWaits(periods.AfterFrom).Concat(windows.CountEndless());
+        return windows.WithWindowValues();
     }
 
-    private void Finalized(View view, in TraceEvent entry)
+    private void OnFinalized(View view, in TraceEvent entry)
     {
         newestFinal = view;
         if (divergenceObserver?.Activations is { } count && count > activationsSeen)
         {
             activationsSeen = count;
-            Activate(entry.At, isOfConsensus: false);
+            RecordActivation(entry.At, affectsConsensus: false);
         }
 
         arrivals.On(in entry);
     }
 
-    private void Activate(SimTime at, bool isOfConsensus)
+    private void RecordActivation(SimTime at, bool affectsConsensus)
     {
-        activations.Add(new Disturbance(DisturbanceKind.Activation, at, at, isOfConsensus));
-        Cut(at, isOfConsensus);
+        activations.Add(new Disturbance(DisturbanceKind.Activation, at, at, affectsConsensus));
+        MarkBoundary(at, affectsConsensus);
     }
 
     /// <summary>Marks a time at which a disturbance begins or ends: the log starts a new slice, and the schedule's
     /// recovery may be timed from it.</summary>
-    private void Cut(SimTime at, bool isOfConsensus)
+    private void MarkBoundary(SimTime at, bool affectsConsensus)
     {
         log.Cut(at);
-        if (isOfConsensus) recoveries.Watch(at);
+        if (affectsConsensus) recoveries.TimeFrom(at);
     }
 }

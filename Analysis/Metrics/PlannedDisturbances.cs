@@ -20,7 +20,7 @@ internal static class PlannedDisturbances
     }
 
     /// <summary>What a disturbed run needs in order to have a period; null if it only has to be long enough.</summary>
-    public static Requirement? NeedOf(Period? period) => period switch
+    public static Requirement? RequirementFor(Period? period) => period switch
     {
         Period.Before => new("a run that is undisturbed at its start",
             spec => Array.TrueForAll(FindAll(spec), disturbance => disturbance.From > SimTime.Zero)),
@@ -31,7 +31,7 @@ internal static class PlannedDisturbances
     };
 
     /// <summary>Whether the run may have further disturbances, whose times are not known in advance.</summary>
-    public static bool MayGetMore(RunSpec spec) => spec.Upgrade is not null || spec.AgreedParameters.Count > 0;
+    public static bool MayHaveUnplanned(RunSpec spec) => spec.Upgrade is not null || spec.AgreedParameters.Count > 0;
 
     /// <summary>Whether operators or governance may disturb consensus.</summary>
     public static bool MayChangeConsensus(RunSpec spec)
@@ -40,7 +40,7 @@ internal static class PlannedDisturbances
         if (LiveChanges(spec).Any(disturbance => disturbance.AffectsConsensus && disturbance.Until > SimTime.Zero))
             return true;
         return MayRestartConsensusBesideRollouts(spec)
-            || spec.Upgrade?.Rollouts.Any(rollout => HasParticipant(spec, rollout.Nodes)) is true;
+            || spec.Upgrade?.Rollouts.Any(rollout => HasConsensusNode(spec, rollout.Nodes)) is true;
     }
 
     /// <summary>Whether a planned step other than a rollout may restart consensus nodes.</summary>
@@ -49,26 +49,27 @@ internal static class PlannedDisturbances
         if (spec.Upgrade is not { } upgrade) return false;
         if (upgrade.MaySpork || upgrade.Releases.Count + upgrade.Recoveries.Count > 0) return true;
         // Restarts without a mean uptime happen once. The others recur at random, and are no disturbance.
-        return upgrade.Acts.Any(act => HasParticipant(spec, act.Nodes))
-            || (upgrade.Operators.Restarts is { MeanUptime: null, Nodes: { } once } && HasParticipant(spec, once));
+        return upgrade.Acts.Any(act => HasConsensusNode(spec, act.Nodes))
+            || (upgrade.Operators.Restarts is { MeanUptime: null, Nodes: { } restartedOnce }
+                && HasConsensusNode(spec, restartedOnce));
     }
 
-    private static bool HasParticipant(RunSpec spec, NodeSet nodes) =>
+    private static bool HasConsensusNode(RunSpec spec, NodeSet nodes) =>
         nodes.Members.ToArray().Any(node => spec.Nodes[node].IsParticipant);
 
     private static IEnumerable<Disturbance> Faults(RunSpec spec) => spec.NodeFaults.Select(fault => fault.During)
         .Concat(spec.LinkFaults.Select(fault => fault.During)).Distinct()
-        .Select(during => ToDisturbance(DisturbanceKind.Fault, during, isOfConsensus: true));
+        .Select(during => ToDisturbance(DisturbanceKind.Fault, during, affectsConsensus: true));
 
     private static IEnumerable<Disturbance> LoadSteps(RunSpec spec) =>
         from step in spec.Pipeline?.Workload.Steps ?? []
         where step.CallsPerThousandSeconds != spec.Pipeline!.Workload.CallsPerThousandSeconds
-        select ToDisturbance(DisturbanceKind.LoadStep, step.During, isOfConsensus: false);
+        select ToDisturbance(DisturbanceKind.LoadStep, step.During, affectsConsensus: false);
 
     private static IEnumerable<Disturbance> LiveChanges(RunSpec spec) => spec.LiveChanges.Select(change =>
         new Disturbance(DisturbanceKind.LiveChange, change.At, change.Until, change.ChangesCruiseControl));
 
     /// <summary>A period without an end counts as an instant change.</summary>
-    private static Disturbance ToDisturbance(DisturbanceKind kind, Window during, bool isOfConsensus) =>
-        new(kind, during.From, during.Until == SimTime.Never ? during.From : during.Until, isOfConsensus);
+    private static Disturbance ToDisturbance(DisturbanceKind kind, Window during, bool affectsConsensus) =>
+        new(kind, during.From, during.Until == SimTime.Never ? during.From : during.Until, affectsConsensus);
 }

@@ -14,23 +14,23 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
     private readonly List<Pause> pauses = [];
 
     /// <summary>Where a drain is to stop; null once it is cancelled. A stop elsewhere is not planned.</summary>
-    private Height? drainsAt = spec.Upgrade?.Drain?.Boundary.Height;
+    private Height? drainHeight = spec.Upgrade?.Drain?.Boundary.Height;
 
     public void On(int node, Notice notice, SimTime at)
     {
         switch (notice)
         {
             case Notice.StoppedAtBoundary stop:
-                Stopped(node, stop.Boundary, at);
+                RecordStopAtBoundary(node, stop.Boundary, at);
                 break;
             case Notice.OutsideVersionRange { IsTooNew: false } stop:
-                Stopped(node, stop.InForce.Height, at);
+                RecordStopAtBoundary(node, stop.InForce.Height, at);
                 break;
             case Notice.Draining { Step: DrainStep.Moved or DrainStep.Cancelled } change:
-                drainsAt = change.Step is DrainStep.Moved ? change.Boundary : null;
+                drainHeight = change.Step is DrainStep.Moved ? change.Boundary : null;
                 break;
-            case Notice.Draining { Step: DrainStep.Stopped } drain when drain.Boundary == drainsAt:
-                Stopped(node, drain.Boundary, at);
+            case Notice.Draining { Step: DrainStep.Stopped } drain when drain.Boundary == drainHeight:
+                RecordStopAtBoundary(node, drain.Boundary, at);
                 break;
             case Notice.PausePlanned declared:
                 // It goes first, so that it takes precedence when a stall falls within several pauses.
@@ -51,7 +51,7 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
         select (PauseBudget?)budget).FirstOrDefault();
 
     /// <summary>How much of a period was a planned pause.</summary>
-    public SimDuration Within(SimTime from, SimTime until)
+    public SimDuration PausedTimeWithin(SimTime from, SimTime until)
     {
         SimDuration paused = SimDuration.Zero;
         IEnumerable<Outage> periods = pauses.Select(pause => new Outage(pause.At, pause.At + BudgetOf(pause).Length));
@@ -66,7 +66,7 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
 
     /// <summary>Records a pause at an HCU's height. Only a role's first stop there is planned, as a node that returns
     /// with its old image stops again.</summary>
-    private void Stopped(int node, Height boundary, SimTime at)
+    private void RecordStopAtBoundary(int node, Height boundary, SimTime at)
     {
         Role role = spec.Nodes[node].Role;
         if (spec.Upgrade!.Strategy is not HeightCoordinatedUpgrade || role is not (Role.Execution or Role.Verification)
@@ -77,8 +77,8 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
 
     private PauseBudget BudgetOf(Pause pause)
     {
-        const ulong Percentile90 = OperatorDelays.NineInTen;
-        if (pause.IsDeclared) return new PauseBudget(WaitKind.Downtime, Wait: SimDuration.Zero, Rest: pause.Lead);
+        const ulong Percentile90 = OperatorDelays.P90Draw;
+        if (pause.IsDeclared) return new PauseBudget(WaitKind.Downtime, Wait: SimDuration.Zero, FixedPart: pause.Lead);
         OperatorSpec operators = spec.Upgrade!.Operators;
         OfflinePeriod[] stops = [.. offline.All.Where(period => period.From >= pause.At
             && period.Cause is StopCause.Outdated
@@ -87,11 +87,11 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
         bool isStaged = pause.Boundary is not null && stops.Length > 0
             && stops.All(period => OfflineNodes.KindOf(period) is WaitKind.Downtime);
         SimDuration otherDelays = pause.Lead + spec.Upgrade.StartUpAt(Percentile90)
-            + (pause.Role is Role.Execution ? offline.Loading(Percentile90) : SimDuration.Zero)
+            + (pause.Role is Role.Execution ? offline.LoadTime(Percentile90) : SimDuration.Zero)
             + new SimDuration(RoleDowntime.Find(pause.Role, operators.Migrations)?.Value(Percentile90) ?? 0);
-        (WaitKind kind, Quantiles wait) = isStaged ? (WaitKind.Downtime, operators.DowntimeOf(pause.Role))
+        (WaitKind kind, Quantiles waitDistribution) = isStaged ? (WaitKind.Downtime, operators.DowntimeOf(pause.Role))
             : (WaitKind.SwapDelay, operators.SwapDelay);
-        return new PauseBudget(kind, new SimDuration(wait.Value(Percentile90)), otherDelays);
+        return new PauseBudget(kind, new SimDuration(waitDistribution.Value(Percentile90)), otherDelays);
     }
 
     /// <summary>The beginning of a planned pause.</summary>

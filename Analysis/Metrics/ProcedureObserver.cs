@@ -11,39 +11,40 @@ internal sealed class ProcedureObserver : IMeter
         + "`within` allows, up to the end of the run.", Criterion.NoneIsBest, CensoringPolicy.Nothing, 2)
     { IsHiddenIfUnmeasured = true, Label = "overrun of the procedure" };
 
-    public static readonly MetricDefinition Left = new("nodes-left-by-procedure", "nodes",
+    public static readonly MetricDefinition NodesLeftBehind = new("nodes-left-by-procedure", "nodes",
         "Nodes that a procedure rolled back, or had not upgraded when it ended.",
         Criterion.NoneIsBest, CensoringPolicy.Nothing, 2)
     { IsHiddenIfUnmeasured = true, Label = "nodes left on old software" };
 
-    public static readonly MeterKind Kind = new([Overrun, Left], (_, _) => new ProcedureObserver())
-    { Needs = new("a 'procedure'", spec => spec.Upgrade?.Procedures.Any() is true), Frequent = [] };
+    public static readonly MeterKind Kind = new([Overrun, NodesLeftBehind], (_, _) => new ProcedureObserver())
+    { Needs = new("a 'procedure'", spec => spec.Upgrade?.Procedures.Any() is true), NeededFrequentNotices = [] };
 
     /// <summary>Since when each rollout's procedure has been overdue, as long as it has not ended.</summary>
-    private readonly SortedList<int, SimTime> overdue = [];
+    private readonly SortedList<int, SimTime> overdueSince = [];
 
-    private SimDuration longest;
-    private int left;
+    private SimDuration longestEndedOverrun;
+    private int nodesLeftBehind;
 
     public void On(in TraceEvent entry)
     {
         switch (entry.Notice)
         {
             case Notice.ProcedureReached { Stage: ProcedureStage.Overran } reached:
-                overdue[reached.Rollout] = entry.At;
+                overdueSince[reached.Rollout] = entry.At;
                 break;
-            case Notice.ProcedureReached reached when overdue.Remove(reached.Rollout, out SimTime since):
-                longest = SimDuration.Max(longest, entry.At - since);
+            case Notice.ProcedureReached reached when overdueSince.Remove(reached.Rollout, out SimTime since):
+                longestEndedOverrun = SimDuration.Max(longestEndedOverrun, entry.At - since);
                 break;
             case Notice.Skipped { Reason: SkipReason.Left }:
-                left++;
+                nodesLeftBehind++;
                 break;
         }
     }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        sheet.Put(Overrun, overdue.Values.Select(since => end - since).Append(longest).Max().TotalSeconds);
-        sheet.Put(Left, left);
+        sheet.Put(Overrun, overdueSince.Values.Select(since => end - since).Append(longestEndedOverrun)
+            .Max().TotalSeconds);
+        sheet.Put(NodesLeftBehind, nodesLeftBehind);
     }
 }

@@ -17,7 +17,7 @@ internal sealed record RatePerCase(
     public string Qualifier => Heading[$"per {Noun}".Length..];
 
     /// <summary>The heading of its cases in all-runs.csv.</summary>
-    public string Cases => Slug($"{RateMetrics.NameOf(Role)} {Column} {Group?.Label}");
+    public string CasesColumnHeading => Slug($"{RateMetrics.NameOf(Role)} {Column} {Group?.Label}");
 
     /// <summary>Whether only exposed starts count: those after which the node used the wrong rules.</summary>
     public bool CountsOnlyExposed { get; init; }
@@ -26,22 +26,22 @@ internal sealed record RatePerCase(
     /// window lowers it.</summary>
     public bool DependsOnWindow => !CountsOnlyExposed && Group is null && Kinds.Any(kind => kind.Traits().Recurs);
 
-    public MetricDefinition Metric { get; init; } = WindowMetrics.Share(
+    public MetricDefinition Metric { get; init; } = WindowMetrics.DefineShare(
         Slug($"{(Role is Role.Execution ? "" : RateMetrics.NameOf(Role))} diverged per {Noun} {Group?.Label}"),
         $"divergence {HeadingOf(Noun, Role, Group)}",
-        $"The share of the {RateMetrics.NameOf(Role)} nodes' {ListKinds(Kinds)} cases{Among(Group)} in which the node "
+        $"The share of the {RateMetrics.NameOf(Role)} nodes' {ListKinds(Kinds)} cases{GroupSuffix(Group)} in which the node "
         + "diverged.");
 
-    public bool Counts(DivergenceCase nodeCase) =>
+    public bool Includes(DivergenceCase nodeCase) =>
         nodeCase.Role == Role && Kinds.Contains(nodeCase.Kind) && (Group is null || nodeCase.Group == Group);
 
     private static string HeadingOf(string noun, Role role, CaseGroup? group)
     {
         string roleSuffix = role is Role.Execution ? "" : $" among {RateMetrics.NameOf(role)} nodes";
-        return $"per {noun}{roleSuffix}{Among(group)}";
+        return $"per {noun}{roleSuffix}{GroupSuffix(group)}";
     }
 
-    private static string Among(CaseGroup? group) => group is { } caseGroup ? $" ({caseGroup.Label})" : "";
+    private static string GroupSuffix(CaseGroup? group) => group is { } caseGroup ? $" ({caseGroup.Label})" : "";
 
     private static string Slug(string words) =>
         string.Join('-', words.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries));
@@ -64,18 +64,19 @@ internal static class RateMetrics
         new("exposed start", "exposed-starts", [.. Enum.GetValues<CaseKind>().Where(kind => kind.Traits().IsStart)])
         {
             CountsOnlyExposed = true,
-            Metric = WindowMetrics.Share("diverged-per-exposed-start", "risk per exposed start",
+            Metric = WindowMetrics.DefineShare("diverged-per-exposed-start", "risk per exposed start",
                 "The share of the execution nodes' exposed starts in which the node diverged. Under a cold bug, every "
                 + "start of the faulty image is exposed. It is not measured under `rolling`, or with another bug."),
         };
 
     /// <summary>The rates that all-runs.csv always has the counts of.</summary>
-    public static readonly IReadOnlyList<RatePerCase> Main = [Rejoin, Upgrade, Outdated];
+    public static readonly IReadOnlyList<RatePerCase> AlwaysExported = [Rejoin, Upgrade, Outdated];
 
     /// <summary>The execution nodes' rates, whatever their image and state.</summary>
-    public static readonly IReadOnlyList<RatePerCase> PerCase =
+    public static readonly IReadOnlyList<RatePerCase> OfExecutionNodes =
     [
-        .. Main, new("restart", "restarts", [CaseKind.Restart]), new("restore", "restores", [CaseKind.Restore]),
+        .. AlwaysExported, new("restart", "restarts", [CaseKind.Restart]),
+        new("restore", "restores", [CaseKind.Restore]),
         new("copy", "copies", [CaseKind.Copy]), new("join", "joins", [CaseKind.Join]),
         new("first start", "first-starts", [CaseKind.FirstStart]),
     ];
@@ -87,15 +88,15 @@ internal static class RateMetrics
         new(IsImageNew: true, IsStateOld: null), new(IsImageNew: false, IsStateOld: null),
     ];
 
-    /// <summary>The rates of <see cref="PerCase"/> for each role, execution first, and each kind of rejoin also by
-    /// image and state.</summary>
-    public static readonly IReadOnlyList<RatePerCase> OfCases =
+    /// <summary>The rates of <see cref="OfExecutionNodes"/> for each role, execution first, and each kind of rejoin
+    /// also by image and state.</summary>
+    public static readonly IReadOnlyList<RatePerCase> ByRoleAndGroup =
     [
         .. from role in Enum.GetValues<Role>().OrderBy(role => role != Role.Execution)
-           from rate in PerCase
-           from split in ListGroups(rate)
-           select (role, split) is (Role.Execution, null) ? rate
-               : new RatePerCase(rate.Noun, rate.Column, rate.Kinds, role, split),
+           from rate in OfExecutionNodes
+           from caseGroup in ListGroups(rate)
+           select (role, caseGroup) is (Role.Execution, null) ? rate
+               : new RatePerCase(rate.Noun, rate.Column, rate.Kinds, role, caseGroup),
     ];
 
     /// <summary>The shares of diverged nodes in the roles that have none among the <see cref="WindowMetrics"/>.
@@ -104,29 +105,31 @@ internal static class RateMetrics
     [
         .. from role in Enum.GetValues<Role>().Except([Role.Execution, Role.Verification])
            let name = NameOf(role)
-           select (role, WindowMetrics.Share($"diverged-{name}-share", $"diverged {name} nodes",
+           select (role, WindowMetrics.DefineShare($"diverged-{name}-share", $"diverged {name} nodes",
                $"Share of the {name} nodes that diverged. A node counts once.")),
     ];
 
-    public static readonly MetricDefinition DivergedRun = WindowMetrics.Share("diverged-run", "runs with a divergence",
+    public static readonly MetricDefinition DivergedRun = WindowMetrics
+        .DefineShare("diverged-run", "runs with a divergence",
         "1 if a node of any role diverged, and otherwise 0.");
 
-    public static readonly MetricDefinition FallbackRun = WindowMetrics.Share("fallback-run",
+    public static readonly MetricDefinition FallbackRun = WindowMetrics.DefineShare("fallback-run",
         "runs in epoch fallback mode", "1 if the network had entered epoch fallback mode, and otherwise 0.");
 
     /// <summary>The rates that the reference lists. The names of the others follow from them.</summary>
-    public static readonly IReadOnlyList<MetricDefinition> Listed =
-        [.. PerCase.Select(rate => rate.Metric), DivergedRun, FallbackRun, .. NodeShares.Select(entry => entry.Metric)];
+    public static readonly IReadOnlyList<MetricDefinition> InReference =
+        [.. OfExecutionNodes.Select(rate => rate.Metric), DivergedRun, FallbackRun,
+            .. NodeShares.Select(entry => entry.Metric)];
 
     public static readonly IReadOnlyList<MetricDefinition> All =
-        [.. OfCases.Select(rate => rate.Metric).Union(Listed), ExposedStart.Metric];
+        [.. ByRoleAndGroup.Select(rate => rate.Metric).Union(InReference), ExposedStart.Metric];
 
     private static readonly HashSet<string> Names = new(All.Select(metric => metric.Name));
 
     private static readonly Dictionary<string, RatePerCase> ByName =
-        OfCases.Append(ExposedStart).ToDictionary(rate => rate.Metric.Name);
+        ByRoleAndGroup.Append(ExposedStart).ToDictionary(rate => rate.Metric.Name);
 
-    public static bool Has(string metric) => Names.Contains(metric);
+    public static bool IsRate(string metric) => Names.Contains(metric);
 
     /// <summary>The rate per case that a metric stands for; null for any other metric.</summary>
     public static RatePerCase? Find(string metric) => ByName.GetValueOrDefault(metric);

@@ -10,29 +10,29 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
 {
     private readonly Recovery afterLastFault = new(committee);
     private readonly Dictionary<SimTime, WatchedRecovery> byStart = [];
-    private readonly PriorityQueue<WatchedRecovery, double> waiting = new();
+    private readonly PriorityQueue<WatchedRecovery, double> notYetStarted = new();
     private readonly List<WatchedRecovery> running = [];
 
     /// <summary>The run's disturbances, once it has ended.</summary>
     public IReadOnlyList<Disturbance> Disturbances { get; set; } = [];
 
     /// <summary>The seconds until the delay was first made up; null unless the recovery has a single start.</summary>
-    public double? CatchUpSeconds => HasOneStart(Disturbances) ? afterLastFault.CatchUpSeconds : null;
+    public double? CatchUpSeconds => HasSingleStart(Disturbances) ? afterLastFault.CatchUpSeconds : null;
 
     /// <summary>Whether consensus is disturbed only by faults, or only by a start off schedule. There is then one
     /// recovery, from the end of the last fault or from the start.</summary>
-    public static bool HasOneStart(IEnumerable<Disturbance> all)
+    public static bool HasSingleStart(IEnumerable<Disturbance> disturbances)
     {
-        DisturbanceKind[] kinds = [.. all.Where(disturbance => disturbance.AffectsConsensus)
+        DisturbanceKind[] kinds = [.. disturbances.Where(disturbance => disturbance.AffectsConsensus)
             .Select(disturbance => disturbance.Kind).Distinct()];
         return kinds is [] or [DisturbanceKind.Fault] or [DisturbanceKind.BehindSchedule];
     }
 
     /// <summary>Begins to time a recovery, as a disturbance may end at this time.</summary>
-    public void Watch(SimTime start)
+    public void TimeFrom(SimTime start)
     {
         WatchedRecovery recovery = new(new Recovery(committee, start), new Windup(start));
-        if (byStart.TryAdd(start, recovery)) waiting.Enqueue(recovery, start.TotalSeconds);
+        if (byStart.TryAdd(start, recovery)) notYetStarted.Enqueue(recovery, start.TotalSeconds);
     }
 
     /// <summary>When the schedule had recovered after a watched time, in seconds; null if it never did.</summary>
@@ -40,17 +40,18 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
 
     /// <summary>When the nodes' controllers agreed again after a watched time, in seconds; null if they do not
     /// yet.</summary>
-    public double? UnwoundAt(SimTime start) => byStart[start].Windup.OverAt;
+    public double? UnwoundAt(SimTime start) => byStart[start].Windup.OverAtSeconds;
 
     /// <summary>Adds a completed view to every running recovery; views arrive in ascending order.</summary>
-    public void Take(in ViewSlot slot)
+    public void AddCompletedView(in ViewSlot slot)
     {
-        afterLastFault.Take(in slot);
-        while (waiting.TryPeek(out _, out double start) && start <= slot.TrueObservedAt) running.Add(waiting.Dequeue());
+        afterLastFault.AddCompletedView(in slot);
+        while (notYetStarted.TryPeek(out _, out double start) && start <= slot.TrueObservedAt)
+            running.Add(notYetStarted.Dequeue());
         foreach ((Recovery schedule, Windup windup) in running)
         {
-            schedule.Take(in slot);
-            windup.Take(in slot);
+            schedule.AddCompletedView(in slot);
+            windup.AddView(in slot);
         }
 
         running.RemoveAll(watched => watched.Schedule.HasSettled && watched.Windup.IsOver);
@@ -58,42 +59,43 @@ internal sealed class RecoveryTimes(ObservedCommittee committee)
 
     public void Report(MetricSheet sheet, SimTime end)
     {
-        if (HasOneStart(Disturbances))
+        if (HasSingleStart(Disturbances))
         {
             afterLastFault.Report(sheet, end);
             return;
         }
 
-        Disturbance[] all = [.. Disturbances.Where(disturbance => disturbance.AffectsConsensus)];
-        SimTime last = all.Max(disturbance => disturbance.Until);
-        if (!committee.MayCruise || last >= end) return;
-        Disturbance worst = all.MaxBy(disturbance => RecoverySeconds(disturbance, all, end))!;
-        bool isRecovered = RecoveredAt(last) is not null;
+        Disturbance[] ofConsensus = [.. Disturbances.Where(disturbance => disturbance.AffectsConsensus)];
+        SimTime lastEnd = ofConsensus.Max(disturbance => disturbance.Until);
+        if (!committee.MayUseCruiseControl || lastEnd >= end) return;
+        Disturbance worst = ofConsensus.MaxBy(disturbance => RecoverySeconds(disturbance, ofConsensus, end))!;
+        bool isRecovered = RecoveredAt(lastEnd) is not null;
         // Of the three metrics that this reports, only the overshoot is not replaced below.
         byStart[worst.Until].Schedule.Report(sheet, end);
         // A run that ends on schedule, but too soon to confirm that, has not failed to recover.
-        if (isRecovered || byStart[last].Schedule.OffScheduleUntil(end) >= end.TotalSeconds)
+        if (isRecovered || byStart[lastEnd].Schedule.OffScheduleUntil(end) >= end.TotalSeconds)
             sheet.Put(Recovery.Unrecovered, isRecovered ? 0 : 1);
         else sheet.Put(Recovery.Unrecovered, new CensoredValue(0, CensoringKind.AtLeast));
         sheet.Put(Recovery.Time,
-            new CensoredValue(RecoverySeconds(worst, all, end),
+            new CensoredValue(RecoverySeconds(worst, ofConsensus, end),
                 isRecovered ? CensoringKind.None : CensoringKind.AtLeast));
     }
 
     /// <summary>The length of one recovery. It ends early if a temporary disturbance takes over.</summary>
-    private double RecoverySeconds(Disturbance ended, Disturbance[] all, SimTime end)
+    private double RecoverySeconds(Disturbance recoveredFrom, Disturbance[] ofConsensus, SimTime end)
     {
-        double until = byStart[ended.Until].Schedule.OffScheduleUntil(end);
-        Disturbance[] later =
-            [.. all.Where(disturbance => disturbance.Until > ended.Until && disturbance.From.TotalSeconds < until)];
-        if (IsTrial(ended)) return 0;
-        until = later.Where(disturbance => disturbance.IsTemporary || IsTrial(disturbance))
+        double until = byStart[recoveredFrom.Until].Schedule.OffScheduleUntil(end);
+        Disturbance[] overlapping =
+            [.. ofConsensus.Where(disturbance => disturbance.Until > recoveredFrom.Until
+                && disturbance.From.TotalSeconds < until)];
+        if (IsTrial(recoveredFrom)) return 0;
+        until = overlapping.Where(disturbance => disturbance.IsTemporary || IsTrial(disturbance))
             .Select(disturbance => disturbance.From.TotalSeconds).Append(until).Min();
-        return Math.Max(0, until - ended.Until.TotalSeconds);
+        return Math.Max(0, until - recoveredFrom.Until.TotalSeconds);
 
         // A trial is a live change that another replaces before the schedule recovers. It counts as temporary.
         bool IsTrial(Disturbance disturbance) => disturbance.Kind is DisturbanceKind.LiveChange
-            && later.Any(next => next.Kind == disturbance.Kind && next.Until > disturbance.Until);
+            && overlapping.Any(next => next.Kind == disturbance.Kind && next.Until > disturbance.Until);
     }
 
     private sealed record WatchedRecovery(Recovery Schedule, Windup Windup);

@@ -19,7 +19,7 @@ internal sealed class RolloutHolds(
         divergence is null || rollouts.Any(state => state.IsRepairDue) ? [] : FindStuck(divergence);
 
     /// <summary>Whether a rollout will take no further step, because it waits for a permanently stuck node.</summary>
-    public bool HasEnded(int rollout) => rollout < rollouts.Count && WaitsFor(rollouts[rollout], IsStuck);
+    public bool IsHeldPermanently(int rollout) => rollout < rollouts.Count && IsBlockedBy(rollouts[rollout], IsStuck);
 
     /// <summary>Whether a rollout stopped a node whose image then refused to start.</summary>
     public bool NeverReturns(int node) =>
@@ -31,21 +31,22 @@ internal sealed class RolloutHolds(
         from entry in rollouts.Index()
         let state = entry.Item
         where state.Restarted.Count > 0 && !state.IsRepairDue
-        let hasStepsLeft = state.Next is not []
-        let isOver = hasStepsLeft ? HasEnded(entry.Index) : state.NotBack.Any(NeverReturns)
-        where isOver || (hasStepsLeft && WaitsFor(state, node => IsStuck(node) || fallsBehind(node)))
+        let hasStepsLeft = state.NextSteps is not []
+        let isPermanent = hasStepsLeft ? IsHeldPermanently(entry.Index) : state.NotBack.Any(NeverReturns)
+        where isPermanent || (hasStepsLeft && IsBlockedBy(state, node => IsStuck(node) || fallsBehind(node)))
         let image = spec.Upgrade!.Images[spec.Upgrade.Rollouts[entry.Index].Image]
-        select new HeldRollout(image.Name, state.Restarted.Count, state.Planned, isOver);
+        select new HeldRollout(image.Name, state.Restarted.Count, state.PlannedSteps, isPermanent);
 
     private bool IsStuck(int node) => StuckNames.Contains(spec.Nodes[node].Name);
 
     /// <summary>Whether a rollout can take no further step unless one of some nodes returns.</summary>
-    private bool WaitsFor(RolloutState rollout, Func<int, bool> isLost)
+    private bool IsBlockedBy(RolloutState rollout, Func<int, bool> isLost)
     {
-        if (rollout.Follows is { } previous) return WaitsFor(rollouts[previous], isLost);
-        if (rollout.Awaited.Any(isLost)) return true;
+        if (rollout.AwaitedRollout is { } previous) return IsBlockedBy(rollouts[previous], isLost);
+        if (rollout.AwaitedNodes.Any(isLost)) return true;
         // Every remaining step would exceed the rollout's limit on the weight that may be offline.
-        return rollout.Next.Count > 0 && rollout.Next.All(step => WeightOf(step.Offline.Where(isLost)) > step.Room);
+        return rollout.NextSteps.Count > 0
+            && rollout.NextSteps.All(step => WeightOf(step.Offline.Where(isLost)) > step.WeightAllowedForOthers);
     }
 
     private bool HasFaultAfter(SimTime since) => spec.LinkFaults.Select(fault => fault.During)
@@ -59,20 +60,20 @@ internal sealed class RolloutHolds(
     private HashSet<string> FindStuck(DivergenceObserver observer)
     {
         int exitsUntilStuck = spec.Upgrade!.Operators.RestartsAfterFailure ? 2 : 1;
-        ProcessStart[] failed = [.. observer.Starts.Where(start => start.EndedBy is StopCause.Failure)];
+        ProcessStart[] failedStarts = [.. observer.Starts.Where(start => start.EndedBy is StopCause.Failure)];
         return [.. observer.Log.Cases.Where(nodeCase => IsStuckOnImage(nodeCase) || KeepsExiting(nodeCase))
             .Select(nodeCase => nodeCase.Node)];
 
         // A node that runs without progress may only lack what a fault withholds, and would resume after it.
         bool IsStuckOnImage(DivergenceCase nodeCase) => nodeCase is { IsStuck: true, Idle.From: var since }
-            && (!RunsSince(nodeCase.Node, since) || !HasFaultAfter(since));
+            && (!HasRunSince(nodeCase.Node, since) || !HasFaultAfter(since));
 
-        bool RunsSince(string node, SimTime since) =>
+        bool HasRunSince(string node, SimTime since) =>
             observer.Starts.LastOrDefault(start => start.Node == node) is { EndedBy: null }
-            && !failed.Any(start => start.Node == node && start.EndedAtSeconds >= since.TotalSeconds);
+            && !failedStarts.Any(start => start.Node == node && start.EndedAtSeconds >= since.TotalSeconds);
 
         bool KeepsExiting(DivergenceCase nodeCase) => nodeCase.Divergence is { RepairedAt: null, At: var since }
-            && failed.Count(start => start.Node == nodeCase.Node && start.EndedAtSeconds >= since.TotalSeconds)
+            && failedStarts.Count(start => start.Node == nodeCase.Node && start.EndedAtSeconds >= since.TotalSeconds)
                 >= exitsUntilStuck;
     }
 }

@@ -22,12 +22,12 @@ public sealed class RunObserver : IProbe, IHasStageProbes
     private SimTime? endedAt;
 
     public RunObserver(RunKey key, RunSpec spec, ulong warmupViews)
-        : this(key, spec, warmupViews, filters: true)
+        : this(key, spec, warmupViews, filtersNotices: true)
     {
     }
 
     /// <summary>Lets tests disable notice filtering, to show that it changes no value.</summary>
-    internal RunObserver(RunKey key, RunSpec spec, ulong warmupViews, bool filters)
+    internal RunObserver(RunKey key, RunSpec spec, ulong warmupViews, bool filtersNotices)
     {
         this.key = key;
         MeterKind[] kinds =
@@ -38,20 +38,21 @@ public sealed class RunObserver : IProbe, IHasStageProbes
                 .Where(kind => kind.Needs is null || kind.Needs.IsMet(spec)),
             PeriodObserver.Kind,
         ];
-        meters = Array.ConvertAll(kinds, kind => kind.Begin(spec, warmupViews));
-        listeners = new(meters, (index, type) => !filters || FrequentNotices.Hears(kinds[index].Frequent, type));
+        meters = Array.ConvertAll(kinds, kind => kind.CreateMeter(spec, warmupViews));
+        listeners = new(meters, (index, type) => !filtersNotices
+            || FrequentNotices.IsDeliveredTo(kinds[index].NeededFrequentNotices, type));
         consensus = meters.OfType<ConsensusObserver>().Single();
         pipeline = meters.OfType<PipelineObserver>().SingleOrDefault();
         divergence = meters.OfType<DivergenceObserver>().SingleOrDefault();
         health = meters.OfType<HealthObserver>().Single();
         CauseObserver causes = meters.OfType<CauseObserver>().Single();
         pipeline?.Account.Quorums = causes.Quorums;
-        meters.OfType<EpochObserver>().SingleOrDefault()?.Use(causes.Keys);
-        meters.OfType<FateObserver>().SingleOrDefault()?.Use(causes.Recorder, divergence);
+        meters.OfType<EpochObserver>().SingleOrDefault()?.UseBeaconKeys(causes.BeaconKeys);
+        meters.OfType<FateObserver>().SingleOrDefault()?.Connect(causes.Recorder, divergence);
         meters.OfType<LossObserver>().SingleOrDefault()
-            ?.Use(pipeline!.Account, meters.OfType<LoadObserver>().SingleOrDefault());
-        meters.OfType<PeriodObserver>().Single().Use(consensus, pipeline, divergence);
-        health.Use(consensus, pipeline, causes.Recorder);
+            ?.Connect(pipeline!.Account, meters.OfType<LoadObserver>().SingleOrDefault());
+        meters.OfType<PeriodObserver>().Single().Connect(consensus, pipeline, divergence);
+        health.Connect(consensus, pipeline, causes.Recorder);
     }
 
     internal ulong HighestView => consensus.HighestView;
@@ -84,14 +85,14 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         SimTime end = endedAt ?? throw new InvalidOperationException("The run has not ended.");
         var sheet = new MetricSheet();
         meters.OfType<CriticalChunks>().SingleOrDefault()?.Cancel = Cancel;
-        meters.OfType<PeriodObserver>().Single().Conclude(end, result);
+        meters.OfType<PeriodObserver>().Single().CompleteDisturbances(end, result);
         foreach (IMeter meter in meters) meter.Report(sheet, end, result);
         CauseObserver causes = meters.OfType<CauseObserver>().Single();
         GossipWatch gossip = meters.OfType<GossipWatch>().Single();
         ArrivalObserver arrivals = meters.OfType<ArrivalObserver>().Single();
-        Halt? halted = gossip.Explain(consensus.Halted(end));
+        Halt? halted = gossip.WithPermanence(consensus.Halted(end));
         IReadOnlyList<MetricValue> values = sheet.Measured(
-            MetricCatalogue.All, isHalted: halted is not null, consensus.IsGivenUp);
+            MetricCatalogue.All, isHalted: halted is not null, consensus.HaltEndedRun);
         Measurement run = new(key, values, consensus.Finality, consensus.Views)
         {
             Halted = halted,
@@ -99,26 +100,26 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             ForkedSince = consensus.ForkedSince,
             Disruptions = causes.Disruptions(end, halted is not null),
             Saturation = consensus.Saturation,
-            Course = causes.Recorder.Pack(end),
+            PackedTimeline = causes.Recorder.Pack(end),
             ChangeGaps = causes.Recorder.ChangeGaps,
-            SplitMesh = gossip.Split,
+            SplitMesh = gossip.FirstSplit,
             Oversized = gossip.Oversized,
-            ExceededUplink = gossip.Exceeded,
+            ExceededUplink = gossip.RateAboveUplink,
             Starts = divergence?.Starts ?? [],
-            Upgrade = divergence?.Course(end),
+            Upgrade = divergence?.Timeline(end),
             Divergence = divergence?.Log,
             LatencyQuantiles = arrivals.LatencyQuantiles,
-            Budget = pipeline?.Stages.Budget(),
-            FinalizedBlocks = pipeline is null ? arrivals.Blocks : null,
-            RuleAnswers = meters.OfType<RuleAnswers>().SingleOrDefault()?.Text,
+            Budget = pipeline?.Stages.ComputeBudget(),
+            FinalizedBlocks = pipeline is null ? arrivals.FinalizedBlocks : null,
+            RuleAnswers = meters.OfType<RuleAnswers>().SingleOrDefault()?.HashesAsBase64,
             Clamps = meters.OfType<RuleAnswers>().SingleOrDefault()?.Clamps,
         };
         ChangeObserver? change = meters.OfType<ChangeObserver>().SingleOrDefault();
         run = run with
         {
-            Change = change?.Course(run, consensus.ParameterTimes, end),
+            Change = change?.Summarize(run, consensus.ParameterChangeTimes, end),
             Periods = meters.OfType<PeriodObserver>().Single().Periods(run, end),
         };
-        return health.Added(run.WithoutUnobservedZeros(), end, result, meters);
+        return health.WithHealth(run.WithUnobservedZerosCensored(), end, result, meters);
     }
 }

@@ -37,12 +37,12 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
 
     /// <summary>The drift over all views, and over the undisturbed ones. Only the run's end shows which applies, by
     /// whether disturbances were its normal state.</summary>
-    private readonly DriftPeriods all = new(), undisturbed = new();
+    private readonly DriftPeriods allViews = new(), undisturbedViews = new();
 
     private readonly ParameterChanges parameters = new(spec);
 
     /// <summary>The steps that wait until it is known whether their faults are temporary.</summary>
-    private readonly Queue<Step> pending = new();
+    private readonly Queue<Step> pendingSteps = new();
 
     /// <summary>Whether every maximum view duration of the run allows views as long as the target.</summary>
     private readonly bool allowsTarget = spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters)
@@ -54,14 +54,14 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     /// </summary>
     private int appliedChanges;
 
-    private ViewSlot previous;
-    private ControlAction action = new() { IsDisabled = true };
+    private ViewSlot previousBlockSlot;
+    private ControlAction lastAction = new() { IsDisabled = true };
 
     /// <summary>How many more blocks still count as disturbed after the last disturbed step.</summary>
     private int settlingBlocksLeft;
-    private double seconds;
+    private double totalSeconds;
     private double disturbedSeconds;
-    private bool endsFarOff;
+    private bool endsFarOffSchedule;
 
     /// <summary>Whether the controller last saw a large error, and did less against it than its limits allow.</summary>
     private bool endsUncorrected;
@@ -69,33 +69,33 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     public Saturation Saturation => JudgedPeriods.Saturation;
 
     /// <summary>When the parameters of consensus nodes changed.</summary>
-    public IReadOnlyList<SimTime> ParameterTimes => parameters.Times;
+    public IReadOnlyList<SimTime> ParameterChangeTimes => parameters.Times;
 
-    private DriftPeriods JudgedPeriods => IsDisturbanceNormal && !IsSingleDelay ? all : undisturbed;
+    private DriftPeriods JudgedPeriods => IsDisturbanceNormal && !IsSingleDelay ? allViews : undisturbedViews;
 
-    private bool IsDisturbanceNormal => disturbances.Fill(disturbedSeconds, seconds);
+    private bool IsDisturbanceNormal => disturbances.AreNormalState(disturbedSeconds, totalSeconds);
 
     /// <summary>Whether a single disturbance explains why all views together are late.</summary>
-    private bool IsSingleDelay => all.Drift > 0 && !endsFarOff && disturbances.IsSingle
+    private bool IsSingleDelay => allViews.Drift > 0 && !endsFarOffSchedule && disturbances.HasSingleEndedDisturbance
         && ScheduleWatch.ShortestView(spec).TotalSeconds <= spec.Epochs[0].TargetViewTimeSeconds;
 
     /// <summary>Whether a metric is one of these two.</summary>
-    public static bool Has(string metric) => metric == Drift.Name || metric == OffSchedule.Name;
+    public static bool IsDriftMetric(string metric) => metric == Drift.Name || metric == OffSchedule.Name;
 
     /// <summary>A set's lasting drift, from all its runs; null if only unlucky runs drifted, or none.</summary>
-    public static double? Compute(IReadOnlyList<Measurement> runs) =>
-        runs.Average(In) is { } drift ? Pooled(runs, drift) : null;
+    public static double? DriftOfSet(IReadOnlyList<Measurement> runs) =>
+        runs.Average(DriftOf) is { } drift ? Pooled(runs, drift) : null;
 
     /// <summary>The drift of all runs together; null if its sign opposes <paramref name="drift"/>, which some of them
     /// showed.</summary>
     public static double? Pooled(IReadOnlyList<Measurement> runs, double drift)
     {
-        double pooled = Saturation.Pooled(runs.Where(run => !IsUnjudged(run)), isLate: drift >= 0) ?? drift;
+        double pooled = Saturation.PooledExcessShare(runs.Where(run => !IsUnjudged(run)), isLate: drift >= 0) ?? drift;
         return pooled * drift >= 0 ? pooled : null;
     }
 
     /// <summary>The drift that a run showed; null if it showed none.</summary>
-    public static double? In(Measurement run) => run[Drift.Name] is { } drift and not 0 ? drift : null;
+    public static double? DriftOf(Measurement run) => run[Drift.Name] is { } drift and not 0 ? drift : null;
 
     /// <summary>Whether a run shows either a drift, or that it has none.</summary>
     public static bool IsKnown(Measurement run) =>
@@ -108,34 +108,37 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     public static bool IsUnjudged(Measurement run) =>
         run is { Change.ParametersChangedAt: not null, Halted: null, HasNoSchedule: false } && run[Drift.Name] is null;
 
-    public static void Observed(ref ViewSlot slot, in ControllerObservation observation) =>
-        slot.Clamps += Math.Sign(observation.Target.Nanoseconds.CompareTo(observation.Unconstrained.Nanoseconds));
+    public static void AddObservation(ref ViewSlot slot, in ControllerObservation observation) =>
+        slot.NetLowerClamps += Math
+            .Sign(observation.Target.Nanoseconds.CompareTo(observation.Unconstrained.Nanoseconds));
 
-    public void Heard(int node, Notice notice, SimTime at) => parameters.Heard(node, notice, at);
+    public void OnNodeNotice(int node, Notice notice, SimTime at) => parameters.RecordIfChange(node, notice, at);
 
     /// <summary>Adds a completed view; views arrive in ascending order.</summary>
-    public void Take(in ViewSlot slot)
+    public void AddCompletedView(in ViewSlot slot)
     {
         if (!slot.IsFinalized || slot.Publications == 0) return;
         SimTime at = new(slot.PublishedAt);
-        if (previous.View >= committee.FirstCounted) pending.Enqueue(StepTo(in slot));
-        while (pending.TryPeek(out Step step) && disturbances.AreKnownUntil(step.Until, at)) Add(pending.Dequeue());
+        if (previousBlockSlot.View >= committee.FirstViewAfterWarmup) pendingSteps.Enqueue(StepTo(in slot));
+        while (pendingSteps.TryPeek(out Step step) && disturbances.AreFaultsKnownUntil(step.Until, at))
+            Add(pendingSteps.Dequeue());
         int direction = SaturationDirection(in slot);
-        action = new ControlAction(at, direction, IsDisabled: slot.Observations == 0,
-            IsLikeWindup: direction < 0 && allowsTarget && Windup.IsIn(in slot),
+        lastAction = new ControlAction(at, direction, IsDisabled: slot.Observations == 0,
+            IsLikeWindup: direction < 0 && allowsTarget && Windup.IsWoundUp(in slot),
             FollowsRestart: disturbances.HasRestartBefore(at));
-        previous = slot;
+        previousBlockSlot = slot;
     }
 
     /// <summary>Ends the run, after its last view was taken.</summary>
     /// <param name="gap">How far the run ends off schedule in true time; null if no such error persists.</param>
     public void End(SimTime at, ScheduleGap? gap)
     {
-        while (pending.TryDequeue(out Step step)) Add(step);
+        while (pendingSteps.TryDequeue(out Step step)) Add(step);
         ApplyParameterChanges(at);
-        endsFarOff = gap is { Share: var share } && Math.Abs(share) > ScheduleWatch.LargestShare;
-        int side = Math.Sign(gap?.Share ?? 0);
-        endsUncorrected = side * previous.MeanError >= ScheduleWatch.MinSeconds && DirectionOf(action) != side;
+        endsFarOffSchedule = gap is { Share: var share } && Math.Abs(share) > ScheduleWatch.MaxToleratedShare;
+        int gapSign = Math.Sign(gap?.Share ?? 0);
+        endsUncorrected = gapSign * previousBlockSlot.MeanError >= ScheduleWatch.MinErrorSeconds
+            && DirectionOf(lastAction) != gapSign;
     }
 
     public void Report(MetricSheet sheet)
@@ -143,7 +146,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         if (JudgedPeriods.Drift is not { } drift) return;
         // A run that ends far off schedule gets no drift of 0 if the loss began too late to be judged, or if the
         // controller did not correct it at full strength.
-        if (drift == 0 && endsFarOff && (JudgedPeriods.HasBegunToSlip || endsUncorrected)) return;
+        if (drift == 0 && endsFarOffSchedule && (JudgedPeriods.HasBegunToSlip || endsUncorrected)) return;
         sheet.Put(Drift, drift);
         sheet.Put(OffSchedule, drift == 0 ? 0 : 1);
     }
@@ -156,51 +159,52 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     {
         if (slot.Observations == 0) return 0;
 
-        bool areMostClamped = 2 * Math.Abs(slot.Clamps) >= slot.Observations;
-        if (areMostClamped) return Math.Sign(slot.Clamps);
+        bool areMostClamped = 2 * Math.Abs(slot.NetLowerClamps) >= slot.Observations;
+        if (areMostClamped) return Math.Sign(slot.NetLowerClamps);
 
-        bool isOutputUnchanged = previous.Observations > 0
-            && slot.TargetSum / slot.Observations == previous.TargetSum / previous.Observations;
+        bool isOutputUnchanged = previousBlockSlot.Observations > 0
+            && slot.TargetSum / slot.Observations == previousBlockSlot.TargetSum / previousBlockSlot.Observations;
         return isOutputUnchanged ? Math.Sign(slot.MeanError) : 0;
     }
 
     /// <summary>The time from the previous finalized block to this one.</summary>
     private Step StepTo(in ViewSlot slot)
     {
-        SimTime from = new(previous.PublishedAt), until = new(slot.PublishedAt);
+        SimTime from = new(previousBlockSlot.PublishedAt), until = new(slot.PublishedAt);
         disturbances.ForgetRestartsUntil(from);
-        ulong views = slot.View - previous.View;
-        double target = views * committee.Epochs.Last(epoch => epoch.Timing.FirstView.Value <= previous.View)
+        ulong views = slot.View - previousBlockSlot.View;
+        double target = views * committee.Epochs.Last(epoch => epoch.Timing.FirstView.Value <= previousBlockSlot.View)
             .Timing.TargetViewTimeSeconds;
-        return new Step(from, until, views, target, action, disturbances.HasRestartIn(from, until));
+        return new Step(from, until, views, target, lastAction, disturbances.HasRestartIn(from, until));
     }
 
     /// <summary>The direction of an action; 0 if it stems from integrator windup. Nodes that return after an absence
     /// lead short views until their integrators unwind, whatever the others do.</summary>
-    private int DirectionOf(ControlAction action) =>
-        action.IsLikeWindup && (action.FollowsRestart || disturbances.HasFaultBefore(action.At)) ? 0 : action.Direction;
+    private int DirectionOf(ControlAction lastAction) =>
+        lastAction.IsLikeWindup && (lastAction.FollowsRestart || disturbances.HasFaultBefore(lastAction.At)) ? 0
+            : lastAction.Direction;
 
     private void Add(Step step)
     {
         (SimTime from, SimTime until) = (step.From, step.Until);
-        bool isDisturbed = step.HasRestart || disturbances.HasFaultIn(from, until);
+        bool isDisturbed = step.HasRestart || disturbances.HasTemporaryFaultIn(from, until);
         double length = until.TotalSeconds - from.TotalSeconds;
-        seconds += length;
-        disturbedSeconds += step.HasRestart || disturbances.HasSeriesIn(from, until) ? length : 0;
+        totalSeconds += length;
+        disturbedSeconds += step.HasRestart || disturbances.HasFaultSeriesIn(from, until) ? length : 0;
         settlingBlocksLeft = isDisturbed ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settlingBlocksLeft - 1);
         ApplyParameterChanges(from);
         if (Array.Exists(disturbances.LastingChanges, at => from <= at && at < until))
         {
-            all.ChangeFaults();
-            undisturbed.ChangeFaults();
+            allViews.OnFaultsChanged();
+            undisturbedViews.OnFaultsChanged();
         }
 
         // A disabled controller observes nothing, and corrects in neither direction.
         (bool isDisabled, int direction) = (step.Action.IsDisabled, DirectionOf(step.Action));
-        PacedViews paced = new(step.Views, step.Target, length,
+        PacedViews paced = new(step.Views, step.TargetSeconds, length,
             IsFastest: isDisabled || direction > 0, IsSlowest: isDisabled || direction < 0);
-        all.Add(in paced, isCounted: true);
-        undisturbed.Add(in paced, isCounted: settlingBlocksLeft == 0);
+        allViews.Add(in paced, isCounted: true);
+        undisturbedViews.Add(in paced, isCounted: settlingBlocksLeft == 0);
     }
 
     /// <summary>Applies the changes of parameters up to a time.</summary>
@@ -208,8 +212,8 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     {
         while (appliedChanges < parameters.Times.Count && parameters.Times[appliedChanges] <= time)
         {
-            all.ChangeParameters();
-            undisturbed.ChangeParameters();
+            allViews.OnParametersChanged();
+            undisturbedViews.OnParametersChanged();
             appliedChanges++;
         }
     }
@@ -222,8 +226,8 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
         SimTime At, int Direction, bool IsDisabled, bool IsLikeWindup, bool FollowsRestart);
 
     /// <summary>The time between two finalized blocks.</summary>
-    /// <param name="Target">The target time of its views, in seconds.</param>
+    /// <param name="TargetSeconds">The target time of its views, in seconds.</param>
     /// <param name="Action">What the controllers did at the first block.</param>
     private readonly record struct Step(
-        SimTime From, SimTime Until, ulong Views, double Target, ControlAction Action, bool HasRestart);
+        SimTime From, SimTime Until, ulong Views, double TargetSeconds, ControlAction Action, bool HasRestart);
 }

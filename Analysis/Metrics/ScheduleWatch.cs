@@ -16,39 +16,40 @@ internal readonly record struct ScheduleGap(double Seconds, double Share);
 internal sealed class ScheduleWatch
 {
     /// <summary>Smaller errors come from the start of a run, or from a few timeouts.</summary>
-    public const double MinSeconds = 20;
+    public const double MinErrorSeconds = 20;
 
     /// <summary>A gap whose <see cref="ScheduleGap.Share"/> exceeds this is a symptom.</summary>
-    public const double LargestShare = 0.1;
+    public const double MaxToleratedShare = 0.1;
 
     private readonly RunSpec spec;
     private readonly ConsensusObserver consensus;
     private readonly TemporaryDisturbances disturbances;
 
     /// <summary>The share of time that is always lost because the shortest allowed view exceeds the target.</summary>
-    private readonly double forcedShare;
+    private readonly double forcedLossShare;
 
-    /// <summary>The errors sampled during the last <see cref="LagWatch.Period"/>, and one sample before it.</summary>
-    private readonly Queue<(SimTime At, double Error)> samples = new();
+    /// <summary>The errors sampled during the last <see cref="LagWatch.TrendPeriod"/>, and one sample before
+    /// it.</summary>
+    private readonly Queue<(SimTime At, double Error)> errorSamples = new();
 
     /// <summary>The readings that wait until it is known whether their faults are temporary.</summary>
-    private readonly Queue<Reading> pending = new();
+    private readonly Queue<Reading> pendingReadings = new();
 
     /// <summary>The stretch since the latest parameter change, and the stretch since the latest change that has had
     /// enough views to be judged. Without such a change, each is the whole run.</summary>
-    private Stretch latest, judged;
+    private Stretch latestStretch, judgedStretch;
 
-    private (SimTime At, double Error) last;
+    private (SimTime At, double Error) lastProcessed;
     private int settlingBlocksLeft;
-    private SimTime nextSampleAt, readAt;
+    private SimTime nextSampleAt, lastReadAt;
 
     public ScheduleWatch(RunSpec spec, ConsensusObserver consensus, TemporaryDisturbances disturbances)
     {
         (this.spec, this.consensus, this.disturbances) = (spec, consensus, disturbances);
         double shortest = ShortestView(spec).TotalSeconds, target = spec.Epochs[0].TargetViewTimeSeconds;
-        forcedShare = shortest > target ? 1 - target / shortest : 0;
-        last = (SimTime.Zero, consensus.ScheduleError(SimTime.Zero));
-        latest = judged = new Stretch(SimTime.Zero, consensus.HighestView, last.Error);
+        forcedLossShare = shortest > target ? 1 - target / shortest : 0;
+        lastProcessed = (SimTime.Zero, consensus.ScheduleError(SimTime.Zero));
+        latestStretch = judgedStretch = new Stretch(SimTime.Zero, consensus.HighestView, lastProcessed.Error);
     }
 
     /// <summary>The error at the end of the run; null if it is small, or shrinks fast.</summary>
@@ -68,13 +69,14 @@ internal sealed class ScheduleWatch
     {
         NodeFault.Skew[] skews = [.. spec.NodeFaults.OfType<NodeFault.Skew>().Where(skew => skew.During.From < end)];
         // Clocks that are behind make the epoch late. Once they are right again, that was a temporary delay.
-        if (error > 0) return -MeanOffset(skews.Where(skew => skew.During.LastsUntil(end))) >= MinSeconds / 2;
+        if (error > 0)
+            return -MeanOffsetSeconds(skews.Where(skew => skew.During.LastsUntil(end))) >= MinErrorSeconds / 2;
 
         // An early epoch needs clocks that were ahead at any time.
         return skews.Select(skew => skew.During.From)
-            .Any(at => MeanOffset(skews.Where(skew => skew.During.Contains(at))) >= MinSeconds / 2);
+            .Any(at => MeanOffsetSeconds(skews.Where(skew => skew.During.Contains(at))) >= MinErrorSeconds / 2);
 
-        double MeanOffset(IEnumerable<NodeFault.Skew> active) =>
+        double MeanOffsetSeconds(IEnumerable<NodeFault.Skew> active) =>
             active.Sum(skew => skew.Offset.TotalSeconds * skew.Nodes.Members.ToArray().Count(IsParticipant))
             / spec.Nodes.Count(node => node.IsParticipant);
 
@@ -82,75 +84,78 @@ internal sealed class ScheduleWatch
     }
 
     /// <summary>Handles a block that the first node has finalized.</summary>
-    public void Finalized(SimTime at)
+    public void OnFinalized(SimTime at)
     {
-        pending.Enqueue(Read(at));
-        while (pending.TryPeek(out Reading next) && disturbances.AreKnownUntil(next.At, at)) Take(pending.Dequeue());
+        pendingReadings.Enqueue(Read(at));
+        while (pendingReadings.TryPeek(out Reading next) && disturbances.AreFaultsKnownUntil(next.At, at))
+            Process(pendingReadings.Dequeue());
     }
 
     public void End(SimTime at)
     {
-        while (pending.TryDequeue(out Reading next)) Take(next);
+        while (pendingReadings.TryDequeue(out Reading next)) Process(next);
         Accumulate(Read(at));
         bool isSpork = spec.Upgrade is { Strategy.Spork: not null };
-        if (isSpork || !Persists(at)) return;
-        Gap = GapOver(latest, at) ?? GapOver(judged, at);
+        if (isSpork || !IsErrorPersistent(at)) return;
+        Gap = GapOver(latestStretch, at) ?? GapOver(judgedStretch, at);
     }
 
     private Reading Read(SimTime at)
     {
-        SimTime changed = consensus.ParameterTimes is [.., var time] ? time : SimTime.Zero;
-        bool hasRestart = disturbances.HasRestartIn(readAt, at);
-        readAt = at;
-        return new Reading(at, consensus.ScheduleError(at), consensus.HighestView, changed, hasRestart);
+        SimTime parametersChangedAt = consensus.ParameterChangeTimes is [.., var time] ? time : SimTime.Zero;
+        bool hasRestart = disturbances.HasRestartIn(lastReadAt, at);
+        lastReadAt = at;
+        return new Reading(at, consensus.ScheduleError(at), consensus.HighestView, parametersChangedAt, hasRestart);
     }
 
-    private void Take(Reading block)
+    private void Process(Reading reading)
     {
-        Accumulate(block);
-        if (block.ChangedAt > latest.From) latest = new Stretch(block.ChangedAt, block.View, last.Error);
-        if (block.View >= latest.View + DriftPeriods.JudgedViews) judged = latest;
-        if (block.At < nextSampleAt) return;
+        Accumulate(reading);
+        if (reading.ChangedAt > latestStretch.From)
+            latestStretch = new Stretch(reading.ChangedAt, reading.View, lastProcessed.Error);
+        if (reading.View >= latestStretch.View + DriftPeriods.MinViewsToJudge) judgedStretch = latestStretch;
+        if (reading.At < nextSampleAt) return;
 
-        nextSampleAt = block.At + LagWatch.Interval;
-        if (samples.Count >= LagWatch.KeptSamples) samples.Dequeue();
-        samples.Enqueue(last);
+        nextSampleAt = reading.At + LagWatch.SampleInterval;
+        if (errorSamples.Count >= LagWatch.KeptSamples) errorSamples.Dequeue();
+        errorSamples.Enqueue(lastProcessed);
     }
 
-    private void Accumulate(Reading now)
+    private void Accumulate(Reading reading)
     {
-        double seconds = (now.At - last.At).TotalSeconds;
-        double loss = now.Error - last.Error - forcedShare * seconds;
-        bool isTemporary = now.HasRestart || disturbances.HasFaultIn(last.At, now.At);
+        double seconds = (reading.At - lastProcessed.At).TotalSeconds;
+        double loss = reading.Error - lastProcessed.Error - forcedLossShare * seconds;
+        bool isTemporary = reading.HasRestart || disturbances.HasTemporaryFaultIn(lastProcessed.At, reading.At);
         settlingBlocksLeft = isTemporary ? TemporaryDisturbances.SettlingBlocks : Math.Max(0, settlingBlocksLeft - 1);
-        bool isDisturbed = now.HasRestart || disturbances.HasSeriesIn(last.At, now.At);
+        bool isDisturbed = reading.HasRestart || disturbances.HasFaultSeriesIn(lastProcessed.At, reading.At);
         Step step = new(seconds, isDisturbed, IsExcused: settlingBlocksLeft > 0, loss);
-        latest.Add(step, now.Error);
-        if (judged != latest) judged.Add(step, now.Error);
-        last = (now.At, now.Error);
+        latestStretch.Add(step, reading.Error);
+        if (judgedStretch != latestStretch) judgedStretch.Add(step, reading.Error);
+        lastProcessed = (reading.At, reading.Error);
     }
 
     /// <summary>Whether the error shrank too slowly over the last period to be made up soon.</summary>
-    private bool Persists(SimTime end) =>
-        samples.Where(sample => sample.At + LagWatch.Period <= end).ToArray() is [.., var before]
-        && LagWatch.Persists(Math.Abs(last.Error), Math.Abs(before.Error), end - before.At);
+    private bool IsErrorPersistent(SimTime end) =>
+        errorSamples.Where(sample => sample.At + LagWatch.TrendPeriod <= end).ToArray() is [.., var before]
+        && LagWatch.Persists(Math.Abs(lastProcessed.Error), Math.Abs(before.Error), end - before.At);
 
     /// <summary>The error that arose in a stretch, less the delay from temporary disturbances; null if it is
     /// small.</summary>
     private ScheduleGap? GapOver(Stretch stretch, SimTime end)
     {
-        double error = stretch.WithoutInherited(last.Error), seconds = (end - stretch.From).TotalSeconds;
-        bool isNormal = disturbances.Fill(stretch.DisturbedSeconds, seconds) && !disturbances.IsSingle;
+        double error = stretch.WithoutInherited(lastProcessed.Error), seconds = (end - stretch.From).TotalSeconds;
+        bool areDisturbancesNormal =
+            disturbances.AreNormalState(stretch.DisturbedSeconds, seconds) && !disturbances.HasSingleEndedDisturbance;
         bool excusesDisturbances =
-            error > 0 && !isNormal && !stretch.LosesTimeAnyway && !IsCausedByClocks(spec, error, end);
+            error > 0 && !areDisturbancesNormal && !stretch.LosesTimeAnyway && !IsCausedByClocks(spec, error, end);
         if (excusesDisturbances)
         {
             error -= stretch.Delay;
             // A loss that the parameters force arises during a disturbance too.
-            if (forcedShare == 0) seconds -= stretch.ExcusedSeconds;
+            if (forcedLossShare == 0) seconds -= stretch.ExcusedSeconds;
         }
 
-        return Math.Abs(error) >= MinSeconds && seconds > 0 ? new ScheduleGap(error, error / seconds) : null;
+        return Math.Abs(error) >= MinErrorSeconds && seconds > 0 ? new ScheduleGap(error, error / seconds) : null;
     }
 
     /// <summary>The state of the schedule when a block is finalized, or the run ends.</summary>
@@ -171,7 +176,7 @@ internal sealed class ScheduleWatch
         private const double MinQuietSeconds = 8;
 
         /// <summary>A disturbance explains a loss if it raises the rate of loss by more than this factor.</summary>
-        private const double HarmlessRise = 1.5;
+        private const double MaxHarmlessRiseFactor = 1.5;
 
         private double quietSeconds, quietLoss, excusedLoss;
 
@@ -188,8 +193,8 @@ internal sealed class ScheduleWatch
         public double Delay { get; private set; }
 
         /// <summary>Whether the network loses time about as fast without its disturbances as with them.</summary>
-        public bool LosesTimeAnyway => quietSeconds >= MinQuietSeconds && quietLoss > LargestShare * quietSeconds
-            && excusedLoss <= HarmlessRise * quietLoss / quietSeconds * ExcusedSeconds;
+        public bool LosesTimeAnyway => quietSeconds >= MinQuietSeconds && quietLoss > MaxToleratedShare * quietSeconds
+            && excusedLoss <= MaxHarmlessRiseFactor * quietLoss / quietSeconds * ExcusedSeconds;
 
         /// <summary>Removes the error inherited from the set-up or earlier parameters, which says nothing about the
         /// current ones.</summary>

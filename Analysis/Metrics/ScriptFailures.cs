@@ -8,10 +8,10 @@ namespace FlowSim.Analysis.Metrics;
 /// its script, so a node's answers go to its waiting clients in order.</remarks>
 internal sealed class ScriptFailures(PlannedPauses pauses)
 {
-    private readonly TimedShares scripts = new();
+    private readonly TimedShares harmedShares = new();
     private readonly Dictionary<int, Queue<(ClientCall Call, SimTime Sent)>> waitingByNode = [];
     private readonly HashSet<ulong> waitingIds = [];
-    private bool hasAny;
+    private bool hasScripts;
 
     /// <summary>The scripts that no node could execute, or that found their access node offline.</summary>
     public long Refused { get; private set; }
@@ -26,10 +26,10 @@ internal sealed class ScriptFailures(PlannedPauses pauses)
                 waiting.Enqueue((call, at));
                 break;
             case Notice.ScriptAnswered script:
-                Answer(node, at, hasFailed: script.State is null);
+                CountAnswer(node, at, hasFailed: script.State is null);
                 break;
             case Notice.ScriptExecuted script:
-                Answer(node, at, hasFailed: script.Answer is null);
+                CountAnswer(node, at, hasFailed: script.Answer is null);
                 break;
         }
     }
@@ -42,12 +42,12 @@ internal sealed class ScriptFailures(PlannedPauses pauses)
         foreach ((_, SimTime sent) in waitingByNode.Values.SelectMany(waiting => waiting))
             Count(sent, isHarmed: WaitsLonger(sent, end, TransactionTimes.Horizon));
         waitingByNode.Clear();
-        return hasAny ? LossWindows.FindWorst(scripts, end) : null;
+        return hasScripts ? LossWindows.FindWorst(harmedShares, end) : null;
     }
 
-    private void Answer(int node, SimTime now, bool hasFailed)
+    private void CountAnswer(int node, SimTime now, bool hasFailed)
     {
-        SimTime? waitedSince = TakeWaiting(node, now);
+        SimTime? waitedSince = DequeueWaiting(node, now);
         // A script that waited was counted as refused when it found its node offline.
         if (hasFailed && waitedSince is null) Refused++;
         SimTime sent = waitedSince ?? now;
@@ -56,13 +56,13 @@ internal sealed class ScriptFailures(PlannedPauses pauses)
 
     /// <summary>Dequeues a node's first client that still waits, and returns when it sent its script; null if none
     /// waits. Counts the clients before it, which have given up.</summary>
-    private SimTime? TakeWaiting(int node, SimTime now)
+    private SimTime? DequeueWaiting(int node, SimTime now)
     {
         if (!waitingByNode.TryGetValue(node, out var waiting)) return null;
         while (waiting.TryDequeue(out var script))
         {
             waitingIds.Remove(script.Call.Id);
-            if (!script.Call.IsGivenUp(script.Sent, now)) return script.Sent;
+            if (!script.Call.HasTimedOut(script.Sent, now)) return script.Sent;
             Count(script.Sent, isHarmed: !IsInPause(script.Sent));
         }
 
@@ -71,12 +71,13 @@ internal sealed class ScriptFailures(PlannedPauses pauses)
 
     private void Count(SimTime sent, bool isHarmed)
     {
-        hasAny = true;
-        scripts.Count(sent, isHarmed);
+        hasScripts = true;
+        harmedShares.Count(sent, isHarmed);
     }
 
-    private bool IsInPause(SimTime at) => pauses.Within(at, at + new SimDuration(Nanoseconds: 1)) > SimDuration.Zero;
+    private bool IsInPause(SimTime at) =>
+        pauses.PausedTimeWithin(at, at + new SimDuration(Nanoseconds: 1)) > SimDuration.Zero;
 
     private bool WaitsLonger(SimTime sent, SimTime now, SimDuration allowed) =>
-        now - sent > allowed && now - sent - pauses.Within(sent, now) > allowed;
+        now - sent > allowed && now - sent - pauses.PausedTimeWithin(sent, now) > allowed;
 }

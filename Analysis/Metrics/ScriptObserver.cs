@@ -13,38 +13,40 @@ internal sealed class ScriptObserver : IMeter
     {
         Needs = new("scripts without an upgrade",
             spec => spec.Upgrade is null && Requirement.ScriptsOrUpgrade.IsMet(spec)),
-        Frequent = [],
+        NeededFrequentNotices = [],
     };
 
-    private readonly Availability counts = new(nodes: 0);
+    private readonly Availability answers = new(nodes: 0);
 
     /// <summary>The correct state for each diverged one. Without an upgrade, only <c>pipeline.behaviours</c> make a
     /// state diverge.</summary>
-    private readonly Dictionary<Commitment, Commitment> corrections = [];
+    private readonly Dictionary<Commitment, Commitment> correctByDiverged = [];
 
     public void On(in TraceEvent entry)
     {
         switch (entry.Notice)
         {
             case Notice.Executed { Result: var result }:
-                Commitment end = Correct(result.Start);
-                for (int i = 0; i < result.Chunks.Count; i++) end = Next(end, result.Chunks[i].Content);
-                if (end != result.End) corrections[result.End] = end;
+                Commitment correctEnd = CorrectStateFor(result.Start);
+                for (int i = 0; i < result.Chunks.Count; i++)
+                    correctEnd = ExecuteCorrectly(correctEnd, result.Chunks[i].Content);
+                if (correctEnd != result.End) correctByDiverged[result.End] = correctEnd;
                 break;
-            case Notice.ScriptAnswered { State: { } read }:
-                counts.Answered(read, Correct(read));
+            case Notice.ScriptAnswered { State: { } stateRead }:
+                answers.RecordScriptAnswer(stateRead, CorrectStateFor(stateRead));
                 break;
             case Notice.ScriptExecuted script:
-                counts.Answered(script.Answer, Next(Correct(script.At.Result.End), script.Content));
+                answers.RecordScriptAnswer(script.Answer,
+                    ExecuteCorrectly(CorrectStateFor(script.At.Result.End), script.Content));
                 break;
         }
     }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result) =>
-        sheet.Put(DivergenceMetrics.ScriptsWrong, counts.Wrong);
+        sheet.Put(DivergenceMetrics.ScriptsWrong, answers.IncorrectScripts);
 
-    private static Commitment Next(Commitment state, ulong content) =>
+    private static Commitment ExecuteCorrectly(Commitment state, ulong content) =>
         Behaviour.Specified.Execute(default, state, content);
 
-    private Commitment Correct(Commitment state) => corrections.GetValueOrDefault(state, state);
+    private Commitment CorrectStateFor(Commitment state) => correctByDiverged.GetValueOrDefault(state, state);
 }

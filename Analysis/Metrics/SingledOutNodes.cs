@@ -9,30 +9,31 @@ namespace FlowSim.Analysis.Metrics;
 /// offline, being restored or joining. Rollouts, and random outages and crashes of all nodes, do not count.</summary>
 internal sealed class SingledOutNodes(RunSpec spec)
 {
-    public static readonly Requirement Any = new(
+    public static readonly Requirement AnyNode = new(
         "a node that is offline, cut off, late or restored, or that joins or leaves",
         spec => HasOfflineOrCutOffNode(spec) || ChangesMembers(spec)
             || (spec.Upgrade is { } upgrade && SinglesOutNodes(upgrade)));
 
-    private readonly NodeFault[] faults = [.. spec.NodeFaults.Where(fault => fault.Effect.KeepsAway)];
+    private readonly NodeFault[] offlineFaults = [.. spec.NodeFaults.Where(fault => fault.Effect.IsOffline)];
 
     private IReadOnlyList<OperatorAct> Acts => spec.Upgrade?.Acts ?? [];
 
     /// <summary>The events whose times the inputs give, in order.</summary>
-    public IEnumerable<(SimTime At, int Node, FateKind Kind)> Planned() =>
-        Enumerable.Range(0, spec.Nodes.Count).SelectMany(Planned, (node, due) => (due.At, node, due.Kind))
-            .OrderBy(due => due.At);
+    public IEnumerable<(SimTime At, int Node, FateKind Kind)> ListPlannedEvents() =>
+        Enumerable.Range(0, spec.Nodes.Count)
+            .SelectMany(ListPlannedEvents, (node, planned) => (planned.At, node, planned.Kind))
+            .OrderBy(planned => planned.At);
 
     /// <summary>When paused nodes resume, in order. They emit no notice for that.</summary>
-    public IEnumerable<(SimTime At, int Node)> Resumptions() =>
-        from fault in faults
+    public IEnumerable<(SimTime At, int Node)> ListResumptions() =>
+        from fault in offlineFaults
         where fault.Effect.IsFrozen
         from node in fault.Nodes.Members.ToArray()
         orderby fault.During.Until
         select (fault.During.Until, node);
 
     public bool IsHeldOffline(int node, SimTime at) =>
-        faults.Any(fault => fault.Nodes.Contains(node) && fault.During.Contains(at));
+        offlineFaults.Any(fault => fault.Nodes.Contains(node) && fault.During.Contains(at));
 
     public bool IsCutOff(int node, SimTime at) => CutsOf(node).Any(cut => cut.During.Contains(at));
 
@@ -40,7 +41,7 @@ internal sealed class SingledOutNodes(RunSpec spec)
         spec.LinkFaults.Where(fault => fault.LosesAll && fault.Receivers.Contains(node));
 
     /// <summary>The event that a node's notice begins, and whether such events are random; null for none.</summary>
-    public (FateKind Kind, bool IsRandom)? Find(int node, Notice notice, SimTime at)
+    public (FateKind Kind, bool IsRandom)? FindEvent(int node, Notice notice, SimTime at)
     {
         if (spec.Upgrade is not { } upgrade) return null;
         RestartPlan? restarts = upgrade.Operators.Restarts;
@@ -70,7 +71,7 @@ internal sealed class SingledOutNodes(RunSpec spec)
     }
 
     private static bool HasOfflineOrCutOffNode(RunSpec spec) =>
-        spec.NodeFaults.Any(fault => fault.Effect.KeepsAway) || spec.LinkFaults.Any(fault => fault.LosesAll);
+        spec.NodeFaults.Any(fault => fault.Effect.IsOffline) || spec.LinkFaults.Any(fault => fault.LosesAll);
 
     /// <summary>Whether a node joins in a later epoch, leaves or is ejected.</summary>
     private static bool ChangesMembers(RunSpec spec) =>
@@ -88,13 +89,13 @@ internal sealed class SingledOutNodes(RunSpec spec)
 
     /// <summary>A node's planned events. A network cut is dated by its end, as only then is it known which side fell
     /// behind.</summary>
-    private IEnumerable<(SimTime At, FateKind Kind)> Planned(int node)
+    private IEnumerable<(SimTime At, FateKind Kind)> ListPlannedEvents(int node)
     {
         bool duplicatesAnotherNode = spec.Nodes[node].TwinOf is not null;
         if (duplicatesAnotherNode) yield break;
         if (spec.Nodes[node].FirstEpoch > 0) yield return (SimTime.Zero, FateKind.Joining);
         if (spec.Upgrade?.Late?.Nodes.Contains(node) is true) yield return (SimTime.Zero, FateKind.Late);
-        foreach (NodeFault fault in faults.Where(fault => fault.Nodes.Contains(node)))
+        foreach (NodeFault fault in offlineFaults.Where(fault => fault.Nodes.Contains(node)))
             yield return (fault.During.From, FateKind.Offline);
         foreach (SimTime end in CutsOf(node).Select(cut => cut.During.Until).Distinct())
         {

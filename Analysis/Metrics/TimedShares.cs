@@ -6,18 +6,18 @@ namespace FlowSim.Analysis.Metrics;
 internal readonly record struct SecondRange(int From, int Until)
 {
     /// <summary>The length of the windows in which a run is judged at its worst.</summary>
-    public const int WindowLength = 120;
+    public const int WindowSeconds = 120;
 
     public Outage During => new(SimTime.FromSeconds(From), SimTime.FromSeconds(Until));
 
     /// <summary>All two-minute windows between two seconds, one starting at each second. A window that the end cuts
     /// short does not count, so a longer run has the same windows and more. Less than two minutes are one
     /// window.</summary>
-    public static IEnumerable<SecondRange> ListWindows(int until, int first = 0)
+    public static IEnumerable<SecondRange> ListWindows(int until, int firstSecond = 0)
     {
-        if (until - first <= WindowLength) return [new(Math.Min(first, until), until)];
-        return Enumerable.Range(first, until - first - WindowLength + 1)
-            .Select(from => new SecondRange(from, from + WindowLength));
+        if (until - firstSecond <= WindowSeconds) return [new(Math.Min(firstSecond, until), until)];
+        return Enumerable.Range(firstSecond, until - firstSecond - WindowSeconds + 1)
+            .Select(from => new SecondRange(from, from + WindowSeconds));
     }
 
     public static int SecondOf(SimTime time) => (int)(time.Nanoseconds / SimDuration.NanosecondsPerSecond);

@@ -7,24 +7,24 @@ namespace FlowSim.Analysis.Metrics;
 /// depends on the chain, not on what the client was told.</summary>
 /// <remarks>The record of a lost or refused transaction stays open until it expires, as a lagging cluster member can
 /// publish a lost guarantee again, and a paused node can still take a refused transaction.</remarks>
-/// <param name="expiry">The age of a reference block, in blocks, beyond which no block can include a transaction.
+/// <param name="expiryBlocks">The age of a reference block, in blocks, beyond which no block can include a transaction.
 /// </param>
-internal sealed class TransactionAccount(ulong expiry)
+internal sealed class TransactionAccount(ulong expiryBlocks)
 {
     /// <summary>How long a copy of a transaction, or a report of its status, may take to reach a node.</summary>
-    public static readonly SimDuration InFlight = SimDuration.FromSeconds(10);
+    public static readonly SimDuration MaxTimeInFlight = SimDuration.FromSeconds(10);
 
     /// <summary>How long a sealed transaction's record waits for its access node to report the seal.</summary>
-    public static readonly SimDuration LongestReport = SimDuration.FromSeconds(3_600);
+    public static readonly SimDuration MaxSealReportDelay = SimDuration.FromSeconds(3_600);
 
-    private const int MinToSweep = 16;
+    private const int MinRecordsToSweep = 16;
 
-    private readonly List<TransactionRecord> open = [];
+    private readonly List<TransactionRecord> openRecords = [];
     private IdMap<TransactionRecord> byId = new();
     private IdMap<BlockMilestones> unsealedByHeight = new();
-    private int sweepThreshold = MinToSweep;
+    private int sweepThreshold = MinRecordsToSweep;
     private ulong sealedHeight;
-    private SimTime finalizedAt;
+    private SimTime lastFinalizedAt;
 
     /// <summary>Raised once for each record: when nothing can change it, or at the end of the run.</summary>
     public event Action<TransactionRecord, SimTime>? Closed;
@@ -41,37 +41,37 @@ internal sealed class TransactionAccount(ulong expiry)
 
     public TransactionRecord Open(TransactionId id, SimTime at)
     {
-        if (open.Count >= sweepThreshold) CloseSettled(at);
-        TransactionRecord record = new(id, at) { LastCall = at };
-        open.Add(record);
-        return byId.At(id.Value) = record;
+        if (openRecords.Count >= sweepThreshold) CloseSettled(at);
+        TransactionRecord record = new(id, at) { LastCallAt = at };
+        openRecords.Add(record);
+        return byId.GetOrAdd(id.Value) = record;
     }
 
-    public void Executed(ExecutionResult result, SimTime at)
+    public void OnExecuted(ExecutionResult result, SimTime at)
     {
         bool hasCollections = result.Chunks.Count > 1;
-        if (hasCollections && result.Height.Value > sealedHeight) MilestonesAt(result.Height).Executed ??= at;
+        if (hasCollections && result.Height.Value > sealedHeight) MilestonesAt(result.Height).ExecutedAt ??= at;
     }
 
-    public void Finalized(Block block, SimTime at)
+    public void OnFinalized(Block block, SimTime at)
     {
         if (block.Height.Value <= FinalizedHeight || block.Payload is not Payload.Main payload) return;
-        (FinalizedHeight, finalizedAt) = (block.Height.Value, at);
+        (FinalizedHeight, lastFinalizedAt) = (block.Height.Value, at);
         foreach (Guarantee guarantee in payload.Guarantees.Items())
         {
             BlockMilestones milestones = MilestonesAt(block.Height);
-            milestones.Finalized = at;
+            milestones.FinalizedAt = at;
             foreach (Transaction transaction in guarantee.Collection.Transactions.Items())
                 Find(transaction.Id)?.Block ??= milestones;
         }
 
-        while (sealedHeight < payload.LastSeal.Height.Value) unsealedByHeight.Remove(++sealedHeight)?.Sealed = at;
+        while (sealedHeight < payload.LastSeal.Height.Value) unsealedByHeight.Remove(++sealedHeight)?.SealedAt = at;
     }
 
     public void End(SimTime at)
     {
-        foreach (TransactionRecord record in open) Close(record, at);
-        open.Clear();
+        foreach (TransactionRecord record in openRecords) Close(record, at);
+        openRecords.Clear();
     }
 
     public Fate FateAt(TransactionRecord record, SimTime now)
@@ -85,19 +85,19 @@ internal sealed class TransactionAccount(ulong expiry)
     {
         if (record.Block is not null || record.IsSealed) return null;
         bool hasExpired = HasExpired(record);
-        bool isStillInSomePool = record.Copies is { End: null };
+        bool isStillInSomePool = record.Copies is { LastLoss: null };
         if (isStillInSomePool && !hasExpired) return null;
         if (record.Refusal is { } refusal) return refusal;
-        if (!record.IsCallOver) return record.IsGivenUp(now) ? LossReason.ClientGaveUp : null;
-        if (record.Copies?.End is not { } end) return hasExpired ? WhyExpired(record) : null;
+        if (!record.IsCallOver) return record.HasClientGivenUp(now) ? LossReason.ClientGaveUp : null;
+        if (record.Copies?.LastLoss is not { } lastCopyLoss) return hasExpired ? WhyExpired(record) : null;
 
         // No pool holds a copy any more. Whichever came first, the expiry or the loss of the last copy, is the reason.
-        if (hasExpired) return HasExpired(record, end.Height) ? WhyExpired(record) : end.Reason;
+        if (hasExpired) return HasExpired(record, lastCopyLoss.Height) ? WhyExpired(record) : lastCopyLoss.Reason;
 
         // A guarantee may still be queued at paused or overloaded consensus nodes. So it counts as not received only if
         // the chain has since finalized blocks without it.
-        SimTime observedUntil = end.Reason is LossReason.GuaranteeNotReceived ? finalizedAt : now;
-        return end.At + InFlight <= observedUntil ? end.Reason : null;
+        SimTime observedUntil = lastCopyLoss.Reason is LossReason.GuaranteeNotReceived ? lastFinalizedAt : now;
+        return lastCopyLoss.At + MaxTimeInFlight <= observedUntil ? lastCopyLoss.Reason : null;
     }
 
     public bool HasExpired(TransactionRecord record) => HasExpired(record, FinalizedHeight);
@@ -105,34 +105,35 @@ internal sealed class TransactionAccount(ulong expiry)
     private LossReason WhyExpired(TransactionRecord record)
     {
         bool wasStuckInCluster = record is { Cluster: { } cluster, Copies.IsGuarantee: false, Transaction: { } sent }
-            && Quorums!.HeldUp(cluster, sent.ReferenceHeight.Value);
+            && Quorums!.LackedQuorumForMostOf(cluster, sent.ReferenceHeight.Value);
         return wasStuckInCluster ? LossReason.LostClusterQuorum : LossReason.Expired;
     }
 
     private bool HasExpired(TransactionRecord record, ulong height) =>
-        record.Transaction?.ReferenceHeight.Value + expiry < height;
+        record.Transaction?.ReferenceHeight.Value + expiryBlocks < height;
 
-    private BlockMilestones MilestonesAt(Height height) => unsealedByHeight.At(height.Value) ??= new BlockMilestones();
+    private BlockMilestones MilestonesAt(Height height) =>
+        unsealedByHeight.GetOrAdd(height.Value) ??= new BlockMilestones();
 
     /// <remarks>The records grow by half between two sweeps, so a stall takes constant time per transaction.</remarks>
     private void CloseSettled(SimTime now)
     {
         int kept = 0;
-        for (int i = 0; i < open.Count; i++)
+        for (int i = 0; i < openRecords.Count; i++)
         {
-            if (IsSettled(open[i], now)) Close(open[i], now);
-            else open[kept++] = open[i];
+            if (IsSettled(openRecords[i], now)) Close(openRecords[i], now);
+            else openRecords[kept++] = openRecords[i];
         }
 
-        open.RemoveRange(kept, open.Count - kept);
-        sweepThreshold = kept + kept / 2 + MinToSweep;
+        openRecords.RemoveRange(kept, openRecords.Count - kept);
+        sweepThreshold = kept + kept / 2 + MinRecordsToSweep;
     }
 
     /// <summary>Whether nothing can change a record any more, so that it can be closed.</summary>
     private bool IsSettled(TransactionRecord record, SimTime now)
     {
         if (!record.IsCounted) return false;
-        if (record.IsSealed) return record.Seal is not null || record.At + LongestReport < now;
+        if (record.IsSealed) return record.TimeToSeal is not null || record.SubmittedAt + MaxSealReportDelay < now;
         return (record.Transaction is null || HasExpired(record)) && WhyFailed(record, now) is not null;
     }
 

@@ -15,7 +15,8 @@ internal sealed class TransactionHarm(TransactionAccount account)
         Criterion.Absolute(PreferredDirection.Lower, 10, MarginReasons.Chosen), CensoringPolicy.UpToTheEnd, 0)
     { IsHiddenIfUnmeasured = true, Label = "slow transactions", Needs = Requirement.Transactions };
 
-    private readonly TimedShares harmedShares = new(), refused = new(), failed = new(), unfinished = new();
+    private readonly TimedShares harmedShares = new(), refusedShares = new(), failedShares = new(), unsealedShares =
+        new();
     private long harmed, sealedLate, slow, overdue;
 
     /// <summary>The number of transactions that are sealed or harmed.</summary>
@@ -24,28 +25,29 @@ internal sealed class TransactionHarm(TransactionAccount account)
     private SimDuration longestWait;
 
     /// <summary>The longest time to seal in about the last 30 s in which any transaction was sealed.</summary>
-    private (SimTime At, SimDuration Took)? slowestRecent;
+    private (SimTime At, SimDuration Took)? slowestRecentSeal;
 
     /// <summary>Returns how much of a period was a planned pause; null if no time is excused.</summary>
-    public Func<SimTime, SimTime, SimDuration>? Excused { get; set; }
+    public Func<SimTime, SimTime, SimDuration>? PlannedPauseWithin { get; set; }
 
     /// <summary>The share that was refused, lost or late; null if all are still in flight.</summary>
-    public double? UnsealedShare => withOutcome == 0 ? null : harmed / (double)withOutcome;
+    public double? HarmedShare => withOutcome == 0 ? null : harmed / (double)withOutcome;
 
-    /// <summary>The part of <see cref="UnsealedShare"/> that was sealed by the end of the run.</summary>
+    /// <summary>The part of <see cref="HarmedShare"/> that was sealed by the end of the run.</summary>
     public double? LateShare => withOutcome == 0 ? null : sealedLate / (double)withOutcome;
 
     /// <summary>The transactions behind each metric that is a share of them.</summary>
     public IEnumerable<(MetricDefinition Metric, TimedShares Counts)> Shares =>
-        [(PipelineMetrics.Unsealed, unfinished), (PipelineMetrics.Refused, refused), (LossMetrics.Lost, failed)];
+        [(PipelineMetrics.Unsealed, unsealedShares), (PipelineMetrics.Refused, refusedShares),
+            (LossMetrics.Lost, failedShares)];
 
-    public LossWindow FindWorst(SimTime end) => LossWindows.FindWorst(harmedShares, end);
+    public LossWindow FindWorstWindow(SimTime end) => LossWindows.FindWorst(harmedShares, end);
 
-    public void Sealed(TransactionId transaction, SimTime now)
+    public void OnSealed(TransactionId transaction, SimTime now)
     {
-        if (account.Find(transaction)?.Seal is not { } took) return;
-        if (slowestRecent is not { } slowest || took >= slowest.Took || now - slowest.At > TransactionTimes.Horizon)
-            slowestRecent = (now, took);
+        if (account.Find(transaction)?.TimeToSeal is not { } took) return;
+        if (slowestRecentSeal is not { } slowest || took >= slowest.Took || now - slowest.At > TransactionTimes.Horizon)
+            slowestRecentSeal = (now, took);
     }
 
     /// <summary>Counts a record as it closes.</summary>
@@ -53,17 +55,17 @@ internal sealed class TransactionHarm(TransactionAccount account)
     {
         Fate fate = account.FateAt(record, now);
         SimDuration? sealedAfter = record.SealedAfter(now);
-        SimDuration took = sealedAfter ?? now - record.At;
+        SimDuration took = sealedAfter ?? now - record.SubmittedAt;
         bool isSealed = sealedAfter is not null;
         bool hasFailed = fate is Fate.Refused or Fate.Lost;
-        bool isHarmed = hasFailed || IsLate(record.At, took, isSealed);
+        bool isHarmed = hasFailed || IsLate(record.SubmittedAt, took, isSealed);
         bool isSlow = !hasFailed && took > TransactionTimes.Horizon;
         SimDuration unsealedLimit = isSealed ? TransactionTimes.Limit : TransactionTimes.Horizon;
 
-        harmedShares.Count(record.At, isHarmed);
-        failed.Count(record.At, hasFailed);
-        refused.Count(record.At, record.Refusal is not null || fate is Fate.Refused);
-        unfinished.Count(record.At, hasFailed || took > unsealedLimit);
+        harmedShares.Count(record.SubmittedAt, isHarmed);
+        failedShares.Count(record.SubmittedAt, hasFailed);
+        refusedShares.Count(record.SubmittedAt, record.Refusal is not null || fate is Fate.Refused);
+        unsealedShares.Count(record.SubmittedAt, hasFailed || took > unsealedLimit);
         if (isHarmed || isSealed) withOutcome++;
         if (isHarmed) harmed++;
         if (isHarmed && isSealed) sealedLate++;
@@ -73,11 +75,12 @@ internal sealed class TransactionHarm(TransactionAccount account)
     }
 
     /// <summary>The share of all transactions that were refused; null without any.</summary>
-    public double? RefusedShare(SimTime end) => refused.ShareIn(new SecondRange(0, SecondRange.SecondOf(end) + 1));
+    public double? RefusedShare(SimTime end) =>
+        refusedShares.ShareIn(new SecondRange(0, SecondRange.SecondOf(end) + 1));
 
     public CensoredValue CountSlow() => new(slow, overdue > 0 ? CensoringKind.AtLeast : CensoringKind.None);
 
-    public LongestWaits? FindLongest() =>
+    public LongestWaits? FindLongestWait() =>
         longestWait == SimDuration.Zero ? null : new(longestWait.TotalSeconds, overdue);
 
     /// <summary>Whether a transaction took longer than <see cref="TransactionTimes.Limit"/>, not counting planned
@@ -87,10 +90,10 @@ internal sealed class TransactionHarm(TransactionAccount account)
     private bool IsLate(SimTime submitted, SimDuration took, bool isSealed)
     {
         SimDuration allowed = TransactionTimes.Limit;
-        if (!isSealed && slowestRecent is { Took: var usual })
-            allowed = SimDuration.Min(allowed, usual + TransactionTimes.Horizon);
+        if (!isSealed && slowestRecentSeal is { Took: var recentTimeToSeal })
+            allowed = SimDuration.Min(allowed, recentTimeToSeal + TransactionTimes.Horizon);
         if (took <= allowed) return false;
-        SimDuration paused = Excused?.Invoke(submitted, submitted + took) ?? SimDuration.Zero;
+        SimDuration paused = PlannedPauseWithin?.Invoke(submitted, submitted + took) ?? SimDuration.Zero;
         return took - paused > allowed;
     }
 }

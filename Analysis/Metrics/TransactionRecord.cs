@@ -6,14 +6,14 @@ namespace FlowSim.Analysis.Metrics;
 /// </summary>
 /// <remarks>An access node stops reporting on a transaction that it refused. If that reaches the chain anyway, the
 /// latencies come from the chain, as flow-go would answer from its database.</remarks>
-/// <param name="at">The client's first call.</param>
-internal sealed class TransactionRecord(TransactionId id, SimTime at)
+/// <param name="submittedAt">The client's first call.</param>
+internal sealed class TransactionRecord(TransactionId id, SimTime submittedAt)
 {
     public TransactionId Id => id;
 
-    public SimTime At => at;
+    public SimTime SubmittedAt => submittedAt;
 
-    public SimTime LastCall { get; set; }
+    public SimTime LastCallAt { get; set; }
 
     /// <summary>Null until an access node takes the call.</summary>
     public Transaction? Transaction { get; set; }
@@ -21,7 +21,7 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
     /// <summary>Whether its client is the service account, which never gives up.</summary>
     public bool IsGovernance { get; set; }
 
-    public bool IsMeasured { get; set; }
+    public bool IsAfterWarmUp { get; set; }
 
     /// <summary>Whether <see cref="TransactionTimes"/> has added it to the latency statistics yet.</summary>
     public bool IsCounted { get; set; }
@@ -40,36 +40,36 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
     public BlockMilestones? Block { get; set; }
 
     /// <summary>When a collection node first took it.</summary>
-    public SimTime? Ingested { get; set; }
+    public SimTime? IngestedAt { get; set; }
 
     /// <summary>The cluster that is to collect it; null until a collection node takes it.</summary>
     public ClusterId? Cluster { get; set; }
 
     /// <summary>When it last entered a cluster block, before its collection was guaranteed.</summary>
-    public SimTime Collected { get; set; }
+    public SimTime CollectedAt { get; set; }
 
-    public SimTime? Guaranteed { get; set; }
+    public SimTime? GuaranteedAt { get; set; }
 
-    public SimDuration? Submission { get => field ?? LatencyIfRefused(Block is null ? null : Ingested); private set; }
+    public SimDuration? TimeToSubmission { get => field ?? LatencyIfRefused(Block is null ? null : IngestedAt); private set; }
 
-    public SimDuration? Finality { get => field ?? LatencyIfRefused(Block?.Finalized); private set; }
+    public SimDuration? TimeToFinality { get => field ?? LatencyIfRefused(Block?.FinalizedAt); private set; }
 
-    public SimDuration? Execution { get => field ?? LatencyIfRefused(Block?.Executed); private set; }
+    public SimDuration? TimeToExecution { get => field ?? LatencyIfRefused(Block?.ExecutedAt); private set; }
 
     /// <summary>The time until its block is both finalized and executed.</summary>
-    public SimDuration? SoftFinality { get => field ?? LatencyIfRefused(Block?.FinalizedAndExecuted); private set; }
+    public SimDuration? TimeToSoftFinality { get => field ?? LatencyIfRefused(Block?.FinalizedAndExecutedAt); private set; }
 
-    public SimDuration? Seal { get => field ?? LatencyIfRefused(Block?.Sealed); private set; }
+    public SimDuration? TimeToSeal { get => field ?? LatencyIfRefused(Block?.SealedAt); private set; }
 
-    public bool IsSealed => Block?.Sealed is not null || Seal is not null;
+    public bool IsSealed => Block?.SealedAt is not null || TimeToSeal is not null;
 
     /// <summary>The time to seal as the access node reported it, or as the chain shows it if that report is overdue
     /// because the node is offline or behind.</summary>
     public SimDuration? SealedAfter(SimTime now)
     {
-        SimDuration? onChain = Block?.Sealed - at;
-        bool isReportOverdue = onChain + TransactionAccount.InFlight < (Seal ?? now - at);
-        return isReportOverdue ? onChain : Seal;
+        SimDuration? onChain = Block?.SealedAt - submittedAt;
+        bool isReportOverdue = onChain + TransactionAccount.MaxTimeInFlight < (TimeToSeal ?? now - submittedAt);
+        return isReportOverdue ? onChain : TimeToSeal;
     }
 
     /// <summary>Notes what the access node tells the client.</summary>
@@ -79,17 +79,17 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
         switch (changed.Status)
         {
             case TransactionStatus.Pending:
-                Submission = now - at;
+                TimeToSubmission = now - submittedAt;
                 break;
             case TransactionStatus.Finalized:
-                Finality = now - at;
+                TimeToFinality = now - submittedAt;
                 break;
             case TransactionStatus.Executed:
-                Execution = changed.Since - at;
-                SoftFinality = now - at;
+                TimeToExecution = changed.Since - submittedAt;
+                TimeToSoftFinality = now - submittedAt;
                 break;
             case TransactionStatus.Sealed:
-                Seal = now - at;
+                TimeToSeal = now - submittedAt;
                 break;
             case TransactionStatus.Refused:
                 Refusal ??= LossReason.NotAccepted;
@@ -97,22 +97,23 @@ internal sealed class TransactionRecord(TransactionId id, SimTime at)
         }
     }
 
-    public bool IsGivenUp(SimTime now) => !IsCallOver && !IsGovernance && LastCall + ClientCall.GivenUpAfter <= now;
+    public bool HasClientGivenUp(SimTime now) =>
+        !IsCallOver && !IsGovernance && LastCallAt + ClientCall.ClientTimeout <= now;
 
-    private SimDuration? LatencyIfRefused(SimTime? onChain) => Refusal is null ? null : onChain - at;
+    private SimDuration? LatencyIfRefused(SimTime? onChainAt) => Refusal is null ? null : onChainAt - submittedAt;
 }
 
 /// <summary>When a block was first finalized, executed and sealed by any node. The records of its transactions share
 /// one instance.</summary>
 internal sealed class BlockMilestones
 {
-    public SimTime? Finalized { get; set; }
+    public SimTime? FinalizedAt { get; set; }
 
-    public SimTime? Executed { get; set; }
+    public SimTime? ExecutedAt { get; set; }
 
-    public SimTime? Sealed { get; set; }
+    public SimTime? SealedAt { get; set; }
 
-    public SimTime? FinalizedAndExecuted => Executed < Finalized ? Finalized : Executed;
+    public SimTime? FinalizedAndExecutedAt => ExecutedAt < FinalizedAt ? FinalizedAt : ExecutedAt;
 
     /// <summary>When each <see cref="LatencyStage"/> ended; null until the seal.</summary>
     public IReadOnlyList<SimTime>? StageEnds { get; set; }

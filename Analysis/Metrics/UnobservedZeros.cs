@@ -9,17 +9,17 @@ internal static class UnobservedZeros
 {
     /// <summary>The metrics that observe nothing while no block is finalized. What they saw before stays exact.
     /// </summary>
-    private static readonly MetricDefinition[] Metrics =
-        [ScheduleDrift.OffSchedule, ScheduleDrift.Drift, CollectionWatch.Longest];
+    private static readonly MetricDefinition[] BlindInHalt =
+        [ScheduleDrift.OffSchedule, ScheduleDrift.Drift, CollectionWatch.LongestOutage];
 
-    public static bool Concern(string metric) => Array.Exists(Metrics, candidate => candidate.Name == metric);
+    public static bool IsBlindInHalt(string metric) => Array.Exists(BlindInHalt, candidate => candidate.Name == metric);
 
-    public static Measurement WithoutUnobservedZeros(this Measurement run) =>
-        run.Halted is null ? run : run with { Values = [.. run.Values.Select(AfterHalt)] };
+    public static Measurement WithUnobservedZerosCensored(this Measurement run) =>
+        run.Halted is null ? run : run with { Values = [.. run.Values.Select(CensorIfUnobserved)] };
 
-    private static MetricValue AfterHalt(MetricValue value)
+    private static MetricValue CensorIfUnobserved(MetricValue value)
     {
-        if (value is not { Value: 0, Censoring: CensoringKind.None } || !Concern(value.Name)) return value;
-        return value with { Censoring = MetricCatalogue.Named(value.Name).Criterion.OrWorse };
+        if (value is not { Value: 0, Censoring: CensoringKind.None } || !IsBlindInHalt(value.Name)) return value;
+        return value with { Censoring = MetricCatalogue.Named(value.Name).Criterion.CensoringIfWorse };
     }
 }

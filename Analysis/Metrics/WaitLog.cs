@@ -11,18 +11,18 @@ namespace FlowSim.Analysis.Metrics;
 /// with their distance from the cut, so that a year has fewer than 300.</remarks>
 internal sealed class WaitLog
 {
-    public static readonly int Kinds = Enum.GetValues<LatencyKind>().Length;
+    public static readonly int KindCount = Enum.GetValues<LatencyKind>().Length;
 
     /// <summary>A slice is as wide as the time since the last cut divided by this, but at least a second.</summary>
-    private const int SlicesPerSpan = 16;
+    private const int SliceWidthDivisor = 16;
 
-    private static readonly SimDuration Narrowest = SimDuration.FromSeconds(1);
+    private static readonly SimDuration MinSliceWidth = SimDuration.FromSeconds(1);
 
     /// <summary>Distributions hold ranges of lengths, so a single wait is added as a range of this width.</summary>
     private static readonly SimDuration Resolution = SimDuration.FromMilliseconds(1);
 
-    private readonly CurveRecorder?[] curves = new CurveRecorder?[Kinds];
-    private readonly WaitWindows?[] windows = new WaitWindows?[Kinds];
+    private readonly CurveRecorder?[] curves = new CurveRecorder?[KindCount];
+    private readonly WaitWindows?[] windows = new WaitWindows?[KindCount];
     private readonly List<WaitSlice> slices = [];
     private readonly Queue<SimTime> plannedCuts;
     private readonly bool mayBeDisturbed;
@@ -32,19 +32,19 @@ internal sealed class WaitLog
     private int lastCutIndex;
 
     /// <param name="cuts">When the planned disturbances begin and end.</param>
-    /// <param name="mayGetMore">Whether the run may add cuts. Without any, only the curves are recorded.</param>
-    public WaitLog(IEnumerable<SimTime> cuts, bool mayGetMore)
+    /// <param name="mayGetMoreCuts">Whether the run may add cuts. Without any, only the curves are recorded.</param>
+    public WaitLog(IEnumerable<SimTime> cuts, bool mayGetMoreCuts)
     {
         plannedCuts = new Queue<SimTime>(cuts.Distinct().Order());
         firstCut = plannedCuts.FirstOrDefault(SimTime.Never);
-        mayBeDisturbed = mayGetMore || plannedCuts.Count > 0;
+        mayBeDisturbed = mayGetMoreCuts || plannedCuts.Count > 0;
     }
 
-    /// <summary>When the warm-up ends. Earlier waits are left out of <see cref="Before"/>, but not of the slices after
-    /// a cut.</summary>
-    public SimTime WarmedUp { get; set; } = SimTime.Never;
+    /// <summary>When the warm-up ends. Earlier waits are left out of <see cref="BeforeFirstCut"/>, but not of the
+    /// slices after a cut.</summary>
+    public SimTime WarmUpEnd { get; set; } = SimTime.Never;
 
-    public WaitSlice Before { get; } = new(SimTime.Zero);
+    public WaitSlice BeforeFirstCut { get; } = new(SimTime.Zero);
 
     /// <summary>The slices from the first cut on. Each lasts until the next.</summary>
     public IReadOnlyList<WaitSlice> Slices => slices;
@@ -64,28 +64,29 @@ internal sealed class WaitLog
 
     /// <summary>Adds one wait.</summary>
     /// <param name="isOpen">Whether the wait has not ended, so that its length is a lower bound.</param>
-    /// <param name="count">For a transaction's wait, a total of 1, and whether it was refused or lost.</param>
-    public void Add(LatencyKind kind, SimTime began, SimDuration took, bool isOpen = false, EndlessWaits? count = null)
+    /// <param name="endlessCount">For a transaction's wait, a total of 1, and whether it was refused or lost.</param>
+    public void Add(LatencyKind kind, SimTime began, SimDuration took, bool isOpen = false, EndlessWaits? endlessCount =
+        null)
     {
         CurveOf(kind).Add(began, took, isOpen);
         if (!mayBeDisturbed) return;
-        WindowsOf(kind).Add(began, took, took + Resolution, isOpen, count ?? default);
+        WindowsOf(kind).Add(began, took, took + Resolution, isOpen, endlessCount ?? default);
         if (SliceOf(began, began + took).Slice is not { } slice) return;
         slice.Add(kind, took, took + Resolution, isOpen);
-        if (count is { } waits) slice.Endless[(int)kind] = slice.Endless[(int)kind].Plus(waits);
+        if (endlessCount is { } waits) slice.Endless[(int)kind] = slice.Endless[(int)kind].Plus(waits);
     }
 
     /// <summary>Adds the waits of a steady stream of arrivals between two times, which all end together.</summary>
-    public void AddEvenly(LatencyKind kind, SimTime from, SimTime until, SimTime served, bool isOpen)
+    public void AddEvenly(LatencyKind kind, SimTime from, SimTime until, SimTime endedAt, bool isOpen)
     {
-        CurveOf(kind).AddEvenly(from, until, served, isOpen);
+        CurveOf(kind).AddEvenly(from, until, endedAt, isOpen);
         if (!mayBeDisturbed) return;
-        WindowsOf(kind).AddEvenly(from, until, served, isOpen);
+        WindowsOf(kind).AddEvenly(from, until, endedAt, isOpen);
         while (from < until)
         {
-            (WaitSlice? slice, SimTime limit) = SliceOf(from, served);
-            SimTime next = SimTime.Min(until, limit);
-            slice?.Add(kind, served - next, served - from, isOpen);
+            (WaitSlice? slice, SimTime sliceEnd) = SliceOf(from, endedAt);
+            SimTime next = SimTime.Min(until, sliceEnd);
+            slice?.Add(kind, endedAt - next, endedAt - from, isOpen);
             from = next;
         }
     }
@@ -100,7 +101,7 @@ internal sealed class WaitLog
     {
         SimTime affectedFrom = ended > firstCut ? firstCut - TransactionTimes.Horizon : firstCut;
         if (began < affectedFrom)
-            return began < WarmedUp ? (null, SimTime.Min(WarmedUp, affectedFrom)) : (Before, affectedFrom);
+            return began < WarmUpEnd ? (null, SimTime.Min(WarmUpEnd, affectedFrom)) : (BeforeFirstCut, affectedFrom);
 
         began = SimTime.Max(began, firstCut);
         ApplyPlannedCuts(began);
@@ -117,7 +118,8 @@ internal sealed class WaitLog
         get
         {
             SimDuration elapsed = slices[^1].From - slices[lastCutIndex].From;
-            return slices[^1].From + SimDuration.Max(Narrowest, new SimDuration(elapsed.Nanoseconds / SlicesPerSpan));
+            return slices[^1].From
+                + SimDuration.Max(MinSliceWidth, new SimDuration(elapsed.Nanoseconds / SliceWidthDivisor));
         }
     }
 
@@ -144,12 +146,12 @@ internal sealed class WaitLog
 /// <summary>The distribution of each kind of wait in one part of a run.</summary>
 internal sealed class WaitSlice(SimTime from)
 {
-    private readonly WaitingTimes?[] waits = new WaitingTimes?[WaitLog.Kinds];
+    private readonly WaitingTimes?[] waits = new WaitingTimes?[WaitLog.KindCount];
 
     public SimTime From => from;
 
     /// <summary>The waits of refused and lost transactions, indexed by <see cref="LatencyKind"/>.</summary>
-    public EndlessWaits[] Endless { get; } = new EndlessWaits[WaitLog.Kinds];
+    public EndlessWaits[] Endless { get; } = new EndlessWaits[WaitLog.KindCount];
 
     /// <summary>The distribution of one kind of wait; null if none began in this slice.</summary>
     public WaitingTimes? this[LatencyKind kind] => waits[(int)kind];
@@ -166,7 +168,7 @@ internal sealed class WaitSlice(SimTime from)
         for (int kind = 0; kind < waits.Length; kind++)
         {
             Endless[kind] = Endless[kind].Plus(other.Endless[kind]);
-            if (other.waits[kind] is { } more) (waits[kind] ??= new WaitingTimes()).Add(more);
+            if (other.waits[kind] is { } otherTimes) (waits[kind] ??= new WaitingTimes()).Add(otherTimes);
         }
     }
 }

@@ -15,27 +15,28 @@ internal sealed class WaitWindows
     private bool hasOpen, hasEndless;
 
     /// <summary>The second up to which waits were measured. Those of a run's last seconds are not.</summary>
-    public int Until { get; private set; }
+    public int UntilSecond { get; private set; }
 
     /// <summary>Adds waits that began in one second, and whose lengths are spread evenly over a range.</summary>
-    /// <param name="count">For a transaction's wait, whether it was refused or lost.</param>
-    public void Add(SimTime began, SimDuration shortest, SimDuration longest, bool isOpen, EndlessWaits count = default)
+    /// <param name="endlessCount">For a transaction's wait, whether it was refused or lost.</param>
+    public void Add(SimTime began, SimDuration shortest, SimDuration longest, bool isOpen, EndlessWaits endlessCount =
+        default)
     {
         int second = SecondRange.SecondOf(began);
         waits.Add(new WaitRange(second, Milliseconds(shortest), Milliseconds(longest), isOpen,
-            IsRefused: count.Refused > 0, IsLost: count.Lost > 0));
-        Until = Math.Max(Until, second + 1);
+            IsRefused: endlessCount.Refused > 0, IsLost: endlessCount.Lost > 0));
+        UntilSecond = Math.Max(UntilSecond, second + 1);
         hasOpen |= isOpen;
-        hasEndless |= count.Refused + count.Lost > 0;
+        hasEndless |= endlessCount.Refused + endlessCount.Lost > 0;
     }
 
     /// <summary>Adds the waits of a steady stream of arrivals between two times, which all end together.</summary>
-    public void AddEvenly(SimTime from, SimTime until, SimTime served, bool isOpen)
+    public void AddEvenly(SimTime from, SimTime until, SimTime endedAt, bool isOpen)
     {
         while (from < until)
         {
             SimTime next = SimTime.Min(until, SimTime.FromSeconds(SecondRange.SecondOf(from) + 1));
-            Add(from, served - next, served - from, isOpen);
+            Add(from, endedAt - next, endedAt - from, isOpen);
             from = next;
         }
     }
@@ -43,10 +44,10 @@ internal sealed class WaitWindows
     /// <summary>The highest quantile of any window, in seconds; null if no wait began in them.</summary>
     /// <remarks>A window has a higher quantile than a value only if too many of its waits exceed that. So the search
     /// moves to the window with the most such waits, and needs the distributions of only a few.</remarks>
-    public CensoredValue? FindHighest(double level, SecondRange[] windows)
+    public CensoredValue? FindHighestQuantile(double level, SecondRange[] windows)
     {
         CensoredValue? highest = null;
-        while (ShareBeyond(highest?.Value ?? 0).FindHighest(windows) is var (window, share) && share > 1 - level)
+        while (SharesLongerThan(highest?.Value ?? 0).FindHighest(windows) is var (window, share) && share > 1 - level)
         {
             if (Distribution(window).Quantile(level) is not { } value || value.Value <= highest?.Value) break;
             highest = value;
@@ -55,19 +56,20 @@ internal sealed class WaitWindows
         if (highest is not { } found || !hasOpen) return highest;
         // The quantile is only a lower bound if the open waits could still push some window above it.
         const double Rounding = 1e-9;
-        double? largestShare = ShareBeyond(found.Value, includesOpen: true).FindHighest(windows)?.Share;
+        double? largestShare = SharesLongerThan(found.Value, countsOpenAsLonger: true).FindHighest(windows)?.Share;
         return largestShare > 1 - level + Rounding ? found with { Censoring = CensoringKind.AtLeast } : found;
     }
 
     /// <summary>For each second, the share of its waits that are longer than a limit.</summary>
-    public TimedShares ShareBeyond(double seconds, bool includesOpen = false)
+    public TimedShares SharesLongerThan(double seconds, bool countsOpenAsLonger = false)
     {
         TimedShares shares = new();
-        double limit = seconds * MillisecondsPerSecond;
+        double limitMilliseconds = seconds * MillisecondsPerSecond;
         foreach (ref readonly WaitRange range in CollectionsMarshal.AsSpan(waits))
         {
             double weight = range.Longest - range.Shortest;
-            double longer = includesOpen && range.IsOpen ? weight : Math.Clamp(range.Longest - limit, 0, weight);
+            double longer =
+                countsOpenAsLonger && range.IsOpen ? weight : Math.Clamp(range.Longest - limitMilliseconds, 0, weight);
             shares.Add(range.Second, whole: weight, part: longer);
         }
 

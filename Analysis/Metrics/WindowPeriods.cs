@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Metrics;
 /// <param name="transactions">Null without clients.</param>
 internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog log, TransactionHarm? transactions)
 {
-    private readonly Dictionary<int, SecondRange[]> disturbedByEnd = [];
+    private readonly Dictionary<int, SecondRange[]> disturbedWindowsByEnd = [];
 
     /// <summary>The second at which the windows begin. If the first disturbance changes parameters or rules, that may
     /// be an improvement, so the time before it does not count. Otherwise all of the run counts, so that a harmless
@@ -24,36 +24,37 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
     public IEnumerable<EndlessLatency> CountEndless() =>
         from kind in Enum.GetValues<LatencyKind>()
         let waits = log.WindowsOf(kind)
-        select new EndlessLatency(kind, Period.Worst, waits.CountEndless(ListDisturbed(waits.Until)));
+        select new EndlessLatency(kind, Period.Worst, waits.CountEndless(ListDisturbedWindows(waits.UntilSecond)));
 
-    public RunPeriods Complete() => periods with
+    public RunPeriods WithWindowValues() => periods with
     {
         Values =
         [
-            .. periods.Values, .. MeasureLatencies(Period.Worst, ListDisturbed),
-            .. MeasureLongWaits(Period.Worst, ListDisturbed), .. MeasureWorstLosses(), .. MeasureShares(ListAfter),
+            .. periods.Values, .. MeasureLatencies(Period.Worst, ListDisturbedWindows),
+            .. MeasureLongWaits(Period.Worst, ListDisturbedWindows), .. MeasureWorstLosses(),
+            .. MeasureShares(ListTimeAfterRecovery),
         ],
         LastWindow = periods.Settling is Settling.Settled ? []
-            : [.. MeasureLatencies(Period.After, ListLast), .. MeasureShares(ListLast)],
+            : [.. MeasureLatencies(Period.After, ListLastWindow), .. MeasureShares(ListLastWindow)],
     };
 
     private static bool ChangesParametersOrRules(Disturbance disturbance) =>
         disturbance is { IsTemporary: false, Kind: DisturbanceKind.LiveChange or DisturbanceKind.Activation };
 
-    private SecondRange[] ListLast(int until)
+    private SecondRange[] ListLastWindow(int until)
     {
-        int from = Math.Max(firstSecond, until - SecondRange.WindowLength);
+        int from = Math.Max(firstSecond, until - SecondRange.WindowSeconds);
         return [new(Math.Min(until, from), until)];
     }
 
-    private SecondRange[] ListAfter(int until) =>
+    private SecondRange[] ListTimeAfterRecovery(int until) =>
         periods.AfterFrom is { } from ? [new(SecondRange.SecondOf(from), until)] : [];
 
     /// <summary>The windows that begin before the end of the recovery.</summary>
-    private SecondRange[] ListDisturbed(int until)
+    private SecondRange[] ListDisturbedWindows(int until)
     {
-        if (disturbedByEnd.TryGetValue(until, out SecondRange[]? known)) return known;
-        return disturbedByEnd[until] = [.. SecondRange.ListWindows(until, firstSecond)
+        if (disturbedWindowsByEnd.TryGetValue(until, out SecondRange[]? cached)) return cached;
+        return disturbedWindowsByEnd[until] = [.. SecondRange.ListWindows(until, firstSecond)
             .TakeWhile(window => settledAt is null || window.During.From < settledAt)];
     }
 
@@ -64,7 +65,7 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
         foreach (PeriodMetric quantile in PeriodMetrics.Quantiles.Where(quantile => quantile.Period == period))
         {
             WaitWindows waits = log.WindowsOf(quantile.Kind);
-            if (waits.FindHighest(quantile.Level, listWindows(waits.Until)) is not { } value) continue;
+            if (waits.FindHighestQuantile(quantile.Level, listWindows(waits.UntilSecond)) is not { } value) continue;
             // A halted chain has no blocks to time, so its latencies are lower bounds.
             if (run.Halted is not null) value = value with { Censoring = CensoringKind.AtLeast };
             yield return quantile.ValueOf(value);
@@ -77,14 +78,15 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
     [
         .. MeasureLongWaits(Period.After, listWindows),
         .. (transactions?.Shares ?? []).SelectMany(share =>
-            Describe(share.Metric, Period.After, share.Counts.FindHighest(listWindows(EndSecond))?.Share)),
+            ToMetricValues(share.Metric, Period.After, share.Counts.FindHighest(listWindows(EndSecond))?.Share)),
     ];
 
     private MetricValue[] MeasureLongWaits(Period period, Func<int, SecondRange[]> listWindows)
     {
         WaitWindows waits = log.WindowsOf(LatencyKind.ToFinality);
-        TimedShares beyond = waits.ShareBeyond(ArrivalObserver.LongWait.TotalSeconds);
-        return Describe(ArrivalObserver.LongWaits, period, beyond.FindHighest(listWindows(waits.Until))?.Share);
+        TimedShares longWaits = waits.SharesLongerThan(ArrivalObserver.LongWait.TotalSeconds);
+        return ToMetricValues(ArrivalObserver.LongWaits, period,
+            longWaits.FindHighest(listWindows(waits.UntilSecond))?.Share);
     }
 
     /// <summary>The worst shares of refused, lost and unsealed transactions.</summary>
@@ -93,14 +95,14 @@ internal sealed class WindowPeriods(Measurement run, RunPeriods periods, WaitLog
     private IEnumerable<MetricValue> MeasureWorstLosses()
     {
         SecondRange[] windows = [.. SecondRange.ListWindows(EndSecond)];
-        return (transactions?.Shares ?? []).SelectMany(share => Describe(share.Metric, Period.Worst,
+        return (transactions?.Shares ?? []).SelectMany(share => ToMetricValues(share.Metric, Period.Worst,
             Math.Max(share.Counts.FindHighest(windows)?.Share ?? 0, run[share.Metric.Name] ?? 0)));
     }
 
     /// <summary>A period's share as one metric value, censored like the whole run's; empty if either is
     /// missing.</summary>
-    private MetricValue[] Describe(MetricDefinition metric, Period period, double? share) =>
-        share is { } value && run.Find(metric.Name) is { } whole
-            ? [new MetricValue(PeriodMetrics.In(metric.Name, period).Name, value, whole.Censoring)]
+    private MetricValue[] ToMetricValues(MetricDefinition metric, Period period, double? share) =>
+        share is { } value && run.Find(metric.Name) is { } wholeRun
+            ? [new MetricValue(PeriodMetrics.In(metric.Name, period).Name, value, wholeRun.Censoring)]
             : [];
 }

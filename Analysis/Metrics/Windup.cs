@@ -13,7 +13,7 @@ internal sealed class Windup(SimTime start)
     private const int ReturnBlocks = 2 * Recovery.HoldViews;
 
     /// <summary>A smaller gap between the controllers' outputs, in seconds, changes no latency by its margin.</summary>
-    private const double Negligible = 0.05;
+    private const double NegligibleSeconds = 0.05;
 
     /// <summary>The weight of the newest block in the usual range of the errors.</summary>
     private const double Smoothing = 0.1;
@@ -21,18 +21,18 @@ internal sealed class Windup(SimTime start)
     /// <summary>The gap between the highest and lowest integral that the disturbance has left; 0 once it is
     /// negligible.</summary>
     private double windupGap;
-    private double? errorRange;
-    private double lastWoundUp = start.TotalSeconds;
-    private int blocks;
+    private double? smoothedErrorRange;
+    private double lastWoundUpSeconds = start.TotalSeconds;
+    private int observedBlocks;
 
-    public bool IsOver => blocks >= ReturnBlocks && windupGap == 0;
+    public bool IsOver => observedBlocks >= ReturnBlocks && windupGap == 0;
 
     /// <summary>The time in seconds from which the controllers agree; null if they do not yet.</summary>
-    public double? OverAt => windupGap == 0 ? lastWoundUp : null;
+    public double? OverAtSeconds => windupGap == 0 ? lastWoundUpSeconds : null;
 
     /// <summary>Widens a view's range of integrals by one controller's. The slot's <c>Observations</c> must already
     /// count that controller.</summary>
-    public static void Observed(ref ViewSlot slot, double integral, CruiseControlConfig config)
+    public static void RecordIntegral(ref ViewSlot slot, double integral, CruiseControlConfig config)
     {
         bool isFirst = slot.Observations == 1;
         if (isFirst || integral < slot.IntegralMin) slot.IntegralMin = integral;
@@ -41,25 +41,26 @@ internal sealed class Windup(SimTime start)
     }
 
     /// <summary>Whether the integrators are further apart in a view than network delays and clocks explain.</summary>
-    public static bool IsIn(in ViewSlot slot)
+    public static bool IsWoundUp(in ViewSlot slot)
     {
         double integralRange = slot.IntegralMax - slot.IntegralMin;
         return integralRange > 2 * slot.IntegratorSamples * (slot.ErrorMax - slot.ErrorMin)
-            && slot.Ki * integralRange > Negligible;
+            && slot.Ki * integralRange > NegligibleSeconds;
     }
 
     /// <summary>Adds a completed view; views arrive in ascending order.</summary>
-    public void Take(in ViewSlot slot)
+    public void AddView(in ViewSlot slot)
     {
         if (slot.Observations == 0) return;
         double range = slot.ErrorMax - slot.ErrorMin, integralRange = slot.IntegralMax - slot.IntegralMin;
-        errorRange = (1 - Smoothing) * (errorRange ?? range) + Smoothing * range;
+        smoothedErrorRange = (1 - Smoothing) * (smoothedErrorRange ?? range) + Smoothing * range;
         // Network delays alone keep the integrators up to this far apart.
-        double usual = slot.IntegratorSamples * errorRange.Value;
+        double usualIntegralRange = slot.IntegratorSamples * smoothedErrorRange.Value;
         windupGap -= windupGap / slot.IntegratorSamples;
-        bool mayNodesStillReturn = blocks++ < ReturnBlocks;
-        if (mayNodesStillReturn && integralRange > 2 * usual) windupGap = Math.Max(windupGap, integralRange);
-        if (windupGap <= usual / 2 || slot.Ki * windupGap <= Negligible) windupGap = 0;
-        else lastWoundUp = slot.TrueObservedAt;
+        bool mayNodesStillReturn = observedBlocks++ < ReturnBlocks;
+        if (mayNodesStillReturn && integralRange > 2 * usualIntegralRange)
+            windupGap = Math.Max(windupGap, integralRange);
+        if (windupGap <= usualIntegralRange / 2 || slot.Ki * windupGap <= NegligibleSeconds) windupGap = 0;
+        else lastWoundUpSeconds = slot.TrueObservedAt;
     }
 }

@@ -15,8 +15,9 @@ internal static class AnswerSubjects
         { Tune: not null } => AnswerSubject.Tune,
         { Sensitivity: not null } => AnswerSubject.Sensitivity,
         { Robustness: not null } => AnswerSubject.Robustness,
-        { Divergence: { } rates, HasCells: false, IsSearch: false } => OfUpgrade(result, rates),
-        { Divergence: { } rates, HasCells: true } => HasOnlyImpact(rates) ? AnswerSubject.Impact : AnswerSubject.Risk,
+        { Divergence: { } rates, IsMapOrGrid: false, IsSearch: false } => ClassifyUpgrade(result, rates),
+        { Divergence: { } rates, IsMapOrGrid: true } =>
+            HasOnlyImpact(rates) ? AnswerSubject.Impact : AnswerSubject.Risk,
         { Estimates.Count: 0 } => AnswerSubject.Scores,
         _ => AnswerSubject.Metrics,
     };
@@ -24,14 +25,15 @@ internal static class AnswerSubjects
     extension(ScenarioResult result)
     {
         /// <summary>Whether its sets are the cells of a map or grid, which are not compared with each other.</summary>
-        public bool HasCells => result.PlannedSubject is AnswerSubject.Map or AnswerSubject.Scores;
+        public bool IsMapOrGrid => result.PlannedSubject is AnswerSubject.Map or AnswerSubject.Scores;
 
         /// <summary>Whether it comes from <c>flowsim tune</c>, even if too few runs have a result for any
         /// advice.</summary>
         public bool IsSearch => result is { Tune: not null } or { PlannedSubject: AnswerSubject.Tune };
 
         /// <summary>Whether it has the file's own sets and nothing else: no cells, search or model variants.</summary>
-        public bool HasOnlySets => result is { HasCells: false, IsSearch: false, Sensitivity: null, Robustness: null };
+        public bool HasOnlyOwnSets =>
+            result is { IsMapOrGrid: false, IsSearch: false, Sensitivity: null, Robustness: null };
 
         /// <summary>Whether the scenario file asks for a verdict. Otherwise the Answer only tells what
         /// happened.</summary>
@@ -41,10 +43,10 @@ internal static class AnswerSubjects
         /// <summary>Whether the file names what to judge its sets by: a metric, a limit, or a risk to
         /// estimate.</summary>
         public bool JudgesMetrics => result.HaltRisk is not null || result.Downtime is not null
-            || (result.NamesMetric && result.Subject is not AnswerSubject.Liveness && !result.IsStory);
+            || (result.NamesMetric && result.Subject is not AnswerSubject.Liveness && !result.IsSingleUpgradeRun);
 
         /// <summary>Whether it is one run of an upgrade, and asks only what happens in it.</summary>
-        public bool IsStory => result.Subject is not AnswerSubject.Impact
+        public bool IsSingleUpgradeRun => result.Subject is not AnswerSubject.Impact
             && (result.Subject.IsUpgrade() || result.Subject is AnswerSubject.Rollout)
             && result is { Runs: 1, HaltRisk: null, RuleRollouts: null, Scoreboard.Count: 0, Limits.Count: 0 };
     }
@@ -60,9 +62,9 @@ internal static class AnswerSubjects
 
     /// <summary>Whether the release's impact was measured, and nothing more severe happened.</summary>
     public static bool HasOnlyImpact(DivergenceResult rates) => rates.Arms.Any(arm => arm.Impact?.Measures.Count > 0)
-        && rates.Arms.All(arm => !Diverged(arm) && arm.Halts.Count == 0);
+        && rates.Arms.All(arm => !HasDivergence(arm) && arm.Halts.Count == 0);
 
-    private static AnswerSubject OfUpgrade(ScenarioResult result, DivergenceResult rates)
+    private static AnswerSubject ClassifyUpgrade(ScenarioResult result, DivergenceResult rates)
     {
         // A result that a library caller has built has no planned subject.
         bool namesMetric = result is { PrimaryMetrics.Count: > 0, Arms.Count: 0 };
@@ -71,9 +73,9 @@ internal static class AnswerSubjects
         return planned switch
         {
             // Sets that are ranked by the periods of a disturbance keep that verdict.
-            AnswerSubject.Risk when comparesSets && result.RankingMetrics.Any(RunPeriods.Has) => planned,
+            AnswerSubject.Risk when comparesSets && result.RankingMetrics.Any(RunPeriods.IsMetricByPeriod) => planned,
             AnswerSubject.Risk or AnswerSubject.Price when HasOnlyImpact(rates) => AnswerSubject.Impact,
-            AnswerSubject.Rollout when rates.Arms.Any(Diverged) => AnswerSubject.Risk,
+            AnswerSubject.Rollout when rates.Arms.Any(HasDivergence) => AnswerSubject.Risk,
             // Whole runs mix the times before and after a rollout, which the impact of the release tells apart.
             AnswerSubject.Rollout when HasOnlyImpact(rates) => AnswerSubject.Impact,
             AnswerSubject.Price when !HasNoRisk(result) => AnswerSubject.Risk,
@@ -81,10 +83,10 @@ internal static class AnswerSubjects
         };
     }
 
-    private static bool Diverged(DivergenceArm arm) => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow > 0;
+    private static bool HasDivergence(DivergenceArm arm) => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow > 0;
 
     /// <summary>Whether no execution node of an arm can diverge by construction, and no run diverged, forked or was
     /// harmed. The runs must confirm it, as no plan can rule out a halt.</summary>
-    private static bool HasNoRisk(DivergenceArm arm) => !Diverged(arm) && arm.RunsHarmed + arm.ForkedRuns == 0
+    private static bool HasNoRisk(DivergenceArm arm) => !HasDivergence(arm) && arm.RunsHarmed + arm.ForkedRuns == 0
         && arm.Find(Role.Execution)?.ByConstruction is not null;
 }

@@ -40,13 +40,13 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
     internal SetSample Runs { get; private init; } = new(Set, []);
 
     /// <summary>Whether the arm's value of a metric comes from critical chunks.</summary>
-    internal bool Estimates(string metric) =>
+    internal bool HasEstimateOf(string metric) =>
         Runs.Runs is [var run, ..] && run.Risk.Estimate(MetricCatalogue.Named(metric)) is not null;
 
     /// <summary>The estimates at any share; only for an arm without <see cref="DirectBecause"/>.</summary>
-    internal ShareRisk At(double share)
+    internal ShareRisk EstimateAt(double share)
     {
-        SetSample set = HaltEstimator.At(Runs, share);
+        SetSample set = HaltEstimator.AtShare(Runs, share);
         return new ShareRisk(share, Mean(WindowMetrics.HaltRisk)!, Mean(WindowMetrics.Downtime));
 
         IntervalEstimate? Mean(MetricDefinition metric) =>
@@ -55,7 +55,7 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
 
     /// <summary>Averages this arm, a set's base case, with the set's conditions by their chances; null unless all have
     /// an estimate.</summary>
-    internal ArmHaltRisk? Weighted(SetSample set)
+    internal ArmHaltRisk? WeightByChance(SetSample set)
     {
         RiskBasis.Weighted[] seeds = [.. set.Runs.Select(HaltEstimator.WeightedOf).OfType<RiskBasis.Weighted>()];
         if (seeds.Length < set.Runs.Count) return null;
@@ -64,10 +64,11 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
             Condition = ByChance,
             Runs = new SetSample(Set, [.. Runs.Runs.Zip(seeds, (run, seed) => run with { Risk = seed })]),
             CriticalChunks = seeds.Average(seed => seed.Terms.Sum(term => term.Chance * term.Run.Critical)),
-            MostCriticalChunks = HaltEstimator.Cap([.. seeds.SelectMany(seed => seed.Terms, (_, term) => term.Run)]),
+            MostCriticalChunks =
+                HaltEstimator.MaxCriticalChunks([.. seeds.SelectMany(seed => seed.Terms, (_, term) => term.Run)]),
             SaferThan = [],
         };
-        return arm with { AsWritten = arm.At(AsWritten!.Share), ByShare = [.. HaltRiskResult.Shares.Select(arm.At)] };
+        return arm with { AsWritten = arm.EstimateAt(AsWritten!.Share), ByShare = [.. HaltRiskResult.ListedShares.Select(arm.EstimateAt)] };
     }
 
     internal static ArmHaltRisk Of(SetSample set, VariantComparison variant)
@@ -78,26 +79,26 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
         if (set.Runs.FirstOrDefault(run => run.Risk is not RiskBasis.Counted) is { } direct)
             return arm with { DirectBecause = (direct.Risk as RiskBasis.Direct)?.Reason ?? "forks" };
         RiskBasis.Counted[] runs = [.. set.Runs.Select(run => (RiskBasis.Counted)run.Risk!)];
-        SetSample[] all = variant.Judged.Groups;
+        SetSample[] allSets = variant.Judged.Samples;
         arm = arm with { Runs = new SetSample(set.Name, ScopedRuns.Group(set.Runs, null).Single().Runs) };
         return arm with
         {
             CriticalChunks = runs.Average(run => run.Critical),
-            MostCriticalChunks = HaltEstimator.Cap(runs),
+            MostCriticalChunks = HaltEstimator.MaxCriticalChunks(runs),
             OutageSeconds = runs[0].OutageSeconds,
-            AsWritten = arm.At(runs[0].Share),
-            ByShare = [.. HaltRiskResult.Shares.Select(arm.At)],
-            SaferThan = [.. all.Where(IsRiskier).Select(other => other.Name)],
+            AsWritten = arm.EstimateAt(runs[0].Share),
+            ByShare = [.. HaltRiskResult.ListedShares.Select(arm.EstimateAt)],
+            SaferThan = [.. allSets.Where(IsRiskier).Select(other => other.Name)],
         };
 
         bool IsRiskier(SetSample other)
         {
-            IReadOnlyList<Pair> pairs = set.Pairs(other, Metrics.CriticalChunks.Count.Name);
+            IReadOnlyList<Pair> pairs = set.Pairs(other, Metrics.CriticalChunks.CriticalCount.Name);
             int fewer = pairs.Count(pair => pair.This.Value < pair.Other.Value);
             // The sign test's e-value must pass Bonferroni's threshold for all pairs of arms.
-            double armPairs = all.Length * (all.Length - 1) / 2.0;
+            double armPairs = allSets.Length * (allSets.Length - 1) / 2.0;
             return 2 * fewer > pairs.Count
-                && SequentialTest.OfSigns(pairs.Count, fewer) * EquivalenceTest.Alpha >= armPairs;
+                && SequentialTest.SignEvidence(pairs.Count, fewer) * EquivalenceTest.Alpha >= armPairs;
         }
     }
 }

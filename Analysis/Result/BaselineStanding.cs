@@ -9,20 +9,20 @@ internal sealed record BaselineStanding(string Baseline)
 
     /// <summary>The other unbeaten sets that have a significant gain over the baseline, even within the equivalence
     /// margin, and no significant loss.</summary>
-    public IReadOnlyList<string> Ahead { get; init; } = [];
+    public IReadOnlyList<string> AheadOfBaseline { get; init; } = [];
 
     /// <summary>Each set against the baseline in the primary metrics, its largest difference first.</summary>
     public IReadOnlyList<Contrast> Contrasts { get; init; } = [];
 
     /// <summary>The unbeaten sets that are equivalent to the <see cref="Candidate"/>.</summary>
-    public IReadOnlyList<string> Equivalent { get; init; } = [];
+    public IReadOnlyList<string> EquivalentToCandidate { get; init; } = [];
 
     /// <summary>The unbeaten sets that are significantly behind the <see cref="Candidate"/>, or behind the baseline if
     /// there is no candidate.</summary>
     public IReadOnlyList<string> Trailing { get; init; } = [];
 
     /// <summary>The best set to change to from the baseline; null if the runs favour none.</summary>
-    public string? Candidate => Improvers.Concat(Ahead).FirstOrDefault();
+    public string? Candidate => Improvers.Concat(AheadOfBaseline).FirstOrDefault();
 
     public Contrast[] ContrastsOf(string set) => [.. Contrasts.Where(contrast => contrast.Set == set)];
 }

@@ -17,7 +17,7 @@ internal enum BoundKey : byte
 internal sealed record BoundResult(BoundKey Key, int Entry)
 {
     /// <summary>The bound in words, without its sets and conditions.</summary>
-    public string Bound => (Check.Bound with { Set = null, In = [] }).TextOf(inPercent: true);
+    public string Bound => (Check.Bound with { Set = null, Conditions = [] }).TextOf(inPercent: true);
 
     public string Metric => Check.Bound.Limit.Metric.Name;
 
@@ -44,9 +44,9 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     public UnknownCause? Cause => Check.Cause;
 
     /// <summary>The worst run's value or the statistic, whichever was judged; null if there is none.</summary>
-    public double? Value => Judged?.Value;
+    public double? Value => JudgedValue?.Value;
 
-    public CensoringKind Censoring => Judged?.Censoring ?? Statistics.CensoringKind.None;
+    public CensoringKind Censoring => JudgedValue?.Censoring ?? Statistics.CensoringKind.None;
 
     /// <summary>The number of runs or pairs.</summary>
     public int Runs => Check.Runs.Count;
@@ -58,12 +58,12 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
     internal SetCheck Check { get; init; } = null!;
 
     /// <summary>What the set lacks to measure the metric at all; null for nothing.</summary>
-    internal string? Requires { get; init; }
+    internal string? MissingRequirement { get; init; }
 
     /// <summary>Whether each run must meet the bound, so that the worst one decides.</summary>
     internal bool AppliesToEachRun => Than is null && (Key is BoundKey.Expect || Check.Bound.ForbidsSymptoms);
 
-    private CensoredValue? Judged
+    private CensoredValue? JudgedValue
     {
         get
         {
@@ -87,11 +87,11 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
         from variant in comparison.Variants
         from set in variant.Judged.Study.Sets
         where entry.Item.Judges(set, variant.Name)
-        let check = BoundJudge.OfLimits.Judge(entry.Item, set, new VariantRuns(variant.Name, variant.Judged.Runs))
+        let check = BoundJudge.ForLimits.Judge(entry.Item, set, new VariantRuns(variant.Name, variant.Judged.Runs))
         select new BoundResult(BoundKey.Limits, entry.Index) { Check = check };
 
     /// <summary>The same result with other names for its sets.</summary>
-    internal BoundResult Labelled(Func<string, string> label) => this with
+    internal BoundResult WithSetLabels(Func<string, string> label) => this with
     {
         Check = Check with { Set = label(Set), Bound = Check.Bound with { Than = Than is null ? null : label(Than) } },
     };

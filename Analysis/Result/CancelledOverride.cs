@@ -7,5 +7,5 @@ internal sealed record CancelledOverride(string Variant, string Set, string Keys
 {
     /// <summary>True for a condition under which the sets are ranked; false for a variant that only tests an
     /// assumption.</summary>
-    public bool IsRanked { get; init; }
+    public bool AffectsRanking { get; init; }
 }

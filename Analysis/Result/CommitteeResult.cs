@@ -20,12 +20,12 @@ public sealed record CommitteeResult(
     internal NetworkSize Nodes { get => field with { Consensus = ConsensusNodes }; init; }
 
     /// <summary>The role whose count orders the sets. Other counts are among the <see cref="Settings"/>.</summary>
-    internal Role Varied { get; init; } = Role.Consensus;
+    internal Role VariedRole { get; init; } = Role.Consensus;
 
-    /// <summary>The count of the <see cref="Varied"/> role.</summary>
-    internal int Size => Nodes.Get(Varied);
+    /// <summary>The count of the <see cref="VariedRole"/> role.</summary>
+    internal int Size => Nodes.Get(VariedRole);
 
-    internal PlacedSet Placed => new(Set, Exclusion ?? SetPlace.Unbeaten, []);
+    internal PlacedSet AsPlacedSet => new(Set, Exclusion ?? SetPlace.Unbeaten, []);
 
     /// <summary>Returns one result per set; null unless the sets differ in a node count.</summary>
     internal static CommitteeResult[]? Evaluate(StudyComparison comparison)
@@ -37,10 +37,10 @@ public sealed record CommitteeResult(
         return
         [
             .. from size in committees
-               let exclusion = rule.Exclusion(size.Set)
+               let exclusion = rule.ExclusionOf(size.Set)
                let meetsLimits = comparison.Shortlist is null ? (bool?)null : exclusion is null
                select new CommitteeResult(size.Set, size.ConsensusNodes, size.Settings, exclusion, meetsLimits)
-               { Nodes = size.Nodes, Varied = size.Varied },
+               { Nodes = size.Nodes, VariedRole = size.VariedRole },
         ];
     }
 }

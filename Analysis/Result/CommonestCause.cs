@@ -9,7 +9,7 @@ internal sealed record CommonestCause(
     string Set, Role Role, DivergenceReason Cause, IReadOnlyList<WindowedCase> Cases, int Total)
 {
     /// <summary>The commonest cause of each set that has one, in the order of the sets.</summary>
-    public static IEnumerable<CommonestCause> BySet(DivergenceResult rates) => rates.Arms
+    public static IEnumerable<CommonestCause> FindBySet(DivergenceResult rates) => rates.Arms
         .GroupBy(arm => arm.Set, (set, arms) => Find(set, arms.SelectMany(arm => arm.Cases), rates.MainRole))
         .OfType<CommonestCause>();
 
@@ -24,7 +24,8 @@ internal sealed record CommonestCause(
             .ThenByDescending(role => role.Count()).FirstOrDefault()?.ToArray();
         if (diverged is null) return null;
         WindowedCase[][] byCause = [.. diverged.Where(windowed => windowed.Cause is not null)
-            .GroupBy(windowed => windowed.Cause).Select(same => same.ToArray()).OrderByDescending(same => same.Length)];
+            .GroupBy(windowed => windowed.Cause).Select(cause => cause.ToArray())
+            .OrderByDescending(cause => cause.Length)];
         if (byCause is not [var commonest, .. var others]) return null;
         int unexplained = diverged.Count(windowed => windowed.Cause is null);
         if (commonest.Length <= unexplained + (others.FirstOrDefault()?.Length ?? 0)) return null;

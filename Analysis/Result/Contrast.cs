@@ -18,7 +18,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     /// margin.</summary>
     /// <remarks>The seeds that a verdict needs grow without bound as a change nears the margin, so such a change gets
     /// no forecast. The share is a convention.</remarks>
-    private const double AboutMargin = 0.25;
+    private const double AboutMarginShare = 0.25;
 
     /// <summary>Whether a difference holds only for most runs, as too few pairs or censored ones leave no verdict on
     /// means.</summary>
@@ -33,7 +33,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
         Verdict is VerdictKind.Incomplete || (Verdict is VerdictKind.Undecided && IsMeanCensored);
 
     /// <summary>Whether <see cref="IsOpenAndCensored"/> holds, and the set's own value is only a bound.</summary>
-    internal bool HidesOwnValue => IsOpenAndCensored && Compared.Set is { Censoring: not CensoringKind.None };
+    internal bool IsOpenWithCensoredSet => IsOpenAndCensored && Compared.Set is { Censoring: not CensoringKind.None };
 
     private bool IsMeanCensored { get; init; }
 
@@ -60,7 +60,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     /// a winner nor equivalence.</summary>
     internal bool IsDueToSlowness => FavoursSlower && (IsSignificant || Math.Abs(Difference!.Value) > Margin);
 
-    internal bool IsDirected => Sign != 0;
+    internal bool HasBetterDirection => BetterSign != 0;
 
     public double? SetValue { get; init; }
 
@@ -117,7 +117,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
 
     /// <summary>Whether the mean change is about as large as the margin, and may equal it.</summary>
     internal bool IsAboutMargin =>
-        IsAtMargin && Math.Abs(Math.Abs(MeanDifference ?? 0) - (Margin ?? 0)) < AboutMargin * Margin;
+        IsAtMargin && Math.Abs(Math.Abs(MeanDifference ?? 0) - (Margin ?? 0)) < AboutMarginShare * Margin;
 
     /// <summary>The seeds that should give a verdict; null if more are unlikely to help. A forecast divides by the
     /// distance from the margin, so it is mere chance if that may be 0.</summary>
@@ -127,7 +127,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     internal (IntervalEstimate? Set, IntervalEstimate? Reference) Compared { get; init; }
 
     /// <summary>Whether either value is a wait that never ends, so that the difference has no size.</summary>
-    internal bool IsEndless => Difference?.IsEndless is true;
+    internal bool InvolvesEndlessWait => Difference?.IsEndless is true;
 
     /// <summary>Which set leads if the values that halts censored count at their worst.</summary>
     internal WorstCaseLead AtWorst { get; init; }
@@ -140,16 +140,16 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
 
     /// <summary>Whether the set is better, either as observed or with worst-case values for both sets' censored runs.
     /// </summary>
-    internal bool Prevails => IsGain || IsBetterAtWorst is true;
+    internal bool IsBetterObservedOrAtWorst => IsGain || IsBetterAtWorst is true;
 
     /// <summary>
     /// Whether the sets differ significantly, but the median and mean differences have opposite signs.
     /// </summary>
-    internal bool IsMixed => Verdict is VerdictKind.Differs && MedianGain * MeanGain < 0;
+    internal bool IsMedianAgainstMean => Verdict is VerdictKind.Differs && MedianGain * MeanGain < 0;
 
-    internal bool IsGain => Verdict is VerdictKind.Better || IsMixed;
+    internal bool IsGain => Verdict is VerdictKind.Better || IsMedianAgainstMean;
 
-    internal bool IsCost => Verdict is VerdictKind.Worse || IsMixed;
+    internal bool IsCost => Verdict is VerdictKind.Worse || IsMedianAgainstMean;
 
     /// <summary>
     /// Whether the sets count as equal. Runs can be identical merely because a rare event never occurred, so for
@@ -166,20 +166,24 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     /// Whether the test has no verdict, yet the set is worse by more than the margin and the unadjusted CI excludes 0.
     /// This keeps the multiplicity adjustment from hiding harm.
     /// </summary>
-    internal bool IsSuspect => Verdict is VerdictKind.Undecided or VerdictKind.Incomplete && -MedianGain > (Margin ?? 0)
+    internal bool IsSuspectedLoss => Verdict is VerdictKind.Undecided or VerdictKind.Incomplete
+        && -MedianGain > (Margin ?? 0)
         && (IsHigherBetter is true ? Difference!.High < 0 : Difference!.Low > 0);
 
     /// <summary>Whether the verdict is inconclusive although the difference's interval excludes 0.</summary>
-    internal bool IsOpenOffZero => Verdict is VerdictKind.Undecided && Difference is { Low: > 0 } or { High: < 0 };
+    internal bool IsUndecidedButNonzero =>
+        Verdict is VerdictKind.Undecided && Difference is { Low: > 0 } or { High: < 0 };
 
     /// <summary>Whether there is no verdict yet, although the difference's whole interval is beyond the margin. A gain
     /// that the mean contradicts is not likely.</summary>
-    internal bool IsLikely => Verdict is VerdictKind.Undecided && Difference is { Censoring: CensoringKind.None } change
+    internal bool IsLikelyBeyondMargin => Verdict is VerdictKind.Undecided
+        && Difference is { Censoring: CensoringKind.None } change
         && (change.Low > (Margin ?? 0) || change.High < -(Margin ?? 0)) && !(MedianGain > 0 && MeanGain < 0);
 
     /// <summary>Whether there is no verdict yet, although the difference's interval and mean are within the
     /// margin.</summary>
-    internal bool IsSmall => Verdict is VerdictKind.Undecided && !AreTwins && !IsOpenAndCensored && Size <= 1
+    internal bool IsLikelyWithinMargin => Verdict is VerdictKind.Undecided && !AreTwins && !IsOpenAndCensored
+        && SizeInMargins <= 1
         && Difference?.Low >= -Margin && Difference.High <= Margin;
 
     /// <summary>The same difference, as neither better nor worse.</summary>
@@ -187,20 +191,20 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
         this with { Verdict = IsSignificant ? VerdictKind.Differs : Verdict, IsHigherBetter = null, Direction = null };
 
     /// <summary>By how much the set is better in the typical pair; negative if it is worse.</summary>
-    internal double MedianGain => Sign * (Difference?.Value ?? 0);
+    internal double MedianGain => BetterSign * (Difference?.Value ?? 0);
 
-    internal double MeanGain => Sign * (MeanDifference ?? 0);
+    internal double MeanGain => BetterSign * (MeanDifference ?? 0);
 
     /// <summary>The effect size: the larger of the typical and mean differences, in equivalence margins.</summary>
-    internal double Size => Margin is > 0 and { } margin
+    internal double SizeInMargins => Margin is > 0 and { } margin
         ? Math.Max(Math.Abs(Difference?.Value ?? 0), Math.Abs(MeanDifference ?? 0)) / margin
         : 0;
 
     /// <summary>1 if a higher value is better, -1 if a lower one is, and 0 if the metric ranks neither set.</summary>
-    private int Sign => FavoursSlower ? 0 : IsHigherBetter switch { null => 0, true => 1, false => -1 };
+    private int BetterSign => FavoursSlower ? 0 : IsHigherBetter switch { null => 0, true => 1, false => -1 };
 
     /// <summary>This comparison in a metric that is a multiple of its own, such as a count for a share.</summary>
-    internal Contrast Times(int factor, Measures.MetricDefinition metric)
+    internal Contrast ScaledTo(int factor, Measures.MetricDefinition metric)
     {
         return this with
         {
@@ -235,16 +239,16 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
         IsBetterAtWorst = !IsBetterAtWorst,
         SetValue = ReferenceValue,
         ReferenceValue = SetValue,
-        Difference = Difference is not { } known ? null : known with
+        Difference = Difference is not { } difference ? null : difference with
         {
-            Value = 0 - known.Value,
-            Low = 0 - known.High,
-            High = 0 - known.Low,
-            Censoring = known.Censoring switch
+            Value = 0 - difference.Value,
+            Low = 0 - difference.High,
+            High = 0 - difference.Low,
+            Censoring = difference.Censoring switch
             {
                 CensoringKind.AtLeast => CensoringKind.AtMost,
                 CensoringKind.AtMost => CensoringKind.AtLeast,
-                _ => known.Censoring,
+                _ => difference.Censoring,
             },
         },
         MeanDifference = 0 - MeanDifference,
@@ -274,24 +278,25 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     internal static Contrast WithBaseline(ComparedMetric metric, PairedVerdict verdict) =>
         From(metric, verdict, metric.Baseline, VariantComparison.BaseCase);
 
-    private static Contrast From(ComparedMetric metric, PairedVerdict verdict, SetEstimate other, string condition)
+    private static Contrast From(ComparedMetric metric, PairedVerdict verdict, SetEstimate reference, string condition)
     {
-        return new Contrast(metric.Metric.Name, metric.Metric.Unit, condition, verdict.Figure.Set, other.Set,
+        return new Contrast(metric.Metric.Name, metric.Metric.Unit, condition, verdict.Figure.Set, reference.Set,
             verdict.Verdict)
         {
             SetValue = verdict.Figure.Estimate?.Value,
-            ReferenceValue = other.Estimate?.Value,
-            Difference = IntervalEstimate.Of(verdict.Difference, metric.Metric)?.Between(verdict.Figure, other),
+            ReferenceValue = reference.Estimate?.Value,
+            Difference =
+                IntervalEstimate.Of(verdict.Difference, metric.Metric)?.AsDifferenceBetween(verdict.Figure, reference),
             MeanDifference = verdict.Sample?.Mean,
             Pairs = verdict.Sample?.N ?? 0,
-            Higher = verdict.Sample?.Above ?? 0,
-            Lower = verdict.Sample?.Below ?? 0,
+            Higher = verdict.Sample?.PositivePairs ?? 0,
+            Lower = verdict.Sample?.NegativePairs ?? 0,
             Margin = metric.Margin,
             IsHigherBetter = metric.Criterion.IsHigherGood,
-            AdjustedP = IntervalEstimate.Finite(verdict.AdjustedP),
+            AdjustedP = IntervalEstimate.FiniteOrNull(verdict.AdjustedP),
             SeedsNeeded = verdict.SeedsNeeded,
             IsWindowMetric = verdict.IsWindowMetric,
-            IsPooled = metric.IsPooled,
+            IsPooled = metric.IsReplacedByPeriods,
             IsPrimary = metric.IsPrimary,
             Direction = verdict.Direction,
             IsAtMargin = verdict.IsAtMargin(metric.Margin),
@@ -300,12 +305,12 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
             HidesHarm = verdict.HidesHarm,
             IsMeanUnknown = verdict.IsMeanUnknown,
             IsMeanCensored = verdict is { IsWindowMetric: false, Sample.Censoring: not CensoringKind.None },
-            AreTwins = verdict.AreTwins,
+            AreTwins = verdict.AreIdenticalSets,
             CannotDiffer = verdict.CannotDiffer,
-            AtWorst = verdict.AtWorst,
-            IsBetterAtWorst = verdict.AtWorst.IsSignificant ? verdict.AtWorst.Sign > 0 : null,
-            Compared = (IntervalEstimate.Of(verdict.Figure.Compared, metric.Metric),
-                IntervalEstimate.Of(other.Compared, metric.Metric)),
+            AtWorst = verdict.LeadAtWorst,
+            IsBetterAtWorst = verdict.LeadAtWorst.IsSignificant ? verdict.LeadAtWorst.Sign > 0 : null,
+            Compared = (IntervalEstimate.Of(verdict.Figure.ComparedEstimate, metric.Metric),
+                IntervalEstimate.Of(reference.ComparedEstimate, metric.Metric)),
         };
     }
 
@@ -313,10 +318,10 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     internal static IEnumerable<Contrast> Between(IEnumerable<VariantComparison> conditions, string set,
         string reference, Func<StudyComparison, IEnumerable<ComparedMetric>> metrics) =>
         from variant in conditions
-        let at = variant.Judged.IndexOf(set)
-        let other = variant.Judged.IndexOf(reference)
+        let setIndex = variant.Judged.IndexOf(set)
+        let referenceIndex = variant.Judged.IndexOf(reference)
         from metric in metrics(variant.Judged)
-        select Of(variant, metric, at, other) into contrast
+        select Of(variant, metric, setIndex, referenceIndex) into contrast
         where contrast is { Verdict: not VerdictKind.NotMeasured, IsCostOfChange: false }
         select contrast;
 }

@@ -15,7 +15,7 @@ internal static class CruiseMetrics
         Recovery.Overshoot.Name,
     ];
 
-    private static readonly string[] OfController =
+    private static readonly string[] ControllerOutcomes =
         [ScheduleDrift.Drift.Name, Recovery.Time.Name, Recovery.Overshoot.Name];
 
     private static readonly MetricDefinition[] ScheduleErrors =
@@ -23,19 +23,20 @@ internal static class CruiseMetrics
 
     /// <summary>Whether all primary metrics are among <see cref="All"/>, and a primary metric or a limit is about the
     /// schedule or the recovery.</summary>
-    public static bool AreRequested(IReadOnlyList<string> primary, IEnumerable<string> limited) =>
-        !primary.Select(PeriodMetrics.Plain).Except(All).Any()
-        && primary.Concat(limited).Intersect(OfController).Any();
+    public static bool AreRequested(IReadOnlyList<string> primary, IEnumerable<string> metricsWithLimits) =>
+        !primary.Select(PeriodMetrics.WithoutPeriod).Except(All).Any()
+        && primary.Concat(metricsWithLimits).Intersect(ControllerOutcomes).Any();
 
     /// <summary>Whether a result's charts show the schedule: it compares cruise control, or the schedule decides.
     /// </summary>
     public static bool ShowsSchedule(ScenarioResult result) =>
-        result.IsAboutCruiseControl || result.Decides.Any(MovesOnlySchedule);
+        result.IsAboutCruiseControl || result.RankingMetricsAsWritten.Any(IsScheduleMetric);
 
-    public static bool MovesOnlySchedule(string metric) => Recovery.Has(metric) || ScheduleDrift.Has(metric)
+    public static bool IsScheduleMetric(string metric) => Recovery.IsRecoveryMetric(metric)
+        || ScheduleDrift.IsDriftMetric(metric)
         || ScheduleErrors.Any(error => error.Name == metric);
 
     /// <summary>Whether to cite a gain before larger ones: true in the base case, which is the network's usual
     /// state.</summary>
-    public static bool Leads(Contrast gain) => gain.Condition is VariantComparison.BaseCase;
+    public static bool IsCitedFirst(Contrast gain) => gain.Condition is VariantComparison.BaseCase;
 }

@@ -76,7 +76,7 @@ public sealed record PlacedSet(string Set, SetPlace Place, IReadOnlyList<string>
 public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> Ranking)
 {
     /// <summary>The winners; empty unless the outcome is <see cref="DecisionOutcome.Winner"/>.</summary>
-    public IReadOnlyList<string> Winners => At(SetPlace.Winner);
+    public IReadOnlyList<string> Winners => SetsAt(SetPlace.Winner);
 
     /// <summary>
     /// Whether there are several winners or unbeaten sets, all shown to be equivalent. A non-significant difference is
@@ -121,7 +121,7 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
 
     /// <summary>
     /// The unbeaten sets, except those with no gain and a suspected loss against the best set
-    /// (<see cref="Contrast.IsSuspect"/>).
+    /// (<see cref="Contrast.IsSuspectedLoss"/>).
     /// </summary>
     internal IReadOnlyList<string> Contenders { get; init; } = [];
 
@@ -129,20 +129,20 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// Sets that cannot win on downtime because they cancel the upgrade or seal an incorrect result more often than
     /// another set.
     /// </summary>
-    internal IReadOnlyList<(string Set, Harm Harm)> FailsMore { get; init; } = [];
+    internal IReadOnlyList<(string Set, Harm Harm)> SetsThatFailMore { get; init; } = [];
 
     /// <summary>The sets whose rollout the end of a run cut short. They beat no other.</summary>
-    internal IReadOnlyList<string> Unfinished { get; init; } = [];
+    internal IReadOnlyList<string> SetsWithUnfinishedRollout { get; init; } = [];
 
     /// <summary>The sets whose rollout a stuck node ended; empty if that holds for all sets. They beat only each
     /// other.</summary>
-    internal IReadOnlyList<string> Stuck { get; init; } = [];
+    internal IReadOnlyList<string> SetsWithStuckRollout { get; init; } = [];
 
     /// <summary>The latencies that unbeaten sets lower by being slower, the largest difference first.</summary>
-    internal IReadOnlyList<Contrast> FalseGains { get; init; } = [];
+    internal IReadOnlyList<Contrast> GainsFromSlowness { get; init; } = [];
 
     /// <summary>The leader in each deciding metric under each condition. Only reports need them.</summary>
-    internal Lazy<MetricLead[]> Leads { get; init; } = new([]);
+    internal Lazy<MetricLead[]> MetricLeads { get; init; } = new([]);
 
     /// <summary>The fewest seeds with which a difference can be significant.</summary>
     public int FewestSeeds { get; init; }
@@ -158,7 +158,7 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     internal static Decision Of(IReadOnlyList<VariantComparison> variants, Shortlist? limits = null) =>
         new DecisionRule(variants, limits).Decide();
 
-    internal IReadOnlyList<string> At(SetPlace place) =>
+    internal IReadOnlyList<string> SetsAt(SetPlace place) =>
         [.. Ranking.Where(set => set.Place == place).Select(set => set.Set)];
 
     internal PlacedSet PlaceOf(string set) => Ranking.First(placedSet => placedSet.Set == set);

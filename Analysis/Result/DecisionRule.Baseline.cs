@@ -11,7 +11,7 @@ internal sealed partial class DecisionRule
     /// <summary>Whether the incumbent cannot be chosen. An unconfirmed limit is not enough, as it may well be
     /// met.</summary>
     private bool IsIncumbentRuledOut =>
-        Exclusion(Incumbent) is SetPlace.BreaksLimit or SetPlace.Halts or SetPlace.SealsIncorrectly;
+        ExclusionOf(Incumbent) is SetPlace.BreaksLimit or SetPlace.Halts or SetPlace.SealsIncorrectly;
 
     /// <summary>Whether an eligible set beats the incumbent: in the metrics, or because the incumbent is ruled
     /// out.</summary>
@@ -19,7 +19,7 @@ internal sealed partial class DecisionRule
     {
         if (beats.Contains((set, Incumbent))) return true;
         // The runs of a set that never settled, or did not finish its rollout, do not show that it is any better.
-        if (unfinished.Contains(set) || stuck.Contains(set)) return false;
+        if (withUnfinishedRollout.Contains(set) || withStuckRollout.Contains(set)) return false;
         return IsIncumbentRuledOut && !conditions.Any(variant => variant.Judged.LacksPeriod(set));
     }
 
@@ -27,14 +27,14 @@ internal sealed partial class DecisionRule
         contrasts.Any(contrast => contrast.IsAhead) && !contrasts.Any(contrast => contrast.IsBehind || contrast.IsCost);
 
     /// <summary>Puts each unbeaten set before those that it is ahead of, and otherwise keeps their order.</summary>
-    private string[] InOrderOfDirections(string[] front)
+    private string[] OrderByWhoIsAhead(string[] unbeaten)
     {
-        List<string> left = [.. front], ordered = [];
-        while (left is [var first, ..])
+        List<string> remaining = [.. unbeaten], ordered = [];
+        while (remaining is [var first, ..])
         {
             // Directions need not be transitive, so every set may trail another.
-            string next = left.Find(set => !left.Exists(other => ahead.Contains((other, set)))) ?? first;
-            left.Remove(next);
+            string next = remaining.Find(set => !remaining.Exists(other => ahead.Contains((other, set)))) ?? first;
+            remaining.Remove(next);
             ordered.Add(next);
         }
 
@@ -46,29 +46,32 @@ internal sealed partial class DecisionRule
         [.. unbeaten.Skip(1).Where(set => !AreEqual(Compare(set, unbeaten[0])))];
 
     private SeedForecast ForecastForFirst(string[] unbeaten) =>
-        new([.. RivalsOfFirst(unbeaten).Select(set => Array.FindAll(Compare(set, unbeaten[0]), SeedForecast.IsOpen))]);
+        new([.. RivalsOfFirst(unbeaten)
+            .Select(set => Array.FindAll(Compare(set, unbeaten[0]), SeedForecast.CanMoreSeedsDecide))]);
 
-    private BaselineStanding StandingIn(PlacedSet[] ranking, string[] front, string[] eligible)
+    private BaselineStanding CompareWithIncumbent(PlacedSet[] ranking, string[] unbeaten, string[] eligible)
     {
         // A set that gains on one rival by being slower may gain on the baseline for the same reason.
-        IEnumerable<string> slower = FalseGains(front, eligible).Select(gain => gain.Set);
-        string[] others =
-            [.. ranking.Select(placedSet => placedSet.Set).Intersect(eligible).Except(slower.Append(Incumbent))];
-        string[] improvers = Array.FindAll(others, BeatsIncumbent);
-        ILookup<string, Contrast> versus =
-            others.SelectMany(set => Compare(set, Incumbent)).ToLookup(contrast => contrast.Set);
+        IEnumerable<string> gainingBySlowness = FindGainsFromSlowness(unbeaten, eligible).Select(gain => gain.Set);
+        string[] challengers =
+            [.. ranking.Select(placedSet => placedSet.Set).Intersect(eligible)
+                .Except(gainingBySlowness.Append(Incumbent))];
+        string[] improvers = Array.FindAll(challengers, BeatsIncumbent);
+        ILookup<string, Contrast> versusIncumbent =
+            challengers.SelectMany(set => Compare(set, Incumbent)).ToLookup(contrast => contrast.Set);
         BaselineStanding standing = new(Incumbent)
         {
             Improvers = improvers,
-            Ahead = [.. others.Intersect(front).Except(improvers)
-                .Where(set => IsAheadWithoutLoss([.. versus[set]]) && !Trails(set, eligible))],
-            Contrasts = [.. versus.SelectMany(contrasts => contrasts.OrderByDescending(contrast => contrast.Size))],
+            AheadOfBaseline = [.. challengers.Intersect(unbeaten).Except(improvers)
+                .Where(set => IsAheadWithoutLoss([.. versusIncumbent[set]]) && !TrailsAtWorst(set, eligible))],
+            Contrasts = [.. versusIncumbent
+                .SelectMany(contrasts => contrasts.OrderByDescending(contrast => contrast.SizeInMargins))],
         };
-        string first = standing.Candidate ?? Incumbent;
+        string subject = standing.Candidate ?? Incumbent;
         return standing with
         {
-            Equivalent = Array.FindAll(front, set => AreEqual(Compare(first, set))),
-            Trailing = Array.FindAll(front, set => ahead.Contains((first, set))),
+            EquivalentToCandidate = Array.FindAll(unbeaten, set => AreEqual(Compare(subject, set))),
+            Trailing = Array.FindAll(unbeaten, set => ahead.Contains((subject, set))),
         };
     }
 }

@@ -21,7 +21,7 @@ internal sealed partial class DecisionRule
 
     /// <summary>The sets whose rollout the run's end cut short beat no set. Those whose rollout a stuck node ended beat
     /// only each other.</summary>
-    private readonly string[] unfinished, stuck;
+    private readonly string[] withUnfinishedRollout, withStuckRollout;
 
     /// <summary>All sets, those with the best point estimates first, and then those with the fewest symptoms.</summary>
     private readonly string[] sets;
@@ -46,23 +46,25 @@ internal sealed partial class DecisionRule
         // No estimate makes up for more failures. A set that lacks an estimate, or gains by a slower network, is scored
         // as a tie (see Score), so it must lose that tie.
         sets = [.. competing.OrderBy(set => competing.Any(other => FailsMore(set, other))).ThenBy(Score)
-            .ThenBy(IsUnranked).ThenBy(MissingEstimates).ThenBy(CountFaster).ThenBy(RunsWithSymptoms)];
+            .ThenBy(IsUnranked).ThenBy(CountMissingEstimates).ThenBy(CountLeadsBySlowness)
+            .ThenBy(CountRunsWithSymptoms)];
         disqualified =
             [.. sets.Where(set => harms.SealsMoreIncorrectly(set,
-                [.. sets.Where(other => other != set && !IsUntested(other))]))];
-        unfinished = SetsWhere(CutRollouts.AreIn);
+                [.. sets.Where(other => other != set && !EscapesCondition(other))]))];
+        withUnfinishedRollout = SetsWhere(CutRollouts.HasCutRollout);
         // If every set is stuck, that separates none of them.
-        stuck = SetsWhere(CutRollouts.AreStuckIn);
-        if (stuck.Length == competing.Length) stuck = [];
-        foreach (string set in sets.Except(disqualified).Except(unfinished))
+        withStuckRollout = SetsWhere(CutRollouts.HasStuckRollout);
+        if (withStuckRollout.Length == competing.Length) withStuckRollout = [];
+        foreach (string set in sets.Except(disqualified).Except(withUnfinishedRollout))
         {
-            foreach (string other in stuck.Contains(set) ? stuck : sets)
+            foreach (string other in withStuckRollout.Contains(set) ? withStuckRollout : sets)
             {
                 Contrast[] contrasts = Compare(set, other);
                 // A rollout that ended early was spared some restarts, so a withheld verdict may hide a trade-off.
-                bool lacksRestarts = unfinished.Contains(other) || stuck.Contains(other);
+                bool lacksRestarts = withUnfinishedRollout.Contains(other) || withStuckRollout.Contains(other);
                 if (lacksRestarts && contrasts.Any(contrast => contrast.Verdict is VerdictKind.Incomplete)) continue;
-                bool prevails = contrasts.Any(contrast => contrast.Prevails), isAhead = IsAheadWithoutLoss(contrasts);
+                bool prevails = contrasts.Any(contrast => contrast.IsBetterObservedOrAtWorst), isAhead =
+                    IsAheadWithoutLoss(contrasts);
                 if (!(prevails || isAhead) || MayLose(contrasts)) continue;
                 if (FailsMore(set, other) || SettlesLater(set, other)) continue;
                 if (prevails) beats.Add((set, other));
@@ -71,7 +73,7 @@ internal sealed partial class DecisionRule
         }
 
         string[] SetsWhere(Func<SetSample, Criteria, bool> holds) => [.. competing.Intersect(
-            conditions.SelectMany(variant => variant.Judged.Groups.Where(set => holds(set, variant.Judged.Criteria)))
+            conditions.SelectMany(variant => variant.Judged.Samples.Where(set => holds(set, variant.Judged.Criteria)))
                 .Select(set => set.Name))];
     }
 
@@ -81,80 +83,82 @@ internal sealed partial class DecisionRule
 
     public Decision Decide()
     {
-        var excluded = sets.ToDictionary(set => set, Exclusion);
-        string[] eligible = [.. sets.Where(set => excluded[set] is null)];
-        string[] front = [.. eligible.Where(set => !eligible.Any(other => beats.Contains((other, set))))];
+        var exclusions = sets.ToDictionary(set => set, ExclusionOf);
+        string[] eligible = [.. sets.Where(set => exclusions[set] is null)];
+        string[] undominated = [.. eligible.Where(set => !eligible.Any(other => beats.Contains((other, set))))];
         // Verdicts need not be transitive. If every eligible set is beaten, they form a cycle, so keep them all.
-        if (front.Length == 0) front = eligible;
-        front = InOrderOfDirections(front);
-        (string Set, string Other, Contrast[] Contrasts)[] pairs = ComparePairs(front);
-        DecisionOutcome outcome = OutcomeOf([.. excluded.Values], eligible, front,
+        if (undominated.Length == 0) undominated = eligible;
+        undominated = OrderByWhoIsAhead(undominated);
+        (string Set, string Other, Contrast[] Contrasts)[] pairs = ComparePairs(undominated);
+        DecisionOutcome outcome = OutcomeOf([.. exclusions.Values], eligible, undominated,
             [.. pairs.Select(pair => pair.Contrasts)]);
         (string? leader, string? reference) = ChooseReportedPair();
         Contrast[] contrasts =
-            reference is null ? [] : [.. Compare(leader!, reference).OrderByDescending(contrast => contrast.Size)];
+            reference is null ? []
+                : [.. Compare(leader!, reference).OrderByDescending(contrast => contrast.SizeInMargins)];
         // The unbeaten sets keep their positions, but fill them in the order of their directions.
-        Queue<string> leading = new(front);
-        string[] ordered = Array.ConvertAll(sets, set => front.Contains(set) ? leading.Dequeue() : set);
+        Queue<string> leading = new(undominated);
+        string[] ordered = Array.ConvertAll(sets, set => undominated.Contains(set) ? leading.Dequeue() : set);
         // SetPlace lists the best place first. Of the sets that halt, those with fewer halted runs rank higher.
         PlacedSet[] ranking =
         [
-            .. ordered.Select(set => new PlacedSet(set, excluded[set] ?? PlaceOf(set),
+            .. ordered.Select(set => new PlacedSet(set, exclusions[set] ?? PlaceOf(set),
                 [.. sets.Where(other => beats.Contains((set, other)))]) { HarmKinds = [.. harms.HarmsOf(set)] })
                 .OrderBy(set => PlaceAtWorst(set, eligible))
                 .ThenBy(set => set.Place is SetPlace.Halts ? harms.RunsWith(Harm.Halt, set.Set) : 0),
         ];
         bool hasFirstSet = outcome is DecisionOutcome.Winner or DecisionOutcome.Inconclusive;
-        string[] unbeaten = hasFirstSet ? [.. ranking.Select(set => set.Set).Intersect(front)] : [];
+        string[] unbeaten = hasFirstSet ? [.. ranking.Select(set => set.Set).Intersect(undominated)] : [];
         string[] rivals = RivalsOfFirst(unbeaten);
-        BaselineStanding standing = StandingIn(ranking, front, eligible);
+        BaselineStanding standing = CompareWithIncumbent(ranking, undominated, eligible);
         // The Answer is about the candidate or else the baseline, so more seeds must settle that set's rivals.
         string subject = standing.Candidate ?? Incumbent;
         return new Decision(outcome, ranking)
         {
             Best = outcome is DecisionOutcome.Winner ? [.. unbeaten.Except(rivals)] : [],
             NotRuledOut = [.. rivals.Where(set => !IsUnranked(set))],
-            SeedsNeeded = ForecastForFirst(unbeaten).AtMost,
+            SeedsNeeded = ForecastForFirst(unbeaten).SeedsAtMost,
             Forecast = ForecastForFirst([.. unbeaten.OrderBy(set => set != subject)]),
             Standing = standing,
             AreEquivalent = pairs.Length > 0 && pairs.All(pair => AreEqual(pair.Contrasts)),
-            Contenders = [.. front.Where(set => IsContender(Compare(set, front[0])))],
+            Contenders = [.. undominated.Where(set => IsContender(Compare(set, undominated[0])))],
             Leader = leader,
             Reference = reference,
             Gains = [.. contrasts.Where(contrast => contrast.IsGain)],
             Costs = [.. contrasts.Where(contrast => contrast.IsCost)],
             Open = [.. contrasts.Where(contrast => contrast is { IsGain: false, IsCost: false, IsEqual: false })],
-            Unfinished = unfinished,
-            Stuck = stuck,
-            Unmeasured = [.. Unmeasured()],
-            FailsMore =
+            SetsWithUnfinishedRollout = withUnfinishedRollout,
+            SetsWithStuckRollout = withStuckRollout,
+            Unmeasured = [.. FindUnmeasuredMetrics()],
+            SetsThatFailMore =
             [
                 .. from set in sets
                    from harm in sets.SelectMany(other => harms.FailsMore(set, other)).Distinct()
                    select (set, harm),
             ],
-            FalseGains = [.. FalseGains(front, eligible).OrderByDescending(contrast => contrast.Size)],
+            GainsFromSlowness =
+                [.. FindGainsFromSlowness(undominated, eligible).OrderByDescending(contrast => contrast.SizeInMargins)],
             FewestSeeds = conditions[0].Judged.MinSeeds,
-            Leads = new(() => [.. Leads(ranking)]),
+            MetricLeads = new(() => [.. FindMetricLeads(ranking)]),
         };
 
         (string? Leader, string? Reference) ChooseReportedPair()
         {
-            if (front is []) return (null, null);
-            if (front is [var only]) return (only, ReferenceOf(only, eligible));
+            if (undominated is []) return (null, null);
+            if (undominated is [var only]) return (only, ReferenceOf(only, eligible));
             // Several sets win only if each beats the baseline, so that comparison is the evidence.
-            if (outcome is DecisionOutcome.Winner) return (front[0], Incumbent);
-            return MostInformative(pairs);
+            if (outcome is DecisionOutcome.Winner) return (undominated[0], Incumbent);
+            return MostInformativePair(pairs);
         }
 
         SetPlace PlaceOf(string set)
         {
-            if (!front.Contains(set)) return SetPlace.Beaten;
+            if (!undominated.Contains(set)) return SetPlace.Beaten;
             return outcome is DecisionOutcome.Winner ? SetPlace.Winner : SetPlace.Unbeaten;
         }
 
         static bool IsContender(Contrast[] versusBest) =>
-            versusBest.Any(contrast => contrast.IsGain) || !versusBest.Any(contrast => contrast.IsSuspect);
+            versusBest.Any(contrast => contrast.IsGain) || !versusBest.Any(contrast => contrast.IsSuspectedLoss);
     }
 
     /// <summary>Compares each pair of sets once. The baseline is always the second of its pair.</summary>
@@ -168,66 +172,70 @@ internal sealed partial class DecisionRule
 
     /// <summary>The leader of each primary metric and condition. If the limits leave no set, those without a halt are
     /// still compared.</summary>
-    private IEnumerable<MetricLead> Leads(PlacedSet[] ranking)
+    private IEnumerable<MetricLead> FindMetricLeads(PlacedSet[] ranking)
     {
-        string[] able = [.. ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set)
+        string[] mayLead = [.. ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set)
             .Where(set => !sets.Any(other => FailsMore(set, other)))];
-        if (able is [])
+        if (mayLead is [])
         {
-            able = [.. ranking.Where(set => set.Place is not (SetPlace.Halts or SetPlace.SealsIncorrectly))
+            mayLead = [.. ranking.Where(set => set.Place is not (SetPlace.Halts or SetPlace.SealsIncorrectly))
                 .Select(placedSet => placedSet.Set)];
         }
-        string[] ruledOut = [.. sets.Except(able)];
+        string[] ruledOut = [.. sets.Except(mayLead)];
         return from variant in conditions
-               from metric in variant.Judged.Deciding
-               let ordered = able.OrderBy(set => Lacks(variant, metric, set)).ThenBy(set => Score(variant, metric, set))
-                   .ThenBy(set => Faster(variant, metric, set).Count())
+               from metric in variant.Judged.RankingMetrics
+               let ordered = mayLead.OrderBy(set => LacksEstimate(variant, metric, set))
+                   .ThenBy(set => Score(variant, metric, set))
+                   .ThenBy(set => FasterSetsWithHigherLatency(variant, metric, set).Count())
                select MetricLead.Of([.. ordered], ruledOut, Baseline,
                    (set, other) => Contrast.Between([variant], set, other, _ => [metric]).FirstOrDefault()) into lead
                where lead is not null
                select lead;
 
         // An estimate from half of the runs or fewer does not describe the set.
-        static bool Lacks(VariantComparison variant, ComparedMetric metric, string set) =>
+        static bool LacksEstimate(VariantComparison variant, ComparedMetric metric, string set) =>
             variant.Judged.FigureOf(metric, set) is not { Estimate: { } known } estimate
                 || 2 * known.N <= estimate.Runs;
     }
 
-    private DecisionOutcome OutcomeOf(SetPlace?[] excluded, string[] eligible, string[] front, Contrast[][] pairs)
+    private DecisionOutcome OutcomeOf(SetPlace?[] exclusions, string[] eligible, string[] undominated,
+        Contrast[][] pairs)
     {
-        if (excluded.Contains(SetPlace.MissingRuns)) return DecisionOutcome.Inconclusive;
+        if (exclusions.Contains(SetPlace.MissingRuns)) return DecisionOutcome.Inconclusive;
         if (eligible.Length == 0)
         {
-            return excluded.Contains(SetPlace.LimitUnconfirmed)
+            return exclusions.Contains(SetPlace.LimitUnconfirmed)
                 ? DecisionOutcome.Inconclusive
                 : DecisionOutcome.NoneEligible;
         }
 
-        if (Unmeasured().Any() || front.Intersect([.. unfinished, .. stuck]).Any()) return DecisionOutcome.Inconclusive;
-        Contrast[] falseGains = [.. FalseGains(front, eligible)];
-        if (front.Length == 1 && falseGains is []) return DecisionOutcome.Winner;
+        if (FindUnmeasuredMetrics().Any() || undominated.Intersect([.. withUnfinishedRollout, .. withStuckRollout])
+            .Any()) return DecisionOutcome.Inconclusive;
+        Contrast[] falseGains = [.. FindGainsFromSlowness(undominated, eligible)];
+        if (undominated.Length == 1 && falseGains is []) return DecisionOutcome.Winner;
         if (pairs.Any(IsTradeOff)) return DecisionOutcome.TradeOff;
-        if (pairs.Any(IsOneSided) || front.Any(set => Trails(set, eligible))) return DecisionOutcome.Inconclusive;
-        if (falseGains is not []) return WithoutWinner(falseGains, pairs);
-        if (front.All(BeatsIncumbent)) return DecisionOutcome.Winner;
-        if (front.Any(set => conditions.Any(variant => variant.Judged.LacksPeriod(set))))
+        if (pairs.Any(IsOneSided) || undominated.Any(set => TrailsAtWorst(set, eligible)))
+            return DecisionOutcome.Inconclusive;
+        if (falseGains is not []) return UnrankedOrInconclusive(falseGains, pairs);
+        if (undominated.All(BeatsIncumbent)) return DecisionOutcome.Winner;
+        if (undominated.Any(set => conditions.Any(variant => variant.Judged.LacksPeriod(set))))
             return DecisionOutcome.Inconclusive;
         // If only some of the leaders beat the baseline, "equivalent" would hide that a change pays.
-        if (pairs.All(AreEqual) && !front.Any(BeatsIncumbent)) return DecisionOutcome.Equivalent;
-        return WithoutWinner(pairs.SelectMany(contrasts => contrasts), pairs);
+        if (pairs.All(AreEqual) && !undominated.Any(BeatsIncumbent)) return DecisionOutcome.Equivalent;
+        return UnrankedOrInconclusive(pairs.SelectMany(contrasts => contrasts), pairs);
     }
 
-    private static DecisionOutcome WithoutWinner(IEnumerable<Contrast> differences, Contrast[][] pairs) =>
-        differences.Any(contrast => contrast is { Verdict: VerdictKind.Differs, IsDirected: false })
-        && pairs.All(contrasts => contrasts.All(contrast => contrast.IsEqual || !contrast.IsDirected))
+    private static DecisionOutcome UnrankedOrInconclusive(IEnumerable<Contrast> differences, Contrast[][] pairs) =>
+        differences.Any(contrast => contrast is { Verdict: VerdictKind.Differs, HasBetterDirection: false })
+        && pairs.All(contrasts => contrasts.All(contrast => contrast.IsEqual || !contrast.HasBetterDirection))
             ? DecisionOutcome.Unranked
             : DecisionOutcome.Inconclusive;
 
     /// <summary>The latencies that unbeaten sets lower by being slower. Such a set cannot win, as its lead over a third
     /// set may have the same cause.</summary>
-    private IEnumerable<Contrast> FalseGains(string[] front, string[] eligible) =>
-        from set in front
-        where CountFaster(set) > 0
+    private IEnumerable<Contrast> FindGainsFromSlowness(string[] undominated, string[] eligible) =>
+        from set in undominated
+        where CountLeadsBySlowness(set) > 0
         from other in eligible
         where !beats.Contains((set, other))
         from contrast in Compare(set, other)
@@ -242,41 +250,42 @@ internal sealed partial class DecisionRule
         bool breaksLimit = limits is not null && limits.Sets.Any(standing =>
             standing.Set == set.Set && standing.Breaches.Any(breach => breach.IsBeyondAtWorst));
         if (breaksLimit) return SetPlace.BreaksLimit;
-        return Trails(set.Set, eligible) ? SetPlace.Beaten : set.Place;
+        return TrailsAtWorst(set.Set, eligible) ? SetPlace.Beaten : set.Place;
     }
 
     /// <summary>Whether a set has halted runs, and trails another set when those runs get worst-case values.</summary>
-    private bool Trails(string set, string[] eligible) => conditions.Any(variant => IsCutShort(variant, set))
+    private bool TrailsAtWorst(string set, string[] eligible) => conditions.Any(variant => HasHaltedRun(variant, set))
         && eligible.Any(other => beats.Contains((other, set))
             || (double.IsPositiveInfinity(Score(set)) && double.IsFinite(Score(other)))
             || (Compare(other, set) is var contrasts && contrasts.Any(contrast => contrast.AtWorst.Sign > 0)
                 && !MayLose(contrasts)));
 
-    private int MissingEstimates(string set) => conditions.Sum(variant =>
-        variant.Judged.Deciding.Count(metric => variant.Judged.FigureOf(metric, set)?.Estimate is null));
+    private int CountMissingEstimates(string set) => conditions.Sum(variant =>
+        variant.Judged.RankingMetrics.Count(metric => variant.Judged.FigureOf(metric, set)?.Estimate is null));
 
-    private int RunsWithSymptoms(string set) => conditions.Sum(variant =>
+    private int CountRunsWithSymptoms(string set) => conditions.Sum(variant =>
         HarmComparison.RunsOf(variant, set).Count(run => run[HealthObserver.Symptoms.Name] > 0));
 
-    private bool FailsMore(string set, string other) => !IsUntested(other) && harms.FailsMore(set, other).Any();
+    private bool FailsMore(string set, string other) => !EscapesCondition(other) && harms.FailsMore(set, other).Any();
 
     /// <summary>Whether a set lacks a period that the other has, such as that after the recovery. It might be worse
     /// there.</summary>
     private bool SettlesLater(string set, string other) =>
         conditions.Any(variant => variant.Judged.LacksPeriod(set) && !variant.Judged.LacksPeriod(other));
 
-    private bool IsUntested(string set) => conditions.Any(variant => variant.Judged.IsUntested(set));
+    private bool EscapesCondition(string set) => conditions.Any(variant => variant.Judged.IsUntested(set));
 
-    private static bool IsCutShort(VariantComparison variant, string set) =>
+    private static bool HasHaltedRun(VariantComparison variant, string set) =>
         HarmComparison.RunsOf(variant, set).Any(CensoredValues.IsHalted);
 
     /// <summary>The primary metrics that no set measured. A latency is measured if any of its ranking periods
     /// is.</summary>
-    private IEnumerable<string> Unmeasured() =>
+    private IEnumerable<string> FindUnmeasuredMetrics() =>
         (from variant in conditions
-         from metric in variant.Judged.Deciding
+         from metric in variant.Judged.RankingMetrics
          let name = metric.Metric.Name
-         select (Asked: variant.Judged.Criteria.IsPrimary(name) ? name : PeriodMetrics.Plain(name), Metric: metric))
+         select (Asked: variant.Judged.Criteria.IsPrimary(name) ? name
+             : PeriodMetrics.WithoutPeriod(name), Metric: metric))
         .GroupBy(entry => entry.Asked, entry => entry.Metric)
         .Where(same => same.All(metric =>
             metric.Baseline.Estimate is null && metric.Others.All(other => other.Figure.Estimate is null)))
@@ -285,7 +294,7 @@ internal sealed partial class DecisionRule
     /// <summary>Whether there is a loss. A suspected one counts, as the adjustment for multiplicity may hide
     /// it.</summary>
     private static bool MayLose(Contrast[] contrasts) =>
-        contrasts.Any(contrast => contrast.IsCost || contrast.IsSuspect);
+        contrasts.Any(contrast => contrast.IsCost || contrast.IsSuspectedLoss);
 
     private static bool IsTradeOff(Contrast[] contrasts) =>
         contrasts.Any(contrast => contrast.IsGain) && contrasts.Any(contrast => contrast.IsCost);
@@ -298,7 +307,7 @@ internal sealed partial class DecisionRule
         contrasts.Length > 0 && contrasts.All(contrast => contrast.IsEqual);
 
     /// <summary>The pair of unbeaten sets that shows best why there is no winner.</summary>
-    private (string, string) MostInformative((string Set, string Other, Contrast[] Contrasts)[] pairs)
+    private (string, string) MostInformativePair((string Set, string Other, Contrast[] Contrasts)[] pairs)
     {
         (string set, string other, Contrast[] contrasts) = pairs.OrderByDescending(pair => IsTradeOff(pair.Contrasts))
             .ThenByDescending(pair => IsOneSided(pair.Contrasts)).ThenBy(pair => AreEqual(pair.Contrasts))
@@ -316,38 +325,39 @@ internal sealed partial class DecisionRule
         ?? sets.Prepend(Baseline).FirstOrDefault(other => other != set);
 
     private Contrast[] Compare(string set, string other) =>
-        IsUntested(set) || IsUntested(other) ? [] : [.. Contrast.Between(conditions, set, other, all => all.Deciding)];
+        EscapesCondition(set) || EscapesCondition(other) ? []
+            : [.. Contrast.Between(conditions, set, other, all => all.RankingMetrics)];
 
     /// <summary>Why a set is not eligible; null if it is.</summary>
-    public SetPlace? Exclusion(string set)
+    public SetPlace? ExclusionOf(string set)
     {
-        if (IsUntested(set)) return SetPlace.MissingRuns;
+        if (EscapesCondition(set)) return SetPlace.MissingRuns;
         SetStanding? standing = limits?.Sets.FirstOrDefault(setStanding => setStanding.Set == set);
         // A halt excludes a set even if all sets halt, as its metrics cover only the time before the halt.
         if (conditions.Any(variant => Halts(variant, set))) return SetPlace.Halts;
         if (disqualified.Contains(set)) return SetPlace.SealsIncorrectly;
-        if (standing is { IsOut: true } || conditions.Any(variant => variant.Out.Contains(set)))
+        if (standing is { IsRuledOut: true } || conditions.Any(variant => variant.SetsBreakingLimit.Contains(set)))
             return SetPlace.BreaksLimit;
         bool lacksRuns = conditions.Select(variant => variant.Judged)
             .Any(judged => (judged.FigureOf(judged.Metrics[0], set)?.Runs ?? 0) < judged.Study.Seeds);
         if (lacksRuns) return SetPlace.MissingRuns;
-        return standing is { IsIn: false } ? SetPlace.LimitUnconfirmed : null;
+        return standing is { MeetsAllLimits: false } ? SetPlace.LimitUnconfirmed : null;
     }
 
     /// <summary>Whether any run of a set halted, forked or violated an invariant. In an upgrade study a halt is a
     /// paired metric instead, and eliminates no set.</summary>
     private static bool Halts(VariantComparison variant, string set)
     {
-        if (variant.Judged.Violated.Contains(set)) return true;
-        int at = variant.Judged.IndexOf(set);
-        if (at < 0) return false;
-        if (variant.Judged.IsUpgrade) return variant.Judged.Broken[at].Forked > 0;
-        return variant.Judged.Broken[at].All > 0 || variant.Judged.Groups[at].Runs.Any(Harm.EndsHalted);
+        if (variant.Judged.SetsWithViolation.Contains(set)) return true;
+        int index = variant.Judged.IndexOf(set);
+        if (index < 0) return false;
+        if (variant.Judged.IsUpgrade) return variant.Judged.Broken[index].Forked > 0;
+        return variant.Judged.Broken[index].Total > 0 || variant.Judged.Samples[index].Runs.Any(Harm.EndsHalted);
     }
 
     /// <summary>A set's point estimates in equivalence margins, summed over the primary metrics and conditions; lower
     /// is better. It leaves out metrics of disturbances that differ between the sets.</summary>
-    private double Score(string set) => conditions.Sum(variant => variant.Judged.Deciding
+    private double Score(string set) => conditions.Sum(variant => variant.Judged.RankingMetrics
         .Where(metric => !metric.Others.Any(other => other.IsCostOfChange))
         .Where(metric => !metric.Against.Any(others => others.Any(other => other.IsDiluted)))
         .Sum(metric => Score(variant, metric, set)));
@@ -356,34 +366,37 @@ internal sealed partial class DecisionRule
     /// others. A slower network with a lower latency ties with the faster one.</summary>
     private static double Score(VariantComparison variant, ComparedMetric metric, string set)
     {
-        if (Ranked(set) is not { } estimate)
+        if (RankedEstimate(set) is not { } estimate)
         {
-            return variant.Judged.Study.Sets.Where(other => Ranked(other) is not null)
+            return variant.Judged.Study.Sets.Where(other => RankedEstimate(other) is not null)
                 .Select(other => Score(variant, metric, other)).DefaultIfEmpty().Max();
         }
 
         if (metric is not { Margin: > 0 and { } margin, Criterion.IsHigherGood: { } isHigherGood }) return 0;
-        bool isUnbounded = estimate is { Span: null, Censoring: not CensoringKind.None };
-        if (isUnbounded && IsCutShort(variant, set)) return double.PositiveInfinity;
-        double value = metric.Criterion.Compared(estimate.Span?.Most ?? estimate.Value).Value;
-        value = Faster(variant, metric, set).Select(other => Ranked(other)?.Value ?? value).Append(value).Max();
+        bool isUnbounded = estimate is { PossibleMeans: null, Censoring: not CensoringKind.None };
+        if (isUnbounded && HasHaltedRun(variant, set)) return double.PositiveInfinity;
+        double value = metric.Criterion.ComparedValue(estimate.PossibleMeans?.Most ?? estimate.Value).Value;
+        value = FasterSetsWithHigherLatency(variant, metric, set).Select(other => RankedEstimate(other)?.Value ?? value)
+            .Append(value).Max();
         return (isHigherGood ? -value : value) / margin;
 
-        Estimate? Ranked(string name) =>
+        Estimate? RankedEstimate(string name) =>
             variant.Judged.IsUnranked(name, metric) ? null : variant.Judged.FigureOf(metric, name)?.Estimate;
     }
 
-    private static IEnumerable<string> Faster(VariantComparison variant, ComparedMetric metric, string set)
+    private static IEnumerable<string> FasterSetsWithHigherLatency(VariantComparison variant, ComparedMetric metric,
+        string set)
     {
-        if (variant.Judged.Criteria.Choices is null) return [];
-        int at = variant.Judged.IndexOf(set);
-        return variant.Judged.Study.Sets.Where((_, other) => metric.IsLowerBySlowness(at, other));
+        if (variant.Judged.Criteria.ChoicesBySet is null) return [];
+        int index = variant.Judged.IndexOf(set);
+        return variant.Judged.Study.Sets.Where((_, other) => metric.IsLowerBySlowness(index, other));
     }
 
-    private int CountFaster(string set) =>
-        conditions.Sum(variant => variant.Judged.Deciding.Sum(metric => Faster(variant, metric, set).Count()));
+    private int CountLeadsBySlowness(string set) =>
+        conditions.Sum(variant =>
+            variant.Judged.RankingMetrics.Sum(metric => FasterSetsWithHigherLatency(variant, metric, set).Count()));
 
     /// <summary>Whether no primary metric ranks a set.</summary>
     private bool IsUnranked(string set) =>
-        conditions.All(variant => variant.Judged.Deciding.All(metric => variant.Judged.IsUnranked(set, metric)));
+        conditions.All(variant => variant.Judged.RankingMetrics.All(metric => variant.Judged.IsUnranked(set, metric)));
 }

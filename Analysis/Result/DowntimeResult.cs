@@ -17,47 +17,49 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
 {
     /// <summary>The groups of competing arms: each sweep point has a group of all arms and, if flow-go lacks some, a
     /// group of those that it supports.</summary>
-    internal IReadOnlyList<DowntimeRanking> Contests { get; init; } = [];
+    internal IReadOnlyList<DowntimeRanking> Rankings { get; init; } = [];
 
     /// <summary>Computes the downtime terms; null if no condition has a probability.</summary>
     internal static DowntimeResult? Of(ScenarioResult result, StudyComparison comparison)
     {
         // A base-case run holds, as its WeightedRuns, the runs of its seed under the conditions with a probability.
-        SetSample[] sets = [.. comparison.Groups.Select(set =>
+        SetSample[] sets = [.. comparison.Samples.Select(set =>
             new SetSample(set.Name, [.. set.Runs.Where(run => run.WeightedRuns.Count > 0)]))
                 .Where(set => set.Runs.Count > 0)];
         if (sets.Length == 0) return null;
         ConditionChance[] chances =
             [.. sets[0].Runs[0].WeightedRuns.Select(run => new ConditionChance(run.Condition, run.Chance))];
-        DowntimeResult terms =
+        DowntimeResult downtimes =
             new(chances, [.. sets.Select(ArmDowntime.Of)], OutageLength.Unseen(comparison.Runs), BreakEvens: []);
-        terms = terms with { Contests = [.. terms.ContestsOf(result)] };
-        return terms with
+        downtimes = downtimes with { Rankings = [.. downtimes.ListRankings(result)] };
+        return downtimes with
         {
             BreakEvens =
             [
-                .. from ranking in terms.Contests
+                .. from ranking in downtimes.Rankings
                    from condition in Enumerable.Range(1, chances.Length - 1)
-                   from found in new BreakEvenSearch(terms, sets, ranking, condition).All()
+                   from found in new BreakEvenSearch(downtimes, sets, ranking, condition).FindAll()
                    select found,
             ],
         };
     }
 
-    private IEnumerable<DowntimeRanking> ContestsOf(ScenarioResult result)
+    private IEnumerable<DowntimeRanking> ListRankings(ScenarioResult result)
     {
-        if (result.Decision is not { } all
+        if (result.Decision is not { } decision
             || !result.PrimaryMetrics.Contains(WindowMetrics.Downtime.Name)) yield break;
-        foreach (var point in Enumerable.Range(0, Arms.Count).GroupBy(PointOf))
+        foreach (var point in Enumerable.Range(0, Arms.Count).GroupBy(SweepPointOf))
         {
-            int[] present = [.. point.Where(i => ArmAt(i).IsInFlowGo)];
-            if (present.Length < point.Count() && Competing(present, result.BestInFlowGo ?? all) is [_, ..] own)
-                yield return new DowntimeRanking(point.Key, IsInFlowGo: true, own);
-            if (Competing(point, all) is [_, ..] any)
-                yield return new DowntimeRanking(point.Key, IsInFlowGo: false, any);
+            int[] inFlowGo = [.. point.Where(i => ArmAt(i).IsInFlowGo)];
+            if (inFlowGo.Length < point.Count() && Competing(inFlowGo, result.BestInFlowGo ?? decision) is [_,
+                ..] flowGoArms)
+                yield return new DowntimeRanking(point.Key, IsInFlowGo: true, flowGoArms);
+            if (Competing(point, decision) is [_, ..] allArms)
+                yield return new DowntimeRanking(point.Key, IsInFlowGo: false, allArms);
         }
 
-        string PointOf(int i) => string.Join(", ", ArmAt(i).Factors.Select(level => $"{level.Factor} {level.Text}"));
+        string SweepPointOf(int i) =>
+            string.Join(", ", ArmAt(i).Factors.Select(level => $"{level.Factor} {level.Text}"));
 
         StudyArm ArmAt(int i) => result.Arms.First(arm => arm.Set == Arms[i].Set);
 
@@ -65,7 +67,7 @@ public sealed record DowntimeResult(IReadOnlyList<ConditionChance> Chances, IRea
         // arm could lead by failing.
         int[] Competing(IEnumerable<int> arms, Decision decision) => [.. arms.Where(i =>
             Arms[i].Censoring is CensoringKind.None && decision.PlaceOf(Arms[i].Set).IsEligible
-            && !decision.FailsMore.Any(entry => entry.Set == Arms[i].Set))];
+            && !decision.SetsThatFailMore.Any(entry => entry.Set == Arms[i].Set))];
     }
 }
 
@@ -86,15 +88,16 @@ public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, 
         double[] means = [.. conditions.Select(condition => set.Runs.Average(run => SecondsOf(run, condition)))];
         IEnumerable<CensoredValue> downtimes =
             set.Runs.SelectMany(run => run.WeightedRuns).Select(term => term.Downtime()!.Value);
-        return new(set.Name, means, CensoredValue.OfSum(downtimes)) { Bounds = [.. conditions.Select(CensoringUnder)] };
+        return new(set.Name, means,
+            CensoredValue.CensoringOfSum(downtimes)) { CensoringByCondition = [.. conditions.Select(CensoringUnder)] };
 
         CensoringKind CensoringUnder(int condition) =>
-            CensoredValue.OfSum(set.Runs.Select(run => run.WeightedRuns[condition].Downtime()!.Value));
+            CensoredValue.CensoringOfSum(set.Runs.Select(run => run.WeightedRuns[condition].Downtime()!.Value));
     }
 
-    private CensoringKind[]? Bounds { get; init; }
+    private CensoringKind[]? CensoringByCondition { get; init; }
 
-    internal CensoringKind CensoringOf(int condition) => Bounds?[condition] ?? Censoring;
+    internal CensoringKind CensoringOf(int condition) => CensoringByCondition?[condition] ?? Censoring;
 
     internal static double SecondsOf(Measurement run, int condition) =>
         run.WeightedRuns[condition].Downtime()!.Value.Value;

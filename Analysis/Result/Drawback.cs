@@ -34,7 +34,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// <summary>A metric without a preferred direction has no loss, so only a change of this share is large.</summary>
     /// <remarks>A convention. Paired runs make even slight changes significant, and these would crowd out the losses.
     /// </remarks>
-    private const double LargeShare = 0.25;
+    private const double LargeChangeShare = 0.25;
 
     /// <summary>A block rate that is higher by this share is reported.</summary>
     /// <remarks>Shorter views are what the set asked for, but each added block must be executed. The share is a
@@ -45,7 +45,7 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// A non-significant loss of more than this many equivalence margins is reported, whatever its CI.
     /// </summary>
     /// <remarks>A convention. A few seeds can prove little, which must not hide a loss that may be severe.</remarks>
-    private const double ManyMargins = 5;
+    private const double LargeLossMargins = 5;
 
     /// <summary>The drawbacks of a set, one for each metric, most severe first.</summary>
     /// <param name="variants">The sets in the base case and under each condition.</param>
@@ -54,11 +54,12 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     internal static IReadOnlyList<Drawback> FindAll(IReadOnlyList<VariantComparison> variants,
         string set, string reference) =>
     [
-        .. variants.SelectMany(variant => Under(variant, set, reference))
+        .. variants.SelectMany(variant => FindUnder(variant, set, reference))
             .OrderBy(drawback => drawback.Kind)
             .ThenByDescending(drawback => IsSevere(MetricCatalogue.Named(drawback.Contrast.Metric)))
             // More blocks follow from the set and not from a condition, so the base case is reported.
-            .ThenByDescending(drawback => drawback.Kind is DrawbackKind.MoreBlocks ? 0 : drawback.Contrast.Size)
+            .ThenByDescending(drawback => drawback.Kind is DrawbackKind.MoreBlocks ? 0
+                : drawback.Contrast.SizeInMargins)
             .DistinctBy(drawback => drawback.Contrast.Metric),
     ];
 
@@ -74,66 +75,71 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
     /// their kind.
     /// </summary>
     private static bool IsSevere(MetricDefinition metric) =>
-        metric.IsTrouble || metric.Criterion.Preferred is PreferredDirection.Zero || metric == BlockShares.Min;
+        metric.IsTrouble || metric.Criterion.Preferred is PreferredDirection.Zero || metric == BlockShares.LowestShare;
 
-    private static IEnumerable<Drawback> Under(VariantComparison variant, string set, string reference)
+    private static IEnumerable<Drawback> FindUnder(VariantComparison variant, string set, string reference)
     {
         Criteria criteria = variant.Judged.Criteria;
         SetTiming? ownTiming = criteria.Timings?.GetValueOrDefault(set);
-        SetTiming? other = criteria.Timings?.GetValueOrDefault(reference);
-        foreach (Contrast contrast in Contrast.Between([variant], set, reference, Tested))
+        SetTiming? referenceTiming = criteria.Timings?.GetValueOrDefault(reference);
+        foreach (Contrast contrast in Contrast.Between([variant], set, reference, MetricsToCheck))
         {
-            bool isPrimary = criteria.IsPrimary(PeriodMetrics.Plain(contrast.Metric));
-            DrawbackKind? kind = isPrimary ? KindOf(contrast) : KindBeyondInputs(contrast, ownTiming, other);
+            bool isPrimary = criteria.IsPrimary(PeriodMetrics.WithoutPeriod(contrast.Metric));
+            DrawbackKind? kind =
+                isPrimary ? KindOf(contrast) : KindUnlessRestatesInput(contrast, ownTiming, referenceTiming);
             if (kind is { } found) yield return new Drawback(found, contrast);
         }
     }
 
     /// <summary>The primary metrics, and the secondary ones that reports show. If periods rank the sets, a latency is
     /// checked during and after the disturbance, and not over the whole run.</summary>
-    private static IEnumerable<ComparedMetric> Tested(StudyComparison comparison)
+    private static IEnumerable<ComparedMetric> MetricsToCheck(StudyComparison comparison)
     {
-        bool isByPeriod = comparison.Deciding.Any(compared => PeriodMetrics.Find(compared.Metric.Name) is not null)
+        bool isByPeriod = comparison.RankingMetrics
+            .Any(compared => PeriodMetrics.Find(compared.Metric.Name) is not null)
             && comparison.Runs.Any(run => run.IsDisturbed);
-        return comparison.Metrics.Where((metric, i) => i < comparison.Decisive || IsTested(metric.Metric));
+        return comparison.Metrics.Where((metric, i) => i < comparison.RankingCount || IsChecked(metric.Metric));
 
-        bool IsTested(MetricDefinition metric)
+        bool IsChecked(MetricDefinition metric)
         {
             if (isByPeriod && PeriodMetrics.IsLatency(metric.Name)) return false;
-            if (isByPeriod && PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.After } part)
-                return comparison.IsReported(part.Latency);
+            if (isByPeriod && PeriodMetrics.Find(metric.Name) is { Period: Period.During or Period.After } periodMetric)
+                return comparison.IsReported(periodMetric.Latency);
             // A harm that lasts longer is no worse in its worst two minutes, so only the count of slow transactions
             // shows it.
             if (metric == TransactionHarm.Slow) return true;
-            if (metric == BlockShares.Min && !comparison.IsUpgrade) return true;
+            if (metric == BlockShares.LowestShare && !comparison.IsUpgrade) return true;
             // Interventions are only a part of the operators' actions, which are checked instead.
-            return comparison.IsReported(metric) && metric != WindowMetrics.Operators;
+            return comparison.IsReported(metric) && metric != WindowMetrics.OperatorInterventions;
         }
     }
 
     /// <summary>A metric that only restates the sets' inputs is no drawback. Their consequences are.</summary>
-    private static DrawbackKind? KindBeyondInputs(Contrast contrast, SetTiming? ownTiming, SetTiming? other)
+    private static DrawbackKind? KindUnlessRestatesInput(Contrast contrast, SetTiming? ownTiming,
+        SetTiming? referenceTiming)
     {
         MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
         if (metric == WindowMetrics.LateNodes || metric == WindowMetrics.LateWeight) return null;
-        if (ownTiming is null || other is null) return KindOf(contrast);
+        if (ownTiming is null || referenceTiming is null) return KindOf(contrast);
         // A secondary metric needs more seeds for a verdict than the gain does, so its CI suffices.
         bool hasMoreBlocks = metric == BlockRate.Rate && contrast.ReferenceValue > 0
-            && contrast.Difference is { Censoring: CensoringKind.None } more && (contrast.IsSignificant || more.Low > 0)
-            && more.Value >= MoreBlocksShare * contrast.ReferenceValue;
-        if (hasMoreBlocks && ownTiming.ViewSeconds < other.ViewSeconds) return DrawbackKind.MoreBlocks;
-        IEnumerable<double> requested = ownTiming.InputsOf(metric)
-            .Zip(other.InputsOf(metric), (input, usual) => input - usual);
-        return requested.Any(change => Restates(contrast, change)) ? null : KindOf(contrast);
+            && contrast.Difference is { Censoring: CensoringKind.None } rise && (contrast.IsSignificant || rise.Low > 0)
+            && rise.Value >= MoreBlocksShare * contrast.ReferenceValue;
+        if (hasMoreBlocks && ownTiming.ViewSeconds < referenceTiming.ViewSeconds) return DrawbackKind.MoreBlocks;
+        IEnumerable<double> inputChanges = ownTiming.InputsOf(metric)
+            .Zip(referenceTiming.InputsOf(metric), (input, referenceInput) => input - referenceInput);
+        return inputChanges.Any(inputChange => RestatesInput(contrast, inputChange)) ? null : KindOf(contrast);
     }
 
     /// <summary>Whether a difference follows the change of an input, and exceeds it by too little to report.</summary>
-    private static bool Restates(Contrast contrast, double change)
+    private static bool RestatesInput(Contrast contrast, double inputChange)
     {
         // A value of 0 means that a slack is used up, which is a consequence and no restated input.
-        if (contrast is not { Difference.Value: var typical, SetValue: not 0 } || typical * change <= 0) return false;
-        double excess = Math.Max(Math.Abs(typical), Math.Abs(contrast.MeanDifference ?? 0)) - Math.Abs(change);
-        return excess <= (contrast.IsHigherBetter is null ? LargeShare * contrast.ReferenceValue : contrast.Margin);
+        if (contrast is not { Difference.Value: var typical, SetValue: not 0 } || typical * inputChange <= 0)
+            return false;
+        double excess = Math.Max(Math.Abs(typical), Math.Abs(contrast.MeanDifference ?? 0)) - Math.Abs(inputChange);
+        return excess <= (contrast.IsHigherBetter is null ? LargeChangeShare * contrast.ReferenceValue
+            : contrast.Margin);
     }
 
     private static DrawbackKind? KindOf(Contrast contrast)
@@ -143,7 +149,8 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         double margin = contrast.Margin ?? 0;
         if (contrast.IsHigherBetter is null)
         {
-            bool isLargeChange = Math.Abs(difference.Value) >= LargeShare * Math.Abs(contrast.ReferenceValue ?? 0);
+            bool isLargeChange =
+                Math.Abs(difference.Value) >= LargeChangeShare * Math.Abs(contrast.ReferenceValue ?? 0);
             return contrast.IsSignificant && isLargeChange ? DrawbackKind.LargeChange : null;
         }
 
@@ -151,15 +158,17 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         if (contrast.IsSignificant && contrast.MedianGain <= 0 && contrast.MeanGain < 0) return DrawbackKind.Worse;
         if (-contrast.MedianGain > margin)
         {
-            bool hasEvidence = contrast.IsSuspect || contrast.IsMixed;
+            bool hasEvidence = contrast.IsSuspectedLoss || contrast.IsMedianAgainstMean;
             // Failures and the metrics of an upgrade's window use the mean, as they matter however rare they are.
             bool countsRareHarm = difference.Statistic is not Statistic.Median;
-            bool isLarge = -contrast.MedianGain > ManyMargins * margin;
+            bool isLarge = -contrast.MedianGain > LargeLossMargins * margin;
             return hasEvidence || countsRareHarm || isLarge ? DrawbackKind.NotSignificant : null;
         }
 
         // The typical run is no worse here. A mean outside the median's CI shows that a few runs are much worse.
-        bool isOutside = !(difference.Low <= contrast.MeanDifference && contrast.MeanDifference <= difference.High);
-        return -contrast.MeanGain > margin && (contrast.IsMixed || isOutside) ? DrawbackKind.RareHarm : null;
+        bool isMeanOutsideInterval =
+            !(difference.Low <= contrast.MeanDifference && contrast.MeanDifference <= difference.High);
+        return -contrast.MeanGain > margin && (contrast.IsMedianAgainstMean || isMeanOutsideInterval)
+            ? DrawbackKind.RareHarm : null;
     }
 }

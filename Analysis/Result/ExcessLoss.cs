@@ -15,13 +15,13 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
     private const double Margin = 0.001;
 
     /// <summary>A cache, as the significance of each loss depends on all tests of its study.</summary>
-    private static readonly ConditionalWeakTable<IReadOnlyList<ScopedRuns>, ILookup<FindingScope, ExcessLoss>> Tested =
+    private static readonly ConditionalWeakTable<IReadOnlyList<ScopedRuns>, ILookup<FindingScope, ExcessLoss>> LossesByStudy =
         [];
 
     public bool IsSignificant { get; private init; }
 
     public static IEnumerable<ExcessLoss> Find(IReadOnlyList<ScopedRuns> study, ScopedRuns sample) =>
-        Tested.GetValue(study, TestAll)[sample.Scope];
+        LossesByStudy.GetValue(study, TestAll)[sample.Scope];
 
     /// <summary>Compares every set that loses transactions with every rival, and marks the significant excesses by the
     /// Benjamini-Hochberg procedure. Bonferroni's would miss the real losses of a sweep with few seeds; if all losses
@@ -37,11 +37,12 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
                    && rival.Scope with { Set = sample.Scope.Set } == sample.Scope
                select Compare(sample, rival),
         ];
-        ExcessLoss[] found = [.. comparisons.OfType<ExcessLoss>().OrderBy(loss => loss.P)];
-        double step = (1 - Estimate.Confidence) / comparisons.Length;
-        int significant = found.Length;
-        while (significant > 0 && found[significant - 1].P > significant * step) significant--;
-        return found.Select((loss, rank) => loss with { IsSignificant = rank < significant })
+        ExcessLoss[] byP = [.. comparisons.OfType<ExcessLoss>().OrderBy(loss => loss.P)];
+        double alphaPerRank = (1 - Estimate.Confidence) / comparisons.Length;
+        int significantCount = byP.Length;
+        while (significantCount > 0 && byP[significantCount - 1].P > significantCount * alphaPerRank)
+            significantCount--;
+        return byP.Select((loss, rank) => loss with { IsSignificant = rank < significantCount })
             .ToLookup(loss => loss.Own.Scope);
     }
 
@@ -51,17 +52,17 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
         double[] excess = [.. sample.Runs.Join(rival.Runs, run => run.Key.Seed, run => run.Key.Seed,
             (run, other) => FailedShare(run) - FailedShare(other)).OfType<double>()];
         if (excess is [] || excess.Average() <= Margin) return null;
-        return new ExcessLoss(sample, rival, TestMean(excess),
+        return new ExcessLoss(sample, rival, PairedTTestP(excess),
             IsOverTwice: 2 * excess.Average() > sample.Runs.Average(FailedShare));
     }
 
-    private static double TestMean(double[] excess)
+    private static double PairedTTestP(double[] excess)
     {
         int n = excess.Length;
         if (n == 1) return 1;
         double mean = excess.Average();
-        double error = Math.Sqrt(excess.Sum(value => (value - mean) * (value - mean)) / (n - 1) / n);
-        return error == 0 ? 0 : 2 * StudentT.CDF(0, 1, n - 1, -mean / error);
+        double standardError = Math.Sqrt(excess.Sum(value => (value - mean) * (value - mean)) / (n - 1) / n);
+        return standardError == 0 ? 0 : 2 * StudentT.CDF(0, 1, n - 1, -mean / standardError);
     }
 
     private static double? FailedShare(Measurement run) =>

@@ -17,8 +17,8 @@ internal sealed record ExposureResult(ExposureSource Source, bool GrowsWithWindo
     {
         if (arm is null) return null;
         return new(arm.Source, arm.GrowsWithWindow,
-            DivergedPerUpgrade: IntervalEstimate.Of(arm.Diverged, ExposureMetrics.Diverged)!,
-            ExposedStartsPerUpgrade: IntervalEstimate.Of(arm.Starts, ExposureMetrics.Starts),
+            DivergedPerUpgrade: IntervalEstimate.Of(arm.DivergedPerUpgrade, ExposureMetrics.DivergedPerUpgrade)!,
+            ExposedStartsPerUpgrade: IntervalEstimate.Of(arm.StartsPerUpgrade, ExposureMetrics.ExposedStarts),
             RiskPerExposedStart: RateResult.Of(arm.Risk),
             [.. arm.Kinds.Select(kind => new StartRisk(kind.Kind, RateResult.Of(kind.Risk)!, kind.DivergedNodes))]);
     }
@@ -31,7 +31,7 @@ internal sealed record CalculatedRisk(string Metric, double Value, CensoringKind
     /// <summary>An arm's risks; none with a bug, or where exposure does not end.</summary>
     public static CalculatedRisk[] Compute(DivergenceArm arm) =>
     [
-        .. from rate in RateMetrics.PerCase.Append(RateMetrics.ExposedStart)
+        .. from rate in RateMetrics.OfExecutionNodes.Append(RateMetrics.ExposedStart)
            let risk = arm.CalculatedRisk(rate)
            where risk is not null
            select new CalculatedRisk(rate.Metric.Name, risk.Value.Value, risk.Value.Censoring),

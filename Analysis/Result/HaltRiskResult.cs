@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Result;
 public sealed record HaltRiskResult(IReadOnlyList<ArmHaltRisk> Arms, IReadOnlyList<ShareBreakEven> BreakEvens)
 {
     /// <summary>The shares of changed chunks for which every result lists its estimates.</summary>
-    internal static readonly double[] Shares = [0.0001, 0.0003, 0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1];
+    internal static readonly double[] ListedShares = [0.0001, 0.0003, 0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 1];
 
     /// <summary>The arms that have an estimate.</summary>
     internal ArmHaltRisk[] Estimated => [.. Arms.Where(arm => arm.DirectBecause is null)];
@@ -21,12 +21,12 @@ public sealed record HaltRiskResult(IReadOnlyList<ArmHaltRisk> Arms, IReadOnlyLi
         ArmHaltRisk[] arms =
         [
             .. from variant in comparison.Variants
-               from set in variant.Judged.Groups
+               from set in variant.Judged.Samples
                where set.Runs.Any(run => run.Risk is not null)
                select ArmHaltRisk.Of(set, variant),
         ];
         ArmHaltRisk?[] weighted = [.. arms.Where(arm => arm.Condition is VariantComparison.BaseCase).Select(arm =>
-            arm.Weighted(comparison.Groups.First(set => set.Name == arm.Set)))];
+            arm.WeightByChance(comparison.Samples.First(set => set.Name == arm.Set)))];
 
         // Weighted arms are listed only if every set has one.
         if (!weighted.Contains(null)) arms = [.. arms, .. weighted.OfType<ArmHaltRisk>()];

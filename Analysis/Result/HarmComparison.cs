@@ -12,42 +12,43 @@ internal sealed class HarmComparison
 {
     /// <summary>The failures that can spare a set downtime: an upgrade that is called off, and a sealed incorrect
     /// result.</summary>
-    private static readonly Harm[] Failures = [Harm.CalledOff, Harm.IncorrectSeal];
+    private static readonly Harm[] DowntimeSparingHarms = [Harm.CalledOff, Harm.IncorrectSeal];
 
     private readonly IReadOnlyList<VariantComparison> conditions;
-    private readonly ILookup<string, Measurement> runs;
-    private readonly Dictionary<(string Set, Harm Kind), double> failures = [];
+    private readonly ILookup<string, Measurement> runsBySet;
+    private readonly Dictionary<(string Set, Harm Kind), double> failureChances = [];
 
     public HarmComparison(IReadOnlyList<VariantComparison> conditions)
     {
         this.conditions = conditions;
-        runs = conditions.SelectMany(variant => variant.Judged.Runs).ToLookup(run => run.Key.Set);
+        runsBySet = conditions.SelectMany(variant => variant.Judged.Runs).ToLookup(run => run.Key.Set);
         if (!IsPrimary(WindowMetrics.Downtime)) return;
-        foreach (SetSample set in conditions.SelectMany(variant => variant.Judged.Groups))
+        foreach (SetSample set in conditions.SelectMany(variant => variant.Judged.Samples))
         {
             // Skip runs of probability-weighted conditions, which have no downtime value. TermsOf includes them through
             // their base-case run.
-            Measurement[] ownRuns = [.. set.Runs.Where(run => run[WindowMetrics.Downtime.Name] is not null)];
-            if (ownRuns.Length == 0) continue;
-            foreach (Harm kind in Failures)
+            Measurement[] baseRuns = [.. set.Runs.Where(run => run[WindowMetrics.Downtime.Name] is not null)];
+            if (baseRuns.Length == 0) continue;
+            foreach (Harm kind in DowntimeSparingHarms)
             {
-                double chance = ownRuns.Average(
+                double chance = baseRuns.Average(
                     run => WeightedDowntime.TermsOf(run).Where(term => kind.IsIn(term.Run)).Sum(term => term.Chance));
-                failures[(set.Name, kind)] = failures.GetValueOrDefault((set.Name, kind)) + chance;
+                failureChances[(set.Name, kind)] = failureChances.GetValueOrDefault((set.Name, kind)) + chance;
             }
         }
     }
 
     /// <summary>The harms that a set has in any run, most severe first.</summary>
-    public IEnumerable<Harm> HarmsOf(string set) => Harm.FindAll(runs[set]);
+    public IEnumerable<Harm> HarmsOf(string set) => Harm.FindAll(runsBySet[set]);
 
-    public int RunsWith(Harm harm, string set) => harm.In(runs[set]).Count();
+    public int RunsWith(Harm harm, string set) => harm.AffectedRuns(runsBySet[set]).Count();
 
     /// <summary>The failures that keep a set from beating another; none unless downtime is a primary metric.</summary>
     /// <remarks>Shares are weighted by the conditions' probabilities. Those within the equivalence margin count as
     /// equal: otherwise one run under a rare condition would overrule any difference in downtime.</remarks>
-    public IEnumerable<Harm> FailsMore(string set, string other) => Failures.Where(kind =>
-        failures.TryGetValue((set, kind), out double own) && failures.TryGetValue((other, kind), out double theirs)
+    public IEnumerable<Harm> FailsMore(string set, string other) => DowntimeSparingHarms.Where(kind =>
+        failureChances.TryGetValue((set, kind), out double own)
+            && failureChances.TryGetValue((other, kind), out double theirs)
         && own - theirs > WindowMetrics.ShareMargin);
 
     /// <summary>Whether a set has significantly more runs with an incorrect seal than one of its rivals.</summary>
@@ -59,28 +60,28 @@ internal sealed class HarmComparison
         if (IsPrimary(WindowMetrics.HaltOrIncorrectSeal) || RunsWith(Harm.IncorrectSeal, set) == 0) return false;
         return rivals.Any(rival =>
         {
-            int[] excess = [.. ExcessBySeed(set, rival)];
+            int[] excess = [.. ExcessIncorrectSealsBySeed(set, rival)];
             int more = excess.Count(seals => seals > 0), fewer = excess.Count(seals => seals < 0);
             return more > fewer && Binomial.CDF(0.5, more + fewer, fewer) < EquivalenceTest.Alpha;
         });
     }
 
     private bool IsPrimary(MetricDefinition metric) =>
-        conditions[0].Judged.Deciding.Any(compared => compared.Metric == metric);
+        conditions[0].Judged.RankingMetrics.Any(compared => compared.Metric == metric);
 
-    private IEnumerable<int> ExcessBySeed(string set, string rival) =>
+    private IEnumerable<int> ExcessIncorrectSealsBySeed(string set, string rival) =>
         from variant in conditions
         from pair in RunsOf(variant, set).Join(RunsOf(variant, rival), run => run.Key.Seed, run => run.Key.Seed,
-            (run, other) => (run.Key.Seed, Excess: Seals(run) - Seals(other)))
+            (run, other) => (run.Key.Seed, Excess: CountIncorrectSeal(run) - CountIncorrectSeal(other)))
         group pair.Excess by pair.Seed into seed
         select seed.Sum();
 
-    private static int Seals(Measurement run) => Harm.IncorrectSeal.IsIn(run) ? 1 : 0;
+    private static int CountIncorrectSeal(Measurement run) => Harm.IncorrectSeal.IsIn(run) ? 1 : 0;
 
     /// <summary>A set's runs under one condition; empty if it has none there.</summary>
     public static IReadOnlyList<Measurement> RunsOf(VariantComparison variant, string set)
     {
         int index = variant.Judged.IndexOf(set);
-        return index < 0 ? [] : variant.Judged.Groups[index].Runs;
+        return index < 0 ? [] : variant.Judged.Samples[index].Runs;
     }
 }

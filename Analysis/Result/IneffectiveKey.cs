@@ -20,7 +20,7 @@ internal sealed record IneffectiveKey(string Path, string Reason, string Remedy)
 
     /// <summary>The sets and variants that write the key, as words for a sentence; null if the scenario itself
     /// does.</summary>
-    public string? Where { get; init; }
+    public string? WhereText { get; init; }
 
     /// <summary>Whether its only effect is to move an upgrade study's schedule, for all sets and conditions
     /// alike.</summary>

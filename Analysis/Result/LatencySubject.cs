@@ -9,12 +9,12 @@ internal static class LatencySubject
 {
     public static readonly string[] BlockFinality = [ArrivalObserver.FinalP50.Name, ArrivalObserver.FinalP99.Name];
 
-    private static readonly string[] OfClients = [ClientLatencies.Finality.Name, "tx-seal-p50"];
-    private static readonly string[] OfBlocks = [ArrivalObserver.FinalP50.Name, ArrivalObserver.SealedP50.Name];
+    private static readonly string[] ClientMedians = [ClientLatencies.MedianTxFinality.Name, "tx-seal-p50"];
+    private static readonly string[] BlockMedians = [ArrivalObserver.FinalP50.Name, ArrivalObserver.SealedP50.Name];
 
     /// <summary>The delays that are measured only over whole runs, and not before, during and after a
     /// disturbance.</summary>
-    private static readonly MetricDefinition[] OtherDelays =
+    private static readonly MetricDefinition[] DelaysWithoutPeriods =
     [
         FinalityTimes.FirstMean, PipelineMetrics.SealingLag, PipelineMetrics.SealingLagMax, ViewTimes.P50,
         ViewTimes.P99,
@@ -39,30 +39,31 @@ internal static class LatencySubject
     }
 
     /// <summary>The primary latencies, without their periods.</summary>
-    public static string[] Deciding(ScenarioResult result) => [.. result.Decides.Select(PeriodMetrics.Plain)
+    public static string[] PrimaryLatencies(
+        ScenarioResult result) => [.. result.RankingMetricsAsWritten.Select(PeriodMetrics.WithoutPeriod)
         .Where(PeriodMetrics.IsLatency).Distinct()];
 
     /// <summary>The primary latencies, or else the median times to finality and to the seal. Those are of transactions,
     /// unless none were measured or a release changes only processing times; then they are of blocks.</summary>
-    public static string[] Latencies(ScenarioResult result)
+    public static string[] LatenciesToShow(ScenarioResult result)
     {
-        if (Deciding(result) is [_, ..] named) return named;
+        if (PrimaryLatencies(result) is [_, ..] primary) return primary;
         bool isOfBlocks = ChangesOnlyProcessing(result), isUndisturbed = SamplePeriods.AreWholeRuns(result);
-        string[] medians = !isOfBlocks && OfClients.Any(IsMeasured) ? OfClients : OfBlocks;
+        string[] medians = !isOfBlocks && ClientMedians.Any(IsMeasured) ? ClientMedians : BlockMedians;
         return [.. medians.Where(IsMeasured)];
 
         bool IsMeasured(string latency) => result.Samples.SelectMany(sample => sample.Runs)
             .Any(run => isUndisturbed ? run[latency] is not null
-                : run.Periods?.Values.Any(value => PeriodMetrics.Plain(value.Name) == latency) is true);
+                : run.Periods?.Values.Any(value => PeriodMetrics.WithoutPeriod(value.Name) == latency) is true);
     }
 
     /// <summary>The latencies that show a release's impact. Under cruise control, longer processing times can lower the
     /// finality latency, but not a block's finalization time.</summary>
-    public static string[] OfImpact(ScenarioResult result)
+    public static string[] ImpactLatencies(ScenarioResult result)
     {
-        string[] latencies = Latencies(result);
+        string[] latencies = LatenciesToShow(result);
         if (latencies is [] || !ChangesOnlyProcessing(result)) return latencies;
-        return [.. Deciding(result).Append(FinalityTimes.P50.Name).Union(latencies)];
+        return [.. PrimaryLatencies(result).Append(FinalityTimes.P50.Name).Union(latencies)];
     }
 
     /// <summary>Whether a release changes only processing times. The first measure of its impact is then the blocks'
@@ -73,5 +74,5 @@ internal static class LatencySubject
 
     private static bool IsDelay(string metric) =>
         PeriodMetrics.KindOf(metric) is not (null or LatencyKind.SealAfterExecution or LatencyKind.PublicationDelay)
-        || OtherDelays.Any(delay => delay.Name == PeriodMetrics.Plain(metric));
+        || DelaysWithoutPeriods.Any(delay => delay.Name == PeriodMetrics.WithoutPeriod(metric));
 }

@@ -57,7 +57,7 @@ public sealed record MechanismResult
     /// </summary>
     public required IReadOnlyList<OrderingResult> Orderings { get; init; }
 
-    internal OrderingResult[] With(OrderingOutcome outcome) =>
+    internal OrderingResult[] OrderingsWith(OrderingOutcome outcome) =>
         [.. Orderings.Where(ordering => ordering.Outcome == outcome)];
 }
 
@@ -67,18 +67,18 @@ public sealed record MechanismResult
 public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms, IReadOnlyList<string> Assumptions)
 {
     /// <summary>The name of each set's mechanism.</summary>
-    internal Dictionary<string, string> MechanismOf { get; init; } = [];
+    internal Dictionary<string, string> MechanismBySet { get; init; } = [];
 
     /// <summary>The <see cref="Assumptions"/> that the Answer itself lists.</summary>
-    internal IReadOnlyList<string> Summarized { get; init; } = [];
+    internal IReadOnlyList<string> AssumptionsInAnswer { get; init; } = [];
 
     /// <summary>The other assumptions, for the details.</summary>
-    internal IEnumerable<string> OtherAssumptions => Assumptions.Except(Summarized);
+    internal IEnumerable<string> OtherAssumptions => Assumptions.Except(AssumptionsInAnswer);
 
     /// <summary>
     /// The mechanism that the report describes: the first that flow-go has, or else the first listed.
     /// </summary>
-    public string Subject => Current.Name;
+    public string Subject => SubjectMechanism.Name;
 
     /// <summary>
     /// The name of a mechanism under which no order of upgrade events makes a node diverge or get stuck. Prefers the
@@ -87,7 +87,7 @@ public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms
     /// </summary>
     public string? SmallestRepair => Repair?.Name;
 
-    internal MechanismResult Current =>
+    internal MechanismResult SubjectMechanism =>
         Mechanisms.FirstOrDefault(mechanism => mechanism.InFlowGo == FlowGoSupport.Yes, Mechanisms[0]);
 
     /// <summary>The mechanism that <see cref="SmallestRepair"/> names.</summary>
@@ -95,8 +95,9 @@ public sealed record LimitationsResult(IReadOnlyList<MechanismResult> Mechanisms
     {
         get
         {
-            if (Current.With(OrderingOutcome.Diverges).Length == 0) return null;
-            return Mechanisms.Where(IsAlwaysSafe).OrderByDescending(mechanism => mechanism.Strategy == Current.Strategy)
+            if (SubjectMechanism.OrderingsWith(OrderingOutcome.Diverges).Length == 0) return null;
+            return Mechanisms.Where(IsAlwaysSafe)
+                .OrderByDescending(mechanism => mechanism.Strategy == SubjectMechanism.Strategy)
                 .ThenBy(mechanism => mechanism.Assumes.Count).FirstOrDefault();
         }
     }

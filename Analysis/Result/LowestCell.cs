@@ -23,22 +23,24 @@ internal sealed record LowestCell(MetricEstimate Cell, bool IsHighest, int Ties,
         string[] swept = [.. result.Sets.Where(set => result.LevelsOf(set).Any())];
         if (swept.Length < MinCells) return null;
         string metric = SweepCurve.MetricsOf(result)[0];
-        MetricEstimate[] cells = result.Conditions.Select(MeasuredUnder)
+        MetricEstimate[] measuredCells = result.Conditions.Select(MeasuredUnder)
             .FirstOrDefault(estimates => estimates.Length > 0, []);
         bool isHighest = MetricCatalogue.Named(metric).Criterion.IsHigherGood is true;
-        var uncensoredByValue = cells.Where(estimate => estimate.Compared!.Censoring is CensoringKind.None)
+        var uncensoredByValue = measuredCells.Where(estimate => estimate.Compared!.Censoring is CensoringKind.None)
             .GroupBy(estimate => estimate.Compared!.Value);
-        MetricEstimate[] lowest = uncensoredByValue.MinBy(same => isHighest ? -same.Key : same.Key)?.ToArray() ?? [];
-        if (lowest is [] || lowest.Length == cells.Length) return null;
+        MetricEstimate[] bestCells =
+            uncensoredByValue.MinBy(equal => isHighest ? -equal.Key : equal.Key)?.ToArray() ?? [];
+        if (bestCells is [] || bestCells.Length == measuredCells.Length) return null;
 
-        MetricEstimate? own = cells.FirstOrDefault(estimate => estimate.Set == ownCell?.Value);
-        MetricEstimate cell = lowest.FirstOrDefault(estimate => estimate == own, lowest[0]);
-        Contrast? change = own is null ? null : Contrast
-            .Between(comparison.Variants, cell.Set, own.Set, study => study.Deciding)
+        MetricEstimate? ownEstimate = measuredCells.FirstOrDefault(estimate => estimate.Set == ownCell?.Value);
+        MetricEstimate cell = bestCells.FirstOrDefault(estimate => estimate == ownEstimate, bestCells[0]);
+        Contrast? change = ownEstimate is null ? null : Contrast
+            .Between(comparison.Variants, cell.Set, ownEstimate.Set, study => study.RankingMetrics)
             .FirstOrDefault(contrast => (contrast.Metric, contrast.Condition) == (metric, cell.Condition));
-        return new LowestCell(cell, isHighest, lowest.Length - 1, own, change);
+        return new LowestCell(cell, isHighest, bestCells.Length - 1, ownEstimate, change);
 
-        MetricEstimate[] MeasuredUnder(string condition) => [.. swept.Where(set => !result.IsCancelled(set, condition))
+        MetricEstimate[] MeasuredUnder(
+            string condition) => [.. swept.Where(set => !result.OverridesCondition(set, condition))
             .Select(set => result.Find(metric, set, condition)).OfType<MetricEstimate>()
             .Where(estimate => estimate.Compared is not null)];
     }

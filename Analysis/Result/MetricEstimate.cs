@@ -48,17 +48,17 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// <summary>Whether it is a difference from or to a wait that never ends, and so has no size.</summary>
     internal bool IsEndless { get; private init; }
 
-    internal IntervalEstimate Between(SetEstimate set, SetEstimate reference) =>
-        this with { IsEndless = Value != 0 && (set.Estimate?.Never ?? reference.Estimate?.Never) is not null };
+    internal IntervalEstimate AsDifferenceBetween(SetEstimate set, SetEstimate reference) =>
+        this with { IsEndless = Value != 0 && (set.Estimate?.EndlessWaits ?? reference.Estimate?.EndlessWaits) is not null };
 
-    /// <summary>Converts a metric's estimate. Unlike <see cref="OfLimited"/>, it drops the confidence interval of a
+    /// <summary>Converts a metric's estimate. Unlike <see cref="OfLimitCheck"/>, it drops the confidence interval of a
     /// mean failure count.</summary>
     internal static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric)
     {
         if (estimate is null) return null;
         if (metric.IsWindowMetric)
             return Of(estimate, metric.Unit is "share" ? Statistic.Share : Statistic.Mean, Estimate.Confidence);
-        return metric.CountsCases ? Of(estimate, Statistic.Mean, level: null) : OfMedian(estimate);
+        return metric.CountsFailures ? Of(estimate, Statistic.Mean, level: null) : OfMedian(estimate);
     }
 
     /// <summary>A share with its 95% interval.</summary>
@@ -69,8 +69,8 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// Converts an estimate that is checked against a limit. A mean failure count keeps its confidence interval, which
     /// here allows for a failure that the sample missed.
     /// </summary>
-    internal static IntervalEstimate? OfLimited(Estimate? estimate, MetricDefinition metric) =>
-        estimate is not null && metric is { CountsCases: true, IsWindowMetric: false }
+    internal static IntervalEstimate? OfLimitCheck(Estimate? estimate, MetricDefinition metric) =>
+        estimate is not null && metric is { CountsFailures: true, IsWindowMetric: false }
             ? Of(estimate, Statistic.Mean, Estimate.Confidence)
             : Of(estimate, metric);
 
@@ -78,20 +78,20 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
 
     private static IntervalEstimate Of(Estimate estimate, Statistic statistic, double? level)
     {
-        double? low = level is null ? null : Finite(estimate.Low);
-        double? high = level is null ? null : Finite(estimate.High);
+        double? low = level is null ? null : FiniteOrNull(estimate.Low);
+        double? high = level is null ? null : FiniteOrNull(estimate.High);
         return new IntervalEstimate(estimate.Value, statistic, estimate.N)
         {
             Low = low,
             High = high,
             Level = (low ?? high) is null ? null : level,
             Censoring = estimate.Censoring,
-            CensoredRuns = estimate.Unfinished,
-            Never = estimate.Never,
+            CensoredRuns = estimate.CensoredRuns,
+            Never = estimate.EndlessWaits,
         };
     }
 
-    internal static double? Finite(double? value) => value is { } known && double.IsFinite(known) ? known : null;
+    internal static double? FiniteOrNull(double? value) => value is { } known && double.IsFinite(known) ? known : null;
 }
 
 /// <summary>One metric of one set under one condition.</summary>
@@ -102,10 +102,10 @@ public sealed record MetricEstimate(
 {
     /// <summary>The caveats that must accompany the estimate.</summary>
     public IReadOnlyList<Qualifier> Qualifiers =>
-        [.. Qualification.Classify(Estimate?.Censoring, Condition), .. OfStudy];
+        [.. Qualification.Classify(Estimate?.Censoring, Condition), .. StudyQualifiers];
 
     /// <summary>The caveats that stem from the study's setup, such as time compression.</summary>
-    internal IReadOnlyList<Qualifier> OfStudy { get; init; } = [];
+    internal IReadOnlyList<Qualifier> StudyQualifiers { get; init; } = [];
 
     /// <summary>The estimate used to compare sets. Metrics whose ideal is 0 use absolute values.</summary>
     internal IntervalEstimate? Compared { get => field ?? Estimate; init; }
@@ -137,14 +137,14 @@ public sealed record MetricEstimate(
     internal static MetricEstimate Of(SetEstimate estimate, MetricDefinition metric, string condition) =>
         new(metric.Name, metric.Unit, estimate.Set, condition, IntervalEstimate.Of(estimate.Estimate, metric))
         {
-            SkewedMean = metric.CountsCases ? null : estimate.MeanBeside?.Value,
-            MeanCensoring = estimate.MeanBeside?.Censoring ?? CensoringKind.None,
+            SkewedMean = metric.CountsFailures ? null : estimate.MeanIfSkewed?.Value,
+            MeanCensoring = estimate.MeanIfSkewed?.Censoring ?? CensoringKind.None,
             Compared = IntervalEstimate.Of(estimate.Absolute, metric),
             Worst = estimate.Worst?.Value,
-            RunsWithAny = estimate.Any is { } any
-                ? new RateResult(any.Affected, any.Runs, IntervalEstimate.OfShare(any.Share))
+            RunsWithAny = estimate.RunsWithFailure is { } affectedRuns
+                ? new RateResult(affectedRuns.Affected, affectedRuns.Runs, IntervalEstimate.OfShare(affectedRuns.Share))
                 {
-                    Censored = any.Censored,
+                    Censored = affectedRuns.Censored,
                 }
                 : null,
             FollowUpSeconds = estimate.FollowUp is { } time ? [time.ShortestSeconds, time.LongestSeconds] : null,
@@ -219,24 +219,26 @@ public sealed record LimitResult(string Set, string Condition, string Metric, st
     internal SetLimit? Source { get; init; }
 
     /// <summary>The limit with a share in percent, like the value beside it.</summary>
-    internal string InPercent => Source?.TextOf(inPercent: true) ?? Limit;
+    internal string TextInPercent => Source?.TextOf(inPercent: true) ?? Limit;
 
-    internal MetricDefinition Quantity => Source?.Quantity ?? MetricCatalogue.Named(Metric);
+    internal MetricDefinition MetricInUnitOfLimit => Source?.Quantity ?? MetricCatalogue.Named(Metric);
 
     /// <summary>One result for each limit and condition that a set's estimate may break, or that some of its runs
     /// break; the worst first.</summary>
     internal static IEnumerable<LimitResult> FindAll(SetStanding set) =>
-        from at in set.Breaches.Select(candidate => (candidate.Limit, candidate.Condition))
-            .Union(set.Rare.Select(rareBreach => (rareBreach.Limit, rareBreach.Condition)))
-        let breach = set.Breaches.FirstOrDefault(candidate => (candidate.Limit, candidate.Condition) == at)
-        let rare = set.Rare.FirstOrDefault(rareBreach => (rareBreach.Limit, rareBreach.Condition) == at)
+        from limitAndCondition in set.Breaches.Select(candidate => (candidate.Limit, candidate.Condition))
+            .Union(set.RareBreaches.Select(rareBreach => (rareBreach.Limit, rareBreach.Condition)))
+        let breach =
+            set.Breaches.FirstOrDefault(candidate => (candidate.Limit, candidate.Condition) == limitAndCondition)
+        let rare =
+            set.RareBreaches.FirstOrDefault(rareBreach => (rareBreach.Limit, rareBreach.Condition) == limitAndCondition)
         let state = StateOf(breach?.IsSignificant)
-        let limit = at.Limit with { In = [], NotIn = [], Set = null }
+        let limit = limitAndCondition.Limit with { Conditions = [], ExcludedConditions = [], Set = null }
         orderby state descending
-        select new LimitResult(set.Set, at.Condition, limit.Limit.Metric.Name, limit.Text, state)
+        select new LimitResult(set.Set, limitAndCondition.Condition, limit.Limit.Metric.Name, limit.Text, state)
         {
             Source = limit,
-            Estimate = IntervalEstimate.OfLimited(breach?.Figure, at.Limit.Limit.Metric),
+            Estimate = IntervalEstimate.OfLimitCheck(breach?.Figure, limitAndCondition.Limit.Limit.Metric),
             Runs = rare?.Runs ?? 0,
             OfRuns = rare?.Total ?? 0,
             Worst = rare?.Worst.Value,

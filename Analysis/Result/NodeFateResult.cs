@@ -12,14 +12,15 @@ internal sealed record NodeFateResult(ulong Seed, string Node, Role Role, FateKi
     bool IsRandom, double? BackSeconds, double? CatchUpSeconds, double? DivergedSeconds, double? SwitchSeconds)
 {
     public static IEnumerable<NodeFateResult> FindAll(Measurement run) =>
-        from fate in run.Health?.Nodes ?? []
+        from fate in run.Health?.NodeFates ?? []
         // A fate has an end time only if the node caught up or diverged.
         let divergedAt = fate.CatchUp is null ? fate.EndedAt : null
         let isCompressed = run.Clock is not null
         select new NodeFateResult(run.Key.Seed, fate.Node, fate.Role, fate.Kind, fate.Ending, fate.IsRandom,
-            Seconds(run, fate.BackAt), isCompressed ? null : fate.CatchUp?.TotalSeconds, Seconds(run, divergedAt),
-            Seconds(run, fate.SwitchedAt));
+            RealSeconds(run, fate.BackAt), isCompressed ? null
+                : fate.CatchUp?.TotalSeconds, RealSeconds(run, divergedAt),
+            RealSeconds(run, fate.SwitchedAt));
 
-    private static double? Seconds(Measurement run, SimTime? simulated) =>
+    private static double? RealSeconds(Measurement run, SimTime? simulated) =>
         simulated is { } at ? RunClock.RealTime(run, at).TotalSeconds : null;
 }

@@ -59,11 +59,11 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
     internal static IReadOnlyList<Ordering> All { get; } =
     [
         .. from role in Roles
-           from what in Enum.GetValues<OrderingEvent>()
+           from orderingEvent in Enum.GetValues<OrderingEvent>()
            from time in Enum.GetValues<UpgradePeriod>()
            from state in Enum.GetValues<UpgradePeriod>()
            from isImageNew in (bool[])[false, true]
-           let ordering = new Ordering(role, what, time, isImageNew, state)
+           let ordering = new Ordering(role, orderingEvent, time, isImageNew, state)
            where ordering.Canonical() == ordering
            select ordering,
     ];
@@ -89,11 +89,11 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
     /// <param name="stateAt">The time of the node's starting state: that of the backup or crash.</param>
     /// <param name="announcement">When nodes learn of the upgrade.</param>
     /// <param name="activation">When the new rules take effect.</param>
-    internal static Ordering Of(Role role, OrderingEvent what, SimTime at, bool isImageNew, SimTime stateAt,
+    internal static Ordering Of(Role role, OrderingEvent orderingEvent, SimTime at, bool isImageNew, SimTime stateAt,
         SimTime announcement, SimTime activation)
     {
         if (!Roles.Contains(role)) throw new ArgumentOutOfRangeException(nameof(role));
-        return new Ordering(role, what, PeriodOf(at, announcement, activation), isImageNew,
+        return new Ordering(role, orderingEvent, PeriodOf(at, announcement, activation), isImageNew,
             PeriodOf(stateAt, announcement, activation)).Canonical();
     }
 

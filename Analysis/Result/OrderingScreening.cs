@@ -44,13 +44,14 @@ public sealed record StrategyWithoutGain(string Strategy, NoGain Reason);
 /// <param name="High">The upper end.</param>
 public sealed record ScreenedStratum(NodeRange LostNodes, int Schedules, double Weight, double Low, double High)
 {
-    internal static ScreenedStratum Of(NodeRange lost, int schedules, int all)
+    internal static ScreenedStratum Of(NodeRange lost, int schedules, int totalSchedules)
     {
-        Estimate weight = Proportion.Exact(schedules, all);
-        return new ScreenedStratum(lost, schedules, weight.Value, schedules == all ? 1 : weight.Low, weight.High);
+        Estimate weight = Proportion.Exact(schedules, totalSchedules);
+        return new ScreenedStratum(lost, schedules, weight.Value, schedules == totalSchedules ? 1
+            : weight.Low, weight.High);
     }
 
-    internal StratumCount With(StratumRisk? risk) =>
+    internal StratumCount CountsWith(StratumRisk? risk) =>
         new(Schedules, risk?.Events ?? 0, risk?.Runs ?? 0) { Unknown = risk?.ForkedRuns + risk?.UnfinishedRuns ?? 0 };
 }
 
@@ -74,19 +75,19 @@ public sealed record OrderingScreening(string? Strategy, int Schedules, IReadOnl
     /// Groups schedules into strata by lost nodes, from the highest count down; the last stratum takes the rest.
     /// </summary>
     /// <param name="schedules">For each number from 0 to all nodes, how many schedules lose that many.</param>
-    internal static IReadOnlyList<ScreenedStratum> Merged(IReadOnlyList<int> schedules)
+    internal static IReadOnlyList<ScreenedStratum> MergeIntoStrata(IReadOnlyList<int> schedules)
     {
-        (int nodes, int all) = (schedules.Count - 1, schedules.Sum());
+        (int nodes, int totalSchedules) = (schedules.Count - 1, schedules.Sum());
         List<ScreenedStratum> strata = [];
-        (int max, int count, int left) = (nodes, 0, all);
-        for (int min = nodes; min >= 0; min--)
+        (int maxLost, int inStratum, int remaining) = (nodes, 0, totalSchedules);
+        for (int minLost = nodes; minLost >= 0; minLost--)
         {
-            (count, left) = (count + schedules[min], left - schedules[min]);
-            bool isTooSmall = count < MinSchedules || left < MinSchedules;
+            (inStratum, remaining) = (inStratum + schedules[minLost], remaining - schedules[minLost]);
+            bool isTooSmall = inStratum < MinSchedules || remaining < MinSchedules;
             bool isLastStratum = strata.Count == MaxStrata - 1;
-            if (min > 0 && (isTooSmall || isLastStratum)) continue;
-            strata.Add(ScreenedStratum.Of(new NodeRange(min, max, nodes), count, all));
-            (max, count) = (min - 1, 0);
+            if (minLost > 0 && (isTooSmall || isLastStratum)) continue;
+            strata.Add(ScreenedStratum.Of(new NodeRange(minLost, maxLost, nodes), inStratum, totalSchedules));
+            (maxLost, inStratum) = (minLost - 1, 0);
         }
 
         return strata;

@@ -11,19 +11,19 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
 {
     /// <summary>The first set's overshoot is at most this share of the other's.</summary>
     /// <remarks>A convention. Of any two sets, one overshoots a little less, which explains nothing.</remarks>
-    private const double MaxOvershoot = 2.0 / 3;
+    private const double MaxOvershootRatio = 2.0 / 3;
 
     /// <summary>The share of the seeds in which the reason must hold.</summary>
     /// <remarks>A convention. Two medians may come from different seeds, so the pairs of runs must bear the reason out.
     /// Asking it of all pairs would let one unusual seed remove it.</remarks>
-    private const double MinSeeds = 0.75;
+    private const double MinSeedShare = 0.75;
 
     /// <summary>The reason under the first condition that has one; null if none has, or the recovery time is not a
     /// primary metric.</summary>
     public static OvershootReason? Find(ScenarioResult result)
     {
         if (result is not { Subject: AnswerSubject.Metrics, Curve: null, Decision: { } decision }) return null;
-        if (!result.Decides.Contains(Recovery.Time.Name)) return null;
+        if (!result.RankingMetricsAsWritten.Contains(Recovery.Time.Name)) return null;
         return result.Conditions.Select(condition => FindUnder(result, decision, condition))
             .FirstOrDefault(reason => reason is not null);
     }
@@ -42,8 +42,10 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
         if (later is null || !IsSooner(result, first.Set, later.Set, condition)) return null;
         if (sets.Any(recovery => sets.Any(other => Contradicts(other, recovery)))) return null;
 
-        bool[] seeds = [.. first.Runs.Join(later.Runs, run => run.Key.Seed, run => run.Key.Seed, Explains)];
-        bool holds = seeds.Length > 0 && seeds.Count(isSo => isSo) >= MinSeeds * seeds.Length;
+        bool[] isExplainedBySeed =
+            [.. first.Runs.Join(later.Runs, run => run.Key.Seed, run => run.Key.Seed, DoesOvershootExplain)];
+        bool holds = isExplainedBySeed.Length > 0
+            && isExplainedBySeed.Count(isExplained => isExplained) >= MinSeedShare * isExplainedBySeed.Length;
         return holds ? new OvershootReason(condition, first, later) : null;
     }
 
@@ -53,8 +55,8 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
     {
         Contrast? contrast = result.Find(Recovery.Time.Name, set, condition)?.VersusBaseline
             ?? result.Find(Recovery.Time.Name, other, condition)?.VersusBaseline?.Reversed;
-        return set != other && contrast is { Difference.Value: < 0, Size: > 1 }
-            && (contrast.IsGain || contrast.IsAhead || contrast.IsLikely);
+        return set != other && contrast is { Difference.Value: < 0, SizeInMargins: > 1 }
+            && (contrast.IsGain || contrast.IsAhead || contrast.IsLikelyBeyondMargin);
     }
 
     /// <summary>Whether a set catches up in time and overshoots clearly less than a rival, but recovers later.
@@ -62,17 +64,17 @@ internal sealed record OvershootReason(string Condition, SetRecovery First, SetR
     private static bool Contradicts(SetRecovery set, SetRecovery rival) =>
         set.CatchUpSeconds < rival.Time.Value && set.Time.Value > rival.Time.Value
         && rival.Overshoot.Value > Recovery.BandSeconds
-        && set.Overshoot.Value <= MaxOvershoot * rival.Overshoot.Value;
+        && set.Overshoot.Value <= MaxOvershootRatio * rival.Overshoot.Value;
 
     /// <summary>Whether one seed's later run overshot clearly more, and lost most of its time after it had caught up.
     /// </summary>
-    private static bool Explains(Measurement first, Measurement later)
+    private static bool DoesOvershootExplain(Measurement first, Measurement later)
     {
-        double lost = later[Recovery.Time.Name]!.Value - first[Recovery.Time.Name]!.Value;
+        double lostSeconds = later[Recovery.Time.Name]!.Value - first[Recovery.Time.Name]!.Value;
         double lostCatchingUp = later.Periods!.CatchUpSeconds!.Value - first.Periods!.CatchUpSeconds!.Value;
         double overshoot = later[Recovery.Overshoot.Name]!.Value;
-        return lost > 0 && lostCatchingUp < lost / 2 && overshoot > Recovery.BandSeconds
-            && first[Recovery.Overshoot.Name] <= MaxOvershoot * overshoot;
+        return lostSeconds > 0 && lostCatchingUp < lostSeconds / 2 && overshoot > Recovery.BandSeconds
+            && first[Recovery.Overshoot.Name] <= MaxOvershootRatio * overshoot;
     }
 }
 
@@ -86,7 +88,7 @@ internal sealed record SetRecovery(string Set, IReadOnlyList<Measurement> Runs, 
     {
         IReadOnlyList<Measurement>? runs = result.SamplesOf(set)
             .FirstOrDefault(sample => (sample.Scope.Condition ?? result.Conditions[0]) == condition)?.Runs;
-        if (runs is null or [] || !runs.All(IsRecorded) || result.IsCancelled(set, condition)) return null;
+        if (runs is null or [] || !runs.All(IsRecorded) || result.OverridesCondition(set, condition)) return null;
         if (MedianOf(runs, Recovery.Time) is not { } time) return null;
         if (MedianOf(runs, Recovery.Overshoot) is not { } overshoot) return null;
         Estimate catchUp = Median.Compute([.. runs.Select(run => run.Periods!.CatchUpSeconds!.Value)], "s")!;

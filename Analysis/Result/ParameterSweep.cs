@@ -9,7 +9,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
 {
     /// <summary>The consecutive sets that meet the limits. They ascend if a higher value breaks a limit, and otherwise
     /// descend.</summary>
-    public IReadOnlyList<string> Range { get; private init; } = [];
+    public IReadOnlyList<string> SetsWithinLimits { get; private init; } = [];
 
     /// <summary>The ends of that range beyond which a value breaks a limit. If no value does, the ends that are not the
     /// baseline.</summary>
@@ -20,13 +20,13 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
 
     /// <summary>Adds the sweep and the costs of its thresholds to a result, if its sets sweep exactly one numeric
     /// parameter.</summary>
-    public static ScenarioResult AddedTo(ScenarioResult result, StudyComparison comparison)
+    public static ScenarioResult AddTo(ScenarioResult result, StudyComparison comparison)
     {
         FactorLevel[] levels = [.. result.Sets.SelectMany(result.LevelsOf)];
-        bool isOfOneNumber = levels.Length > 1
+        bool sweepsOneNumber = levels.Length > 1
             && levels.All(level => level is { Kind: FactorKind.Choice, Number: not null })
             && levels.All(level => level.Factor == levels[0].Factor);
-        if (!isOfOneNumber) return result;
+        if (!sweepsOneNumber) return result;
 
         IEnumerable<string> swept = result.Sets.Where(set => result.LevelsOf(set).Any());
         ParameterSweep sweep = new(levels[0].Factor, [.. swept.OrderBy(set => result.LevelsOf(set).First().Number)]);
@@ -49,37 +49,38 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
             if (reference is null) return [];
             if (reference == comparison.Study.Sets[0]) return Drawback.FindAll(conditions, set, reference);
             // Secondary metrics are tested only against the first set, so judge the two again.
-            VariantComparison[] both = [.. conditions.Where(variant => variant.Judged.IndexOf(reference) >= 0)
-                .Select(variant => variant with { Judged = variant.Judged.Among([reference, set]) })];
-            return Drawback.FindAll(both, set, reference);
+            VariantComparison[] pairOnly = [.. conditions.Where(variant => variant.Judged.IndexOf(reference) >= 0)
+                .Select(variant => variant with { Judged = variant.Judged.RestrictedTo([reference, set]) })];
+            return Drawback.FindAll(pairOnly, set, reference);
         }
     }
 
     /// <summary>The set from which a threshold's costs count: the baseline, unless that is ruled out or is the
     /// threshold, and then the other end of the range. Null if there is no other.</summary>
     public string? ReferenceFor(string threshold, ScenarioResult result) =>
-        new[] { result.Sets[0], Range[0], Range[^1] }.FirstOrDefault(set =>
+        new[] { result.Sets[0], SetsWithinLimits[0], SetsWithinLimits[^1] }.FirstOrDefault(set =>
             set != threshold && !result.Decision!.PlaceOf(set).IsRuledOut);
 
     /// <summary>Finds the range around the baseline or, if that does not meet the limits, around the best value.
     /// </summary>
     private ParameterSweep WithRange(Decision decision, string baseline)
     {
-        string[] meeting =
+        string[] meetingLimits =
             [.. decision.Ranking.Where(set => set.IsEligible).Select(placedSet => placedSet.Set).Intersect(Sets)];
-        if (meeting is []) return this;
+        if (meetingLimits is []) return this;
 
-        string start = meeting.Contains(baseline) ? baseline : meeting[0];
+        string start = meetingLimits.Contains(baseline) ? baseline : meetingLimits[0];
         string[] below = [.. Sets.TakeWhile(set => set != start).Reverse()];
         string[] above = [.. Sets.SkipWhile(set => set != start).Skip(1)];
-        string[] rising = [.. below.TakeWhile(meeting.Contains).Reverse(), start, .. above.TakeWhile(meeting.Contains)];
+        string[] ascendingRange =
+            [.. below.TakeWhile(meetingLimits.Contains).Reverse(), start, .. above.TakeWhile(meetingLimits.Contains)];
         bool breaksBelow = below.Any(IsRuledOut), breaksAbove = above.Any(IsRuledOut);
-        (string End, bool BreaksBeyond)[] sides = [(rising[0], breaksBelow), (rising[^1], breaksAbove)];
-        bool isOpen = !breaksBelow && !breaksAbove;
+        (string End, bool BreaksBeyond)[] sides = [(ascendingRange[0], breaksBelow), (ascendingRange[^1], breaksAbove)];
+        bool breaksNoLimit = !breaksBelow && !breaksAbove;
         return this with
         {
-            Range = breaksAbove ? rising : [.. Enumerable.Reverse(rising)],
-            Thresholds = [.. sides.Where(side => isOpen ? side.End != baseline : side.BreaksBeyond)
+            SetsWithinLimits = breaksAbove ? ascendingRange : [.. Enumerable.Reverse(ascendingRange)],
+            Thresholds = [.. sides.Where(side => breaksNoLimit ? side.End != baseline : side.BreaksBeyond)
                 .Select(side => side.End).Distinct()],
         };
 

@@ -9,7 +9,8 @@ namespace FlowSim.Analysis.Result;
 /// like any metric even if the scenario does not name them.</summary>
 internal static class PrintedRates
 {
-    private static readonly ListIndex<DivergenceArm, (string, string)> ByName = new(arm => (arm.Scenario, arm.Set));
+    private static readonly ListIndex<DivergenceArm, (string, string)> ArmsByScenarioAndSet =
+        new(arm => (arm.Scenario, arm.Set));
 
     /// <summary>A set's rates under a condition; null if it has none.</summary>
     /// <param name="condition">Null for the base case.</param>
@@ -17,7 +18,8 @@ internal static class PrintedRates
     {
         bool isBaseCase = condition is null || condition == result.Conditions[0];
         string scenario = isBaseCase ? result.Scenario : $"{result.Scenario}@{condition}";
-        return result.Divergence is { Arms: var arms } ? ByName.Find(arms, (scenario, set)).FirstOrDefault() : null;
+        return result.Divergence is { Arms: var arms } ? ArmsByScenarioAndSet.Find(arms, (scenario, set))
+            .FirstOrDefault() : null;
     }
 
     /// <summary>The estimate of a metric that runs record only if the scenario names it; null for other metrics, or if
@@ -25,10 +27,10 @@ internal static class PrintedRates
     public static MetricEstimate? Find(ScenarioResult result, string metric, string set, string? condition)
     {
         if (!MetricCatalogue.IsOnRequest(metric) || ArmOf(result, set, condition) is not { } arm) return null;
-        MetricDefinition known = MetricCatalogue.Named(metric);
-        var estimate = IntervalEstimate.Of(EstimateOf(arm, known), known);
+        MetricDefinition definition = MetricCatalogue.Named(metric);
+        var estimate = IntervalEstimate.Of(EstimateOf(arm, definition), definition);
         return estimate is null ? null
-            : new MetricEstimate(metric, known.Unit, set, condition ?? result.Conditions[0], estimate);
+            : new MetricEstimate(metric, definition.Unit, set, condition ?? result.Conditions[0], estimate);
     }
 
     /// <summary>The counts behind a metric; null unless it is a share of cases, nodes or runs.</summary>
@@ -39,8 +41,9 @@ internal static class PrintedRates
         if (RateMetrics.RoleOfShare(metric) is { } role) return arm.Find(role)?.Nodes;
         (MetricDefinition Metric, Frequency? Count)[] shares =
         [
-            (WindowMetrics.Diverged, arm.Find(Role.Execution)?.Nodes),
-            (WindowMetrics.Verifiers, arm.Find(Role.Verification)?.Nodes), (WindowMetrics.Halted, arm.RunsHalted),
+            (WindowMetrics.DivergedExecutionShare, arm.Find(Role.Execution)?.Nodes),
+            (WindowMetrics.DivergedVerificationShare, arm.Find(Role.Verification)?.Nodes),
+            (WindowMetrics.Halted, arm.RunsHalted),
             (WindowMetrics.IncorrectSeal, arm.RunsWithWrongSeal), (RateMetrics.DivergedRun, arm.RunsWithDivergence),
             (RateMetrics.FallbackRun, arm.RunsInFallback),
         ];
@@ -49,8 +52,8 @@ internal static class PrintedRates
 
     private static Estimate? EstimateOf(DivergenceArm arm, MetricDefinition metric)
     {
-        if (metric == ExposureMetrics.Diverged) return arm.Exposure?.Diverged;
-        if (metric == ExposureMetrics.Starts) return arm.Exposure?.Starts;
+        if (metric == ExposureMetrics.DivergedPerUpgrade) return arm.Exposure?.DivergedPerUpgrade;
+        if (metric == ExposureMetrics.ExposedStarts) return arm.Exposure?.StartsPerUpgrade;
         return RateMetrics.Find(metric.Name) is { } rate
             ? RatioOfSums.Compute(arm.Find(rate)) : ShareOf(arm, metric.Name);
     }

@@ -34,14 +34,14 @@ public enum Qualifier
 internal static class Qualification
 {
     /// <summary>The qualifiers that follow from censoring and the condition.</summary>
-    public static Qualifier[] Classify(CensoringKind? censoring, string? condition = null) => Present(
+    public static Qualifier[] Classify(CensoringKind? censoring, string? condition = null) => ThoseThatApply(
         (Qualifier.LowerBound, censoring is CensoringKind.AtLeast),
         (Qualifier.UpperBound, censoring is CensoringKind.AtMost),
         (Qualifier.UntilHalt, censoring is CensoringKind.InPart),
         (Qualifier.Condition, condition is not (null or VariantComparison.BaseCase)));
 
     public static Qualifier[] OfStudy(bool isBiased, bool isInFlowGo) =>
-        Present((Qualifier.CompressionBias, isBiased), (Qualifier.NotInFlowGo, !isInFlowGo));
+        ThoseThatApply((Qualifier.CompressionBias, isBiased), (Qualifier.NotInFlowGo, !isInFlowGo));
 
     /// <summary><see cref="Qualifier.ByCriticalChunks"/> if a set's value of a metric is estimated that way; otherwise
     /// none.</summary>
@@ -49,12 +49,12 @@ internal static class Qualification
     {
         if (metric is null || result?.HaltRisk is not { } risk) return [];
         bool isEstimated = risk.Arms.Any(arm =>
-            (arm.Set, arm.Condition) == (set, condition ?? result.Conditions[0]) && arm.Estimates(metric));
+            (arm.Set, arm.Condition) == (set, condition ?? result.Conditions[0]) && arm.HasEstimateOf(metric));
         return isEstimated ? [Qualifier.ByCriticalChunks] : [];
     }
 
     /// <summary>Adds the study's caveats, such as compression bias, to every estimate of a result.</summary>
-    public static ScenarioResult Applied(ScenarioResult result)
+    public static ScenarioResult AddStudyQualifiers(ScenarioResult result)
     {
         return result with { Estimates = [.. result.Estimates.Select(Qualified)] };
 
@@ -63,7 +63,7 @@ internal static class Qualification
             bool isBiased = IsBiased(result.TimeCompression, MetricCatalogue.Named(estimate.Metric));
             Qualifier[] ofStudy = OfStudy(isBiased, result.IsInFlowGo(estimate.Set));
             Qualifier[] ofRisk = OfRisk(result, estimate.Set, estimate.Condition, estimate.Metric);
-            return estimate with { OfStudy = [.. ofStudy, .. ofRisk] };
+            return estimate with { StudyQualifiers = [.. ofStudy, .. ofRisk] };
         }
     }
 
@@ -80,6 +80,6 @@ internal static class Qualification
         return compression.ExceedsRule || isDuration || countsIncorrectSeals || LossMetrics.CountsFailures(metric);
     }
 
-    private static Qualifier[] Present(params (Qualifier Qualifier, bool Applies)[] all) =>
-        [.. all.Where(entry => entry.Applies).Select(entry => entry.Qualifier)];
+    private static Qualifier[] ThoseThatApply(params (Qualifier Qualifier, bool Applies)[] candidates) =>
+        [.. candidates.Where(entry => entry.Applies).Select(entry => entry.Qualifier)];
 }

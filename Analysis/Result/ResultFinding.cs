@@ -100,10 +100,10 @@ internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement>
 
     /// <summary>Caches <see cref="Symptoms"/>. An instance field would change the record's equality, and be stale in a
     /// copy with other <c>Runs</c>.</summary>
-    private static readonly ConditionalWeakTable<IReadOnlyList<Measurement>, IReadOnlyList<SharedSymptom>> Judged = [];
+    private static readonly ConditionalWeakTable<IReadOnlyList<Measurement>, IReadOnlyList<SharedSymptom>> SymptomsByRuns = [];
 
     /// <summary>The symptoms of these runs, most severe first.</summary>
-    internal IReadOnlyList<SharedSymptom> Symptoms => Judged.GetValue(Runs, Comparison.Symptoms.Detect);
+    internal IReadOnlyList<SharedSymptom> Symptoms => SymptomsByRuns.GetValue(Runs, Comparison.Symptoms.Detect);
 
     /// <summary>The epoch switchovers in the first runs, whose timelines a result does not keep.</summary>
     internal IReadOnlyList<TimelineEvent> Switchovers { get; private init; } = [];
@@ -114,10 +114,11 @@ internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement>
         from set in runs.GroupBy(run => run.Key.Set)
         select new ScopedRuns(new FindingScope(set.Key, condition), [.. set.Select(WithoutSeries)])
         {
-            Switchovers = [.. set.Take(MaxTimelines).SelectMany(run => RecordedTimeline.Of(run.Course)?.Events ?? [])
+            Switchovers =
+                [.. set.Take(MaxTimelines).SelectMany(run => RecordedTimeline.Of(run.PackedTimeline)?.Events ?? [])
                 .Where(entry => entry.Kind is TimelineEventKind.Switchover)],
         };
 
     private static Measurement WithoutSeries(Measurement run) =>
-        run with { Finality = NoFinality, Views = NoViews, Course = null };
+        run with { Finality = NoFinality, Views = NoViews, PackedTimeline = null };
 }

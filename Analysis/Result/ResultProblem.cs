@@ -141,14 +141,14 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
     internal Measures.RunKey? Example { get; init; }
 
     /// <summary>All runs that have the problem, if their measurements alone do not show that.</summary>
-    internal Measures.RunKey[]? Affected { get; init; }
+    internal Measures.RunKey[]? AffectedRuns { get; init; }
 
     /// <summary>The nodes that were offline at the end but due back, summed over runs; null for other
     /// problems.</summary>
-    internal int? Nodes { get; init; }
+    internal int? NodesDueBack { get; init; }
 
     /// <summary>Whether some of the nodes that were due back could still have diverged.</summary>
-    internal bool Censors { get; init; }
+    internal bool MayHideDivergence { get; init; }
 
     /// <summary>The <c>duration</c> that avoids the problem, in seconds; null if it suggests none.</summary>
     internal double? NeededSeconds { get => Kind is ProblemKind.NodesDueBack ? Value : field; init; }
@@ -158,10 +158,10 @@ public sealed record ResultProblem(ProblemKind Kind, int Runs, int OfRuns)
 
     /// <summary>Whether only cached runs outside the command's selection have it, so that the exit code ignores it.
     /// </summary>
-    internal bool IsUnselected { get; init; }
+    internal bool IsOutsideSelection { get; init; }
 
     /// <summary>The verdict that a model variant reverses; null for other problems.</summary>
-    internal SensitivityAnswer? Challenged { get; init; }
+    internal SensitivityAnswer? ReversedVerdict { get; init; }
 
     /// <summary>Whether the chain did not stay live.</summary>
     internal bool IsHalt => Kind is ProblemKind.ProtocolViolation or ProblemKind.Fork or ProblemKind.Halt
@@ -180,7 +180,7 @@ public sealed record ExpectationResult(string Metric, string? Set, double? Min, 
 
     /// <summary>Whether it bounds the metric's own value in the base case, and not a change or a value under a
     /// condition.</summary>
-    internal bool IsPlain => Than is null && !HasConditions;
+    internal bool IsOnBaseCaseValue => Than is null && !HasConditions;
 
     internal bool HasConditions { get; init; }
 }

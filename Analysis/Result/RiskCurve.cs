@@ -18,7 +18,7 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
     public const double Minute = 60, Hour = 3_600, Day = 86_400;
 
     /// <summary>The times that bound bins and axes, each about three times the one before.</summary>
-    public static readonly IReadOnlyList<double> Steps =
+    public static readonly IReadOnlyList<double> StepSeconds =
     [
         1, 3, 10, 30, Minute, 3 * Minute, 10 * Minute, 30 * Minute, Hour, 3 * Hour, 8 * Hour, Day, 3 * Day, 10 * Day,
         30 * Day, 100 * Day, 365 * Day,
@@ -35,60 +35,64 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
     public static RiskCurve[] Compute(DivergenceResult result) =>
     [
         .. result.Arms.Select(arm => arm.Exposure?.Sample).OfType<RiskSample>()
-            .GroupBy(sample => sample.Change).OrderBy(same => same.Key.Share).Select(same => Pooled([.. same])),
+            .GroupBy(sample => sample.Change).OrderBy(samples => samples.Key.Share)
+            .Select(samples => Pool([.. samples])),
     ];
 
     /// <summary>The range of a time axis: from a minute to a day, and wider if a start lies outside that.</summary>
-    public static (double From, double Until) Span(IEnumerable<RiskCurve> curves)
+    public static (double From, double Until) AxisRange(IEnumerable<RiskCurve> curves)
     {
         double[] times =
             [Minute, Day, .. curves.SelectMany(curve => curve.Starts).Select(start => start.SecondsBehind)];
         (double min, double max) = (times.Min(), times.Max());
-        return (Steps.LastOrDefault(step => step <= min, min), Steps.FirstOrDefault(step => step >= max, max));
+        return (StepSeconds.LastOrDefault(step => step <= min, min),
+            StepSeconds.FirstOrDefault(step => step >= max, max));
     }
 
     /// <summary>The formula's risk.</summary>
-    public double At(double secondsBehind)
+    public double RiskAt(double secondsBehind)
     {
         // A block has one system chunk, with its own chance of being changed, and the chunks of its collections.
-        double perBlock = Sensitivity.LogOfNone(Change.SystemShare);
-        if (ChunksPerBlock > 1) perBlock += (ChunksPerBlock - 1) * Sensitivity.LogOfNone(Change.Share);
-        return Sensitivity.OfAny(perBlock * secondsBehind / Change.BlockSeconds);
+        double logNoChangePerBlock = Sensitivity.LogOfNone(Change.SystemShare);
+        if (ChunksPerBlock > 1) logNoChangePerBlock += (ChunksPerBlock - 1) * Sensitivity.LogOfNone(Change.Share);
+        return Sensitivity.ChanceOfAny(logNoChangePerBlock * secondsBehind / Change.BlockSeconds);
     }
 
     /// <summary>Points of the formula's curve, close enough for straight lines on a logarithmic axis.</summary>
     public IEnumerable<(double SecondsBehind, double Risk)> Points(double from, double until)
     {
-        for (double at = from; at < until; at *= 1.2) yield return (at, At(at));
-        yield return (until, At(until));
+        for (double secondsBehind = from; secondsBehind < until; secondsBehind *= 1.2)
+            yield return (secondsBehind, RiskAt(secondsBehind));
+        yield return (until, RiskAt(until));
     }
 
-    private static RiskCurve Pooled(RiskSample[] samples)
+    private static RiskCurve Pool(RiskSample[] samples)
     {
         ExposedStart[] all = [.. samples.SelectMany(sample => sample.Starts)];
         double chunksPerBlock = (double)samples.Sum(sample => sample.Chunks) / samples.Sum(sample => sample.Blocks);
-        return new RiskCurve(samples[0].Change, chunksPerBlock, Distinct(all))
+        return new RiskCurve(samples[0].Change, chunksPerBlock, WithoutRepeats(all))
         {
             Bins = [.. BinsOf(all).OrderBy(bin => bin.SecondsBehind)],
         };
     }
 
     /// <summary>Counts each start once. Arms that differ only in what follows a start all contain it.</summary>
-    private static ExposedStart[] Distinct(IEnumerable<ExposedStart> starts) => [.. starts.DistinctBy(exposedStart =>
+    private static ExposedStart[] WithoutRepeats(
+        IEnumerable<ExposedStart> starts) => [.. starts.DistinctBy(exposedStart =>
         (exposedStart.Start.Run.Seed, exposedStart.Start.Case.Node, exposedStart.Start.Case.BeganAt,
             exposedStart.SecondsBehind, exposedStart.Start.Outcome))];
 
     private static IEnumerable<RiskBin> BinsOf(ExposedStart[] starts)
     {
-        bool isSwept = starts.DistinctBy(start => start.Cell).Skip(1).Any();
+        bool isSwept = starts.DistinctBy(start => start.SweepCell).Skip(1).Any();
         bool hasOnlyOutages = starts.All(start => start.Offline is not null);
-        return starts.OrderBy(start => start.SecondsBehind).GroupBy(MarkOf).Select(mark => BinOf(Distinct(mark)));
+        return starts.OrderBy(start => start.SecondsBehind).GroupBy(BinKeyOf).Select(bin => BinOf(WithoutRepeats(bin)));
 
-        (string? Cell, SimDuration? Offline, int? Step) MarkOf(ExposedStart start)
+        (string? Cell, SimDuration? Offline, int? Step) BinKeyOf(ExposedStart start)
         {
-            if (isSwept) return (start.Cell, Offline: hasOnlyOutages ? start.Offline : null, Step: null);
+            if (isSwept) return (start.SweepCell, Offline: hasOnlyOutages ? start.Offline : null, Step: null);
             if (start.Offline is not null) return (Cell: null, start.Offline, Step: null);
-            return (Cell: null, Offline: null, Step: Steps.Count(step => step <= start.SecondsBehind));
+            return (Cell: null, Offline: null, Step: StepSeconds.Count(step => step <= start.SecondsBehind));
         }
     }
 
@@ -96,7 +100,7 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
     {
         IGrouping<ulong, ExposedStart>[] seeds = [.. ordered.GroupBy(exposedStart => exposedStart.Start.Run.Seed)];
         Frequency diverged = Frequency.Of(Counts(start => start.HasDiverged))
-            .AtWorst(Counts(exposedStart => exposedStart.Start.Outcome is not CaseOutcome.NotDiverged));
+            .WithWorstCase(Counts(exposedStart => exposedStart.Start.Outcome is not CaseOutcome.NotDiverged));
         return new RiskBin(ordered[ordered.Length / 2].SecondsBehind, diverged,
             ordered.Count(exposedStart => exposedStart.Start.Outcome is CaseOutcome.Censored));
 

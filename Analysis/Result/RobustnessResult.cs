@@ -21,23 +21,23 @@ public sealed record RobustnessResult(
         {
             if (Cases.Any(variant => variant.IsUntested)) return [];
             bool noVariantChangesRuns = Cases.Count > 1 && DistinctCases == 1;
-            return noVariantChangesRuns || Cases.All(variant => variant.HasOnlyTwins) ? [] : Unbeaten;
+            return noVariantChangesRuns || Cases.All(variant => variant.SetsCannotDiffer) ? [] : Unbeaten;
         }
     }
 
     /// <summary>The cases that tested something. It leaves out those that repeat the runs and losers of an earlier
     /// case, and those that some set overrides and that have no loser.</summary>
-    internal IReadOnlyList<RobustnessCase> Counted =>
+    internal IReadOnlyList<RobustnessCase> InformativeCases =>
     [
         .. Cases.Where(variant => !variant.IsUntested || variant.Losses.Count > 0)
             .DistinctBy(variant =>
                 (variant.Digests ?? variant.Name, string.Join('\n', variant.Losses.Select(loss => loss.Set)))),
     ];
 
-    internal int DistinctCases => Counted.Count;
+    internal int DistinctCases => InformativeCases.Count;
 
-    /// <summary>The number of <see cref="Counted"/> cases that a set loses.</summary>
-    internal int LostBy(string set) => (this with { Cases = Counted }).LossesOf(set).Count();
+    /// <summary>The number of <see cref="InformativeCases"/> cases that a set loses.</summary>
+    internal int CountCasesLostBy(string set) => (this with { Cases = InformativeCases }).LossesOf(set).Count();
 
     /// <summary>The tested sets that lose no case.</summary>
     internal IReadOnlyList<string> Unbeaten => [.. Tested.Where(set => !LossesOf(set).Any())];
@@ -47,7 +47,7 @@ public sealed record RobustnessResult(
     public IReadOnlyList<string> NotVaried { get; init; } = [];
 
     /// <summary>Those of <see cref="NotVaried"/> that do not fit the network.</summary>
-    internal IReadOnlyList<string> Unfit { get; init; } = [];
+    internal IReadOnlyList<string> UnfitVariants { get; init; } = [];
 
     /// <summary>The cases that a set loses, those closest to the base case first.</summary>
     internal IEnumerable<(RobustnessCase Case, SetLoss Loss)> LossesOf(string set) =>
@@ -70,22 +70,22 @@ public sealed record RobustnessResult(
     private static IReadOnlyList<string> BestSetsOf(Decision decision)
     {
         if (decision.Winners.Count > 0) return decision.Winners;
-        return decision.At(SetPlace.Unbeaten) is { Count: > 0 } unbeaten ? unbeaten : [decision.Ranking[0].Set];
+        return decision.SetsAt(SetPlace.Unbeaten) is { Count: > 0 } unbeaten ? unbeaten : [decision.Ranking[0].Set];
     }
 
     /// <summary>Tests the robustness of the given sets.</summary>
     /// <param name="variants">The sets in each case.</param>
-    /// <param name="among">The sets that compete, the tested ones included.</param>
+    /// <param name="competingSets">The sets that compete, the tested ones included.</param>
     internal static RobustnessResult Of(
-        IReadOnlyList<VariantComparison> variants, IReadOnlyList<string> tested, IReadOnlyList<string> among)
+        IReadOnlyList<VariantComparison> variants, IReadOnlyList<string> tested, IReadOnlyList<string> competingSets)
     {
-        MetricDefinition[] metrics = StudyComparison.DecidingIn([.. variants.Select(variant => variant.Judged)]);
-        return new(tested, [.. variants.Select(variant => RobustnessCase.Of(variant, among, metrics))],
+        MetricDefinition[] metrics = StudyComparison.RankingMetricsIn([.. variants.Select(variant => variant.Judged)]);
+        return new(tested, [.. variants.Select(variant => RobustnessCase.Of(variant, competingSets, metrics))],
         [
             .. from metric in metrics
                where metric.Criterion.IsHigherGood is not null
                from set in RobustnessStudy.Of(metric, variants).Sets
-               where among.Contains(set.Set) && set.ByVariant.Count > 0
+               where competingSets.Contains(set.Set) && set.ByVariant.Count > 0
                select WorstCase.Of(set, metric),
         ]);
     }
@@ -106,52 +106,54 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
     internal bool IsUntested { get; private init; }
 
     /// <summary>Whether there are several sets, and all have the same runs whatever the seed.</summary>
-    internal bool HasOnlyTwins { get; private init; }
+    internal bool SetsCannotDiffer { get; private init; }
 
     /// <summary>The digests of all its runs; null if they are unknown.</summary>
     internal string? Digests { get; private init; }
 
     /// <summary>Decides between the competing sets in one case.</summary>
-    /// <param name="ranking">The metrics that rank the sets in any case. Those of periods are estimated too, after the
-    /// primary metrics.</param>
-    internal static RobustnessCase Of(VariantComparison variant, IReadOnlyList<string> among,
-        MetricDefinition[] ranking)
+    /// <param name="rankingMetrics">The metrics that rank the sets in any case. Those of periods are estimated too,
+    /// after the primary metrics.</param>
+    internal static RobustnessCase Of(VariantComparison variant, IReadOnlyList<string> competingSets,
+        MetricDefinition[] rankingMetrics)
     {
         StudyComparison comparison = variant.Judged;
-        Decision decision = new DecisionRule([variant], limits: null, competes: among.Contains).Decide();
+        Decision decision = new DecisionRule([variant], limits: null, competes: competingSets.Contains).Decide();
         SetLoss[] losses =
         [
             .. from set in decision.Ranking
                where set.Place is SetPlace.Beaten || set.IsRuledOut
-               select new SetLoss(set.Set, set.Place, set.Place is SetPlace.Beaten ? Defeat(set.Set) : null),
+               select new SetLoss(set.Set, set.Place, set.Place is SetPlace.Beaten ? LargestDefeat(set.Set) : null),
             // A set whose runs all violated an invariant is missing from the ranking.
-            .. from set in among
-               where comparison.IndexOf(set) < 0 && comparison.Violated.Contains(set)
+            .. from set in competingSets
+               where comparison.IndexOf(set) < 0 && comparison.SetsWithViolation.Contains(set)
                select new SetLoss(set, SetPlace.Halts, BeatenBy: null),
         ];
         IEnumerable<ComparedMetric> periodMetrics =
-            ranking.Where(metric => RunPeriods.Has(metric.Name)).Select(comparison.Find).OfType<ComparedMetric>();
+            rankingMetrics.Where(metric => RunPeriods.IsMetricByPeriod(metric.Name)).Select(comparison.Find)
+                .OfType<ComparedMetric>();
         IEnumerable<MetricEstimate> estimates =
             from metric in comparison.Primary.Union(periodMetrics)
-            from set in among
+            from set in competingSets
             let estimate = comparison.FigureOf(metric, set)
             where estimate is not null
             select MetricEstimate.Of(estimate, metric.Metric, variant.Condition);
-        string? modelVariant = variant.Instead.Length == 0 ? null : variant.Instead;
+        string? modelVariant = variant.ModelVariant.Length == 0 ? null : variant.ModelVariant;
         return new RobustnessCase(
             variant.Name, variant.Condition, modelVariant, decision.Outcome, decision.Winners, losses, [.. estimates])
         {
-            IsUntested = among.Any(comparison.IsUntested),
-            HasOnlyTwins = comparison.Metrics[0].Others is [_, ..] others && others.All(set => set.AreTwins),
+            IsUntested = competingSets.Any(comparison.IsUntested),
+            SetsCannotDiffer =
+                comparison.Metrics[0].Others is [_, ..] others && others.All(set => set.AreIdenticalSets),
             Digests = comparison.Runs.Count == 0 || comparison.Runs.Any(run => run.Digest is null) ? null
                 : string.Join(' ', comparison.Runs.Select(run => run.Digest)),
         };
 
-        Contrast Defeat(string set)
+        Contrast LargestDefeat(string set)
         {
             string victor = decision.Ranking.First(other => decision.Beats(other.Set, set)).Set;
-            return Contrast.Between([variant], victor, set, study => study.Deciding)
-                .Where(contrast => contrast.Prevails).MaxBy(contrast => contrast.Size)!;
+            return Contrast.Between([variant], victor, set, study => study.RankingMetrics)
+                .Where(contrast => contrast.IsBetterObservedOrAtWorst).MaxBy(contrast => contrast.SizeInMargins)!;
         }
     }
 }
@@ -175,6 +177,6 @@ public sealed record WorstCase(
     {
         VariantSetResult worst = set.Worst;
         return new WorstCase(set.Set, metric.Name, worst.Variant.Name,
-            IntervalEstimate.Of(worst.Figure.Estimate, metric), worst.Broken.All, worst.Figure.Runs);
+            IntervalEstimate.Of(worst.Estimated.Estimate, metric), worst.Broken.Total, worst.Estimated.Runs);
     }
 }

@@ -22,16 +22,16 @@ internal sealed record RunRow(RunKey Key, Measurement? Run)
     public bool IsViolation { get; init; }
 
     /// <summary>The simulated seconds until the run ended.</summary>
-    public double? Length { get; init; }
+    public double? LengthSeconds { get; init; }
 
     /// <summary>The probability of the run's condition.</summary>
     public double? Chance { get; init; }
 
     /// <summary>The run's stratum and weight in a study of a rare cause; otherwise null.</summary>
-    public RunWeight? Weighted { get; init; }
+    public RunWeight? StratumWeight { get; init; }
 
     /// <summary>Whether the seed was not chosen by its stratum; null unless the study has such seeds.</summary>
-    public bool? IsOrdinary { get; init; }
+    public bool? IsInRandomSample { get; init; }
 
     /// <summary>The run as the divergence rates count it; null if none does.</summary>
     public CountedRun? Counted { get; init; }
@@ -44,7 +44,7 @@ internal sealed record RunWeight(RunKey Run, StratumSample Sample, double Weight
     public static IEnumerable<RunWeight> AllIn(RareCauseResult result) =>
         from sample in result.Samples
         let diverged = sample.Result.Arms.SelectMany(arm => arm.Cases)
-            .Where(counted => counted.DivergedInWindow).ToLookup(counted => counted.Run)
+            .Where(windowed => windowed.DivergedInWindow).ToLookup(windowed => windowed.Run)
         from set in sample.Runs.GroupBy(run => run.Set)
         let weight = result.WeightOf(sample) / set.Count()
         from run in set

@@ -32,11 +32,12 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
     public static SampleHealth Of(ScopedRuns sample)
     {
         IEnumerable<Measurement> unforked = sample.Runs.Where(run => run.ForkedSince is null);
-        bool areNodesStored = sample.Runs.All(run => run.Health?.Nodes is not null);
+        bool areNodesStored = sample.Runs.All(run => run.Health?.NodeFates is not null);
         return new(sample.Scope.Set, sample.Scope.Condition, sample.Runs.Count,
             Symptoms: [.. sample.Symptoms.Select(SymptomResult.Of)],
             // Sorted only to keep the list the same from run to run.
-            NotStored: [.. sample.Runs.SelectMany(run => run.Gaps).Where(IsIndicator).Distinct().Order()],
+            NotStored: [.. sample.Runs.SelectMany(run => run.NotStoredParts).Where(IsHealthIndicator).Distinct()
+                .Order()],
             sample.Runs.Max(Comparison.Symptoms.PlannedPause), sample.Runs.Any(RealLengths.MayHideBackOff))
         {
             Stalls = [.. sample.Runs.SelectMany(RunStalls.FindAll)
@@ -55,7 +56,7 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
     }
 
     /// <summary>Whether a gap in a record is about health. <see cref="Measures.NotStored"/> lists those last.</summary>
-    private static bool IsIndicator(NotStored gap) => gap >= Measures.NotStored.CollectionStalls;
+    private static bool IsHealthIndicator(NotStored gap) => gap >= Measures.NotStored.CollectionStalls;
 }
 
 /// <summary>What became of a run's transactions.</summary>
@@ -95,9 +96,9 @@ internal sealed record SymptomResult(SymptomKind Kind, string Code, int Runs, do
     {
         RunSymptom worst = symptom.Worst;
         Enum? cause = worst.Kind is SymptomKind.CrashLoop ? CrashLoops.MainCause(worst.Run) : worst.Cause?.Cause;
-        return new SymptomResult(symptom.Kind, symptom.Kind.Row().Code, symptom.Each.Count, worst.Size?.Value,
+        return new SymptomResult(symptom.Kind, symptom.Kind.Row().Code, symptom.ByRun.Count, worst.Size?.Value,
             worst.Size?.Censoring ?? CensoringKind.None, StallResult.NameOf(cause),
-            worst.Nodes, symptom.IsConsequence, symptom.Each.Any(runSymptom => runSymptom.IsUnderstated),
+            worst.Nodes, symptom.IsConsequence, symptom.ByRun.Any(runSymptom => runSymptom.IsUnderstated),
             worst.Run.Key);
     }
 }

@@ -10,56 +10,57 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
 internal sealed record SamplePeriods(string Set, string Condition)
 {
-    public int Runs => Measured.Count;
+    public int Runs => Measurements.Count;
 
     /// <summary>When the first disturbance begins; null without one.</summary>
-    public double? DisturbedFrom => Typical(run => run.Disturbances[0].From);
+    public double? DisturbedFrom => MedianSeconds(run => run.Disturbances[0].From);
 
     /// <summary>When the last disturbance ends, or the run if that is sooner.</summary>
     public double? DisturbedUntil =>
-        Typical(run => SimTime.Min(run.End, run.Disturbances.Max(disturbance => disturbance.Until)));
+        MedianSeconds(run => SimTime.Min(run.End, run.Disturbances.Max(disturbance => disturbance.Until)));
 
     /// <summary>When the period after the recovery begins; null if no run has it.</summary>
-    public double? AfterFrom => Typical(run => run.AfterFrom);
+    public double? AfterFrom => MedianSeconds(run => run.AfterFrom);
 
-    public double? End => Typical(run => run.End);
+    public double? End => MedianSeconds(run => run.End);
 
     /// <summary>With the next two, the runs that did not settle after their disturbance, by the reason.</summary>
-    public int UnsteadyRuns => Disturbed.Count(run => run.Settling is Settling.Unsteady);
+    public int UnsteadyRuns => DisturbedRuns.Count(run => run.Settling is Settling.Unsteady);
 
-    public int TooShortRuns => Disturbed.Count(run => run.Settling is Settling.TooShort);
+    public int TooShortRuns => DisturbedRuns.Count(run => run.Settling is Settling.TooShort);
 
-    public int HaltedRuns => Disturbed.Count(run => run.Settling is Settling.Halted);
+    public int HaltedRuns => DisturbedRuns.Count(run => run.Settling is Settling.Halted);
 
-    internal bool IsDisturbed => Disturbed.Any();
+    internal bool IsDisturbed => DisturbedRuns.Any();
 
-    internal bool HasDuring => Disturbed.Any(run => run.HasDuring);
+    internal bool HasTemporaryDisturbance => DisturbedRuns.Any(run => run.HasTemporaryDisturbance);
 
     /// <summary>Whether a longer run would take a rollout further.</summary>
     internal bool HasUnfinishedRollout =>
-        Extensible.Any(run => run.Disturbances.Any(disturbance => disturbance.Until == SimTime.Never));
+        DisturbedRunsThatTimeHelps.Any(run => run.Disturbances.Any(disturbance => disturbance.Until == SimTime.Never));
 
-    internal DisturbedTime? DisturbedTime => Comparison.DisturbedTime.Of(Measured);
+    internal DisturbedTime? DisturbedTime => Comparison.DisturbedTime.Of(Measurements);
 
     /// <summary>Whether at least half of the runs have no period after the recovery.</summary>
-    internal bool LacksAfter => 2 * (TooShortRuns + HaltedRuns) >= Runs;
+    internal bool LacksPeriodAfterRecovery => 2 * (TooShortRuns + HaltedRuns) >= Runs;
 
     /// <summary>A length of the runs that is likely to suffice for all; null if none is too short.</summary>
-    internal double? NeededSeconds => Extensible.Max(run => run.NeededEnd?.TotalSeconds);
+    internal double? NeededSeconds => DisturbedRunsThatTimeHelps.Max(run => run.SuggestedEnd?.TotalSeconds);
 
-    internal IEnumerable<Disturbance> Disturbances => Disturbed.SelectMany(run => run.Disturbances);
+    internal IEnumerable<Disturbance> Disturbances => DisturbedRuns.SelectMany(run => run.Disturbances);
 
-    internal IReadOnlyList<Measurement> Measured { get; private init; } = [];
+    internal IReadOnlyList<Measurement> Measurements { get; private init; } = [];
 
-    private IEnumerable<RunPeriods> Disturbed => Measured.Where(run => run.IsDisturbed).Select(run => run.Periods!);
+    private IEnumerable<RunPeriods> DisturbedRuns =>
+        Measurements.Where(run => run.IsDisturbed).Select(run => run.Periods!);
 
     /// <summary>The disturbed runs, apart from those whose rollout would wait however long they were.</summary>
-    private IEnumerable<RunPeriods> Extensible =>
-        Measured.Where(run => run is { IsDisturbed: true, AwaitsLaggingNode: false }).Select(run => run.Periods!);
+    private IEnumerable<RunPeriods> DisturbedRunsThatTimeHelps =>
+        Measurements.Where(run => run is { IsDisturbed: true, AwaitsLaggingNode: false }).Select(run => run.Periods!);
 
     /// <summary>The periods of each disturbed sample. None for a study of a rare cause, whose seeds are selected, so
     /// that their medians would mislead.</summary>
-    public static SamplePeriods[] All(ScenarioResult result) => result.RareCause is not null ? [] :
+    public static SamplePeriods[] FindAll(ScenarioResult result) => result.RareCause is not null ? [] :
     [
         .. result.Samples.Select(sample => Of(result, sample))
             .Where(sample => sample.IsDisturbed && result.Conditions.Contains(sample.Condition)),
@@ -75,32 +76,33 @@ internal sealed record SamplePeriods(string Set, string Condition)
         .FirstOrDefault(sample => sample.Condition == condition);
 
     /// <summary>A latency's median over the runs that have a period; null if none has.</summary>
-    internal IntervalEstimate? In(string latency, Period period)
+    internal IntervalEstimate? MedianIn(string latency, Period period)
     {
         MetricDefinition metric = PeriodMetrics.In(latency, period);
         CensoredValue[] values =
-            [.. Measured.Select(run => CensoredValues.Find(run, metric.Name)).OfType<CensoredValue>()];
-        Estimate? median = EndlessQuantiles.Marked(Median.Compute(values, metric.Unit), Measured, metric.Name);
+            [.. Measurements.Select(run => CensoredValues.Find(run, metric.Name)).OfType<CensoredValue>()];
+        Estimate? median =
+            EndlessQuantiles.MarkIfEndless(Median.Compute(values, metric.Unit), Measurements, metric.Name);
         return IntervalEstimate.Of(median, metric);
     }
 
     /// <summary>A latency in a period minus that before the disturbance, paired by run; null without a pair.</summary>
-    internal IntervalEstimate? Change(string latency, Period period)
+    internal IntervalEstimate? ChangeFromBefore(string latency, Period period)
     {
-        if (period is Period.After && LacksAfter) return null;
+        if (period is Period.After && LacksPeriodAfterRecovery) return null;
         MetricDefinition metric = PeriodMetrics.In(latency, period);
         IEnumerable<CensoredValue> changes =
-            from run in Measured
+            from run in Measurements
             let before = CensoredValues.Find(run, PeriodMetrics.In(latency, Period.Before).Name)
-            let then = CensoredValues.Find(run, metric.Name)
-            where before is not null && then is not null
-            select then.Value.Less(before.Value);
+            let inPeriod = CensoredValues.Find(run, metric.Name)
+            where before is not null && inPeriod is not null
+            select inPeriod.Value.Minus(before.Value);
         return IntervalEstimate.Of(Differences.TypicalOf(metric, [.. changes]), metric);
     }
 
     private static SamplePeriods Of(ScenarioResult result, ScopedRuns sample) =>
-        new(sample.Scope.Set!, sample.Scope.Condition ?? result.Conditions[0]) { Measured = sample.Runs };
+        new(sample.Scope.Set!, sample.Scope.Condition ?? result.Conditions[0]) { Measurements = sample.Runs };
 
-    private double? Typical(Func<RunPeriods, SimTime?> time) =>
-        Median.Compute([.. Disturbed.Select(run => time(run)?.TotalSeconds).OfType<double>()], "s")?.Value;
+    private double? MedianSeconds(Func<RunPeriods, SimTime?> time) =>
+        Median.Compute([.. DisturbedRuns.Select(run => time(run)?.TotalSeconds).OfType<double>()], "s")?.Value;
 }

@@ -30,16 +30,17 @@ public sealed record InputEffect(string Name, string Called, IReadOnlyList<Input
     /// <summary>
     /// The highest estimate minus the lowest, including <c>written</c>, the estimate at the scenario's own value.
     /// </summary>
-    internal double Span(double written)
+    internal double ShareRange(double writtenShare)
     {
-        (InputLevel low, InputLevel high) = Ends(written);
+        (InputLevel low, InputLevel high) = LowestAndHighest(writtenShare);
         return high.Share - low.Share;
     }
 
-    internal (InputLevel Low, InputLevel High) Ends(double written)
+    internal (InputLevel Low, InputLevel High) LowestAndHighest(double writtenShare)
     {
-        InputLevel[] all = [.. Levels.Append(new InputLevel("", "as written", written)).OrderBy(level => level.Share)];
-        return (all[0], all[^1]);
+        InputLevel[] byShare =
+            [.. Levels.Append(new InputLevel("", "as written", writtenShare)).OrderBy(level => level.Share)];
+        return (byShare[0], byShare[^1]);
     }
 }
 

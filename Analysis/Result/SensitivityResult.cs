@@ -17,7 +17,7 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
     public IReadOnlyList<string> NotVaried { get; init; } = [];
 
     /// <summary>Those of <see cref="NotVaried"/> that do not fit the network.</summary>
-    internal IReadOnlyList<string> Unfit { get; init; } = [];
+    internal IReadOnlyList<string> UnfitVariants { get; init; } = [];
 
     /// <summary>The variants that change several assumptions at once.</summary>
     public IReadOnlyList<CombinedVariant> Combined { get; init; } = [];
@@ -30,13 +30,13 @@ public sealed record SensitivityResult(IReadOnlyList<SensitivityAnswer> Answers)
         new([.. study.Answers.Select(SensitivityAnswer.Of)]);
 
     /// <summary>This result without the variants that changed no run, and so tested nothing.</summary>
-    internal SensitivityResult Without(UnchangedRuns unchanged)
+    internal SensitivityResult WithoutUnchanged(UnchangedRuns unchanged)
     {
-        HashSet<string> idle = new(unchanged.Variants);
-        return this with { Answers = [.. Answers.Select(Tested)] };
+        HashSet<string> unchangedVariants = new(unchanged.UnchangedVariants);
+        return this with { Answers = [.. Answers.Select(WithTestedVariants)] };
 
-        SensitivityAnswer Tested(SensitivityAnswer answer) =>
-            answer with { Variants = [.. answer.Variants.Where(variant => !idle.Contains(variant.Name))] };
+        SensitivityAnswer WithTestedVariants(SensitivityAnswer answer) =>
+            answer with { Variants = [.. answer.Variants.Where(variant => !unchangedVariants.Contains(variant.Name))] };
     }
 }
 
@@ -94,11 +94,11 @@ public sealed record SensitivityAnswer(string Metric, string Unit, string Set, s
         };
 
         VariantEffect Effect(VariantAnswer variant) => new(variant.Name, variant.Assumption,
-            Alternative: variant.Instead, IntervalEstimate.Of(variant.Figure, metric),
+            Alternative: variant.Alternative, IntervalEstimate.Of(variant.Figure, metric),
             Verdict: answer.Question.Baseline is null ? null : variant.VerdictKind)
         {
-            Shift = IntervalEstimate.Of(variant.Moved, metric),
-            MeanDifference = IntervalEstimate.Finite(variant.Mean?.Value),
+            Shift = IntervalEstimate.Of(variant.Shift, metric),
+            MeanDifference = IntervalEstimate.FiniteOrNull(variant.Mean?.Value),
             IsUntested = variant.IsUntested,
             HoldsForMostRuns = variant.HoldsForMostRuns && !metric.IsWindowMetric,
             Reverses = answer.Assumed.Contradicts(variant),

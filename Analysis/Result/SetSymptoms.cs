@@ -28,8 +28,8 @@ internal static class SetSymptoms
             from rival in result.Samples
             where rival.Scope with { Set = null } == symptom.Scope with { Set = null }
             where IsRival(result, rival.Scope.Set, symptom.Scope.Set)
-            where !rival.Symptoms.Any(theirs => IsComparable(theirs, symptom.Symptom) || Hides(theirs, symptom.Symptom))
-            where !StallsAlike(rival, symptom.Symptom)
+            where !rival.Symptoms.Any(theirs => IsAsBad(theirs, symptom.Symptom) || MayHide(theirs, symptom.Symptom))
+            where !StallsAlmostAsLong(rival, symptom.Symptom)
             select rival.Scope.Set!;
 
         /// <summary>A set's symptoms that a rival lacks. With any, the set may lead, but is never called best.
@@ -43,15 +43,15 @@ internal static class SetSymptoms
 
         /// <summary>Whether significantly more of a set's transactions are refused or lost than of a rival that one
         /// could choose instead. Losses relieve the later stages, and so flatter the set's latencies.</summary>
-        public bool LosesMore(string set) => result.SamplesOf(set).Any(scope => result.LosesMoreIn(scope));
+        public bool LosesMore(string set) => result.SamplesOf(set).Any(sample => result.LosesMoreIn(sample));
 
         /// <summary>Whether a set loses significantly more transactions than a rival under one condition.</summary>
-        public bool LosesMoreIn(ScopedRuns scope) => ExcessLosses(result, scope).Any(excess => excess.IsSignificant);
+        public bool LosesMoreIn(ScopedRuns sample) => ExcessLosses(result, sample).Any(excess => excess.IsSignificant);
 
         /// <summary>Whether a set's mean loss is over twice such a rival's, significantly or not. A loss in few runs is
         /// never significant, however large it is.</summary>
         public bool MayLoseMore(string set) => result.SamplesOf(set)
-            .Any(scope => ExcessLosses(result, scope).Any(excess => excess.IsOverTwice));
+            .Any(sample => ExcessLosses(result, sample).Any(excess => excess.IsOverTwice));
     }
 
     /// <summary>Whether a set's symptoms are compared with another's. A set that is ruled out is no rival of one that
@@ -66,17 +66,17 @@ internal static class SetSymptoms
 
     /// <summary>Whether a rival halts or forks at least as often as a set has a lesser symptom, and so does not prove
     /// that avoidable. <see cref="SymptomKind"/> lists the most severe first.</summary>
-    private static bool Hides(SharedSymptom severe, SharedSymptom lesser) =>
+    private static bool MayHide(SharedSymptom severe, SharedSymptom lesser) =>
         severe.Kind is SymptomKind.Fork or SymptomKind.Halt && severe.Kind < lesser.Kind
-        && (long)severe.Each.Count * lesser.OfRuns >= (long)lesser.Each.Count * severe.OfRuns;
+        && (long)severe.ByRun.Count * lesser.SampleSize >= (long)lesser.ByRun.Count * severe.SampleSize;
 
     /// <summary>The comparisons with each alternative whose mean excess is beyond the margin.</summary>
-    private static IEnumerable<ExcessLoss> ExcessLosses(ScenarioResult result, ScopedRuns scope) =>
-        ExcessLoss.Find(result.Samples, scope).Where(excess => IsAlternative(result, excess.Rival));
+    private static IEnumerable<ExcessLoss> ExcessLosses(ScenarioResult result, ScopedRuns sample) =>
+        ExcessLoss.Find(result.Samples, sample).Where(excess => IsFairRivalInLosses(result, excess.Rival));
 
     /// <summary>Whether a rival is eligible, and its runs neither halt nor end stuck. In a halt, transactions stay
     /// under way instead of being lost, so a rival would gain by halting.</summary>
-    private static bool IsAlternative(ScenarioResult result, ScopedRuns rival) =>
+    private static bool IsFairRivalInLosses(ScenarioResult result, ScopedRuns rival) =>
         !rival.Symptoms.Any(symptom => symptom.Kind is SymptomKind.Halt or SymptomKind.Fork)
         && !rival.Runs.Any(EndsStuck)
         && result.Decision?.Ranking.FirstOrDefault(
@@ -87,25 +87,26 @@ internal static class SetSymptoms
         .Any(stall => stall.IsOpen && stall.IsOutage)
         || (run.Disruptions ?? []).Any(disruption =>
             disruption is { Stage: StalledStage.Clients, During.Until: null }
-                && disruption.Held.TotalSeconds >= RunStall.Minute);
+                && disruption.Held.TotalSeconds >= RunStall.OutageSeconds);
 
     /// <summary>Whether a rival has stalls of nearly the symptom's length, over half as often. A stall of 59 s is no
     /// symptom, but it does not show that one of 61 s can be avoided.</summary>
-    private static bool StallsAlike(ScopedRuns rival, SharedSymptom symptom)
+    private static bool StallsAlmostAsLong(ScopedRuns rival, SharedSymptom symptom)
     {
-        const double AlmostAsLong = 0.8;
-        double min = AlmostAsLong * (symptom.Worst.Size?.Magnitude.Value ?? double.PositiveInfinity);
-        long runs = rival.Runs.Count(run => RunStalls.SelectReported(run, isPlanned: false)
-            .Any(stall => stall.Kind == symptom.Kind && stall.Length.Seconds.Value >= min));
-        return 2 * runs * symptom.OfRuns > (long)symptom.Each.Count * rival.Runs.Count;
+        const double AlmostAsLongShare = 0.8;
+        double minSeconds = AlmostAsLongShare * (symptom.Worst.Size?.Magnitude.Value ?? double.PositiveInfinity);
+        long stalledRuns = rival.Runs.Count(run => RunStalls.SelectReported(run, isPlanned: false)
+            .Any(stall => stall.SymptomKindOfStage == symptom.Kind && stall.Length.Seconds.Value >= minSeconds));
+        return 2 * stalledRuns * symptom.SampleSize > (long)symptom.ByRun.Count * rival.Runs.Count;
     }
 
     /// <summary>Whether a rival has the same symptom, and halves neither its frequency nor its size. The factor is a
     /// convention, so that a run or two more do not count against a set.</summary>
-    private static bool IsComparable(SharedSymptom theirs, SharedSymptom own)
+    private static bool IsAsBad(SharedSymptom theirs, SharedSymptom own)
     {
         if (theirs.Kind != own.Kind) return false;
-        bool isOverHalfAsFrequent = 2L * theirs.Each.Count * own.OfRuns > (long)own.Each.Count * theirs.OfRuns;
+        bool isOverHalfAsFrequent =
+            2L * theirs.ByRun.Count * own.SampleSize > (long)own.ByRun.Count * theirs.SampleSize;
         // A censored size may be larger than it shows, so the rival's counts at its highest.
         bool isUnderHalfAsLarge = 2 * theirs.Worst.Size?.Magnitude.High < own.Worst.Size?.Magnitude.Value;
         return isOverHalfAsFrequent && !isUnderHalfAsLarge;

@@ -12,7 +12,7 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
 {
     /// <summary>The shares at which the leader is sought: 0, and then from one in a million to 1, in 18 steps per
     /// decade.</summary>
-    private static readonly double[] Grid =
+    private static readonly double[] ShareGrid =
     [
         0,
         .. from decade in (double[])[1e7, 1e6, 1e5, 1e4, 1e3, 1e2]
@@ -25,8 +25,8 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
     internal static IEnumerable<ShareBreakEven> Compute(ScenarioResult result, IEnumerable<ArmHaltRisk> arms)
     {
         return arms.Where(Competes).GroupBy(SweepPointOf, arm => arm.Runs)
-            .SelectMany(point => Among([.. point], isAmongFlowGo: false)
-                .Concat(Among([.. point.Where(set => result.IsInFlowGo(set.Name))], isAmongFlowGo: true)))
+            .SelectMany(point => FindAmong([.. point], isAmongFlowGo: false)
+                .Concat(FindAmong([.. point.Where(set => result.IsInFlowGo(set.Name))], isAmongFlowGo: true)))
             .DistinctBy(breakEven => (breakEven.Share, breakEven.Below, breakEven.Above));
 
         bool Competes(ArmHaltRisk arm) => arm.OutageSeconds is not null && arm.Condition == ConditionOf(result, arms)
@@ -43,36 +43,39 @@ public sealed record ShareBreakEven(double Share, string Below, string Above, bo
 
     /// <summary>Follows the leader as the share rises. A lead counts once it exceeds the equivalence margin, as sets
     /// that surely halt differ only by noise.</summary>
-    private static IEnumerable<ShareBreakEven> Among(SetSample[] sets, bool isAmongFlowGo)
+    private static IEnumerable<ShareBreakEven> FindAmong(SetSample[] sets, bool isAmongFlowGo)
     {
         const int Bisections = 40;
-        if (sets.MinBy(set => Mean(set, share: 0)) is not { } leader) yield break;
+        if (sets.MinBy(set => MeanDowntime(set, share: 0)) is not { } leader) yield break;
         double low = 0;
-        foreach (double share in Grid)
+        foreach (double share in ShareGrid)
         {
-            SetSample best = sets.MinBy(set => Mean(set, share))!;
-            if (Mean(leader, share) - Mean(best, share) <= BreakEvenSearch.Margin) continue;
+            SetSample newLeader = sets.MinBy(set => MeanDowntime(set, share))!;
+            if (MeanDowntime(leader, share) - MeanDowntime(newLeader, share) <= BreakEvenSearch.Margin) continue;
             double high = share;
             for (int i = 0; i < Bisections; i++)
             {
                 double middle = (low + high) / 2;
-                (low, high) = Mean(leader, middle) <= Mean(best, middle) ? (middle, high) : (low, middle);
+                (low, high) =
+                    MeanDowntime(leader, middle) <= MeanDowntime(newLeader, middle) ? (middle, high) : (low, middle);
             }
 
-            (SetSample below, leader) = (leader, best);
+            (SetSample oldLeader, leader) = (leader, newLeader);
             // Unless the old leader was ahead by the margin at a smaller share, the two only tied there.
-            if (!Grid.Any(at => at < high && Mean(best, at) - Mean(below, at) > BreakEvenSearch.Margin)) continue;
-            IEnumerable<double> tested = HaltRiskResult.Shares.Prepend(0);
-            bool isConfirmed = tested.Any(at => at < high && Leads(below, best, at))
-                && tested.Any(at => at > high && Leads(best, below, at));
-            yield return new ShareBreakEven(high, below.Name, best.Name, isAmongFlowGo, isConfirmed);
+            if (!ShareGrid.Any(other => other < high
+                && MeanDowntime(newLeader, other) - MeanDowntime(oldLeader, other) > BreakEvenSearch.Margin)) continue;
+            IEnumerable<double> tested = HaltRiskResult.ListedShares.Prepend(0);
+            bool isConfirmed = tested.Any(other => other < high && HasLessDowntime(oldLeader, newLeader, other))
+                && tested.Any(other => other > high && HasLessDowntime(newLeader, oldLeader, other));
+            yield return new ShareBreakEven(high, oldLeader.Name, newLeader.Name, isAmongFlowGo, isConfirmed);
         }
     }
 
-    private static double Mean(SetSample set, double share) =>
-        set.Runs.Average(run => run.Risk!.At(share).Estimate(WindowMetrics.Downtime)!.Value);
+    private static double MeanDowntime(SetSample set, double share) =>
+        set.Runs.Average(run => run.Risk!.AtShare(share).Estimate(WindowMetrics.Downtime)!.Value);
 
     /// <summary>Whether the confidence interval of a set's downtime minus another's lies below 0, at a share.</summary>
-    private static bool Leads(SetSample set, SetSample other, double share) => Differences.Of(
-        HaltEstimator.At(set, share), HaltEstimator.At(other, share), 0, WindowMetrics.Downtime, 0).Typical?.High < 0;
+    private static bool HasLessDowntime(SetSample set, SetSample other, double share) => Differences.Of(
+        HaltEstimator.AtShare(set, share), HaltEstimator.AtShare(other, share), 0, WindowMetrics.Downtime,
+        0).TypicalDifference?.High < 0;
 }

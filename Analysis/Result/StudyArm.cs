@@ -20,7 +20,7 @@ public sealed record StudyArm(string Set, string Label, string Strategy)
     /// <summary>
     /// Groups arms that differ only in the first sweep factor, keeping their order; empty without a sweep.
     /// </summary>
-    internal static IEnumerable<StudyArm[]> Lines(IEnumerable<StudyArm> arms) => arms
+    internal static IEnumerable<StudyArm[]> GroupIntoSweepLines(IEnumerable<StudyArm> arms) => arms
         .Where(arm => arm.Factors.Count > 0).GroupBy(arm => (arm.Series, arm.Panel)).Select(line => line.ToArray());
 
     /// <summary>The levels of all factors but the first, as in <c>chunks-affected 1%</c>; empty for none.</summary>
@@ -33,7 +33,7 @@ public sealed record StudyArm(string Set, string Label, string Strategy)
 /// <param name="Value">The numeric value: real seconds for a duration, 0 to 1 for a share; null if not numeric.</param>
 public sealed record FactorLevel(string Factor, string Text, double? Value)
 {
-    internal const string OfflineShare = "Offline share";
+    internal const string OfflineShareLabel = "Offline share";
 
     /// <summary>The factor's name on axes and sliders.</summary>
     internal string Label { get; init; } = Factor;

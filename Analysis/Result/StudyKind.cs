@@ -35,8 +35,8 @@ internal static class StudyKinds
         { IsSearch: true } => StudyKind.Tune,
         { Sensitivity: not null } => StudyKind.Sensitivity,
         { Robustness: not null } => StudyKind.Robustness,
-        { HasCells: true } => result.PlannedSubject is AnswerSubject.Map ? StudyKind.Map : StudyKind.Grid,
-        { IsStudy: true } => StudyKind.Divergence,
+        { IsMapOrGrid: true } => result.PlannedSubject is AnswerSubject.Map ? StudyKind.Map : StudyKind.Grid,
+        { IsUpgradeStudy: true } => StudyKind.Divergence,
         _ => result.Sets.Count > 1 ? StudyKind.Comparison : StudyKind.Single,
     };
 }

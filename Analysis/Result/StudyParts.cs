@@ -34,7 +34,7 @@ public sealed record MapResult(
     private static MapCellResult ToResult(MapCell cell)
     {
         RateResult met = new(cell.Met, cell.Runs, IntervalEstimate.OfShare(cell.Probability));
-        return new(cell.X, cell.Y, met, Halted: cell.Stopped, cell.Unmeasured, cell.LeftOut) { Set = cell.Set };
+        return new(cell.X, cell.Y, met, Halted: cell.HaltedRuns, cell.Unmeasured, cell.LeftOut) { Set = cell.Set };
     }
 }
 
@@ -167,7 +167,7 @@ public sealed record RoleRates(Role Role, RateResult Diverged, RateResult Expose
 
     internal static RoleRates Of(RoleDivergence role) => new(
         role.Role, RateResult.Of(role.Nodes), RateResult.Of(role.Exposed), [.. role.Kinds.Select(CaseRate.Of)],
-        IntervalEstimate.Finite(role.MedianTimeToDetection?.Value),
+        IntervalEstimate.FiniteOrNull(role.MedianTimeToDetection?.Value),
         role.MedianTimeToDetection?.Censoring ?? CensoringKind.None)
     {
         Stuck = role.Stuck is { } stuck ? RateResult.Of(stuck) : null,
@@ -193,7 +193,7 @@ public sealed record CaseRate(CaseKind Kind, RateResult Diverged)
     /// or new; empty if the states are not stored.</summary>
     public IReadOnlyList<GroupRate> Groups { get; init; } = [];
 
-    internal static CaseRate Of(KindRate rate) => new(rate.Kind, DivergedOf(rate))
+    internal static CaseRate Of(KindRate rate) => new(rate.Kind, DivergedRateOf(rate))
     {
         Stuck = rate.Stuck,
         ByConstruction = rate.ByConstruction,
@@ -201,11 +201,11 @@ public sealed record CaseRate(CaseKind Kind, RateResult Diverged)
         Groups =
         [
             .. rate.Groups.Select(part => new GroupRate(part.Group!.Value.IsImageNew, part.Group.Value.IsStateOld,
-                DivergedOf(part), part.Stuck, part.ByConstruction)),
+                DivergedRateOf(part), part.Stuck, part.ByConstruction)),
         ],
     };
 
-    private static RateResult DivergedOf(KindRate rate) =>
+    private static RateResult DivergedRateOf(KindRate rate) =>
         RateResult.Of(rate.Diverged) with { Censored = rate.Censored };
 }
 

@@ -26,7 +26,7 @@ internal sealed record UnchangedInput(VariedKind Kind, string Name, string? Refe
 {
     /// <summary>Whether no seed can make it differ. If false, the situation in which it matters just did not arise in
     /// these runs.</summary>
-    public bool CannotApply { get; init; }
+    public bool CanNeverDiffer { get; init; }
 
     /// <summary>The keys in which a set differs from its reference, as far as they are known.</summary>
     public IReadOnlyList<string> Keys { get; init; } = [];
@@ -49,10 +49,10 @@ internal sealed record UnchangedRuns(IReadOnlyList<UnchangedInput> Inputs)
 
     /// <summary>Whether no seed can make any set differ.</summary>
     public bool NoSetCanDiffer => NoSetDiffers
-        && Inputs.All(input => input.CannotApply || input.Kind is VariedKind.Variant or VariedKind.BuiltInVariant);
+        && Inputs.All(input => input.CanNeverDiffer || input.Kind is VariedKind.Variant or VariedKind.BuiltInVariant);
 
     /// <summary>The names of the conditions and model variants that changed no run.</summary>
-    public IEnumerable<string> Variants =>
+    public IEnumerable<string> UnchangedVariants =>
         Inputs.Where(input => input.Kind is VariedKind.Variant or VariedKind.BuiltInVariant)
             .Select(input => input.Name);
 }

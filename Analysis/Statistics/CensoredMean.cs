@@ -8,10 +8,10 @@ namespace FlowSim.Analysis.Statistics;
 /// stands for rare runs that the sample has missed, which a t or bootstrap interval ignores.</remarks>
 internal static class CensoredMean
 {
-    private const double Tail = (1 - Estimate.Confidence) / 2;
+    private const double TailProbability = (1 - Estimate.Confidence) / 2;
 
     /// <summary>The normal quantiles for 95% confidence and for 80% power, and their sum.</summary>
-    private const double ZConfidence = 1.96, ZPower = 0.84, ZBoth = 2.8;
+    private const double ZConfidence = 1.96, ZPower = 0.84, ZSum = 2.8;
 
     /// <summary>The mean with its confidence interval; null without values.</summary>
     /// <param name="values">One value for each independent run, or pair of runs.</param>
@@ -19,15 +19,15 @@ internal static class CensoredMean
     /// <param name="max">The largest possible value.</param>
     public static Estimate? Compute(IReadOnlyList<double> values, double min, double max, string unit) =>
         values.Count == 0 ? null
-            : new Estimate(values.Average(), Low(values, min), High(values, max), unit, values.Count)
-            { IsRange = true };
+            : new Estimate(values.Average(), LowerEnd(values, min), UpperEnd(values, max), unit, values.Count)
+            { IsAsymmetric = true };
 
     /// <summary>The lower end of the mean's confidence interval.</summary>
-    public static double Low(IEnumerable<double> values, double min) =>
+    public static double LowerEnd(IEnumerable<double> values, double min) =>
         0 - UpperQuantile([.. values.Select(value => -value), -min]);
 
     /// <summary>The upper end of the mean's confidence interval.</summary>
-    public static double High(IEnumerable<double> values, double max) => UpperQuantile([.. values, max]);
+    public static double UpperEnd(IEnumerable<double> values, double max) => UpperQuantile([.. values, max]);
 
     /// <summary>
     /// An e-value for the mean lying beyond <c>limit</c>, on the side away from <c>worst</c>. Under the null
@@ -59,23 +59,24 @@ internal static class CensoredMean
     /// <param name="sample">The differences so far.</param>
     /// <param name="interval">Their confidence interval.</param>
     /// <param name="margin">The equivalence margin.</param>
-    /// <param name="evidence">The sequential test's e-value threshold.</param>
-    public static int? SeedsFor(PairedSample sample, Estimate interval, double margin, double evidence)
+    /// <param name="requiredEvidence">The sequential test's e-value threshold.</param>
+    public static int? SeedsFor(PairedSample sample, Estimate interval, double margin, double requiredEvidence)
     {
         double effect = Math.Abs(sample.Mean) - margin;
-        double width = sample.Mean < 0 ? interval.High - sample.Mean : sample.Mean - interval.Low;
-        double error = sample.Deviation / Math.Sqrt(sample.N);
-        if (!(effect > 0 && sample.HasError)) return null;
+        double observedHalfWidth = sample.Mean < 0 ? interval.High - sample.Mean : sample.Mean - interval.Low;
+        double standardError = sample.Deviation / Math.Sqrt(sample.N);
+        if (!(effect > 0 && sample.HasStandardError)) return null;
         for (int n = sample.N + 1; n <= SeedsNeeded.Max; n = SeedsNeeded.NextSize(n))
         {
             // The sampling error shrinks as 1/√n, and the allowance for a missed extreme value as 1/n.
-            double ratio = (double)sample.N / n, errorAtN = error * Math.Sqrt(ratio);
-            double allowance = Math.Max(0, width - ZConfidence * error) * ratio;
-            bool clearsMargin = ZBoth * errorAtN + allowance < effect;
+            double sizeRatio = (double)sample.N / n, errorAtN = standardError * Math.Sqrt(sizeRatio);
+            double allowance = Math.Max(0, observedHalfWidth - ZConfidence * standardError) * sizeRatio;
+            bool clearsMargin = ZSum * errorAtN + allowance < effect;
             if (!clearsMargin) continue;
             double t = Math.Max(0, effect / errorAtN - ZPower);
-            double expectedEvidence = sample.HasSpread ? SequentialTest.Evidence(n, t * t) : SequentialTest.OfSigns(n);
-            if (expectedEvidence >= evidence) return n;
+            double expectedEvidence =
+                sample.HasSpread ? SequentialTest.Evidence(n, t * t) : SequentialTest.SignEvidence(n);
+            if (expectedEvidence >= requiredEvidence) return n;
         }
 
         return null;
@@ -86,17 +87,17 @@ internal static class CensoredMean
     {
         (double min, double max) = (values.Min(), values.Max());
         if (min == max || double.IsPositiveInfinity(max)) return max;
-        return Brent.FindRoot(at => ProbabilityBelow(values, at) - (1 - Tail), min, max,
+        return Brent.FindRoot(threshold => ProbabilityBelow(values, threshold) - (1 - TailProbability), min, max,
             accuracy: 1e-12 * (max - min), maxIterations: 200);
     }
 
     /// <summary>The probability that the weighted mean is below a value, by Varsi's recursion (1973).</summary>
-    private static double ProbabilityBelow(double[] values, double at)
+    private static double ProbabilityBelow(double[] values, double threshold)
     {
-        double[] above = [.. values.Where(value => value >= at).Select(value => value - at)];
+        double[] above = [.. values.Where(value => value >= threshold).Select(value => value - threshold)];
         double[] volumes = new double[above.Length + 1];
         volumes[0] = 1;
-        foreach (double below in values.Where(value => value < at).Select(value => at - value))
+        foreach (double below in values.Where(value => value < threshold).Select(value => threshold - value))
         {
             for (int k = 1; k < volumes.Length; k++)
                 volumes[k] = (above[k - 1] * volumes[k] + below * volumes[k - 1]) / (above[k - 1] + below);

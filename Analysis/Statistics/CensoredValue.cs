@@ -41,10 +41,10 @@ public readonly record struct CensoredValue(double Value, CensoringKind Censorin
         _ => throw new InvalidOperationException($"{Censoring} has no magnitude"),
     };
 
-    internal CensoredValue Less(CensoredValue other) =>
+    internal CensoredValue Minus(CensoredValue other) =>
         new(Value - other.Value, CensoringOf(Low - other.High, High - other.Low));
 
-    internal static double Printed(double value, int decimals) =>
+    internal static double RoundAsPrinted(double value, int decimals) =>
         double.Parse(Text(value, decimals), CultureInfo.InvariantCulture);
 
     internal static string Text(double value, int decimals) =>
@@ -60,7 +60,7 @@ public readonly record struct CensoredValue(double Value, CensoringKind Censorin
             (true, true) => CensoringKind.InPart,
         };
 
-    internal static CensoringKind OfSum(IEnumerable<CensoredValue> numbers)
+    internal static CensoringKind CensoringOfSum(IEnumerable<CensoredValue> numbers)
     {
         (double low, double high) = (0, 0);
         foreach (CensoredValue number in numbers) (low, high) = (low + number.Low, high + number.High);

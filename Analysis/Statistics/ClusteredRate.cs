@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Statistics;
 /// </remarks>
 internal static class ClusteredRate
 {
-    private const double Tail = (1 - Estimate.Confidence) / 2;
+    private const double TailProbability = (1 - Estimate.Confidence) / 2;
 
     /// <summary>The event rate with its interval; null without cases. Its n is the number of runs with cases.</summary>
     /// <param name="runs">Events and cases of each run.</param>
@@ -27,41 +27,43 @@ internal static class ClusteredRate
     public static Estimate? OfShares(IReadOnlyList<double> shares, double max)
     {
         if (max == 1) return OfShares(shares);
-        if (OfShares(shares.Select(share => Math.Min(1, share / max))) is not { } part) return null;
-        return part with { Value = shares.Average(), Low = max * part.Low, High = max * part.High };
+        if (OfShares(shares.Select(share => Math.Min(1, share / max))) is not { } scaled) return null;
+        return scaled with { Value = shares.Average(), Low = max * scaled.Low, High = max * scaled.High };
     }
 
     private static Estimate? OfSample((double Events, double Cases)[] sample)
     {
         if (sample.Length == 0) return null;
         double rate = sample.Sum(run => run.Events) / sample.Sum(run => run.Cases);
-        (double mean, double largest) = (sample.Average(run => run.Cases), sample.Max(run => run.Cases));
+        (double meanCases, double maxCases) = (sample.Average(run => run.Cases), sample.Max(run => run.Cases));
         // A sample can miss rare failing runs that are also larger than others. So also compute the upper bound as if
         // only one added run of the largest size had events, and the lower bound as if only that run had none. Keep the
         // wider bounds; without that, coverage falls to 77%.
         double low = 0, high = 1;
         if (rate != 0)
         {
-            (double, double)[] allEvents = [.. sample.Select(run => (run.Cases, run.Cases)), (0, largest)];
-            low = Math.Min(Quantile([.. sample, (0, mean)], Tail), Quantile(allEvents, Tail));
+            (double, double)[] allEvents = [.. sample.Select(run => (run.Cases, run.Cases)), (0, maxCases)];
+            low = Math.Min(BetaQuantile([.. sample, (0, meanCases)], TailProbability),
+                BetaQuantile(allEvents, TailProbability));
         }
 
         if (rate != 1)
         {
-            (double, double)[] noEvents = [.. sample.Select(run => (0.0, run.Cases)), (largest, largest)];
-            high = Math.Max(Quantile([.. sample, (mean, mean)], 1 - Tail), Quantile(noEvents, 1 - Tail));
+            (double, double)[] noEvents = [.. sample.Select(run => (0.0, run.Cases)), (maxCases, maxCases)];
+            high = Math.Max(BetaQuantile([.. sample, (meanCases, meanCases)], 1 - TailProbability),
+                BetaQuantile(noEvents, 1 - TailProbability));
         }
 
         return new Estimate(rate, low, high, "share", sample.Length);
     }
 
-    private static double Quantile((double Events, double Cases)[] runs, double probability)
+    private static double BetaQuantile((double Events, double Cases)[] runs, double probability)
     {
         double cases = runs.Sum(run => run.Cases);
         double mean = runs.Sum(run => run.Events) / cases;
         double effectiveRuns = cases * cases / runs.Sum(run => run.Cases * run.Cases);
-        double squares = runs.Sum(run => (run.Events - mean * run.Cases) * (run.Events - mean * run.Cases));
-        double variance = squares / (cases * cases) * effectiveRuns / (effectiveRuns + 1);
+        double squaredResiduals = runs.Sum(run => (run.Events - mean * run.Cases) * (run.Events - mean * run.Cases));
+        double variance = squaredResiduals / (cases * cases) * effectiveRuns / (effectiveRuns + 1);
         double concentration = mean * (1 - mean) / variance - 1;
         return Beta.InvCDF(mean * concentration, (1 - mean) * concentration, probability);
     }
@@ -81,7 +83,7 @@ internal static class KaplanMeier
         {
             if (ordered[i].Censoring != CensoringKind.None) continue;
             survival *= 1 - 1.0 / (ordered.Length - i);
-            if (survival <= 0.5 + Estimate.Rounding) return ordered[i];
+            if (survival <= 0.5 + Estimate.RoundingTolerance) return ordered[i];
         }
 
         return new CensoredValue(ordered[^1].Value, CensoringKind.AtLeast);

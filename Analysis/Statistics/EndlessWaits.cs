@@ -10,5 +10,5 @@ internal readonly record struct EndlessWaits(long Total, long Refused, long Lost
 
     /// <summary>Whether the quantile at a level, such as 0.99, falls on an endless wait. Those rank after all
     /// others.</summary>
-    public bool Include(double level) => Total - Refused - Lost < level * Total;
+    public bool ContainQuantile(double level) => Total - Refused - Lost < level * Total;
 }

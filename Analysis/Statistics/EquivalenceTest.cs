@@ -15,38 +15,38 @@ internal static class EquivalenceTest
     /// <summary>Whether a difference holds only for most runs, as the pairs are too few or censoring leaves the sign of
     /// their mean unknown.</summary>
     internal static bool HoldsForMostRuns(VerdictKind verdict, int pairs, bool isMeanUnknown) =>
-        (isMeanUnknown || pairs < SequentialTest.MinForMean)
+        (isMeanUnknown || pairs < SequentialTest.MinPairsForMean)
         && verdict is (VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs);
 
     /// <summary>The verdict on a complete sample.</summary>
     /// <remarks>With censored values, a verdict must hold for any true values. The p-value allows for that in a
     /// difference. Equivalence is a claim about the mean, which a censored sample never establishes.</remarks>
     /// <param name="sample">The differences: set minus baseline.</param>
-    /// <param name="typical">The typical difference of a pair. If rare pairs outweigh it, neither set is
+    /// <param name="typicalDifference">The typical difference of a pair. If rare pairs outweigh it, neither set is
     /// better.</param>
     /// <param name="adjustedP">The adjusted p-value of a difference beyond the margin.</param>
     /// <param name="margin">The equivalence margin, in the sample's unit; null for none.</param>
     /// <param name="isHigherGood">Whether a positive difference is good; null if neither sign is.</param>
     public static VerdictKind Judge(
-        PairedSample sample, double typical, double adjustedP, double? margin, bool? isHigherGood)
+        PairedSample sample, double typicalDifference, double adjustedP, double? margin, bool? isHigherGood)
     {
-        if (!sample.HasError) return VerdictKind.Undecided;
+        if (!sample.HasStandardError) return VerdictKind.Undecided;
         bool isEquivalent = margin is { } width && SequentialTest.IsEquivalent(sample, width);
         if (sample is { Mean: 0, HasSpread: false, Censoring: CensoringKind.None }) return VerdictKind.Identical;
         if (isEquivalent)
             return sample.Censoring is CensoringKind.None ? VerdictKind.Equivalent : VerdictKind.Incomplete;
         bool isSignificant = adjustedP <= Alpha;
         if (!isSignificant) return VerdictKind.Undecided;
-        bool doOutliersReverseSign = typical * sample.Mean < 0;
-        if (isHigherGood is not { } higher || doOutliersReverseSign) return VerdictKind.Differs;
-        return (sample.Mean > 0) == higher ? VerdictKind.Better : VerdictKind.Worse;
+        bool doOutliersReverseSign = typicalDifference * sample.Mean < 0;
+        if (isHigherGood is not { } prefersHigher || doOutliersReverseSign) return VerdictKind.Differs;
+        return (sample.Mean > 0) == prefersHigher ? VerdictKind.Better : VerdictKind.Worse;
     }
 
     /// <summary>The verdict on the mean difference of a count or proportion where lower is better.</summary>
-    internal static VerdictKind OfMean(PairedSample sample, Estimate difference, double adjustedP, double margin)
+    internal static VerdictKind JudgeMean(PairedSample sample, Estimate difference, double adjustedP, double margin)
     {
-        if (!sample.HasError) return VerdictKind.Undecided;
-        bool isCensored = difference.Span is not null;
+        if (!sample.HasStandardError) return VerdictKind.Undecided;
+        bool isCensored = difference.PossibleMeans is not null;
         if (sample is { Mean: 0, HasSpread: false } && !isCensored) return VerdictKind.Identical;
         if (adjustedP <= Alpha) return sample.Mean < 0 ? VerdictKind.Better : VerdictKind.Worse;
         return difference.Low > -margin && difference.High < margin ? VerdictKind.Equivalent : VerdictKind.Undecided;
@@ -54,7 +54,8 @@ internal static class EquivalenceTest
 
     /// <summary>A verdict's name, such as <c>mostly better</c>. Data files and baselines store it, so it must not
     /// change.</summary>
-    internal static string NameOf(VerdictKind verdict, bool isOfMost = false) => (isOfMost ? "mostly " : "")
+    internal static string NameOf(VerdictKind verdict, bool holdsForMostRuns =
+        false) => (holdsForMostRuns ? "mostly " : "")
         + (verdict is VerdictKind.NotMeasured ? "not measured" : verdict.ToString().ToLowerInvariant());
 }
 
@@ -94,7 +95,7 @@ public enum VerdictKind
 internal static class ZeroEventBound
 {
     /// <summary>The 95 % upper confidence bound on the probability of an event that none of these runs had.</summary>
-    public static double Share(int runs)
+    public static double UpperBound(int runs)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(runs);
         return 1 - Math.Pow(1 - Estimate.Confidence, 1.0 / runs);
@@ -104,5 +105,5 @@ internal static class ZeroEventBound
     /// <param name="runs">Runs without the event.</param>
     public static string Text(int runs) =>
         FormattableString.Invariant($"{runs} {(runs == 1 ? "seed" : "seeds")} can miss events that occur in under ")
-        + FormattableString.Invariant($"{100 * Share(runs):G2}% of the runs");
+        + FormattableString.Invariant($"{100 * UpperBound(runs):G2}% of the runs");
 }

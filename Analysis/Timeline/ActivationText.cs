@@ -11,7 +11,7 @@ internal sealed class ActivationText(RunSpec spec)
         ? [.. ForkSchedule.Of(upgrade, _ => 0)!.Activations.OfType<SpecifiedChange.FromTime>()]
         : [];
 
-    private int passed;
+    private int activatedCount;
 
     /// <summary>
     /// A sentence on the rules that a block's timestamp selects; null if no rule depends on timestamps.
@@ -21,21 +21,21 @@ internal sealed class ActivationText(RunSpec spec)
         if (changes.Length == 0) return null;
         string opening = $"The block's timestamp is {TimeText.Absolute(block.Timestamp)}, so it is executed ";
         if (changes.LastOrDefault(change => block.Timestamp >= change.Time) is { } active)
-            return opening + $"by {Rules(active)}, which apply from {TimeText.Absolute(active.Time)}.";
+            return opening + $"by {RulesText(active)}, which apply from {TimeText.Absolute(active.Time)}.";
         SpecifiedChange.FromTime first = changes[0];
-        return opening + $"by the old rules; {Rules(first)} apply from {TimeText.Absolute(first.Time)}.";
+        return opening + $"by the old rules; {RulesText(first)} apply from {TimeText.Absolute(first.Time)}.";
     }
 
     /// <summary>Timeline lines for a finalized block, if it is the first under new rules.</summary>
-    public IEnumerable<string> Finalized(Block block)
+    public IEnumerable<string> DescribeActivations(Block block)
     {
-        for (; passed < changes.Length && block.Timestamp >= changes[passed].Time; passed++)
+        for (; activatedCount < changes.Length && block.Timestamp >= changes[activatedCount].Time; activatedCount++)
         {
-            yield return $"ACTIVATED {Rules(changes[passed])}: "
+            yield return $"ACTIVATED {RulesText(changes[activatedCount])}: "
                 + FormattableString.Invariant($"height {block.Height.Value} is the first finalized block with a ")
-                + $"timestamp of {TimeText.Absolute(changes[passed].Time)} or later";
+                + $"timestamp of {TimeText.Absolute(changes[activatedCount].Time)} or later";
         }
     }
 
-    private string Rules(SpecifiedChange change) => $"the rules of image {spec.Upgrade!.Images[change.Image].Name}";
+    private string RulesText(SpecifiedChange change) => $"the rules of image {spec.Upgrade!.Images[change.Image].Name}";
 }

@@ -10,31 +10,35 @@ namespace FlowSim.Analysis.Timeline;
 internal sealed class ContractRefusals(ProtocolSpec? protocol)
 {
     private readonly BoundaryCalls contract = new(VersionTable.Empty(protocol?.FreezePeriod ?? 0));
-    private Height final;
+    private Height finalizedHeight;
     private bool isBeaconInvalid;
 
     /// <summary>The lines for the block that a notice finalizes; none for any other notice.</summary>
-    public IReadOnlyList<string> In(Notice notice) => notice is Notice.Finalized { Block: var block } ? In(block) : [];
+    public IReadOnlyList<string> Describe(Notice notice) =>
+        notice is Notice.Finalized { Block: var block } ? Describe(block) : [];
 
     /// <summary>One line per reverted transaction in a newly finalized block, and one if the system transaction begins
     /// or ceases to fail there.</summary>
-    public IReadOnlyList<string> In(Block block)
+    public IReadOnlyList<string> Describe(Block block)
     {
-        if (block.Height <= final) return [];
-        final = block.Height;
+        if (block.Height <= finalizedHeight) return [];
+        finalizedHeight = block.Height;
         List<string> lines =
         [
-            .. BoundaryCalls.In(block).Select(call => contract.Execute(call, final)).OfType<RevertedCall>()
-                .Select(reverted => FormattableString.Invariant($"in the block at height {final.Value} the contract ")
+            .. BoundaryCalls.CallsIn(block).Select(call => contract.Execute(call, finalizedHeight))
+                .OfType<RevertedCall>()
+                .Select(reverted =>
+                    FormattableString.Invariant($"in the block at height {finalizedHeight.Value} the contract ")
                     + $"rejects {reverted.Subject}: {reverted.Reason}"),
         ];
         bool wasBeaconInvalid = isBeaconInvalid;
-        isBeaconInvalid = !contract.TryEndBlock(final);
+        isBeaconInvalid = !contract.TryEndBlock(finalizedHeight);
         if (isBeaconInvalid == wasBeaconInvalid) return lines;
         string outcome = isBeaconInvalid
             ? "fails, so no beacon is sent and no epoch advances: the version boundaries have falling versions"
             : "succeeds again";
-        lines.Add(FormattableString.Invariant($"from height {final.Value} the system transaction ") + outcome);
+        lines.Add(FormattableString.Invariant($"from height {finalizedHeight.Value} the system transaction ")
+            + outcome);
         return lines;
     }
 }

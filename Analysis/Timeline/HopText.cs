@@ -10,19 +10,21 @@ internal static class HopText
     /// <summary>The hop counts of a view's proposal and its slowest path; nothing for direct delivery.</summary>
     public static IEnumerable<string> Describe(ViewFacts facts)
     {
-        (int Node, MessageDelivery Proposal)[] reached =
+        (int Node, MessageDelivery Proposal)[] receivers =
         [
             .. facts.Members.Select(node => (node, facts[node].Proposal))
                 .Where(member => member.Proposal is { Path: not null, Latency: not null }),
         ];
-        if (reached.Length == 0) yield break;
-        IEnumerable<string> counts = reached.GroupBy(member => member.Proposal.Path!.Hops).OrderBy(group => group.Key)
+        if (receivers.Length == 0) yield break;
+        IEnumerable<string> nodesByHops = receivers.GroupBy(member => member.Proposal.Path!.Hops)
+            .OrderBy(group => group.Key)
             .Select(group => $"{Count(group.Count(), "node")} in {Count(group.Key, "hop")}");
-        int announced = reached.Count(member => member.Proposal.Path!.IsAnnounced);
-        yield return $"Gossip delivers the proposal to {string.Join(", ", counts)}"
-            + (announced == 0 ? "." : $"; {Count(announced, "node")} only after an announcement (IHAVE).");
-        (int last, MessageDelivery slowest) = reached.MaxBy(member => member.Proposal.Latency!.Value.Nanoseconds);
-        yield return $"It reaches {facts.Directory.Name(last)} last, {Describe(slowest.Path!, facts.Directory)}.";
+        int announcedCount = receivers.Count(member => member.Proposal.Path!.IsAnnounced);
+        yield return $"Gossip delivers the proposal to {string.Join(", ", nodesByHops)}"
+            + (announcedCount == 0 ? "." : $"; {Count(announcedCount, "node")} only after an announcement (IHAVE).");
+        (int lastReceiver, MessageDelivery slowest) =
+            receivers.MaxBy(member => member.Proposal.Latency!.Value.Nanoseconds);
+        yield return $"It reaches {facts.Directory.Name(lastReceiver)} last, {Describe(slowest.Path!, facts.Directory)}.";
     }
 
     /// <summary>Formats a gossip path, such as "in 3 hops, via consensus-004 and consensus-017".</summary>

@@ -4,7 +4,7 @@ namespace FlowSim.Analysis.Timeline;
 /// <c>set-config</c>.</summary>
 internal static class LiveText
 {
-    private const string Limiter = "collection-builder-rate-limiter-";
+    private const string RateLimiterPrefix = "collection-builder-rate-limiter-";
 
     /// <summary>The name under which flow-go registers a setting.</summary>
     public static string NameOf(LiveSetting setting) => setting switch
@@ -13,16 +13,16 @@ internal static class LiveText
         LiveSetting.FallbackProposalDuration => "cruise-ctl-fallback-proposal-duration",
         LiveSetting.MinViewDuration => "cruise-ctl-min-view-duration",
         LiveSetting.MaxViewDuration => "cruise-ctl-max-view-duration",
-        LiveSetting.MinSealingLag => Limiter + "min-sealing-lag",
-        LiveSetting.MaxSealingLag => Limiter + "max-sealing-lag",
-        LiveSetting.HalvingInterval => Limiter + "halving-interval",
-        LiveSetting.MinCollectionSize => Limiter + "min-collection-size",
+        LiveSetting.MinSealingLag => RateLimiterPrefix + "min-sealing-lag",
+        LiveSetting.MaxSealingLag => RateLimiterPrefix + "max-sealing-lag",
+        LiveSetting.HalvingInterval => RateLimiterPrefix + "halving-interval",
+        LiveSetting.MinCollectionSize => RateLimiterPrefix + "min-collection-size",
         LiveSetting.RequiredApprovals => "consensus-required-approvals-for-sealing",
         _ => throw new ArgumentOutOfRangeException(nameof(setting)),
     };
 
     /// <summary>A setting and its value, as in <c>cruise-ctl-max-view-duration=700ms</c>.</summary>
-    public static string Format(LiveValue value) => $"{NameOf(value.Setting)}={ValueOf(value)}";
+    public static string Format(LiveValue value) => $"{NameOf(value.Setting)}={FormatValue(value)}";
 
     public static string Format(IEnumerable<LiveValue> values) => string.Join(" and ", values.Select(Format));
 
@@ -36,7 +36,7 @@ internal static class LiveText
         _ => throw new ArgumentOutOfRangeException(nameof(set)),
     };
 
-    private static string ValueOf(LiveValue value) => value switch
+    private static string FormatValue(LiveValue value) => value switch
     {
         { Setting: LiveSetting.CruiseEnabled } => value.Value == 0 ? "false" : "true",
         // Cruise control's other settings are durations in nanoseconds.

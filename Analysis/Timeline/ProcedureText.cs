@@ -10,17 +10,17 @@ internal static class ProcedureText
     public static string Describe(Notice notice, RunSpec spec) => notice switch
     {
         Notice.ProcedureReached { Stage: ProcedureStage.Began } reached =>
-            $"{Name(reached.Rollout, spec)} begins its rollout",
+            $"{ProcedureName(reached.Rollout, spec)} begins its rollout",
         Notice.ProcedureReached { Stage: ProcedureStage.Overran } reached =>
-            $"{Name(reached.Rollout, spec)} has used up the time that 'within' allows",
-        Notice.ProcedureReached reached => $"{Name(reached.Rollout, spec)} ends",
-        Notice.ProcedureNote note => $"{Name(note.Rollout, spec)}: {note.Text}",
+            $"{ProcedureName(reached.Rollout, spec)} has used up the time that 'within' allows",
+        Notice.ProcedureReached reached => $"{ProcedureName(reached.Rollout, spec)} ends",
+        Notice.ProcedureNote note => $"{ProcedureName(note.Rollout, spec)}: {note.Text}",
         Notice.PausePlanned pause => FormattableString.Invariant(
-            $"{Name(pause.Rollout, spec)} plans a pause of {WorkOf(pause.Role)} for {pause.Length.TotalSeconds:0.#} s"),
+            $"{ProcedureName(pause.Rollout, spec)} plans a pause of {WorkOf(pause.Role)} for {pause.Length.TotalSeconds:0.#} s"),
         _ => throw new ArgumentOutOfRangeException(nameof(notice)),
     };
 
-    private static string Name(int rollout, RunSpec spec) =>
+    private static string ProcedureName(int rollout, RunSpec spec) =>
         spec.Upgrade?.Rollouts.ElementAtOrDefault(rollout)?.Procedure is { Code.Name: var name }
             ? $"procedure '{name}'"
             : "a procedure";

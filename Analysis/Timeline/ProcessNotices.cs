@@ -11,8 +11,8 @@ internal static class ProcessNotices
         Notice.Started started => started.IsRestart ? "restarts from its database" : "starts",
         Notice.Stopped => "is offline",
         Notice.Runs runs => FormattableString.Invariant(
-            $"runs image {ImageOf(runs.Image, directory)} from height {runs.Head.Value}"),
-        Notice.Installed installed => $"has image {ImageOf(installed.Image, directory)} installed for its next start",
+            $"runs image {ImageName(runs.Image, directory)} from height {runs.Head.Value}"),
+        Notice.Installed installed => $"has image {ImageName(installed.Image, directory)} installed for its next start",
         Notice.Ending ending => Describe(ending.Cause),
         Notice.Skipped skipped => SkippedText.Describe(skipped),
         Notice.ConfigSet set => LiveText.Format(set),
@@ -21,18 +21,18 @@ internal static class ProcessNotices
             $"has its database replaced: finalized height goes from {restored.Lost.Value} to {restored.Head.Value}"),
         Notice.Cloned cloned => $"gets a copy of the database of {directory.Name(cloned.From.Index)}",
         Notice.RefusedToStart refused =>
-            $"cannot start image {ImageOf(refused.Image, directory)}: the database schema is too new for it",
+            $"cannot start image {ImageName(refused.Image, directory)}: the database schema is too new for it",
         Notice.IncidentNoticed noticed => FormattableString.Invariant(
             $"alerts operators to incident {noticed.Number + 1}; the diagnosis starts"),
-        Notice.Diagnosed found => $"is told the diagnosis: {Describe(found.Cause)}",
+        Notice.Diagnosed diagnosed => $"is told the diagnosis: {Describe(diagnosed.Cause)}",
         Notice.OperatorReturned => "has its late operator back",
         Notice.StepTaken => "gets a step of the runbook",
         Notice.CalledOff => "is told that the upgrade is called off",
         Notice.Mended repaired => Describe(repaired.What),
         Notice.StartsUp launch => FormattableString.Invariant(
-            $"starts up image {ImageOf(launch.Image, directory)}, which takes {launch.Time.TotalSeconds:0.#} s"),
+            $"starts up image {ImageName(launch.Image, directory)}, which takes {launch.Time.TotalSeconds:0.#} s"),
         Notice.Migrates migrates => FormattableString.Invariant(
-            $"migrates its database for image {ImageOf(migrates.Image, directory)}, which takes ")
+            $"migrates its database for image {ImageName(migrates.Image, directory)}, which takes ")
             + FormattableString.Invariant($"{migrates.Time.TotalSeconds:0.#} s"),
         Notice.Unreadable unreadable => $"drops {MessageText.Describe(unreadable.Kind)} from "
             + $"{directory.Name(unreadable.From.Index)}: its image cannot decode the format",
@@ -84,16 +84,16 @@ internal static class ProcessNotices
         _ => throw new ArgumentOutOfRangeException(nameof(cause)),
     };
 
-    private static string Describe(Remedy what) => what switch
+    private static string Describe(Remedy remedy) => remedy switch
     {
         Remedy.RollBack => "is rolled back to the last sealed block that matches its own state",
         Remedy.VerifyAgain => "is reset to verify the chunks of unsealed results again",
         Remedy.ClearForkEvidence => "has its execution fork evidence removed",
         Remedy.EmergencySealing => "has emergency sealing enabled",
         Remedy.MoreChunkWorkers => "has its limit on chunk workers lifted",
-        _ => throw new ArgumentOutOfRangeException(nameof(what)),
+        _ => throw new ArgumentOutOfRangeException(nameof(remedy)),
     };
 
-    private static string ImageOf(int image, NodeDirectory directory) =>
+    private static string ImageName(int image, NodeDirectory directory) =>
         directory.Spec.Upgrade?.Images[image].Name ?? image.ToString(CultureInfo.InvariantCulture);
 }

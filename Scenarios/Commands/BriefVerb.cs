@@ -64,7 +64,7 @@ internal static class BriefVerb
         {
             Description = "With hcu: the share of chunks whose result the release changes, as in 1% (default: 0.01%).",
         };
-        Option<string?> replay = new("--replay-log")
+        Option<string?> replayLog = new("--replay-log")
         {
             Description = "With hcu: measure that share from the saved output of flow-go's 'util "
                 + "verify-execution-result'.",
@@ -74,7 +74,7 @@ internal static class BriefVerb
             Description = "With hcu: prescribe this procedure (spread, together, at-height or drain), and estimate "
                 + "only its risk. That skips most of the comparison, the slowest part.",
         };
-        Option<string?> loading = new("--load-state")
+        Option<string?> loadState = new("--load-state")
         {
             Description = "How long an execution node loads its state at each start, as in 20m (default: a ledger "
                 + "service keeps the state). Not with hcu, whose runbook gives both cases.",
@@ -93,7 +93,7 @@ internal static class BriefVerb
         {
             Description = "The channel or address of the announcement, for the runbook.",
         };
-        Option<string?> call = new("--call")
+        Option<string?> contact = new("--call")
         {
             Description = "Whom operators contact if something goes wrong, for the runbook.",
         };
@@ -124,51 +124,54 @@ internal static class BriefVerb
             procedures and prescribes the best. Cached runs are reused.
             """)
         {
-            nodes, to, from, strategy, window, at, height, protocol, announced, call, epochEnds, snapshot, profile,
-            rtt, placement, affected, replay, procedure, loading, bugShare, emergency, seeds, simulation.Results,
+            nodes, to, from, strategy, window, at, height, protocol, announced, contact, epochEnds, snapshot, profile,
+            rtt, placement, affected, replayLog, procedure, loadState, bugShare, emergency, seeds, simulation.Results,
             simulation.Workers,
         };
         verb.SetAction(parsed =>
         {
-            string list = parsed.GetRequiredValue(nodes);
+            string nodeListPath = parsed.GetRequiredValue(nodes);
             RttMatrix regions = parsed.GetValue(rtt) is { } table
                 ? RttMatrix.Read(InputFile.Read(table, table, problem => new ScenarioException(problem)))
                 : RttMatrix.Aws;
             RunbookRequest request = new(
-                Inventory.Read(list, parsed.GetRequiredValue(to), regions, parsed.GetValue(from)),
-                StrategyOf(parsed.GetRequiredValue(strategy)), WindowOf(parsed.GetRequiredValue(window)),
-                Clock.Read(at.Name, parsed.GetValue(at)), Epoch: null, ProfileOf(parsed.GetRequiredValue(profile)),
-                (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), min: 1, max: 1000, otherwise: 10));
+                Inventory.Read(nodeListPath, parsed.GetRequiredValue(to), regions, parsed.GetValue(from)),
+                ParseStrategy(parsed.GetRequiredValue(strategy)), ParseWindow(parsed.GetRequiredValue(window)),
+                Clock.Read(at.Name, parsed.GetValue(at)), Epoch: null, CheckProfile(parsed.GetRequiredValue(profile)),
+                (int)CommandLine.ParseInteger("--seeds", parsed.GetValue(seeds), min: 1, max: 1000, defaultValue: 10));
             if (parsed.GetValue(height) is { } text)
             {
                 if (request.Strategy is not ByHeight) throw new ScenarioException("--height requires --strategy hcu");
-                request = request with { Height = CommandLine.Number("--height", text, min: 1, long.MaxValue) };
+                request = request with { Height = CommandLine.ParseInteger("--height", text, min: 1, long.MaxValue) };
             }
 
             if (parsed.GetValue(affected) is { } share)
             {
                 if (request.Strategy is not ByHeight)
                     throw new ScenarioException($"{affected.Name} requires --strategy hcu");
-                request = request.Affecting(affected.Name, share);
+                request = request.WithChangedShare(affected.Name, share);
             }
 
-            if (parsed.GetValue(replay) is { } log)
+            if (parsed.GetValue(replayLog) is { } log)
             {
                 if (request.Strategy is not ByHeight)
                     throw new ScenarioException("--replay-log requires --strategy hcu");
                 if (parsed.GetValue(affected) is not null)
                     throw new ScenarioException("--chunks-affected and --replay-log both set the share; use one");
-                ReplayLog counts = InputFile.Opened(log, log,
+                ReplayLog counts = InputFile.ReadStream(log, log,
                     problem => new ScenarioException($"--replay-log: {problem}"), file =>
                         ReplayLogReader.Read(file, log));
-                request = request.Measured(counts, Path.GetFileName(log));
+                request = request.WithReplayLog(counts, Path.GetFileName(log));
             }
 
-            if (parsed.GetValue(procedure) is { } name) request = request with { Chosen = TimingOf(request, name) };
-            if (parsed.GetValue(loading) is { } time) request = request with { LoadState = LoadingOf(request, time) };
-            if (parsed.GetValue(bugShare) is { } rarest)
-                request = request with { BugShare = BugShareOf(request, rarest) };
-            request = request.Checked() with { EmergencySealing = IsOn(emergency.Name, parsed.GetValue(emergency)) };
+            if (parsed.GetValue(procedure) is { } name)
+                request = request with { ChosenTiming = ParseProcedure(request, name) };
+            if (parsed.GetValue(loadState) is { } time)
+                request = request with { StateLoadTime = ParseLoadTime(request, time) };
+            if (parsed.GetValue(bugShare) is { } bugShareText)
+                request = request with { BugShare = ParseBugShare(request, bugShareText) };
+            request =
+                request.Validated() with { EmergencySealing = ParseOnOff(emergency.Name, parsed.GetValue(emergency)) };
             DateTime? upgradeEnd = request.At?.AddSeconds(request.Strategy.OpenFor(request).TotalSeconds);
             if (upgradeEnd < DateTime.UtcNow)
                 throw new ScenarioException($"--at: {parsed.GetValue(at)} UTC is in the past; give the planned time");
@@ -176,20 +179,21 @@ internal static class BriefVerb
             {
                 Epoch = EpochOf(
                     request, Clock.Read(epochEnds.Name, parsed.GetValue(epochEnds)), parsed.GetValue(snapshot)),
-                Versions = parsed.GetValue(snapshot) is { } saved ? SnapshotReader.Versions(saved) : null,
+                SnapshotVersions =
+                    parsed.GetValue(snapshot) is { } snapshotPath ? SnapshotReader.ReadVersions(snapshotPath) : null,
             };
-            if (parsed.GetValue(protocol) is { } next)
-                request = request with { ProtocolVersion = VersionOf(request, next) };
-            RunOptions options = simulation.Parse(parsed, list, SelectionOptions.Everything) with
+            if (parsed.GetValue(protocol) is { } protocolText)
+                request = request with { ProtocolVersion = ParseProtocolVersion(request, protocolText) };
+            RunOptions options = simulation.Parse(parsed, nodeListPath, SelectionOptions.Everything) with
             {
                 ProgressOutput = progress ?? new ProgressOutput(TextWriter.Null, IsTerminal: false),
             };
             string? rttPathFromResults =
                 parsed.GetValue(rtt) is { } path ? Path.GetRelativePath(options.Out, path).Replace('\\', '/') : null;
-            request = request.InNetwork(rttPathFromResults, PlacementOf(parsed.GetValue(placement), regions)) with
+            request = request.WithNetwork(rttPathFromResults, ParsePlacement(parsed.GetValue(placement), regions)) with
             {
                 Announced = parsed.GetValue(announced),
-                Contact = parsed.GetValue(call),
+                Contact = parsed.GetValue(contact),
             };
             using Interruption interruption = new();
             string command = CommandLine.AsTyped(parsed);
@@ -198,7 +202,7 @@ internal static class BriefVerb
         return verb;
     }
 
-    private static IEnumerable<(string, long)>? PlacementOf(string? typed, RttMatrix regions)
+    private static IEnumerable<(string, long)>? ParsePlacement(string? typed, RttMatrix regions)
     {
         if (typed is null) return null;
         InputFile asYamlMapping = new("--placement", [], $"{{ {typed} }}");
@@ -206,7 +210,7 @@ internal static class BriefVerb
             .Select(place => (regions.Regions[regions.IndexOf(place.Region)], place.Share));
     }
 
-    private static bool? IsOn(string option, string? typed) => typed?.ToLowerInvariant() switch
+    private static bool? ParseOnOff(string option, string? typed) => typed?.ToLowerInvariant() switch
     {
         null => null,
         "on" or "true" or "yes" => true,
@@ -214,33 +218,33 @@ internal static class BriefVerb
         _ => throw new ScenarioException($"{option}: '{typed}' is neither on nor off"),
     };
 
-    private static StrategyRunbook StrategyOf(string name) =>
+    private static StrategyRunbook ParseStrategy(string name) =>
         StrategyRunbook.All.FirstOrDefault(strategy => strategy.Name == name)
             ?? throw new ScenarioException($"--strategy: unknown strategy '{name}'; "
-                + Suggestions.Allowed(name, [.. StrategyRunbook.All.Select(strategy => strategy.Name)]));
+                + Suggestions.ListAllowed(name, [.. StrategyRunbook.All.Select(strategy => strategy.Name)]));
 
-    private static VerifierTiming TimingOf(RunbookRequest request, string name)
+    private static VerifierTiming ParseProcedure(RunbookRequest request, string name)
     {
         if (request.Strategy is not ByHeight) throw new ScenarioException("--procedure requires --strategy hcu");
-        IReadOnlyList<VerifierTiming> all = VerifierTiming.Candidates(request);
-        return all.FirstOrDefault(timing => Suggestions.IsSame(timing.Name, name))
+        IReadOnlyList<VerifierTiming> candidates = VerifierTiming.Candidates(request);
+        return candidates.FirstOrDefault(timing => Suggestions.IsSame(timing.Name, name))
             ?? throw new ScenarioException($"--procedure: unknown procedure '{name}'; "
-                + Suggestions.Allowed(name, [.. all.Select(timing => timing.Name)]));
+                + Suggestions.ListAllowed(name, [.. candidates.Select(timing => timing.Name)]));
     }
 
-    private static long VersionOf(RunbookRequest request, string text)
+    private static long ParseProtocolVersion(RunbookRequest request, string text)
     {
         if (request.Strategy is not ByProtocolVersion)
             throw new ScenarioException("--protocol-version requires --strategy protocol-version");
-        long version = CommandLine.Number("--protocol-version", text, min: 1, int.MaxValue).Value;
-        if (request.Versions?.Protocol is not { } current || (ulong)version == current + 1) return version;
+        long version = CommandLine.ParseInteger("--protocol-version", text, min: 1, int.MaxValue).Value;
+        if (request.SnapshotVersions?.Protocol is not { } current || (ulong)version == current + 1) return version;
         throw new ScenarioException(FormattableString.Invariant(
             $"--protocol-version: the snapshot has version {current}, so nodes would ignore {version}, which does not ")
             + "follow it directly; if the release adds no protocol version, use --strategy rolling");
     }
 
     /// <summary>Returns the name if it is that of a built-in profile with a transaction pipeline.</summary>
-    private static string ProfileOf(string name)
+    private static string CheckProfile(string name)
     {
         string[] usable = [.. Profile.BuiltIn.Where(profile =>
             Profile.Read(InputFile.BuiltIn("Profiles", $"{profile}.yaml")).Model.Find("pipeline") is not null)];
@@ -248,7 +252,7 @@ internal static class BriefVerb
             ? name
             : throw new ScenarioException(
                 $"--profile: '{name}' is not a built-in profile with all five roles; "
-                    + $"{Suggestions.Allowed(name, usable)}");
+                    + $"{Suggestions.ListAllowed(name, usable)}");
     }
 
     /// <summary>The epoch in which the upgrade takes place; null if not given.</summary>
@@ -262,29 +266,29 @@ internal static class BriefVerb
                 + " requires --at, the time of the upgrade");
         if (snapshot is not null) return EpochAhead.Read(at, snapshot, request.Profile, request.Inventory.Nodes);
         return end > at
-            ? EpochAhead.Ending(end.Value, request.Lengths)
+            ? EpochAhead.FromEnd(end.Value, request.ProfileLengths)
             : throw new ScenarioException("--epoch-ends: the epoch ends before the upgrade (--at); give the end of the "
                 + "epoch in which the upgrade takes place");
     }
 
-    private static SimDuration LoadingOf(RunbookRequest request, string text)
+    private static SimDuration ParseLoadTime(RunbookRequest request, string text)
     {
-        if (request.Strategy is not ByHeight) return DurationOf("--load-state", text, min: "1s", max: "1h");
+        if (request.Strategy is not ByHeight) return ParseDuration("--load-state", text, min: "1s", max: "1h");
         throw new ScenarioException("--load-state does not apply to --strategy hcu, whose runbook gives the downtime "
             + "with and without a ledger service; remove it");
     }
 
-    private static long BugShareOf(RunbookRequest request, string text)
+    private static long ParseBugShare(RunbookRequest request, string text)
     {
-        bool soaksExecutionNodes = NodeByNode.TimesOf(request) is not null;
+        bool soaksExecutionNodes = NodeByNode.RollingTimesOf(request) is not null;
         if (!soaksExecutionNodes)
             throw new ScenarioException("--find-share sets the soak of execution nodes, so it requires --strategy "
                 + "rolling or protocol-version, and an execution node to upgrade");
-        long share = request.Affecting("--find-share", text).ChunksAffected;
+        long share = request.WithChangedShare("--find-share", text).ChunksAffected;
         return share > 0 ? share : throw new ScenarioException("--find-share: write at least 0.0001%");
     }
 
-    private static SimDuration WindowOf(string text) => DurationOf("--window", text, min: "1m", max: "60 days");
+    private static SimDuration ParseWindow(string text) => ParseDuration("--window", text, min: "1m", max: "60 days");
 
     /// <summary>Suggests up to two units with which a bare number is in range, as in <c>30m or 30h</c>. If there is
     /// none, it states the range.</summary>
@@ -298,7 +302,7 @@ internal static class BriefVerb
         return allowed is [] ? $"a duration from {min} to {max}" : string.Join(" or ", allowed);
     }
 
-    private static SimDuration DurationOf(string option, string text, string min, string max)
+    private static SimDuration ParseDuration(string option, string text, string min, string max)
     {
         if (text.Length > 0 && text.All(char.IsAsciiDigit))
             throw new ScenarioException($"{option}: '{text}' has no unit; write {SuggestUnits(text, min, max)}");
@@ -309,9 +313,9 @@ internal static class BriefVerb
                 ? time
                 : throw new FormatException($"{text} is out of range; allowed: {min} to {max}");
         }
-        catch (FormatException wrong)
+        catch (FormatException exception)
         {
-            throw new ScenarioException($"{option}: {wrong.Message}");
+            throw new ScenarioException($"{option}: {exception.Message}");
         }
     }
 }

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Commands;
 internal static class CheckVerb
 {
     /// <summary>The largest <c>--budget</c>, close to a timer's maximum delay.</summary>
-    private static readonly TimeSpan Longest = TimeSpan.FromHours(1_000);
+    private static readonly TimeSpan MaxBudget = TimeSpan.FromHours(1_000);
 
     public static Command Create(TextWriter output, TextWriter error, int? columns)
     {
@@ -23,7 +23,7 @@ internal static class CheckVerb
         {
             Description = "Save the current results as the baseline, with this reason.",
         };
-        Option<string?> seeds = new("--new-seeds")
+        Option<string?> newSeeds = new("--new-seeds")
         {
             Description = "Also simulate each set with this many new seeds, derived from the date. Lists their "
                 + "halts, divergence and missed expectations, and pools them over the nights. A cap of 0 on "
@@ -43,37 +43,39 @@ internal static class CheckVerb
             To check a file for errors use 'plan'; to test FlowSim itself use 'validate', 'conform' or 'audit'.
             """)
         {
-            file, filters.Scenario, filters.Tag, accept, seeds, budget, night, simulation.Results, simulation.Workers,
+            file, filters.Scenario, filters.Tag, accept, newSeeds, budget, night, simulation.Results,
+            simulation.Workers,
         };
         verb.SetAction(parsed =>
         {
             RunOptions options = simulation.Parse(parsed, parsed.GetRequiredValue(file), filters.Read(parsed));
-            CheckOptions check = new(Reason(parsed.GetValue(accept)),
-                (int)CommandLine.Number("--new-seeds", parsed.GetValue(seeds), min: 0, max: 999, otherwise: 0),
-                parsed.GetValue(budget) is { } most ? BudgetOf(most) : null,
-                parsed.GetValue(night) is { } date ? DateOf(date) : DateOnly.FromDateTime(DateTime.UtcNow));
-            return Interruption.Guard(error, cancel =>
+            CheckOptions check = new(ParseReason(parsed.GetValue(accept)),
+                (int)CommandLine.ParseInteger("--new-seeds", parsed.GetValue(newSeeds), min: 0, max: 999,
+                    defaultValue: 0),
+                parsed.GetValue(budget) is { } budgetText ? ParseBudget(budgetText) : null,
+                parsed.GetValue(night) is { } date ? ParseDate(date) : DateOnly.FromDateTime(DateTime.UtcNow));
+            return Interruption.RunCancellable(error, cancel =>
                 new CheckCommand(options, check, output, error, columns).Run(cancel));
         });
         return verb;
     }
 
-    private static string? Reason(string? why)
+    private static string? ParseReason(string? reason)
     {
-        if (why is null) return null;
-        if (string.IsNullOrWhiteSpace(why))
+        if (reason is null) return null;
+        if (string.IsNullOrWhiteSpace(reason))
             throw new ScenarioException("--accept needs a reason; write for instance --accept \"shorter timeouts\"");
-        return ScenarioException.OneLine(why.Trim());
+        return ScenarioException.OneLine(reason.Trim());
     }
 
-    private static TimeSpan BudgetOf(string text)
+    private static TimeSpan ParseBudget(string text)
     {
         if (text.Length > 0 && text.All(char.IsAsciiDigit))
             throw new ScenarioException($"--budget: '{text}' has no unit; write for instance {text}m or 1h30m");
         try
         {
             double seconds = GoDuration.Parse(text).TotalSeconds;
-            return seconds > 0 && seconds <= Longest.TotalSeconds
+            return seconds > 0 && seconds <= MaxBudget.TotalSeconds
                 ? TimeSpan.FromSeconds(seconds)
                 : throw new FormatException($"'{text}' is out of range; allowed: more than 0, up to 1000h");
         }
@@ -83,7 +85,7 @@ internal static class CheckVerb
         }
     }
 
-    private static DateOnly DateOf(string text) =>
+    private static DateOnly ParseDate(string text) =>
         DateOnly.TryParseExact(text, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None,
             out DateOnly date)
             ? date

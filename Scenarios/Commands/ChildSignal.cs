@@ -15,15 +15,15 @@ internal static class ChildSignal
     {
         if (!OperatingSystem.IsLinux() && !OperatingSystem.IsMacOS()) return;
         // The numbers of SIGCHLD and SIG_UNBLOCK.
-        (int child, int unblock) = OperatingSystem.IsLinux() ? (17, 1) : (20, 2);
+        (int sigchld, int sigUnblock) = OperatingSystem.IsLinux() ? (17, 1) : (20, 2);
         // A sigset_t has at most 1,024 bits, and the lowest stands for signal 1.
-        uint[] set = new uint[32];
-        set[0] = 1u << (child - 1);
+        uint[] signalSet = new uint[32];
+        signalSet[0] = 1u << (sigchld - 1);
         try
         {
             // Handler 0 is SIG_DFL, the default action.
-            _ = Signal(child, handler: 0);
-            _ = Mask(unblock, set, before: 0);
+            _ = Signal(sigchld, handler: 0);
+            _ = Mask(sigUnblock, signalSet, oldSet: 0);
         }
         catch (TypeLoadException)
         {
@@ -37,5 +37,5 @@ internal static class ChildSignal
 
     [DllImport("libc", EntryPoint = "sigprocmask")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int Mask(int how, [In] uint[] set, nint before);
+    private static extern int Mask(int how, [In] uint[] signalSet, nint oldSet);
 }

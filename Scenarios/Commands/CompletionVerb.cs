@@ -50,30 +50,31 @@ internal static partial class CompletionVerb
     {
         Argument<string> shell = new("SHELL") { Description = $"One of {string.Join(", ", Scripts.Keys)}." };
         shell.CompletionSources.Add([.. Scripts.Keys]);
-        Argument<string[]> requested = new("LINE") { Arity = new ArgumentArity(0, 2), Hidden = true };
+        Argument<string[]> cursorAndLine = new("LINE") { Arity = new ArgumentArity(0, 2), Hidden = true };
         Command verb = new("completion", """
             Print a shell completion script.
             Its first line says how to install it.
             """)
         {
-            shell, requested,
+            shell, cursorAndLine,
         };
         verb.SetAction(parsed =>
         {
             string wanted = parsed.GetRequiredValue(shell);
-            if (wanted is Ask && parsed.GetValue(requested) is [var point, var line])
+            if (wanted is Ask && parsed.GetValue(cursorAndLine) is [var cursorText, var line])
             {
-                int position = (int)CommandLine.Number("completion ask", point, min: 0, line.Length);
+                int position = (int)CommandLine.ParseInteger("completion ask", cursorText, min: 0, line.Length);
                 // Skip the program name, which may be any path.
-                int name = line.IndexOf(' ') + 1;
-                foreach (string word in WordsFor(root, line[name..], position - name)) output.Write(word + "\n");
+                int argumentsStart = line.IndexOf(' ') + 1;
+                foreach (string word in ListCompletions(root, line[argumentsStart..], position - argumentsStart))
+                    output.Write(word + "\n");
                 return ExitCode.Ok;
             }
 
             if (!Scripts.TryGetValue(wanted, out string? script))
                 throw new ScenarioException(
                     $"completion: '{wanted}' is not a supported shell; "
-                        + $"{Suggestions.Allowed(wanted, [.. Scripts.Keys])}");
+                        + $"{Suggestions.ListAllowed(wanted, [.. Scripts.Keys])}");
             output.Write(script.ReplaceLineEndings("\n"));
             return ExitCode.Ok;
         });
@@ -88,7 +89,7 @@ internal static partial class CompletionVerb
             .Select(name => new CompletionItem(name.Groups[1].Value));
     }
 
-    private static IEnumerable<string> WordsFor(RootCommand root, string line, int position)
+    private static IEnumerable<string> ListCompletions(RootCommand root, string line, int position)
     {
         if (position < 0) return [];
         // A shell offers file names only if it gets no completions, so options are offered only once a dash is typed.

@@ -60,44 +60,47 @@ internal static class ExportVerb
         };
         verb.SetAction(parsed =>
         {
-            string wanted = parsed.GetRequiredValue(format);
-            if (!Formats.Contains(wanted))
+            string formatName = parsed.GetRequiredValue(format);
+            if (!Formats.Contains(formatName))
                 throw new ScenarioException(
-                    $"export: unknown format '{wanted}'; {Suggestions.Allowed(wanted, Formats)}");
-            string scenarios = parsed.GetRequiredValue(filters.File);
-            string name = Path.GetFileNameWithoutExtension(scenarios);
-            string ending = wanted switch
+                    $"export: unknown format '{formatName}'; {Suggestions.ListAllowed(formatName, Formats)}");
+            string scenarioPath = parsed.GetRequiredValue(filters.File);
+            string name = Path.GetFileNameWithoutExtension(scenarioPath);
+            string suffix = formatName switch
             {
                 Parquet => "-parquet",
                 OpenMetrics => ".openmetrics",
                 _ => ".pftrace",
             };
-            string? build = parsed.GetValue(program);
-            if (build is not null && wanted is not Parquet)
-                throw new ScenarioException($"--program works only with {Parquet}; {wanted} simulates the runs again");
+            string? otherBuild = parsed.GetValue(program);
+            if (otherBuild is not null && formatName is not Parquet)
+                throw new ScenarioException(
+                    $"--program works only with {Parquet}; {formatName} simulates the runs again");
             string target = parsed.GetValue(to)
-                ?? NewFile.ReserveDefault((build is null ? name : $"{name}-{build}") + ending);
-            SimDuration interval = EveryOf(parsed.GetValue(every));
-            DateTime begin = Clock.Read(at.Name, parsed.GetValue(at)) ?? DefaultStart;
+                ?? NewFile.ReserveDefault((otherBuild is null ? name : $"{name}-{otherBuild}") + suffix);
+            SimDuration interval = ParseInterval(parsed.GetValue(every));
+            DateTime startTime = Clock.Read(at.Name, parsed.GetValue(at)) ?? DefaultStart;
             string results = parsed.GetRequiredValue(simulation.Results);
-            ExportCommand Load() => new(
-                new RunOptions(scenarios, filters.Read(parsed), results, Workers: 1, IsFresh: false,
+            ExportCommand CreateExport() => new(
+                new RunOptions(scenarioPath, filters.Read(parsed), results, Workers: 1, IsFresh: false,
                     ChecksInvariants: true), target, output, error);
             // Another build's runs are found only if the scenario is planned as that build planned it.
-            ExportCommand command = build is null ? Load() : StoredReading.ReadAs(build, Load);
-            if (wanted is not Parquet)
+            ExportCommand command =
+                otherBuild is null ? CreateExport() : StoredReading.ReadAs(otherBuild, CreateExport);
+            if (formatName is not Parquet)
             {
                 NewFile.EnsureWritable(to.Name, target);
-                RejectEnding(to.Name, target, ending);
+                RequireSuffix(to.Name, target, suffix);
             }
 
-            return Interruption.Guard(error, cancel => wanted switch
+            return Interruption.RunCancellable(error, cancel => formatName switch
             {
-                Parquet when build is not null => command.Parquet(
-                    build, new RecordsCommand(results, [], output, error) { Source = scenarios }.RunsOf(build), cancel),
-                Parquet => command.Parquet(cancel),
-                OpenMetrics => command.OpenMetrics(parsed.GetValue(node), interval, begin, cancel),
-                _ => command.Perfetto(parsed.GetValue(node), cancel),
+                Parquet when otherBuild is not null => command.WriteParquet(
+                    otherBuild, new RecordsCommand(results, [], output, error) { ScenarioPath = scenarioPath }
+                        .RunsOf(otherBuild), cancel),
+                Parquet => command.WriteParquet(cancel),
+                OpenMetrics => command.WriteOpenMetrics(parsed.GetValue(node), interval, startTime, cancel),
+                _ => command.WritePerfettoTrace(parsed.GetValue(node), cancel),
             });
         });
         return verb;
@@ -106,13 +109,13 @@ internal static class ExportVerb
     /// <summary>
     /// Rejects a path without the export's extension, so that no scenario or other data is overwritten.
     /// </summary>
-    private static void RejectEnding(string option, string path, string ending)
+    private static void RequireSuffix(string option, string path, string suffix)
     {
-        if (!path.EndsWith(ending, StringComparison.OrdinalIgnoreCase))
-            throw new ScenarioException($"{option}: '{path}' does not end in {ending}; write '{path}{ending}'");
+        if (!path.EndsWith(suffix, StringComparison.OrdinalIgnoreCase))
+            throw new ScenarioException($"{option}: '{path}' does not end in {suffix}; write '{path}{suffix}'");
     }
 
-    private static SimDuration EveryOf(string? text)
+    private static SimDuration ParseInterval(string? text)
     {
         try
         {
@@ -121,9 +124,9 @@ internal static class ExportVerb
                 throw new FormatException($"{text} is too short; the minimum is 1s");
             return every;
         }
-        catch (FormatException wrong)
+        catch (FormatException exception)
         {
-            throw new ScenarioException($"--every: {wrong.Message}");
+            throw new ScenarioException($"--every: {exception.Message}");
         }
     }
 }

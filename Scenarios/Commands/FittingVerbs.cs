@@ -47,15 +47,15 @@ internal static class FittingVerbs
         };
         verb.SetAction(parsed =>
         {
-            string[] data = parsed.GetRequiredValue(files);
-            string name = Path.GetFileNameWithoutExtension(data[0]);
+            string[] dataFiles = parsed.GetRequiredValue(files);
+            string name = Path.GetFileNameWithoutExtension(dataFiles[0]);
             string scenarioPath = Path.Combine(parsed.GetRequiredValue(simulation.Results), $"{name}-fit.yaml");
             RunOptions options = simulation.Parse(parsed, scenarioPath, SelectionOptions.Everything);
             using Interruption interruption = new();
-            InputFile profileFile = ProfileOf(parsed.GetRequiredValue(profile));
+            InputFile profileFile = ReadProfile(parsed.GetRequiredValue(profile));
             int seedsPerModel =
-                (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), min: 2, max: 100, otherwise: 4);
-            return new FitCommand(data, profileFile, seedsPerModel, options, output, error, columns)
+                (int)CommandLine.ParseInteger("--seeds", parsed.GetValue(seeds), min: 2, max: 100, defaultValue: 4);
+            return new FitCommand(dataFiles, profileFile, seedsPerModel, options, output, error, columns)
             {
                 KnownFlags = parsed.GetValue(flags),
                 KnownGains = parsed.GetValue(gains),
@@ -96,32 +96,35 @@ internal static class FittingVerbs
         };
         verb.SetAction(parsed =>
         {
-            string[] data = parsed.GetRequiredValue(files);
-            string folder = parsed.GetRequiredValue(simulation.Results), given = parsed.GetRequiredValue(profile);
-            string name = Path.GetFileNameWithoutExtension(data[0]);
+            string[] dataFiles = parsed.GetRequiredValue(files);
+            string folder = parsed.GetRequiredValue(simulation.Results), profileArgument =
+                parsed.GetRequiredValue(profile);
+            string name = Path.GetFileNameWithoutExtension(dataFiles[0]);
             RunOptions options = simulation.Parse(
                 parsed, Path.Combine(folder, $"{name}-relived.yaml"), SelectionOptions.Everything);
-            string? other = parsed.GetValue(flags);
+            string? triedFlags = parsed.GetValue(flags);
             SourcePosition flagsPosition = new(flags.Name, Line: 1, Column: 1);
-            if (other is not null) Flags.Shape.Check(new YamlScalar(flagsPosition, other, IsQuoted: true));
+            if (triedFlags is not null) Flags.Shape.Check(new YamlScalar(flagsPosition, triedFlags, IsQuoted: true));
             // The scenario file is written to the results folder, so it names a profile file relative to that.
-            string named = ProfileName.IsPath(given) ? Path.GetRelativePath(folder, given).Replace('\\', '/') : given;
+            string profileReference = ProfileName.IsPath(profileArgument)
+                ? Path.GetRelativePath(folder, profileArgument).Replace('\\', '/') : profileArgument;
             using Interruption interruption = new();
             string command = CommandLine.AsTyped(parsed);
-            int times = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), min: 1, max: 1000,
-                otherwise: other is null ? 3 : 8);
-            return new ReliveCommand(data, (named, ProfileOf(given)), other, times, options, output, error, columns)
+            int seedCount = (int)CommandLine.ParseInteger(seeds.Name, parsed.GetValue(seeds), min: 1, max: 1000,
+                defaultValue: triedFlags is null ? 3 : 8);
+            return new ReliveCommand(dataFiles, (profileReference, ReadProfile(profileArgument)), triedFlags, seedCount,
+                options, output, error, columns)
                 .Run(command, interruption.Token);
         });
         return verb;
     }
 
-    private static InputFile ProfileOf(string name)
+    private static InputFile ReadProfile(string name)
     {
         if (ProfileName.IsPath(name))
             return InputFile.Read(name, name, problem => new ScenarioException($"--profile: {problem}"));
         if (Profile.BuiltIn.Contains(name)) return InputFile.BuiltIn("Profiles", $"{name}.yaml");
         throw new ScenarioException(
-            $"--profile: '{name}' is not a profile; {Suggestions.Allowed(name, Profile.BuiltIn)}");
+            $"--profile: '{name}' is not a profile; {Suggestions.ListAllowed(name, Profile.BuiltIn)}");
     }
 }

@@ -10,10 +10,10 @@ namespace FlowSim.Scenarios.Commands;
 /// <param name="columns">Width of the terminal; null in a pipe.</param>
 internal sealed class Help(TextWriter output, int? columns) : SynchronousCommandLineAction
 {
-    private const int Narrowest = 50;
-    private const int Widest = 100;
+    private const int MinWidth = 50;
+    private const int MaxWidth = 100;
 
-    private readonly int width = Math.Clamp(columns ?? Widest, Narrowest, Widest);
+    private readonly int width = Math.Clamp(columns ?? MaxWidth, MinWidth, MaxWidth);
 
     /// <summary>True, so that help works without a command's required arguments.</summary>
     public override bool ClearsParseErrors => true;
@@ -26,24 +26,26 @@ internal sealed class Help(TextWriter output, int? columns) : SynchronousCommand
 
     /// <summary>The help of a command, or the overview for the root.</summary>
     public string TextOf(Command verb) =>
-        string.Join('\n', (verb is RootCommand ? Overview(verb) : Details(verb)).Where(part => part.Length > 0));
+        string.Join('\n', (verb is RootCommand ? OverviewSections(verb) : CommandSections(verb))
+            .Where(section => section.Length > 0));
 
-    private IEnumerable<string> Overview(Command root)
+    private IEnumerable<string> OverviewSections(Command root)
     {
-        yield return Wrapped("", root.Description!);
-        yield return Wrapped("Usage: ", "flowsim COMMAND [options]")
-            + Rows("", [("flowsim COMMAND --help", "Show a command's options and examples."),
+        yield return Wrap("", root.Description!);
+        yield return Wrap("Usage: ", "flowsim COMMAND [options]")
+            + FormatTable("", [("flowsim COMMAND --help", "Show a command's options and examples."),
                 ("flowsim --version", "Show the version and build.")]);
-        int longest = root.Subcommands.Where(verb => !verb.Hidden).Max(verb => verb.Name.Length);
+        int nameWidth = root.Subcommands.Where(verb => !verb.Hidden).Max(verb => verb.Name.Length);
         foreach (CommandGroup group in CommandGuide.Groups)
         {
             yield return group.IsOneLine
-                ? Wrapped($"{group.Title}: ", string.Join(", ", group.In(root).Select(verb => verb.Name)) + ".")
-                : Rows(group.Title,
-                    [.. group.In(root).Select(verb => (verb.Name.PadRight(longest), CommandGuide.SummaryOf(verb)))]);
+                ? Wrap($"{group.Title}: ", string.Join(", ", group.CommandsIn(root).Select(verb => verb.Name)) + ".")
+                : FormatTable(group.Title,
+                    [.. group.CommandsIn(root)
+                        .Select(verb => (verb.Name.PadRight(nameWidth), CommandGuide.SummaryOf(verb)))]);
         }
 
-        yield return Rows("Examples",
+        yield return FormatTable("Examples",
         [
             ("flowsim new compare", "Write compare.yaml, which compares two parameter sets."),
             ("flowsim run compare.yaml", "Simulate it and print the answer."),
@@ -51,12 +53,12 @@ internal sealed class Help(TextWriter output, int? columns) : SynchronousCommand
         ]);
     }
 
-    private IEnumerable<string> Details(Command verb)
+    private IEnumerable<string> CommandSections(Command verb)
     {
         Argument[] arguments = [.. verb.Arguments.Where(argument => !argument.Hidden)];
-        yield return Wrapped("", CommandGuide.SummaryOf(verb));
-        yield return Wrapped("", CommandGuide.DetailsOf(verb)) + Rows("", CommandGuide.ChoicesOf(verb));
-        yield return Wrapped("Usage: ", string.Join(' ',
+        yield return Wrap("", CommandGuide.SummaryOf(verb));
+        yield return Wrap("", CommandGuide.DetailsOf(verb)) + FormatTable("", CommandGuide.ChoicesOf(verb));
+        yield return Wrap("Usage: ", string.Join(' ',
         [
             "flowsim", verb.Name, .. arguments.Select(UsageOf),
             .. verb.Options.Where(option => option.Required).Select(UsageOf),
@@ -65,12 +67,14 @@ internal sealed class Help(TextWriter output, int? columns) : SynchronousCommand
         // Examples are never wrapped, so that they can be pasted.
         if (CommandGuide.ExamplesOf(verb) is { Count: > 0 } examples)
             yield return $"Examples:\n{string.Concat(examples.Select(example => $"  {example}\n"))}";
-        yield return Rows("Arguments", [.. arguments.Select(argument => (argument.Name, argument.Description ?? ""))]);
-        yield return Rows("Options",
+        yield return FormatTable("Arguments",
+            [.. arguments.Select(argument => (argument.Name, argument.Description ?? ""))]);
+        yield return FormatTable("Options",
             [.. verb.Options.Select(option => (UsageOf(option), CommandGuide.TextOf(option)))]);
         if (verb.Name is not "run") yield break;
-        yield return Rows("Environment", [($"{Failure.TraceVariable}=1", "Print the stack trace of internal errors.")]);
-        yield return Rows("Exit codes of all commands",
+        yield return FormatTable("Environment",
+            [($"{Failure.TraceVariable}=1", "Print the stack trace of internal errors.")]);
+        yield return FormatTable("Exit codes of all commands",
             [.. ExitCode.All.Select(code => (code.Code.ToString(CultureInfo.InvariantCulture), code.Meaning))]);
     }
 
@@ -84,16 +88,16 @@ internal sealed class Help(TextWriter output, int? columns) : SynchronousCommand
     private static string UsageOf(Option option) =>
         option.ValueType == typeof(bool) ? option.Name : $"{option.Name} VALUE";
 
-    private string Rows(string title, IReadOnlyList<(string Name, string Text)> rows)
+    private string FormatTable(string title, IReadOnlyList<(string Name, string Text)> rows)
     {
         if (rows.Count == 0) return "";
-        int longest = rows.Max(row => row.Name.Length);
+        int nameWidth = rows.Max(row => row.Name.Length);
         return (title.Length == 0 ? "" : $"{title}:\n")
-            + string.Concat(rows.Select(row => Wrapped($"  {row.Name.PadRight(longest)}  ", row.Text)));
+            + string.Concat(rows.Select(row => Wrap($"  {row.Name.PadRight(nameWidth)}  ", row.Text)));
     }
 
     /// <summary>Wraps text after a label, with a hanging indent.</summary>
-    private string Wrapped(string label, string text)
+    private string Wrap(string label, string text)
     {
         StringBuilder lines = new();
         string line = label;

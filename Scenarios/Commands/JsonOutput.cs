@@ -24,17 +24,18 @@ internal sealed class JsonOutput
         List<ScenarioResult> results = [];
         try
         {
-            int code = FailedWrites.During(() => command(options with { OnResult = results.Add }, TextWriter.Null));
-            return Write(code);
+            int code =
+                FailedWrites.TrackDuring(() => command(options with { OnResult = results.Add }, TextWriter.Null));
+            return WriteResults(code);
         }
-        catch (Exception failed) when (failed.GetBaseException() is OutOfMemoryException)
+        catch (Exception exception) when (exception.GetBaseException() is OutOfMemoryException)
         {
             // The caller still gets JSON, with the results so far.
-            Write(ExitCode.InputOutputFailure);
+            WriteResults(ExitCode.InputOutputFailure);
             throw;
         }
 
-        int Write(int code)
+        int WriteResults(int code)
         {
             FileResult result = new(Path.GetFileName(options.File), Build.Name, results)
             {

@@ -37,8 +37,8 @@ internal static class MeasuringVerbs
             {
                 IsFull = parsed.GetValue(full),
             };
-            return Interruption.Guard(error, cancel =>
-                new BenchCommand(options, output, StagesTo(error, columns)).Run(cancel));
+            return Interruption.RunCancellable(error, cancel =>
+                new BenchCommand(options, output, ProgressWriter(error, columns)).Run(cancel));
         });
         return verb;
     }
@@ -63,8 +63,9 @@ internal static class MeasuringVerbs
             RunOptions options = simulation.Parse(parsed, parsed.GetRequiredValue(file), filters.Read(parsed));
             using Interruption interruption = new();
             return new AuditCommand(options,
-                (int)CommandLine.Number("--studies", parsed.GetValue(studies), min: 1, max: 100_000, otherwise: 200),
-                (int)CommandLine.Number("--seeds", parsed.GetValue(seeds), min: 5, max: 10_000, otherwise: 60),
+                (int)CommandLine.ParseInteger("--studies", parsed.GetValue(studies), min: 1, max: 100_000,
+                    defaultValue: 200),
+                (int)CommandLine.ParseInteger("--seeds", parsed.GetValue(seeds), min: 5, max: 10_000, defaultValue: 60),
                 output, error, columns).Run(interruption.Token);
         });
         return verb;
@@ -90,7 +91,8 @@ internal static class MeasuringVerbs
             RunOptions options = simulation.Read(parsed, filters);
             using Interruption interruption = new();
             return json.Run(parsed, options, output,
-                (requested, text) => new RobustnessCommand(requested, text, error, columns).Run(interruption.Token));
+                (effectiveOptions, writer) => new RobustnessCommand(effectiveOptions, writer, error, columns)
+                    .Run(interruption.Token));
         });
         return verb;
     }
@@ -120,8 +122,9 @@ internal static class MeasuringVerbs
         {
             RunOptions options = simulation.Read(parsed, filters);
             using Interruption interruption = new();
-            return json.Run(parsed, options, output, (requested, text) =>
-                new SensitivityCommand(requested, text, error, columns) { OnlyEstimates = parsed.GetValue(estimate) }
+            return json.Run(parsed, options, output, (effectiveOptions, writer) =>
+                new SensitivityCommand(effectiveOptions, writer, error,
+                    columns) { OnlyEstimates = parsed.GetValue(estimate) }
                     .Run(interruption.Token));
         });
         return verb;
@@ -130,7 +133,8 @@ internal static class MeasuringVerbs
     public static Command Validate(TextWriter output, TextWriter error, int? columns)
     {
         Option<string?> only = new("--only") { Description = "Only this family of reference values." };
-        Option<string?> page = new("--out") { Description = "The report to write (default: results/VALIDATION.md)." };
+        Option<string?> reportPath =
+            new("--out") { Description = "The report to write (default: results/VALIDATION.md)." };
         Option<string?> workers = new("--workers")
         {
             Description = "Number of parallel runs (default: one per processor).",
@@ -141,31 +145,31 @@ internal static class MeasuringVerbs
             To check a scenario file for errors, use 'plan'.
             """)
         {
-            only, page, workers,
+            only, reportPath, workers,
         };
-        verb.SetAction(parsed => Interruption.Guard(error, cancel =>
+        verb.SetAction(parsed => Interruption.RunCancellable(error, cancel =>
         {
-            ValidateCommand command = new(PublishedFigures.All, output, StagesTo(error, columns));
-            string path = PageOf(parsed.GetValue(page));
-            int workerCount = (int)CommandLine.Number(
-                "--workers", parsed.GetValue(workers), min: 1, max: 1024, otherwise: Environment.ProcessorCount);
+            ValidateCommand command = new(PublishedFigures.All, output, ProgressWriter(error, columns));
+            string path = PrepareReportPath(parsed.GetValue(reportPath));
+            int workerCount = (int)CommandLine.ParseInteger(
+                "--workers", parsed.GetValue(workers), min: 1, max: 1024, defaultValue: Environment.ProcessorCount);
             return command.Run(parsed.GetValue(only), path, workerCount, cancel);
         }));
         return verb;
     }
 
     /// <summary>The writer for progress lines; rate-limited if output is redirected.</summary>
-    private static TextWriter StagesTo(TextWriter error, int? columns) =>
-        columns is null ? new Throttled(error) : error;
+    private static TextWriter ProgressWriter(TextWriter error, int? columns) =>
+        columns is null ? new ThrottledWriter(error) : error;
 
     /// <summary>The validation report's path. Without a given path, creates the default results folder.</summary>
-    private static string PageOf(string? asked)
+    private static string PrepareReportPath(string? givenPath)
     {
-        if (asked is null) Directory.CreateDirectory("results");
-        return asked ?? Path.Combine("results", "VALIDATION.md");
+        if (givenPath is null) Directory.CreateDirectory("results");
+        return givenPath ?? Path.Combine("results", "VALIDATION.md");
     }
 
-    private sealed class Throttled(TextWriter pipe) : TextWriter
+    private sealed class ThrottledWriter(TextWriter pipe) : TextWriter
     {
         private readonly ProgressThrottle throttle = new(TimeProvider.System);
 

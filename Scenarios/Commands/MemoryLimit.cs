@@ -11,10 +11,10 @@ namespace FlowSim.Scenarios.Commands;
 internal static class MemoryLimit
 {
     /// <summary>The bytes kept for what the runtime needs later outside the heap: code and thread stacks.</summary>
-    private const long Reserve = 96 << 20;
+    private const long ReserveBytes = 96 << 20;
 
     /// <summary>RLIMIT_DATA.</summary>
-    private const int Data = 2;
+    private const int DataResource = 2;
 
     public static void Apply()
     {
@@ -23,17 +23,17 @@ internal static class MemoryLimit
         {
             // The soft and the hard limit; -1 is unlimited.
             nint[] limits = new nint[2];
-            if (GetLimit(Data, limits) != 0) return;
+            if (GetLimit(DataResource, limits) != 0) return;
             nint softLimit = limits[0];
             if (softLimit < 0) return;
             using var self = Process.GetCurrentProcess();
-            long free = softLimit - self.PrivateMemorySize64;
-            long heap = Math.Max(free - Reserve, free / 2);
-            if (heap <= 0 || heap >= GC.GetGCMemoryInfo().TotalAvailableMemoryBytes) return;
-            AppContext.SetData("GCHeapHardLimit", (ulong)heap);
+            long freeBytes = softLimit - self.PrivateMemorySize64;
+            long heapLimitBytes = Math.Max(freeBytes - ReserveBytes, freeBytes / 2);
+            if (heapLimitBytes <= 0 || heapLimitBytes >= GC.GetGCMemoryInfo().TotalAvailableMemoryBytes) return;
+            AppContext.SetData("GCHeapHardLimit", (ulong)heapLimitBytes);
             GC.RefreshMemoryLimit();
         }
-        catch (Exception failed) when (failed is TypeLoadException or InvalidOperationException)
+        catch (Exception exception) when (exception is TypeLoadException or InvalidOperationException)
         {
             // libc has another name, or the heap is already larger. The runtime's own handling remains.
         }

@@ -10,12 +10,12 @@ internal static class ProgramTemplate
 {
     public static readonly string[] Kinds = ["rule", "own-procedure"];
 
-    private const string Library = "FlowSim.Library";
+    private const string LibraryPackage = "FlowSim.Library";
 
     public static InputFile Scenario(string kind) => InputFile.BuiltIn("Templates", $"{kind}.yaml.txt");
 
     /// <summary>FlowSim's project file when running from a clone; otherwise null.</summary>
-    private static string? Project
+    private static string? ProjectInClone
     {
         get
         {
@@ -33,18 +33,18 @@ internal static class ProgramTemplate
     public static (string Path, byte[] Bytes)[] Files(string kind, string name)
     {
         string stem = Path.GetExtension(name) is ".cs" or ".yaml" or ".yml" ? Path.ChangeExtension(name, null) : name;
-        string reference = Project is { } project
+        string reference = ProjectInClone is { } project
             ? $"#:project {project}\n"
-            : $"#:package {Library}@{Build.Version}\n#:property RestoreAdditionalProjectSources=packages\n";
+            : $"#:package {LibraryPackage}@{Build.Version}\n#:property RestoreAdditionalProjectSources=packages\n";
         string program = reference + InputFile.BuiltIn("Templates", $"{kind}.cs.txt").Text;
         return [($"{stem}.cs", Encoding.UTF8.GetBytes(program)), ($"{stem}.yaml", Scenario(kind).Bytes)];
     }
 
     /// <summary>Instructions for using the generated files.</summary>
-    public static string Next(string program, string scenario)
+    public static string NextStepsText(string program, string scenario)
     {
         string packages = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(program))!, "packages");
-        string packStep = Project is not null ? ""
+        string packStep = ProjectInClone is not null ? ""
             : $"  in a clone of FlowSim {Build.Version}, pack the library:  "
                 + $"dotnet pack Scenarios -p:Library=true -o {Quote.Argument(packages)}\n";
         return $"Wrote {program} and {scenario}. Next:\n" + packStep

@@ -19,7 +19,7 @@ internal static class RecoverVerb
                 + "members; other options override it.",
         };
         Option<string?> view = new("--view") { Description = "The network's current view." };
-        Option<string?> final = new("--final-view")
+        Option<string?> finalView = new("--final-view")
         {
             Description = "The last view of the current epoch, extensions included.",
         };
@@ -51,7 +51,7 @@ internal static class RecoverVerb
             Description = "Observed view rate, in views per second. Moves the deadlines only if that makes them "
                 + "earlier.",
         };
-        Option<string?> after = new("--after-staking")
+        Option<string?> afterStaking = new("--after-staking")
         {
             Description = "Views of the recovery epoch after its staking phase. Must exceed three DKG phases plus "
                 + "twice the safety threshold (default: 1.5 times that).",
@@ -73,7 +73,8 @@ internal static class RecoverVerb
             --final-view.
             """)
         {
-            snapshot, view, final, counter, at, targetEnd, duration, end, extensions, rate, after, profile, seeds,
+            snapshot, view, finalView, counter, at, targetEnd, duration, end, extensions, rate, afterStaking, profile,
+            seeds,
             simulation.Results, simulation.Workers,
         };
         verb.SetAction(parsed =>
@@ -82,17 +83,18 @@ internal static class RecoverVerb
             {
                 Snapshot = parsed.GetValue(snapshot),
                 Profile = parsed.GetValue(profile),
-                View = (ulong?)Whole(view, min: 1),
-                FinalView = (ulong?)Whole(final, min: 1),
-                Counter = (ulong?)Whole(counter, min: 0),
-                Extensions = (ulong?)Whole(extensions, min: 0),
-                At = Seconds(at),
-                TargetEnd = Whole(targetEnd, min: 1),
-                End = Seconds(end),
-                Duration = DurationOf(parsed.GetValue(duration)),
-                ViewTime = ViewTimeOf(parsed.GetValue(rate)),
-                AfterStaking = (ulong?)Whole(after, min: 1),
-                Seeds = (int)CommandLine.Number(seeds.Name, parsed.GetValue(seeds), min: 1, max: 1000, otherwise: 3),
+                View = (ulong?)ParseWhole(view, min: 1),
+                FinalView = (ulong?)ParseWhole(finalView, min: 1),
+                Counter = (ulong?)ParseWhole(counter, min: 0),
+                Extensions = (ulong?)ParseWhole(extensions, min: 0),
+                At = ParseUnixSeconds(at),
+                TargetEnd = ParseWhole(targetEnd, min: 1),
+                End = ParseUnixSeconds(end),
+                Duration = ParseDurationSeconds(parsed.GetValue(duration)),
+                ViewTime = ParseRateAsViewTime(parsed.GetValue(rate)),
+                AfterStaking = (ulong?)ParseWhole(afterStaking, min: 1),
+                Seeds = (int)CommandLine.ParseInteger(seeds.Name, parsed.GetValue(seeds), min: 1, max: 1000,
+                    defaultValue: 3),
             }.ToRequest();
             RunOptions options = simulation.Parse(parsed, "recover.yaml", SelectionOptions.Everything) with
             {
@@ -102,16 +104,16 @@ internal static class RecoverVerb
             string command = CommandLine.AsTyped(parsed);
             return new RecoverCommand(request, options, output, error, columns).Run(command, interruption.Token);
 
-            long? Whole(Option<string?> option, long min) =>
-                CommandLine.Number(option.Name, parsed.GetValue(option), min, MaxViews);
+            long? ParseWhole(Option<string?> option, long min) =>
+                CommandLine.ParseInteger(option.Name, parsed.GetValue(option), min, MaxViews);
 
-            long? Seconds(Option<string?> option) =>
+            long? ParseUnixSeconds(Option<string?> option) =>
                 (long?)(Clock.Read(option.Name, parsed.GetValue(option)) - DateTime.UnixEpoch)?.TotalSeconds;
         });
         return verb;
     }
 
-    private static SimDuration? ViewTimeOf(string? rate)
+    private static SimDuration? ParseRateAsViewTime(string? rate)
     {
         if (rate is null) return null;
         if (!decimal.TryParse(rate, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out decimal views)
@@ -120,7 +122,7 @@ internal static class RecoverVerb
         return new SimDuration((long)(SimDuration.NanosecondsPerSecond / views));
     }
 
-    private static long? DurationOf(string? text)
+    private static long? ParseDurationSeconds(string? text)
     {
         if (text is null) return null;
         try
@@ -132,9 +134,9 @@ internal static class RecoverVerb
                 ? duration.Nanoseconds / SimDuration.NanosecondsPerSecond
                 : throw new FormatException($"{text} is not an epoch duration; write whole seconds, as in 47550s");
         }
-        catch (FormatException wrong)
+        catch (FormatException exception)
         {
-            throw new ScenarioException($"--duration: {wrong.Message}");
+            throw new ScenarioException($"--duration: {exception.Message}");
         }
     }
 }

@@ -9,11 +9,11 @@ namespace FlowSim.Scenarios.Commands;
 /// <summary>The <c>schema</c> command: prints the JSON Schema of scenario files, or installs it for editors.</summary>
 internal static class SchemaVerb
 {
-    private const string Name = "flowsim.schema.json";
+    private const string SchemaFileName = "flowsim.schema.json";
 
     /// <summary>The YAML language server's modeline, supported by Visual Studio Code, JetBrains, Vim and Emacs.
     /// </summary>
-    private const string Mark = "# yaml-language-server: $schema=";
+    private const string ModelinePrefix = "# yaml-language-server: $schema=";
 
     private static readonly byte[] ByteOrderMark = [0xef, 0xbb, 0xbf];
 
@@ -21,7 +21,8 @@ internal static class SchemaVerb
     {
         Option<string?> file = new("--for")
         {
-            Description = $"Write {Name} next to this scenario file, and refer to it in the file's first line, "
+            Description =
+                $"Write {SchemaFileName} next to this scenario file, and refer to it in the file's first line, "
                 + "where editors look for it.",
         };
         Command verb = new("schema", """
@@ -33,30 +34,31 @@ internal static class SchemaVerb
         };
         verb.SetAction(parsed =>
         {
-            if (parsed.GetValue(file) is { } scenario) PutBeside(scenario, output);
+            if (parsed.GetValue(file) is { } scenario) InstallSchemaFor(scenario, output);
             else ProseWriter.Verbatim(output).Write(JsonSchema.Text());
             return ExitCode.Ok;
         });
         return verb;
     }
 
-    private static void PutBeside(string scenario, TextWriter output)
+    private static void InstallSchemaFor(string scenario, TextWriter output)
     {
         if (!File.Exists(scenario)) throw new ScenarioException($"--for: there is no file '{scenario}'");
         byte[] bytes = File.ReadAllBytes(scenario);
         // A zero byte indicates UTF-16 or UTF-32, which a UTF-8 line would corrupt.
         if (Array.IndexOf(bytes, (byte)0) >= 0)
             throw new ScenarioException($"--for: {scenario} is not UTF-8; save it as UTF-8 first");
-        string schema = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(scenario))!, Name);
+        string schema = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(scenario))!, SchemaFileName);
         NewFile.Reserve([schema], option: null);
         NewFile.ReplaceText(schema, JsonSchema.Text());
         string text = Encoding.UTF8.GetString(bytes);
-        if (!text.Contains(Mark))
+        if (!text.Contains(ModelinePrefix))
         {
-            string end = text.Contains("\r\n") ? "\r\n" : "\n";
-            int begin = bytes.AsSpan().StartsWith(ByteOrderMark) ? ByteOrderMark.Length : 0;
+            string lineEnding = text.Contains("\r\n") ? "\r\n" : "\n";
+            int textStart = bytes.AsSpan().StartsWith(ByteOrderMark) ? ByteOrderMark.Length : 0;
             NewFile.Overwrite(scenario, stream => stream.Write(
-                [.. bytes[..begin], .. Encoding.UTF8.GetBytes($"{Mark}{Name}{end}"), .. bytes[begin..]]));
+                [.. bytes[..textStart], .. Encoding.UTF8.GetBytes($"{ModelinePrefix}{SchemaFileName}{lineEnding}"),
+                    .. bytes[textStart..]]));
         }
 
         output.Write($"Wrote {schema}; the first line of {scenario} refers to it.\n");

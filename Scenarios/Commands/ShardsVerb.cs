@@ -12,12 +12,12 @@ internal static class ShardsVerb
     private const string Missing = "missing";
     private const string Verify = "verify";
 
-    private static readonly string[] Words = [.. ShardScript.All.Select(script => script.Name), Missing, Verify];
+    private static readonly string[] Actions = [.. ShardScript.All.Select(script => script.Name), Missing, Verify];
 
     public static Command Create(TextWriter output, TextWriter error)
     {
-        Argument<string> action = new("WHAT") { Description = $"One of {string.Join(", ", Words)}." };
-        action.CompletionSources.Add(Words);
+        Argument<string> action = new("WHAT") { Description = $"One of {string.Join(", ", Actions)}." };
+        action.CompletionSources.Add(Actions);
         SelectionOptions filters = new();
         SimulationOptions simulation = new();
         Option<string?> parts = new("--parts")
@@ -40,18 +40,20 @@ internal static class ShardsVerb
         };
         verb.SetAction(parsed =>
         {
-            string wanted = parsed.GetRequiredValue(action);
-            if (!Words.Contains(wanted))
-                throw new ScenarioException($"shards: unknown action '{wanted}'; {Suggestions.Allowed(wanted, Words)}");
+            string actionName = parsed.GetRequiredValue(action);
+            if (!Actions.Contains(actionName))
+                throw new ScenarioException(
+                    $"shards: unknown action '{actionName}'; {Suggestions.ListAllowed(actionName, Actions)}");
             RunOptions options = simulation.Read(parsed, filters);
-            int? shardCount = (int?)CommandLine.Number(parts.Name, parsed.GetValue(parts), min: 1, Shard.Max);
+            int? shardCount =
+                (int?)CommandLine.ParseInteger(parts.Name, parsed.GetValue(parts), min: 1, Shard.MaxCount);
             ShardedStudy study = new(options, shardCount);
-            if (wanted is Missing) return new ShardsCommand(options, study, output, error).Missing();
-            if (wanted is Verify)
+            if (actionName is Missing) return new ShardsCommand(options, study, output, error).PrintMissing();
+            if (actionName is Verify)
             {
-                int sampleSize = (int)CommandLine.Number(runs.Name, parsed.GetValue(runs), min: 1, int.MaxValue,
-                    otherwise: 20);
-                return Interruption.Guard(error, cancel =>
+                int sampleSize = (int)CommandLine.ParseInteger(runs.Name, parsed.GetValue(runs), min: 1, int.MaxValue,
+                    defaultValue: 20);
+                return Interruption.RunCancellable(error, cancel =>
                     new ShardsCommand(options, study, output, error).Verify(sampleSize, cancel));
             }
 
@@ -59,8 +61,9 @@ internal static class ShardsVerb
             // Scenarios that share their list of ineffective keys warn only once.
             var scenarios = study.Sample.Select(run => run.Scenario).DistinctBy(scenario => scenario.IdleKeys);
             foreach (var scenario in scenarios)
-                error.Write(string.Concat(PlanNotes.Warnings(scenario).Select(line => $"{scenario.Name}: {line}\n")));
-            output.Write(ShardScript.All.First(script => script.Name == wanted).Text(study));
+                error.Write(string
+                    .Concat(PlanNotes.IneffectiveKeyWarnings(scenario).Select(line => $"{scenario.Name}: {line}\n")));
+            output.Write(ShardScript.All.First(script => script.Name == actionName).WriteScript(study));
             return ExitCode.Ok;
         });
         return verb;

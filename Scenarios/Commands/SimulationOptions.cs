@@ -23,7 +23,7 @@ internal sealed record SimulationOptions
         Description = "Simulate cached runs again and verify that the results are the same.",
     };
 
-    public Option<bool> Unwatched { get; } = new("--no-oracles")
+    public Option<bool> NoOracles { get; } = new("--no-oracles")
     {
         Description = "Skip the invariant checks, to measure speed.",
     };
@@ -48,27 +48,28 @@ internal sealed record SimulationOptions
     public RunOptions Parse(ParseResult parsed, string file, Selection selection)
     {
         string results = parsed.GetRequiredValue(Results);
-        int workers = (int)CommandLine.Number(
-            "--workers", parsed.GetValue(Workers), min: 1, max: 1024, otherwise: Environment.ProcessorCount);
+        int workers = (int)CommandLine.ParseInteger(
+            "--workers", parsed.GetValue(Workers), min: 1, max: 1024, defaultValue: Environment.ProcessorCount);
         bool offersDetails = parsed.CommandResult.Command.Options.Contains(Details);
         return new RunOptions(file, selection, results, workers, parsed.GetValue(Fresh),
-            ChecksInvariants: !parsed.GetValue(Unwatched), EngineOf(parsed.GetValue(Engine)), parsed.GetValue(Figures))
+            ChecksInvariants: !parsed.GetValue(NoOracles), ParseEngine(parsed.GetValue(Engine)),
+            parsed.GetValue(Figures))
         {
-            IsShort = offersDetails && !parsed.GetValue(Details),
+            PrintsOnlyAnswer = offersDetails && !parsed.GetValue(Details),
         };
     }
 
     internal RunOptions Read(ParseResult parsed, SelectionOptions filters) =>
         Parse(parsed, parsed.GetRequiredValue(filters.File), filters.Read(parsed));
 
-    private static QueueKind EngineOf(string? word)
+    private static QueueKind ParseEngine(string? word)
     {
         if (word is null) return QueueKind.Wheel;
         var engines = Enum.GetValues<QueueKind>().ToDictionary(engine => engine.ToString().ToLowerInvariant());
         return engines.TryGetValue(word, out QueueKind engine)
             ? engine
             : throw new ScenarioException(
-                $"--engine: unknown event queue '{word}'; {Suggestions.Allowed(word, [.. engines.Keys])}");
+                $"--engine: unknown event queue '{word}'; {Suggestions.ListAllowed(word, [.. engines.Keys])}");
     }
 
     /// <summary>The <c>--out</c> option of every command that reads or writes results.</summary>
@@ -109,11 +110,11 @@ internal sealed record SelectionOptions
 
     public Selection Read(ParseResult parsed)
     {
-        ulong? seed = (ulong?)CommandLine.Number("--seed", parsed.GetValue(Seed), min: 0, long.MaxValue);
+        ulong? seed = (ulong?)CommandLine.ParseInteger("--seed", parsed.GetValue(Seed), min: 0, long.MaxValue);
         return new Selection(parsed.GetValue(Scenario), parsed.GetValue(Set), seed)
         {
             Tag = parsed.GetValue(Tag),
-            Seeds = (int?)CommandLine.Number(Seeds.Name, parsed.GetValue(Seeds), min: 1, SeedsFormat.Max),
+            Seeds = (int?)CommandLine.ParseInteger(Seeds.Name, parsed.GetValue(Seeds), min: 1, SeedsFormat.MaxSeeds),
         };
     }
 }

@@ -39,8 +39,8 @@ internal static class UpkeepVerbs
         verb.SetAction(parsed =>
         {
             string folder = parsed.GetRequiredValue(results);
-            IReadOnlyList<string> keptBuilds = CommandLine.Words("--keep", parsed.GetValue(keep)) ?? [];
-            RecordsCommand command = new(folder, keptBuilds, output, error) { Source = parsed.GetValue(file) };
+            IReadOnlyList<string> keptBuilds = CommandLine.SplitNames("--keep", parsed.GetValue(keep)) ?? [];
+            RecordsCommand command = new(folder, keptBuilds, output, error) { ScenarioPath = parsed.GetValue(file) };
             return command.Run(parsed.GetValue(prune), parsed.GetValue(program));
         });
         return verb;

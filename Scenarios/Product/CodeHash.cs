@@ -31,11 +31,11 @@ internal static class CodeHash
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(Encoding.UTF8.GetBytes(type.ToString()));
-        Add(hash, FileOf(type.Assembly), new HashSet<string>());
+        AppendAssembly(hash, FileOf(type.Assembly), new HashSet<string>());
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 
-    private static void Add(IncrementalHash hash, string file, HashSet<string> seen)
+    private static void AppendAssembly(IncrementalHash hash, string file, HashSet<string> seen)
     {
         if (!seen.Add(file)) return;
         using PEReader image = new(File.OpenRead(file));
@@ -57,8 +57,8 @@ internal static class CodeHash
         foreach (AssemblyReferenceHandle reference in metadata.AssemblyReferences)
         {
             string name = metadata.GetString(metadata.GetAssemblyReference(reference).Name);
-            string beside = Path.Combine(Path.GetDirectoryName(file)!, $"{name}.dll");
-            if (!IsFlowSim(name) && File.Exists(beside)) Add(hash, beside, seen);
+            string siblingFile = Path.Combine(Path.GetDirectoryName(file)!, $"{name}.dll");
+            if (!IsFlowSim(name) && File.Exists(siblingFile)) AppendAssembly(hash, siblingFile, seen);
         }
     }
 

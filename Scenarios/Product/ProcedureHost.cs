@@ -15,7 +15,7 @@ internal sealed partial class ProcedureHost : IProcedureHost
     /// <summary>How long in wall time the code may run at one simulated instant.</summary>
     private const int MaxSeconds = 10;
 
-    private const int LooksPerSecond = 10;
+    private const int ChecksPerSecond = 10;
 
     private static readonly Type[] SettingTypes = [typeof(int), typeof(long), typeof(double), typeof(TimeSpan)];
 
@@ -52,17 +52,17 @@ internal sealed partial class ProcedureHost : IProcedureHost
 
     public T Supervise<T>(Func<T> run, ProcedureCalls calls, CancellationToken cancel)
     {
-        AppDomain.CurrentDomain.ProcessExit += Exited;
+        AppDomain.CurrentDomain.ProcessExit += OnProcessExit;
         try
         {
-            return Watch(run, calls, cancel);
+            return RunWithWatchdog(run, calls, cancel);
         }
         finally
         {
-            AppDomain.CurrentDomain.ProcessExit -= Exited;
+            AppDomain.CurrentDomain.ProcessExit -= OnProcessExit;
         }
 
-        void Exited(object? sender, EventArgs args)
+        void OnProcessExit(object? sender, EventArgs args)
         {
             if (calls.Current is not { } call) return;
             Console.Error.Write(call.Error("it ended the program; end a procedure with 'yield break'").Message + "\n");
@@ -77,19 +77,19 @@ internal sealed partial class ProcedureHost : IProcedureHost
     /// <remarks>The run has its own thread, which is left spinning if the code loops: aborting a thread can hang the
     /// runtime. The watchdog counts its own checks, so the time for which the process is suspended does not
     /// count.</remarks>
-    private static T Watch<T>(Func<T> run, ProcedureCalls calls, CancellationToken cancel)
+    private static T RunWithWatchdog<T>(Func<T> run, ProcedureCalls calls, CancellationToken cancel)
     {
         Task<T> task = Task.Factory.StartNew(
             run, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         ProcedureCall? previous = null;
         int checksInSameCall = 0;
-        while (Task.WaitAny([task], 1_000 / LooksPerSecond, CancellationToken.None) < 0)
+        while (Task.WaitAny([task], 1_000 / ChecksPerSecond, CancellationToken.None) < 0)
         {
             ProcedureCall? current = calls.Current;
             bool isSameCall = current is not null && ReferenceEquals(current, previous);
             checksInSameCall = isSameCall ? checksInSameCall + 1 : 0;
             previous = current;
-            bool isEndless = checksInSameCall >= MaxSeconds * LooksPerSecond && !Debugger.IsAttached;
+            bool isEndless = checksInSameCall >= MaxSeconds * ChecksPerSecond && !Debugger.IsAttached;
             // Outside a user's code, the run notices a cancellation itself.
             bool isCancelledInCall = isSameCall && cancel.IsCancellationRequested;
             if (!isEndless && !isCancelledInCall) continue;

@@ -61,24 +61,25 @@ internal static class CommandGuide
     ];
 
     /// <summary>A command's one-line summary.</summary>
-    public static string SummaryOf(Command verb) => LinesOf(verb)[0];
+    public static string SummaryOf(Command command) => LinesOf(command)[0];
 
     /// <summary>The paragraph of a command's description that follows its summary.</summary>
-    public static string DetailsOf(Command verb) => string.Join('\n', LinesOf(verb)[1..].Where(line => !IsRow(line)));
+    public static string DetailsOf(Command command) =>
+        string.Join('\n', LinesOf(command)[1..].Where(line => !IsChoiceRow(line)));
 
     /// <summary>The values of the first argument, if the description explains them.</summary>
-    public static IReadOnlyList<(string Name, string Meaning)> ChoicesOf(Command verb) =>
+    public static IReadOnlyList<(string Name, string Meaning)> ChoicesOf(Command command) =>
     [
-        .. LinesOf(verb).Where(IsRow).Select(line => line.Trim().Split(' ', 2, StringSplitOptions.TrimEntries))
+        .. LinesOf(command).Where(IsChoiceRow).Select(line => line.Trim().Split(' ', 2, StringSplitOptions.TrimEntries))
             .Select(row => (row[0], row[1])),
     ];
 
     /// <summary>A command's complete example command lines; none for a hidden command.</summary>
-    public static IReadOnlyList<string> ExamplesOf(Command verb) =>
+    public static IReadOnlyList<string> ExamplesOf(Command command) =>
     [
         .. Groups.SelectMany(group => group.Commands)
-            .Where(entry => entry.Name == verb.Name)
-            .SelectMany(entry => entry.Examples).Select(example => $"flowsim {verb.Name} {example}".TrimEnd()),
+            .Where(entry => entry.Name == command.Name)
+            .SelectMany(entry => entry.Examples).Select(example => $"flowsim {command.Name} {example}".TrimEnd()),
     ];
 
     /// <summary>An option's description, with its default or the fact that it is required.</summary>
@@ -90,9 +91,10 @@ internal static class CommandGuide
         return option.Description ?? "";
     }
 
-    private static string[] LinesOf(Command verb) => (verb.Description ?? "").ReplaceLineEndings("\n").Split('\n');
+    private static string[] LinesOf(Command command) =>
+        (command.Description ?? "").ReplaceLineEndings("\n").Split('\n');
 
-    private static bool IsRow(string line) => line.StartsWith(' ');
+    private static bool IsChoiceRow(string line) => line.StartsWith(' ');
 }
 
 /// <summary>Commands under one heading of the help.</summary>
@@ -103,6 +105,6 @@ internal sealed record CommandGroup(string Title, IReadOnlyList<(string Name, st
     bool IsOneLine = false, bool HasGuides = false)
 {
     /// <summary>This group's commands in a command tree.</summary>
-    public IEnumerable<Command> In(Command root) => Commands.SelectMany(entry =>
-        root.Subcommands.Where(verb => verb.Name == entry.Name));
+    public IEnumerable<Command> CommandsIn(Command root) => Commands.SelectMany(entry =>
+        root.Subcommands.Where(command => command.Name == entry.Name));
 }

@@ -18,14 +18,16 @@ internal static class CommandsPage
         page.Table(["group", "commands"], CommandGuide.Groups.Select(string[] (group) =>
         [
             group.Title,
-            string.Join(", ", group.In(root).Select(verb => $"[`{verb.Name}`]({Page.Anchor(HeadingOf(verb))})")),
+            string.Join(", ", group.CommandsIn(root)
+                .Select(command => $"[`{command.Name}`]({Page.Anchor(HeadingOf(command))})")),
         ]));
         // An option that several commands take is described once, in a section of its own.
-        SharedRows options = new(page, "Shared options", minUses: 2);
-        options.Section("option", "Each command below lists those that it takes.");
+        SharedRows sharedOptions = new(page, "Shared options", minUses: 2);
+        sharedOptions.AddSharedSection("option", "Each command below lists those that it takes.");
         foreach (CommandGroup group in CommandGuide.Groups)
         {
-            foreach (Command verb in group.In(root)) Write(page, options, verb, hasDetails: !group.HasGuides);
+            foreach (Command command in group.CommandsIn(root))
+                WriteCommand(page, sharedOptions, command, hasDetails: !group.HasGuides);
         }
 
         page.Heading("Exit codes");
@@ -34,17 +36,17 @@ internal static class CommandsPage
         return page.ToString();
     }
 
-    private static string HeadingOf(Command verb) =>
-        string.Join(' ', ["flowsim", verb.Name, .. verb.Arguments.Select(argument => argument.Name)]);
+    private static string HeadingOf(Command command) =>
+        string.Join(' ', ["flowsim", command.Name, .. command.Arguments.Select(argument => argument.Name)]);
 
-    private static void Write(Page page, SharedRows shared, Command verb, bool hasDetails)
+    private static void WriteCommand(Page page, SharedRows sharedOptions, Command command, bool hasDetails)
     {
-        page.Heading(HeadingOf(verb));
-        page.Line(CommandGuide.SummaryOf(verb) + (hasDetails ? $"\n{CommandGuide.DetailsOf(verb)}" : ""));
-        if (CommandGuide.ChoicesOf(verb) is { Count: > 0 } choices)
-            page.Table([verb.Arguments[0].Name, "meaning"], choices.Select(IReadOnlyList<string> (choice) =>
+        page.Heading(HeadingOf(command));
+        page.Paragraph(CommandGuide.SummaryOf(command) + (hasDetails ? $"\n{CommandGuide.DetailsOf(command)}" : ""));
+        if (CommandGuide.ChoicesOf(command) is { Count: > 0 } choices)
+            page.Table([command.Arguments[0].Name, "meaning"], choices.Select(IReadOnlyList<string> (choice) =>
                 [$"`{choice.Name}`", choice.Meaning]));
-        shared.Table("option", verb.Options.Where(option => option is not HelpOption).Select(option =>
+        sharedOptions.AddTable("option", command.Options.Where(option => option is not HelpOption).Select(option =>
             (option.ValueType == typeof(bool) ? option.Name : $"{option.Name} …", CommandGuide.TextOf(option))));
     }
 }

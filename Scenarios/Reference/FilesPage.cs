@@ -27,7 +27,7 @@ internal static class FilesPage
             [Use the data](../read-results.md#use-the-data).
             """);
         page.Heading("The files of a scenario");
-        page.Line("In `results/FILE/SCENARIO/`, a command writes those of its files that apply to the study, and "
+        page.Paragraph("In `results/FILE/SCENARIO/`, a command writes those of its files that apply to the study, and "
             + "[removes the others](reports.md#outdated-reports).");
         page.Table(["command", "its files"],
         [
@@ -36,17 +36,19 @@ internal static class FilesPage
                let names = ReportFiles.NamesOf(command).Where(name => Path.GetExtension(name) is not ".svg")
                select (string[])[$"`{command.ToString().ToLowerInvariant()}`", $"`{string.Join("`, `", names)}`"],
         ]);
-        page.Line("Each PNG file comes with an SVG file.");
+        page.Paragraph("Each PNG file comes with an SVG file.");
         // A column that many files have is described once, in a section of its own.
-        SharedRows shared = new(page, "Shared columns", minUses: 5);
-        shared.Section("column or field", "A file has these if the line below its own table names them.");
-        Write(AllRunsCsv.File, """
+        SharedRows sharedColumns = new(page, "Shared columns", minUses: 5);
+        sharedColumns
+            .AddSharedSection("column or field", "A file has these if the line below its own table names them.");
+        AddCsv(AllRunsCsv.File, """
             The table to use: one row per run, under every condition and model variant. All numbers are plain, in
             seconds and in shares from 0 to 1. A column that is empty in every row is left out. Under time compression,
             factors and `finalization-stall` are real times, and the other metrics are simulated ones.
-            """, [.. AllRunsCsv.First, .. AllRunsCsv.OfRun, .. AllRunsCsv.OfExposure, .. AllRunsCsv.Last([]),
-                .. PeriodColumns.Last]);
-        page.Line("These columns depend on the scenario:");
+            """, [.. AllRunsCsv.LeadingColumns, .. AllRunsCsv.RunColumns, .. AllRunsCsv.ExposureColumns,
+                .. AllRunsCsv.TrailingColumns([]),
+                .. PeriodColumns.SettlingColumns]);
+        page.Paragraph("These columns depend on the scenario:");
         page.Table(["columns", "meaning"],
         [
             ["a factor, such as `backup-age`", "One for each swept or tuned key, and each axis of a map or grid. "
@@ -57,7 +59,7 @@ internal static class FilesPage
                 + "Without an upgrade, only a count that differs between sets or conditions has a column."],
             ["`ROLE-CASES`, `ROLE-CASES-diverged`, `ROLE-CASES-censored`", "The [cases](../divergence.md#cases) that "
                 + "a rate counts, those that diverged, and those that still might have. `CASES` is "
-                + Strings.Joined(RateMetrics.PerCase.Select(rate => $"`{rate.Column}`"), "or")
+                + Strings.Joined(RateMetrics.OfExecutionNodes.Select(rate => $"`{rate.Column}`"), "or")
                 + ". Cases of one image and state, such as `restores-new-image-old-state`, have columns if any "
                 + "diverged, or if the scenario names their rate. A rate is the sum of the second column over the sum "
                 + "of the first. With censored cases it is a "
@@ -67,13 +69,13 @@ internal static class FilesPage
             ["a metric, such as `finality-p50`", "One for each [metric](metrics.md) that any run measured, and "
                 + "for `off-schedule` and `schedule-drift`."],
         ]);
-        Write(EstimatesCsv.File, "One row per set, condition and metric, with the confidence interval that reports "
+        AddCsv(EstimatesCsv.File, "One row per set, condition and metric, with the confidence interval that reports "
             + "print. It has the answer's metrics, the share of runs with each symptom, the execution nodes' "
             + "[exposure and risk](../divergence.md#exposure-and-risk) and [rates](../divergence.md#cases), and every "
             + "other rate that has a divergence. "
             + "The factors follow `set`, as in `all-runs.csv`.",
-            [.. EstimatesCsv.First, .. EstimatesCsv.Last]);
-        page.Line("Every other estimate in an answer's Results follows under a name of its own:");
+            [.. EstimatesCsv.LeadingColumns, .. EstimatesCsv.TrailingColumns]);
+        page.Paragraph("Every other estimate in an answer's Results follows under a name of its own:");
         page.Table(["metric", "meaning"],
         [
             ["`METRIC:absolute`", "The median absolute value, by which sets are compared if the ideal is 0, as in "
@@ -104,89 +106,94 @@ internal static class FilesPage
             ["`risk:OUTCOME:STRATUM`", "The only rows with a [rare cause](../rare-causes.md). The value is the "
                 + "weighted risk per upgrade, but `events` and `total` count runs without weights."],
         ]);
-        Write("FILE.csv", "Next to the scenario file's HTML report: one row per run and metric, for all scenarios that "
+        AddCsv("FILE.csv",
+            "Next to the scenario file's HTML report: one row per run and metric, for all scenarios that "
             + "the last `run` or `compare` compared. Maps and grids have their own files.", ValuesCsv.Columns);
-        Write("runs.csv", "One row per run, of the base case and of each condition with a `chance`.", RunsCsv.First);
-        page.Line("Then a column for each [metric](metrics.md), with its unit in brackets.");
-        Write(LatencyStagesCsv.File, "One row per run with transactions and stage of its "
+        AddCsv("runs.csv", "One row per run, of the base case and of each condition with a `chance`.",
+            RunsCsv.LeadingColumns);
+        page.Paragraph("Then a column for each [metric](metrics.md), with its unit in brackets.");
+        AddCsv(LatencyStagesCsv.File, "One row per run with transactions and stage of its "
             + "[latency budget](../load.md#where-the-time-to-seal-goes). A run's means add up to its mean time to "
             + "seal.",
             LatencyStagesCsv.Columns);
-        page.Line("Each stage begins where the previous one ends:");
+        page.Paragraph("Each stage begins where the previous one ends:");
         page.Table(["stage", "kind", "its end"], [.. StageText.All.Select(stage => (string[])
             [$"`{stage.Name}`", stage.KindName, stage.End])]);
-        Write("views.csv", "One row per run and view; a sample of the views in runs of over 20,000.", ViewsCsv.Columns);
-        Write("divergence-cases.csv", "One row per [case](../divergence.md#cases) of a scenario with an upgrade.",
+        AddCsv("views.csv", "One row per run and view; a sample of the views in runs of over 20,000.",
+            ViewsCsv.Columns);
+        AddCsv("divergence-cases.csv", "One row per [case](../divergence.md#cases) of a scenario with an upgrade.",
             DivergenceCasesCsv.Columns);
-        Write(ArmsCsv.File, "One row per arm, condition and metric of an upgrade study. A column for each factor of "
+        AddCsv(ArmsCsv.File, "One row per arm, condition and metric of an upgrade study. A column for each factor of "
             + "a sweep follows `verdict`, with durations in seconds and shares from 0 to 1.",
-            [.. ArmsCsv.Columns, .. ArmsCsv.Last]);
-        Write(HaltRiskSweep.File, "The estimates from critical chunks, by share of changed chunks.",
+            [.. ArmsCsv.Columns, .. ArmsCsv.DowntimeColumns]);
+        AddCsv(HaltRiskSweep.File, "The estimates from critical chunks, by share of changed chunks.",
             HaltRiskSweep.Columns);
-        Write(OrderingsCsv.File, "One row per mechanism and [ordering](../rare-causes.md#orderings).",
+        AddCsv(OrderingsCsv.File, "One row per mechanism and [ordering](../rare-causes.md#orderings).",
             OrderingsCsv.Columns);
-        Write("divergence-rates.csv", "One row per divergence rate.", DivergenceRatesCsv.Columns);
-        Write(DivergenceRatesCsv.GroupsFile, "The rates of restarts, restores, copies and joins by image and state. It "
+        AddCsv("divergence-rates.csv", "One row per divergence rate.", DivergenceRatesCsv.Columns);
+        AddCsv(DivergenceRatesCsv.GroupsFile,
+            "The rates of restarts, restores, copies and joins by image and state. It "
             + "has the columns of `divergence-rates.csv`, and then these.", DivergenceRatesCsv.GroupColumns);
-        Write(RareCauseCsv.RisksFile, "One row per strategy, stratum and outcome of a study with a "
+        AddCsv(RareCauseCsv.RisksFile, "One row per strategy, stratum and outcome of a study with a "
             + "[rare cause](../rare-causes.md).", RareCauseCsv.RiskColumns);
-        Write(RareCauseCsv.RunsFile, "One row per run of such a study.", RareCauseCsv.RunColumns);
-        Write(ImpactCsv.File, "The [latency before, during and after](upgrade-rules.md#latency-around-a-change) an "
+        AddCsv(RareCauseCsv.RunsFile, "One row per run of such a study.", RareCauseCsv.RunColumns);
+        AddCsv(ImpactCsv.File, "The [latency before, during and after](upgrade-rules.md#latency-around-a-change) an "
             + "upgrade or a live change.", ImpactCsv.Columns);
-        Write("divergence.csv", "One row per process start. First starts are omitted unless the node executed a block "
+        AddCsv("divergence.csv", "One row per process start. First starts are omitted unless the node executed a block "
             + "with the wrong rules or diverged. See the [classes](metrics.md#classes-of-starts).",
             DivergenceCsv.Columns);
-        Write("compare.csv", "One row per metric and parameter set.", CompareCsv.Columns);
-        Write("conditions.csv", "One row per primary metric, parameter set and condition.", CostTable.Columns);
-        Write("robustness.csv", "One row per parameter set and model variant.", RobustnessTable.Columns);
-        Write("sensitivity.csv", "One row per answer and model variant.", SensitivityCsv.Columns);
-        Write("map.csv", "One row per cell.", MapTable.Columns);
-        Write("grid.csv", "One row per cell. Each share and mean is followed by its 95 % confidence interval "
-            + "(`-low95`, `-high95`) and its number of runs (`-n`).", GridCsv.Cells);
-        Write("scoreboard.csv", "One row per criterion and strategy.", GridCsv.Scores);
+        AddCsv("compare.csv", "One row per metric and parameter set.", CompareCsv.Columns);
+        AddCsv("conditions.csv", "One row per primary metric, parameter set and condition.", CostTable.Columns);
+        AddCsv("robustness.csv", "One row per parameter set and model variant.", RobustnessTable.Columns);
+        AddCsv("sensitivity.csv", "One row per answer and model variant.", SensitivityCsv.Columns);
+        AddCsv("map.csv", "One row per cell.", MapTable.Columns);
+        AddCsv("grid.csv", "One row per cell. Each share and mean is followed by its 95 % confidence interval "
+            + "(`-low95`, `-high95`) and its number of runs (`-n`).", GridCsv.CellColumns);
+        AddCsv("scoreboard.csv", "One row per criterion and strategy.", GridCsv.ScoreColumns);
         page.Heading(CheckFiles.Json);
-        page.Line("The result of the last [`flowsim check`](../run-nightly.md).");
-        Fields(typeof(CheckJson));
-        page.Line("Each of `runs`:");
-        Fields(typeof(CheckJson.Run));
-        page.Line("Each of `moved`:");
-        Fields(typeof(CheckJson.Figure));
-        page.Line("Each of `safety`:");
-        Fields(typeof(CheckJson.Count));
-        page.Line("Each of `newSeeds`:");
-        Fields(typeof(CheckJson.NewSeed));
-        page.Line("Each of `pooled`:");
-        Fields(typeof(CheckJson.Rate));
-        page.Line("Each of `findings`:");
-        Fields(typeof(CheckJson.Warned));
-        page.Line("The list `bounds` has each [expectation and limit](../statistics.md#bounds) in each set, accepted "
+        page.Paragraph("The result of the last [`flowsim check`](../run-nightly.md).");
+        AddJsonFields(typeof(CheckJson));
+        page.Paragraph("Each of `runs`:");
+        AddJsonFields(typeof(CheckJson.Run));
+        page.Paragraph("Each of `moved`:");
+        AddJsonFields(typeof(CheckJson.Figure));
+        page.Paragraph("Each of `safety`:");
+        AddJsonFields(typeof(CheckJson.Count));
+        page.Paragraph("Each of `newSeeds`:");
+        AddJsonFields(typeof(CheckJson.NewSeed));
+        page.Paragraph("Each of `pooled`:");
+        AddJsonFields(typeof(CheckJson.Rate));
+        page.Paragraph("Each of `findings`:");
+        AddJsonFields(typeof(CheckJson.Warned));
+        page.Paragraph(
+            "The list `bounds` has each [expectation and limit](../statistics.md#bounds) in each set, accepted "
             + "or not:");
-        Fields(typeof(CheckJson.Judged));
+        AddJsonFields(typeof(CheckJson.Judged));
         page.Heading("history/DATE.json");
-        page.Line("One night in the [history of checks](../run-nightly.md#try-new-seeds).");
-        Fields(typeof(HistoryEntry));
-        page.Line("Each of `scenarios`:");
-        Fields(typeof(HistoryEntry.Checked));
-        page.Line("Each of `sets`:");
-        Fields(typeof(HistoryEntry.OfSet));
-        page.Line("Each of a set's `newSeeds`:");
-        Fields(typeof(HistoryEntry.Run));
+        page.Paragraph("One night in the [history of checks](../run-nightly.md#try-new-seeds).");
+        AddJsonFields(typeof(HistoryEntry));
+        page.Paragraph("Each of `scenarios`:");
+        AddJsonFields(typeof(HistoryEntry.Checked));
+        page.Paragraph("Each of `sets`:");
+        AddJsonFields(typeof(HistoryEntry.OfSet));
+        page.Paragraph("Each of a set's `newSeeds`:");
+        AddJsonFields(typeof(HistoryEntry.Run));
         return page.ToString();
 
         // Internal properties are listed too if they have a description: they are in the file, but not in the C# API.
-        void Fields([DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties
+        void AddJsonFields([DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicProperties
             | DynamicallyAccessedMemberTypes.NonPublicProperties)] Type type) =>
-            shared.Table("field", type
+            sharedColumns.AddTable("field", type
             .GetProperties(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
             .Where(field => field.GetMethod!.IsPublic || field.IsDefined(typeof(DescriptionAttribute)))
             .Select(field => (JsonNamingPolicy.CamelCase.ConvertName(field.Name),
                 field.GetCustomAttribute<DescriptionAttribute>()!.Description)));
 
-        void Write<TRow>(string file, string lines, IReadOnlyList<Column<TRow>> columns)
+        void AddCsv<TRow>(string file, string description, IReadOnlyList<Column<TRow>> columns)
         {
             page.Heading(file);
-            page.Line(lines);
-            shared.Table("column",
+            page.Paragraph(description);
+            sharedColumns.AddTable("column",
                 columns.Where(column => column.Meaning.Length > 0).Select(column => (column.Name, column.Meaning)));
         }
     }

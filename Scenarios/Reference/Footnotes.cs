@@ -12,13 +12,13 @@ internal static partial class Footnotes
     /// <summary>Replaces the repeated remarks of a Markdown page with marks, and appends their footnotes.</summary>
     public static string AddTo(string page)
     {
-        List<string> notes = [.. Remark().Matches(page).CountBy(TextOf)
+        List<string> footnotes = [.. Remark().Matches(page).CountBy(TextOf)
             .Where(remark => IsWorthANote(remark.Key.Split(' ').Length, remark.Value)).Select(remark => remark.Key)];
-        string marked = Remark().Replace(page,
-            remark => notes.Contains(TextOf(remark)) ? MarkOf(TextOf(remark)) : remark.Value);
-        return marked + string.Concat(notes.Select(note => $"{MarkOf(note)}: {note}\n"));
+        string withMarks = Remark().Replace(page,
+            remark => footnotes.Contains(TextOf(remark)) ? MarkOf(TextOf(remark)) : remark.Value);
+        return withMarks + string.Concat(footnotes.Select(note => $"{MarkOf(note)}: {note}\n"));
 
-        string MarkOf(string note) => FormattableString.Invariant($"[^{notes.IndexOf(note) + 1}]");
+        string MarkOf(string note) => FormattableString.Invariant($"[^{footnotes.IndexOf(note) + 1}]");
     }
 
     private static string TextOf(Match remark) => remark.Groups["text"].Value;

@@ -1,14 +1,15 @@
 namespace FlowSim.Scenarios.Reference;
 
 /// <summary>Names the types of values that many keys share, so that the key reference describes each once.</summary>
-/// <param name="values">For every key, the description of what it accepts, such as "a duration, 0s to 8784h".</param>
-internal sealed class KeyTypes(IReadOnlyList<string> values)
+/// <param name="valueDescriptions">For every key, the description of what it accepts, such as "a duration, 0s to
+/// 8784h".</param>
+internal sealed class KeyTypes(IReadOnlyList<string> valueDescriptions)
 {
     public const string Heading = "Types";
 
     /// <summary>Each type's name, and how its description begins. The type is the shortest description that begins
     /// so.</summary>
-    private static readonly (string Name, string Start)[] Starts =
+    private static readonly (string Name, string Start)[] DescriptionStarts =
     [
         ("name", "a name such as"),
         ("role", "collection | consensus"),
@@ -26,13 +27,13 @@ internal sealed class KeyTypes(IReadOnlyList<string> values)
     ];
 
     private readonly (string Name, string Description)[] types =
-        [.. Starts.Select(type => (type.Name, Shortest(values, type.Start)))];
+        [.. DescriptionStarts.Select(type => (type.Name, ShortestStartingWith(valueDescriptions, type.Start)))];
 
     public IEnumerable<string[]> Rows => types.Select(string[] (type) => [type.Name, type.Description]);
 
     /// <summary>For a value's description, a link to its type if that has a name; otherwise a shorter
     /// description.</summary>
-    public string Shortened(string value)
+    public string LinkOrShorten(string value)
     {
         if (Array.Find(types, type => type.Description == value).Name is { } name)
             return $"[{name}]({Page.Anchor(Heading)})";
@@ -45,6 +46,6 @@ internal sealed class KeyTypes(IReadOnlyList<string> values)
         };
     }
 
-    private static string Shortest(IEnumerable<string> descriptions, string start) => descriptions
+    private static string ShortestStartingWith(IEnumerable<string> descriptions, string start) => descriptions
         .Where(text => text.StartsWith(start, StringComparison.Ordinal)).OrderBy(text => text.Length).First();
 }

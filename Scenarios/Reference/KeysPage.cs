@@ -28,36 +28,36 @@ internal sealed partial class KeysPage
         """);
 
     /// <summary>A built-in profile, which shows which keys get their default from profiles.</summary>
-    private readonly YamlMapping sections = Profile.Read(InputFile.BuiltIn("Profiles", "mainnet-2025.yaml")).Model;
+    private readonly YamlMapping profileValues = Profile.Read(InputFile.BuiltIn("Profiles", "mainnet-2025.yaml")).Model;
     private readonly Dictionary<YamlShape, string> headings = [];
-    private readonly HashSet<YamlShape> reused = [];
+    private readonly HashSet<YamlShape> reusedSections = [];
 
     /// <summary>A link to where each key is defined.</summary>
-    private readonly Dictionary<Field, string> told = [];
-    private readonly HashSet<YamlShape> written = [];
+    private readonly Dictionary<Field, string> linkByDefinedKey = [];
+    private readonly HashSet<YamlShape> writtenSections = [];
 
     /// <summary>The default of a key in a study, and that of a study's key in other scenarios.</summary>
     private readonly Dictionary<Field, string> otherDefaults = StudyDefaults.All
         .Select(studyDefault => (studyDefault.Path, Text: $"in a study, {studyDefault.InStudy}"))
         .Concat(StudyDefaults.All.Where(studyDefault => studyDefault.StudyPath is not null)
             .Select(
-                studyDefault => (Path: studyDefault.StudyPath!, Text: $"outside a study, {studyDefault.Otherwise}")))
+                studyDefault => (Path: studyDefault.StudyPath!, Text: $"outside a study, {studyDefault.OutsideStudy}")))
         .ToDictionary(entry => KeyPath.FieldAt(ScenarioFormat.Section, entry.Path)!, entry => entry.Text);
 
     /// <summary>The named types of values. Read this only once all sections are written.</summary>
-    private KeyTypes Types => field ??= new([.. told.Keys.Select(key => Value(key.Shape))]);
+    private KeyTypes Types => field ??= new([.. linkByDefinedKey.Keys.Select(key => DescribeValue(key.Shape))]);
 
     public static string Text()
     {
         KeysPage keys = new();
-        keys.Name(ScenarioFormat.File, path: "");
+        keys.AssignHeadings(ScenarioFormat.File, path: "");
         keys.page.Heading(KeyTypes.Heading);
         keys.page.DeferredTable(["type", "value"], () => keys.Types.Rows);
-        keys.Write(ScenarioFormat.File, profile: null);
+        keys.WriteSection(ScenarioFormat.File, profileValue: null);
         keys.WriteShortNames();
         keys.WriteUnestimatedKeys();
         keys.page.Heading("Built-in profiles");
-        keys.page.Line("Node counts by role. Each profile's file gives the sources of its values.");
+        keys.page.Paragraph("Node counts by role. Each profile's file gives the sources of its values.");
         keys.page.Table(["profile", .. NodesFormat.Roles.Select(role => role.Name), "description"],
             Profile.BuiltIn.Select(ProfileRow));
         return keys.page.ToString();
@@ -67,15 +67,15 @@ internal sealed partial class KeysPage
     {
         page.Heading("Short names in a study");
         (string Name, string Path)[] aliases = [.. InputList.All
-            .Where(input => input is { BelongsToStudy: true, Refusal: null })
+            .Where(input => input is { BelongsToStudy: true, WhyNotSweepable: null })
             .SelectMany(input => input.Names.SkipLast(1)
                 .Select(name => (Name: name, Path: input.Path.Replace("upgrade-study.", ""))))];
-        page.Line("In an upgrade study, the last part of each of these paths is its "
+        page.Paragraph("In an upgrade study, the last part of each of these paths is its "
             + "[short name](sets.md#vary-any-input): "
-            + $"{Listed(aliases.Where(IsLastPart).Select(alias => alias.Path))}.");
+            + $"{FormatList(aliases.Where(IsLastPart).Select(alias => alias.Path))}.");
         IEnumerable<string> others =
             aliases.Where(alias => !IsLastPart(alias)).Select(alias => $"`{alias.Name}` (`{alias.Path}`)");
-        page.Line($"The other short names are {string.Join(", ", others)}.");
+        page.Paragraph($"The other short names are {string.Join(", ", others)}.");
 
         static bool IsLastPart((string Name, string Path) alias) => alias.Path.Split('.')[^1] == alias.Name;
     }
@@ -85,9 +85,9 @@ internal sealed partial class KeysPage
         page.Heading("Keys that rule out the estimate");
         IEnumerable<InputPath> inputs = InputList.InStudies
             .Where(input => input.BelongsToStudy && input.Field.CanPreventEstimate);
-        page.Line("An arm of an upgrade study that uses one of these keys has no "
+        page.Paragraph("An arm of an upgrade study that uses one of these keys has no "
             + "[estimate from the schedule](../rare-causes.md#the-estimate-from-the-schedule): "
-            + $"{Listed(inputs.Select(input => input.Path))}.");
+            + $"{FormatList(inputs.Select(input => input.Path))}.");
     }
 
     private static string[] ProfileRow(string profile)
@@ -105,70 +105,72 @@ internal sealed partial class KeysPage
     /// <summary>
     /// Assigns headings recursively: a section's key path, or its own name if several keys lead to it.
     /// </summary>
-    private void Name(YamlShape section, string path)
+    private void AssignHeadings(YamlShape section, string path)
     {
-        string own = Capital(section.Expected);
-        if (!headings.TryAdd(section, path.Length == 0 ? own : path))
+        string ownName = Capitalize(section.Expected);
+        if (!headings.TryAdd(section, path.Length == 0 ? ownName : path))
         {
-            reused.Add(section);
-            if (!headings.ContainsValue(own)) headings[section] = own;
+            reusedSections.Add(section);
+            if (!headings.ContainsValue(ownName)) headings[section] = ownName;
             return;
         }
 
-        foreach (Field field in section.Fields.Where(field => IsHome(section, field)))
+        foreach (Field field in section.Fields.Where(field => DocumentsNestedKeys(section, field)))
         {
             // Paths start inside a scenario, not at the top of the file.
             string innerPath = path.Length == 0 ? field.Key : $"{path}.{field.Key}";
             if (section == ScenarioFormat.File) innerPath = "";
-            foreach (YamlShape inner in Sections(field.Shape)) Name(inner, innerPath);
+            foreach (YamlShape inner in SectionsIn(field.Shape)) AssignHeadings(inner, innerPath);
         }
     }
 
-    private void Write(YamlShape section, YamlNode? profile)
+    private void WriteSection(YamlShape section, YamlNode? profileValue)
     {
         string heading = headings[section];
         page.Heading(heading);
-        List<Key> fresh = [], known = [];
-        foreach (Key key in KeysOf(section, profile, prefix: ""))
+        List<Key> newKeys = [], repeatedKeys = [];
+        foreach (Key key in KeysOf(section, profileValue, prefix: ""))
         {
-            if (told.TryAdd(key.Field, $"[{headings[key.Section]}]({Page.Anchor(heading)})")) fresh.Add(key);
-            else known.Add(key);
+            if (linkByDefinedKey.TryAdd(key.Field, $"[{headings[key.Section]}]({Page.Anchor(heading)})"))
+                newKeys.Add(key);
+            else repeatedKeys.Add(key);
         }
 
         if (section == ImageCosts.Section)
         {
-            page.Line($"The keys of {Link(headings[ProcessingFormat.Section])}, except `cores`. Each takes a "
+            page.Paragraph($"The keys of {Link(headings[ProcessingFormat.Section])}, except `cores`. Each takes a "
                 + $"[factor or short time]({Page.Anchor(KeyTypes.Heading)}).");
             return;
         }
 
-        if (fresh.Count > 0) page.DeferredTable(["key", "value", "default", "meaning"], () => Rows(fresh));
-        IEnumerable<string> repeated = known.GroupBy(key => told[key.Field])
-            .Select(same => $"As in {same.Key}: {Listed(same.Select(key => key.Path))}.");
-        if (known.Count > 0) page.Line(string.Join(' ', repeated));
-        foreach (Key key in fresh.Where(key => IsHome(key.Section, key.Field)))
+        if (newKeys.Count > 0) page.DeferredTable(["key", "value", "default", "meaning"], () => Rows(newKeys));
+        IEnumerable<string> repeated = repeatedKeys.GroupBy(key => linkByDefinedKey[key.Field])
+            .Select(same => $"As in {same.Key}: {FormatList(same.Select(key => key.Path))}.");
+        if (repeatedKeys.Count > 0) page.Paragraph(string.Join(' ', repeated));
+        foreach (Key key in newKeys.Where(key => DocumentsNestedKeys(key.Section, key.Field)))
         {
-            foreach (YamlShape inner in Sections(key.Field.Shape).Where(inner => !IsInline(inner)))
+            foreach (YamlShape inner in SectionsIn(key.Field.Shape).Where(inner => !IsInline(inner)))
             {
-                if (written.Add(inner)) Write(inner, section == ScenarioFormat.File ? sections : key.ProfileValue);
+                if (writtenSections.Add(inner))
+                    WriteSection(inner, section == ScenarioFormat.File ? profileValues : key.ProfileValue);
             }
         }
     }
 
     /// <summary>A section's keys, each followed by those of its inline sections.</summary>
-    private IEnumerable<Key> KeysOf(YamlShape section, YamlNode? profile, string prefix) =>
-        section.Fields.Select(field => new Key(section, field, prefix, Under(profile, field)))
-            .SelectMany(key => Sections(key.Field.Shape).Where(IsInline)
+    private IEnumerable<Key> KeysOf(YamlShape section, YamlNode? profileValue, string prefix) =>
+        section.Fields.Select(field => new Key(section, field, prefix, ProfileValueOf(profileValue, field)))
+            .SelectMany(key => SectionsIn(key.Field.Shape).Where(IsInline)
                 .SelectMany(inner => KeysOf(inner, key.ProfileValue, $"{key.Path}.")).Prepend(key));
 
     private bool IsInline(YamlShape section) =>
-        section.Fields.Count <= MaxInlineKeys && !reused.Contains(section) && headings[section].Contains('.');
+        section.Fields.Count <= MaxInlineKeys && !reusedSections.Contains(section) && headings[section].Contains('.');
 
     /// <summary>
     /// Whether to document a key's nested keys under this section. Some keys that a set or condition overrides are
     /// documented only under the scenario.
     /// </summary>
-    private static bool IsHome(YamlShape section, Field field) =>
+    private static bool DocumentsNestedKeys(YamlShape section, Field field) =>
         (section != SetFormat.Section && section != VariantFormat.Section)
         || field.Key is not ("state" or "upgrade" or "upgrade-study" or "outages" or "faults" or "liars");
 
@@ -184,55 +186,56 @@ internal sealed partial class KeysPage
         if (NodesFormat.Roles.Any(role => field.Key == role.Name || field.Key == $"{role.Name}-nodes"))
             meaning = meaning.Replace($"of {field.Key.Split('-')[0]} nodes", "of this role's nodes");
         // A description states its default in a sentence of its own, which moves to the default column.
-        string usual = "";
-        int mark = meaning.IndexOf(DefaultMark, StringComparison.Ordinal);
-        if (mark >= 0)
+        string defaultText = "";
+        int defaultStart = meaning.IndexOf(DefaultMark, StringComparison.Ordinal);
+        if (defaultStart >= 0)
         {
-            int end = meaning.IndexOf(". ", mark, StringComparison.Ordinal);
+            int end = meaning.IndexOf(". ", defaultStart, StringComparison.Ordinal);
             if (end < 0) end = meaning.Length - 1;
-            usual = meaning[(mark + DefaultMark.Length)..end];
-            if (key.ProfileValue is not null) usual = $"*profile*, else {usual}";
-            meaning = (meaning[..mark] + meaning[(end + 1)..].TrimStart()).TrimEnd();
+            defaultText = meaning[(defaultStart + DefaultMark.Length)..end];
+            if (key.ProfileValue is not null) defaultText = $"*profile*, else {defaultText}";
+            meaning = (meaning[..defaultStart] + meaning[(end + 1)..].TrimStart()).TrimEnd();
         }
         else if (key.ProfileValue is not null)
         {
-            usual = "*profile*";
+            defaultText = "*profile*";
         }
 
         string[] conditions = [.. (field.Condition?.OnlyIf?.Split(", and ") ?? [])
             .Where(condition => !GeneralCondition().IsMatch(condition))];
         if (conditions.Length > 0) meaning += $" Only if {string.Join(", and ", conditions)}.";
-        bool isRequired = field.IsRequired && usual.Length == 0;
-        if (otherDefaults.TryGetValue(field, out string? other))
-            usual = usual.Length == 0 ? other : $"{usual}; {other}";
+        bool isRequired = field.IsRequired && defaultText.Length == 0;
+        if (otherDefaults.TryGetValue(field, out string? otherDefault))
+            defaultText = defaultText.Length == 0 ? otherDefault : $"{defaultText}; {otherDefault}";
         string name = isRequired ? $"**`{key.Path}`**" : $"`{key.Path}`";
-        return [name, Types.Shortened(Value(field.Shape)), usual, meaning];
+        return [name, Types.LinkOrShorten(DescribeValue(field.Shape)), defaultText, meaning];
     }
 
-    private string Value(YamlShape shape)
+    private string DescribeValue(YamlShape shape)
     {
-        YamlShape[] inner = [.. Sections(shape)];
+        YamlShape[] inner = [.. SectionsIn(shape)];
         if (inner.Length == 0) return shape.Expected is "a metric" ? "[a metric](metrics.md)" : shape.Allowed;
-        bool isOnly = inner is [{ } only] && only.Expected == shape.Expected;
+        bool acceptsOnlySection = inner is [{ } only] && only.Expected == shape.Expected;
         // The section's own keys make an example of it unnecessary.
         string allowed = MappingExample().Replace(shape.Allowed, "a mapping");
-        if (inner.All(IsInline)) return isOnly ? "a mapping" : allowed;
+        if (inner.All(IsInline)) return acceptsOnlySection ? "a mapping" : allowed;
         string links =
             string.Join(", ", inner.Where(section => !IsInline(section)).Select(section => Link(headings[section])));
-        return isOnly ? links : $"{allowed}: {links}";
+        return acceptsOnlySection ? links : $"{allowed}: {links}";
     }
 
-    private static YamlNode? Under(YamlNode? profile, Field field) => (profile as YamlMapping)?.Find(field.Key);
+    private static YamlNode? ProfileValueOf(YamlNode? profile, Field field) =>
+        (profile as YamlMapping)?.Find(field.Key);
 
     /// <summary>The sections that a value of this shape may contain, looking inside wrappers such as lists.</summary>
-    private static IEnumerable<YamlShape> Sections(YamlShape shape) =>
-        shape.Fields.Count > 0 ? [shape] : shape.Inner.SelectMany(Sections).Distinct();
+    private static IEnumerable<YamlShape> SectionsIn(YamlShape shape) =>
+        shape.Fields.Count > 0 ? [shape] : shape.Inner.SelectMany(SectionsIn).Distinct();
 
     private static string Link(string heading) => $"[{heading}]({Page.Anchor(heading)})";
 
-    private static string Capital(string text) => char.ToUpperInvariant(text[0]) + text[1..];
+    private static string Capitalize(string text) => char.ToUpperInvariant(text[0]) + text[1..];
 
-    private static string Listed(IEnumerable<string> names) => string.Join(", ", names.Select(name => $"`{name}`"));
+    private static string FormatList(IEnumerable<string> names) => string.Join(", ", names.Select(name => $"`{name}`"));
 
     /// <summary>Matches the conditions of keys that need no mention, as the page's introduction covers them.</summary>
     [GeneratedRegex("^(there (is|are) .*|.* get this value|a consensus node has it.*|a node may have another value"

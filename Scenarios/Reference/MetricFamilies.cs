@@ -11,17 +11,18 @@ namespace FlowSim.Scenarios.Reference;
 /// Its members are equal once <see cref="PatternOf"/> has removed what differs.</summary>
 internal static partial class MetricFamilies
 {
-    private const string Messages = "messages-";
+    private const string MessagesPrefix = "messages-";
 
-    private static readonly Dictionary<RejoinClass, MetricDefinition> Starts =
-        Enum.GetValues<RejoinClass>().ToDictionary(rejoin => rejoin, rejoin => new ClassMetrics(rejoin).Starts);
+    private static readonly Dictionary<RejoinClass, MetricDefinition> StartsMetricByClass =
+        Enum.GetValues<RejoinClass>()
+            .ToDictionary(startClass => startClass, startClass => new ClassMetrics(startClass).Starts);
 
     private static readonly Dictionary<CensoringPolicy, string> UnfinishedWords = new()
     {
         [CensoringPolicy.UpToTheEnd] = "counted",
-        [CensoringPolicy.Overdue] = "overdue",
-        [CensoringPolicy.Longer] = "censored",
-        [CensoringPolicy.Failed] = "failed",
+        [CensoringPolicy.CountedIfOverdue] = "overdue",
+        [CensoringPolicy.CountedOnceLonger] = "censored",
+        [CensoringPolicy.CountedAsFailed] = "failed",
     };
 
     /// <summary>The word for each treatment of unfinished work, and its meaning.</summary>
@@ -29,17 +30,18 @@ internal static partial class MetricFamilies
         UnfinishedWords.Select(string[] (word) => [word.Value, word.Key.Text]);
 
     /// <summary>The name and meaning of each class of process starts that has metrics.</summary>
-    public static IEnumerable<string[]> Classes => Enum.GetValues<RejoinClass>()
-        .Where(rejoin => rejoin is not RejoinClass.First)
-        .Select(string[] (rejoin) => [$"`{ClassMetrics.NameOf(rejoin)}`", Starts[rejoin].Meaning]);
+    public static IEnumerable<string[]> ClassRows => Enum.GetValues<RejoinClass>()
+        .Where(startClass => startClass is not RejoinClass.First)
+        .Select(string[] (startClass) =>
+            [$"`{ClassMetrics.NameOf(startClass)}`", StartsMetricByClass[startClass].Meaning]);
 
     /// <summary>One row per family, and per other metric.</summary>
     public static IEnumerable<string[]> Rows(IEnumerable<MetricDefinition> metrics) =>
-        metrics.GroupBy(FamilyOf).Select(family => RowOf([.. family]));
+        metrics.GroupBy(FamilyKeyOf).Select(family => RowOf([.. family]));
 
     /// <summary>The key that a family shares: the row of its pattern. Percentiles may differ in margins and in all but
     /// the first clause.</summary>
-    private static string FamilyOf(MetricDefinition metric)
+    private static string FamilyKeyOf(MetricDefinition metric)
     {
         MetricDefinition pattern = PatternOf(metric);
         if (!IsPercentile(metric)) return string.Join('|', Row(pattern.Name, pattern));
@@ -49,20 +51,20 @@ internal static partial class MetricFamilies
 
     private static string[] RowOf(MetricDefinition[] family)
     {
-        if (family is [var only]) return Row(NameOf(only), only);
+        if (family is [var only]) return Row(FormatName(only), only);
         if (IsPercentile(family[0])) return PercentileRow(family);
         MetricDefinition pattern = PatternOf(family[0]);
         if (CaseKinds().IsMatch(family[0].Meaning))
         {
             string cases = string.Join(' ', family.Select(metric =>
                 $"`{metric.Name}` counts {CaseKinds().Match(metric.Meaning).Value}."));
-            return Row(string.Join(", ", family.Select(NameOf)),
+            return Row(string.Join(", ", family.Select(FormatName)),
                 pattern with { Meaning = $"{pattern.Meaning} {cases}" });
         }
 
-        if (!IsPerMessageKind(family[0])) return Row(NameOf(pattern), pattern);
+        if (!IsPerMessageKind(family[0])) return Row(FormatName(pattern), pattern);
         string kinds = string.Join(", ", family.Select(metric => $"`{KindOf(metric)}`"));
-        return Row(NameOf(pattern), pattern with { Meaning = $"{pattern.Meaning} The kinds are {kinds}." });
+        return Row(FormatName(pattern), pattern with { Meaning = $"{pattern.Meaning} The kinds are {kinds}." });
     }
 
     /// <summary>The shortest definition in the family, and then what each percentile adds to it.</summary>
@@ -71,13 +73,13 @@ internal static partial class MetricFamilies
         MetricDefinition common = family.Select(PatternOf).MinBy(pattern => pattern.Meaning.Length)!;
         IEnumerable<string> remarks =
             from metric in family
-            let own = PatternOf(metric).Meaning
-            where own != common.Meaning
-            let added = own.Replace(common.Meaning.TrimEnd('.'), "").TrimStart('.', ':', ' ')
+            let ownMeaning = PatternOf(metric).Meaning
+            where ownMeaning != common.Meaning
+            let added = ownMeaning.Replace(common.Meaning.TrimEnd('.'), "").TrimStart('.', ':', ' ')
             select $" For {PercentileOf(metric)}: {char.ToLowerInvariant(added[0])}{added[1..]}";
         string? margins = family.DistinctBy(MarginOf).Count() == 1 ? null
             : string.Join("; ", family.Select(metric => $"{PercentileOf(metric)} {MarginOf(metric)}"));
-        return Row(string.Join(", ", family.Select(NameOf)),
+        return Row(string.Join(", ", family.Select(FormatName)),
             common with { Meaning = common.Meaning + string.Concat(remarks) }, margins);
     }
 
@@ -96,11 +98,11 @@ internal static partial class MetricFamilies
         if (CaseKinds().Match(metric.Meaning) is { Success: true } kinds)
             return Replaced(metric, metric.Name, placeholder: "", ownWords: $"{kinds.Value} ", commonWords: "");
         if (IsPerMessageKind(metric)) return Replaced(metric, KindOf(metric), "KIND", KindOf(metric), "KIND");
-        foreach (RejoinClass rejoin in Enum.GetValues<RejoinClass>())
+        foreach (RejoinClass startClass in Enum.GetValues<RejoinClass>())
         {
             // The metric must count this class's starts, or a subset of them.
-            if (Starts[rejoin].Name != (metric.Among ?? metric).Name) continue;
-            return Replaced(metric, ClassMetrics.NameOf(rejoin), "CLASS", Starts[rejoin].Meaning,
+            if (StartsMetricByClass[startClass].Name != (metric.Denominator ?? metric).Name) continue;
+            return Replaced(metric, ClassMetrics.NameOf(startClass), "CLASS", StartsMetricByClass[startClass].Meaning,
                 "Process starts of a [class](#classes-of-starts).");
         }
 
@@ -117,11 +119,11 @@ internal static partial class MetricFamilies
     private static bool IsPercentile(MetricDefinition metric) => PercentileName().IsMatch(metric.Name);
 
     private static bool IsPerMessageKind(MetricDefinition metric) =>
-        metric.Name.StartsWith(Messages, StringComparison.Ordinal) && metric != PipelineMetrics.MessagesPerBlock;
+        metric.Name.StartsWith(MessagesPrefix, StringComparison.Ordinal) && metric != PipelineMetrics.MessagesPerBlock;
 
-    private static string KindOf(MetricDefinition metric) => metric.Name[Messages.Length..];
+    private static string KindOf(MetricDefinition metric) => metric.Name[MessagesPrefix.Length..];
 
-    private static string NameOf(MetricDefinition metric) =>
+    private static string FormatName(MetricDefinition metric) =>
         metric.IsHeadline ? $"**`{metric.Name}`**" : $"`{metric.Name}`";
 
     private static string PercentileOf(MetricDefinition metric) => PercentileName().Match(metric.Name).Value[1..];
@@ -129,9 +131,10 @@ internal static partial class MetricFamilies
     /// <summary>A metric's margin and its reason; empty for the default margin, which the page's introduction
     /// gives.</summary>
     private static string MarginOf(MetricDefinition metric) => metric.Criterion.Margin == new Margin(0.01, false)
-        && (metric.Criterion.Why is MarginReasons.OneInHundred || metric.Criterion.Why == Criterion.NoneIsBest.Why)
+        && (metric.Criterion.MarginReason is MarginReasons.OneInHundred
+            || metric.Criterion.MarginReason == Criterion.NoneIsBest.MarginReason)
             ? ""
-            : $"{metric.Criterion.Margin.Text("").TrimEnd()} ({metric.Criterion.Why})";
+            : $"{metric.Criterion.Margin.Text("").TrimEnd()} ({metric.Criterion.MarginReason})";
 
     private static string[] Row(string names, MetricDefinition metric, string? margins = null)
     {
@@ -146,7 +149,7 @@ internal static partial class MetricFamilies
         return
         [
             names, metric.Unit,
-            metric.FlowGo is { } flowGo ? $"{metric.Meaning} In flow-go: `{flowGo}`." : metric.Meaning,
+            metric.PrometheusName is { } flowGo ? $"{metric.Meaning} In flow-go: `{flowGo}`." : metric.Meaning,
             string.Join(", ", comparison.Where(part => part.Length > 0)),
         ];
     }

@@ -19,52 +19,53 @@ internal static class MetricsPage
             unit: one case in 100 runs, or one percentage point. A margin in percent is relative to the baseline set's
             median (for a count of failures, its mean). If neither direction is better, `compare` says `differs`.
             """);
-        page.Line("That column also says how a metric treats work that is still under way when the run ends:");
+        page.Paragraph("That column also says how a metric treats work that is still under way when the run ends:");
         page.Table(["word", "such work is"], MetricFamilies.UnfinishedRows);
-        List<MetricDefinition> others = [.. MetricCatalogue.Known.Except(RateMetrics.All)];
+        List<MetricDefinition> ungrouped = [.. MetricCatalogue.Nameable.Except(RateMetrics.All)];
         foreach ((string heading, IReadOnlyList<MetricDefinition> metrics) in Groups)
         {
-            Write(page, heading, metrics);
-            others.RemoveAll(metrics.Contains);
+            AddTable(page, heading, metrics);
+            ungrouped.RemoveAll(metrics.Contains);
         }
 
         // This paragraph belongs to the last group, the divergence rates.
-        page.Line("For the rate per case of another role, put the role first, as in "
+        page.Paragraph("For the rate per case of another role, put the role first, as in "
             + "`verification-diverged-per-rejoin`. For restarts, restores, copies and joins by "
             + "[image and state](../divergence.md#image-and-state), append these, as in "
             + "`diverged-per-restore-new-image-old-state`. Without an activation, append only the image.");
-        if (others.Count > 0) Write(page, "Others", others);
-        Write(page, "Periods", [PeriodMetrics.RecoveryLength]);
-        page.Line("Every quantile of a latency also has a value in each [period](../statistics.md#periods). Append "
+        if (ungrouped.Count > 0) AddTable(page, "Others", ungrouped);
+        AddTable(page, "Periods", [PeriodMetrics.RecoveryLength]);
+        page.Paragraph(
+            "Every quantile of a latency also has a value in each [period](../statistics.md#periods). Append "
             + "`:before`, `:during`, `:recovery`, `:after` or `:worst` to its name, as in "
             + "`wait-to-finality-p99:worst`. These shares have `:worst` and `:after`: "
             + $"{string.Join(", ", PeriodMetrics.Shares.Select(share => $"`{share.Name}`"))}.");
         page.Heading("Classes of starts");
-        page.Table(["`CLASS` in a metric's name", "meaning"], MetricFamilies.Classes);
+        page.Table(["`CLASS` in a metric's name", "meaning"], MetricFamilies.ClassRows);
         return page.ToString();
     }
 
     private static readonly (string Heading, IReadOnlyList<MetricDefinition> Metrics)[] Groups =
     [
-        ("Health", About(MetricTopic.Health)),
-        ("Transaction latency", About(MetricTopic.Latency)),
-        ("Consensus", About(MetricTopic.Consensus)),
-        ("Transactions, execution and seals", About(MetricTopic.Pipeline)),
-        ("Load and lost transactions", About(MetricTopic.Load)),
-        ("Epochs and membership", About(MetricTopic.Epochs)),
-        ("Upgrades", About(MetricTopic.Upgrades)),
-        ("Recovery", About(MetricTopic.Recovery)),
-        ("Halt risk", About(MetricTopic.HaltRisk)),
+        ("Health", MetricsAbout(MetricTopic.Health)),
+        ("Transaction latency", MetricsAbout(MetricTopic.Latency)),
+        ("Consensus", MetricsAbout(MetricTopic.Consensus)),
+        ("Transactions, execution and seals", MetricsAbout(MetricTopic.Pipeline)),
+        ("Load and lost transactions", MetricsAbout(MetricTopic.Load)),
+        ("Epochs and membership", MetricsAbout(MetricTopic.Epochs)),
+        ("Upgrades", MetricsAbout(MetricTopic.Upgrades)),
+        ("Recovery", MetricsAbout(MetricTopic.Recovery)),
+        ("Halt risk", MetricsAbout(MetricTopic.HaltRisk)),
         ("Upgrade studies: means within the divergence window, in arms.csv", WindowMetrics.All),
         ("Exposure and risk: in every answer on an upgrade, and compared if the scenario names them",
             ExposureMetrics.All),
-        ("Divergence rates: pooled over runs, and compared if the scenario names them", RateMetrics.Listed),
+        ("Divergence rates: pooled over runs, and compared if the scenario names them", RateMetrics.InReference),
     ];
 
-    private static MetricDefinition[] About(MetricTopic topic) =>
+    private static MetricDefinition[] MetricsAbout(MetricTopic topic) =>
         [.. MetricTable.Entries.Where(entry => entry.Topic == topic).SelectMany(entry => entry.Meter.Metrics)];
 
-    private static void Write(Page page, string heading, IEnumerable<MetricDefinition> metrics)
+    private static void AddTable(Page page, string heading, IEnumerable<MetricDefinition> metrics)
     {
         page.Heading(heading);
         page.Table(["metric", "unit", "meaning", "comparison"], MetricFamilies.Rows(metrics));

@@ -12,8 +12,8 @@ internal sealed class Page
     /// <summary>Starts a page with a do-not-edit notice.</summary>
     public Page(string title, string introduction)
     {
-        Line($"# {title}");
-        Line(introduction);
+        Paragraph($"# {title}");
+        Paragraph(introduction);
     }
 
     public override string ToString() => string.Concat(blocks.Select(block => block()));
@@ -22,31 +22,33 @@ internal sealed class Page
     public static string Anchor(string heading) => "#" + string.Concat(heading.ToLowerInvariant()
         .Where(c => char.IsAsciiLetterOrDigit(c) || c is ' ' or '-' or '_').Select(c => c == ' ' ? '-' : c));
 
-    public void Heading(string heading) => Line($"## {heading}");
+    public void Heading(string heading) => Paragraph($"## {heading}");
 
-    public void Line(string paragraph) => blocks.Add(() => $"{paragraph}\n\n");
+    public void Paragraph(string paragraph) => blocks.Add(() => $"{paragraph}\n\n");
 
     /// <summary>Appends a table, escaping the cells.</summary>
-    public void Table(IReadOnlyList<string> heads, IEnumerable<IReadOnlyList<string>> rows)
+    public void Table(IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<string>> rows)
     {
-        string text = TableText(heads, rows);
+        string text = TableText(headings, rows);
         blocks.Add(() => text);
     }
 
     /// <summary>Appends a paragraph that is known only when the page is complete; null leaves it out.</summary>
-    public void DeferredLine(Func<string?> paragraph) => blocks.Add(() => paragraph() is { } text ? $"{text}\n\n" : "");
+    public void DeferredParagraph(Func<string?> paragraph) =>
+        blocks.Add(() => paragraph() is { } text ? $"{text}\n\n" : "");
 
     /// <summary>Appends a table whose rows are known only when the page is complete, if it has any.</summary>
-    public void DeferredTable(IReadOnlyList<string> heads, Func<IEnumerable<IReadOnlyList<string>>> rows) =>
-        blocks.Add(() => rows().ToArray() is [_, ..] known ? TableText(heads, known) : "");
+    public void DeferredTable(IReadOnlyList<string> headings, Func<IEnumerable<IReadOnlyList<string>>> rows) =>
+        blocks.Add(() => rows().ToArray() is [_, ..] finalRows ? TableText(headings, finalRows) : "");
 
     /// <summary>Leaves out a column that is empty in every row.</summary>
-    private static string TableText(IReadOnlyList<string> heads, IEnumerable<IReadOnlyList<string>> rows)
+    private static string TableText(IReadOnlyList<string> headings, IEnumerable<IReadOnlyList<string>> rows)
     {
-        IReadOnlyList<string>[] all = [.. rows];
-        int[] columns = [.. Enumerable.Range(0, heads.Count).Where(column => all.Any(row => row[column].Length > 0))];
-        return Row(columns.Select(column => heads[column])) + Row(columns.Select(_ => "---"))
-            + string.Concat(all.Select(row => Row(columns.Select(column => Cell(row[column]))))) + "\n";
+        IReadOnlyList<string>[] allRows = [.. rows];
+        int[] columns =
+            [.. Enumerable.Range(0, headings.Count).Where(column => allRows.Any(row => row[column].Length > 0))];
+        return Row(columns.Select(column => headings[column])) + Row(columns.Select(_ => "---"))
+            + string.Concat(allRows.Select(row => Row(columns.Select(column => Cell(row[column]))))) + "\n";
     }
 
     private static string Cell(string cell) => Quote.Markdown(cell, MarkdownPlace.Cell);

@@ -6,33 +6,33 @@ namespace FlowSim.Scenarios.Reference;
 /// <param name="minUses">The number of tables from which a definition is shared.</param>
 internal sealed class SharedRows(Page page, string heading, int minUses)
 {
-    private readonly List<(string Name, string Meaning)> all = [];
+    private readonly List<(string Name, string Meaning)> allRows = [];
 
     /// <summary>A name has only one shared meaning: the one that saves the most text.</summary>
-    private IEnumerable<(string Name, string Meaning)> Shared => field ??= [.. all.CountBy(row => row)
+    private IEnumerable<(string Name, string Meaning)> Shared => field ??= [.. allRows.CountBy(row => row)
         .Where(row => row.Value >= minUses)
         .GroupBy(row => row.Key.Name)
         .Select(meanings => meanings.MaxBy(row => row.Value * row.Key.Meaning.Length).Key)];
 
     /// <summary>Appends the section of shared definitions.</summary>
-    /// <param name="head">What a row defines.</param>
+    /// <param name="nameHeading">What a row defines.</param>
     /// <param name="introduction">The paragraph above the table.</param>
-    public void Section(string head, string introduction)
+    public void AddSharedSection(string nameHeading, string introduction)
     {
         page.Heading(heading);
-        page.Line(introduction);
-        page.DeferredTable([head, "meaning"], () => Shared.Select(CellsOf));
+        page.Paragraph(introduction);
+        page.DeferredTable([nameHeading, "meaning"], () => Shared.Select(CellsOf));
     }
 
     /// <summary>Appends a table of the definitions that are not shared, and the names of the others.</summary>
-    /// <param name="head">What a row defines.</param>
+    /// <param name="nameHeading">What a row defines.</param>
     /// <param name="rows">The names in order, with their meanings.</param>
-    public void Table(string head, IEnumerable<(string Name, string Meaning)> rows)
+    public void AddTable(string nameHeading, IEnumerable<(string Name, string Meaning)> rows)
     {
         (string Name, string Meaning)[] entries = [.. rows];
-        all.AddRange(entries);
-        page.DeferredTable([head, "meaning"], () => entries.Where(row => !IsShared(row)).Select(CellsOf));
-        page.DeferredLine(() =>
+        allRows.AddRange(entries);
+        page.DeferredTable([nameHeading, "meaning"], () => entries.Where(row => !IsShared(row)).Select(CellsOf));
+        page.DeferredParagraph(() =>
         {
             string[] names = [.. entries.Where(IsShared).Select(row => $"`{row.Name}`")];
             return names.Length == 0 ? null : $"[Shared]({Page.Anchor(heading)}): {string.Join(", ", names)}.";
@@ -43,7 +43,7 @@ internal sealed class SharedRows(Page page, string heading, int minUses)
 
     /// <summary>Whether a shared row has this row's name and meaning. It may add a special case after a
     /// semicolon.</summary>
-    private bool IsShared((string Name, string Meaning) own) => Shared.Any(row => row == own
-        || (row.Name == own.Name
-            && row.Meaning.StartsWith($"{own.Meaning.TrimEnd('.')};", StringComparison.Ordinal)));
+    private bool IsShared((string Name, string Meaning) tableRow) => Shared.Any(row => row == tableRow
+        || (row.Name == tableRow.Name
+            && row.Meaning.StartsWith($"{tableRow.Meaning.TrimEnd('.')};", StringComparison.Ordinal)));
 }

@@ -8,13 +8,13 @@ namespace FlowSim.Scenarios;
 internal static class SourceHashes
 {
     /// <summary>The resource that lists the sources on which a run's record depends.</summary>
-    public const string OfRecords = "record-sources.txt";
+    public const string RecordSourcesResource = "record-sources.txt";
 
     /// <summary>The resource that lists all sources.</summary>
-    public const string OfProgram = "sources.txt";
+    public const string AllSourcesResource = "sources.txt";
 
     /// <summary>Reads an embedded list of source files. Each line begins with the hash of a file's content.</summary>
-    public static string[] Listed(string resource)
+    public static string[] ReadLines(string resource)
     {
         using StreamReader text = new(typeof(SourceHashes).Assembly.GetManifestResourceStream(resource)!);
         List<string> lines = [];
@@ -29,8 +29,8 @@ internal static class SourceHashes
     /// </summary>
     public static string Fingerprint(string resource)
     {
-        string[] contents = Array.ConvertAll(Listed(resource), line => line.Split(' ')[0]);
-        Array.Sort(contents, StringComparer.Ordinal);
-        return Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(string.Join('\n', contents))));
+        string[] contentHashes = Array.ConvertAll(ReadLines(resource), line => line.Split(' ')[0]);
+        Array.Sort(contentHashes, StringComparer.Ordinal);
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.ASCII.GetBytes(string.Join('\n', contentHashes))));
     }
 }

@@ -21,64 +21,65 @@ internal sealed class CollectionNeeds(SimDuration interval, KeyedRandom.Purpose 
         ? SimDuration.Zero
         : new SimDuration(KeyedRandom.Below(chance.Draw(0), interval.Nanoseconds));
 
-    private readonly List<Guarantee> needed = [];
-    private readonly List<Guarantee> requested = [];
+    private readonly List<Guarantee> unrequested = [];
+    private readonly List<Guarantee> batch = [];
 
-    /// <summary>When <see cref="Ask"/> is next due.</summary>
+    /// <summary>When <see cref="RequestIfDue"/> is next due.</summary>
     public SimTime Deadline { get; private set; } = SimTime.Never;
 
     /// <summary>Queues the collections of a finalized block.</summary>
     public void Add(SimTime now, IReadOnlyList<Guarantee> guarantees)
     {
-        needed.AddRange(guarantees.Items());
-        if (needed.Count > 0 && Deadline == SimTime.Never) Deadline = Next(now);
+        unrequested.AddRange(guarantees.Items());
+        if (unrequested.Count > 0 && Deadline == SimTime.Never) Deadline = NextTick(now);
     }
 
-    public void Ask(SimTime now, Effects into)
+    public void RequestIfDue(SimTime now, Effects into)
     {
         if (Deadline > now) return;
         if (interval == SimDuration.Zero)
         {
-            fetcher.Want(now, needed, into);
-            needed.Clear();
+            fetcher.Want(now, unrequested, into);
+            unrequested.Clear();
         }
         else
         {
-            AskOne(now, into);
+            RequestFromOneGuarantor(now, into);
         }
 
-        Deadline = needed.Count > 0 ? now + interval : SimTime.Never;
+        Deadline = unrequested.Count > 0 ? now + interval : SimTime.Never;
     }
 
-    private void AskOne(SimTime now, Effects into)
+    private void RequestFromOneGuarantor(SimTime now, Effects into)
     {
         ulong draw = chance.Draw(unchecked((ulong)now.Nanoseconds));
-        IReadOnlyList<NodeId> guarantors = needed[(int)KeyedRandom.Below(draw, needed.Count)].Guarantors;
+        IReadOnlyList<NodeId> guarantors = unrequested[(int)KeyedRandom.Below(draw, unrequested.Count)].Guarantors;
         if (guarantors.Count == 0)
         {
-            needed.RemoveAll(guarantee => guarantee.Guarantors.Count == 0);
+            unrequested.RemoveAll(guarantee => guarantee.Guarantors.Count == 0);
             return;
         }
 
-        NodeId node = guarantors[(int)KeyedRandom.Below(Mix64.Then(draw, 1), guarantors.Count)];
-        int kept = 0;
-        for (int i = 0; i < needed.Count; i++)
+        NodeId guarantor = guarantors[(int)KeyedRandom.Below(Mix64.Then(draw, 1), guarantors.Count)];
+        int keptCount = 0;
+        for (int i = 0; i < unrequested.Count; i++)
         {
-            if (requested.Count < MaxPerRequest && Participants.Contains(needed[i].Guarantors, node))
-                requested.Add(needed[i]);
-            else needed[kept++] = needed[i];
+            if (batch.Count < MaxPerRequest && Participants.Contains(unrequested[i].Guarantors, guarantor))
+                batch.Add(unrequested[i]);
+            else unrequested[keptCount++] = unrequested[i];
         }
 
-        needed.RemoveRange(kept, needed.Count - kept);
-        fetcher.Want(now, requested, into, node);
-        requested.Clear();
+        unrequested.RemoveRange(keptCount, unrequested.Count - keptCount);
+        fetcher.Want(now, batch, into, guarantor);
+        batch.Clear();
     }
 
     /// <summary>Returns the next tick of the requester's periodic timer, which has a random phase per node.</summary>
-    private SimTime Next(SimTime now)
+    private SimTime NextTick(SimTime now)
     {
         if (interval == SimDuration.Zero) return now;
-        long since = (now - SimTime.Zero - phase).Nanoseconds % interval.Nanoseconds;
-        return now + new SimDuration(since <= 0 ? -since : interval.Nanoseconds - since);
+        long sinceTickNanoseconds = (now - SimTime.Zero - phase).Nanoseconds % interval.Nanoseconds;
+        return now + new SimDuration(sinceTickNanoseconds <= 0 ? -sinceTickNanoseconds
+            : interval.Nanoseconds - sinceTickNanoseconds);
     }
 }

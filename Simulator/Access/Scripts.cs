@@ -12,34 +12,34 @@ namespace FlowSim.Access;
 /// <param name="isUnreachable">Whether a call to a node fails at once, rather than at its timeout.</param>
 internal sealed class Scripts(AccessSpec spec, KeyedRandom.Purpose chance, Predicate<NodeId> isUnreachable)
 {
-    private readonly Dictionary<ulong, Open> open = [];
-    private readonly Queue<Open> waiting = new();
+    private readonly Dictionary<ulong, Attempt> attemptsByNonce = [];
+    private readonly Queue<Attempt> attemptsByTimeout = new();
 
     /// <summary>The earliest timeout of an open request.</summary>
     public SimTime Deadline
     {
         get
         {
-            while (waiting.TryPeek(out Open? first) && first.IsClosed) waiting.Dequeue();
-            return waiting.TryPeek(out Open? next) ? next.Until : SimTime.Never;
+            while (attemptsByTimeout.TryPeek(out Attempt? first) && first.IsClosed) attemptsByTimeout.Dequeue();
+            return attemptsByTimeout.TryPeek(out Attempt? next) ? next.TimeoutAt : SimTime.Never;
         }
     }
 
     /// <summary>Starts forwarding a script.</summary>
-    /// <param name="call">The client request's ID.</param>
-    /// <param name="at">The sealed block.</param>
+    /// <param name="callId">The client request's ID.</param>
+    /// <param name="seal">The sealed block.</param>
     /// <param name="executors">The execution nodes with on-chain receipts for it.</param>
-    public void Ask(SimTime now, ulong call, Seal at, IReadOnlyList<NodeId> executors, Effects into) =>
-        AskNext(now, new Open(call, at, executors, 0, default), into);
+    public void Ask(SimTime now, ulong callId, Seal seal, IReadOnlyList<NodeId> executors, Effects into) =>
+        AskNext(now, new Attempt(callId, seal, executors, 0, default), into);
 
-    public void Answered(SimTime now, Message.Pipeline.ScriptResponse response, Effects into)
+    public void OnResponse(SimTime now, Message.Pipeline.ScriptResponse response, Effects into)
     {
-        if (!open.Remove(response.Nonce, out Open? requested)) return;
-        requested.IsClosed = true;
+        if (!attemptsByNonce.Remove(response.Nonce, out Attempt? attempt)) return;
+        attempt.IsClosed = true;
 
         // A response without a state means that the node could not execute the script.
-        if (response.State is null) AskNext(now, requested, into);
-        else Answer(requested.At, response.State, into);
+        if (response.State is null) AskNext(now, attempt, into);
+        else ReportAnswer(attempt.Seal, response.State, into);
     }
 
     /// <summary>Retries timed-out scripts on the next execution node.</summary>
@@ -47,38 +47,39 @@ internal sealed class Scripts(AccessSpec spec, KeyedRandom.Purpose chance, Predi
     {
         while (Deadline <= now)
         {
-            Open late = waiting.Dequeue();
-            open.Remove(late.Nonce);
-            AskNext(now, late, into);
+            Attempt timedOut = attemptsByTimeout.Dequeue();
+            attemptsByNonce.Remove(timedOut.Nonce);
+            AskNext(now, timedOut, into);
         }
     }
 
     /// <summary>Sends a script to the next execution node that can be reached. Without one, it fails.</summary>
-    private void AskNext(SimTime now, Open last, Effects into)
+    private void AskNext(SimTime now, Attempt previous, Effects into)
     {
-        int count = last.Executors.Count;
-        for (int tried = last.Attempt; tried < int.Min(spec.MaxNodes, count); tried++)
+        int count = previous.Executors.Count;
+        for (int tried = previous.TriedNodes; tried < int.Min(spec.MaxNodes, count); tried++)
         {
-            int first = (int)KeyedRandom.Below(chance.Draw(last.Call), count);
-            NodeId executor = last.Executors[(first + tried) % count];
+            int firstIndex = (int)KeyedRandom.Below(chance.Draw(previous.CallId), count);
+            NodeId executor = previous.Executors[(firstIndex + tried) % count];
             if (isUnreachable(executor)) continue;
-            Open next = last with { Attempt = tried + 1, Until = now + spec.ScriptTimeout };
-            open.Add(next.Nonce, next);
-            waiting.Enqueue(next);
-            into.Send(executor, new Message.Pipeline.ScriptRequest(next.At.BlockId, next.Nonce));
+            Attempt next = previous with { TriedNodes = tried + 1, TimeoutAt = now + spec.ScriptTimeout };
+            attemptsByNonce.Add(next.Nonce, next);
+            attemptsByTimeout.Enqueue(next);
+            into.Send(executor, new Message.Pipeline.ScriptRequest(next.Seal.BlockId, next.Nonce));
             return;
         }
 
-        Answer(last.At, state: null, into);
+        ReportAnswer(previous.Seal, state: null, into);
     }
 
-    private static void Answer(Seal at, Commitment? state, Effects into) =>
-        into.Report(new Notice.ScriptAnswered(at.BlockId, at.Height, state));
+    private static void ReportAnswer(Seal seal, Commitment? state, Effects into) =>
+        into.Report(new Notice.ScriptAnswered(seal.BlockId, seal.Height, state));
 
     /// <summary>A script's request to one execution node. It is closed once answered.</summary>
-    private sealed record Open(ulong Call, Seal At, IReadOnlyList<NodeId> Executors, int Attempt, SimTime Until)
+    private sealed record Attempt(ulong CallId, Seal Seal, IReadOnlyList<NodeId> Executors, int TriedNodes,
+        SimTime TimeoutAt)
     {
-        public ulong Nonce => Mix64.Then(Call, (ulong)Attempt);
+        public ulong Nonce => Mix64.Then(CallId, (ulong)TriedNodes);
 
         public bool IsClosed { get; set; }
     }
@@ -97,11 +98,12 @@ internal static class Recoveries
     public static ContractCall? Prepare(ContractCall? call, CommittedState? state, EpochPlanner? planner)
     {
         if (call is not ContractCall.Recover requested || planner is null) return call;
-        if (state is not KeyValueSnapshot { Epochs.Current: { Commit: { } keys } current }) return call;
+        if (state is not KeyValueSnapshot { Epochs.Current: { Commit: { } commit } current }) return call;
         ulong counter = current.Counter + 1 + requested.CounterAhead;
-        var first = new View(current.FinalView.Value + 1 + requested.FirstViewAhead);
+        var firstView = new View(current.FinalView.Value + 1 + requested.FirstViewAhead);
         return new ContractCall.RecoverEpoch(planner.Recovery(
-            current.Setup, counter, first, keys, current.Timing.TargetEndTimeSeconds, current.Ejected, requested.Shape))
+            current.Setup, counter, firstView, commit, current.Timing.TargetEndTimeSeconds, current.Ejected,
+            requested.Shape))
         {
             KeepsSchedule = requested.KeepsSchedule,
         };

@@ -7,29 +7,30 @@ namespace FlowSim.Access;
 /// <param name="isUnreachable">Whether a call to a node fails at once, rather than at its timeout.</param>
 internal sealed class Submissions(AccessSpec spec, KeyedRandom.Purpose chance, Predicate<NodeId> isUnreachable)
 {
-    private readonly Dictionary<TransactionId, Open> open = [];
-    private readonly Queue<Open> waiting = new();
+    private readonly Dictionary<TransactionId, Attempt> openAttempts = [];
+    private readonly Queue<Attempt> attemptsByTimeout = new();
 
     /// <summary>The earliest timeout. All timeouts are equal, so the oldest submission expires first.</summary>
     public SimTime Deadline
     {
         get
         {
-            while (waiting.TryPeek(out Open? first) && first.IsClosed) waiting.Dequeue();
-            return waiting.TryPeek(out Open? next) ? next.Until : SimTime.Never;
+            while (attemptsByTimeout.TryPeek(out Attempt? first) && first.IsClosed) attemptsByTimeout.Dequeue();
+            return attemptsByTimeout.TryPeek(out Attempt? next) ? next.TimeoutAt : SimTime.Never;
         }
     }
 
     /// <summary>Starts submitting a transaction, unless that is already in progress.</summary>
     /// <returns>False if none of the chosen nodes can be reached.</returns>
     public bool TrySubmit(SimTime now, Transaction transaction, IReadOnlyList<NodeId> cluster, Effects into) =>
-        open.ContainsKey(transaction.Id)
-        || TrySendToNext(now, new Open(transaction, Attempt: 0, Until: default, Chosen(transaction, cluster)), into);
+        openAttempts.ContainsKey(transaction.Id)
+        || TrySendToNext(now,
+            new Attempt(transaction, TriedNodes: 0, TimeoutAt: default, ChooseNodes(transaction, cluster)), into);
 
     /// <summary>Handles a collection node's acceptance of a transaction.</summary>
-    public void Accepted(TransactionId transaction)
+    public void OnAccepted(TransactionId transaction)
     {
-        if (open.Remove(transaction, out Open? done)) done.IsClosed = true;
+        if (openAttempts.Remove(transaction, out Attempt? done)) done.IsClosed = true;
     }
 
     /// <summary>Retries timed-out submissions on the next node.</summary>
@@ -38,42 +39,43 @@ internal sealed class Submissions(AccessSpec spec, KeyedRandom.Purpose chance, P
     {
         while (Deadline <= now)
         {
-            Open late = waiting.Dequeue();
-            if (TrySendToNext(now, late, into)) continue;
-            if (open.Remove(late.Transaction.Id)) refused.Add(late.Transaction);
+            Attempt timedOut = attemptsByTimeout.Dequeue();
+            if (TrySendToNext(now, timedOut, into)) continue;
+            if (openAttempts.Remove(timedOut.Transaction.Id)) refused.Add(timedOut.Transaction);
         }
     }
 
-    private bool TrySendToNext(SimTime now, Open last, Effects into)
+    private bool TrySendToNext(SimTime now, Attempt previous, Effects into)
     {
-        int tried = last.Attempt;
-        while (tried < last.Nodes.Count && isUnreachable(last.Nodes[tried])) tried++;
-        if (tried == last.Nodes.Count) return false;
-        Open next = last with { Attempt = tried + 1, Until = now + spec.NodeTimeout };
-        open[next.Transaction.Id] = next;
-        waiting.Enqueue(next);
-        into.Send(next.Nodes[tried], new Message.Pipeline.Submission(next.Transaction, next.Attempt));
+        int tried = previous.TriedNodes;
+        while (tried < previous.Nodes.Count && isUnreachable(previous.Nodes[tried])) tried++;
+        if (tried == previous.Nodes.Count) return false;
+        Attempt next = previous with { TriedNodes = tried + 1, TimeoutAt = now + spec.NodeTimeout };
+        openAttempts[next.Transaction.Id] = next;
+        attemptsByTimeout.Enqueue(next);
+        into.Send(next.Nodes[tried], new Message.Pipeline.Submission(next.Transaction, next.TriedNodes));
         return true;
     }
 
     /// <summary>Picks the cluster members to submit the transaction to, distinct and in random order.</summary>
-    private List<NodeId> Chosen(Transaction transaction, IReadOnlyList<NodeId> cluster)
+    private List<NodeId> ChooseNodes(Transaction transaction, IReadOnlyList<NodeId> cluster)
     {
         KeyedRandom.Purpose draws = chance.About(transaction.Id.Value);
-        List<NodeId> left = [.. cluster];
+        List<NodeId> candidates = [.. cluster];
         List<NodeId> chosen = [];
-        while (left.Count > 0 && chosen.Count < spec.MaxNodes)
+        while (candidates.Count > 0 && chosen.Count < spec.MaxNodes)
         {
-            int place = (int)KeyedRandom.Below(draws.Draw((ulong)chosen.Count), left.Count);
-            chosen.Add(left[place]);
-            left.RemoveAt(place);
+            int index = (int)KeyedRandom.Below(draws.Draw((ulong)chosen.Count), candidates.Count);
+            chosen.Add(candidates[index]);
+            candidates.RemoveAt(index);
         }
 
         return chosen;
     }
 
     /// <summary>A transaction's submission to one of the chosen nodes. It is closed once accepted.</summary>
-    private sealed record Open(Transaction Transaction, int Attempt, SimTime Until, IReadOnlyList<NodeId> Nodes)
+    private sealed record Attempt(Transaction Transaction, int TriedNodes, SimTime TimeoutAt,
+        IReadOnlyList<NodeId> Nodes)
     {
         public bool IsClosed { get; set; }
     }

@@ -21,7 +21,7 @@ internal sealed class WaitingClients
 /// <param name="calledAt">When the access node took the call.</param>
 internal sealed class WaitingClient(ClientCall call, Transaction transaction, SimTime calledAt)
 {
-    private TransactionStatus? known;
+    private TransactionStatus? knownStatus;
 
     public ClientCall Call => call;
 
@@ -36,10 +36,11 @@ internal sealed class WaitingClient(ClientCall call, Transaction transaction, Si
     /// <summary>Whether the client has been told that a collection node accepted the transaction.</summary>
     public bool IsAnswered { get; private set; }
 
-    public bool IsDone => known is TransactionStatus.Sealed or TransactionStatus.Expired or TransactionStatus.Refused;
+    public bool IsDone =>
+        knownStatus is TransactionStatus.Sealed or TransactionStatus.Expired or TransactionStatus.Refused;
 
     /// <summary>Whether the client submits its transaction again to a node that has come back.</summary>
-    public bool RepeatsAt(SimTime now) => !IsAnswered && !call.IsGivenUp(calledAt, now);
+    public bool ResubmitsAt(SimTime now) => !IsAnswered && !call.HasTimedOut(calledAt, now);
 
     /// <summary>Tells the client that a collection node has accepted the transaction.</summary>
     public void Confirm(SimTime now, Effects into)
@@ -52,8 +53,8 @@ internal sealed class WaitingClient(ClientCall call, Transaction transaction, Si
     /// <summary>Tells the client a status, unless an earlier process has done so.</summary>
     public void Notify(TransactionStatus status, SimTime since, Effects into)
     {
-        if (status <= known) return;
-        known = status;
+        if (status <= knownStatus) return;
+        knownStatus = status;
         into.Report(new Notice.StatusChanged(transaction.Id, status, since));
     }
 }

@@ -19,31 +19,31 @@ internal abstract partial record ByzantineBehaviour
             new Core(honest, factory.MinTimeout - Margin);
 
         /// <summary>Delays the honest core's proposals.</summary>
-        /// <param name="timeout">The minimum timeout less the margin.</param>
-        private sealed class Core(ICore honest, SimDuration timeout) : ByzantineCore(honest)
+        /// <param name="publishDelay">The minimum timeout less the margin.</param>
+        private sealed class Core(ICore honest, SimDuration publishDelay) : ByzantineCore(honest)
         {
             private View othersView = honest.Disk!.Liveness.CurrentView;
-            private SimTime enteredAt;
-            private bool isUp;
+            private SimTime othersEnteredAt;
+            private bool hasStarted;
 
             protected override void Edit(SimTime now, in Input input, in Effect effect, Effects into)
             {
-                if (!isUp) (isUp, enteredAt) = (true, now);
-                if (effect.Payload is Notice.Incorporated(var block)) OthersEntered(block.View, now);
-                if (effect.Payload is Notice.EnteredView { ByTc: true } entered) OthersEntered(entered.View, now);
-                SimTime target = SimTime.Max(effect.At, enteredAt + timeout);
+                if (!hasStarted) (hasStarted, othersEnteredAt) = (true, now);
+                if (effect.Payload is Notice.Incorporated(var block)) NoteOthersEntered(block.View, now);
+                if (effect.Payload is Notice.EnteredView { ByTc: true } entered) NoteOthersEntered(entered.View, now);
+                SimTime publishAt = SimTime.Max(effect.At, othersEnteredAt + publishDelay);
                 into.Add(effect switch
                 {
-                    { Kind: EffectKind.Publish } => effect with { At = target },
-                    { Payload: Notice.Built(var ownBlock, var meant) } =>
-                        effect with { Payload = new Notice.Built(ownBlock, SimTime.Max(meant, target)) },
+                    { Kind: EffectKind.Publish } => effect with { At = publishAt },
+                    { Payload: Notice.Built(var ownBlock, var plannedAt) } =>
+                        effect with { Payload = new Notice.Built(ownBlock, SimTime.Max(plannedAt, publishAt)) },
                     _ => effect,
                 });
             }
 
-            private void OthersEntered(View view, SimTime at)
+            private void NoteOthersEntered(View view, SimTime at)
             {
-                if (view > othersView) (othersView, enteredAt) = (view, at);
+                if (view > othersView) (othersView, othersEnteredAt) = (view, at);
             }
         }
     }

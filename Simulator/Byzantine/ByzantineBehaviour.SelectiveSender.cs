@@ -27,8 +27,9 @@ internal abstract partial record ByzantineBehaviour
         internal override ICore Around(ICore honest, int node, ByzantineFactory factory)
         {
             if (factory.HasGossip) return honest;
-            List<NodeId> ofAllRoles = Hearing(node, factory, _ => true);
-            List<NodeId> inConsensus = Hearing(node, factory, member => factory.Nodes[member].Role == Role.Consensus);
+            List<NodeId> ofAllRoles = ListReceivers(node, factory, _ => true);
+            List<NodeId> inConsensus =
+                ListReceivers(node, factory, member => factory.Nodes[member].Role == Role.Consensus);
             return new Core(honest, ofAllRoles, inConsensus);
         }
 
@@ -36,27 +37,28 @@ internal abstract partial record ByzantineBehaviour
         /// Lists the receivers' identities: the sender, then the favoured nodes that pass the filter. Twins, which
         /// share an identity, count once.
         /// </summary>
-        private List<NodeId> Hearing(int node, ByzantineFactory factory, Func<int, bool> isMeant)
+        private List<NodeId> ListReceivers(int node, ByzantineFactory factory, Func<int, bool> isIncluded)
         {
-            List<NodeId> hearing = [factory.Identities[node]];
+            List<NodeId> receivers = [factory.Identities[node]];
             foreach (int member in Favoured.Members)
             {
                 NodeId identity = factory.Identities[member];
-                if (isMeant(member) && !hearing.Contains(identity)) hearing.Add(identity);
+                if (isIncluded(member) && !receivers.Contains(identity)) receivers.Add(identity);
             }
 
-            return hearing;
+            return receivers;
         }
 
         /// <summary>Turns the honest core's broadcasts into unicasts.</summary>
         private sealed class Core(
-            ICore honest, IReadOnlyList<NodeId> all, IReadOnlyList<NodeId> consensus) : ByzantineCore(honest)
+            ICore honest, IReadOnlyList<NodeId> proposalReceivers,
+            IReadOnlyList<NodeId> timeoutReceivers) : ByzantineCore(honest)
         {
             protected override void Edit(SimTime now, in Input input, in Effect effect, Effects into)
             {
-                if (effect.Kind == EffectKind.BroadcastToAll) Send(all, (Message)effect.Payload!, into);
+                if (effect.Kind == EffectKind.BroadcastToAll) Send(proposalReceivers, (Message)effect.Payload!, into);
                 else if (effect.Kind == EffectKind.BroadcastToConsensus)
-                    Send(consensus, (Message)effect.Payload!, into);
+                    Send(timeoutReceivers, (Message)effect.Payload!, into);
                 else into.Add(effect);
             }
 

@@ -38,7 +38,7 @@ internal sealed class ByzantineFactory(
     public bool HasGossip { get; init; }
 
     /// <summary>Wraps a node's state machine in its twin and Byzantine behaviours, if any.</summary>
-    public ICore Disguised(int node, ICore core)
+    public ICore Wrap(int node, ICore core)
     {
         if (nodes[node].TwinOf is not null) core = new Twin(core, Mix64.OfText(nodes[node].Name));
         foreach (ByzantineBehaviour behaviour in behaviours)
@@ -60,7 +60,8 @@ internal sealed class Twin(ICore honest, ulong salt) : ByzantineCore(honest)
         ? disk with
         {
             Unpublished =
-                [.. disk.Unpublished.Select(proposal => proposal with { Block = proposal.Block.Version(salt) })]
+                [.. disk.Unpublished
+                    .Select(proposal => proposal with { Block = proposal.Block.ConflictingVersion(salt) })]
         }
         : null;
 
@@ -68,9 +69,9 @@ internal sealed class Twin(ICore honest, ulong salt) : ByzantineCore(honest)
         into.Add(effect switch
         {
             { Kind: EffectKind.Publish, Payload: Message.Proposal proposal } =>
-                effect with { Payload = proposal with { Block = proposal.Block.Version(salt) } },
+                effect with { Payload = proposal with { Block = proposal.Block.ConflictingVersion(salt) } },
             { Payload: Notice.Built(var block, var target) } =>
-                effect with { Payload = new Notice.Built(block.Version(salt), target) },
+                effect with { Payload = new Notice.Built(block.ConflictingVersion(salt), target) },
             _ => effect,
         });
 }

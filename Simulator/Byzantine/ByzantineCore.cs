@@ -6,7 +6,7 @@ namespace FlowSim.Byzantine;
 /// <remarks>Only the honest core's state is persisted, so a restarted core must be wrapped again.</remarks>
 internal abstract class ByzantineCore(ICore honest) : ICore
 {
-    private readonly Effects meant = new();
+    private readonly Effects honestEffects = new();
 
     public virtual Disk? Disk => honest.Disk;
 
@@ -14,9 +14,9 @@ internal abstract class ByzantineCore(ICore honest) : ICore
 
     public void Step(SimTime now, in Input input, Effects into)
     {
-        honest.Step(now, input, meant);
-        for (int i = 0; i < meant.Count; i++) Edit(now, input, meant[i], into);
-        meant.Clear();
+        honest.Step(now, input, honestEffects);
+        for (int i = 0; i < honestEffects.Count; i++) Edit(now, input, honestEffects[i], into);
+        honestEffects.Clear();
     }
 
     /// <summary>Forwards, changes or drops an effect of the honest core.</summary>

@@ -68,7 +68,7 @@ internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion)
     /// </summary>
     public IReadOnlyList<Behaviour> Parts => Terms switch
     {
-        { } terms => [.. terms.Rest.Parts, terms.Last],
+        { } combination => [.. combination.Rest.Parts, combination.Last],
         null when Key == 0 => [],
         null => [this],
     };
@@ -90,7 +90,8 @@ internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion)
     /// <param name="content">What the chunk executes.</param>
     public bool Differs(KeyedRandom.Purpose chance, ulong content)
     {
-        if (Terms is { } terms) return terms.Rest.Differs(chance, content) || terms.Last.Differs(chance, content);
+        if (Terms is { } combination)
+            return combination.Rest.Differs(chance, content) || combination.Last.Differs(chance, content);
         if (Key == 0 || SensitivityPerBillion <= 0) return false;
         return KeyedRandom.Below(chance.Draw(Key, content), Billion) < SensitivityPerBillion;
     }
@@ -114,11 +115,11 @@ internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion)
 
     /// <summary>This behaviour as it applies to one chunk: certain to differ on a system chunk if it changes those, and
     /// otherwise unchanged.</summary>
-    internal Behaviour OnChunk(bool isSystem)
+    internal Behaviour ForChunk(bool isSystem)
     {
         if (!isSystem || !ChangesSystemChunk) return this;
-        Sum? terms = Terms is var (rest, last) ? new Sum(rest.OnChunk(isSystem), last.OnChunk(isSystem)) : null;
-        return this with { SensitivityPerBillion = Billion, Terms = terms };
+        Sum? combination = Terms is var (rest, last) ? new Sum(rest.ForChunk(isSystem), last.ForChunk(isSystem)) : null;
+        return this with { SensitivityPerBillion = Billion, Terms = combination };
     }
 
     /// <summary>Combines this behaviour with another; each affects its own chunks. Order and repetition do not matter.
@@ -132,8 +133,9 @@ internal readonly record struct Behaviour(ulong Key, long SensitivityPerBillion)
         if (part.Key < last.Key) return rest.Plus(part).Plus(last);
 
         // The two are independent, and a chunk differs unless both leave it alone.
-        long ofAny = Billion - ((Billion - SensitivityPerBillion) * (Billion - part.SensitivityPerBillion) / Billion);
-        return new Behaviour(Mix64.Then(Key, part.Key), ofAny)
+        long combinedPerBillion =
+            Billion - ((Billion - SensitivityPerBillion) * (Billion - part.SensitivityPerBillion) / Billion);
+        return new Behaviour(Mix64.Then(Key, part.Key), combinedPerBillion)
         {
             Terms = new Sum(this, part),
             ChangesSystemChunk = ChangesSystemChunk || part.ChangesSystemChunk,

@@ -52,25 +52,26 @@ public sealed record Block(
     /// <param name="qc">The parent's certificate.</param>
     /// <param name="salt">Distinguishes two versions by one proposer in one view; 0 for honest nodes.</param>
     /// <param name="hasBeaconShare">Whether the proposer can sign with a share of the random beacon.</param>
-    internal static Block On(View view, Block parent, QuorumCertificate qc, NodeId proposer, ulong salt = 0,
+    internal static Block ChildOf(View view, Block parent, QuorumCertificate qc, NodeId proposer, ulong salt = 0,
         Payload? payload = null, bool hasBeaconShare = true) =>
         new(IdOf(view, qc, proposer, salt, payload, hasBeaconShare), view, parent.Height.Next, qc, proposer, payload,
             hasBeaconShare);
 
     /// <summary>A conflicting block with the same view, parent and proposer, as an equivocating leader creates.
     /// </summary>
-    internal Block Version(ulong salt) =>
-        this with { Id = WithTimestamp(IdOf(View, Qc, Proposer, salt, Payload, HasBeaconShare), Timestamp) };
+    internal Block ConflictingVersion(ulong salt) =>
+        this with { Id = MixTimestamp(IdOf(View, Qc, Proposer, salt, Payload, HasBeaconShare), Timestamp) };
 
     /// <summary>Copies this block with the proposer's clock as its timestamp, clamped to the allowed interval after the
     /// parent's timestamp (state/protocol/blocktimer). The timestamp becomes part of its ID.</summary>
-    internal Block Stamped(SimTime clock, Block parent)
+    internal Block WithProposerTimestamp(SimTime clock, Block parent)
     {
-        var whole = new SimTime(clock.Nanoseconds - clock.Nanoseconds % SimDuration.NanosecondsPerMillisecond);
+        var wholeMilliseconds =
+            new SimTime(clock.Nanoseconds - clock.Nanoseconds % SimDuration.NanosecondsPerMillisecond);
         SimTime earliest = parent.Timestamp + MinInterval;
         SimTime latest = parent.Timestamp + MaxInterval;
-        SimTime at = SimTime.Min(SimTime.Max(whole, earliest), latest);
-        return this with { Id = WithTimestamp(Id, at), Timestamp = at };
+        SimTime at = SimTime.Min(SimTime.Max(wholeMilliseconds, earliest), latest);
+        return this with { Id = MixTimestamp(Id, at), Timestamp = at };
     }
 
     /// <summary>The first block of a chain: trusted, finalized, with no parent.</summary>
@@ -103,7 +104,7 @@ public sealed record Block(
         return new Block(id, View: default, Height: default, QuorumCertificate.Trusted(default, default), NoProposer);
     }
 
-    private static BlockId WithTimestamp(BlockId id, SimTime timestamp) =>
+    private static BlockId MixTimestamp(BlockId id, SimTime timestamp) =>
         timestamp == SimTime.Zero ? id : new BlockId(Mix64.Then(id.Value, (ulong)timestamp.Nanoseconds));
 
     private static BlockId IdOf(View view, QuorumCertificate qc, NodeId proposer, ulong salt, Payload? payload,

@@ -64,7 +64,7 @@ public abstract record ContractCall
     /// <summary>The service account sets a version boundary (NodeVersionBeacon.cdc).</summary>
     public sealed record SetBoundary(VersionBoundary Boundary) : ContractCall
     {
-        public override ulong Key => Boundary.After(84);
+        public override ulong Key => Boundary.MixInto(84);
     }
 
     /// <summary>The service account deletes a version boundary (NodeVersionBeacon.cdc).</summary>

@@ -115,6 +115,6 @@ public sealed record Seal(BlockId BlockId, Height Height, ExecutionResult Result
         : new Seal(root.Id, root.Height, ExecutionResult.OfRoot(root));
 
     /// <summary>The newest seal as of a block of the main chain; the root's when nothing was sealed yet.</summary>
-    internal static Seal LastAsOf(Block block, Seal ofRoot) =>
-        block.Payload is Payload.Main main ? main.LastSeal : ofRoot;
+    internal static Seal LastAsOf(Block block, Seal rootSeal) =>
+        block.Payload is Payload.Main main ? main.LastSeal : rootSeal;
 }

@@ -13,9 +13,9 @@ internal sealed class HeightQueue<T>
     public void Add(Height height, T item)
     {
         if (count == ring.Length) DoubleCapacity();
-        int place = count++;
-        for (; place > 0 && At(place - 1).Height > height; place--) At(place) = At(place - 1);
-        At(place) = (height, item);
+        int index = count++;
+        for (; index > 0 && At(index - 1).Height > height; index--) At(index) = At(index - 1);
+        At(index) = (height, item);
     }
 
     /// <summary>Removes the lowest item, if it is below a height.</summary>
@@ -53,5 +53,5 @@ internal sealed class HeightQueue<T>
         first = 0;
     }
 
-    private ref (Height Height, T Item) At(int place) => ref ring[(first + place) & (ring.Length - 1)];
+    private ref (Height Height, T Item) At(int index) => ref ring[(first + index) & (ring.Length - 1)];
 }

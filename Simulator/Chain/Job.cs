@@ -62,9 +62,10 @@ internal abstract record Job
 public sealed record ClientCall(ulong Id, bool IsScript, long Bytes, long Gas, ContractCall? Contract = null)
 {
     /// <summary>How long a client waits for an offline access node: a mainnet transaction's validity period.</summary>
-    internal static readonly SimDuration GivenUpAfter = SimDuration.FromSeconds(600);
+    internal static readonly SimDuration ClientTimeout = SimDuration.FromSeconds(600);
 
     /// <summary>Whether the client times out before its access node answers. The service account, which makes the
     /// contract calls, never does.</summary>
-    internal bool IsGivenUp(SimTime since, SimTime answer) => Contract is null && since + GivenUpAfter <= answer;
+    internal bool HasTimedOut(SimTime calledAt, SimTime answerAt) =>
+        Contract is null && calledAt + ClientTimeout <= answerAt;
 }

@@ -9,7 +9,7 @@ namespace FlowSim.Chain;
 internal sealed class Ledger(Archive archive)
 {
     /// <summary>The blocks from the first conflict with the archive on; null without a conflict.</summary>
-    private List<Message.Proposal>? branch;
+    private List<Message.Proposal>? privateBranch;
     private Height branchStart;
     private bool isDiscarded;
 
@@ -22,24 +22,24 @@ internal sealed class Ledger(Archive archive)
     }
 
     /// <summary>The node's finalized height.</summary>
-    public Height Height { get; private set; } = archive.Root;
+    public Height Height { get; private set; } = archive.RootHeight;
 
     /// <summary>The lowest height in the node's own database, which begins with its root snapshot. The shared archive
     /// has lower blocks too.</summary>
     public Height Lowest { get; init; }
 
     /// <summary>The last height at which this ledger agrees with the shared archive.</summary>
-    private Height Common => branch is null ? Height : new Height(branchStart.Value - 1);
+    private Height LastSharedHeight => privateBranch is null ? Height : new Height(branchStart.Value - 1);
 
     /// <summary>Creates an independent copy of the ledger, for another disk.</summary>
     public Ledger Copy()
     {
-        if (!isDiscarded) archive.Admit(Common);
+        if (!isDiscarded) archive.Admit(LastSharedHeight);
         return new Ledger(archive)
         {
             Height = Height,
             Lowest = Lowest,
-            branch = branch is null ? null : [.. branch],
+            privateBranch = privateBranch is null ? null : [.. privateBranch],
             branchStart = branchStart,
             isDiscarded = isDiscarded,
         };
@@ -48,17 +48,17 @@ internal sealed class Ledger(Archive archive)
     /// <summary>Stops retaining blocks for this ledger: its disk is gone, or its node will never restart.</summary>
     public void Discard()
     {
-        if (!isDiscarded) archive.Release(Common);
+        if (!isDiscarded) archive.Release(LastSharedHeight);
         isDiscarded = true;
     }
 
     /// <summary>Appends the next finalized block.</summary>
     public void Append(Message.Proposal proposal)
     {
-        if (branch is not null || !archive.TryAdvance(proposal))
+        if (privateBranch is not null || !archive.TryAdvance(proposal))
         {
-            if (branch is null) branchStart = proposal.Block.Height;
-            (branch ??= []).Add(proposal);
+            if (privateBranch is null) branchStart = proposal.Block.Height;
+            (privateBranch ??= []).Add(proposal);
         }
 
         Height = proposal.Block.Height;
@@ -68,15 +68,15 @@ internal sealed class Ledger(Archive archive)
     public Message.Proposal? At(Height height)
     {
         if (height > Height) return null;
-        return branch is not null && height >= branchStart
-            ? branch[(int)(height.Value - branchStart.Value)]
+        return privateBranch is not null && height >= branchStart
+            ? privateBranch[(int)(height.Value - branchStart.Value)]
             : archive.At(height);
     }
 
     /// <summary>A finalized block; null when the node has not finalized it.</summary>
     public Message.Proposal? Find(BlockId id)
     {
-        Message.Proposal? found = archive.Find(id) ?? branch?.Find(proposal => proposal.Block.Id == id);
+        Message.Proposal? found = archive.Find(id) ?? privateBranch?.Find(proposal => proposal.Block.Id == id);
         return found is not null && At(found.Block.Height)?.Block.Id == id ? found : null;
     }
 }
@@ -101,7 +101,7 @@ public sealed record Snapshot(
     /// The blocks between the segment's sealed block and a spork's root, both excluded; none if the segment has no
     /// spork root.
     /// </summary>
-    internal IEnumerable<Block> BeforeSpork => Segment.Any(block => block.IsSporkRoot())
+    internal IEnumerable<Block> BlocksBeforeSpork => Segment.Any(block => block.IsSporkRoot())
         ? Segment.Skip(1).TakeWhile(block => !block.IsSporkRoot())
         : [];
 }

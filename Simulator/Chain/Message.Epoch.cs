@@ -19,7 +19,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.NodeCall;
 
-            public override long Bytes => Envelope + CallBytes;
+            public override long Bytes => EnvelopeBytes + CallBytes;
 
             public override ulong RandomKey => Mix64.Then(Mix64.Then(90, Id.Value), Call.Key);
 
@@ -33,7 +33,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.DkgShare;
 
-            public override long Bytes => Envelope + ShareBytes;
+            public override long Bytes => EnvelopeBytes + ShareBytes;
 
             public override ulong RandomKey => Mix64.Then(Mix64.Then(91, Epoch), (ulong)Attempt);
 
@@ -46,7 +46,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.ContractQuery;
 
-            public override long Bytes => Envelope + QueryBytes;
+            public override long Bytes => EnvelopeBytes + QueryBytes;
 
             public override ulong RandomKey => Mix64.Then(Mix64.Then(92, BlockId.Value), Nonce);
 
@@ -60,7 +60,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.ContractAnswer;
 
-            public override long Bytes => Envelope + QueryBytes;
+            public override long Bytes => EnvelopeBytes + QueryBytes;
 
             public override ulong RandomKey => Mix64.Then(Mix64.Then(93, BlockId.Value), Nonce);
 
@@ -78,7 +78,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.SnapshotRequest;
 
-            public override long Bytes => Envelope + QueryBytes;
+            public override long Bytes => EnvelopeBytes + QueryBytes;
 
             public override ulong RandomKey => Mix64.Then(94, Nonce);
 
@@ -91,7 +91,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.SnapshotResponse;
 
-            public override long Bytes => Envelope + Snapshot.Segment.Count * SnapshotBytesPerBlock;
+            public override long Bytes => EnvelopeBytes + Snapshot.Segment.Count * SnapshotBytesPerBlock;
 
             public override ulong RandomKey => Mix64.Then(95, Nonce);
 

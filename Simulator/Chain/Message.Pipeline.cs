@@ -39,10 +39,10 @@ public abstract partial record Message
     public abstract partial record Pipeline : Message
     {
         /// <summary>The size of a hash, in bytes (model/flow/identifier.go).</summary>
-        private protected const long Hash = 32;
+        private protected const long HashBytes = 32;
 
         /// <summary>Addressing, signature and framing of a small message, bytes. An assumption.</summary>
-        private protected const long Envelope = 200;
+        private protected const long EnvelopeBytes = 200;
 
         private Pipeline()
         {
@@ -57,7 +57,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.Submission;
 
-            public override long Bytes => Envelope + Transaction.Bytes;
+            public override long Bytes => EnvelopeBytes + Transaction.Bytes;
 
             protected override ulong ContentKey => RandomKey;
 
@@ -70,7 +70,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.Acceptance;
 
-            public override long Bytes => Envelope + Hash;
+            public override long Bytes => EnvelopeBytes + HashBytes;
 
             protected override ulong ContentKey => RandomKey;
 
@@ -82,7 +82,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.Offer;
 
-            public override long Bytes => Envelope + Transaction.Bytes;
+            public override long Bytes => EnvelopeBytes + Transaction.Bytes;
 
             protected override ulong ContentKey => RandomKey;
 
@@ -95,7 +95,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.Pledge;
 
-            public override long Bytes => Envelope + 3 * Hash;
+            public override long Bytes => EnvelopeBytes + 3 * HashBytes;
 
             protected override ulong ContentKey => RandomKey;
 
@@ -109,7 +109,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.CollectionRequest;
 
-            public override long Bytes => Envelope + Guarantees.Count * Hash;
+            public override long Bytes => EnvelopeBytes + Guarantees.Count * HashBytes;
 
             protected override ulong ContentKey
             {
@@ -135,7 +135,7 @@ public abstract partial record Message
             {
                 get
                 {
-                    long bytes = Envelope;
+                    long bytes = EnvelopeBytes;
                     foreach (Collection collection in Collections.Items()) bytes += collection.Bytes;
                     return bytes;
                 }

@@ -11,7 +11,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.Receipt;
 
-            public override long Bytes => Envelope + BytesOf(Signed);
+            public override long Bytes => EnvelopeBytes + BytesOf(Signed);
 
             protected override ulong ContentKey => Mix64.Then(Mix64.Then(57, Signed.Key), 0);
 
@@ -20,7 +20,7 @@ public abstract partial record Message
             internal static long BytesOf(ExecutionReceipt receipt)
             {
                 const int HashesPerChunk = 4;
-                return receipt.Result.Chunks.Count * HashesPerChunk * Hash;
+                return receipt.Result.Chunks.Count * HashesPerChunk * HashBytes;
             }
         }
 
@@ -30,7 +30,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.ReceiptRequest;
 
-            public override long Bytes => Envelope + Blocks.Count * Hash;
+            public override long Bytes => EnvelopeBytes + Blocks.Count * HashBytes;
 
             protected override ulong ContentKey
             {
@@ -55,7 +55,7 @@ public abstract partial record Message
             {
                 get
                 {
-                    long bytes = Envelope;
+                    long bytes = EnvelopeBytes;
                     foreach (ExecutionReceipt receipt in Receipts) bytes += Receipt.BytesOf(receipt);
                     return bytes;
                 }
@@ -80,7 +80,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.Approval;
 
-            public override long Bytes => Envelope + 4 * Hash;
+            public override long Bytes => EnvelopeBytes + 4 * HashBytes;
 
             protected override ulong ContentKey => Mix64.Then(Mix64.Then(59, Signed.Key), Nonce);
 
@@ -95,7 +95,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.ApprovalRequest;
 
-            public override long Bytes => Envelope + Hash;
+            public override long Bytes => EnvelopeBytes + HashBytes;
 
             protected override ulong ContentKey =>
                 Mix64.Then(Mix64.Then(RandomKey, ResultId.Value), (ulong)Chunk);
@@ -110,7 +110,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.ChunkDataRequest;
 
-            public override long Bytes => Envelope + Hash;
+            public override long Bytes => EnvelopeBytes + HashBytes;
 
             protected override ulong ContentKey =>
                 Mix64.Then(Mix64.Then(RandomKey, ResultId.Value), (ulong)Chunk);
@@ -126,7 +126,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.ChunkDataResponse;
 
-            public override long Bytes => Envelope + Size;
+            public override long Bytes => EnvelopeBytes + Size;
 
             protected override ulong ContentKey =>
                 Mix64.Then(Mix64.Then(RandomKey, ResultId.Value), (ulong)Chunk);
@@ -140,7 +140,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.ScriptRequest;
 
-            public override long Bytes => Envelope + Hash;
+            public override long Bytes => EnvelopeBytes + HashBytes;
 
             protected override ulong ContentKey => Mix64.Then(RandomKey, BlockId.Value);
 
@@ -154,7 +154,7 @@ public abstract partial record Message
         {
             public override MessageKind Kind => MessageKind.ScriptResponse;
 
-            public override long Bytes => Envelope + Hash;
+            public override long Bytes => EnvelopeBytes + HashBytes;
 
             protected override ulong ContentKey => Mix64.Then(RandomKey, State?.Value ?? 0);
 

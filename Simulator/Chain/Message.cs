@@ -7,8 +7,8 @@ namespace FlowSim.Chain;
 /// and Message.Epoch.cs have the others. The number that begins each key is an arbitrary tag of the type.</remarks>
 public abstract partial record Message
 {
-    private ulong key;
-    private MessageKind? kind;
+    private ulong cachedKey;
+    private MessageKind? cachedKind;
 
     private Message()
     {
@@ -22,10 +22,10 @@ public abstract partial record Message
     /// <summary>
     /// The epoch in which this message last passed validation. Receivers with that epoch skip validation.
     /// </summary>
-    internal object? FoundValidBy { get; set; }
+    internal object? ValidatedInEpoch { get; set; }
 
     /// <summary>The content hash, for digests; cached, as every hop digests the message.</summary>
-    public ulong Key => key != 0 ? key : key = ContentKey;
+    public ulong Key => cachedKey != 0 ? cachedKey : cachedKey = ContentKey;
 
     /// <summary>Computes <see cref="Key"/>.</summary>
     protected abstract ulong ContentKey { get; }
@@ -37,7 +37,7 @@ public abstract partial record Message
     internal MessageKind CachedKind
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => kind ??= Kind;
+        get => cachedKind ??= Kind;
     }
 
     /// <summary>Whether the message uses gRPC rather than the authenticated peer-to-peer network.</summary>

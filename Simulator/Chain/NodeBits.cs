@@ -11,8 +11,8 @@ internal struct NodeBits
     /// The 64-bit word that holds the first member, stored inline. Nodes of one role have adjacent indices, so they
     /// often fit in this word.
     /// </summary>
-    private ulong near;
-    private int nearWord;
+    private ulong inlineBits;
+    private int inlineWordIndex;
 
     /// <summary>All other words, by index; null until one is needed.</summary>
     private ulong[]? words;
@@ -27,9 +27,10 @@ internal struct NodeBits
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public readonly bool Contains(NodeId node)
     {
-        int word = node.Index >> 6;
-        if (word == nearWord) return (near >> node.Index & 1) != 0;
-        return words is not null && unchecked((uint)word < (uint)words.Length) && (words[word] >> node.Index & 1) != 0;
+        int wordIndex = node.Index >> 6;
+        if (wordIndex == inlineWordIndex) return (inlineBits >> node.Index & 1) != 0;
+        return words is not null && unchecked((uint)wordIndex < (uint)words.Length)
+            && (words[wordIndex] >> node.Index & 1) != 0;
     }
 
     /// <summary>Adds a node; false if it was already present.</summary>
@@ -37,33 +38,34 @@ internal struct NodeBits
 
     public void UnionWith(in NodeBits other)
     {
-        if (other.near != 0) Add(other.nearWord, other.near);
-        for (int word = 0; word < other.words?.Length; word++)
-            if (other.words[word] != 0) Add(word, other.words[word]);
+        if (other.inlineBits != 0) Add(other.inlineWordIndex, other.inlineBits);
+        for (int wordIndex = 0; wordIndex < other.words?.Length; wordIndex++)
+            if (other.words[wordIndex] != 0) Add(wordIndex, other.words[wordIndex]);
     }
 
     public readonly bool IsSupersetOf(in NodeBits other)
     {
-        ulong missing = other.near & ~WordAt(other.nearWord);
-        for (int word = 0; word < other.words?.Length; word++) missing |= other.words[word] & ~WordAt(word);
+        ulong missing = other.inlineBits & ~WordAt(other.inlineWordIndex);
+        for (int wordIndex = 0; wordIndex < other.words?.Length; wordIndex++)
+            missing |= other.words[wordIndex] & ~WordAt(wordIndex);
         return missing == 0;
     }
 
     public readonly NodeBits Copy() => this with { words = words is null ? null : [.. words] };
 
-    private readonly ulong WordAt(int word)
+    private readonly ulong WordAt(int wordIndex)
     {
-        if (word == nearWord) return near;
-        return word < words?.Length ? words[word] : 0;
+        if (wordIndex == inlineWordIndex) return inlineBits;
+        return wordIndex < words?.Length ? words[wordIndex] : 0;
     }
 
-    private bool Add(int word, ulong members)
+    private bool Add(int wordIndex, ulong members)
     {
         const int SpareWords = 2;
-        if (near == 0) nearWord = word;
-        bool hasRoom = word == nearWord || word < words?.Length;
-        if (!hasRoom) Array.Resize(ref words, word + 1 + SpareWords);
-        ref ulong bits = ref word == nearWord ? ref near : ref words![word];
+        if (inlineBits == 0) inlineWordIndex = wordIndex;
+        bool hasRoom = wordIndex == inlineWordIndex || wordIndex < words?.Length;
+        if (!hasRoom) Array.Resize(ref words, wordIndex + 1 + SpareWords);
+        ref ulong bits = ref wordIndex == inlineWordIndex ? ref inlineBits : ref words![wordIndex];
         ulong before = bits;
         return (bits |= members) != before;
     }

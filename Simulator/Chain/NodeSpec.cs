@@ -45,14 +45,14 @@ internal sealed record NodeSpec(
     /// <exception cref="ArgumentException">A twin's original is unknown, or is itself a twin.</exception>
     public static NodeId[] Identities(IReadOnlyList<NodeSpec> nodes)
     {
-        var index = new Dictionary<string, int>();
-        for (int i = 0; i < nodes.Count; i++) index.Add(nodes[i].Name, i);
+        var indexByName = new Dictionary<string, int>();
+        for (int i = 0; i < nodes.Count; i++) indexByName.Add(nodes[i].Name, i);
         var identities = new NodeId[nodes.Count];
         for (int i = 0; i < nodes.Count; i++)
         {
             int identity = i;
             if (nodes[i].TwinOf is { } original
-                && (!index.TryGetValue(original, out identity) || nodes[identity].TwinOf is not null))
+                && (!indexByName.TryGetValue(original, out identity) || nodes[identity].TwinOf is not null))
                 throw new ArgumentException($"{nodes[i].Name} is a twin of {original}, which is unknown or a twin",
                     nameof(nodes));
             identities[i] = new NodeId(identity);
@@ -71,9 +71,9 @@ internal readonly record struct Audience(int Index)
     /// <summary>
     /// The number of fixed multicast groups (all nodes, and one per role). Cluster groups follow them.
     /// </summary>
-    public const int Fixed = 6;
+    public const int FixedGroups = 6;
 
     public static Audience Of(Role role) => new((int)role);
 
-    public static Audience Of(ClusterId cluster) => new(Fixed + cluster.Index);
+    public static Audience Of(ClusterId cluster) => new(FixedGroups + cluster.Index);
 }

@@ -163,7 +163,7 @@ public abstract partial record Notice
     public sealed record OutsideVersionRange(Height Height, VersionBoundary InForce, bool IsTooNew) : Notice
     {
         public override void Into(TraceDigest digest) =>
-            digest.Add(132, Height.Value, InForce.After(0), IsTooNew ? 1UL : 0);
+            digest.Add(132, Height.Value, InForce.MixInto(0), IsTooNew ? 1UL : 0);
     }
 
     /// <summary>The process exits because its software cannot compute a block's protocol state, or cannot execute the

@@ -25,12 +25,13 @@ internal sealed class SemanticVersion : IComparable<SemanticVersion>
     /// <summary>Parses a version; null unless it is three numbers with well-formed optional suffixes.</summary>
     public static SemanticVersion? Parse(string text)
     {
-        (string before, string metadata) = Cut(text, '+');
-        (string numbers, string preRelease) = Cut(before, '-');
+        (string withoutMetadata, string metadata) = Cut(text, '+');
+        (string numbers, string preRelease) = Cut(withoutMetadata, '-');
         string[] parts = numbers.Split('.');
         if (parts.Length != 3 || !AreIdentifiers(numbers) || !AreIdentifiers(preRelease) || !AreIdentifiers(metadata))
             return null;
-        return Number(parts[0]) is { } major && Number(parts[1]) is { } minor && Number(parts[2]) is { } patch
+        return ParseNumber(parts[0]) is { } major && ParseNumber(parts[1]) is { } minor
+            && ParseNumber(parts[2]) is { } patch
             ? new SemanticVersion(major, minor, patch, preRelease.Length == 0 ? [] : preRelease.Split('.'), text)
             : null;
     }
@@ -84,21 +85,21 @@ internal sealed class SemanticVersion : IComparable<SemanticVersion>
 
     private static int CompareParts(string a, string b)
     {
-        (long? numberA, long? numberB) = (Number(a), Number(b));
+        (long? numberA, long? numberB) = (ParseNumber(a), ParseNumber(b));
         // A numeric identifier precedes any other.
         if (numberA.HasValue != numberB.HasValue) return numberA.HasValue ? -1 : 1;
         int byNumber = numberA is { } x && numberB is { } y ? x.CompareTo(y) : 0;
         return byNumber != 0 ? byNumber : string.CompareOrdinal(a, b);
     }
 
-    private static (string Before, string After) Cut(string text, char sign)
+    private static (string Before, string After) Cut(string text, char separator)
     {
-        int at = text.IndexOf(sign);
+        int at = text.IndexOf(separator);
         return at < 0 ? (text, "") : (text[..at], text[(at + 1)..]);
     }
 
     /// <summary>Parses a decimal integer as Go does: digits, with an optional sign and leading zeros.</summary>
-    private static long? Number(string text) =>
+    private static long? ParseNumber(string text) =>
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out long number)
             ? number
             : null;

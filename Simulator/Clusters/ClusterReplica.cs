@@ -11,34 +11,34 @@ internal sealed class ClusterReplica
 {
     private readonly Replica replica;
     private readonly SharedClusterState shared;
-    private readonly ClusterReplicaDisk start;
+    private readonly ClusterReplicaDisk startDisk;
     private readonly NodeId self;
     private readonly Audience members;
     private readonly TimerKind viewTimer;
     private readonly TimerKind syncTimer;
     private readonly ClusterNoticeCache noticeCache;
-    private readonly Effects meant;
+    private readonly Effects unwrappedEffects;
 
     /// <param name="self">The node's signing identity.</param>
     /// <param name="store">The node's stored collections.</param>
     /// <param name="disk">The node's persisted state of this chain.</param>
     public ClusterReplica(NodeId self, SharedClusterState shared, MainChain main, CollectionStore store,
-        ClusterReplicaDisk disk, bool isFirst)
+        ClusterReplicaDisk disk, bool startsWithRun)
     {
         (this.self, this.shared) = (self, shared);
-        (start, Cluster) = (disk, disk.Cluster);
+        (startDisk, Cluster) = (disk, disk.Cluster);
         Epoch = shared.Plan.EpochOf(disk.Cluster);
         Chain = new ClusterChain(disk.Cluster, shared, main, store, disk);
         members = Audience.Of(disk.Cluster);
         noticeCache = shared.NoticeCacheOf(disk.Cluster);
-        meant = noticeCache.Meant;
+        unwrappedEffects = noticeCache.UnwrappedEffects;
 
         // The clusters of two consecutive epochs overlap, so each parity of epoch has its own timers.
         bool isEven = Epoch % 2 == 0;
         viewTimer = isEven ? TimerKind.EvenClusterView : TimerKind.OddClusterView;
         syncTimer = isEven ? TimerKind.EvenClusterSync : TimerKind.OddClusterSync;
-        ClusterEjections? ejections = shared.HeedsEjections ? new ClusterEjections(main) : null;
-        SyncStart? sync = shared.Sync(disk.Cluster, self, disk.Ledger, isFirst);
+        ClusterEjections? ejections = shared.RefusesEjectedProposers ? new ClusterEjections(main) : null;
+        SyncStart? sync = shared.SyncStartOf(disk.Cluster, self, disk.Ledger, startsWithRun);
         replica = new Replica(new ReplicaStart(self, disk.Chain, shared.Plan.EpochsOf(disk.Cluster),
             shared.Parameters, SafetyConstants.FlowGo, sync, Chain, Chain.Payloads, ejections)
         { DefersValidation = true });
@@ -52,7 +52,7 @@ internal sealed class ClusterReplica
     public ClusterChain Chain { get; }
 
     /// <summary>The state that would survive a crash now.</summary>
-    public ClusterReplicaDisk Disk => start with { Chain = replica.Disk };
+    public ClusterReplicaDisk Disk => startDisk with { Chain = replica.Disk };
 
     /// <summary>Classifies a member's unwrapped cluster message before validation.</summary>
     public FilterResult Filter(Message inner) => replica.Filter(inner);
@@ -86,12 +86,12 @@ internal sealed class ClusterReplica
     {
         if (AreQuorum(running))
         {
-            QuorumCertificate newestQc = running.Select(seat => seat.replica.NewestQc).MaxBy(qc => qc.View.Value)!;
+            QuorumCertificate newestQc = running.Select(other => other.replica.NewestQc).MaxBy(qc => qc.View.Value)!;
             return replica.HasBlockOf(newestQc);
         }
 
-        ulong highestFinalized = running.Max(seat => seat.start.Ledger.Height.Value);
-        return start.Ledger.Height.Value + shared.IgnoredLag >= highestFinalized;
+        ulong highestFinalized = running.Max(other => other.startDisk.Ledger.Height.Value);
+        return startDisk.Ledger.Height.Value + shared.ToleratedSyncLag >= highestFinalized;
     }
 
     private bool AreQuorum(ClusterReplica[] replicas)
@@ -100,7 +100,7 @@ internal sealed class ClusterReplica
         ulong weight = 0;
         foreach (NodeId member in committee.Members)
         {
-            if (Array.Exists(replicas, seat => seat.self == member))
+            if (Array.Exists(replicas, other => other.self == member))
                 weight += committee.WeightOf(committee.IndexOf(member));
         }
 
@@ -109,9 +109,9 @@ internal sealed class ClusterReplica
 
     private void Step(SimTime now, in Input input, Effects into)
     {
-        replica.Step(now, input, meant);
-        for (int i = 0; i < meant.Count; i++) Translate(now, meant[i], into);
-        meant.Clear();
+        replica.Step(now, input, unwrappedEffects);
+        for (int i = 0; i < unwrappedEffects.Count; i++) Translate(now, unwrappedEffects[i], into);
+        unwrappedEffects.Clear();
     }
 
     /// <summary>Turns an effect of the replica into one of the node.</summary>
@@ -123,15 +123,15 @@ internal sealed class ClusterReplica
                 into.Report(noticeCache.Get((Notice)effect.Payload!));
                 break;
             case EffectKind.Send:
-                into.Send(effect.To, Enveloped(effect));
+                into.Send(effect.To, Wrap(effect));
                 break;
             case EffectKind.BroadcastToConsensus or EffectKind.BroadcastToAll:
-                into.Multicast(members, Enveloped(effect));
-                replica.Step(now, new Input(InputKind.Received, self, effect.Payload), meant);
+                into.Multicast(members, Wrap(effect));
+                replica.Step(now, new Input(InputKind.Received, self, effect.Payload), unwrappedEffects);
                 break;
             case EffectKind.Publish:
                 into.Stages?.Collected(Cluster, ((Message.Proposal)effect.Payload!).Block);
-                into.Begin(new Job.PublishInCluster(Enveloped(effect), effect.At));
+                into.Begin(new Job.PublishInCluster(Wrap(effect), effect.At));
                 break;
             case EffectKind.SetTimer:
                 into.SetTimer(viewTimer, effect.At);
@@ -140,7 +140,7 @@ internal sealed class ClusterReplica
                 into.SetTimer(syncTimer, effect.At);
                 break;
             case EffectKind.Check or EffectKind.CheckFirst:
-                into.Add(effect with { Payload = Enveloped(effect) });
+                into.Add(effect with { Payload = Wrap(effect) });
                 break;
             // A guarantee and its notice concern the main chain, so they stay unwrapped.
             case EffectKind.Report or EffectKind.Multicast:
@@ -151,7 +151,7 @@ internal sealed class ClusterReplica
         }
     }
 
-    private Message.OfCluster Enveloped(in Effect effect) => new(Cluster, (Message)effect.Payload!);
+    private Message.OfCluster Wrap(in Effect effect) => new(Cluster, (Message)effect.Payload!);
 }
 
 /// <summary>A member's persisted state of its cluster's chain.</summary>

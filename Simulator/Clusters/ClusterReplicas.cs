@@ -15,30 +15,30 @@ internal sealed class ClusterReplicas
     private readonly SharedClusterState shared;
     private readonly MainChain main;
     private readonly CollectionStore store;
-    private readonly List<ClusterReplica> open = new(2);
+    private readonly List<ClusterReplica> running = new(2);
 
     /// <param name="self">The node's signing identity.</param>
     /// <param name="store">The node's stored collections.</param>
-    /// <param name="written">The replica states persisted before a restart; null if the node never ran.</param>
+    /// <param name="persisted">The replica states persisted before a restart; null if the node never ran.</param>
     public ClusterReplicas(NodeId self, SharedClusterState shared, MainChain main, CollectionStore store,
-        IReadOnlyList<ClusterReplicaDisk>? written)
+        IReadOnlyList<ClusterReplicaDisk>? persisted)
     {
         (this.self, this.shared, this.main, this.store) = (self, shared, main, store);
-        if (written is null)
+        if (persisted is null)
         {
-            Open(main.Epoch, isFirst: true);
+            AddReplica(main.Epoch, startsWithRun: true);
             return;
         }
 
-        foreach (ClusterReplicaDisk disk in written)
-            open.Add(new ClusterReplica(self, shared, main, store, disk, isFirst: false));
+        foreach (ClusterReplicaDisk disk in persisted)
+            running.Add(new ClusterReplica(self, shared, main, store, disk, startsWithRun: false));
     }
 
     /// <summary>The running replicas, oldest first.</summary>
-    public IReadOnlyList<ClusterReplica> All => open;
+    public IReadOnlyList<ClusterReplica> All => running;
 
     /// <summary>The running replicas as a span, oldest first.</summary>
-    internal ReadOnlySpan<ClusterReplica> Current => open.Items();
+    internal ReadOnlySpan<ClusterReplica> Current => running.Items();
 
     /// <summary>The replica for a cluster; null if the node runs none.</summary>
     public ClusterReplica? Find(ClusterId cluster)
@@ -65,16 +65,16 @@ internal sealed class ClusterReplicas
     /// <summary>Stops and starts replicas after a finalized main-chain block has been recorded.</summary>
     /// <param name="now">The node's clock.</param>
     /// <param name="into">Receives a new replica's initial effects.</param>
-    public void Follow(SimTime now, int before, Effects into)
+    public void OnFinalized(SimTime now, int previousEpoch, Effects into)
     {
-        for (int i = open.Count - 1; i >= 0; i--)
+        for (int i = running.Count - 1; i >= 0; i--)
         {
-            if (IsOver(open[i].Epoch)) open.RemoveAt(i);
+            if (IsOver(running[i].Epoch)) running.RemoveAt(i);
         }
 
-        if (main.Epoch == before) return;
-        shared.Plan.Begin(main.Epoch, main.Finalized.State);
-        Open(main.Epoch, isFirst: false)?.Start(now, into);
+        if (main.Epoch == previousEpoch) return;
+        shared.Plan.BeginEpoch(main.Epoch, main.Finalized.State);
+        AddReplica(main.Epoch, startsWithRun: false)?.Start(now, into);
     }
 
     /// <summary>The height at which an epoch's clusters stop; null while the epoch lasts.</summary>
@@ -85,12 +85,12 @@ internal sealed class ClusterReplicas
         epoch < main.Epoch - 1
         || StopHeight(main, epoch, shared.Spec.TransactionExpiry) is { } stop && main.Finalized.Height >= stop;
 
-    private ClusterReplica? Open(int epoch, bool isFirst)
+    private ClusterReplica? AddReplica(int epoch, bool startsWithRun)
     {
         if (shared.Plan.ClusterOf(self, epoch) is not { } cluster) return null;
         var replica = new ClusterReplica(self, shared, main, store,
-            ClusterReplicaDisk.Of(cluster, shared.NewLedger(cluster)), isFirst);
-        open.Add(replica);
+            ClusterReplicaDisk.Of(cluster, shared.NewLedger(cluster)), startsWithRun);
+        running.Add(replica);
         return replica;
     }
 }

@@ -19,8 +19,8 @@ internal sealed class DuplicateScan(ClusterSpec spec, ClusterHistory history, lo
         long.CreateSaturating(
             (Int128)perThousandSeconds * (Million / 1_000) * epoch.TargetDurationSeconds / epoch.Views / clusters);
 
-    public void Finalized(Collection collection) =>
-        history.Sizes.Enqueue(((long)collection.ReferenceHeight.Value, collection.Transactions.Count));
+    public void OnFinalized(Collection collection) =>
+        history.RecentCollections.Enqueue(((long)collection.ReferenceHeight.Value, collection.Transactions.Count));
 
     /// <summary>Makes the payload of a new collection, with its counts.</summary>
     /// <param name="unfinalized">The transactions in its unfinalized ancestors.</param>
@@ -29,28 +29,28 @@ internal sealed class DuplicateScan(ClusterSpec spec, ClusterHistory history, lo
     {
         long expiry = (long)spec.TransactionExpiry;
         long oldestUsableReference = (long)finalized.Value - (expiry - (long)spec.BuilderExpiryBuffer);
-        long oldest = oldestUsableReference - expiry + 1;
-        while (history.Sizes.TryPeek(out (long Reference, int) first) && first.Reference < oldest)
-            history.Sizes.Dequeue();
+        long oldestScanned = oldestUsableReference - expiry + 1;
+        while (history.RecentCollections.TryPeek(out (long Reference, int) first) && first.Reference < oldestScanned)
+            history.RecentCollections.Dequeue();
         long recent = unfinalized + collection.Transactions.Count;
-        long newest = 0;
+        long newestReference = 0;
         foreach (Transaction transaction in collection.Transactions.Items())
-            newest = long.Max(newest, (long)transaction.ReferenceHeight.Value);
+            newestReference = long.Max(newestReference, (long)transaction.ReferenceHeight.Value);
         return new Payload.OfCluster(collection)
         {
-            HashedToBuild = recent + Referring(oldest, long.MaxValue),
+            HashedToBuild = recent + CountWithReferenceIn(oldestScanned, long.MaxValue),
             HashedToValidate = collection.Transactions.Count == 0
                 ? 0
-                : recent + Referring((long)collection.ReferenceHeight.Value - expiry + 1, newest),
+                : recent + CountWithReferenceIn((long)collection.ReferenceHeight.Value - expiry + 1, newestReference),
         };
     }
 
     /// <summary>The transactions of the finalized collections with a reference height in a range. Negative heights
     /// precede the run.</summary>
-    private long Referring(long lowest, long highest)
+    private long CountWithReferenceIn(long lowest, long highest)
     {
         long count = long.CreateSaturating((Int128)long.Max(0, -lowest) * earlierPerMillionBlocks / Million);
-        foreach ((long reference, int transactions) in history.Sizes)
+        foreach ((long reference, int transactions) in history.RecentCollections)
         {
             if (reference >= lowest && reference <= highest) count += transactions;
         }

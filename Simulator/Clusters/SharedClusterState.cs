@@ -16,25 +16,25 @@ internal sealed class SharedClusterState
     private readonly PeerTable?[] peers;
     private readonly ClusterNoticeCache?[] noticeCaches;
     private readonly KeyedRandom.Purpose peerDraws;
-    private readonly KeyedRandom.Purpose elapsed;
+    private readonly KeyedRandom.Purpose timerAgeDraws;
 
     /// <param name="sync">The members' block synchronization settings; null if disabled.</param>
     /// <param name="plan">The cluster assignment.</param>
     /// <param name="roster">Names and addresses.</param>
     public SharedClusterState(
         IReadOnlyList<NodeSpec> nodes, ulong seed, SyncConfig? sync, ClusterSpec spec, ClusterPlan plan, Roster roster,
-        bool heedsEjections)
+        bool refusesEjectedProposers)
     {
         this.sync = sync;
         this.roster = roster;
-        (Spec, Plan, HeedsEjections) = (spec, plan, heedsEjections);
+        (Spec, Plan, RefusesEjectedProposers) = (spec, plan, refusesEjectedProposers);
         identities = NodeSpec.Identities(nodes);
         archives = new Archive?[plan.Members.Count];
         peers = new PeerTable?[plan.Members.Count];
         noticeCaches = new ClusterNoticeCache?[plan.Members.Count];
         var random = new KeyedRandom(seed);
         peerDraws = random.For("members of a cluster to synchronise with");
-        elapsed = random.For("age of a cluster's synchronisation timer");
+        timerAgeDraws = random.For("age of a cluster's synchronisation timer");
         Parameters = ParametersOf(spec);
     }
 
@@ -43,11 +43,11 @@ internal sealed class SharedClusterState
     public ClusterPlan Plan { get; }
 
     /// <summary>Whether members refuse to vote for an ejected member's blocks.</summary>
-    public bool HeedsEjections { get; }
+    public bool RefusesEjectedProposers { get; }
 
     /// <summary>The transactions per million blocks that each of the first clusters finalized before the run; null if
     /// deduplication takes no time.</summary>
-    internal long? EarlierLoad { get; init; }
+    internal long? EarlierTransactionsPerMillionBlocks { get; init; }
 
     /// <summary>
     /// The clusters' consensus parameters. The fixed proposal delay is modelled as the fallback delay of a disabled
@@ -57,11 +57,11 @@ internal sealed class SharedClusterState
 
     /// <summary>The finalized blocks by which synchronization may leave a member behind: its tolerance, and the two
     /// that only unfinalized blocks prove to be final.</summary>
-    internal ulong IgnoredLag => (ulong)(sync?.Tolerance ?? 0) + 2;
+    internal ulong ToleratedSyncLag => (ulong)(sync?.Tolerance ?? 0) + 2;
 
     /// <summary>The same shared state, with one node's settings.</summary>
     /// <param name="live">The values of set-config, which change the copy's throttle; null for none.</param>
-    internal SharedClusterState With(ClusterSpec cluster, LiveConfig? live)
+    internal SharedClusterState WithNodeSettings(ClusterSpec cluster, LiveConfig? live)
     {
         if (ReferenceEquals(cluster, Spec) && live is null) return this;
         var copy = (SharedClusterState)MemberwiseClone();
@@ -72,7 +72,7 @@ internal sealed class SharedClusterState
 
     /// <summary>Creates a node's empty ledger for a cluster. Call it once per node.</summary>
     public Ledger NewLedger(ClusterId cluster) =>
-        new(archives[cluster.Index] ??= new Archive(Block.RootOf(cluster), AddressesOf(cluster)));
+        new(archives[cluster.Index] ??= new Archive(Block.RootOf(cluster), CountNodesOf(cluster)));
 
     /// <summary>The notice cache and effect buffer that a cluster's members share.</summary>
     internal ClusterNoticeCache NoticeCacheOf(ClusterId cluster) =>
@@ -80,16 +80,17 @@ internal sealed class SharedClusterState
 
     /// <summary>A member's block synchronization setup; null if disabled.</summary>
     /// <param name="ledger">Its chain.</param>
-    /// <param name="isFirst">Whether the cluster starts with the run; its nodes then count as already running.</param>
-    public SyncStart? Sync(ClusterId cluster, NodeId self, Ledger ledger, bool isFirst)
+    /// <param name="startsWithRun">Whether the cluster starts with the run; its nodes then count as already
+    /// running.</param>
+    public SyncStart? SyncStartOf(ClusterId cluster, NodeId self, Ledger ledger, bool startsWithRun)
     {
         if (sync is not { } config) return null;
         ulong key = roster.KeyOf(self);
-        PeerTable members = TableOf(cluster);
+        PeerTable members = PeerTableOf(cluster);
         var others = new Peers(peerDraws.About(key).About((ulong)cluster.Index), () => members, self);
-        SimDuration age = isFirst
+        SimDuration age = startsWithRun
             ? new SimDuration(
-                KeyedRandom.Below(elapsed.Draw(key, (ulong)cluster.Index), config.PollInterval.Nanoseconds))
+                KeyedRandom.Below(timerAgeDraws.Draw(key, (ulong)cluster.Index), config.PollInterval.Nanoseconds))
             : SimDuration.Zero;
         return new SyncStart(config, ledger, others, age);
     }
@@ -97,7 +98,7 @@ internal sealed class SharedClusterState
     private static Parameters ParametersOf(ClusterSpec spec) => new(spec.Pacemaker,
         CruiseControlConfig.Default with { Enabled = false, FallbackProposalDelay = spec.ProposalDelay });
 
-    private PeerTable TableOf(ClusterId cluster)
+    private PeerTable PeerTableOf(ClusterId cluster)
     {
         if (peers[cluster.Index] is { } known) return known;
         IReadOnlyList<NodeId> members = Plan.MembersOf(cluster);
@@ -108,7 +109,7 @@ internal sealed class SharedClusterState
 
     /// <summary>The number of nodes that sign as a member of the cluster, including twins (nodes that share a member's
     /// identity).</summary>
-    private int AddressesOf(ClusterId cluster)
+    private int CountNodesOf(ClusterId cluster)
     {
         int count = 0;
         foreach (NodeId identity in identities)
@@ -130,15 +131,15 @@ internal sealed class ClusterNoticeCache(ClusterId cluster)
     private int next;
 
     /// <summary>Buffers a replica's effects until they are wrapped for the cluster; empty between inputs.</summary>
-    public Effects Meant { get; } = new();
+    public Effects UnwrappedEffects { get; } = new();
 
     public Notice.OfCluster Get(Notice notice)
     {
         if (notice is not (Notice.Incorporated or Notice.Finalized or Notice.EnteredView))
             return new Notice.OfCluster(cluster, notice);
-        foreach (Notice.OfCluster? said in recent)
+        foreach (Notice.OfCluster? cached in recent)
         {
-            if (said is not null && ReferenceEquals(said.Inner, notice)) return said;
+            if (cached is not null && ReferenceEquals(cached.Inner, notice)) return cached;
         }
 
         if (++next == recent.Length) next = 0;

@@ -8,12 +8,13 @@ internal static class BeaconValidity
     public static bool IsValid(ServiceEvent.VersionBeacon beacon)
     {
         if (beacon.Boundaries.Count == 0) return false;
-        (Height height, SemanticVersion? version) = (default, null);
+        (Height previousHeight, SemanticVersion? previousVersion) = (default, null);
         foreach (VersionBoundary boundary in beacon.Boundaries)
         {
             if (SemanticVersion.Parse(boundary.Version) is not { } parsed) return false;
-            if (version is not null && (boundary.Height <= height || parsed.CompareTo(version) < 0)) return false;
-            (height, version) = (boundary.Height, parsed);
+            if (previousVersion is not null
+                && (boundary.Height <= previousHeight || parsed.CompareTo(previousVersion) < 0)) return false;
+            (previousHeight, previousVersion) = (boundary.Height, parsed);
         }
 
         return true;

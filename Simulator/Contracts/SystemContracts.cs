@@ -11,14 +11,15 @@ namespace FlowSim.Contracts;
 /// <param name="Ejected">The ejected nodes. Assumption: an ejection also removes the node from the staking table.
 /// </param>
 internal sealed record SystemContracts(
-    EpochPlanner Planner, EpochClock Clock, ClusterVoting? Clusters, KeyGeneration? Dkg, VersionTable Versions,
+    EpochPlanner Planner, EpochClock Clock, ClusterVoting? Clusters, DkgContract? Dkg, VersionTable Versions,
     IReadOnlyList<NodeId> Ejected) : ContractState
 {
     /// <summary>The contracts that a chain starts with.</summary>
     /// <param name="planner">Builds the epoch service events.</param>
     /// <param name="root">The first epoch.</param>
     public static SystemContracts Root(EpochPlanner planner, ServiceEvent.EpochSetup root) =>
-        new(planner, EpochClock.In(root), Clusters: null, Dkg: null, VersionTable.Empty(planner.Spec.FreezePeriod),
+        new(planner, EpochClock.AtStartOf(root), Clusters: null, Dkg: null,
+            VersionTable.Empty(planner.Spec.FreezePeriod),
             Ejected: []);
 
     /// <summary>The height of the last spork's root. A real spork discards the unsealed blocks below that root, so here
@@ -32,7 +33,7 @@ internal sealed record SystemContracts(
     /// <param name="epoch">The epoch that begins.</param>
     /// <param name="root">The height of the spork's root.</param>
     internal SystemContracts Reset(ServiceEvent.EpochSetup epoch, Height root) =>
-        this with { Clock = EpochClock.In(epoch), Clusters = null, Dkg = null, SporkedAt = root };
+        this with { Clock = EpochClock.AtStartOf(epoch), Clusters = null, Dkg = null, SporkedAt = root };
 
     /// <summary>Executes a block: its transactions, then the system transaction.</summary>
     /// <param name="view">The block's view.</param>
@@ -45,7 +46,7 @@ internal sealed record SystemContracts(
         if (height < SporkedAt) return (this, []);
         List<ServiceEvent> events = [];
         SystemContracts next = this;
-        foreach (ContractCall call in calls.Items()) next = next.After(call, height, events);
+        foreach (ContractCall call in calls.Items()) next = next.AfterCall(call, height, events);
 
         // A failed system transaction advances no epoch either, and the next block's tries the same beacon again.
         if (next.Versions.Heartbeat(height) is not var (versions, beacon)) return (next, events);
@@ -58,7 +59,7 @@ internal sealed record SystemContracts(
         return (next.AdvanceBlock(view, events), events);
     }
 
-    private SystemContracts After(ContractCall call, Height height, List<ServiceEvent> events)
+    private SystemContracts AfterCall(ContractCall call, Height height, List<ServiceEvent> events)
     {
         switch (call)
         {
@@ -69,13 +70,13 @@ internal sealed record SystemContracts(
             case ContractCall.ClusterVote vote when Clock.Phase == ContractPhase.Setup:
                 return this with { Clusters = Clusters!.With(vote) };
             case ContractCall.SetBoundary or ContractCall.DeleteBoundary or ContractCall.SetFreezePeriod:
-                return this with { Versions = Versions.After(call, height) };
+                return this with { Versions = Versions.AfterCall(call, height) };
             case ContractCall.Emit emit:
                 events.Add(emit.Event);
                 return emit.Event is ServiceEvent.EjectNode eject
                     ? this with { Ejected = [.. Ejected, eject.Id] }
                     : this;
-            case ContractCall.RecoverEpoch recover when Clock.After(recover, Planner.Spec) is { } recovered:
+            case ContractCall.RecoverEpoch recover when Clock.AfterRecovery(recover, Planner.Spec) is { } recovered:
                 events.Add(recover.Event);
                 return this with { Clock = recovered };
             default:
@@ -90,19 +91,19 @@ internal sealed record SystemContracts(
         switch (Clock.Phase)
         {
             case ContractPhase.Staking when view >= Planner.StakingEnd(Clock.Current)
-                && Planner.After(Clock.Current, Ejected, Clock.ScheduledEnd) is { } setup:
+                && Planner.NextSetup(Clock.Current, Ejected, Clock.ScheduledEnd) is { } setup:
                 events.Add(setup);
                 return this with
                 {
                     Clock = Clock.SetUp(setup),
                     Clusters = ClusterVoting.For(setup),
-                    Dkg = KeyGeneration.For(setup, Planner.Spec.DkgAgreementPerMillion),
+                    Dkg = DkgContract.For(setup, Planner.Spec.DkgAgreementPerMillion),
                 };
             case ContractPhase.Setup when Clusters!.IsComplete && Dkg!.GroupKey != 0:
                 events.Add(EpochPlanner.Commit(Dkg.Epoch, Clusters.Votes, Dkg.GroupKey, Dkg.Members));
                 return this with { Clock = Clock with { Phase = ContractPhase.Committed } };
             case ContractPhase.Committed when view >= Clock.Current.Views.FinalView:
-                return this with { Clock = EpochClock.In(Clock.Next!) };
+                return this with { Clock = EpochClock.AtStartOf(Clock.Next!) };
             default:
                 return this;
         }
@@ -134,20 +135,20 @@ internal sealed record EpochClock(ContractPhase Phase, ServiceEvent.EpochSetup C
     public ulong? ScheduledEnd { get; init; }
 
     /// <summary>The state when an epoch's staking auction begins.</summary>
-    public static EpochClock In(ServiceEvent.EpochSetup epoch) => new(ContractPhase.Staking, epoch, null);
+    public static EpochClock AtStartOf(ServiceEvent.EpochSetup epoch) => new(ContractPhase.Staking, epoch, null);
 
     /// <summary>The contract's state after the next epoch is set up.</summary>
     public EpochClock SetUp(ServiceEvent.EpochSetup next) => new(ContractPhase.Setup, Current, next);
 
     /// <summary>The state after a recovery; null if the transaction is reverted (recover_epoch.cdc).</summary>
     /// <remarks>A recovery starts the next epoch or, with unsafeAllowOverwrite, replaces the current one.</remarks>
-    internal EpochClock? After(ContractCall.RecoverEpoch recover, ContractsSpec spec)
+    internal EpochClock? AfterRecovery(ContractCall.RecoverEpoch recover, ContractsSpec spec)
     {
         ServiceEvent.EpochSetup setup = recover.Event.Setup;
         if (setup.Counter != Current.Counter && setup.Counter != Current.Counter + 1) return null;
-        ulong end = unchecked((ScheduledEnd ?? Current.TargetEndTimeSeconds)
+        ulong scheduledEndSeconds = unchecked((ScheduledEnd ?? Current.TargetEndTimeSeconds)
             + (setup.Counter - Current.Counter) * spec.TargetDurationSeconds);
-        return In(setup) with { ScheduledEnd = recover.KeepsSchedule ? end : null };
+        return AtStartOf(setup) with { ScheduledEnd = recover.KeepsSchedule ? scheduledEndSeconds : null };
     }
 }
 
@@ -176,10 +177,10 @@ internal sealed class ClusterVoting
             var votes = new IReadOnlyList<NodeId>[setup.Clusters.Count];
             for (int i = 0; i < votes.Length; i++)
             {
-                List<NodeId> ofCluster = [];
+                List<NodeId> clusterVoters = [];
                 foreach (NodeId node in setup.Clusters[i])
-                    if (HasVoted(node)) ofCluster.Add(node);
-                votes[i] = ofCluster;
+                    if (HasVoted(node)) clusterVoters.Add(node);
+                votes[i] = clusterVoters;
             }
 
             return votes;
@@ -228,9 +229,9 @@ internal sealed class ClusterVoting
 /// <summary>The DKG contract's state for one epoch: its whiteboard (broadcast log) and submitted results (FlowDKG.cdc).
 /// </summary>
 /// <remarks>Immutable.</remarks>
-internal sealed class KeyGeneration
+internal sealed class DkgContract
 {
-    private KeyGeneration(ulong epoch, IReadOnlyList<NodeId> participants, int threshold,
+    private DkgContract(ulong epoch, IReadOnlyList<NodeId> participants, int threshold,
         IReadOnlyList<ContractCall.DkgPost> whiteboard, IReadOnlyList<ContractCall.DkgResult> results) =>
         (Epoch, Members, Threshold, Whiteboard, Results) = (epoch, participants, threshold, whiteboard, results);
 
@@ -253,19 +254,19 @@ internal sealed class KeyGeneration
     public ulong GroupKey { get; private init; }
 
     /// <summary>Begins an epoch's DKG.</summary>
-    public static KeyGeneration For(ServiceEvent.EpochSetup setup, long agreement)
+    public static DkgContract For(ServiceEvent.EpochSetup setup, long agreementPerMillion)
     {
         NodeId[] members = Participants.WithWeight(setup.Participants, Role.Consensus);
-        return new KeyGeneration(setup.Counter, members, ThresholdOf(members.Length, agreement), [], []);
+        return new DkgContract(setup.Counter, members, ThresholdOf(members.Length, agreementPerMillion), [], []);
     }
 
     /// <summary>The DKG threshold for n members: ⌊(n-1)/2⌋ (1 for two members), or the given share of n if
     /// larger.</summary>
-    /// <param name="agreement">The share of the members that must be exceeded, in millionths.</param>
-    public static int ThresholdOf(int members, long agreement = 0)
+    /// <param name="agreementPerMillion">The share of the members that must be exceeded, in millionths.</param>
+    public static int ThresholdOf(int members, long agreementPerMillion = 0)
     {
         int protocolThreshold = members == 2 ? 1 : (members - 1) / 2;
-        return int.Max(protocolThreshold, (int)(members * agreement / 1_000_000));
+        return int.Max(protocolThreshold, (int)(members * agreementPerMillion / 1_000_000));
     }
 
     public bool HasResultOf(NodeId node)
@@ -276,22 +277,22 @@ internal sealed class KeyGeneration
     }
 
     /// <summary>Adds a broadcast message. Ignores messages for another epoch or from non-participants.</summary>
-    public KeyGeneration With(ContractCall.DkgPost post) => post.Epoch == Epoch && IsMember(post.From)
-        ? new KeyGeneration(Epoch, Members, Threshold, [.. Whiteboard, post], Results) { GroupKey = GroupKey }
+    public DkgContract With(ContractCall.DkgPost post) => post.Epoch == Epoch && IsMember(post.From)
+        ? new DkgContract(Epoch, Members, Threshold, [.. Whiteboard, post], Results) { GroupKey = GroupKey }
         : this;
 
     /// <summary>Adds a DKG result. Ignores duplicates, results for another epoch, and non-participants.</summary>
-    public KeyGeneration With(ContractCall.DkgResult result)
+    public DkgContract With(ContractCall.DkgResult result)
     {
         if (result.Epoch != Epoch || !IsMember(result.From) || HasResultOf(result.From)) return this;
         ContractCall.DkgResult[] results = [.. Results, result];
-        int equal = 0;
+        int matchingResults = 0;
         foreach (ContractCall.DkgResult other in results)
-            if (other.GroupKey == result.GroupKey) equal++;
-        bool isEnough = GroupKey == 0 && result.GroupKey != 0 && equal > Threshold;
-        return new KeyGeneration(Epoch, Members, Threshold, Whiteboard, results)
+            if (other.GroupKey == result.GroupKey) matchingResults++;
+        bool decidesKey = GroupKey == 0 && result.GroupKey != 0 && matchingResults > Threshold;
+        return new DkgContract(Epoch, Members, Threshold, Whiteboard, results)
         {
-            GroupKey = isEnough ? result.GroupKey : GroupKey,
+            GroupKey = decidesKey ? result.GroupKey : GroupKey,
         };
     }
 

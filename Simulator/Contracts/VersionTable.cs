@@ -16,7 +16,7 @@ internal sealed record VersionTable
 
     /// <summary>The index of the first boundary that execution has not reached; <c>Boundaries.Count</c> if it has
     /// reached them all.</summary>
-    public int Upcoming { get; private init; } = 1;
+    public int UpcomingIndex { get; private init; } = 1;
 
     /// <summary>The number of blocks before a boundary during which it cannot change.</summary>
     public ulong FreezePeriod { get; private init; }
@@ -32,44 +32,45 @@ internal sealed record VersionTable
 
     /// <summary>The table of a chain at a height, as far as its latest beacon shows it.</summary>
     /// <param name="announced">The beacon's boundaries, by height.</param>
-    public static VersionTable Of(IEnumerable<VersionBoundary> announced, Height at, ulong freezePeriod)
+    public static VersionTable Of(IEnumerable<VersionBoundary> announced, Height executedHeight, ulong freezePeriod)
     {
         VersionTable empty = Empty(freezePeriod);
-        VersionBoundary[] all = [.. empty.Boundaries.Concat(announced).DistinctBy(boundary => boundary.Height)];
-        return empty with { Boundaries = all, Upcoming = all.Count(boundary => boundary.Height <= at) };
+        VersionBoundary[] boundaries = [.. empty.Boundaries.Concat(announced).DistinctBy(boundary => boundary.Height)];
+        return empty with { Boundaries = boundaries, UpcomingIndex = boundaries.Count(boundary => boundary.Height <= executedHeight) };
     }
 
     /// <summary>The table after a call. Returns this table if the call is reverted or is for another
     /// contract.</summary>
-    internal VersionTable After(ContractCall call, Height at) => call switch
+    internal VersionTable AfterCall(ContractCall call, Height executedHeight) => call switch
     {
-        ContractCall.SetBoundary set => Set(set.Boundary, at),
-        ContractCall.DeleteBoundary delete => Delete(delete.Height, at),
-        ContractCall.SetFreezePeriod freeze => Freeze(freeze.Blocks, at),
+        ContractCall.SetBoundary set => Set(set.Boundary, executedHeight),
+        ContractCall.DeleteBoundary delete => Delete(delete.Height, executedHeight),
+        ContractCall.SetFreezePeriod freeze => SetFreezePeriod(freeze.Blocks, executedHeight),
         _ => this,
     };
 
     /// <summary>Adds or replaces a boundary. Ignored if the boundary is past or within the freeze period.</summary>
-    public VersionTable Set(VersionBoundary boundary, Height at)
+    public VersionTable Set(VersionBoundary boundary, Height executedHeight)
     {
-        if (!IsBeyond(boundary.Height, at, FreezePeriod)) return this;
-        List<VersionBoundary> next = [.. Boundaries.Where(other => other.Height != boundary.Height), boundary];
-        next.Sort((a, b) => a.Height.CompareTo(b.Height));
-        return this with { Boundaries = next, IsDirty = true };
+        if (!IsMoreBlocksAhead(boundary.Height, executedHeight, FreezePeriod)) return this;
+        List<VersionBoundary> boundaries = [.. Boundaries.Where(other => other.Height != boundary.Height), boundary];
+        boundaries.Sort((a, b) => a.Height.CompareTo(b.Height));
+        return this with { Boundaries = boundaries, IsDirty = true };
     }
 
     /// <summary>Deletes a boundary. Ignored if the boundary is missing, past or within the freeze period.</summary>
-    public VersionTable Delete(Height height, Height at)
+    public VersionTable Delete(Height height, Height executedHeight)
     {
-        if (!IsBeyond(height, at, FreezePeriod)) return this;
-        VersionBoundary[] next = [.. Boundaries.Where(other => other.Height != height)];
-        return next.Length < Boundaries.Count ? this with { Boundaries = next, IsDirty = true } : this;
+        if (!IsMoreBlocksAhead(height, executedHeight, FreezePeriod)) return this;
+        VersionBoundary[] boundaries = [.. Boundaries.Where(other => other.Height != height)];
+        return boundaries.Length < Boundaries.Count ? this with { Boundaries = boundaries, IsDirty = true } : this;
     }
 
     /// <summary>Changes the freeze period. Ignored if an upcoming boundary is within the old or the new
     /// period.</summary>
-    public VersionTable Freeze(ulong blocks, Height at) =>
-        Upcoming == Boundaries.Count || IsBeyond(Boundaries[Upcoming].Height, at, ulong.Max(FreezePeriod, blocks))
+    public VersionTable SetFreezePeriod(ulong blocks, Height executedHeight) =>
+        UpcomingIndex == Boundaries.Count
+            || IsMoreBlocksAhead(Boundaries[UpcomingIndex].Height, executedHeight, ulong.Max(FreezePeriod, blocks))
             ? this with { FreezePeriod = blocks }
             : this;
 
@@ -80,16 +81,16 @@ internal sealed record VersionTable
     /// pay for (fvm/environment/event_emitter.go), and the system transaction has no payer.</remarks>
     /// <returns>The new table, with its beacon if it emits one. The whole result is null if an invalid beacon fails the
     /// transaction.</returns>
-    public (VersionTable Next, ServiceEvent.VersionBeacon? Beacon)? Heartbeat(Height at)
+    public (VersionTable Next, ServiceEvent.VersionBeacon? Beacon)? Heartbeat(Height executedHeight)
     {
-        int upcoming = Upcoming;
-        while (upcoming < Boundaries.Count && Boundaries[upcoming].Height <= at) upcoming++;
-        if (upcoming == Upcoming && !IsDirty) return (this, null);
+        int upcoming = UpcomingIndex;
+        while (upcoming < Boundaries.Count && Boundaries[upcoming].Height <= executedHeight) upcoming++;
+        if (upcoming == UpcomingIndex && !IsDirty) return (this, null);
         var beacon = new ServiceEvent.VersionBeacon([.. Boundaries.Skip(upcoming - 1)], Sequence);
         if (!BeaconValidity.IsValid(beacon)) return null;
-        return (this with { Upcoming = upcoming, Sequence = Sequence + 1, IsDirty = false }, beacon);
+        return (this with { UpcomingIndex = upcoming, Sequence = Sequence + 1, IsDirty = false }, beacon);
     }
 
-    private static bool IsBeyond(Height height, Height at, ulong blocks) =>
-        height > at && height.Value - at.Value > blocks;
+    private static bool IsMoreBlocksAhead(Height height, Height executedHeight, ulong blocks) =>
+        height > executedHeight && height.Value - executedHeight.Value > blocks;
 }

@@ -13,7 +13,7 @@ namespace FlowSim.Epochs;
 internal sealed class AccessClients(NodeId self, IEndpoints? endpoints, SubmissionSpec spec)
 {
     /// <summary>How often a blocked call checks whether its access node has resumed.</summary>
-    public static readonly SimDuration Recheck = SimDuration.FromSeconds(1);
+    public static readonly SimDuration RecheckInterval = SimDuration.FromSeconds(1);
 
     /// <summary>How long gRPC waits for a handshake. Later calls fail at once, until a handshake succeeds.</summary>
     private static readonly SimDuration ConnectTimeout = SimDuration.FromSeconds(20);
@@ -21,13 +21,13 @@ internal sealed class AccessClients(NodeId self, IEndpoints? endpoints, Submissi
     private readonly HashSet<NodeId> connected = [];
     private readonly Dictionary<NodeId, SimTime> connectingSince = [];
     private NodeId? current;
-    private bool hasFailed;
+    private bool hasAnyCallFailed;
 
     /// <summary>The access node with which a call begins; null if the epoch has none.</summary>
     /// <param name="draw">Picks the node for the first call.</param>
     public NodeId? Current(Head head, ulong draw)
     {
-        if (current is not { } node || !head.State.Active(Role.Access).Contains(node)) current = Drawn(head, draw);
+        if (current is not { } node || !head.State.Active(Role.Access).Contains(node)) current = Draw(head, draw);
         return current;
     }
 
@@ -35,18 +35,18 @@ internal sealed class AccessClients(NodeId self, IEndpoints? endpoints, Submissi
     /// so each transaction draws its own.</summary>
     public NodeId? ForTransaction(Head head, ulong draw)
     {
-        (NodeId? known, NodeId? drawn) = (Current(head, draw), Drawn(head, draw));
-        if (!hasFailed && Serves(known) && Serves(drawn)) current = drawn;
+        (NodeId? inUse, NodeId? drawn) = (Current(head, draw), Draw(head, draw));
+        if (!hasAnyCallFailed && Serves(inUse) && Serves(drawn)) current = drawn;
         return current;
     }
 
     /// <summary>Starts or continues a call.</summary>
     /// <returns>Whether the call is served, fails, or is blocked because the node is silent.</returns>
-    public EndpointState Call(SimTime now, NodeId? through)
+    public EndpointState Call(SimTime now, NodeId? accessNode)
     {
-        if (through is not { } node) return EndpointState.Unreachable;
+        if (accessNode is not { } node) return EndpointState.Unreachable;
         EndpointState state = StateOf(node);
-        hasFailed |= state != EndpointState.Serving;
+        hasAnyCallFailed |= state != EndpointState.Serving;
         if (state == EndpointState.Silent) return HasTimedOut(now, node) ? EndpointState.Unreachable : state;
         connectingSince.Remove(node);
         if (state == EndpointState.Serving) connected.Add(node);
@@ -55,20 +55,20 @@ internal sealed class AccessClients(NodeId self, IEndpoints? endpoints, Submissi
     }
 
     /// <summary>Makes later calls begin with the node that served this one.</summary>
-    public void Succeeded(NodeId? through)
+    public void Succeeded(NodeId? accessNode)
     {
-        if (Serves(through)) current = through;
+        if (Serves(accessNode)) current = accessNode;
     }
 
     /// <summary>Records that an attempt to submit a transaction failed.</summary>
-    public void TransactionFailed() => hasFailed = true;
+    public void TransactionFailed() => hasAnyCallFailed = true;
 
     /// <summary>The access node for a call's next attempt (retrymiddleware, AfterConsecutiveFailures).</summary>
     /// <param name="failures">The call's failures so far.</param>
-    /// <param name="through">The node of the attempt that failed last.</param>
-    public NodeId? After(int failures, NodeId? through, Head head)
+    /// <param name="accessNode">The node of the attempt that failed last.</param>
+    public NodeId? NodeForRetry(int failures, NodeId? accessNode, Head head)
     {
-        if (failures % spec.FailuresPerAccessNode != 0 || through is not { } failed) return through;
+        if (failures % spec.FailuresPerAccessNode != 0 || accessNode is not { } failed) return accessNode;
         if (current != failed) return current;
 
         // Take the next node in cyclic order. flow-go does not remember it, and so alternates between two nodes.
@@ -85,7 +85,7 @@ internal sealed class AccessClients(NodeId self, IEndpoints? endpoints, Submissi
         connectingSince.Clear();
     }
 
-    private static NodeId? Drawn(Head head, ulong draw) =>
+    private static NodeId? Draw(Head head, ulong draw) =>
         head.State.Active(Role.Access) is { Count: > 0 } nodes
             ? nodes[(int)KeyedRandom.Below(draw, nodes.Count)] : null;
 

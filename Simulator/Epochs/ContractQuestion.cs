@@ -26,13 +26,13 @@ internal sealed class ContractQuestion(
     private readonly List<NodeId> untried = [];
 
     private BlockId block;
-    private Head known;
-    private NodeId? through;
-    private ulong questions;
+    private Head lastHead;
+    private NodeId? accessNode;
+    private ulong queriesSent;
     private ulong nonce;
-    private int failures;
-    private int tried;
-    private bool isRequested;
+    private int failedAttempts;
+    private int nodesTried;
+    private bool awaitsAnswer;
 
     public bool IsOpen { get; private set; }
 
@@ -43,10 +43,10 @@ internal sealed class ContractQuestion(
     /// answered.</summary>
     public ContractState? Contracts { get; private set; }
 
-    public void Begin(SimTime now, BlockId about)
+    public void Begin(SimTime now, BlockId atBlock)
     {
-        (block, through) = (about, null);
-        (failures, tried, isRequested) = (0, 0, false);
+        (block, accessNode) = (atBlock, null);
+        (failedAttempts, nodesTried, awaitsAnswer) = (0, 0, false);
         (IsOpen, Contracts, Deadline) = (true, null, now);
     }
 
@@ -60,63 +60,64 @@ internal sealed class ContractQuestion(
     public void Advance(SimTime now, Head head, Effects into)
     {
         if (!IsOpen || now < Deadline) return;
-        known = head;
-        if (tried == 0)
+        lastHead = head;
+        if (nodesTried == 0)
         {
-            if (!IsServed(now, head)) return;
+            if (!TryCallAccessNode(now, head)) return;
             untried.Clear();
             untried.AddRange(head.Executors());
         }
 
-        if (CanFailOver) Ask(now, into);
+        if (CanFailOver) SendQuery(now, into);
         else BackOff(now);
     }
 
     /// <summary>Handles an execution node's answer. If it lacks the contract state, this attempt's next query, if any,
     /// is due at once.</summary>
-    public void Take(SimTime now, Message.Pipeline.ContractAnswer answer)
+    public void OnAnswer(SimTime now, Message.Pipeline.ContractAnswer answer)
     {
-        if (!IsOpen || !isRequested || answer.Nonce != nonce || answer.BlockId != block) return;
-        (Contracts, isRequested) = (answer.Contracts, false);
+        if (!IsOpen || !awaitsAnswer || answer.Nonce != nonce || answer.BlockId != block) return;
+        (Contracts, awaitsAnswer) = (answer.Contracts, false);
         if (Contracts is not null)
         {
-            access?.Succeeded(through);
+            access?.Succeeded(accessNode);
             Close();
         }
         else if (CanFailOver) Deadline = now;
         else BackOff(now);
     }
 
-    private bool CanFailOver => tried < NodesPerAttempt && untried.Count > 0;
+    private bool CanFailOver => nodesTried < NodesPerAttempt && untried.Count > 0;
 
     /// <summary>Calls the access node. The attempt fails if it is unreachable, and waits if it is silent.</summary>
-    private bool IsServed(SimTime now, Head head)
+    private bool TryCallAccessNode(SimTime now, Head head)
     {
         if (access is null) return true;
-        through ??= access.Current(head, chance.Draw(0));
-        EndpointState state = access.Call(now, through);
+        accessNode ??= access.Current(head, chance.Draw(0));
+        EndpointState state = access.Call(now, accessNode);
         if (state == EndpointState.Unreachable) BackOff(now);
-        else if (state == EndpointState.Silent) Deadline = now + AccessClients.Recheck;
+        else if (state == EndpointState.Silent) Deadline = now + AccessClients.RecheckInterval;
         return state == EndpointState.Serving;
     }
 
-    private void Ask(SimTime now, Effects into)
+    private void SendQuery(SimTime now, Effects into)
     {
-        nonce = chance.Draw(block.Value, ++questions);
+        nonce = chance.Draw(block.Value, ++queriesSent);
         int pick = (int)KeyedRandom.Below(chance.Draw(nonce, 1), untried.Count);
         into.Send(untried[pick], new Message.Pipeline.ContractQuery(block, nonce));
         untried.RemoveAt(pick);
-        tried++;
-        isRequested = true;
+        nodesTried++;
+        awaitsAnswer = true;
         Deadline = now + SimDuration.Min(timeout, RequestTimeout);
     }
 
     private void BackOff(SimTime now)
     {
-        (tried, isRequested) = (0, false);
-        failures++;
-        through = access?.After(failures, through, known);
-        if (!backoff.Allows(failures)) Close();
-        else Deadline = now + backoff.WaitAfter(failures, chance.Draw(block.Value, questions, (ulong)failures));
+        (nodesTried, awaitsAnswer) = (0, false);
+        failedAttempts++;
+        accessNode = access?.NodeForRetry(failedAttempts, accessNode, lastHead);
+        if (!backoff.Allows(failedAttempts)) Close();
+        else Deadline =
+            now + backoff.WaitAfter(failedAttempts, chance.Draw(block.Value, queriesSent, (ulong)failedAttempts));
     }
 }

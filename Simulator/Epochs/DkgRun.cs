@@ -15,9 +15,9 @@ internal sealed class DkgRun
     private readonly Whiteboard whiteboard;
     private readonly NodeId[] others;
     private readonly Queue<(DkgStep Step, BlockId Block)> steps = new();
-    private readonly Queue<ContractSubmission> posts = new();
-    private SimTime shareAt;
-    private int sharesSent;
+    private readonly Queue<ContractSubmission> pendingPosts = new();
+    private SimTime nextSharesAt;
+    private int shareAttempts;
 
     /// <summary>Starts a DKG: the node deals its secret.</summary>
     /// <param name="now">The node's clock.</param>
@@ -38,7 +38,7 @@ internal sealed class DkgRun
         schedule = new DkgSchedule(head.Block.View, head.State.Epochs.Current.Setup.Views, spec.PollStep);
         whiteboard = new Whiteboard(Epoch, spec, contracts, access, chance);
         Post(feldman.Deal(secret));
-        shareAt = now;
+        nextSharesAt = now;
     }
 
     /// <summary>The epoch that the key is for.</summary>
@@ -51,9 +51,9 @@ internal sealed class DkgRun
     public DkgOutcome? Outcome { get; private set; }
 
     /// <summary>When the next share retry, poll or broadcast action is due.</summary>
-    public SimTime Deadline => SimTime.Min(shareAt, SimTime.Min(whiteboard.Deadline, PostDeadline));
+    public SimTime Deadline => SimTime.Min(nextSharesAt, SimTime.Min(whiteboard.Deadline, PostDeadline));
 
-    private SimTime PostDeadline => posts.TryPeek(out ContractSubmission? post) ? post.Deadline : SimTime.Never;
+    private SimTime PostDeadline => pendingPosts.TryPeek(out ContractSubmission? post) ? post.Deadline : SimTime.Never;
 
     /// <summary>An epoch's DKG participants, ascending (reactor_engine.go: the initial identities with weight).
     /// </summary>
@@ -65,54 +65,54 @@ internal sealed class DkgRun
     /// <summary>Queues the polls and phase transitions that a finalized block triggers; they are due at once.</summary>
     public void Finalized(Head head)
     {
-        List<DkgStep> reached = [];
-        schedule.Reached(head.Block.View, reached);
-        foreach (DkgStep step in reached) steps.Enqueue((step, spec.ReadsSealed ? head.LastSealed : head.Block.Id));
+        List<DkgStep> dueSteps = [];
+        schedule.AddStepsDueAt(head.Block.View, dueSteps);
+        foreach (DkgStep step in dueSteps) steps.Enqueue((step, spec.ReadsSealed ? head.LastSealed : head.Block.Id));
     }
 
     /// <summary>Passes an execution node's response to the running poll and broadcast; the caller must then advance the
     /// DKG.</summary>
-    public void Take(SimTime now, Message.Pipeline.ContractAnswer answer)
+    public void OnAnswer(SimTime now, Message.Pipeline.ContractAnswer answer)
     {
-        whiteboard.Take(now, answer);
-        if (posts.TryPeek(out ContractSubmission? post)) post.Take(now, answer);
+        whiteboard.OnAnswer(now, answer);
+        if (pendingPosts.TryPeek(out ContractSubmission? post)) post.OnAnswer(now, answer);
     }
 
     /// <summary>Performs the share retries, polls, phase transitions and broadcasts that are due.</summary>
     public void Advance(SimTime now, Head head, Effects into)
     {
-        if (now >= shareAt) SendShares(now, into);
+        if (now >= nextSharesAt) SendShares(now, into);
         while (Outcome is null && steps.TryPeek(out (DkgStep Step, BlockId Block) due))
         {
-            if (!IsDone(due.Step, now, due.Block, head, into)) break;
+            if (!TryCompleteStep(due.Step, now, due.Block, head, into)) break;
             steps.Dequeue();
         }
 
-        while (posts.TryPeek(out ContractSubmission? post))
+        while (pendingPosts.TryPeek(out ContractSubmission? post))
         {
             post.Advance(now, head, isWanted: true, into);
             if (!post.IsOver) break;
-            posts.Dequeue();
+            pendingPosts.Dequeue();
         }
     }
 
     private void SendShares(SimTime now, Effects into)
     {
         const ulong JitterDraw = 4;
-        var share = new Message.Pipeline.DkgShare(Epoch, sharesSent++);
+        var share = new Message.Pipeline.DkgShare(Epoch, shareAttempts++);
         foreach (NodeId other in others) into.Send(other, share);
-        shareAt = spec.Shares.Allows(sharesSent)
-            ? now + spec.Shares.WaitAfter(sharesSent, chance.Draw(JitterDraw, (ulong)sharesSent))
+        nextSharesAt = spec.Shares.Allows(shareAttempts)
+            ? now + spec.Shares.WaitAfter(shareAttempts, chance.Draw(JitterDraw, (ulong)shareAttempts))
             : SimTime.Never;
     }
 
     /// <summary>Advances a poll or phase transition as far as possible; true if it is complete.</summary>
-    private bool IsDone(DkgStep step, SimTime now, BlockId block, Head head, Effects into)
+    private bool TryCompleteStep(DkgStep step, SimTime now, BlockId block, Head head, Effects into)
     {
         switch (step)
         {
             case DkgStep.Poll:
-                return HasRead(now, block, head, into);
+                return TryCompletePoll(now, block, head, into);
             case DkgStep.EndShares:
                 foreach (ContractCall.DkgPost complaint in feldman.EndShares()) Post(complaint);
                 return true;
@@ -125,11 +125,11 @@ internal sealed class DkgRun
         }
     }
 
-    private bool HasRead(SimTime now, BlockId block, Head head, Effects into)
+    private bool TryCompletePoll(SimTime now, BlockId block, Head head, Effects into)
     {
-        IReadOnlyList<ContractCall.DkgPost>? fresh = whiteboard.Look(now, block, head, into);
-        if (fresh is null) return false;
-        foreach (ContractCall.DkgPost post in fresh)
+        IReadOnlyList<ContractCall.DkgPost>? newPosts = whiteboard.Poll(now, block, head, into);
+        if (newPosts is null) return false;
+        foreach (ContractCall.DkgPost post in newPosts)
         {
             if (feldman.Read(post) is { } answer) Post(answer);
         }
@@ -137,6 +137,6 @@ internal sealed class DkgRun
         return true;
     }
 
-    private void Post(ContractCall.DkgPost post) => posts.Enqueue(new ContractSubmission(post, spec.Posting,
-        looksFirst: false, seen => contracts.Whiteboard(seen, Epoch).Contains(post), Access, chance));
+    private void Post(ContractCall.DkgPost post) => pendingPosts.Enqueue(new ContractSubmission(post, spec.Posting,
+        queriesFirst: false, state => contracts.Whiteboard(state, Epoch).Contains(post), Access, chance));
 }

@@ -8,16 +8,17 @@ namespace FlowSim.Epochs;
 /// too old.</summary>
 /// <remarks>flow-go has no such mechanism. It reuses the execution nodes' <see cref="StopControl"/>, to which it
 /// reports every block as executed. An old image exits again immediately after a restart.</remarks>
-internal sealed class FinalityStop(StopControl first, EngineStart start) : IEpochPart, IExecutionKnowledge
+internal sealed class FinalityStop(StopControl initial, EngineStart start) : IEpochPart, IExecutionKnowledge
 {
     private readonly SealedBeacons beacons = start.Beacons!;
-    private StopControl control = first;
+    private StopControl control = initial;
 
     public object? Saved => null;
 
-    public void Start(SimTime now, Effects into) => Look(start.Disk.Finalized, into);
+    public void Start(SimTime now, Effects into) => ExitIfAtBoundary(start.Disk.Finalized, into);
 
-    public void Finalized(SimTime now, Block block, CommittedState before, Effects into) => Look(block, into);
+    public void Finalized(SimTime now, Block block, CommittedState before, Effects into) =>
+        ExitIfAtBoundary(block, into);
 
     public void Receive(SimTime now, NodeId from, Message message, Effects into)
     {
@@ -34,9 +35,9 @@ internal sealed class FinalityStop(StopControl first, EngineStart start) : IEpoc
 
     public bool IsExecuted(BlockId block) => true;
 
-    private void Look(Block block, Effects into)
+    private void ExitIfAtBoundary(Block block, Effects into)
     {
-        StopStep step = control.Finalized(block.Height, block.ParentId, this);
+        StopStep step = control.OnFinalized(block.Height, block.ParentId, this);
         control = step.Control;
         if (step.Effect != StopEffect.Exit) return;
         into.Report(new Notice.StoppedAtBoundary(control.Boundary.BeforeHeight!.Value));

@@ -39,7 +39,7 @@ internal readonly record struct Head(Block Block, KeyValueSnapshot State, Seal S
         }
 
         IReadOnlyList<NodeId> active = State.Active(Role.Execution);
-        NodeId[] current = [.. active.Where(signers.Contains)];
-        return current.Length >= MinReceipts ? current : active;
+        NodeId[] activeSigners = [.. active.Where(signers.Contains)];
+        return activeSigners.Length >= MinReceipts ? activeSigners : active;
     }
 }

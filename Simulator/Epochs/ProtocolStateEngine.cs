@@ -18,7 +18,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     private readonly KnownEpochs epochs;
     private readonly TransitionCache transitions;
     private readonly VersionSupport support;
-    private readonly VersionSupport? execution;
+    private readonly VersionSupport? executionSupport;
     private readonly IReadOnlyList<Parameters> parameters;
     private readonly EjectionRule ejection;
     private readonly KnownPeers peers;
@@ -26,7 +26,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     private readonly DkgPart? dkg;
     private readonly EpochCommittees committees;
     private readonly SnapshotServer? snapshotServer;
-    private readonly Disk found;
+    private readonly Disk startDisk;
     private readonly BlockStates states;
     private readonly SealedBeacons beacons;
     private readonly Ledger ledger;
@@ -40,12 +40,12 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     {
         (this.role, this.parts, this.epochs) = (role, [.. parts], epochs);
         (self, support, ejection, parameters) = (start.Self, spec.Support, spec.Ejection, spec.Parameters);
-        execution = spec.Execution;
+        executionSupport = spec.Execution;
         foreach (IEpochPart part in parts) dkg ??= part as DkgPart;
         payloads = role as IPayloads;
         (transitions, committees) = (shared.Transitions, shared.Committees);
-        (found, ledger) = (start.Disk, start.Ledger);
-        states = new BlockStates(found);
+        (startDisk, ledger) = (start.Disk, start.Ledger);
+        states = new BlockStates(startDisk);
         peers = new KnownPeers(ejection, ((KeyValueSnapshot)states.Final).Epochs);
         beacons = start.Beacons ?? new SealedBeacons();
         if (start.Roster.RoleOf(start.Self) == Role.Access)
@@ -56,9 +56,9 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     {
         get
         {
-            object?[] ofParts = new object?[parts.Length];
-            for (int i = 0; i < ofParts.Length; i++) ofParts[i] = parts[i].Saved;
-            return new ProtocolStateDisk(role.Saved, ofParts, beacons.ToList());
+            object?[] savedParts = new object?[parts.Length];
+            for (int i = 0; i < savedParts.Length; i++) savedParts[i] = parts[i].Saved;
+            return new ProtocolStateDisk(role.Saved, savedParts, beacons.ToList());
         }
     }
 
@@ -71,7 +71,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
 
     public void Start(SimTime now, Effects into)
     {
-        if (!CanGoOn(into)) return;
+        if (!CheckDiskAtStart(into)) return;
         role.Start(now, into);
         foreach (IEpochPart part in parts) part.Start(now, into);
     }
@@ -110,7 +110,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
 
     public void Incorporated(SimTime now, Block block, Effects into)
     {
-        if (payloads is null && !Commits(block, into))
+        if (payloads is null && !TryAddState(block, into))
         {
             // If the node has already exited on an unsupported version, that cause is kept.
             into.Exit();
@@ -125,8 +125,8 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
         CommittedState before = states.Final;
         states.Finalize(block);
         if (!ReferenceEquals(before, states.Final))
-            Take(block, (KeyValueSnapshot)before, (KeyValueSnapshot)states.Final, into);
-        Hear(block, before, into);
+            ApplyStateChange(block, (KeyValueSnapshot)before, (KeyValueSnapshot)states.Final, into);
+        ProcessSealedEvents(block, before, into);
         role.Finalized(now, block, into);
         foreach (IEpochPart part in parts) part.Finalized(now, block, before, into);
     }
@@ -139,20 +139,20 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
         {
             ulong signal = ((KeyValueSnapshot)before).Readiness is null ? 0 : support.NewestRead;
             TransitionResult transition =
-                TransitionCache.Next(before, view, built.Seals, support, new Signal(self, signal));
+                TransitionCache.Compute(before, view, built.Seals, support, new Signal(self, signal));
             return new Payload.Main(
                 built.Guarantees, built.Receipts, built.Seals, built.LastSeal, transition.Snapshot, signal);
         }
         catch (ProtocolStateException)
         {
-            End(before, view, into);
+            ExitAsOutdated(before, view, into);
             return null;
         }
     }
 
     public bool IsValid(Block block) => payloads!.IsValid(block);
 
-    public bool IsAccepted(Block block, Effects into) => IsValid(block) && Commits(block, into);
+    public bool IsAccepted(Block block, Effects into) => IsValid(block) && TryAddState(block, into);
 
     /// <summary>Whether a node is ejected as of a block, which is the last finalized block or a later one.</summary>
     public bool IsEjected(NodeId node, Block asOf) =>
@@ -162,16 +162,16 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     public bool Holds(View view)
     {
         if (dkg is null) return false;
-        EpochState now = ((KeyValueSnapshot)states.Final).Epochs;
-        ulong counter = now.Current.Counter;
-        if (view > now.Current.FinalView) return dkg.HoldsKey(counter + 1);
-        return dkg.HoldsKey(view < now.Current.FirstView ? counter - 1 : counter);
+        EpochState finalEpochs = ((KeyValueSnapshot)states.Final).Epochs;
+        ulong counter = finalEpochs.Current.Counter;
+        if (view > finalEpochs.Current.FinalView) return dkg.HoldsKey(counter + 1);
+        return dkg.HoldsKey(view < finalEpochs.Current.FirstView ? counter - 1 : counter);
     }
 
     /// <summary>The consensus parameters that governance set for a view, if any. A change is accepted only if it is
     /// scheduled far enough ahead to be finalized before it applies.</summary>
     public AgreedParameters? ParametersIn(View view) =>
-        ((KeyValueSnapshot)states.Final).Parameters?.In(view) is { } number
+        ((KeyValueSnapshot)states.Final).Parameters?.NumberAt(view) is { } number
             ? new AgreedParameters(number, parameters[number])
             : null;
 
@@ -179,9 +179,10 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     public static CommittedState StateOf(Block block) => ((Payload.Main)block.Payload!).State!;
 
     /// <summary>Stores a block's state, if it is the one that the node computes.</summary>
-    private bool Commits(Block block, Effects into)
+    private bool TryAddState(Block block, Effects into)
     {
-        if (states.Find(block.ParentId) is not { } parent || EvolvedBy(block, parent, into) is not { } transition)
+        if (states.Find(block.ParentId) is not { } parent
+            || TransitionOrExit(block, parent, into) is not { } transition)
             return false;
         KeyValueSnapshot snapshot = transition.Snapshot;
         if (block.State is { } claimed && (ReferenceEquals(claimed, snapshot) || claimed.Id == snapshot.Id))
@@ -196,25 +197,25 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
 
     /// <summary>A block's state transition; null if the software does not support the version, in which case the
     /// process exits.</summary>
-    private TransitionResult? EvolvedBy(Block block, CommittedState parent, Effects into)
+    private TransitionResult? TransitionOrExit(Block block, CommittedState parent, Effects into)
     {
         try
         {
             TransitionResult transition = transitions.Get(block, parent, support);
-            return CanExecute(transition.Snapshot, block.View, into) ? transition : null;
+            return CheckExecutionVersion(transition.Snapshot, block.View, into) ? transition : null;
         }
         catch (ProtocolStateException)
         {
-            End(parent, block.View, into);
+            ExitAsOutdated(parent, block.View, into);
             return null;
         }
     }
 
     /// <summary>Checks that the node supports a block's execution version, and exits if not. Only execution and
     /// verification nodes with an image are checked.</summary>
-    private bool CanExecute(KeyValueSnapshot state, View view, Effects into)
+    private bool CheckExecutionVersion(KeyValueSnapshot state, View view, Effects into)
     {
-        if (execution is not { } versions || versions.Reads(state.Execution.Version)) return true;
+        if (executionSupport is not { } versions || versions.Reads(state.Execution.Version)) return true;
         into.Report(new Notice.UnsupportedVersion(view, state.Execution.Version, IsOfExecution: true));
         into.Exit(StopCause.Outdated);
         return false;
@@ -224,19 +225,19 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     /// process their protocol states, for example because of an unsupported version.</summary>
     /// <remarks>flow-go does not persist the block that caused an exit, but it too exits after a restart, as it
     /// receives that block again at once.</remarks>
-    private bool CanGoOn(Effects into)
+    private bool CheckDiskAtStart(Effects into)
     {
         var last = (KeyValueSnapshot)states.Final;
         if (!support.Reads(last.Version))
         {
-            into.Report(new Notice.UnsupportedVersion(found.Finalized.View, last.Version));
+            into.Report(new Notice.UnsupportedVersion(startDisk.Finalized.View, last.Version));
             into.Exit(StopCause.Outdated);
             return false;
         }
 
-        if (!CanExecute(last, found.Finalized.View, into)) return false;
+        if (!CheckExecutionVersion(last, startDisk.Finalized.View, into)) return false;
         // A node that exited on finalizing a commit without a setup phase exits again.
-        if (ledger.Find(found.Finalized.ParentId) is { Block: var parentOfLast }
+        if (ledger.Find(startDisk.Finalized.ParentId) is { Block: var parentOfLast }
             && EpochChanges.Between(((KeyValueSnapshot)StateOf(parentOfLast)).Epochs, last.Epochs)
                 .Contains(EpochChange.CommittedWithoutSetup))
         {
@@ -244,26 +245,26 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
             return false;
         }
 
-        foreach (Message.Proposal proposal in found.Proposals)
+        foreach (Message.Proposal proposal in startDisk.Proposals)
         {
             if (states.Find(proposal.Block.ParentId) is { } parent
-                && EvolvedBy(proposal.Block, parent, into) is null) return false;
+                && TransitionOrExit(proposal.Block, parent, into) is null) return false;
         }
 
         return true;
     }
 
-    private static void End(CommittedState parent, View view, Effects into)
+    private static void ExitAsOutdated(CommittedState parent, View view, Effects into)
     {
         into.Report(new Notice.UnsupportedVersion(view, ((KeyValueSnapshot)parent).VersionAt(view)));
         into.Exit(StopCause.Outdated);
     }
 
-    private void Take(Block block, KeyValueSnapshot before, KeyValueSnapshot after, Effects into)
+    private void ApplyStateChange(Block block, KeyValueSnapshot before, KeyValueSnapshot after, Effects into)
     {
         into.Report(new Notice.StateChanged(block, before, after));
         IReadOnlyList<EpochChange> changes = EpochChanges.Between(before.Epochs, after.Epochs);
-        peers.Renew(after.Epochs, changes);
+        peers.Refresh(after.Epochs, changes);
         foreach (EpochChange change in changes)
         {
             if (change == EpochChange.CommittedPhaseStarted) epochs.Add(committees.Get(after.Epochs.Next!));
@@ -273,7 +274,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
     }
 
     /// <summary>Processes the service events that a finalized block seals.</summary>
-    private void Hear(Block block, CommittedState before, Effects into)
+    private void ProcessSealedEvents(Block block, CommittedState before, Effects into)
     {
         IReadOnlyList<Seal> seals = ((Payload.Main)block.Payload!).Seals;
         List<ServiceEvent>? events = null;
@@ -281,7 +282,7 @@ internal sealed class ProtocolStateEngine : IEngine, IPayloads, IEjectionStatus,
             if (!seal.Result.ServiceEvents.Items().IsEmpty) (events ??= []).AddRange(seal.Result.ServiceEvents);
         if (events is null) return;
         beacons.AddLastOf(block.Height, events);
-        if (EvolvedBy(block, before, into) is not { } transition) return;
+        if (TransitionOrExit(block, before, into) is not { } transition) return;
         foreach (EventOutcome outcome in transition.Outcomes)
             into.Report(new Notice.ServiceEventJudged(
                 block, events[outcome.Event], (byte)outcome.Verdict, (byte)outcome.Fault));
@@ -320,12 +321,12 @@ internal sealed class BlockStates
 {
     private readonly List<Block> unfinalized = new(4);
     private IdMap<CommittedState> states = new();
-    private BlockId final;
+    private BlockId finalId;
 
     public BlockStates(Disk disk)
     {
-        final = disk.Finalized.Id;
-        Final = states.At(final.Value) = ProtocolStateEngine.StateOf(disk.Finalized);
+        finalId = disk.Finalized.Id;
+        Final = states.GetOrAdd(finalId.Value) = ProtocolStateEngine.StateOf(disk.Finalized);
         foreach (Message.Proposal proposal in disk.Proposals) Add(proposal.Block);
     }
 
@@ -344,10 +345,10 @@ internal sealed class BlockStates
     public void Finalize(Block block)
     {
         Add(block);
-        states.Remove(final.Value);
-        (final, Final) = (block.Id, ProtocolStateEngine.StateOf(block));
-        foreach (Block past in unfinalized.Items())
-            if (past.View < block.View) states.Remove(past.Id.Value);
+        states.Remove(finalId.Value);
+        (finalId, Final) = (block.Id, ProtocolStateEngine.StateOf(block));
+        foreach (Block earlier in unfinalized.Items())
+            if (earlier.View < block.View) states.Remove(earlier.Id.Value);
         unfinalized.RemoveUpTo(block.View);
     }
 }
@@ -367,7 +368,7 @@ internal sealed class KnownPeers
     public KnownPeers(EjectionRule rule, EpochState atStart)
     {
         this.rule = rule;
-        Note(atStart);
+        AddEjected(atStart);
     }
 
     public bool Admits(NodeId sender, Message message) =>
@@ -375,14 +376,14 @@ internal sealed class KnownPeers
 
     /// <summary>Refreshes the list of ejected nodes after a finalized state change, if the ejection rule requires
     /// it.</summary>
-    public void Renew(EpochState epochs, IReadOnlyList<EpochChange> changes)
+    public void Refresh(EpochState epochs, IReadOnlyList<EpochChange> changes)
     {
         if (rule == EjectionRule.AtSeal || changes.Contains(EpochChange.Transition)
             || changes.Contains(EpochChange.SetupPhaseStarted) || changes.Contains(EpochChange.CommittedPhaseStarted))
-            Note(epochs);
+            AddEjected(epochs);
     }
 
-    private void Note(EpochState epochs)
+    private void AddEjected(EpochState epochs)
     {
         if (rule == EjectionRule.AtSwitchover) return;
         ejected.UnionWith(epochs.Current.Ejected);

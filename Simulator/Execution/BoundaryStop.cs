@@ -11,18 +11,18 @@ namespace FlowSim.Execution;
 /// any block takes. flow-go checks the latest finalized block only after loading its state; here the node checks at
 /// startup, so a node that must exit again always does so at the same height.
 /// </remarks>
-internal sealed class BoundaryStop(StopControl? first, EngineStart start, ExecutionPlan plan)
+internal sealed class BoundaryStop(StopControl? initial, EngineStart start, ExecutionPlan plan)
     : IExecutionKnowledge, IAdminPort
 {
     private readonly SealedBeacons beacons = start.Beacons ?? new SealedBeacons();
-    private StopControl? control = first;
-    private bool isLeaving;
-    private bool hasLeft;
+    private StopControl? control = initial;
+    private bool isExitPending;
+    private bool hasExited;
 
     public StopControl Control => control!;
 
     /// <summary>The latest version beacon that the stop control has seen; null for none.</summary>
-    public SealedBeacon? LoggedBeacon => control?.BeaconSeen is { } height ? Highest(height) : null;
+    public SealedBeacon? LoggedBeacon => control?.LastBeaconSealHeight is { } height ? Highest(height) : null;
 
     public bool TryStopAt(Height height)
     {
@@ -35,27 +35,27 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
     public bool MayExecute(Height height)
     {
         if (control is null) return true;
-        bool may = control.MayExecute(height, out StopControl next);
+        bool isAllowed = control.MayExecute(height, out StopControl next);
         control = next;
-        return may;
+        return isAllowed;
     }
 
     /// <summary>Handles a newly finalized block, or the last one at startup.</summary>
     public void Finalized(Block block, Effects into)
     {
-        if (control?.Finalized(block.Height, block.ParentId, this) is { } step) Take(step, into);
+        if (control?.OnFinalized(block.Height, block.ParentId, this) is { } step) Apply(step, into);
     }
 
     public void Executed(Block block, Effects into)
     {
-        if (control?.Executed(block.Id, block.Height) is { } step) Take(step, into);
+        if (control?.OnExecuted(block.Id, block.Height) is { } step) Apply(step, into);
     }
 
     /// <summary>Exits if a stop is pending and no block is being executed.</summary>
-    public void LeaveWhenIdle(int running, Effects into)
+    public void ExitWhenIdle(int blocksInProgress, Effects into)
     {
-        if (!isLeaving || hasLeft || running > 0) return;
-        hasLeft = true;
+        if (!isExitPending || hasExited || blocksInProgress > 0) return;
+        hasExited = true;
         into.Report(new Notice.StoppedAtBoundary(control!.Boundary.BeforeHeight!.Value));
         into.Exit(StopCause.Outdated);
     }
@@ -67,7 +67,7 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
 
     public bool IsExecuted(BlockId block) => plan.Find(block)?.Result is not null;
 
-    private void Take(StopStep step, Effects into)
+    private void Apply(StopStep step, Effects into)
     {
         StopBoundary boundary = step.Control.Boundary;
         bool hasJustStopped = step.Control.IsStopped && !control!.IsStopped;
@@ -76,6 +76,6 @@ internal sealed class BoundaryStop(StopControl? first, EngineStart start, Execut
         control = step.Control;
 
         // A failure at a boundary also counts as outdated: like a planned exit, it shows that the image is too old.
-        isLeaving |= step.Effect is StopEffect.Exit or StopEffect.Fail;
+        isExitPending |= step.Effect is StopEffect.Exit or StopEffect.Fail;
     }
 }

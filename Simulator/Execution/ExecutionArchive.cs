@@ -16,7 +16,7 @@ internal sealed class ExecutionArchive(
 
     /// <summary>Whether the store may still hold collections of pruned blocks. Only copying the disk drops
     /// them.</summary>
-    private bool hasOrphans;
+    private bool hasUnreleasedCollections;
 
     public ExecutionPlan Plan => plan;
 
@@ -37,7 +37,7 @@ internal sealed class ExecutionArchive(
     }
 
     /// <summary>Whether the node's next process can take this archive over, instead of a copy.</summary>
-    public bool CanReopen(ExecutionSpec next) => !hasOrphans && next == spec;
+    public bool CanReopen(ExecutionSpec next) => !hasUnreleasedCollections && next == spec;
 
     /// <summary>Hands the stored blocks and collections to the node's next process.</summary>
     public (ExecutionPlan Plan, ExecutionCollectionStore Store) Reopen(Seal lastSeal)
@@ -48,22 +48,23 @@ internal sealed class ExecutionArchive(
     }
 
     /// <summary>A copy of the persisted state.</summary>
-    public ExecutionDisk Written(Seal lastSeal)
+    public ExecutionDisk Copy(Seal lastSeal)
     {
         var entries = new List<ExecutionDisk.Entry>();
         var collections = new List<Collection>();
-        var known = new HashSet<CollectionId>();
+        var copiedIds = new HashSet<CollectionId>();
         foreach (PlannedBlock planned in plan.ToList())
         {
-            entries.Add(new ExecutionDisk.Entry(planned.Block, planned.Result, planned.IsFinalized, planned.Sealed));
+            entries
+                .Add(new ExecutionDisk.Entry(planned.Block, planned.Result, planned.IsFinalized, planned.SealedResult));
             foreach (Guarantee guarantee in planned.Guarantees.Items())
             {
-                if (store.Find(guarantee.CollectionId) is { } collection && known.Add(collection.Id))
+                if (store.Find(guarantee.CollectionId) is { } collection && copiedIds.Add(collection.Id))
                     collections.Add(collection);
             }
         }
 
-        return new ExecutionDisk(entries, collections, lastSeal, history.Written());
+        return new ExecutionDisk(entries, collections, lastSeal, history.Copy());
     }
 
     public void Answer(NodeId from, Message message, Effects into)
@@ -94,22 +95,22 @@ internal sealed class ExecutionArchive(
 
     /// <summary>Records the highest sealed height as of the last executed block, and prunes results and states that are
     /// too old to serve.</summary>
-    public void Sealed(ulong height, CollectionFetcher fetcher)
+    public void OnSealed(ulong height, CollectionFetcher fetcher)
     {
         sealedHeight = height;
         if (height <= spec.ServedHeights) return;
-        while (plan.Prune(height - spec.ServedHeights) is { } past) Forget(past, fetcher);
+        while (plan.Prune(height - spec.ServedHeights) is { } pruned) Forget(pruned, fetcher);
         history.Prune(height);
     }
 
     /// <summary>Releases the result and collections of a block that was pruned from the execution queue.</summary>
-    private void Forget(PlannedBlock past, CollectionFetcher fetcher)
+    private void Forget(PlannedBlock pruned, CollectionFetcher fetcher)
     {
-        if (past.Result is { } result) byResult.Remove(result.Id.Value);
-        history.Add(past);
-        hasOrphans |= !past.IsLoaded;
-        if (!past.IsLoaded) return;
-        foreach (Guarantee guarantee in past.Guarantees.Items())
+        if (pruned.Result is { } result) byResult.Remove(result.Id.Value);
+        history.Add(pruned);
+        hasUnreleasedCollections |= !pruned.IsLoaded;
+        if (!pruned.IsLoaded) return;
+        foreach (Guarantee guarantee in pruned.Guarantees.Items())
         {
             if (store.Release(guarantee.CollectionId)) fetcher.Forget(guarantee.CollectionId);
         }
@@ -139,7 +140,7 @@ internal sealed record ExecutionDisk(
     IReadOnlyList<ExecutionDisk.Entry> Blocks, IReadOnlyList<Collection> Collections, Seal LastSeal,
     IReadOnlyList<StateHistory.Entry> History) : IRepairable, IExecutionDatabase
 {
-    public object Repaired(Remedy what) => what == Remedy.RollBack ? RolledBack() : this;
+    public object Repaired(Remedy remedy) => remedy == Remedy.RollBack ? RolledBack() : this;
 
     /// <summary>The state before a node's first start.</summary>
     public static ExecutionDisk Bootstrapped(Block root)
@@ -158,7 +159,7 @@ internal sealed record ExecutionDisk(
         var entries = new Entry[snapshot.Segment.Count];
         for (int i = 0; i < entries.Length; i++)
             entries[i] = new Entry(snapshot.Segment[i], i == 0 ? seal.Result : null, IsFinalized: true);
-        IEnumerable<Collection> collections = snapshot.BeforeSpork
+        IEnumerable<Collection> collections = snapshot.BlocksBeforeSpork
             .SelectMany(block => ((Payload.Main)block.Payload!).Guarantees).Select(guarantee => guarantee.Collection);
         return new ExecutionDisk(entries, [.. collections], seal, History: []);
     }
@@ -174,7 +175,7 @@ internal sealed record ExecutionDisk(
         Blocks.Last(entry => entry.IsFinalized && AfterRollBack(entry) is not null).Block.Height;
 
     public bool ContradictsSeal =>
-        Blocks.Any(entry => entry is { Result: { } result, Sealed: { } right } && result.Id != right.Id);
+        Blocks.Any(entry => entry is { Result: { } result, Sealed: { } sealedResult } && result.Id != sealedResult.Id);
 
     /// <summary>A block's result after a rollback; null if it is unsealed or differs from its seal.</summary>
     private ExecutionResult? AfterRollBack(Entry entry)
@@ -198,26 +199,26 @@ internal sealed record ExecutionDisk(
 /// In flow-go a script on an old block fails at an execution node, which keeps only recent states, and succeeds at an
 /// access node that indexes execution data. Here the execution node also answers in that access node's place.
 /// </remarks>
-/// <param name="heights">Heights that stay readable below the sealed one.</param>
-/// <param name="written">The entries persisted before a restart, ascending.</param>
-internal sealed class StateHistory(ulong heights, IReadOnlyList<StateHistory.Entry> written)
+/// <param name="keptHeights">Heights that stay readable below the sealed one.</param>
+/// <param name="persisted">The entries persisted before a restart, ascending.</param>
+internal sealed class StateHistory(ulong keptHeights, IReadOnlyList<StateHistory.Entry> persisted)
 {
-    private readonly Queue<Entry> entries = new(written);
+    private readonly Queue<Entry> entries = new(persisted);
 
     /// <summary>The index of states by block. Built on the first query, as most processes get none.</summary>
     private Dictionary<BlockId, Entry>? byBlock;
 
     /// <summary>Whether scripts can still read the state at a height.</summary>
-    public bool Keeps(Height height, ulong sealedHeight) => height.Value + heights >= sealedHeight;
+    public bool Keeps(Height height, ulong sealedHeight) => height.Value + keptHeights >= sealedHeight;
 
     /// <summary>The state after a block; null when it is not kept.</summary>
     public Entry? Find(BlockId id) =>
         (byBlock ??= entries.ToDictionary(entry => entry.Block)).TryGetValue(id, out Entry found) ? found : null;
 
     /// <summary>Keeps the state of a pruned finalized block. Heights must increase.</summary>
-    public void Add(PlannedBlock past)
+    public void Add(PlannedBlock pruned)
     {
-        if (!past.IsFinalized || past.Result is not { } result) return;
+        if (!pruned.IsFinalized || pruned.Result is not { } result) return;
         Entry entry = new(result);
         entries.Enqueue(entry);
         byBlock?.Add(entry.Block, entry);
@@ -234,7 +235,7 @@ internal sealed class StateHistory(ulong heights, IReadOnlyList<StateHistory.Ent
     }
 
     /// <summary>The entries to persist, ascending.</summary>
-    public IReadOnlyList<Entry> Written() => entries.ToArray();
+    public IReadOnlyList<Entry> Copy() => entries.ToArray();
 
     /// <summary>What scripts read of the state after a block.</summary>
     /// <param name="Contracts">The system contracts; null in runs without them.</param>

@@ -3,11 +3,11 @@ namespace FlowSim.Execution;
 /// <summary>A reference-counted store of collections, with the blocks that wait for each.</summary>
 internal sealed class ExecutionCollectionStore
 {
-    private IdMap<Shelved> places = new();
+    private IdMap<Entry> entries = new();
 
-    public Collection? Find(CollectionId id) => places.Find(id.Value)?.Collection;
+    public Collection? Find(CollectionId id) => entries.Find(id.Value)?.Collection;
 
-    public int TransactionsOf(PlannedBlock planned)
+    public int CountTransactions(PlannedBlock planned)
     {
         int transactions = 0;
         foreach (Guarantee guarantee in planned.Guarantees.Items())
@@ -36,11 +36,11 @@ internal sealed class ExecutionCollectionStore
     {
         foreach (Guarantee guarantee in planned.Guarantees.Items())
         {
-            Shelved place = PlaceOf(guarantee.CollectionId);
-            place.Users++;
-            if (place.Collection is not null) continue;
-            planned.Missing++;
-            (place.Waiting ??= new(1)).Add(planned);
+            Entry entry = GetOrAdd(guarantee.CollectionId);
+            entry.ReferenceCount++;
+            if (entry.Collection is not null) continue;
+            planned.MissingCollections++;
+            (entry.WaitingBlocks ??= new(1)).Add(planned);
             missing.Add(guarantee);
         }
     }
@@ -50,9 +50,9 @@ internal sealed class ExecutionCollectionStore
     {
         foreach (Guarantee guarantee in planned.Guarantees.Items())
         {
-            Shelved place = PlaceOf(guarantee.CollectionId);
-            place.Waiting = null;
-            if (--place.Users == 0 && place.Collection is null) places.Remove(guarantee.CollectionId.Value);
+            Entry entry = GetOrAdd(guarantee.CollectionId);
+            entry.WaitingBlocks = null;
+            if (--entry.ReferenceCount == 0 && entry.Collection is null) entries.Remove(guarantee.CollectionId.Value);
         }
     }
 
@@ -60,34 +60,34 @@ internal sealed class ExecutionCollectionStore
     /// <returns>Those blocks, each now missing one collection fewer.</returns>
     public IReadOnlyList<PlannedBlock> Put(Collection collection)
     {
-        if (places.Find(collection.Id.Value) is not { Collection: null } place) return [];
-        place.Collection = collection;
-        foreach (PlannedBlock planned in place.Waiting.Items()) planned.Missing--;
-        IReadOnlyList<PlannedBlock> waited = place.Waiting ?? [];
-        place.Waiting = null;
-        return waited;
+        if (entries.Find(collection.Id.Value) is not { Collection: null } entry) return [];
+        entry.Collection = collection;
+        foreach (PlannedBlock planned in entry.WaitingBlocks.Items()) planned.MissingCollections--;
+        IReadOnlyList<PlannedBlock> waitingBlocks = entry.WaitingBlocks ?? [];
+        entry.WaitingBlocks = null;
+        return waitingBlocks;
     }
 
     /// <summary>Restores a persisted collection after a restart.</summary>
-    public void Restore(Collection collection) => PlaceOf(collection.Id).Collection = collection;
+    public void Restore(Collection collection) => GetOrAdd(collection.Id).Collection = collection;
 
     /// <summary>Releases one block's reference to a collection.</summary>
     /// <returns>Whether it was the last reference.</returns>
     public bool Release(CollectionId id)
     {
-        if (places.Find(id.Value) is not { } place || --place.Users > 0) return false;
-        places.Remove(id.Value);
+        if (entries.Find(id.Value) is not { } entry || --entry.ReferenceCount > 0) return false;
+        entries.Remove(id.Value);
         return true;
     }
 
-    private Shelved PlaceOf(CollectionId id) => places.At(id.Value) ??= new Shelved();
+    private Entry GetOrAdd(CollectionId id) => entries.GetOrAdd(id.Value) ??= new Entry();
 
-    private sealed class Shelved
+    private sealed class Entry
     {
         public Collection? Collection { get; set; }
 
-        public int Users { get; set; }
+        public int ReferenceCount { get; set; }
 
-        public List<PlannedBlock>? Waiting { get; set; }
+        public List<PlannedBlock>? WaitingBlocks { get; set; }
     }
 }

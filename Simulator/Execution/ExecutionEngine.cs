@@ -14,24 +14,24 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
 {
     private readonly ExecutionSpec spec;
     private readonly VirtualMachine machine;
-    private readonly bool isRestart;
-    private readonly Seal ofRoot;
+    private readonly bool mustLoadState;
+    private readonly Seal rootSeal;
     private readonly ExecutionPlan plan;
     private readonly ExecutionCollectionStore store = new();
     private readonly CollectionFetcher fetcher;
     private readonly ExecutionArchive archive;
-    private readonly BoundaryStop stop;
-    private readonly RangeStop? range;
-    private readonly Block newest;
+    private readonly BoundaryStop boundaryStop;
+    private readonly RangeStop? rangeStop;
+    private readonly Block finalizedAtStart;
     private readonly EngineAlarm alarm = new();
-    private readonly List<PlannedBlock> loaded = [];
-    private readonly List<Guarantee> missing = [];
-    private readonly List<Collection> arrived = [];
+    private readonly List<PlannedBlock> loadedBuffer = [];
+    private readonly List<Guarantee> missingBuffer = [];
+    private readonly List<Collection> arrivedBuffer = [];
     private readonly NodeId self;
     private Seal lastSeal;
-    private SimTime nextCheck = SimTime.Never;
-    private int running;
-    private bool isUp;
+    private SimTime nextSelfCheckAt = SimTime.Never;
+    private int blocksInProgress;
+    private bool isStateLoaded;
 
     /// <summary>Creates an execution node from its disk.</summary>
     /// <param name="machine">This node's virtual machine.</param>
@@ -42,8 +42,8 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
         this.spec = spec;
         this.machine = machine;
         self = start.Self;
-        isRestart = start.IsRestart || start.HasLostDisk || start.Snapshot is not null;
-        ofRoot = Seal.OfRoot(start.Root);
+        mustLoadState = start.IsRestart || start.HasLostDisk || start.Snapshot is not null;
+        rootSeal = Seal.OfRoot(start.Root);
         if (start.Disk.Engine is OpenDatabase open && open.Archive.CanReopen(spec))
         {
             (archive, lastSeal) = (open.Archive, open.LastSeal);
@@ -58,23 +58,23 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
             archive.Restore(disk);
         }
 
-        stop = new BoundaryStop(control, start, plan);
-        range = start.Ranges is { } ranges ? new RangeStop(ranges, plan) : null;
-        newest = start.Disk.Finalized;
+        boundaryStop = new BoundaryStop(control, start, plan);
+        rangeStop = start.Ranges is { } ranges ? new RangeStop(ranges, plan) : null;
+        finalizedAtStart = start.Disk.Finalized;
         KeyedRandom.Purpose guarantors = start.Random.For("guarantor to ask").About(start.Key);
         fetcher = new CollectionFetcher(guarantors.About(start.Disk.Finalized.Id.Value), spec.CollectionRetry,
             spec.LongestCollectionRetry, spec.RequestInterval)
-        { Identities = newest.State };
+        { Identities = finalizedAtStart.State };
     }
 
     /// <summary>The stop control, which takes the operator's admin commands.</summary>
-    internal IAdminPort AdminPort => stop;
+    internal IAdminPort AdminPort => boundaryStop;
 
     /// <summary>The run's cache of results, by which nodes share equal ones; null for none.</summary>
     internal SharedResults? Results { get; init; }
 
     /// <summary>The highest finalized height that is executed; null until the state is loaded.</summary>
-    internal Height? Executed => isUp ? plan.LastExecuted.Block.Height : null;
+    internal Height? ExecutedHeight => isStateLoaded ? plan.LastExecuted.Block.Height : null;
 
     /// <summary>Whether <see cref="Saved"/> is the database itself, from which only one process may start.</summary>
     internal bool SavesInPlace { get; init; }
@@ -83,7 +83,7 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
 
     public object? Saved => SavesInPlace ? Database : Database.Copy();
 
-    bool IExecutorStatus.IsLoading => !isUp;
+    bool IExecutorStatus.IsLoading => !isStateLoaded;
 
     Block? IExecutorStatus.NextBlock => plan.NextFinalized?.Block;
 
@@ -94,9 +94,9 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
     public void Start(SimTime now, Effects into)
     {
         into.Stages?.Started(self, this);
-        stop.Finalized(newest, into);
-        LeaveWhenIdle(into);
-        if (!isRestart) GoUp(now, into);
+        boundaryStop.Finalized(finalizedAtStart, into);
+        ExitWhenIdle(into);
+        if (!mustLoadState) OnStateLoaded(now, into);
         else into.Begin(spec.Ledger == LedgerPlace.InProcess ? new Job.LoadState() : new Job.ReachLedger());
     }
 
@@ -104,24 +104,24 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
     {
         into.Stages?.BlockReached(self, block, BlockStep.Certified);
         plan.Add(block);
-        GoOn(now, into);
+        ScheduleWork(now, into);
     }
 
     public void Finalized(SimTime now, Block block, Effects into)
     {
-        lastSeal = Seal.LastAsOf(block, ofRoot);
+        lastSeal = Seal.LastAsOf(block, rootSeal);
         fetcher.Identities = block.State;
         plan.Finalize(block);
-        stop.Finalized(block, into);
-        range?.Finalized();
-        archive.Sealed(Seal.LastAsOf(plan.LastExecuted.Block, ofRoot).Height.Value, fetcher);
-        GoOn(now, into);
-        LeaveWhenIdle(into);
+        boundaryStop.Finalized(block, into);
+        rangeStop?.OnFinalized();
+        archive.OnSealed(Seal.LastAsOf(plan.LastExecuted.Block, rootSeal).Height.Value, fetcher);
+        ScheduleWork(now, into);
+        ExitWhenIdle(into);
     }
 
     public void Receive(SimTime now, NodeId from, Message message, Effects into)
     {
-        if (!isUp) return;
+        if (!isStateLoaded) return;
         if (message is Message.Pipeline.ReceiptRequest && !Roster.IsServed(from, fetcher.Identities)) return;
         if (message is not Message.Pipeline.CollectionResponse response)
         {
@@ -129,24 +129,24 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
             return;
         }
 
-        fetcher.Receive(now, response, arrived);
-        foreach (Collection collection in arrived.Items())
+        fetcher.Receive(now, response, arrivedBuffer);
+        foreach (Collection collection in arrivedBuffer.Items())
         {
-            foreach (PlannedBlock planned in store.Put(collection).Items()) plan.Consider(planned);
+            foreach (PlannedBlock planned in store.Put(collection).Items()) plan.QueueIfReady(planned);
         }
 
-        arrived.Clear();
-        GoOn(now, into);
+        arrivedBuffer.Clear();
+        ScheduleWork(now, into);
     }
 
     public void OnTimer(SimTime now, TimerKind timer, Effects into)
     {
         alarm.Fired();
         fetcher.OnTimer(now, into);
-        if (nextCheck <= now)
+        if (nextSelfCheckAt <= now)
         {
-            nextCheck = now + spec.CheckInterval;
-            if (SelfCheck.Compare(plan, lastSeal, ofRoot) is { } contradiction)
+            nextSelfCheckAt = now + spec.CheckInterval;
+            if (SelfCheck.Compare(plan, lastSeal, rootSeal) is { } contradiction)
             {
                 into.Report(contradiction);
                 into.Exit();
@@ -154,7 +154,7 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
             }
         }
 
-        GoOn(now, into);
+        ScheduleWork(now, into);
     }
 
     public void Done(SimTime now, Job job, Effects into)
@@ -162,17 +162,17 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
         switch (job)
         {
             case Job.Execute execute:
-                running--;
+                blocksInProgress--;
 
                 // The block or its parent may have been pruned meanwhile.
                 if (plan.Find(execute.Block.Id) is { } planned
                     && plan.Find(execute.Block.ParentId)?.Result is { } previous
                     && !TryComplete(planned, previous, into)) return;
-                GoOn(now, into);
-                LeaveWhenIdle(into);
+                ScheduleWork(now, into);
+                ExitWhenIdle(into);
                 break;
             case Job.LoadState or Job.ReachLedger:
-                GoUp(now, into);
+                OnStateLoaded(now, into);
                 break;
         }
     }
@@ -183,9 +183,9 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
 
     public FilterResult Filter(Message message) => message switch
     {
-        Message.Pipeline.CollectionResponse response => Reading(isUp && fetcher.IsAwaited(response)),
+        Message.Pipeline.CollectionResponse response => ReadIf(isStateLoaded && fetcher.IsAwaited(response)),
         Message.Pipeline.ReceiptRequest or Message.Pipeline.ChunkDataRequest or Message.Pipeline.ScriptRequest
-            or Message.Pipeline.ContractQuery => Reading(isUp),
+            or Message.Pipeline.ContractQuery => ReadIf(isStateLoaded),
         _ => FilterResult.NothingEver,
     };
 
@@ -196,41 +196,41 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
         _ => start.Snapshot is { } snapshot ? ExecutionDisk.Of(snapshot) : ExecutionDisk.Bootstrapped(start.Root),
     };
 
-    private static FilterResult Reading(bool isWorthIt) => isWorthIt ? FilterResult.Reading : FilterResult.Nothing;
+    private static FilterResult ReadIf(bool condition) => condition ? FilterResult.Reading : FilterResult.Nothing;
 
-    private void LeaveWhenIdle(Effects into)
+    private void ExitWhenIdle(Effects into)
     {
-        stop.LeaveWhenIdle(running, into);
-        range?.LeaveWhenIdle(running, into);
+        boundaryStop.ExitWhenIdle(blocksInProgress, into);
+        rangeStop?.ExitWhenIdle(blocksInProgress, into);
     }
 
-    private void GoUp(SimTime now, Effects into)
+    private void OnStateLoaded(SimTime now, Effects into)
     {
-        isUp = true;
-        nextCheck = now + spec.CheckInterval;
-        GoOn(now, into);
+        isStateLoaded = true;
+        nextSelfCheckAt = now + spec.CheckInterval;
+        ScheduleWork(now, into);
     }
 
     /// <summary>Requests missing collections and starts executing the ready blocks.</summary>
-    private void GoOn(SimTime now, Effects into)
+    private void ScheduleWork(SimTime now, Effects into)
     {
-        if (!isUp) return;
-        plan.Load(loaded);
-        foreach (PlannedBlock planned in loaded.Items()) store.Reserve(planned, missing);
-        foreach (PlannedBlock planned in loaded.Items()) plan.Consider(planned);
-        fetcher.Want(now, missing, into);
-        loaded.Clear();
-        missing.Clear();
-        while (running < spec.ParallelBlocks && plan.Next() is { } next)
+        if (!isStateLoaded) return;
+        plan.Load(loadedBuffer);
+        foreach (PlannedBlock planned in loadedBuffer.Items()) store.Reserve(planned, missingBuffer);
+        foreach (PlannedBlock planned in loadedBuffer.Items()) plan.QueueIfReady(planned);
+        fetcher.Want(now, missingBuffer, into);
+        loadedBuffer.Clear();
+        missingBuffer.Clear();
+        while (blocksInProgress < spec.ParallelBlocks && plan.TakeReady() is { } next)
         {
-            if (!stop.MayExecute(next.Block.Height) || range?.Admits(next) == false) continue;
-            running++;
+            if (!boundaryStop.MayExecute(next.Block.Height) || rangeStop?.Admits(next) == false) continue;
+            blocksInProgress++;
             into.Stages?.BlockReached(self, next.Block, BlockStep.ExecutionBegan);
-            into.Begin(new Job.Execute(next.Block, store.TransactionsOf(next)));
+            into.Begin(new Job.Execute(next.Block, store.CountTransactions(next)));
         }
 
-        alarm.Within(fetcher.Deadline, into);
-        alarm.Within(nextCheck, into);
+        alarm.FireBy(fetcher.Deadline, into);
+        alarm.FireBy(nextSelfCheckAt, into);
     }
 
     /// <summary>Stores and publishes a block's result; false if the block crashes the process.</summary>
@@ -252,11 +252,11 @@ internal sealed class ExecutionEngine : IEngine, IExecutorStatus
 
         plan.Complete(planned, result);
         archive.Add(planned);
-        stop.Executed(planned.Block, into);
+        boundaryStop.Executed(planned.Block, into);
         into.Report(new Notice.Executed(result));
         foreach (ServiceEvent emitted in result.ServiceEvents.Items())
             into.Report(new Notice.ServiceEventEmitted(planned.Block, emitted));
-        if (planned.Block.Height <= lastSeal.Height || !Roster.May(self, Role.Execution, planned.Block.State))
+        if (planned.Block.Height <= lastSeal.Height || !Roster.IsActive(self, Role.Execution, planned.Block.State))
             return true;
         var receipt = new Message.Pipeline.Receipt(new ExecutionReceipt(self, result));
         into.Multicast(Audience.Of(Role.Access), receipt);
@@ -319,10 +319,10 @@ internal static class SelfCheck
     /// executed yet, uses the latest seal as of the last executed block.</summary>
     /// <param name="latest">The newest finalized seal.</param>
     /// <returns>The divergence; null if there is none.</returns>
-    public static Notice.Diverged? Compare(ExecutionPlan plan, Seal latest, Seal ofRoot)
+    public static Notice.Diverged? Compare(ExecutionPlan plan, Seal latest, Seal rootSeal)
     {
         Seal seal = plan.Find(latest.BlockId)?.Result is null
-            ? Seal.LastAsOf(plan.LastExecuted.Block, ofRoot)
+            ? Seal.LastAsOf(plan.LastExecuted.Block, rootSeal)
             : latest;
         return plan.Find(seal.BlockId)?.Result is { } result && result.End != seal.Result.End
             ? new Notice.Diverged(seal, result.End)

@@ -7,10 +7,10 @@ namespace FlowSim.Execution;
 /// process.</remarks>
 internal sealed class ExecutionPlan
 {
-    private readonly ulong threshold;
+    private readonly ulong catchUpThreshold;
     private readonly HeightQueue<PlannedBlock> byHeight = new();
     private readonly Queue<PlannedBlock> ready = new();
-    private readonly Queue<PlannedBlock> finalized = new();
+    private readonly Queue<PlannedBlock> unexecutedFinalized = new();
     private readonly Queue<PlannedBlock> unloadedFinalized = new();
     private readonly List<PlannedBlock> unloaded = [];
 
@@ -19,22 +19,22 @@ internal sealed class ExecutionPlan
     private IdMap<PlannedBlock> blocks = new();
     private ulong finalizedHeight;
     private bool isCatchingUp;
-    private long added;
+    private long blocksAdded;
 
     /// <summary>The highest block that has both a result and a finalized seal.</summary>
     private PlannedBlock? lastCompared;
 
     /// <summary>Restores the queue from the persisted blocks.</summary>
-    /// <param name="threshold">A node that starts more than this many heights behind finalization loads only finalized
-    /// blocks.</param>
-    /// <param name="written">The persisted blocks, parents first; the first is executed and finalized.</param>
-    public ExecutionPlan(int threshold, IReadOnlyList<ExecutionDisk.Entry> written)
+    /// <param name="catchUpThreshold">A node that starts more than this many heights behind finalization loads only
+    /// finalized blocks.</param>
+    /// <param name="persisted">The persisted blocks, parents first; the first is executed and finalized.</param>
+    public ExecutionPlan(int catchUpThreshold, IReadOnlyList<ExecutionDisk.Entry> persisted)
     {
-        this.threshold = (ulong)threshold;
-        LastMatching = written[0].Block.Height;
-        LastExecuted = Restore(written[0]);
-        for (int i = 1; i < written.Count; i++) Restore(written[i]);
-        Advance();
+        this.catchUpThreshold = (ulong)catchUpThreshold;
+        LastMatching = persisted[0].Block.Height;
+        LastExecuted = Restore(persisted[0]);
+        for (int i = 1; i < persisted.Count; i++) Restore(persisted[i]);
+        AdvanceLastExecuted();
         isCatchingUp = IsFarBehind;
     }
 
@@ -46,12 +46,13 @@ internal sealed class ExecutionPlan
 
     /// <summary>Whether a result differs from its seal. A result's ID covers its ancestors, so comparing the highest is
     /// enough.</summary>
-    public bool ContradictsSeal => lastCompared is { Result: { } result, Sealed: { } right } && result.Id != right.Id;
+    public bool ContradictsSeal =>
+        lastCompared is { Result: { } result, SealedResult: { } sealedResult } && result.Id != sealedResult.Id;
 
     /// <summary>The lowest finalized block that is not executed; null if there is none.</summary>
-    public PlannedBlock? NextFinalized => finalized.TryPeek(out PlannedBlock? next) ? next : null;
+    public PlannedBlock? NextFinalized => unexecutedFinalized.TryPeek(out PlannedBlock? next) ? next : null;
 
-    private bool IsFarBehind => finalizedHeight > LastExecuted.Block.Height.Value + threshold;
+    private bool IsFarBehind => finalizedHeight > LastExecuted.Block.Height.Value + catchUpThreshold;
 
     /// <summary>A block; null if unknown or pruned.</summary>
     public PlannedBlock? Find(BlockId id) => blocks.Find(id.Value);
@@ -61,7 +62,7 @@ internal sealed class ExecutionPlan
     {
         if (blocks.Contains(block.Id.Value) || Find(block.ParentId) is not { } parent) return;
         PlannedBlock planned = Insert(block);
-        parent.Add(planned);
+        parent.AddChild(planned);
         unloaded.Add(planned);
     }
 
@@ -71,7 +72,7 @@ internal sealed class ExecutionPlan
         Add(block);
         if (Find(block.Id) is not { IsFinalized: false } planned) return;
         Finalize(planned);
-        Advance();
+        AdvanceLastExecuted();
     }
 
     /// <summary>Collects the blocks whose collections should be fetched now.</summary>
@@ -86,30 +87,30 @@ internal sealed class ExecutionPlan
             return;
         }
 
-        ulong highest = LastExecuted.Block.Height.Value + threshold;
+        ulong highest = LastExecuted.Block.Height.Value + catchUpThreshold;
         while (unloadedFinalized.TryPeek(out PlannedBlock? next) && next.Block.Height.Value <= highest)
             Load(unloadedFinalized.Dequeue(), into);
     }
 
     /// <summary>Queues a block once its collections and its parent's result are available.</summary>
-    public void Consider(PlannedBlock planned)
+    public void QueueIfReady(PlannedBlock planned)
     {
-        if (planned is not { IsLoaded: true, Missing: 0, IsQueued: false, IsDropped: false }
+        if (planned is not { IsLoaded: true, MissingCollections: 0, IsQueued: false, IsPruned: false }
             || Find(planned.Block.ParentId)?.Result is null) return;
         planned.IsQueued = true;
         ready.Enqueue(planned);
     }
 
-    public PlannedBlock? Next() => ready.TryDequeue(out PlannedBlock? next) ? next : null;
+    public PlannedBlock? TakeReady() => ready.TryDequeue(out PlannedBlock? next) ? next : null;
 
     /// <summary>Records a block's result and queues its ready children.</summary>
     public void Complete(PlannedBlock planned, ExecutionResult result)
     {
         planned.Result = result;
         CompareWithSeal(planned);
-        foreach (PlannedBlock child in planned.Children) Consider(child);
+        foreach (PlannedBlock child in planned.Children) QueueIfReady(child);
         while (unexecuted.TryPeek(out PlannedBlock? first) && !AwaitsResult(first)) unexecuted.Dequeue();
-        Advance();
+        AdvanceLastExecuted();
     }
 
     /// <summary>Removes the lowest block, if it is below a height.</summary>
@@ -118,7 +119,7 @@ internal sealed class ExecutionPlan
     {
         if (!byHeight.TryTakeBelow(new Height(below), out PlannedBlock? lowest)) return null;
         blocks.Remove(lowest.Block.Id.Value);
-        lowest.IsDropped = true;
+        lowest.IsPruned = true;
         if (LastMatching.Value < below) LastMatching = new Height(below);
         return lowest;
     }
@@ -142,7 +143,7 @@ internal sealed class ExecutionPlan
         foreach (PlannedBlock planned in unloaded)
         {
             if (planned.IsLoaded) store.Unreserve(planned);
-            (planned.IsLoaded, planned.IsQueued, planned.Missing) = (false, false, 0);
+            (planned.IsLoaded, planned.IsQueued, planned.MissingCollections) = (false, false, 0);
             if (planned.IsFinalized) unloadedFinalized.Enqueue(planned);
             unexecuted.Enqueue(planned);
         }
@@ -150,11 +151,11 @@ internal sealed class ExecutionPlan
         isCatchingUp = IsFarBehind;
     }
 
-    private static bool AwaitsResult(PlannedBlock planned) => planned is { Result: null, IsDropped: false };
+    private static bool AwaitsResult(PlannedBlock planned) => planned is { Result: null, IsPruned: false };
 
     private static void Load(PlannedBlock planned, List<PlannedBlock> into)
     {
-        if (planned.IsLoaded || planned.IsDropped) return;
+        if (planned.IsLoaded || planned.IsPruned) return;
         planned.IsLoaded = true;
         into.Add(planned);
     }
@@ -162,7 +163,7 @@ internal sealed class ExecutionPlan
     private PlannedBlock Restore(ExecutionDisk.Entry entry)
     {
         PlannedBlock planned = Insert(entry.Block);
-        Find(entry.Block.ParentId)?.Add(planned);
+        Find(entry.Block.ParentId)?.AddChild(planned);
         planned.Result = entry.Result;
         planned.IsLoaded = planned.IsQueued = entry.Result is not null;
         if (entry.Result is null) unloaded.Add(planned);
@@ -174,42 +175,42 @@ internal sealed class ExecutionPlan
     {
         planned.IsFinalized = true;
         finalizedHeight = planned.Block.Height.Value;
-        finalized.Enqueue(planned);
+        unexecutedFinalized.Enqueue(planned);
         if (!planned.IsLoaded) unloadedFinalized.Enqueue(planned);
         if (planned.Block.Payload is not Payload.Main payload) return;
-        foreach (Seal seal in payload.Seals.Items()) Record(seal);
+        foreach (Seal seal in payload.Seals.Items()) RecordSeal(seal);
 
         // A spork gives the last sealed block a new result.
-        if (planned.Block.IsSporkRoot()) Record(payload.LastSeal);
+        if (planned.Block.IsSporkRoot()) RecordSeal(payload.LastSeal);
     }
 
-    private void Record(Seal seal)
+    private void RecordSeal(Seal seal)
     {
         if (Find(seal.BlockId) is not { } planned) return;
-        planned.Sealed = seal.Result;
+        planned.SealedResult = seal.Result;
         CompareWithSeal(planned);
     }
 
     private void CompareWithSeal(PlannedBlock planned)
     {
-        if (planned is not { Result: { } result, Sealed: { } right }) return;
+        if (planned is not { Result: { } result, SealedResult: { } sealedResult }) return;
         lastCompared = planned;
-        if (result.Id == right.Id) LastMatching = planned.Block.Height;
+        if (result.Id == sealedResult.Id) LastMatching = planned.Block.Height;
     }
 
     private PlannedBlock Insert(Block block)
     {
-        var planned = new PlannedBlock(block, added++);
-        blocks.At(block.Id.Value) = planned;
+        var planned = new PlannedBlock(block, blocksAdded++);
+        blocks.GetOrAdd(block.Id.Value) = planned;
         byHeight.Add(block.Height, planned);
         unexecuted.Enqueue(planned);
         return planned;
     }
 
-    private void Advance()
+    private void AdvanceLastExecuted()
     {
-        while (finalized.TryPeek(out PlannedBlock? next) && next.Result is not null)
-            LastExecuted = finalized.Dequeue();
+        while (unexecutedFinalized.TryPeek(out PlannedBlock? next) && next.Result is not null)
+            LastExecuted = unexecutedFinalized.Dequeue();
     }
 }
 
@@ -229,22 +230,22 @@ internal sealed class PlannedBlock(Block block, long order)
     public bool IsLoaded { get; set; }
 
     /// <summary>The number of missing collections.</summary>
-    public int Missing { get; set; }
+    public int MissingCollections { get; set; }
 
     /// <summary>Whether the block is waiting for a worker, executing, or executed.</summary>
     public bool IsQueued { get; set; }
 
     public bool IsFinalized { get; set; }
 
-    public bool IsDropped { get; set; }
+    public bool IsPruned { get; set; }
 
     /// <summary>The block's result; null until it is executed.</summary>
     public ExecutionResult? Result { get; set; }
 
     /// <summary>The result in the block's finalized seal; null until it has one.</summary>
-    public ExecutionResult? Sealed { get; set; }
+    public ExecutionResult? SealedResult { get; set; }
 
     public ReadOnlySpan<PlannedBlock> Children => children.Items;
 
-    public void Add(PlannedBlock child) => children.Add(child);
+    public void AddChild(PlannedBlock child) => children.Add(child);
 }

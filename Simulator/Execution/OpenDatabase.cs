@@ -19,7 +19,7 @@ internal sealed class OpenDatabase(ExecutionArchive archive, Seal lastSeal) : IR
 
     public bool ContradictsSeal => archive.Plan.ContradictsSeal;
 
-    public ExecutionDisk Copy() => archive.Written(lastSeal);
+    public ExecutionDisk Copy() => archive.Copy(lastSeal);
 
     public object Repaired(Remedy what) => Copy().Repaired(what);
 }

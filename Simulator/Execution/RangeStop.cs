@@ -11,7 +11,7 @@ internal sealed class RangeStop(VersionRanges ranges, ExecutionPlan plan)
     /// <summary>Blocks held back because their version range excludes this node's image. Until they are finalized, a
     /// new version beacon may change that range.</summary>
     private readonly List<PlannedBlock> held = [];
-    private bool hasLeft;
+    private bool hasExited;
 
     /// <summary>Whether a block that is ready may be executed; if not, it is held back.</summary>
     public bool Admits(PlannedBlock planned)
@@ -23,23 +23,23 @@ internal sealed class RangeStop(VersionRanges ranges, ExecutionPlan plan)
 
     /// <summary>Reconsiders the held-back blocks after a finalization, which may have sealed a new version
     /// beacon.</summary>
-    public void Finalized()
+    public void OnFinalized()
     {
         foreach (PlannedBlock planned in held.Items())
         {
             planned.IsQueued = false;
-            plan.Consider(planned);
+            plan.QueueIfReady(planned);
         }
 
         held.Clear();
     }
 
     /// <summary>Exits if the next finalized block is out of range and no block is being executed.</summary>
-    public void LeaveWhenIdle(int running, Effects into)
+    public void ExitWhenIdle(int blocksInProgress, Effects into)
     {
-        if (hasLeft || running > 0 || plan.NextFinalized is not { } next
+        if (hasExited || blocksInProgress > 0 || plan.NextFinalized is not { } next
             || ranges.Refusal(next.Block.Height) is not { } refusal) return;
-        hasLeft = true;
+        hasExited = true;
         into.Report(refusal);
         into.Exit(StopCause.Outdated);
     }

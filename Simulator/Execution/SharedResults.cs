@@ -15,9 +15,9 @@ internal sealed class SharedResults
     /// <summary>The result that another node computed from the same inputs; null if there is none.</summary>
     public ExecutionResult? Find(Block block, ExecutionResult previous, ReadOnlySpan<Chunk> chunks)
     {
-        if (latest[block.Height.Value % Heights] is not { } known || known.BlockId != block.Id) return null;
-        bool hasSameParent = known.PreviousId == previous.Id && SporkOf(known) == SporkOf(previous);
-        return hasSameParent && known.Chunks.Items().SequenceEqual(chunks) ? known : null;
+        if (latest[block.Height.Value % Heights] is not { } cached || cached.BlockId != block.Id) return null;
+        bool hasSameParent = cached.PreviousId == previous.Id && SporkOf(cached) == SporkOf(previous);
+        return hasSameParent && cached.Chunks.Items().SequenceEqual(chunks) ? cached : null;
     }
 
     /// <summary>Caches a result for other nodes, unless its cache slot holds a higher block's result.</summary>

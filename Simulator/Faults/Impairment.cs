@@ -18,7 +18,7 @@ internal sealed record Impairment
     public bool IsFrozen { get; init; }
 
     /// <summary>Whether the node is offline: down or suspended.</summary>
-    public bool KeepsAway => IsDown || IsFrozen;
+    public bool IsOffline => IsDown || IsFrozen;
 
     /// <summary>The time multiplier for validation, building and persisting, in millionths.</summary>
     public long CostPerMillion { get; init; } = NormalCost;

@@ -28,7 +28,7 @@ internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Recei
     /// <summary>The phrase of <see cref="Describe"/> for a fault that lets messages arrive.</summary>
     private protected virtual string DescribeDelivery(Func<double, string> percent) => "are delayed";
 
-    public bool Exposes(SimTime departure, int from, int to) =>
+    public bool Affects(SimTime departure, int from, int to) =>
         During.Contains(departure) && Senders.Contains(from) && Receivers.Contains(to);
 
     /// <summary>Applies the fault to a message that it affects, and returns the new arrival times.</summary>
@@ -93,7 +93,7 @@ internal abstract record LinkFault(Window During, NodeSet Senders, NodeSet Recei
             $"lose {percent(ChancePerMillion / 1e6)} of their packets";
 
         /// <summary>The combined loss of this fault and another on one link: a packet must survive both.</summary>
-        public PacketLoss And(PacketLoss other) => this with
+        public PacketLoss CombinedWith(PacketLoss other) => this with
         {
             ChancePerMillion = Certain - ((Certain - ChancePerMillion) * (Certain - other.ChancePerMillion) / Certain),
         };

@@ -24,33 +24,33 @@ internal struct TcpTransfer
     private const long PacketsPerAcknowledgement = 2;
 
     /// <summary>Windows are in thousandths of a packet.</summary>
-    private const long Packet = 1_000;
+    private const long OnePacket = 1_000;
 
     /// <summary>The percentage of its window that CUBIC keeps after a loss.</summary>
     private const long KeptPercent = 70;
 
     // A message's first window is 0.77 to 1.43 packets over the square root of the loss rate, and a round without loss
     // adds 0.6 packets. These three were fitted to the open-window rows of Scenarios/Data/tcp-delivery.csv.
-    private const long MinWindowScale = 770, MaxWindowScale = 1_430, Growth = 600;
+    private const long MinWindowScale = 770, MaxWindowScale = 1_430, WindowGrowth = 600;
 
     private readonly KeyedRandom.Purpose random;
     private readonly long chancePerMillion;
 
     /// <summary>A packet is lost if its random draw is below this.</summary>
-    private readonly ulong losingDraws;
+    private readonly ulong lossThreshold;
     private readonly SimDuration roundTrip;
-    private ulong draws;
+    private ulong drawsMade;
     private long packetsLeft;
-    private long window;
+    private long windowMillipackets;
     private int timeoutsInARow;
     private SimDuration delay;
 
     private TcpTransfer(in LinkFaultInput message, long chancePerMillion)
     {
         (random, roundTrip, this.chancePerMillion) = (message.Chance, message.RoundTrip, chancePerMillion);
-        losingDraws = ulong.MaxValue / Million * (ulong)chancePerMillion;
+        lossThreshold = ulong.MaxValue / Million * (ulong)chancePerMillion;
         packetsLeft = Math.Max(1, (message.Bytes + PacketBytes - 1) / PacketBytes);
-        window = packetsLeft == 1 ? Packet : FirstWindow();
+        windowMillipackets = packetsLeft == 1 ? OnePacket : FirstWindow();
     }
 
     /// <summary>How much later a message arrives than without loss; null if the connection is aborted.</summary>
@@ -71,9 +71,9 @@ internal struct TcpTransfer
 
     private void SendRound()
     {
-        long sent = Math.Min(packetsLeft, (window + (Packet / 2)) / Packet);
-        long lost = LostOf(sent - 1);
-        bool isLastLost = LostOf(1) == 1;
+        long sent = Math.Min(packetsLeft, (windowMillipackets + (OnePacket / 2)) / OnePacket);
+        long lost = DrawLosses(sent - 1);
+        bool isLastLost = DrawLosses(1) == 1;
         if (isLastLost) lost++;
         packetsLeft -= sent - lost;
         if (packetsLeft == 0) return;
@@ -85,7 +85,8 @@ internal struct TcpTransfer
 
         delay += roundTrip;
         timeoutsInARow = 0;
-        window = lost == 0 ? window + Growth : Math.Max(2 * Packet, window * KeptPercent / 100);
+        windowMillipackets = lost == 0 ? windowMillipackets + WindowGrowth
+            : Math.Max(2 * OnePacket, windowMillipackets * KeptPercent / 100);
 
         // No later packet reveals the loss of a message's last one.
         if (isLastLost && packetsLeft == 1) TimeOut();
@@ -93,26 +94,27 @@ internal struct TcpTransfer
 
     /// <summary>Whether the sender hears of a round. Of several acknowledgements, one is assumed to arrive.</summary>
     private bool IsAcknowledged(long received) =>
-        received > PacketsPerAcknowledgement || (received > 0 && LostOf(1) == 0);
+        received > PacketsPerAcknowledgement || (received > 0 && DrawLosses(1) == 0);
 
     private void TimeOut()
     {
         delay += SimDuration.Min(LongestTimeout, (MinTimeout + roundTrip).Times(1L << timeoutsInARow));
         timeoutsInARow++;
-        window = Packet;
+        windowMillipackets = OnePacket;
     }
 
-    private long LostOf(long packets)
+    private long DrawLosses(long packets)
     {
-        (ulong first, long lost) = (draws, 0);
-        draws += (ulong)packets;
-        for (ulong draw = first; draw < draws; draw++) lost += random.DrawPrepared(draw) < losingDraws ? 1 : 0;
+        (ulong first, long lost) = (drawsMade, 0);
+        drawsMade += (ulong)packets;
+        for (ulong draw = first; draw < drawsMade; draw++) lost += random.DrawPrepared(draw) < lossThreshold ? 1 : 0;
         return lost;
     }
 
     private long FirstWindow()
     {
-        long scale = MinWindowScale + KeyedRandom.Below(random.DrawPrepared(draws++), MaxWindowScale - MinWindowScale);
+        long scale =
+            MinWindowScale + KeyedRandom.Below(random.DrawPrepared(drawsMade++), MaxWindowScale - MinWindowScale);
         return SquareRoot(scale * scale * Million / chancePerMillion);
     }
 

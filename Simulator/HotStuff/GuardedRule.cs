@@ -18,15 +18,15 @@ internal sealed class GuardedRule<TRule>(string kind, UserRule rule, string node
     private TRule? first;
     private TRule? second;
 
-    public TResult Ask<TInput, TResult>(View view, TInput input, Func<TRule, TInput, TResult> ask)
+    public TResult Evaluate<TInput, TResult>(View view, TInput input, Func<TRule, TInput, TResult> call)
         where TResult : IEquatable<TResult>
     {
         TResult result, repeated;
         try
         {
-            result = ask(first ??= (TRule)rule.Create(), input);
+            result = call(first ??= (TRule)rule.Create(), input);
             if (isStateless || second is null) second = (TRule)rule.Create();
-            repeated = ask(second, input);
+            repeated = call(second, input);
         }
         catch (Exception thrown) when (thrown is not OutOfMemoryException)
         {
@@ -40,9 +40,9 @@ internal sealed class GuardedRule<TRule>(string kind, UserRule rule, string node
     }
 
     /// <summary>Evaluates a rule that returns seconds.</summary>
-    public double Seconds<TInput>(View view, TInput input, Func<TRule, TInput, double> ask)
+    public double EvaluateSeconds<TInput>(View view, TInput input, Func<TRule, TInput, double> call)
     {
-        double seconds = Ask(view, input, ask);
+        double seconds = Evaluate(view, input, call);
         return double.IsFinite(seconds)
             ? double.Clamp(seconds, -MaxSeconds, MaxSeconds)
             : throw Error(view,

@@ -6,31 +6,31 @@ namespace FlowSim.HotStuff;
 /// </remarks>
 internal sealed class LateBuilding
 {
-    private (View View, BlockId Parent) planned;
-    private SimTime since;
+    private (View View, BlockId Parent) plannedBlock;
+    private SimTime waitBeganAt;
     private SimDuration wait;
     private bool isWaiting;
 
     /// <summary>Whether a block must not be built yet. The first call for it sets the timer.</summary>
-    public bool Defers(SimTime now, View view, BlockId parent, SimTime until, Effects into)
+    public bool Defers(SimTime now, View view, BlockId parent, SimTime buildAt, Effects into)
     {
-        if (planned == (view, parent)) return isWaiting;
-        (planned, since, isWaiting) = ((view, parent), now, until > now);
-        wait = isWaiting ? until - now : SimDuration.Zero;
-        if (isWaiting) into.SetTimer(TimerKind.Build, until);
+        if (plannedBlock == (view, parent)) return isWaiting;
+        (plannedBlock, waitBeganAt, isWaiting) = ((view, parent), now, buildAt > now);
+        wait = isWaiting ? buildAt - now : SimDuration.Zero;
+        if (isWaiting) into.SetTimer(TimerKind.Build, buildAt);
         return isWaiting;
     }
 
     /// <summary>Ends the wait. Returns false if the leader is not waiting in this view.</summary>
-    public bool End(SimTime now, View view)
+    public bool TryEndWait(SimTime now, View view)
     {
-        if (!isWaiting || planned.View != view) return false;
+        if (!isWaiting || plannedBlock.View != view) return false;
         // A pause of the process or a step of its clock does not lengthen the wait.
-        wait = SimDuration.Max(SimDuration.Min(wait, now - since), SimDuration.Zero);
+        wait = SimDuration.Max(SimDuration.Min(wait, now - waitBeganAt), SimDuration.Zero);
         isWaiting = false;
         return true;
     }
 
     /// <summary>How long the leader waited before it built a block.</summary>
-    public SimDuration WaitOf(Block block) => planned == (block.View, block.ParentId) ? wait : SimDuration.Zero;
+    public SimDuration WaitOf(Block block) => plannedBlock == (block.View, block.ParentId) ? wait : SimDuration.Zero;
 }

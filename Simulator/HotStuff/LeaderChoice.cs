@@ -29,37 +29,39 @@ internal sealed class LeaderChoice
     }
 
     /// <summary>The node that may extend a given parent in a view; null if the epoch is unknown.</summary>
-    public NodeId? After(Block parent, View view) => In(view, parent).Leader(view, LeaderHistory.Of(parent).Final);
+    public NodeId? LeaderAfter(Block parent, View view) =>
+        ChoiceInForce(view, parent).Leader(view, LeaderHistory.Of(parent).Final);
 
     /// <summary>A block's rightful proposer; null if its epoch is unknown.</summary>
-    public NodeId? FindProposer(Block block) => In(block.View, block).Leader(block.View, LeaderHistory.Of(block).Basis);
+    public NodeId? FindProposer(Block block) =>
+        ChoiceInForce(block.View, block).Leader(block.View, LeaderHistory.Of(block).Basis);
 
     /// <summary>Attaches the chain's leader history to a new block.</summary>
     public Block WithHistory(Block block, Block parent)
     {
-        LeaderHistory before = LeaderHistory.Of(parent);
-        FailedLeaders failed = WithVotes(before.Own with { AsOf = block.Height }, block.Qc);
-        var last = new View(block.View.Value - 1);
-        bool previousViewFailed = last != parent.View;
-        if (previousViewFailed && After(parent, last) is { } leader)
+        LeaderHistory parentHistory = LeaderHistory.Of(parent);
+        FailedLeaders failed = MarkSigners(parentHistory.Own with { AsOf = block.Height }, block.Qc);
+        var previousView = new View(block.View.Value - 1);
+        bool previousViewFailed = previousView != parent.View;
+        if (previousViewFailed && LeaderAfter(parent, previousView) is { } leader)
         {
             int count = failed.Get(leader).Count + 1;
-            failed = failed.With(leader, new LeaderFailures(count, last.Value, HasVotedSince: false));
+            failed = failed.With(leader, new LeaderFailures(count, previousView.Value, HasVotedSince: false));
         }
 
         // The block certifies its parent, which finalizes the grandparent if their views are consecutive.
-        FailedLeaders final = parent.View.Follows(parent.Qc.View) ? before.OfParent : before.Final;
+        FailedLeaders final = parent.View.Follows(parent.Qc.View) ? parentHistory.OfParent : parentHistory.Final;
         if (!constants.LeadersNeedFinality) final = failed;
-        return block with { History = new LeaderHistory(Basis: before.Final, final, OfParent: before.Own, failed) };
+        return block with { History = new LeaderHistory(Basis: parentHistory.Final, final, OfParent: parentHistory.Own, failed) };
     }
 
-    private LeaderChoice In(View view, Block asOf) =>
-        ReferenceEquals(rules.In(view, asOf), rules) ? this : beforeActivation!;
+    private LeaderChoice ChoiceInForce(View view, Block asOf) =>
+        ReferenceEquals(rules.InForceAt(view, asOf), rules) ? this : beforeActivation!;
 
     /// <summary>Records which of the failed leaders have since voted, by signing a QC.</summary>
-    private FailedLeaders WithVotes(FailedLeaders failed, QuorumCertificate qc)
+    private FailedLeaders MarkSigners(FailedLeaders failed, QuorumCertificate qc)
     {
-        if (qc.Signers.Words.IsEmpty || epochs.At(qc.View) is not { } committee) return failed;
+        if (qc.Signers.Words.IsEmpty || epochs.CommitteeAt(qc.View) is not { } committee) return failed;
         foreach ((NodeId node, LeaderFailures failures) in failed.Records)
         {
             if (failures.HasVotedSince) continue;
@@ -76,7 +78,7 @@ internal sealed class LeaderChoice
         if (epochs.Find(view) is not { } epoch) return null;
         var input = new LeaderInput(view, epoch, failed);
         if (guardedRule is null) return epoch.Committee.Members[reputation?.Leader(input) ?? input.Draw(0)];
-        int member = guardedRule.Ask(view, input, static (rule, requested) => rule.Leader(requested));
+        int member = guardedRule.Evaluate(view, input, static (rule, requested) => rule.Leader(requested));
         return member >= 0 && member < epoch.Committee.Size
             ? epoch.Committee.Members[member]
             : throw guardedRule.Error(view, FormattableString.Invariant(

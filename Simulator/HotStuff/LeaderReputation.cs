@@ -1,9 +1,9 @@
 namespace FlowSim.HotStuff;
 
 /// <summary>Skips a leader whose view failed, until its penalty is over.</summary>
-/// <param name="penalty">Views from the failure until it is drawn again.</param>
+/// <param name="penaltyViews">Views from the failure until it is drawn again.</param>
 /// <param name="outlastsVotes">Whether the penalty continues after the node has signed a QC.</param>
-internal sealed class LeaderReputation(ulong penalty, bool outlastsVotes) : ILeaderRule
+internal sealed class LeaderReputation(ulong penaltyViews, bool outlastsVotes) : ILeaderRule
 {
     /// <summary>The limit on draws per view. Few are needed, as two thirds of the weight stay eligible.</summary>
     private const int MaxDraws = 32;
@@ -21,12 +21,12 @@ internal sealed class LeaderReputation(ulong penalty, bool outlastsVotes) : ILea
 
     private bool IsSkipped(LeaderFailures failures, LeaderInput input)
     {
-        if (!IsRecent(failures, input)) return false;
-        return !failures.HasVotedSince || (outlastsVotes && FitsInThird(failures, input));
+        if (!IsWithinPenalty(failures, input)) return false;
+        return !failures.HasVotedSince || (outlastsVotes && SkippedWeightIsBelowThird(failures, input));
     }
 
-    private bool IsRecent(LeaderFailures failures, LeaderInput input) =>
-        failures.Count > 0 && input.View <= failures.LastView + penalty;
+    private bool IsWithinPenalty(LeaderFailures failures, LeaderInput input) =>
+        failures.Count > 0 && input.View <= failures.LastView + penaltyViews;
 
     /// <summary>
     /// Whether a node that has voted since its failure can still be skipped: with the penalized nodes that failed later
@@ -34,14 +34,14 @@ internal sealed class LeaderReputation(ulong penalty, bool outlastsVotes) : ILea
     /// </summary>
     /// <remarks>Without this cap, a period of asynchrony could leave only faulty nodes eligible. Their failures would
     /// never be finalized, so the chain would stall until the penalties expire.</remarks>
-    private bool FitsInThird(LeaderFailures ownFailures, LeaderInput input)
+    private bool SkippedWeightIsBelowThird(LeaderFailures ownFailures, LeaderInput input)
     {
         (ulong skipped, ulong total) = (0, 0);
         for (int member = 0; member < input.Weights.Count; member++)
         {
             LeaderFailures other = input.FailuresOf(member);
             total += input.Weights[member];
-            if (IsRecent(other, input) && (!other.HasVotedSince || other.LastView >= ownFailures.LastView))
+            if (IsWithinPenalty(other, input) && (!other.HasVotedSince || other.LastView >= ownFailures.LastView))
                 skipped += input.Weights[member];
         }
 

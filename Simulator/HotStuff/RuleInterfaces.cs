@@ -56,8 +56,9 @@ public readonly struct LeaderInput
         Committee committee = epoch.Committee;
         const ulong RedrawHashTag = 98;
         ulong key = Mix64.Then(Mix64.Then(Mix64.Then(RedrawHashTag, View), (ulong)member), unchecked((ulong)attempt));
-        ulong rest = key % committee.TotalWeight;
-        for (member = 0; rest >= committee.WeightOf(member); member++) rest -= committee.WeightOf(member);
+        ulong weightOffset = key % committee.TotalWeight;
+        for (member = 0; weightOffset >= committee.WeightOf(member); member++)
+            weightOffset -= committee.WeightOf(member);
         return member;
     }
 }

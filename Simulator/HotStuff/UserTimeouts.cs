@@ -22,7 +22,8 @@ internal sealed class UserTimeouts(UserRule rule, string node, SimTime enteredAt
     {
         var input = new TimeoutInput(change.ByTc, (now - enteredAt).TotalSeconds, change.Timeout.TotalSeconds, config);
         enteredAt = now;
-        double seconds = guarded.Seconds(change.To, input, static (timeoutRule, asked) => timeoutRule.Timeout(asked));
+        double seconds =
+            guarded.EvaluateSeconds(change.To, input, static (timeoutRule, asked) => timeoutRule.Timeout(asked));
 
         // Round to nanoseconds before truncating to milliseconds: as a double, 1.045 s is just below 1,045 ms.
         var requested = new SimDuration(GoMath.ToInt64(seconds * SimDuration.NanosecondsPerSecond + 0.5));

@@ -40,7 +40,7 @@ internal struct IdMap<TValue>
     }
 
     /// <summary>The value of an id, added as the default if there is none. Valid until the table changes.</summary>
-    public ref TValue? At(ulong id)
+    public ref TValue? GetOrAdd(ulong id)
     {
         ulong hash = HashOf(id);
         int slot = SlotOf(hash);
@@ -58,10 +58,10 @@ internal struct IdMap<TValue>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool TryAdd(ulong id, TValue value)
     {
-        int before = Count;
-        ref TValue? place = ref At(id);
-        if (Count == before) return false;
-        place = value;
+        int countBefore = Count;
+        ref TValue? slot = ref GetOrAdd(id);
+        if (Count == countBefore) return false;
+        slot = value;
         return true;
     }
 
@@ -69,21 +69,21 @@ internal struct IdMap<TValue>
     public TValue? Remove(ulong id)
     {
         if (Count == 0) return default;
-        Entry[] all = entries;
+        Entry[] table = entries;
         int gap = SlotOf(HashOf(id));
-        if (all[gap].Hash == 0) return default;
-        TValue? removed = all[gap].Value;
-        int mask = all.Length - 1;
+        if (table[gap].Hash == 0) return default;
+        TValue? removed = table[gap].Value;
+        int mask = table.Length - 1;
         // Entries that were displaced past the gap move into it, so that no probe ends too early.
-        for (int slot = (gap + 1) & mask; all[slot].Hash != 0; slot = (slot + 1) & mask)
+        for (int slot = (gap + 1) & mask; table[slot].Hash != 0; slot = (slot + 1) & mask)
         {
-            int home = (int)(all[slot].Hash >> shift);
+            int home = (int)(table[slot].Hash >> shift);
             if (((slot - home) & mask) < ((slot - gap) & mask)) continue;
-            all[gap] = all[slot];
+            table[gap] = table[slot];
             gap = slot;
         }
 
-        all[gap] = default;
+        table[gap] = default;
         Count--;
         return removed;
     }
@@ -109,9 +109,9 @@ internal struct IdMap<TValue>
     {
         unchecked
         {
-            Entry[] all = entries;
+            Entry[] table = entries;
             int slot = (int)(hash >> shift);
-            while (all[slot].Hash != hash && all[slot].Hash != 0) slot = (slot + 1) & (all.Length - 1);
+            while (table[slot].Hash != hash && table[slot].Hash != 0) slot = (slot + 1) & (table.Length - 1);
             return slot;
         }
     }

@@ -49,7 +49,7 @@ internal readonly record struct KeyedRandom(ulong Seed)
 /// <remarks>The finaliser is Stafford's variant 13 (as in SplitMix64), a bijection with full avalanche.</remarks>
 internal static class Mix64
 {
-    private const ulong Golden = 0x9E3779B97F4A7C15;
+    private const ulong GoldenRatio = 0x9E3779B97F4A7C15;
 
     /// <summary>Mixes one word.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -71,10 +71,10 @@ internal static class Mix64
     /// <summary>The half of <see cref="Then"/> that depends only on the word, to precompute for frequent
     /// words.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static ulong Prepared(ulong word) => unchecked(Mix(word + Golden));
+    public static ulong Prepared(ulong word) => unchecked(Mix(word + GoldenRatio));
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public static ulong ThenPrepared(ulong key, ulong prepared) => unchecked(Mix((key + Golden) ^ prepared));
+    public static ulong ThenPrepared(ulong key, ulong prepared) => unchecked(Mix((key + GoldenRatio) ^ prepared));
 
     /// <summary>The hash of a string's UTF-8 bytes.</summary>
     public static ulong OfText(string text)

@@ -50,13 +50,13 @@ internal sealed class Quantiles : IEquatable<Quantiles>
     /// <exception cref="ArgumentException">It decreases somewhere.</exception>
     public static Quantiles Of(Func<double, double> quantile)
     {
-        double last = 1 - 1.0 / Bins;
+        double lastBinStart = 1 - 1.0 / Bins;
         long[] body = new long[Bins];
         long[] tail = new long[Bins];
         for (int i = 0; i < Bins; i++)
         {
-            body[i] = Whole(quantile((double)i / Bins));
-            tail[i] = Whole(quantile(last + (double)i / (Bins * Bins)));
+            body[i] = Round(quantile((double)i / Bins));
+            tail[i] = Round(quantile(lastBinStart + (double)i / (Bins * Bins)));
         }
 
         EnsureNeverFalls([.. body, .. tail]);
@@ -74,7 +74,7 @@ internal sealed class Quantiles : IEquatable<Quantiles>
     public long Value(ulong draw)
     {
         int bin = (int)(draw >> (64 - BinBits));
-        return bin < Bins - 1 ? Between(body[bin], body[bin + 1], FractionOf(draw)) : TailValue(draw << BinBits);
+        return bin < Bins - 1 ? Interpolate(body[bin], body[bin + 1], FractionOf(draw)) : TailValue(draw << BinBits);
     }
 
     /// <summary>The quantiles of the equal-probability bins, in order, for digests and equality.</summary>
@@ -100,7 +100,7 @@ internal sealed class Quantiles : IEquatable<Quantiles>
     private long TailValue(ulong draw)
     {
         int bin = Math.Min((int)(draw >> (64 - BinBits)), Bins - 2);
-        return Between(tail[bin], tail[bin + 1], FractionOf(draw));
+        return Interpolate(tail[bin], tail[bin + 1], FractionOf(draw));
     }
 
     /// <summary>A draw's position within its bin, in units of 2^-32: the bits after those that select the
@@ -109,9 +109,9 @@ internal sealed class Quantiles : IEquatable<Quantiles>
 
     /// <summary>low + (high - low) · fraction / 2^32, multiplied in two halves to avoid overflow.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static long Between(long low, long high, ulong fraction) =>
+    private static long Interpolate(long low, long high, ulong fraction) =>
         unchecked(low + (long)(((ulong)(high - low) >> FractionBits) * fraction
             + ((((ulong)(high - low) & uint.MaxValue) * fraction) >> FractionBits)));
 
-    private static long Whole(double value) => (long)Math.Floor(value + 0.5);
+    private static long Round(double value) => (long)Math.Floor(value + 0.5);
 }

@@ -9,8 +9,8 @@ namespace FlowSim.Kernel;
 internal struct SmallList<T>
     where T : class
 {
-    private T? only;
-    private T[]? all;
+    private T? firstItem;
+    private T[]? allItems;
 
     public int Count { readonly get; private set; }
 
@@ -19,21 +19,21 @@ internal struct SmallList<T>
     public readonly ReadOnlySpan<T> Items
     {
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
-        get => Count == 1 ? new ReadOnlySpan<T>(in only!) : new ReadOnlySpan<T>(all, 0, Count);
+        get => Count == 1 ? new ReadOnlySpan<T>(in firstItem!) : new ReadOnlySpan<T>(allItems, 0, Count);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Add(T item)
     {
-        if (Count == 0) only = item;
-        else AddFurther(item);
+        if (Count == 0) firstItem = item;
+        else AddToArray(item);
         Count++;
     }
 
-    private void AddFurther(T item)
+    private void AddToArray(T item)
     {
-        if (all is null) all = [only!, null!, null!, null!];
-        else if (Count == all.Length) Array.Resize(ref all, 2 * Count);
-        all[Count] = item;
+        if (allItems is null) allItems = [firstItem!, null!, null!, null!];
+        else if (Count == allItems.Length) Array.Resize(ref allItems, 2 * Count);
+        allItems[Count] = item;
     }
 }

@@ -8,18 +8,18 @@ internal sealed class ActiveLinkFaults
 {
     private readonly LinkFault[] faults;
     private readonly KeyedRandom.Purpose[] draws;
-    private readonly ulong[] keys;
+    private readonly ulong[] nodeKeys;
 
     /// <summary>The slow-link faults, which lengthen the round trips that retransmissions take; empty in a run without
     /// losses.</summary>
     private readonly LinkFault.Slow[] slowLinks;
 
-    public ActiveLinkFaults(IReadOnlyList<LinkFault> faults, ulong[] keys, KeyedRandom random)
+    public ActiveLinkFaults(IReadOnlyList<LinkFault> faults, ulong[] nodeKeys, KeyedRandom random)
     {
         bool hasLosses = faults.Any(fault => fault is LinkFault.Loss or LinkFault.PacketLoss);
         this.faults = hasLosses ? [.. faults.OrderBy(RankAmongLosses)] : [.. faults];
         slowLinks = hasLosses ? [.. faults.OfType<LinkFault.Slow>()] : [];
-        this.keys = keys;
+        this.nodeKeys = nodeKeys;
         draws = [.. this.faults.Select(fault => random.For(fault.Draws))];
     }
 
@@ -41,10 +41,10 @@ internal sealed class ActiveLinkFaults
     internal bool HasRandomDelays(SimTime at) => faults.Any(fault => fault.DelaysAtRandom && fault.During.Contains(at));
 
     /// <summary>Whether all messages on a link are lost at an instant.</summary>
-    internal bool Cuts(SimTime at, int from, int to)
+    internal bool IsCut(SimTime at, int from, int to)
     {
         foreach (LinkFault fault in faults)
-            if (fault.Exposes(at, from, to) && fault.LosesAll) return true;
+            if (fault.Affects(at, from, to) && fault.LosesAll) return true;
         return false;
     }
 
@@ -58,9 +58,9 @@ internal sealed class ActiveLinkFaults
         for (int i = 0; i < faults.Length && copies.First != SimTime.Never; i++)
         {
             LinkFault fault = faults[i];
-            if (!fault.Exposes(departure, from, to)) continue;
-            if (fault is LinkFault.PacketLoss loss) fault = WithFollowing(loss, ref i, departure, from, to);
-            KeyedRandom.Purpose chance = draws[i].About(keys[from]).About(keys[to]).About(randomKey);
+            if (!fault.Affects(departure, from, to)) continue;
+            if (fault is LinkFault.PacketLoss loss) fault = MergeWithFollowing(loss, ref i, departure, from, to);
+            KeyedRandom.Purpose chance = draws[i].About(nodeKeys[from]).About(nodeKeys[to]).About(randomKey);
             LinkFaultInput message = new(departure, latency, chance) { Bytes = bytes, Slowdown = slowdown };
             copies = fault.Strike(message, copies);
         }
@@ -82,16 +82,17 @@ internal sealed class ActiveLinkFaults
     {
         SimDuration slowed = latency;
         foreach (LinkFault.Slow slow in slowLinks)
-            if (slow.Exposes(at, from, to)) slowed = slow.Slowed(slowed);
+            if (slow.Affects(at, from, to)) slowed = slow.Slowed(slowed);
         return slowed - latency;
     }
 
     /// <summary>Merges a link's packet losses, as a message has only one transfer.</summary>
     /// <param name="index">The position of the first one; moves to the last packet loss.</param>
-    private LinkFault.PacketLoss WithFollowing(LinkFault.PacketLoss loss, ref int index, SimTime at, int from, int to)
+    private LinkFault.PacketLoss MergeWithFollowing(LinkFault.PacketLoss loss, ref int index, SimTime at, int from,
+        int to)
     {
         for (; index + 1 < faults.Length && faults[index + 1] is LinkFault.PacketLoss next; index++)
-            if (next.Exposes(at, from, to)) loss = loss.And(next);
+            if (next.Affects(at, from, to)) loss = loss.CombinedWith(next);
         return loss;
     }
 }

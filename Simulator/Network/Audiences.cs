@@ -5,36 +5,37 @@ namespace FlowSim.Network;
 internal sealed class Audiences
 {
     private readonly NodeId[] identities;
-    private readonly int[][] addresses;
-    private readonly int[][] all;
+    private readonly int[][] nodesByIdentity;
+    private readonly int[][] nodesByAudience;
     private readonly IReadOnlyList<IReadOnlyList<NodeId>> clusters;
 
     /// <summary>Each cluster's members when its audience was last updated.</summary>
-    private readonly IReadOnlyList<NodeId>[] known;
+    private readonly IReadOnlyList<NodeId>[] lastSeenMembers;
 
     /// <param name="clusters">The members of each cluster, epoch by epoch; a recovered epoch replaces the planned ones.
     /// </param>
     public Audiences(IReadOnlyList<NodeSpec> nodes, IReadOnlyList<IReadOnlyList<NodeId>> clusters)
     {
-        (this.clusters, known) = (clusters, [.. clusters]);
+        (this.clusters, lastSeenMembers) = (clusters, [.. clusters]);
         identities = NodeSpec.Identities(nodes);
-        addresses = new int[nodes.Count][];
+        nodesByIdentity = new int[nodes.Count][];
         Everyone = new int[nodes.Count];
         for (int i = 0; i < nodes.Count; i++)
         {
             Everyone[i] = i;
-            addresses[i] = [];
+            nodesByIdentity[i] = [];
         }
 
         for (int i = 0; i < nodes.Count; i++)
-            addresses[identities[i].Index] = [.. addresses[identities[i].Index], i];
+            nodesByIdentity[identities[i].Index] = [.. nodesByIdentity[identities[i].Index], i];
         Consensus = OfRole(nodes, Role.Consensus);
         Followers = [.. Everyone.Except(Consensus)];
-        all = new int[Audience.Fixed + clusters.Count][];
-        all[Audience.Everyone.Index] = Everyone;
-        for (int role = 1; role < Audience.Fixed; role++) all[role] = OfRole(nodes, (Role)role);
+        nodesByAudience = new int[Audience.FixedGroups + clusters.Count][];
+        nodesByAudience[Audience.Everyone.Index] = Everyone;
+        for (int role = 1; role < Audience.FixedGroups; role++) nodesByAudience[role] = OfRole(nodes, (Role)role);
         for (int i = 0; i < clusters.Count; i++)
-            all[Audience.Fixed + i] = [.. clusters[i].SelectMany(member => addresses[member.Index])];
+            nodesByAudience[Audience.FixedGroups + i] =
+                [.. clusters[i].SelectMany(member => nodesByIdentity[member.Index])];
     }
 
     public int[] Everyone { get; }
@@ -49,22 +50,23 @@ internal sealed class Audiences
     /// them.</remarks>
     public int[] Get(Audience audience)
     {
-        int cluster = audience.Index - Audience.Fixed;
-        if (cluster >= 0 && !ReferenceEquals(known[cluster], clusters[cluster])) Admit(cluster);
-        return all[audience.Index];
+        int cluster = audience.Index - Audience.FixedGroups;
+        if (cluster >= 0 && !ReferenceEquals(lastSeenMembers[cluster], clusters[cluster])) AddNewMembers(cluster);
+        return nodesByAudience[audience.Index];
     }
 
     /// <summary>The identity under which a node signs.</summary>
     public NodeId IdentityOf(int node) => identities[node];
 
     /// <summary>The nodes with an identity: one, or several twins.</summary>
-    public int[] AddressesOf(NodeId identity) => addresses[identity.Index];
+    public int[] AddressesOf(NodeId identity) => nodesByIdentity[identity.Index];
 
-    private void Admit(int cluster)
+    private void AddNewMembers(int cluster)
     {
-        known[cluster] = clusters[cluster];
-        all[Audience.Fixed + cluster] =
-            [.. all[Audience.Fixed + cluster].Union(known[cluster].SelectMany(member => addresses[member.Index]))];
+        lastSeenMembers[cluster] = clusters[cluster];
+        nodesByAudience[Audience.FixedGroups + cluster] =
+            [.. nodesByAudience[Audience.FixedGroups + cluster]
+                .Union(lastSeenMembers[cluster].SelectMany(member => nodesByIdentity[member.Index]))];
     }
 
     private int[] OfRole(IReadOnlyList<NodeSpec> nodes, Role role) =>

@@ -15,42 +15,43 @@ internal sealed class ContentWork(KeyedRandom random)
     private readonly KeyedRandom.Purpose collections = random.For("work in a collection");
     private readonly KeyedRandom.Purpose hashes = random.For("work in a scan for duplicates");
 
-    public static SimDuration Drawn(Quantiles cost, KeyedRandom.Purpose purpose, ulong randomKey) =>
+    public static SimDuration Draw(Quantiles cost, KeyedRandom.Purpose purpose, ulong randomKey) =>
         new(cost.IsConstant ? cost.Min : cost.Value(purpose.Draw(randomKey)));
 
-    public SimDuration Execution(ProcessingSpec spec, Job.Execute job)
+    public SimDuration ExecutionTime(ProcessingSpec spec, Job.Execute job)
     {
-        SimDuration time = Drawn(spec.ExecuteBlock, blocks, job.Block.Height.Value);
-        Quantiles each = spec.ExecuteTransaction;
-        if (each.IsConstant) return time + new SimDuration(each.Min).Times(job.Transactions);
-        int drawn = 0;
+        SimDuration time = Draw(spec.ExecuteBlock, blocks, job.Block.Height.Value);
+        Quantiles perTransaction = spec.ExecuteTransaction;
+        if (perTransaction.IsConstant) return time + new SimDuration(perTransaction.Min).Times(job.Transactions);
+        int transactionsDrawn = 0;
         foreach (Guarantee guarantee in (job.Block.Payload as Payload.Main)?.Guarantees ?? [])
         {
             foreach (Transaction transaction in guarantee.Collection.Transactions.Items())
-                time += Drawn(each, transactions, transaction.Id.Value);
-            drawn += guarantee.Collection.Transactions.Count;
+                time += Draw(perTransaction, transactions, transaction.Id.Value);
+            transactionsDrawn += guarantee.Collection.Transactions.Count;
         }
 
         // A caller may count transactions that the block does not list.
-        for (; drawn < job.Transactions; drawn++)
-            time += Drawn(each, transactions, Chunk.ContentAt(job.Block.Height, drawn));
+        for (; transactionsDrawn < job.Transactions; transactionsDrawn++)
+            time += Draw(perTransaction, transactions, Chunk.ContentAt(job.Block.Height, transactionsDrawn));
         return time;
     }
 
-    public SimDuration Verification(ProcessingSpec spec, Job.Verify job) =>
-        Drawn(spec.VerifyChunk, chunks, Chunk.ContentAt(job.Result.Height, job.Chunk));
+    public SimDuration VerificationTime(ProcessingSpec spec, Job.Verify job) =>
+        Draw(spec.VerifyChunk, chunks, Chunk.ContentAt(job.Result.Height, job.Chunk));
 
     /// <summary>The time to validate a cluster proposal, without its signatures.</summary>
-    public SimDuration Validation(ProcessingSpec spec, Message.OfCluster proposal) =>
-        Drawn(spec.ValidateCollection, collections, proposal.RandomKey) + Scan(spec, proposal, isLeader: false);
+    public SimDuration ValidationTime(ProcessingSpec spec, Message.OfCluster proposal) =>
+        Draw(spec.ValidateCollection, collections, proposal.RandomKey)
+            + DuplicateScanTime(spec, proposal, isLeader: false);
 
     /// <summary>The time to scan a cluster proposal's fork for duplicates.</summary>
-    public SimDuration Scan(ProcessingSpec spec, Message.OfCluster proposal, bool isLeader)
+    public SimDuration DuplicateScanTime(ProcessingSpec spec, Message.OfCluster proposal, bool isLeader)
     {
-        if (spec.DeduplicateTransaction is not { } each) return SimDuration.Zero;
+        if (spec.DeduplicateTransaction is not { } perTransaction) return SimDuration.Zero;
         if (proposal.Inner is not Message.Proposal { Block.Payload: Payload.OfCluster payload })
             return SimDuration.Zero;
         long hashed = isLeader ? payload.HashedToBuild : payload.HashedToValidate;
-        return Drawn(each, hashes, proposal.RandomKey).Times(hashed);
+        return Draw(perTransaction, hashes, proposal.RandomKey).Times(hashed);
     }
 }

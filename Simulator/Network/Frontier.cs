@@ -15,73 +15,74 @@ internal sealed class Frontier
     private const int Buckets = 1024;
 
     /// <summary>Times beyond this, almost five hours, count as equal.</summary>
-    private const long LatestTime = 1L << (63 - MemberBits - 1);
+    private const long LatestNanoseconds = 1L << (63 - MemberBits - 1);
 
     /// <summary>Each bucket's first entry, as a one-based index. The last bucket holds all later times.</summary>
     private readonly int[] heads = new int[Buckets];
 
     /// <summary>The links of the buckets' unsorted lists. Index 0 ends a list.</summary>
     private (long Key, int Next)[] entries = new (long, int)[256];
-    private int used;
-    private int waiting;
+    private int entriesUsed;
+    private int entriesInLaterBuckets;
 
-    /// <summary>The sorted keys of the current bucket, from <see cref="first"/> to <see cref="end"/>.</summary>
+    /// <summary>The sorted keys of the current bucket, from <see cref="sortedStart"/> to
+    /// <see cref="sortedEnd"/>.</summary>
     private long[] sorted = new long[256];
-    private int first;
-    private int end;
-    private int current = -1;
+    private int sortedStart;
+    private int sortedEnd;
+    private int currentBucket = -1;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void Add(long time, int member)
     {
-        long key = (Math.Min(time, LatestTime) << MemberBits) | unchecked((uint)member);
+        long key = (Math.Min(time, LatestNanoseconds) << MemberBits) | unchecked((uint)member);
         int bucket = unchecked((int)Math.Min(time >> BucketBits, Buckets - 1));
-        int entry = used = unchecked(used + 1);
+        int entry = entriesUsed = unchecked(entriesUsed + 1);
         if (entry == entries.Length) Grow();
-        if (bucket <= current)
+        if (bucket <= currentBucket)
         {
-            Insert(sorted, first, end++, key);
+            Insert(sorted, sortedStart, sortedEnd++, key);
             return;
         }
 
         ref int head = ref heads[bucket];
         entries[entry] = (key, head);
         head = entry;
-        waiting = unchecked(waiting + 1);
+        entriesInLaterBuckets = unchecked(entriesInLaterBuckets + 1);
     }
 
     /// <summary>Takes the earliest entry. If there is none, resets the queue for the next search.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool TryTake(out int member)
     {
-        if (first == end && !TryOpenNextBucket())
+        if (sortedStart == sortedEnd && !TryOpenNextBucket())
         {
             member = -1;
             return false;
         }
 
-        member = (int)(sorted[first++] & ((1 << MemberBits) - 1));
+        member = (int)(sorted[sortedStart++] & ((1 << MemberBits) - 1));
         return true;
     }
 
     private bool TryOpenNextBucket()
     {
-        (first, end) = (0, 0);
-        if (waiting == 0)
+        (sortedStart, sortedEnd) = (0, 0);
+        if (entriesInLaterBuckets == 0)
         {
-            (used, current) = (0, -1);
+            (entriesUsed, currentBucket) = (0, -1);
             return false;
         }
 
-        current += 1 + heads.AsSpan(current + 1).IndexOfAnyExcept(0);
+        currentBucket += 1 + heads.AsSpan(currentBucket + 1).IndexOfAnyExcept(0);
         (long Key, int Next)[] linked = entries;
         long[] keys = sorted;
         int count = 0;
-        for (int entry = heads[current]; entry != 0; entry = linked[entry].Next)
+        for (int entry = heads[currentBucket]; entry != 0; entry = linked[entry].Next)
             Insert(keys, 0, unchecked(count++), linked[entry].Key);
-        heads[current] = 0;
-        end = count;
-        waiting -= count;
+        heads[currentBucket] = 0;
+        sortedEnd = count;
+        entriesInLaterBuckets -= count;
         return true;
     }
 
@@ -89,18 +90,18 @@ internal sealed class Frontier
     [MethodImpl(MethodImplOptions.NoInlining)]
     private void Grow()
     {
-        Array.Resize(ref entries, 2 * used);
-        Array.Resize(ref sorted, 2 * used);
+        Array.Resize(ref entries, 2 * entriesUsed);
+        Array.Resize(ref sorted, 2 * entriesUsed);
     }
 
-    /// <summary>Inserts a key into the sorted range that ends before <paramref name="place"/>.</summary>
+    /// <summary>Inserts a key into the sorted range that ends before <paramref name="end"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void Insert(long[] keys, int from, int place, long key)
+    private static void Insert(long[] keys, int from, int end, long key)
     {
         unchecked
         {
-            for (; place > from && keys[place - 1] > key; place--) keys[place] = keys[place - 1];
-            keys[place] = key;
+            for (; end > from && keys[end - 1] > key; end--) keys[end] = keys[end - 1];
+            keys[end] = key;
         }
     }
 }

@@ -29,16 +29,16 @@ internal sealed class Gossip
     private readonly PeerStates peers;
     private readonly RouteFinder finder;
     private readonly RouteRepair? repair;
-    private readonly KeyedRandom.Purpose meshes;
+    private readonly KeyedRandom.Purpose meshDraws;
 
     /// <summary>The topics, created on first use: the fixed channels, then two for each cluster.</summary>
     private readonly List<Topic?> topics = [];
 
     /// <summary>The last publication. A message to several targets is published once.</summary>
-    private (RouteQuery Query, SimTime At, Published Published, bool IsRecovered) last;
+    private (RouteQuery Query, SimTime At, Published Published, bool IsRecovered) lastPublication;
 
     /// <summary>The last message that was too large. A proposal is refused once, although it has two topics.</summary>
-    private Message? refused;
+    private Message? lastRefused;
 
     /// <param name="report">Emits a trace event for a node.</param>
     /// <param name="firstHops">For each Byzantine node that sends selectively, the receivers of its main-chain
@@ -54,7 +54,7 @@ internal sealed class Gossip
         peers = new PeerStates(spec, keys, random, linkFaults, faults);
         finder = new RouteFinder(spec, links, linkFaults, peers, random);
         if (takesShortcuts) repair = new RouteRepair(spec, linkFaults, peers);
-        meshes = random.For("gossip mesh");
+        meshDraws = random.For("gossip mesh");
     }
 
     /// <summary>Counts what the nodes relay; null if nothing does.</summary>
@@ -70,7 +70,7 @@ internal sealed class Gossip
         foreach (Topic? topic in topics) topic?.Mesh.Advance(now);
         peers.SetOnline(node, isOnline);
         foreach (Topic? topic in topics) topic?.Mesh.NodeChanged(node, now);
-        last = default;
+        lastPublication = default;
     }
 
     /// <summary>Publishes a message by gossip if flow-go would, and occupies the publisher's uplink.</summary>
@@ -89,33 +89,37 @@ internal sealed class Gossip
         mesh.Advance(now);
 
         ulong randomKey = Mix64.Then(message.RandomKey, peers.Keys[from]);
-        bool isNew = last.Query.Mesh != mesh || last.Query.RandomKey != randomKey || last.At != at;
+        bool isNew = lastPublication.Query.Mesh != mesh || lastPublication.Query.RandomKey != randomKey
+            || lastPublication.At != at;
         if (isNew)
         {
             bool isSelectable = message.Kind is MessageKind.Proposal or MessageKind.Timeout or MessageKind.Certificate;
-            RouteQuery query = new(mesh, mesh.PositionOf(from), sending.OnTheWire.Nanoseconds, sending.FreeFrom(at),
+            RouteQuery query = new(mesh, mesh.PositionOf(from), sending.TransmissionTime.Nanoseconds,
+                sending.FreeFrom(at),
                 randomKey, isSelectable ? firstHops[from] : null, sending.Bytes);
-            bool isRefused = Refuses(from, message, sending.Bytes);
-            Routes routes = isRefused ? finder.Nowhere(query) : PushRoutes(topic, channel, query);
+            bool isRefused = IsTooLarge(from, message, sending.Bytes);
+            Routes routes = isRefused ? finder.NoRoutes(query) : PushRoutes(topic, channel, query);
 
             // A refused message counts as recovered, so that no recovery is tried below.
-            last = (query, at, new Published(routes, sending.Depart(at, routes.Copies)), IsRecovered: isRefused);
-            Traffic?.Add(now, topic.Sent, routes, sending.Bytes);
+            lastPublication =
+                (query, at, new Published(routes, sending.Depart(at, routes.Copies)), IsRecovered: isRefused);
+            Traffic?.Add(now, topic.Traffic, routes, sending.Bytes);
             if (routes.MissesSome && !isRefused && topic.HasNewlySplit())
                 report(from, new Notice.MeshSplit(Channels.NameOf(channel)));
         }
 
         // Recovery: members that the push missed get the message later, mostly after an IHAVE announcement. Those
         // routes are computed only once a target needs them.
-        if (!last.IsRecovered && last.Published.Routes.MissesSome && Misses(last.Published, targets))
+        if (!lastPublication.IsRecovered && lastPublication.Published.Routes.MissesSome
+            && MissesAnyOnline(lastPublication.Published, targets))
         {
             Route[] storage = ReusesArrays(channel) ? topic.Recovered : new Route[mesh.Members.Length];
-            Routes recovered = finder.Recover(last.Query, last.Published.Routes, storage);
-            last.Published = last.Published with { Routes = recovered };
-            last.IsRecovered = true;
+            Routes recovered = finder.Recover(lastPublication.Query, lastPublication.Published.Routes, storage);
+            lastPublication.Published = lastPublication.Published with { Routes = recovered };
+            lastPublication.IsRecovered = true;
         }
 
-        published = last.Published;
+        published = lastPublication.Published;
         return true;
     }
 
@@ -123,15 +127,15 @@ internal sealed class Gossip
     /// Whether a message is too large to publish; reports that once. flow-go's sender logs the error and continues,
     /// having already handled its own proposal or timeout object (engine/consensus/message_hub/message_hub.go).
     /// </summary>
-    private bool Refuses(int from, Message message, long bytes)
+    private bool IsTooLarge(int from, Message message, long bytes)
     {
         if (bytes <= GossipSpec.MaxMessageBytes) return false;
-        if (!ReferenceEquals(message, refused)) report(from, new Notice.Oversized(message.Kind, bytes));
-        refused = message;
+        if (!ReferenceEquals(message, lastRefused)) report(from, new Notice.Oversized(message.Kind, bytes));
+        lastRefused = message;
         return true;
     }
 
-    private bool Misses(Published published, int[] targets)
+    private bool MissesAnyOnline(Published published, int[] targets)
     {
         foreach (int target in targets)
             if (!published.Reaches(target) && peers.IsOnline(target)) return true;
@@ -141,20 +145,22 @@ internal sealed class Gossip
     /// <summary>The routes along the mesh's edges. They are cached, unless faults affect each message at
     /// random.</summary>
     private Routes PushRoutes(Topic topic, Channel channel, in RouteQuery query) =>
-        peers.HasRandomFaults ? finder.Push(query) : Cached(topic, channel, query);
+        peers.HasRandomFaults ? finder.Push(query) : CachedRoutes(topic, channel, query);
 
-    private Routes Cached(Topic topic, Channel channel, in RouteQuery query)
+    private Routes CachedRoutes(Topic topic, Channel channel, in RouteQuery query)
     {
-        int bits = query.Wire >> MinWireBits == 0 ? 0 : BitOperations.Log2((ulong)query.Wire);
+        int sizeClass =
+            query.WireNanoseconds >> MinWireBits == 0 ? 0 : BitOperations.Log2((ulong)query.WireNanoseconds);
         int members = topic.Mesh.Members.Length;
-        Routes?[] bySender = topic.BySize[bits] ??= new Routes?[Math.Min(members, MaxCachedRoutes / members)];
+        Routes?[] bySender = topic.BySize[sizeClass] ??= new Routes?[Math.Min(members, MaxCachedRoutes / members)];
         ref Routes? routes = ref bySender[query.Origin % bySender.Length];
         if (routes is null || routes.Version != topic.Mesh.Version || routes.Origin != query.Origin)
-            routes = Renewed(routes, channel, query with { Wire = bits == 0 ? 0 : 1L << bits, Begin = null });
+            routes = RenewRoutes(routes, channel,
+                query with { WireNanoseconds = sizeClass == 0 ? 0 : 1L << sizeClass, Begin = null });
         return routes;
     }
 
-    private Routes Renewed(Routes? outdated, Channel channel, in RouteQuery query)
+    private Routes RenewRoutes(Routes? outdated, Channel channel, in RouteQuery query)
     {
         if (outdated is null || repair is null) return finder.Push(query);
         Route[]? storage = ReusesArrays(channel) ? outdated.Release() : null;
@@ -190,7 +196,7 @@ internal sealed class Gossip
         int[]? members = cluster is { } id ? audiences.Get(Audience.Of(id)) : null;
         if (topics[index] is { } topic && (members is null || members == topic.Mesh.Members)) return topic;
         SimTime subscribedAt = members is null ? SimTime.Zero : now;
-        TopicMesh mesh = new(members ?? Subscribers(channel), peers, spec, meshes.About((ulong)index), subscribedAt);
+        TopicMesh mesh = new(members ?? Subscribers(channel), peers, spec, meshDraws.About((ulong)index), subscribedAt);
         return topics[index] = new Topic(mesh);
     }
 
@@ -199,12 +205,12 @@ internal sealed class Gossip
 
     private sealed class Topic(TopicMesh mesh)
     {
-        private int examined = -1;
+        private int examinedVersion = -1;
         private bool wasSplit;
 
         public TopicMesh Mesh => mesh;
 
-        public RelayTraffic.Tally Sent { get; } = new(mesh.Members);
+        public RelayTraffic.Tally Traffic { get; } = new(mesh.Members);
 
         /// <summary>Storage for the routes of the last message that missed some members.</summary>
         public Route[] Recovered { get; } = new Route[mesh.Members.Length];
@@ -215,8 +221,8 @@ internal sealed class Gossip
         /// <summary>Whether the mesh is split; true only the first time this is detected.</summary>
         public bool HasNewlySplit()
         {
-            if (wasSplit || examined == mesh.Version || !mesh.IsSettled) return false;
-            examined = mesh.Version;
+            if (wasSplit || examinedVersion == mesh.Version || !mesh.IsSettled) return false;
+            examinedVersion = mesh.Version;
             return wasSplit = mesh.IsSplit();
         }
     }

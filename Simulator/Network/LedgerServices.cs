@@ -9,17 +9,19 @@ internal sealed class LedgerServices(int nodes)
     /// <summary><see cref="SimTime.Never"/> while a service is stopped.</summary>
     private readonly SimTime[] readyAt = new SimTime[nodes];
 
-    private readonly int[] compressions = new int[nodes];
+    private readonly int[] compressionFactors = new int[nodes];
 
     /// <param name="compression">The factor by which an upgrade study's compressed time shortens the next loading; 1
     /// for none.</param>
-    public void Stop(int node, int compression) => (readyAt[node], compressions[node]) = (SimTime.Never, compression);
+    public void Stop(int node, int compression) => (readyAt[node], compressionFactors[node]) =
+        (SimTime.Never, compression);
 
     /// <summary>Starts a node's service if it is stopped, and returns when it is ready.</summary>
-    /// <param name="loaded">When a loading that begins now would end, without compression.</param>
-    public SimTime Start(int node, SimTime now, SimTime loaded)
+    /// <param name="uncompressedEnd">When a loading that begins now would end, without compression.</param>
+    public SimTime Start(int node, SimTime now, SimTime uncompressedEnd)
     {
-        if (readyAt[node] == SimTime.Never) readyAt[node] = now + (loaded - now).Times(1, compressions[node]);
+        if (readyAt[node] == SimTime.Never)
+            readyAt[node] = now + (uncompressedEnd - now).Times(1, compressionFactors[node]);
         return readyAt[node];
     }
 }

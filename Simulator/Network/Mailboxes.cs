@@ -24,8 +24,8 @@ internal sealed class Mailboxes
 
     private readonly EventScheduler scheduler;
     private readonly Box[] boxes;
-    private long[] keys = new long[64];
-    private QueuedCopy[] taken = new QueuedCopy[64];
+    private long[] sortKeys = new long[64];
+    private QueuedCopy[] batch = new QueuedCopy[64];
 
     public Mailboxes(EventScheduler scheduler, int nodes)
     {
@@ -66,58 +66,58 @@ internal sealed class Mailboxes
     /// queue.
     /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void Limit(int node, Height limit)
+    public void SetLimit(int node, Height limit)
     {
         ref Box box = ref boxes[node];
         bool isLower = limit < box.HeightLimit;
         box.HeightLimit = limit;
-        if (isLower) Release(ref box, node);
+        if (isLower) RequeueAboveLimit(ref box, node);
     }
 
-    private void Release(ref Box box, int node)
+    private void RequeueAboveLimit(ref Box box, int node)
     {
-        int kept = 0;
+        int keptCount = 0;
         foreach (ref readonly QueuedCopy copy in box.Mail.AsSpan(0, box.Count))
         {
-            if (HeightOf(copy.Message) < box.HeightLimit) box.Mail[kept++] = copy;
+            if (HeightOf(copy.Message) < box.HeightLimit) box.Mail[keptCount++] = copy;
             else scheduler.PutBack(copy.ArrivalAt(node));
         }
 
-        box.Truncate(kept);
+        box.Truncate(keptCount);
     }
 
-    /// <summary>Removes a batch of mail that arrives before an event; read it with <see cref="Taken"/>.</summary>
+    /// <summary>Removes a batch of mail that arrives before an event; read it with <see cref="BatchItem"/>.</summary>
     /// <returns>The size of the batch; 0 if no more mail arrives before the event.</returns>
-    public int Take(int node, in Event until)
+    public int TakeBatch(int node, in Event until)
     {
         ref Box box = ref boxes[node];
         if (box.Earliest > until.At) return 0;
-        if (keys.Length < box.Count) (keys, taken) = (new long[2 * box.Count], new QueuedCopy[2 * box.Count]);
-        SimTime first = box.Earliest;
-        (int count, int kept) = (0, 0);
+        if (sortKeys.Length < box.Count) (sortKeys, batch) = (new long[2 * box.Count], new QueuedCopy[2 * box.Count]);
+        SimTime earliest = box.Earliest;
+        (int count, int keptCount) = (0, 0);
         box.Earliest = SimTime.Never;
         foreach (ref readonly QueuedCopy copy in box.Mail.AsSpan(0, box.Count))
         {
-            long offset = (copy.At - first).Nanoseconds;
+            long offset = (copy.At - earliest).Nanoseconds;
             if (offset <= LongestSpan && until.FollowsArrival(copy.At, copy.Sequence))
             {
                 // Mail is stored by sequence number, so the index breaks ties.
-                keys[count] = (offset << IndexBits) | (uint)count;
-                taken[count++] = copy;
+                sortKeys[count] = (offset << IndexBits) | (uint)count;
+                batch[count++] = copy;
                 continue;
             }
 
             box.Earliest = SimTime.Min(box.Earliest, copy.At);
-            box.Mail[kept++] = copy;
+            box.Mail[keptCount++] = copy;
         }
 
-        box.Truncate(kept);
-        keys.AsSpan(0, count).Sort();
+        box.Truncate(keptCount);
+        sortKeys.AsSpan(0, count).Sort();
         return count;
     }
 
     /// <summary>One message of the last batch taken, by its position in arrival order.</summary>
-    public ref readonly QueuedCopy Taken(int number) => ref taken[keys[number] & (Capacity - 1)];
+    public ref readonly QueuedCopy BatchItem(int number) => ref batch[sortKeys[number] & (Capacity - 1)];
 
     private struct Box
     {

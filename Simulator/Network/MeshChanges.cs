@@ -12,12 +12,12 @@ internal sealed class MeshChanges(int capacity)
 
     public void Add(int member)
     {
-        int place = (int)(End++ % capacity);
-        ring[place] = ring[place + capacity] = member;
+        int index = (int)(End++ % capacity);
+        ring[index] = ring[index + capacity] = member;
     }
 
     /// <summary>Makes all earlier positions unreadable, after a change that the log cannot describe.</summary>
-    public void Interrupt() => End += capacity + 1;
+    public void InvalidateAll() => End += capacity + 1;
 
     public bool ReachesBackTo(long position) => End - position <= capacity;
 

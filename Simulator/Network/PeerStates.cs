@@ -8,24 +8,24 @@ namespace FlowSim.Network;
 /// </remarks>
 internal sealed class PeerStates
 {
-    private readonly long heartbeat;
+    private readonly long heartbeatNanoseconds;
     private readonly ActiveLinkFaults linkFaults;
     private readonly NodeFault[] pauses;
     private readonly SimTime[] boundaries;
-    private readonly long[] phases;
+    private readonly long[] heartbeatPhases;
     private readonly bool[] isOnline;
-    private readonly SimTime[] resumes;
+    private readonly SimTime[] resumesAt;
     private int nextBoundary;
     private SimTime periodStart;
 
     public PeerStates(GossipSpec spec, ulong[] keys, KeyedRandom random,
         ActiveLinkFaults linkFaults, IReadOnlyList<NodeFault> faults)
     {
-        (Keys, this.linkFaults, heartbeat) = (keys, linkFaults, spec.Heartbeat.Nanoseconds);
+        (Keys, this.linkFaults, heartbeatNanoseconds) = (keys, linkFaults, spec.Heartbeat.Nanoseconds);
         KeyedRandom.Purpose phase = random.For("gossip heartbeat");
-        phases = Array.ConvertAll(keys, key => KeyedRandom.Below(phase.Draw(key), heartbeat));
+        heartbeatPhases = Array.ConvertAll(keys, key => KeyedRandom.Below(phase.Draw(key), heartbeatNanoseconds));
         isOnline = new bool[keys.Length];
-        resumes = new SimTime[keys.Length];
+        resumesAt = new SimTime[keys.Length];
         pauses = [.. faults.Where(fault => fault.Effect.IsFrozen)];
         IEnumerable<Window> windows = linkFaults.Windows.Concat(pauses.Select(pause => pause.During));
         IEnumerable<SimTime> edges = windows.SelectMany(window => (SimTime[])[window.From, window.Until]);
@@ -54,20 +54,21 @@ internal sealed class PeerStates
     public void SetOnline(int node, bool value) => isOnline[node] = value;
 
     /// <summary>When a paused node resumes; zero for a node that is not paused in this period.</summary>
-    public SimTime ResumesAt(int node) => resumes[node];
+    public SimTime ResumesAt(int node) => resumesAt[node];
 
     /// <summary>Whether all messages from one node to another are lost in this period.</summary>
-    public bool IsCut(int from, int to) => HasCuts && linkFaults.Cuts(periodStart, from, to);
+    public bool IsCut(int from, int to) => HasCuts && linkFaults.IsCut(periodStart, from, to);
 
     /// <summary>Whether at least one direction between two nodes works.</summary>
     public bool AreConnected(int a, int b) => !(IsCut(a, b) && IsCut(b, a));
 
     /// <summary>Whether at least one direction between two nodes worked at the given time.</summary>
-    public bool WereConnected(SimTime at, int a, int b) => !(linkFaults.Cuts(at, a, b) && linkFaults.Cuts(at, b, a));
+    public bool WereConnected(SimTime at, int a, int b) => !(linkFaults.IsCut(at, a, b) && linkFaults.IsCut(at, b, a));
 
     /// <summary>A node's first heartbeat after an instant.</summary>
     public SimTime HeartbeatAfter(int node, SimTime at) =>
-        new(at.Nanoseconds + heartbeat - ((at.Nanoseconds + heartbeat - phases[node]) % heartbeat));
+        new(at.Nanoseconds + heartbeatNanoseconds
+            - ((at.Nanoseconds + heartbeatNanoseconds - heartbeatPhases[node]) % heartbeatNanoseconds));
 
     public void BeginNextPeriod()
     {
@@ -75,12 +76,13 @@ internal sealed class PeerStates
         HasCuts = linkFaults.HasCuts(periodStart);
         HasRandomFaults = linkFaults.HasRandomDelays(periodStart);
         HasPauses = false;
-        Array.Clear(resumes);
+        Array.Clear(resumesAt);
         foreach (NodeFault pause in pauses)
         {
             if (!pause.During.Contains(periodStart)) continue;
             HasPauses = true;
-            foreach (int node in pause.Nodes.Members) resumes[node] = SimTime.Max(resumes[node], pause.During.Until);
+            foreach (int node in pause.Nodes.Members)
+                resumesAt[node] = SimTime.Max(resumesAt[node], pause.During.Until);
         }
     }
 }

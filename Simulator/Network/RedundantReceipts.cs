@@ -32,15 +32,15 @@ internal sealed class RedundantReceipts(EventScheduler scheduler, int nodes)
     /// <summary>The earliest copy for each recent block: a row per height, and a column per node.</summary>
     private readonly EarliestCopy[] earliest = new EarliestCopy[Heights * nodes];
     private readonly Queue<Multicast> inFlight = new();
-    private readonly Stack<Multicast> pool = new();
-    private long skipped;
+    private readonly Stack<Multicast> unusedMulticasts = new();
+    private long skippedCopies;
 
     /// <summary>Starts recording the skipped copies of one multicast.</summary>
     public Multicast Begin(Message.Pipeline.Receipt receipt, int from, int audienceSize)
     {
         while (inFlight.TryPeek(out Multicast? oldest) && oldest.LastArrival < scheduler.Now)
-            pool.Push(inFlight.Dequeue());
-        Multicast multicast = pool.TryPop(out Multicast? unused) ? unused : new Multicast();
+            unusedMulticasts.Push(inFlight.Dequeue());
+        Multicast multicast = unusedMulticasts.TryPop(out Multicast? unused) ? unused : new Multicast();
         multicast.Reset(receipt, from, audienceSize);
         inFlight.Enqueue(multicast);
         return multicast;
@@ -54,19 +54,19 @@ internal sealed class RedundantReceipts(EventScheduler scheduler, int nodes)
         SimTime now = scheduler.Now;
         if (use == ReceiptUse.All || now < from) return false;
         if (arrival <= now || arrival - now > LongestFlight) return false;
-        if (use == ReceiptUse.FirstOfBlock && TakesLead(multicast, node, arrival)) return false;
+        if (use == ReceiptUse.FirstOfBlock && TryRecordAsEarliest(multicast, node, arrival)) return false;
         multicast.Add(new Copy(arrival, scheduler.Reserve(1), node));
-        skipped++;
+        skippedCopies++;
         return true;
     }
 
     /// <summary>Forgets what a node has received, and queues its skipped copies that are still in flight.</summary>
-    /// <param name="now">The node's current event.</param>
+    /// <param name="current">The node's current event.</param>
     /// <param name="resumes">When the node's pause ends. No copy is skipped until then.</param>
-    public void Reset(in Event now, ReceiptUse use, SimTime resumes)
+    public void Reset(in Event current, ReceiptUse use, SimTime resumes)
     {
-        int node = now.Node;
-        if (receivers[node].Use != ReceiptUse.All) Requeue(now);
+        int node = current.Node;
+        if (receivers[node].Use != ReceiptUse.All) Requeue(current);
         receivers[node] = (use, resumes);
         for (int row = 0; row < Heights; row++) earliest[(row * nodes) + node] = default;
     }
@@ -74,7 +74,7 @@ internal sealed class RedundantReceipts(EventScheduler scheduler, int nodes)
     /// <summary>The number of skipped copies that arrive before an event.</summary>
     public long CountBefore(in Event end)
     {
-        long count = skipped;
+        long count = skippedCopies;
         foreach (Multicast multicast in inFlight)
         {
             foreach (Copy copy in multicast.Copies)
@@ -85,22 +85,23 @@ internal sealed class RedundantReceipts(EventScheduler scheduler, int nodes)
     }
 
     /// <summary>Whether no copy for the same block is known to reach a node earlier. If so, records this one.</summary>
-    private bool TakesLead(Multicast multicast, int node, SimTime arrival)
+    private bool TryRecordAsEarliest(Multicast multicast, int node, SimTime arrival)
     {
-        ref EarliestCopy known = ref earliest[((int)(multicast.Height.Value % Heights) * nodes) + node];
-        if (known.Block == multicast.Block && known.Height == multicast.Height && known.Arrival <= arrival)
+        ref EarliestCopy earliestKnown = ref earliest[((int)(multicast.Height.Value % Heights) * nodes) + node];
+        if (earliestKnown.Block == multicast.Block && earliestKnown.Height == multicast.Height
+            && earliestKnown.Arrival <= arrival)
             return false;
-        known = new EarliestCopy(multicast.Block, multicast.Height, arrival);
+        earliestKnown = new EarliestCopy(multicast.Block, multicast.Height, arrival);
         return true;
     }
 
-    private void Requeue(in Event now)
+    private void Requeue(in Event current)
     {
         foreach (Multicast multicast in inFlight)
         {
-            if (multicast.TakeCopyAfter(now) is not { } copy) continue;
-            scheduler.PutBack(copy.ArrivalAt(now.Node));
-            skipped--;
+            if (multicast.TakeCopyAfter(current) is not { } copy) continue;
+            scheduler.PutBack(copy.ArrivalAt(current.Node));
+            skippedCopies--;
         }
     }
 
@@ -140,13 +141,13 @@ internal sealed class RedundantReceipts(EventScheduler scheduler, int nodes)
         }
 
         /// <summary>Removes the copy to an event's node, if it arrives after that event.</summary>
-        public QueuedCopy? TakeCopyAfter(in Event now)
+        public QueuedCopy? TakeCopyAfter(in Event current)
         {
-            if (LastArrival < now.At) return null;
+            if (LastArrival < current.At) return null;
             for (int i = 0; i < count; i++)
             {
                 Copy copy = copies[i];
-                if (copy.Node != now.Node || now.FollowsArrival(copy.Arrival, copy.Sequence)) continue;
+                if (copy.Node != current.Node || current.FollowsArrival(copy.Arrival, copy.Sequence)) continue;
                 copies[i] = copies[--count];
                 return new QueuedCopy(copy.Arrival, copy.Sequence, sender, message!);
             }

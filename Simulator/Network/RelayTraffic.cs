@@ -30,27 +30,27 @@ internal sealed class RelayTraffic
     /// <summary>Counts a published message.</summary>
     public void Add(SimTime now, Tally topic, Routes routes, long bytes)
     {
-        Advance(now);
-        long sent = topic.BitsPerMember(routes, bytes);
-        if (topic.Bits == 0 && sent > 0) tallies.Add(topic);
-        topic.Bits += sent;
+        AdvanceTo(now);
+        long bits = topic.BitsPerMember(routes, bytes);
+        if (topic.Bits == 0 && bits > 0) tallies.Add(topic);
+        topic.Bits += bits;
     }
 
     /// <summary>Ends the run, and returns its highest rate.</summary>
     public RelayRate Conclude(SimTime end)
     {
-        Advance(end);
-        SimDuration rest = end - period.From;
-        if (period.From > SimTime.Zero) rest = SimDuration.Max(rest, ShortestPeriod);
-        if (rest > SimDuration.Zero) Close(rest);
+        AdvanceTo(end);
+        SimDuration lastPeriodLength = end - period.From;
+        if (period.From > SimTime.Zero) lastPeriodLength = SimDuration.Max(lastPeriodLength, ShortestPeriod);
+        if (lastPeriodLength > SimDuration.Zero) ClosePeriod(lastPeriodLength);
         return highest;
     }
 
-    private void Advance(SimTime now)
+    private void AdvanceTo(SimTime now)
     {
         while (period.Until < now)
         {
-            Close(period.Until - period.From);
+            ClosePeriod(period.Until - period.From);
             period = PeriodFrom(period.Until);
         }
     }
@@ -62,7 +62,7 @@ internal sealed class RelayTraffic
         return new Window(start, SimTime.Never);
     }
 
-    private void Close(SimDuration length)
+    private void ClosePeriod(SimDuration length)
     {
         long[] bits = new long[nodes];
         foreach (Tally topic in tallies)
@@ -79,9 +79,9 @@ internal sealed class RelayTraffic
     /// <summary>What each member of one topic has sent in the current period.</summary>
     public sealed class Tally(int[] members)
     {
-        private int version = -1;
-        private long connected;
-        private long copies;
+        private int meshVersion = -1;
+        private long connectedMembers;
+        private long copiesPerMessage;
 
         public int[] Members => members;
 
@@ -91,22 +91,22 @@ internal sealed class RelayTraffic
         /// members that the message reaches.</summary>
         public long BitsPerMember(Routes routes, long bytes)
         {
-            if (version != routes.Mesh.Version) Count(routes.Mesh);
-            if (connected == 0 || routes.Copies == 0) return 0;
-            return 8 * bytes * copies / connected * routes.Reached / connected;
+            if (meshVersion != routes.Mesh.Version) CountCopies(routes.Mesh);
+            if (connectedMembers == 0 || routes.Copies == 0) return 0;
+            return 8 * bytes * copiesPerMessage / connectedMembers * routes.MembersReached / connectedMembers;
         }
 
         /// <summary>Counts the copies of one message. A member sends to all its mesh peers, except the one from which
         /// it got the message; the publisher's extra copy is the initial 1.</summary>
-        private void Count(TopicMesh mesh)
+        private void CountCopies(TopicMesh mesh)
         {
-            (version, connected, copies) = (mesh.Version, 0, 1);
+            (meshVersion, connectedMembers, copiesPerMessage) = (mesh.Version, 0, 1);
             for (int member = 0; member < members.Length; member++)
             {
                 int peers = mesh.PeersOf(member).Length;
                 if (peers == 0) continue;
-                connected++;
-                copies += peers - 1;
+                connectedMembers++;
+                copiesPerMessage += peers - 1;
             }
         }
     }

@@ -7,13 +7,14 @@ namespace FlowSim.Network;
 /// <summary>The input of a route search for one message.</summary>
 /// <param name="Mesh">Its topic.</param>
 /// <param name="Origin">The publisher's position in the mesh.</param>
-/// <param name="Wire">The transmission time of one copy, nanoseconds.</param>
+/// <param name="WireNanoseconds">The transmission time of one copy, nanoseconds.</param>
 /// <param name="Begin">When transmission starts; null for any time while the current faults are unchanged.</param>
 /// <param name="RandomKey">Keys the random draws for this message and publisher.</param>
 /// <param name="FirstHop">The only nodes to which the publisher sends; null for its mesh peers.</param>
 /// <param name="Bytes">The message's size.</param>
 internal readonly record struct RouteQuery(
-    TopicMesh Mesh, int Origin, long Wire, SimTime? Begin, ulong RandomKey, NodeSet? FirstHop, long Bytes = 0);
+    TopicMesh Mesh, int Origin, long WireNanoseconds, SimTime? Begin, ulong RandomKey, NodeSet? FirstHop, long Bytes =
+        0);
 
 /// <summary>Finds when a published message first reaches each member of its topic, by Dijkstra's algorithm.</summary>
 /// <remarks>An edge's cost is the queueing and transmission time on the sender's uplink, the latency under link faults,
@@ -33,33 +34,33 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     private readonly KeyedRandom.Purpose announcements = random.For("gossip announcement");
     private readonly long hopCost = spec.HopCost.Nanoseconds;
     private readonly Frontier frontier = new();
-    private readonly long[] times = new long[peers.Keys.Length];
+    private readonly long[] bestTimes = new long[peers.Keys.Length];
     private readonly bool[] isSettled = new bool[peers.Keys.Length];
-    private readonly List<int> missing = [];
+    private readonly List<int> missedMembers = [];
     private RouteQuery query;
     private Route[] routes = [];
     private bool[]? isAnnounced;
 
     /// <summary>The routes along mesh edges. Paused nodes receive and do not forward.</summary>
     /// <param name="storage">An array to overwrite; null for a new one.</param>
-    public Routes Push(in RouteQuery wanted, Route[]? storage = null)
+    public Routes Push(in RouteQuery routeQuery, Route[]? storage = null)
     {
-        int count = wanted.Mesh.Members.Length;
-        (query, routes, isAnnounced) = (wanted, storage ?? new Route[count], null);
+        int count = routeQuery.Mesh.Members.Length;
+        (query, routes, isAnnounced) = (routeQuery, storage ?? new Route[count], null);
         Array.Fill(routes, Route.None);
-        Array.Fill(times, Unreached, 0, count);
+        Array.Fill(bestTimes, Unreached, 0, count);
         Array.Clear(isSettled, 0, count);
         routes[query.Origin] = AtOrigin(query.Origin);
-        times[query.Origin] = 0;
+        bestTimes[query.Origin] = 0;
         isSettled[query.Origin] = true;
         int copies = Forward(query.Origin, pause: 0);
-        (TopicMesh mesh, bool isCalm) = (query.Mesh, linkFaults.HasNoFaults);
+        (TopicMesh mesh, bool hasNoLinkFaults) = (query.Mesh, linkFaults.HasNoFaults);
         long[][] latencies = mesh.Latencies ??= links.BaseLatenciesAmong(mesh.Members);
         while (TrySettle(out int member))
         {
             if (IsPaused(member)) continue;
             ReadOnlySpan<int> targets = mesh.PeersOf(member);
-            if (isCalm && targets.Length <= MaskBits) ForwardWithoutFaults(member, targets, latencies[member]);
+            if (hasNoLinkFaults && targets.Length <= MaskBits) ForwardWithoutFaults(member, targets, latencies[member]);
             else Forward(member, pause: 0);
         }
 
@@ -67,28 +68,28 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     }
 
     /// <summary>Returns routes that reach no other member, for a message that does not leave its publisher.</summary>
-    public Routes Nowhere(in RouteQuery wanted)
+    public Routes NoRoutes(in RouteQuery routeQuery)
     {
-        var none = new Route[wanted.Mesh.Members.Length];
+        var none = new Route[routeQuery.Mesh.Members.Length];
         Array.Fill(none, Route.None);
-        none[wanted.Origin] = AtOrigin(wanted.Origin);
-        return new Routes(wanted.Mesh, peers, wanted.Origin, copies: 0, none, isAnnounced: null);
+        none[routeQuery.Origin] = AtOrigin(routeQuery.Origin);
+        return new Routes(routeQuery.Mesh, peers, routeQuery.Origin, copies: 0, none, isAnnounced: null);
     }
 
     /// <summary>Adds routes to the members that the mesh missed. They get the message after an IHAVE announcement, or
     /// from a paused node that resumes.
     /// </summary>
     /// <param name="storage">An array to overwrite.</param>
-    public Routes Recover(in RouteQuery wanted, Routes pushed, Route[] storage)
+    public Routes Recover(in RouteQuery routeQuery, Routes pushed, Route[] storage)
     {
         pushed.All.CopyTo(storage);
-        (query, routes, isAnnounced) = (wanted, storage, new bool[pushed.All.Length]);
-        missing.Clear();
+        (query, routes, isAnnounced) = (routeQuery, storage, new bool[pushed.All.Length]);
+        missedMembers.Clear();
         for (int member = 0; member < routes.Length; member++)
         {
             isSettled[member] = routes[member].Exists;
-            times[member] = isSettled[member] ? routes[member].Duration(query.Wire) : Unreached;
-            if (!isSettled[member] && peers.IsOnline(NodeOf(member))) missing.Add(member);
+            bestTimes[member] = isSettled[member] ? routes[member].Duration(query.WireNanoseconds) : Unreached;
+            if (!isSettled[member] && peers.IsOnline(NodeOf(member))) missedMembers.Add(member);
         }
 
         // Nothing can be recovered across a partition that outlasts the announcements.
@@ -111,7 +112,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
         for (int holder = 0; holder < routes.Length; holder++)
         {
             if (!isSettled[holder]) continue;
-            foreach (int member in missing)
+            foreach (int member in missedMembers)
                 if (!peers.IsCut(NodeOf(holder), NodeOf(member))) return false;
         }
 
@@ -129,7 +130,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     {
         SimTime resumes = peers.ResumesAt(NodeOf(holder));
         if (resumes == SimTime.Never || (holder == query.Origin && query.FirstHop is not null)) return;
-        long pause = Math.Max(0, (resumes - query.Begin!.Value).Nanoseconds - times[holder]);
+        long pause = Math.Max(0, (resumes - query.Begin!.Value).Nanoseconds - bestTimes[holder]);
         if (forwards) Forward(holder, pause);
         Announce(holder, pause);
     }
@@ -156,23 +157,24 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     /// out most edges. This is the hottest code of an upgrade at mainnet size.</summary>
     private void ForwardWithoutFaults(int holder, ReadOnlySpan<int> targets, long[] latencies)
     {
-        long ready = times[holder] + hopCost;
-        ulong candidates = Candidates(targets, latencies, ready);
+        long ready = bestTimes[holder] + hopCost;
+        ulong candidates = CandidateMask(targets, latencies, ready);
         if (candidates == 0) return;
-        ref readonly Route held = ref routes[holder];
+        ref readonly Route holderRoute = ref routes[holder];
         // Edges are symmetric, but a Byzantine publisher may have sent outside the mesh.
-        int skipped = targets.IndexOf(held.Via);
-        if (skipped < 0) skipped = targets.Length;
+        int senderIndex = targets.IndexOf(holderRoute.Via);
+        if (senderIndex < 0) senderIndex = targets.Length;
         unchecked
         {
             for (; candidates != 0; candidates &= candidates - 1)
             {
-                int place = targets.Length - 1 - BitOperations.TrailingZeroCount(candidates);
-                (int peer, int turn) = (targets[place], place + (place < skipped ? 1 : 0));
+                int index = targets.Length - 1 - BitOperations.TrailingZeroCount(candidates);
+                (int peer, int turn) = (targets[index], index + (index < senderIndex ? 1 : 0));
                 long latency = latencies[peer];
-                long time = ready + (turn * query.Wire) + latency;
-                if (time >= times[peer] || isSettled[peer]) continue;
-                Take(peer, time, new Route(held.Latency + latency, held.Wait + hopCost, held.Turns + turn, holder));
+                long time = ready + (turn * query.WireNanoseconds) + latency;
+                if (time >= bestTimes[peer] || isSettled[peer]) continue;
+                SetRoute(peer, time, new Route(holderRoute.Latency + latency, holderRoute.Wait
+                    + hopCost, holderRoute.Turns + turn, holder));
             }
         }
     }
@@ -181,10 +183,10 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     /// <remarks>The loop has no branch, which would often be mispredicted. Inlined, it would run out of registers.
     /// </remarks>
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private ulong Candidates(ReadOnlySpan<int> targets, long[] latencies, long departure)
+    private ulong CandidateMask(ReadOnlySpan<int> targets, long[] latencies, long departure)
     {
-        ReadOnlySpan<long> best = times.AsSpan(0, latencies.Length);
-        (long wire, ulong mask) = (query.Wire, 0);
+        ReadOnlySpan<long> best = bestTimes.AsSpan(0, latencies.Length);
+        (long wire, ulong mask) = (query.WireNanoseconds, 0);
         unchecked
         {
             foreach (int peer in targets)
@@ -200,12 +202,13 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     /// <summary>Sends a copy over a link that faults may affect.</summary>
     private void Send(int holder, int peer, long pause, int turn, long latency)
     {
-        long departure = times[holder] + pause + (turn * query.Wire);
-        long arrival = Cross(NodeOf(holder), NodeOf(peer), departure, latency, attempt: 0, query.Bytes);
+        long departure = bestTimes[holder] + pause + (turn * query.WireNanoseconds);
+        long arrival = CrossLink(NodeOf(holder), NodeOf(peer), departure, latency, attempt: 0, query.Bytes);
         if (arrival == Unreached) return;
-        ref readonly Route held = ref routes[holder];
+        ref readonly Route holderRoute = ref routes[holder];
         long wait = pause + (arrival - departure - latency) + hopCost;
-        Offer(peer, new Route(held.Latency + latency, held.Wait + wait, held.Turns + turn, holder), announced: false);
+        TakeIfFaster(peer, new Route(holderRoute.Latency + latency, holderRoute.Wait + wait, holderRoute.Turns
+            + turn, holder), announced: false);
     }
 
     /// <summary>
@@ -214,20 +217,22 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     private void Announce(int holder, long pause)
     {
         ReadOnlySpan<int> inMesh = query.Mesh.PeersOf(holder);
-        long outside = Math.Max(1, routes.Length - 1 - inMesh.Length);
-        long chance = Math.Max(spec.GossipFactorPerMillion, spec.LazyDegree * Million / outside);
+        long nonMeshPeers = Math.Max(1, routes.Length - 1 - inMesh.Length);
+        long chancePerMillion = Math.Max(spec.GossipFactorPerMillion, spec.LazyDegree * Million / nonMeshPeers);
         int from = NodeOf(holder);
         SimTime begin = query.Begin!.Value;
-        long first = (peers.HeartbeatAfter(from, begin + new SimDuration(times[holder] + pause)) - begin).Nanoseconds;
+        long firstHeartbeat =
+            (peers.HeartbeatAfter(from, begin + new SimDuration(bestTimes[holder] + pause)) - begin).Nanoseconds;
         KeyedRandom.Purpose choice = announcements.About(peers.Keys[from]).About(query.RandomKey);
-        foreach (int member in missing)
+        foreach (int member in missedMembers)
         {
-            if (isSettled[member] || first >= times[member] || inMesh.Contains(member)) continue;
+            if (isSettled[member] || firstHeartbeat >= bestTimes[member] || inMesh.Contains(member)) continue;
             KeyedRandom.Purpose beats = choice.About(peers.Keys[NodeOf(member)]);
             for (int beat = 0; beat < spec.AnnouncedHeartbeats; beat++)
             {
-                if (KeyedRandom.Below(beats.Draw((ulong)beat), Million) < chance)
-                    Request(holder, member, first + (beat * spec.Heartbeat.Nanoseconds), 1 + (3 * (ulong)beat));
+                if (KeyedRandom.Below(beats.Draw((ulong)beat), Million) < chancePerMillion)
+                    Request(holder, member, firstHeartbeat + (beat * spec.Heartbeat.Nanoseconds), 1
+                        + (3 * (ulong)beat));
             }
         }
     }
@@ -238,15 +243,15 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     {
         (int from, int to) = (NodeOf(holder), NodeOf(member));
         long latency = links.BaseLatency(from, to);
-        long at = Cross(from, to, announced, latency, attempt, ControlBytes);
-        if (at != Unreached) at = Cross(to, from, at, links.BaseLatency(to, from), attempt + 1, ControlBytes);
-        if (at != Unreached) at = Cross(from, to, at + query.Wire, latency, attempt + 2, query.Bytes);
+        long at = CrossLink(from, to, announced, latency, attempt, ControlBytes);
+        if (at != Unreached) at = CrossLink(to, from, at, links.BaseLatency(to, from), attempt + 1, ControlBytes);
+        if (at != Unreached) at = CrossLink(from, to, at + query.WireNanoseconds, latency, attempt + 2, query.Bytes);
         if (at == Unreached) return;
-        Offer(member, new Route(latency, at - latency + hopCost, Turns: 0, holder), announced: true);
+        TakeIfFaster(member, new Route(latency, at - latency + hopCost, Turns: 0, holder), announced: true);
     }
 
     /// <summary>When a copy arrives over one link, counted from publication.</summary>
-    private long Cross(int from, int to, long departure, long latency, ulong attempt, long bytes)
+    private long CrossLink(int from, int to, long departure, long latency, ulong attempt, long bytes)
     {
         if (linkFaults.HasNoFaults) return departure + latency;
         SimTime leaves = query.Begin is { } begin ? begin + new SimDuration(departure) : peers.PeriodStart;
@@ -255,18 +260,18 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
         return arrives == SimTime.Never ? Unreached : departure + (arrives - leaves).Nanoseconds;
     }
 
-    private void Offer(int member, Route route, bool announced)
+    private void TakeIfFaster(int member, Route route, bool announced)
     {
-        long time = route.Duration(query.Wire);
-        if (time >= times[member]) return;
-        Take(member, time, route);
+        long time = route.Duration(query.WireNanoseconds);
+        if (time >= bestTimes[member]) return;
+        SetRoute(member, time, route);
         if (isAnnounced is not null) isAnnounced[member] = announced;
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void Take(int member, long time, in Route route)
+    private void SetRoute(int member, long time, in Route route)
     {
-        (routes[member], times[member]) = (route, time);
+        (routes[member], bestTimes[member]) = (route, time);
         frontier.Add(time, member);
     }
 

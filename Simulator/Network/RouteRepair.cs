@@ -23,7 +23,7 @@ internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, 
     public bool CanRepair(Routes old, in RouteQuery query)
     {
         if (!linkFaults.HasNoFaults || peers.HasPauses || query.FirstHop is not null) return false;
-        if (query.Wire != 0 || hopCost == 0) return false;
+        if (query.WireNanoseconds != 0 || hopCost == 0) return false;
         return old.Origin == query.Origin && old.Mesh.Changes.ReachesBackTo(old.ChangesSeen);
     }
 
@@ -99,13 +99,13 @@ internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool Offer(int holder, int member, long latency)
     {
-        ref readonly Route held = ref routes[holder];
-        ref Route known = ref routes[member];
-        long offered = unchecked(TimeOf(held) + latency + hopCost);
-        long best = known.Exists ? TimeOf(known) : long.MaxValue;
+        ref readonly Route holderRoute = ref routes[holder];
+        ref Route memberRoute = ref routes[member];
+        long offered = unchecked(TimeOf(holderRoute) + latency + hopCost);
+        long best = memberRoute.Exists ? TimeOf(memberRoute) : long.MaxValue;
         if (offered > best) return false;
-        if (offered == best && !SettlesBefore(holder, known.Via)) return false;
-        known = new Route(held.Latency + latency, held.Wait + hopCost, Turns: 0, holder);
+        if (offered == best && !SettlesBefore(holder, memberRoute.Via)) return false;
+        memberRoute = new Route(holderRoute.Latency + latency, holderRoute.Wait + hopCost, Turns: 0, holder);
         MarkAffected(member);
         return offered < best;
     }
@@ -124,7 +124,7 @@ internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, 
         {
             if (!routes[member].Exists) continue;
             int via = routes[member].Via;
-            if (member != origin) routes[member] = Extended(via, member, TurnOf(mesh, via, member));
+            if (member != origin) routes[member] = RouteVia(via, member, TurnOf(mesh, via, member));
             UpdateSubtree(mesh, member);
         }
     }
@@ -150,7 +150,7 @@ internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, 
             if (peer == source) continue;
             turn++;
             if (routes[peer].Via != holder) continue;
-            Route updated = Extended(holder, peer, turn);
+            Route updated = RouteVia(holder, peer, turn);
             if (updated == routes[peer]) continue;
             routes[peer] = updated;
             UpdateSubtree(mesh, peer);
@@ -158,9 +158,10 @@ internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, 
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private Route Extended(int holder, int member, int turn)
+    private Route RouteVia(int holder, int member, int turn)
     {
-        ref readonly Route held = ref routes[holder];
-        return new Route(held.Latency + latencies[holder][member], held.Wait + hopCost, held.Turns + turn, holder);
+        ref readonly Route holderRoute = ref routes[holder];
+        return new Route(holderRoute.Latency + latencies[holder][member], holderRoute.Wait + hopCost, holderRoute.Turns
+            + turn, holder);
     }
 }

@@ -33,10 +33,10 @@ internal sealed class TopicMesh
 
     /// <summary>Each member's offset in one packed edge array, which a route search reads without cache
     /// misses.</summary>
-    private readonly int[] starts;
-    private int[] packed = [];
+    private readonly int[] packedOffsets;
+    private int[] packedEdges = [];
     private int packedVersion = -1;
-    private SimTime nextRepair;
+    private SimTime nextRepairAt;
     private int nextRepairer;
 
     /// <summary>
@@ -55,7 +55,7 @@ internal sealed class TopicMesh
         preparedKeys = Array.ConvertAll(members, node => Mix64.Prepared(peers.Keys[node]));
         edges = Array.ConvertAll(members, _ => new List<int>());
         lacksPeers = new bool[members.Length];
-        starts = new int[members.Length + 1];
+        packedOffsets = new int[members.Length + 1];
         // After more changes than this, a full search is faster than a repair.
         Changes = new MeshChanges(1 + (members.Length / 2));
         int[] order = [.. Enumerable.Range(0, members.Length).OrderBy(member => draws.Draw(KeyOf(member)))];
@@ -67,7 +67,7 @@ internal sealed class TopicMesh
 
         formingAt = null;
         Array.Clear(lacksPeers);
-        Plan(SimTime.Max(subscribedAt, peers.PeriodStart));
+        ScheduleNextRepair(SimTime.Max(subscribedAt, peers.PeriodStart));
     }
 
     /// <summary>The subscribed nodes, as indexes into the population.</summary>
@@ -83,14 +83,14 @@ internal sealed class TopicMesh
     public MeshChanges Changes { get; }
 
     /// <summary>Whether no heartbeat will change the mesh while nodes and links stay as they are.</summary>
-    public bool IsSettled => nextRepair == SimTime.Never;
+    public bool IsSettled => nextRepairAt == SimTime.Never;
 
     /// <summary>Whether two running members that could reach each other have no path through the mesh.</summary>
     public bool IsSplit()
     {
-        int[] parts = Parts();
+        int[] components = Components();
         int[] running = [.. Enumerable.Range(0, Members.Length).Where(IsRunning)];
-        return running.Any(a => running.Any(b => parts[a] < parts[b] && AreConnected(a, b)));
+        return running.Any(a => running.Any(b => components[a] < components[b] && AreConnected(a, b)));
     }
 
     /// <summary>A node's position among the members; -1 if it does not subscribe.</summary>
@@ -101,16 +101,16 @@ internal sealed class TopicMesh
     public ReadOnlySpan<int> PeersOf(int member)
     {
         if (packedVersion != Version) Pack();
-        return packed.AsSpan(starts[member], starts[member + 1] - starts[member]);
+        return packedEdges.AsSpan(packedOffsets[member], packedOffsets[member + 1] - packedOffsets[member]);
     }
 
     /// <summary>Carries out the heartbeats up to an instant.</summary>
     public void Advance(SimTime now)
     {
-        while (nextRepair <= now)
+        while (nextRepairAt <= now)
         {
-            Repair(nextRepairer, FormingRounds + (ulong)nextRepair.Nanoseconds);
-            Plan(nextRepair);
+            Repair(nextRepairer, FormingRounds + (ulong)nextRepairAt.Nanoseconds);
+            ScheduleNextRepair(nextRepairAt);
         }
     }
 
@@ -126,7 +126,7 @@ internal sealed class TopicMesh
     /// <summary>Invalidates cached routes and reschedules repairs, after a fault began or ended.</summary>
     public void LinksChanged(SimTime now)
     {
-        Changes.Interrupt();
+        Changes.InvalidateAll();
         Invalidate(now);
     }
 
@@ -134,31 +134,31 @@ internal sealed class TopicMesh
     {
         Version++;
         Array.Clear(lacksPeers);
-        Plan(now);
+        ScheduleNextRepair(now);
     }
 
     /// <summary>The connected component of each member, numbered from one.</summary>
-    private int[] Parts()
+    private int[] Components()
     {
-        int[] parts = new int[Members.Length];
+        int[] components = new int[Members.Length];
         Stack<int> reached = new();
-        for (int first = 0; first < parts.Length; first++)
+        for (int first = 0; first < components.Length; first++)
         {
-            if (parts[first] != 0) continue;
-            parts[first] = first + 1;
+            if (components[first] != 0) continue;
+            components[first] = first + 1;
             reached.Push(first);
             while (reached.TryPop(out int member))
             {
                 foreach (int peer in edges[member])
                 {
-                    if (parts[peer] != 0 || !AreConnected(member, peer)) continue;
-                    parts[peer] = first + 1;
+                    if (components[peer] != 0 || !AreConnected(member, peer)) continue;
+                    components[peer] = first + 1;
                     reached.Push(peer);
                 }
             }
         }
 
-        return parts;
+        return components;
     }
 
     private bool IsRunning(int member) =>
@@ -166,22 +166,23 @@ internal sealed class TopicMesh
 
     private void Pack()
     {
-        for (int member = 0; member < edges.Length; member++) starts[member + 1] = starts[member] + edges[member].Count;
-        if (packed.Length < starts[^1]) packed = new int[2 * starts[^1]];
-        int place = 0;
-        foreach (List<int> ofMember in edges)
-            foreach (int peer in ofMember.Items()) packed[place++] = peer;
+        for (int member = 0; member < edges.Length; member++)
+            packedOffsets[member + 1] = packedOffsets[member] + edges[member].Count;
+        if (packedEdges.Length < packedOffsets[^1]) packedEdges = new int[2 * packedOffsets[^1]];
+        int index = 0;
+        foreach (List<int> memberEdges in edges)
+            foreach (int peer in memberEdges.Items()) packedEdges[index++] = peer;
         packedVersion = Version;
     }
 
-    private void Plan(SimTime now)
+    private void ScheduleNextRepair(SimTime now)
     {
-        nextRepair = SimTime.Never;
+        nextRepairAt = SimTime.Never;
         for (int member = 0; member < Members.Length; member++)
         {
             if (!NeedsRepair(member)) continue;
             SimTime heartbeat = peers.HeartbeatAfter(Members[member], now);
-            if (heartbeat < nextRepair) (nextRepair, nextRepairer) = (heartbeat, member);
+            if (heartbeat < nextRepairAt) (nextRepairAt, nextRepairer) = (heartbeat, member);
         }
     }
 
@@ -204,11 +205,11 @@ internal sealed class TopicMesh
     /// <summary>Grafts or prunes random peers until a member has the target degree.</summary>
     private void Repair(int member, ulong randomKey)
     {
-        KeyedRandom.Purpose rank = draws.About(KeyOf(member)).About(randomKey);
+        KeyedRandom.Purpose rankDraws = draws.About(KeyOf(member)).About(randomKey);
         for (int degree = DegreeOf(member); degree != spec.Degree; degree += Math.Sign(spec.Degree - degree))
         {
             bool grafts = degree < spec.Degree;
-            int chosen = FirstCandidate(member, rank, grafts);
+            int chosen = DrawCandidate(member, rankDraws, grafts);
             if (chosen < 0)
             {
                 lacksPeers[member] = true;
@@ -222,18 +223,18 @@ internal sealed class TopicMesh
     }
 
     /// <summary>The eligible peer with the lowest draw, to graft or to prune; -1 if there is none.</summary>
-    private int FirstCandidate(int member, KeyedRandom.Purpose rank, bool grafts)
+    private int DrawCandidate(int member, KeyedRandom.Purpose rankDraws, bool grafts)
     {
-        (int first, ulong min) = (-1, ulong.MaxValue);
+        (int chosen, ulong min) = (-1, ulong.MaxValue);
         for (int peer = 0; peer < Members.Length; peer++)
         {
-            ulong draw = rank.DrawPrepared(preparedKeys[peer]);
+            ulong draw = rankDraws.DrawPrepared(preparedKeys[peer]);
             if (draw > min || peer == member || !peers.IsOnline(Members[peer]) || !AreConnected(member, peer)) continue;
             bool isInMesh = edges[member].Contains(peer);
-            if (isInMesh != grafts) (first, min) = (peer, draw);
+            if (isInMesh != grafts) (chosen, min) = (peer, draw);
         }
 
-        return first;
+        return chosen;
     }
 
     private void Connect(int a, int b)

@@ -12,11 +12,11 @@ internal interface ITimeoutBuffer
 
 /// <summary>A timeout object in flight to an audience that has no twins (processes that share an identity).</summary>
 /// <param name="Sending">Computes each copy's delay.</param>
-/// <param name="First">The audience index at which sending started.</param>
+/// <param name="FirstIndex">The audience index at which sending started.</param>
 /// <param name="Audience">The receivers, including the sender.</param>
 /// <param name="Begin">When the first copy's transmission started.</param>
 /// <param name="Sequence">The sequence number of the first copy's arrival; the others follow consecutively.</param>
-internal readonly record struct Broadcast(Message.Timeout Message, Links.Sending Sending, int From, int First,
+internal readonly record struct Broadcast(Message.Timeout Message, Links.Sending Sending, int From, int FirstIndex,
     int[] Audience, SimTime Begin, long Sequence)
 {
     /// <summary>The broadcast's routes through the gossip mesh; null for direct delivery.</summary>
@@ -33,16 +33,16 @@ internal readonly record struct Broadcast(Message.Timeout Message, Links.Sending
 internal sealed class Transport(
     EventScheduler scheduler, Links links, OutboundQueues queues, ActiveLinkFaults linkFaults, Audiences audiences,
     BroadcastOrder order,
-    StaleMessageFilter isPast, DeliverySchedule? schedule, DeliveryListener? listener = null, Gossip? gossip = null)
+    StaleMessageFilter isStale, DeliverySchedule? schedule, DeliveryListener? listener = null, Gossip? gossip = null)
 {
     /// <summary>Whether nothing changes or observes single copies.</summary>
-    private readonly bool isQuiet = linkFaults.HasNoFaults && schedule is null && listener is null;
+    private readonly bool usesFastPath = linkFaults.HasNoFaults && schedule is null && listener is null;
 
     /// <summary>The number of copies that were already stale when sent.</summary>
     public long StaleCopies { get; private set; }
 
     /// <summary>Stores broadcast timeout objects in flight; null if each copy is delivered individually.</summary>
-    public ITimeoutBuffer? Gatherer { get; set; }
+    public ITimeoutBuffer? TimeoutBuffer { get; set; }
 
     /// <summary>
     /// Holds receipts and guarantees in flight, bypassing the event queue; null if each copy is an event.
@@ -50,7 +50,7 @@ internal sealed class Transport(
     public Mailboxes? Mailboxes { get; set; }
 
     /// <summary>Counts the receipts that cannot change their receiver; null if all are delivered.</summary>
-    public RedundantReceipts? Redundant { get; set; }
+    public RedundantReceipts? RedundantReceipts { get; set; }
 
     /// <summary>Sends a message to every process with an identity; a message to oneself bypasses the network.</summary>
     /// <returns>False if the sender's queue is full: the message is dropped.</returns>
@@ -58,7 +58,7 @@ internal sealed class Transport(
     {
         if (to == audiences.IdentityOf(from))
         {
-            Hand(at, from, message);
+            DeliverToSelf(at, from, message);
             return true;
         }
 
@@ -69,7 +69,7 @@ internal sealed class Transport(
         foreach (int address in addresses)
         {
             if (isPublished) Relay(published, sending, from, address, message);
-            else Dispatch(at, ref sending, from, address, message);
+            else SendDirectly(at, ref sending, from, address, message);
         }
 
         return true;
@@ -82,7 +82,7 @@ internal sealed class Transport(
     public bool TryBroadcast(SimTime at, int from, Message message, bool includesFollowers)
     {
         if (!queues.TryPush(from, message, at, links.FreeFrom(from, at))) return false;
-        Hand(at, from, message);
+        DeliverToSelf(at, from, message);
         Multicast(at, from, audiences.Consensus, message);
         if (includesFollowers) Multicast(at, from, audiences.Followers, message);
         return true;
@@ -93,14 +93,14 @@ internal sealed class Transport(
     {
         if (audience.Length == 0) return;
         Links.Sending sending = links.Begin(from, message);
-        int next = order.First(from, audience, message);
+        int next = order.FirstIndex(from, audience, message);
         bool isPublished = TryPublish(at, from, audience, message, sending, out Published published);
 
         // Shortcut: the timeout buffer stores the whole broadcast, and computes its copies when they are needed.
-        if (isQuiet && message is Message.Timeout timeout && Gatherer is { } gatherer)
+        if (usesFastPath && message is Message.Timeout timeout && TimeoutBuffer is { } buffer)
         {
             SimTime begin = isPublished ? published.Begin : sending.Depart(at, audience.Length - 1);
-            StaleCopies += gatherer.Gather(
+            StaleCopies += buffer.Gather(
                 new Broadcast(timeout, sending, from, next, audience, begin, scheduler.Reserve(audience.Length))
                 {
                     Routes = published.Routes,
@@ -109,7 +109,7 @@ internal sealed class Transport(
         }
 
         // Shortcut: receipts and guarantees go to mailboxes, or are only counted.
-        bool arrivesOnceUnchanged = isQuiet || (isPublished && schedule is null);
+        bool arrivesOnceUnchanged = usesFastPath || (isPublished && schedule is null);
         if (arrivesOnceUnchanged && Mailboxes is { } mailboxes && Mailboxes.HeightOf(message) is { } height)
         {
             RedundantReceipts.Multicast? skipped = SkippedCopiesOf(message, from, audience);
@@ -119,7 +119,7 @@ internal sealed class Transport(
                 if (++next == audience.Length) next = 0;
                 if (to == from || (isPublished && !published.Reaches(to))) continue;
                 SimTime arrival = isPublished ? published.Arrival(sending, to) : sending.Arrival(at, to, out _);
-                if (skipped is not null && Redundant!.TrySkip(skipped, to, arrival)) continue;
+                if (skipped is not null && RedundantReceipts!.TrySkip(skipped, to, arrival)) continue;
                 if (!mailboxes.TryAdd(arrival, to, from, message, height))
                     scheduler.PushArrival(arrival, to, from, message);
             }
@@ -127,16 +127,16 @@ internal sealed class Transport(
             return;
         }
 
-        bool mayBePast = message is Message.Timeout && schedule is null;
+        bool mayBeStale = message is Message.Timeout && schedule is null;
         for (int i = 0; i < audience.Length; i++)
         {
             int to = audience[next];
             if (++next == audience.Length) next = 0;
             if (to == from) continue;
-            if (mayBePast && (!isPublished || published.Reaches(to)) && isPast(to, message))
-                Spare(isPublished ? published.Begin : sending.Depart(at), from, to, message);
+            if (mayBeStale && (!isPublished || published.Reaches(to)) && isStale(to, message))
+                SkipStaleCopy(isPublished ? published.Begin : sending.Depart(at), from, to, message);
             else if (isPublished) Relay(published, sending, from, to, message);
-            else Dispatch(at, ref sending, from, to, message);
+            else SendDirectly(at, ref sending, from, to, message);
         }
     }
 
@@ -146,7 +146,7 @@ internal sealed class Transport(
     {
         if (message is not Message.Pipeline.Receipt receipt) return null;
         if (audience == audiences.Get(Audience.Of(Role.Consensus))) return null;
-        return Redundant?.Begin(receipt, from, audience.Length);
+        return RedundantReceipts?.Begin(receipt, from, audience.Length);
     }
 
     private bool TryPublish(
@@ -174,19 +174,19 @@ internal sealed class Transport(
             Notify(new Delivery(published.Begin, from, to, message, arrival), published.Routes.PathTo(to));
     }
 
-    private void Spare(SimTime departure, int from, int to, Message message)
+    private void SkipStaleCopy(SimTime departure, int from, int to, Message message)
     {
         StaleCopies++;
         listener?.Invoke(new DeliveryEvent(DeliveryStage.Spared, departure, from, to, message, departure));
     }
 
-    private void Hand(SimTime at, int node, Message message) =>
+    private void DeliverToSelf(SimTime at, int node, Message message) =>
         scheduler.PushChecked(at, node, node, message);
 
-    private void Dispatch(SimTime at, ref Links.Sending sending, int from, int to, Message message)
+    private void SendDirectly(SimTime at, ref Links.Sending sending, int from, int to, Message message)
     {
         SimTime arrival = sending.Arrival(at, to, out SimTime departure);
-        if (isQuiet) scheduler.PushArrival(arrival, to, from, message);
+        if (usesFastPath) scheduler.PushArrival(arrival, to, from, message);
         else Deliver(new Delivery(departure, from, to, message, arrival) { Bytes = sending.Bytes });
     }
 
@@ -222,7 +222,7 @@ internal sealed class BroadcastOrder(ulong[] keys, KeyedRandom random)
     private readonly KeyedRandom.Purpose order = random.For("broadcast order");
 
     /// <summary>The audience index at which a broadcast starts.</summary>
-    public int First(int from, int[] audience, Message message) =>
+    public int FirstIndex(int from, int[] audience, Message message) =>
         (int)KeyedRandom.Below(order.Draw(keys[from], message.RandomKey), audience.Length);
 }
 
@@ -242,7 +242,7 @@ internal sealed class OutboundQueues(int nodes)
     private static readonly int[] Capacities = [3, 20, 3];
 
     /// <summary>The queues by node and message kind, each created when it first finds the uplink busy.</summary>
-    private readonly Line?[] lines = new Line?[nodes * Kinds];
+    private readonly OutboundQueue?[] queues = new OutboundQueue?[nodes * Kinds];
 
     /// <summary>Enqueues a message; false if its queue is full.</summary>
     /// <param name="node">The sender.</param>
@@ -251,8 +251,8 @@ internal sealed class OutboundQueues(int nodes)
     public bool TryPush(int node, Message message, SimTime at, SimTime begin)
     {
         if (begin <= at || KindOf(message) is not { } kind) return true;
-        Line line = lines[node * Kinds + kind] ??= new Line(Capacities[kind]);
-        return line.TryPush(message, at, begin);
+        OutboundQueue queue = queues[node * Kinds + kind] ??= new OutboundQueue(Capacities[kind]);
+        return queue.TryPush(message, at, begin);
     }
 
     private static int? KindOf(Message message) => message switch
@@ -264,20 +264,20 @@ internal sealed class OutboundQueues(int nodes)
     };
 
     /// <summary>The transmission start times of the queued messages of one kind.</summary>
-    private sealed class Line(int capacity)
+    private sealed class OutboundQueue(int capacity)
     {
         private readonly Queue<SimTime> waiting = new(capacity);
         private Message? last;
-        private bool isLastTaken;
+        private bool wasLastAccepted;
 
         public bool TryPush(Message message, SimTime at, SimTime begin)
         {
-            if (ReferenceEquals(last, message)) return isLastTaken;
+            if (ReferenceEquals(last, message)) return wasLastAccepted;
             while (waiting.TryPeek(out SimTime begun) && begun <= at) waiting.Dequeue();
             last = message;
-            isLastTaken = waiting.Count < capacity;
-            if (isLastTaken) waiting.Enqueue(begin);
-            return isLastTaken;
+            wasLastAccepted = waiting.Count < capacity;
+            if (wasLastAccepted) waiting.Enqueue(begin);
+            return wasLastAccepted;
         }
     }
 }

@@ -10,8 +10,8 @@ namespace FlowSim.Oracles;
 internal sealed class BlockTable<T>
     where T : struct
 {
-    private readonly Dictionary<(Height Height, BlockId Id), T> others = [];
-    private readonly List<(bool IsUsed, BlockId Id, T Value)> firsts = [];
+    private readonly Dictionary<(Height Height, BlockId Id), T> forkBlocks = [];
+    private readonly List<(bool IsUsed, BlockId Id, T Value)> firstByHeight = [];
     private Height lowest;
 
     /// <summary>Blocks below this height are pruned.</summary>
@@ -19,49 +19,50 @@ internal sealed class BlockTable<T>
 
     public T? Find(Height height, BlockId id)
     {
-        if (height >= lowest && height.Value - lowest.Value < (ulong)firsts.Count)
+        if (height >= lowest && height.Value - lowest.Value < (ulong)firstByHeight.Count)
         {
-            (bool isUsed, BlockId firstId, T value) = firsts[(int)(height.Value - lowest.Value)];
+            (bool isUsed, BlockId firstId, T value) = firstByHeight[(int)(height.Value - lowest.Value)];
             if (isUsed && firstId == id) return value;
         }
 
-        return others.Count > 0 && others.TryGetValue((height, id), out T other) ? other : null;
+        return forkBlocks.Count > 0 && forkBlocks.TryGetValue((height, id), out T other) ? other : null;
     }
 
     /// <summary>The value of a block, added as the default if there is none. Valid until the table changes.</summary>
-    public ref T At(Height height, BlockId id)
+    public ref T GetOrAdd(Height height, BlockId id)
     {
-        if (firsts.Count == 0) lowest = height;
+        if (firstByHeight.Count == 0) lowest = height;
         if (height >= lowest)
         {
-            int place = (int)(height.Value - lowest.Value);
-            while (firsts.Count <= place) firsts.Add(default);
-            ref (bool IsUsed, BlockId Id, T Value) first = ref CollectionsMarshal.AsSpan(firsts)[place];
+            int index = (int)(height.Value - lowest.Value);
+            while (firstByHeight.Count <= index) firstByHeight.Add(default);
+            ref (bool IsUsed, BlockId Id, T Value) first = ref CollectionsMarshal.AsSpan(firstByHeight)[index];
             if (!first.IsUsed) first = (true, id, default);
             if (first.Id == id) return ref first.Value;
         }
 
-        return ref CollectionsMarshal.GetValueRefOrAddDefault(others, (height, id), out _);
+        return ref CollectionsMarshal.GetValueRefOrAddDefault(forkBlocks, (height, id), out _);
     }
 
     /// <summary>Prunes to the given number of heights once twice as many are stored.</summary>
-    public void Keep(int heights)
+    public void PruneTo(int heights)
     {
-        if (firsts.Count < 2 * heights) return;
-        KeptFrom = lowest = new Height(lowest.Value + (ulong)(firsts.Count - heights));
-        firsts.RemoveRange(0, firsts.Count - heights);
-        foreach ((Height Height, BlockId Id) key in others.Keys)
-            if (key.Height < lowest) others.Remove(key);
+        if (firstByHeight.Count < 2 * heights) return;
+        KeptFrom = lowest = new Height(lowest.Value + (ulong)(firstByHeight.Count - heights));
+        firstByHeight.RemoveRange(0, firstByHeight.Count - heights);
+        foreach ((Height Height, BlockId Id) key in forkBlocks.Keys)
+            if (key.Height < lowest) forkBlocks.Remove(key);
     }
 
     public bool Any(Predicate<T> matches) =>
-        firsts.FindLastIndex(first => first.IsUsed && matches(first.Value)) >= 0 || others.Values.Any(matches.Invoke);
+        firstByHeight.FindLastIndex(first => first.IsUsed && matches(first.Value)) >= 0
+            || forkBlocks.Values.Any(matches.Invoke);
 
     public BlockTable<T> Copy()
     {
         var copy = new BlockTable<T> { lowest = lowest, KeptFrom = KeptFrom };
-        copy.firsts.AddRange(firsts);
-        foreach (((Height, BlockId) key, T value) in others) copy.others.Add(key, value);
+        copy.firstByHeight.AddRange(firstByHeight);
+        foreach (((Height, BlockId) key, T value) in forkBlocks) copy.forkBlocks.Add(key, value);
         return copy;
     }
 }

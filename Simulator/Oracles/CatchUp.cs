@@ -24,44 +24,44 @@ namespace FlowSim.Oracles;
 internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong MaxHeights)
 {
     /// <summary>The time bound for catching up this many heights.</summary>
-    public SimDuration Longest(ulong heights) =>
-        Bounded(Fixed.Nanoseconds + (Int128)heights * PerHeight.Nanoseconds);
+    public SimDuration TimeFor(ulong heights) =>
+        Capped(Fixed.Nanoseconds + (Int128)heights * PerHeight.Nanoseconds);
 
     /// <summary>Computes a run's catch-up time bound; null if there is none.</summary>
-    /// <param name="calmFrom">When the last fault has ended.</param>
-    /// <param name="view">The maximum view duration in a stable network.</param>
-    /// <param name="delay">The maximum message delay in a stable network.</param>
-    /// <param name="isQuorumThere">Whether the chain stays live without the lagging nodes.</param>
+    /// <param name="stableFrom">When the last fault has ended.</param>
+    /// <param name="longestView">The maximum view duration in a stable network.</param>
+    /// <param name="longestDelay">The maximum message delay in a stable network.</param>
+    /// <param name="keepsQuorum">Whether the chain stays live without the lagging nodes.</param>
     public static CatchUp? Of(
-        RunSpec spec, SimTime calmFrom, SimDuration view, SimDuration delay, bool isQuorumThere)
+        RunSpec spec, SimTime stableFrom, SimDuration longestView, SimDuration longestDelay, bool keepsQuorum)
     {
         if (spec.Sync is not { } sync) return null;
 
         // All times are in nanoseconds. A request's retry interval doubles with each attempt.
-        Int128 shortest = ShortestView(spec.Parameters.CruiseControl);
-        Int128 perBlock = spec.AllProcessing.Max(work => PerBlock(sync, work));
-        if (perBlock >= shortest || 2 * Answers(spec, sync) > sync.ScanInterval.Nanoseconds) return null;
+        Int128 shortestView = ShortestView(spec.Parameters.CruiseControl);
+        Int128 perBlock = spec.AllProcessing.Max(processing => PerBlock(sync, processing));
+        if (perBlock >= shortestView || 2 * ResponseUplinkTime(spec, sync) > sync.ScanInterval.Nanoseconds) return null;
 
-        Int128 trouble = (calmFrom - FirstFault(spec, calmFrom)).Nanoseconds;
-        Int128 lastAttempt = (((Int128)1 << sync.MaxAttempts) - 2) * sync.RetryInterval.Nanoseconds;
-        if (!isQuorumThere && trouble >= lastAttempt && LosesVoters(spec)) return null;
-        Int128 attempts = (Int128)sync.MaxAttempts * sync.PollInterval.Nanoseconds
+        Int128 faultSpan = (stableFrom - FirstFault(spec, stableFrom)).Nanoseconds;
+        Int128 untilLastRetry = (((Int128)1 << sync.MaxAttempts) - 2) * sync.RetryInterval.Nanoseconds;
+        if (!keepsQuorum && faultSpan >= untilLastRetry && LosesVoters(spec)) return null;
+        Int128 retryTime = (Int128)sync.MaxAttempts * sync.PollInterval.Nanoseconds
             + ((Int128)2 << sync.MaxAttempts) * sync.RetryInterval.Nanoseconds;
-        Int128 byIdentity = 0;
-        if (!isQuorumThere)
+        Int128 fetchByIdTime = 0;
+        if (!keepsQuorum)
         {
-            Int128 unfinalizedBlocks = trouble / spec.Parameters.Pacemaker.MinTimeout.Nanoseconds + 2;
-            byIdentity = unfinalizedBlocks * (sync.ScanInterval + delay + delay).Nanoseconds;
+            Int128 unfinalizedBlocks = faultSpan / spec.Parameters.Pacemaker.MinTimeout.Nanoseconds + 2;
+            fetchByIdTime = unfinalizedBlocks * (sync.ScanInterval + longestDelay + longestDelay).Nanoseconds;
         }
 
         return new CatchUp(
-            Fixed: Bounded(view.Nanoseconds + attempts + byIdentity + Skew(spec)),
-            PerHeight: Bounded(2 * perBlock * shortest / (shortest - perBlock)),
-            MaxHeights: (ulong)(trouble / shortest));
+            Fixed: Capped(longestView.Nanoseconds + retryTime + fetchByIdTime + LargestClockOffset(spec)),
+            PerHeight: Capped(2 * perBlock * shortestView / (shortestView - perBlock)),
+            MaxHeights: (ulong)(faultSpan / shortestView));
     }
 
     /// <summary>Caps a duration, so that sums of a few cannot overflow.</summary>
-    private static SimDuration Bounded(Int128 nanoseconds) =>
+    private static SimDuration Capped(Int128 nanoseconds) =>
         new((long)Int128.Min(nanoseconds, long.MaxValue / 16));
 
     private static Int128 ShortestView(CruiseControlConfig config) => config.Enabled
@@ -69,21 +69,22 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
         : long.Min(config.MinViewDuration.Nanoseconds, config.FallbackProposalDelay.Nanoseconds);
 
     /// <summary>Time per block: fetching at the maximum rate, plus mean validation.</summary>
-    private static Int128 PerBlock(SyncConfig sync, ProcessingSpec work)
+    private static Int128 PerBlock(SyncConfig sync, ProcessingSpec processing)
     {
         const int SignaturesPerProposal = 4;
         int perScan = int.Min(sync.MaxRequests * sync.MaxSize, sync.QueueCeiling / sync.ScansPerPoll);
-        Int128 check = 0;
+        Int128 validationSum = 0;
         for (int i = 0; i < Quantiles.Bins; i++)
-            check += work.ValidateProposal.Body[i] + SignaturesPerProposal * work.CheckSignature.Body[i];
-        return sync.ScanInterval.Nanoseconds / int.Max(1, perScan) + check / Quantiles.Bins;
+            validationSum += processing.ValidateProposal.Body[i]
+                + SignaturesPerProposal * processing.CheckSignature.Body[i];
+        return sync.ScanInterval.Nanoseconds / int.Max(1, perScan) + validationSum / Quantiles.Bins;
     }
 
     /// <summary>
     /// A serving node's uplink time for the sync responses of one scan: twice its average share of all nodes' requests,
     /// plus all requests of one node.
     /// </summary>
-    private static Int128 Answers(RunSpec spec, SyncConfig sync)
+    private static Int128 ResponseUplinkTime(RunSpec spec, SyncConfig sync)
     {
         if (spec.Network.UplinkBitsPerSecond == 0) return 0;
         int peers = 0;
@@ -92,14 +93,14 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
             if (node.Role == Chain.Role.Consensus && node.Weight > 0) peers++;
         }
 
-        Int128 full = (Int128)sync.MaxRequests * sync.MaxSize * spec.Network.Sizes.Proposal * 8
+        Int128 oneNodesResponses = (Int128)sync.MaxRequests * sync.MaxSize * spec.Network.Sizes.Proposal * 8
             * SimDuration.NanosecondsPerSecond / spec.Network.UplinkBitsPerSecond;
-        return full + 2 * full * spec.Nodes.Count * sync.RequestNodes / int.Max(1, peers - 1);
+        return oneNodesResponses + 2 * oneNodesResponses * spec.Nodes.Count * sync.RequestNodes / int.Max(1, peers - 1);
     }
 
-    private static SimTime FirstFault(RunSpec spec, SimTime calmFrom)
+    private static SimTime FirstFault(RunSpec spec, SimTime stableFrom)
     {
-        SimTime first = calmFrom;
+        SimTime first = stableFrom;
         foreach (LinkFault fault in spec.LinkFaults) first = SimTime.Min(first, fault.During.From);
         foreach (NodeFault fault in spec.NodeFaults) first = SimTime.Min(first, fault.During.From);
         return first;
@@ -120,7 +121,7 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
     /// <summary>
     /// The largest clock offset of any fault: a backward clock jump delays a node's requests by that much.
     /// </summary>
-    private static Int128 Skew(RunSpec spec)
+    private static Int128 LargestClockOffset(RunSpec spec)
     {
         Int128 worst = 0;
         foreach (NodeFault fault in spec.NodeFaults)

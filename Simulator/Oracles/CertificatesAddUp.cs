@@ -11,9 +11,9 @@ namespace FlowSim.Oracles;
 internal sealed class CertificatesAddUp(CheckedNodes checkedNodes) : Oracle(
     "The signers of a certificate are members of its view's committee and have the weight of a quorum.", checkedNodes)
 {
-    private QuorumCertificate? lastQc;
-    private TimeoutCertificate? lastTc;
-    private readonly HashSet<BlockId> trusted = [checkedNodes.Root.Id];
+    private QuorumCertificate? lastValidQc;
+    private TimeoutCertificate? lastValidTc;
+    private readonly HashSet<BlockId> trustedBlocks = [checkedNodes.Root.Id];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
@@ -28,7 +28,7 @@ internal sealed class CertificatesAddUp(CheckedNodes checkedNodes) : Oracle(
         switch (entry.Notice)
         {
             case Notice.Bootstrapped { Head: var head }:
-                trusted.Add(head.Id);
+                trustedBlocks.Add(head.Id);
                 break;
             case Notice.Incorporated { Block: var block }:
                 Judge(entry, block.Qc);
@@ -52,38 +52,38 @@ internal sealed class CertificatesAddUp(CheckedNodes checkedNodes) : Oracle(
 
     private void Judge(in TraceEvent entry, TimeoutCertificate? tc)
     {
-        if (tc is null || ReferenceEquals(tc, lastTc)) return;
+        if (tc is null || ReferenceEquals(tc, lastValidTc)) return;
         Committee committee = CommitteeOf(entry, tc.View);
         ulong weight = WeightOf(tc.Signers, committee, out _);
         if (weight < committee.WeightToCertify || weight != tc.Weight)
-            throw Broken(entry, tc.View, $"a TC claims weight {tc.Weight}",
+            throw Violation(entry, tc.View, $"a TC claims weight {tc.Weight}",
                 $"its signers have {weight} and {committee.WeightToCertify} is needed");
         if (tc.NewestQc.View < tc.NewestQcView || tc.NewestQc.View > tc.View)
-            throw Broken(entry, tc.View, $"a TC carries the QC of view {tc.NewestQc.View}",
+            throw Violation(entry, tc.View, $"a TC carries the QC of view {tc.NewestQc.View}",
                 $"a signer knew the QC of view {tc.NewestQcView}");
         Judge(entry, tc.NewestQc);
-        lastTc = tc;
+        lastValidTc = tc;
     }
 
     private void Judge(in TraceEvent entry, QuorumCertificate qc)
     {
-        if (ReferenceEquals(qc, lastQc)) return;
+        if (ReferenceEquals(qc, lastValidQc)) return;
 
         // A root's QC has no signers, and is marked by the maximum weight.
-        if (qc.Weight == ulong.MaxValue && trusted.Contains(qc.BlockId)) return;
+        if (qc.Weight == ulong.MaxValue && trustedBlocks.Contains(qc.BlockId)) return;
         Committee committee = CommitteeOf(entry, qc.View);
         ulong weight = WeightOf(qc.Signers, committee, out int shares);
         if (weight < committee.WeightToCertify || weight != qc.Weight)
-            throw Broken(entry, qc.View, $"a QC claims weight {qc.Weight}",
+            throw Violation(entry, qc.View, $"a QC claims weight {qc.Weight}",
                 $"its signers have {weight} and {committee.WeightToCertify} is needed");
         if (qc.BeaconShares < committee.BeaconSharesNeeded || qc.BeaconShares > shares)
-            throw Broken(entry, qc.View, $"a QC claims {qc.BeaconShares} beacon shares",
+            throw Violation(entry, qc.View, $"a QC claims {qc.BeaconShares} beacon shares",
                 $"its signers hold {shares} keys and {committee.BeaconSharesNeeded} are needed");
-        lastQc = qc;
+        lastValidQc = qc;
     }
 
     private Committee CommitteeOf(in TraceEvent entry, View view) => CheckedNodes.CommitteeAt(view)
-        ?? throw Broken(entry, view, "there is a certificate", "no committed epoch contains this view");
+        ?? throw Violation(entry, view, "there is a certificate", "no committed epoch contains this view");
 
     /// <summary>The signers' total weight; non-members count as zero.</summary>
     private static ulong WeightOf(SignerSet signers, Committee committee, out int beaconKeys)

@@ -14,30 +14,30 @@ internal sealed class CheckedNodes : NodeDirectory
 {
     private readonly bool[] isHonest;
     private readonly bool[] isPunctual;
-    private readonly View[] knownUntil;
+    private readonly View[] lastKnownView;
 
     /// <summary>For each node, when it learned of the views after a given one, in order.</summary>
-    private readonly List<(View After, SimTime At)>?[] lessons;
+    private readonly List<(View After, SimTime At)>?[] learnedEpochs;
     private readonly Parameters[] parameters;
     private readonly Dictionary<Committee, HashSet<NodeId>> keyHolders = [];
     private View? unsafeFrom;
 
-    public CheckedNodes(RunSpec spec, IReadOnlyList<CommittedEpoch>? first = null)
-        : base(spec, first)
+    public CheckedNodes(RunSpec spec, IReadOnlyList<CommittedEpoch>? initialEpochs = null)
+        : base(spec, initialEpochs)
     {
-        isHonest = Honest();
-        isPunctual = Punctual();
-        parameters = new Parameters[Nodes];
-        for (int node = 0; node < Nodes; node++)
+        isHonest = FindHonest();
+        isPunctual = FindPunctual();
+        parameters = new Parameters[NodeCount];
+        for (int node = 0; node < NodeCount; node++)
         {
             int image = node < spec.Upgrade?.Initial.Count ? spec.Upgrade.Initial[node] : 0;
             parameters[node] = spec.ParametersOf(image);
         }
 
-        knownUntil = new View[Nodes];
-        lessons = new List<(View, SimTime)>?[Nodes];
-        Array.Fill(knownUntil, spec.Protocol is null ? new View(ulong.MaxValue) : Epochs.Newest.Timing.FinalView);
-        foreach (CommittedEpoch epoch in Epochs.All) Judge(epoch);
+        lastKnownView = new View[NodeCount];
+        learnedEpochs = new List<(View, SimTime)>?[NodeCount];
+        Array.Fill(lastKnownView, spec.Protocol is null ? new View(ulong.MaxValue) : Epochs.Newest.Timing.FinalView);
+        foreach (CommittedEpoch epoch in Epochs.All) CheckFaultyWeight(epoch);
     }
 
     public bool IsHonest(NodeId node) => isHonest[node.Index];
@@ -52,7 +52,7 @@ internal sealed class CheckedNodes : NodeDirectory
     public bool IsPunctual(NodeId node) => isPunctual[node.Index];
 
     /// <summary>Whether a node knows a view's epoch, and so can tell whether it is in that view's committee.</summary>
-    public bool Knows(NodeId node, View view) => view <= knownUntil[node.Index];
+    public bool Knows(NodeId node, View view) => view <= lastKnownView[node.Index];
 
     /// <summary>Since when a node has known the epoch of a view; never, if it does not know it.</summary>
     /// <remarks>
@@ -61,7 +61,7 @@ internal sealed class CheckedNodes : NodeDirectory
     internal SimTime KnownSince(NodeId node, View view)
     {
         if (!Knows(node, view)) return SimTime.Never;
-        if (lessons[node.Index] is not { } learned) return SimTime.Zero;
+        if (learnedEpochs[node.Index] is not { } learned) return SimTime.Zero;
         for (int i = learned.Count - 1; i >= 0; i--)
         {
             if (view > learned[i].After) return learned[i].At;
@@ -85,40 +85,40 @@ internal sealed class CheckedNodes : NodeDirectory
     /// After an epoch whose quorums may share no honest member, the chain may have forked, so nodes may disagree from
     /// then on.
     /// </remarks>
-    public bool IsSafetyOwed(View view) => unsafeFrom is not { } from || view < from;
+    public bool IsSafetyGuaranteed(View view) => unsafeFrom is not { } from || view < from;
 
     public override bool Learn(EpochState state)
     {
         if (!base.Learn(state)) return false;
-        Judge(Epochs.Newest);
+        CheckFaultyWeight(Epochs.Newest);
         return true;
     }
 
     internal override bool LearnOfSpork(EpochEntry epoch)
     {
         if (!base.LearnOfSpork(epoch)) return false;
-        Judge(Epochs.Newest);
+        CheckFaultyWeight(Epochs.Newest);
         return true;
     }
 
-    internal void Set(NodeId node, Parameters to) => parameters[node.Index] = to;
+    internal void SetParameters(NodeId node, Parameters newParameters) => parameters[node.Index] = newParameters;
 
     /// <summary>Records which key holders listed in a committed epoch really have their keys.</summary>
-    internal void Entrust(CommittedEpoch epoch, HashSet<NodeId> holders) =>
+    internal void RecordKeyHolders(CommittedEpoch epoch, HashSet<NodeId> holders) =>
         keyHolders.TryAdd(epoch.Committee, holders);
 
     /// <summary>Forgets which epochs a node knows, after its disk was rolled back.</summary>
-    internal void Unteach(NodeId node) => knownUntil[node.Index] = default;
+    internal void ForgetEpochs(NodeId node) => lastKnownView[node.Index] = default;
 
     /// <summary>Records when a node learned the epochs up to a view.</summary>
-    internal void Teach(NodeId node, View final, SimTime at)
+    internal void RecordEpochsKnown(NodeId node, View finalView, SimTime at)
     {
-        if (Knows(node, final)) return;
-        (lessons[node.Index] ??= []).Add((knownUntil[node.Index], at));
-        knownUntil[node.Index] = final;
+        if (Knows(node, finalView)) return;
+        (learnedEpochs[node.Index] ??= []).Add((lastKnownView[node.Index], at));
+        lastKnownView[node.Index] = finalView;
     }
 
-    private void Judge(CommittedEpoch epoch)
+    private void CheckFaultyWeight(CommittedEpoch epoch)
     {
         Committee committee = epoch.Committee;
         ulong faulty = 0;
@@ -130,9 +130,9 @@ internal sealed class CheckedNodes : NodeDirectory
         if (2 * committee.WeightToCertify <= committee.TotalWeight + faulty) unsafeFrom ??= epoch.Timing.FirstView;
     }
 
-    private bool[] Honest()
+    private bool[] FindHonest()
     {
-        bool[] honest = new bool[Nodes];
+        bool[] honest = new bool[NodeCount];
         Array.Fill(honest, true);
         foreach (NodeFault fault in Spec.NodeFaults)
         {
@@ -156,9 +156,9 @@ internal sealed class CheckedNodes : NodeDirectory
         return honest;
     }
 
-    private bool[] Punctual()
+    private bool[] FindPunctual()
     {
-        bool[] punctual = new bool[Nodes];
+        bool[] punctual = new bool[NodeCount];
         Array.Fill(punctual, true);
         foreach (NodeFault fault in Spec.NodeFaults)
         {
@@ -182,13 +182,14 @@ internal sealed class ParameterRegister(CheckedNodes checkedNodes) : NoticeObser
     public override void On(in TraceEvent entry)
     {
         settings.On(entry.Node.Index, entry.Notice, entry.At);
-        Parameters others = entry.Notice switch
+        Parameters current = entry.Notice switch
         {
             Notice.Runs runs => CheckedNodes.Spec.ParametersOf(runs.Image),
             Notice.ParametersAgreed agreed => CheckedNodes.Spec.AgreedParameters[agreed.Number],
             _ => CheckedNodes.ParametersOf(entry.Node),
         };
-        CheckedNodes.Set(entry.Node, others with { CruiseControl = settings.CruiseControlOf(entry.Node.Index) });
+        CheckedNodes
+            .SetParameters(entry.Node, current with { CruiseControl = settings.CruiseControlOf(entry.Node.Index) });
     }
 }
 
@@ -215,7 +216,7 @@ internal sealed class ProcessExits(CheckedNodes checkedNodes, Stabilization stab
     {
         if (entry.Notice is Notice.Sporked)
         {
-            stabilization.BeginAnew(entry.At);
+            stabilization.RecordSpork(entry.At);
             return;
         }
 
@@ -228,6 +229,6 @@ internal sealed class ProcessExits(CheckedNodes checkedNodes, Stabilization stab
                 return;
         }
 
-        stabilization.Lose(entry.Node);
+        stabilization.RecordExit(entry.Node);
     }
 }

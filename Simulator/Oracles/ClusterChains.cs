@@ -13,7 +13,7 @@ internal sealed class ClusterChains(CheckedNodes checkedNodes) : Oracle(
 {
     private readonly ClusterPlan plan = checkedNodes.Spec.PlanClusters();
     private readonly ulong expiry = checkedNodes.Spec.Pipeline!.Clusters.TransactionExpiry;
-    private readonly ulong[] final = new ulong[checkedNodes.Nodes];
+    private readonly ulong[] finalizedHeights = new ulong[checkedNodes.NodeCount];
     private readonly ulong?[] firstHeights = new ulong?[checkedNodes.Spec.MaxEpochs()];
     private readonly Dictionary<int, SharedChain> chains = [];
 
@@ -25,24 +25,24 @@ internal sealed class ClusterChains(CheckedNodes checkedNodes) : Oracle(
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
-                Reach(entry.Node, block);
+                OnMainChainBlock(entry.Node, block);
                 break;
             case Notice.Bootstrapped { Head: var head }:
-                Reach(entry.Node, head);
+                OnMainChainBlock(entry.Node, head);
                 break;
             case Notice.OfCluster { Cluster: var cluster, Inner: var inner }:
-                if (BlockOf(inner) is not { } concerned) break;
-                JudgeTime(entry, cluster, concerned);
-                if (inner is Notice.Finalized) JudgeChain(entry, cluster, concerned);
+                if (BlockOf(inner) is not { } clusterBlock) break;
+                JudgeLifetime(entry, cluster, clusterBlock);
+                if (inner is Notice.Finalized) JudgeChain(entry, cluster, clusterBlock);
                 break;
         }
     }
 
-    private void Reach(NodeId node, Block block)
+    private void OnMainChainBlock(NodeId node, Block block)
     {
-        final[node.Index] = block.Height.Value;
+        finalizedHeights[node.Index] = block.Height.Value;
         int epoch = plan.EpochOf(block);
-        if (firstHeights[epoch] is null) plan.Begin(epoch, block.State);
+        if (firstHeights[epoch] is null) plan.BeginEpoch(epoch, block.State);
         firstHeights[epoch] ??= block.Height.Value;
     }
 
@@ -56,39 +56,41 @@ internal sealed class ClusterChains(CheckedNodes checkedNodes) : Oracle(
         _ => null,
     };
 
-    private void JudgeTime(in TraceEvent entry, ClusterId cluster, Block block)
+    private void JudgeLifetime(in TraceEvent entry, ClusterId cluster, Block block)
     {
         int epoch = plan.EpochOf(cluster);
-        ulong own = final[entry.Node.Index];
-        if (epoch > 0 && (firstHeights[epoch] is not { } first || own < first))
-            throw Broken(entry, block.View, $"participates in cluster {cluster.Index} of epoch {epoch}",
-                $"its main chain is finalized up to height {own}, before that epoch");
+        ulong finalizedHeight = finalizedHeights[entry.Node.Index];
+        if (epoch > 0 && (firstHeights[epoch] is not { } first || finalizedHeight < first))
+            throw Violation(entry, block.View, $"participates in cluster {cluster.Index} of epoch {epoch}",
+                $"its main chain is finalized up to height {finalizedHeight}, before that epoch");
         for (int next = epoch + 1; next < firstHeights.Length; next++)
         {
-            if (firstHeights[next] is not { } after || own < after + expiry) continue;
-            throw Broken(entry, block.View, $"participates in cluster {cluster.Index} at finalized height {own}",
-                $"the cluster stops at height {after + expiry}");
+            if (firstHeights[next] is not { } nextEpochStart || finalizedHeight < nextEpochStart + expiry) continue;
+            throw Violation(entry, block.View,
+                $"participates in cluster {cluster.Index} at finalized height {finalizedHeight}",
+                $"the cluster stops at height {nextEpochStart + expiry}");
         }
     }
 
     private void JudgeChain(in TraceEvent entry, ClusterId cluster, Block block)
     {
         if (!chains.TryGetValue(cluster.Index, out SharedChain? chain))
-            chains.Add(cluster.Index, chain = Begun(cluster));
-        if (!chain.IsOwed) return;
+            chains.Add(cluster.Index, chain = CreateChain(cluster));
+        if (!chain.MustAgree) return;
         int member = plan.CommitteeOf(cluster).IndexOf(CheckedNodes.IdentityOf(entry.Node));
-        if (member < 0) throw Broken(entry, block.View, $"finalizes in cluster {cluster.Index}", "it is not a member");
-        ulong expected = chain.NextOf(member);
+        if (member < 0)
+            throw Violation(entry, block.View, $"finalizes in cluster {cluster.Index}", "it is not a member");
+        ulong expected = chain.NextHeightOf(member);
         if (block.Height.Value != expected)
-            throw Broken(entry, block.View, $"finalizes height {block.Height.Value} of cluster {cluster.Index}",
+            throw Violation(entry, block.View, $"finalizes height {block.Height.Value} of cluster {cluster.Index}",
                 $"the next height is {expected}");
         if (chain.Append(member, block.Id) is { } other)
-            throw Broken(entry, block.View,
+            throw Violation(entry, block.View,
                 $"finalizes {block.Id.Value:x16} at height {block.Height.Value} of cluster {cluster.Index}",
                 $"another member finalized {other.Value:x16} there");
     }
 
-    private SharedChain Begun(ClusterId cluster)
+    private SharedChain CreateChain(ClusterId cluster)
     {
         Committee committee = plan.CommitteeOf(cluster);
         ulong faulty = 0;
@@ -101,36 +103,36 @@ internal sealed class ClusterChains(CheckedNodes checkedNodes) : Oracle(
     }
 
     /// <summary>A cluster's finalized blocks above the height of its slowest member.</summary>
-    private sealed class SharedChain(int members, bool isOwed)
+    private sealed class SharedChain(int members, bool mustAgree)
     {
-        private const int Batch = 1 << 10;
+        private const int PruneThreshold = 1 << 10;
 
         private readonly ulong[] heights = new ulong[members];
         private readonly List<BlockId> blocks = [];
-        private ulong forgotten;
+        private ulong prunedHeights;
 
-        public bool IsOwed => isOwed;
+        public bool MustAgree => mustAgree;
 
-        public ulong NextOf(int member) => heights[member] + 1;
+        public ulong NextHeightOf(int member) => heights[member] + 1;
 
         /// <summary>Records a member's next finalized block; returns the conflicting block at that height, if
         /// any.</summary>
         public BlockId? Append(int member, BlockId block)
         {
-            int place = (int)(heights[member]++ - forgotten);
-            if (place == blocks.Count) blocks.Add(block);
-            if (blocks[place] != block) return blocks[place];
-            if (blocks.Count > Batch) Forget();
+            int index = (int)(heights[member]++ - prunedHeights);
+            if (index == blocks.Count) blocks.Add(block);
+            if (blocks[index] != block) return blocks[index];
+            if (blocks.Count > PruneThreshold) Prune();
             return null;
         }
 
-        private void Forget()
+        private void Prune()
         {
             ulong slowest = ulong.MaxValue;
             foreach (ulong height in heights) slowest = ulong.Min(slowest, height);
-            if (slowest < forgotten + Batch / 2) return;
-            blocks.RemoveRange(0, (int)(slowest - forgotten));
-            forgotten = slowest;
+            if (slowest < prunedHeights + PruneThreshold / 2) return;
+            blocks.RemoveRange(0, (int)(slowest - prunedHeights));
+            prunedHeights = slowest;
         }
     }
 }

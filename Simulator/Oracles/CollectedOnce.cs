@@ -8,12 +8,12 @@ namespace FlowSim.Oracles;
 internal sealed class CollectedOnce(CheckedNodes checkedNodes) : Oracle(
     "No fork includes a collection twice, and no cluster finalizes a transaction twice.", checkedNodes)
 {
-    private readonly ulong kept = 2 * checkedNodes.Spec.Pipeline!.Clusters.TransactionExpiry;
-    private readonly Dictionary<CollectionId, List<Block>> orderedIn = [];
+    private readonly ulong keptHeights = 2 * checkedNodes.Spec.Pipeline!.Clusters.TransactionExpiry;
+    private readonly Dictionary<CollectionId, List<Block>> blocksByCollection = [];
     private readonly Dictionary<BlockId, Block> blocks = [];
     private readonly Queue<Block> byAge = new();
-    private readonly Dictionary<int, Collected> clusters = [];
-    private Height highest;
+    private readonly Dictionary<int, ClusterTransactions> clusters = [];
+    private Height highestHeight;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Incorporated), typeof(Notice.OfCluster)];
@@ -25,35 +25,36 @@ internal sealed class CollectedOnce(CheckedNodes checkedNodes) : Oracle(
         switch (entry.Notice)
         {
             case Notice.Incorporated { Block: var block }:
-                if (blocks.TryAdd(block.Id, block)) Take(entry, block);
+                if (blocks.TryAdd(block.Id, block)) AddBlock(entry, block);
                 break;
             case Notice.OfCluster { Cluster: var cluster, Inner: Notice.Finalized { Block: var block } }:
-                if (!clusters.TryGetValue(cluster.Index, out Collected? collected))
-                    clusters.Add(cluster.Index, collected = new Collected());
-                if (block.Height > collected.Height) Take(entry, collected, block);
+                if (!clusters.TryGetValue(cluster.Index, out ClusterTransactions? collected))
+                    clusters.Add(cluster.Index, collected = new ClusterTransactions());
+                if (block.Height > collected.Height) AddBlock(entry, collected, block);
                 break;
         }
     }
 
-    private void Take(in TraceEvent entry, Block block)
+    private void AddBlock(in TraceEvent entry, Block block)
     {
         byAge.Enqueue(block);
-        if (block.Height > highest) highest = block.Height;
+        if (block.Height > highestHeight) highestHeight = block.Height;
         if (block.Payload is Payload.Main payload)
         {
             foreach (Guarantee guarantee in payload.Guarantees) Judge(entry, block, guarantee.CollectionId);
         }
 
-        while (byAge.Peek().Height.Value + kept < highest.Value) Forget(byAge.Dequeue());
+        while (byAge.Peek().Height.Value + keptHeights < highestHeight.Value) Forget(byAge.Dequeue());
     }
 
     private void Judge(in TraceEvent entry, Block block, CollectionId collection)
     {
-        if (!orderedIn.TryGetValue(collection, out List<Block>? earlier)) orderedIn.Add(collection, earlier = []);
+        if (!blocksByCollection.TryGetValue(collection, out List<Block>? earlier))
+            blocksByCollection.Add(collection, earlier = []);
         foreach (Block other in earlier)
         {
             if (IsAncestor(other, block))
-                throw Broken(entry, block.View, $"the block includes collection {collection.Value:x16}",
+                throw Violation(entry, block.View, $"the block includes collection {collection.Value:x16}",
                     $"so does block {other.Id.Value:x16} of view {other.View} on the same fork");
         }
 
@@ -61,11 +62,12 @@ internal sealed class CollectedOnce(CheckedNodes checkedNodes) : Oracle(
     }
 
     /// <summary>Whether a block is another's ancestor, or the same.</summary>
-    private bool IsAncestor(Block block, Block sourceBlock)
+    private bool IsAncestor(Block block, Block descendant)
     {
-        Block? at = sourceBlock;
-        while (at is not null && at.Height > block.Height) at = blocks.GetValueOrDefault(at.ParentId);
-        return at?.Id == block.Id;
+        Block? current = descendant;
+        while (current is not null && current.Height > block.Height)
+            current = blocks.GetValueOrDefault(current.ParentId);
+        return current?.Id == block.Id;
     }
 
     private void Forget(Block old)
@@ -74,26 +76,27 @@ internal sealed class CollectedOnce(CheckedNodes checkedNodes) : Oracle(
         if (old.Payload is not Payload.Main payload) return;
         foreach (Guarantee guarantee in payload.Guarantees)
         {
-            if (!orderedIn.TryGetValue(guarantee.CollectionId, out List<Block>? places)) continue;
-            places.Remove(old);
-            if (places.Count == 0) orderedIn.Remove(guarantee.CollectionId);
+            if (!blocksByCollection.TryGetValue(guarantee.CollectionId, out List<Block>? includingBlocks)) continue;
+            includingBlocks.Remove(old);
+            if (includingBlocks.Count == 0) blocksByCollection.Remove(guarantee.CollectionId);
         }
     }
 
-    private void Take(in TraceEvent entry, Collected collected, Block block)
+    private void AddBlock(in TraceEvent entry, ClusterTransactions collected, Block block)
     {
         collected.Height = block.Height;
         if (block.Payload is not Payload.OfCluster { Collection: var collection }) return;
         foreach (Transaction transaction in collection.Transactions)
         {
             if (!collected.Included.Add(transaction.Id))
-                throw Broken(entry, block.View, $"the cluster's block contains transaction {transaction.Id.Value:x16}",
+                throw Violation(entry, block.View,
+                    $"the cluster's block contains transaction {transaction.Id.Value:x16}",
                     "an earlier block of its chain does");
             collected.ByReference.Enqueue(transaction.Id, transaction.ReferenceHeight.Value);
         }
 
         while (collected.ByReference.TryPeek(out TransactionId oldest, out ulong reference)
-            && reference + kept < highest.Value)
+            && reference + keptHeights < highestHeight.Value)
         {
             collected.ByReference.Dequeue();
             collected.Included.Remove(oldest);
@@ -101,7 +104,7 @@ internal sealed class CollectedOnce(CheckedNodes checkedNodes) : Oracle(
     }
 
     /// <summary>What one cluster has finalized.</summary>
-    private sealed class Collected
+    private sealed class ClusterTransactions
     {
         public HashSet<TransactionId> Included { get; } = [];
 

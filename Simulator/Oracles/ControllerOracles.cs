@@ -15,15 +15,15 @@ internal sealed class ControllerStaysInLimits(CheckedNodes checkedNodes) : Oracl
 
     public override void On(in TraceEvent entry)
     {
-        ControllerObservation seen = ((Notice.ControllerUpdated)entry.Notice).Observation;
+        ControllerObservation observation = ((Notice.ControllerUpdated)entry.Notice).Observation;
         CruiseControlConfig config = CheckedNodes.ParametersOf(entry.Node).CruiseControl;
-        SimDuration due = SimDuration.Min(
-            SimDuration.Max(seen.Unconstrained, config.MinViewDuration), config.MaxViewDuration);
-        if (seen.Target != due)
-            throw Broken(entry, seen.View, $"the controller's target is {seen.Target.Nanoseconds} ns",
-                $"clamping {seen.Unconstrained.Nanoseconds} ns gives {due.Nanoseconds} ns");
-        if (!double.IsFinite(seen.OutputSeconds))
-            throw Broken(entry, seen.View, "the controller has an output", "it is not a number");
+        SimDuration expectedTarget = SimDuration.Min(
+            SimDuration.Max(observation.Unconstrained, config.MinViewDuration), config.MaxViewDuration);
+        if (observation.Target != expectedTarget)
+            throw Violation(entry, observation.View, $"the controller's target is {observation.Target.Nanoseconds} ns",
+                $"clamping {observation.Unconstrained.Nanoseconds} ns gives {expectedTarget.Nanoseconds} ns");
+        if (!double.IsFinite(observation.OutputSeconds))
+            throw Violation(entry, observation.View, "the controller has an output", "it is not a number");
     }
 }
 
@@ -35,9 +35,9 @@ internal sealed class ControllerStaysInLimits(CheckedNodes checkedNodes) : Oracl
 internal sealed class ControllerObservesOnce(CheckedNodes checkedNodes) : Oracle(
     "The cruise controller observes strictly increasing views.", checkedNodes)
 {
-    private readonly View[] observed = new View[checkedNodes.Nodes];
-    private readonly View[] taken = new View[checkedNodes.Nodes];
-    private readonly View[] built = new View[checkedNodes.Nodes];
+    private readonly View[] lastObserved = new View[checkedNodes.NodeCount];
+    private readonly View[] nextToObserve = new View[checkedNodes.NodeCount];
+    private readonly View[] observedAtConstruction = new View[checkedNodes.NodeCount];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
@@ -51,20 +51,20 @@ internal sealed class ControllerObservesOnce(CheckedNodes checkedNodes) : Oracle
         {
             case Notice.Incorporated { Block: var block }:
                 // A block that the controller observed when it was built must not be observed again.
-                taken[node] = block.View == built[node] ? default : block.View;
+                nextToObserve[node] = block.View == observedAtConstruction[node] ? default : block.View;
                 break;
             case Notice.Built { Block: var block } when CheckedNodes.ParametersOf(entry.Node).CruiseControl.OwnBlock
                 == OwnBlockObservation.AtConstruction:
-                taken[node] = block.View;
-                built[node] = block.View;
+                nextToObserve[node] = block.View;
+                observedAtConstruction[node] = block.View;
                 break;
             case Notice.Started:
-                observed[node] = default;
-                built[node] = default;
+                lastObserved[node] = default;
+                observedAtConstruction[node] = default;
                 break;
-            case Notice.ControllerUpdated { Observation: var seen }:
-                Judge(entry, seen.View, seen.At);
-                observed[node] = seen.View;
+            case Notice.ControllerUpdated { Observation: var observation }:
+                Judge(entry, observation.View, observation.At);
+                lastObserved[node] = observation.View;
                 break;
         }
     }
@@ -72,13 +72,13 @@ internal sealed class ControllerObservesOnce(CheckedNodes checkedNodes) : Oracle
     private void Judge(in TraceEvent entry, View view, SimTime at)
     {
         int node = entry.Node.Index;
-        if (view <= observed[node])
-            throw Broken(entry, view, "the controller observes it", $"it has observed view {observed[node]}");
-        if (view != taken[node])
-            throw Broken(entry, view, "the controller observes it",
-                $"the block just incorporated is for view {taken[node]}");
+        if (view <= lastObserved[node])
+            throw Violation(entry, view, "the controller observes it", $"it has observed view {lastObserved[node]}");
+        if (view != nextToObserve[node])
+            throw Violation(entry, view, "the controller observes it",
+                $"the block just incorporated is for view {nextToObserve[node]}");
         if (at != entry.At && CheckedNodes.IsPunctual(entry.Node))
-            throw Broken(entry, view, $"the controller observes it at {at.Nanoseconds} ns",
+            throw Violation(entry, view, $"the controller observes it at {at.Nanoseconds} ns",
                 $"the block arrived at {entry.At.Nanoseconds} ns");
     }
 }
@@ -91,11 +91,11 @@ internal sealed class ControllerObservesOnce(CheckedNodes checkedNodes) : Oracle
 internal sealed class ControllersAimAtPlans(CheckedNodes checkedNodes) : Oracle(
     "The controller error is the planned duration of the epoch's remaining views minus the time left.", checkedNodes)
 {
-    private const int Kept = 4;
-    private const double Rounding = 1e-6;
+    private const int KeptStates = 4;
+    private const double ToleranceSeconds = 1e-6;
 
-    private readonly Queue<EpochState>?[] known = new Queue<EpochState>?[checkedNodes.Nodes];
-    private readonly bool[] isExempt = new bool[checkedNodes.Nodes];
+    private readonly Queue<EpochState>?[] recentStates = new Queue<EpochState>?[checkedNodes.NodeCount];
+    private readonly bool[] isExempt = new bool[checkedNodes.NodeCount];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
@@ -112,48 +112,51 @@ internal sealed class ControllersAimAtPlans(CheckedNodes checkedNodes) : Oracle(
                 isExempt[node] = true;
                 break;
             case Notice.Bootstrapped { Head.State: KeyValueSnapshot state }:
-                Keep(node, state);
+                Remember(node, state);
                 break;
             case Notice.StateChanged { Before: KeyValueSnapshot before, After: KeyValueSnapshot after }:
-                if (known[node] is null) Keep(node, before);
-                Keep(node, after);
+                if (recentStates[node] is null) Remember(node, before);
+                Remember(node, after);
                 break;
-            case Notice.ControllerUpdated { Observation: var seen } when !isExempt[node] && known[node] is { } states:
-                Judge(entry, seen, states);
+            case Notice.ControllerUpdated { Observation: var observation } when !isExempt[node]
+                && recentStates[node] is { } states:
+                Judge(entry, observation, states);
                 break;
         }
     }
 
-    private void Keep(int node, KeyValueSnapshot state)
+    private void Remember(int node, KeyValueSnapshot state)
     {
-        Queue<EpochState> states = known[node] ??= new Queue<EpochState>();
+        Queue<EpochState> states = recentStates[node] ??= new Queue<EpochState>();
         states.Enqueue(state.Epochs);
-        if (states.Count > Kept) states.Dequeue();
+        if (states.Count > KeptStates) states.Dequeue();
     }
 
-    private void Judge(in TraceEvent entry, ControllerObservation seen, Queue<EpochState> states)
+    private void Judge(in TraceEvent entry, ControllerObservation observation, Queue<EpochState> states)
     {
         EpochTiming? plan = null;
         foreach (EpochState state in states)
         {
             foreach (EpochEntry? epoch in (ReadOnlySpan<EpochEntry?>)[state.Previous, state.Current, state.Next])
             {
-                if (epoch is null || seen.View < epoch.FirstView || seen.View > epoch.FinalView) continue;
+                if (epoch is null || observation.View < epoch.FirstView || observation.View > epoch.FinalView) continue;
                 plan = epoch.Timing;
-                if (double.Abs(ErrorBy(epoch.Timing, seen) - seen.ErrorSeconds) < Rounding) return;
+                if (double.Abs(ErrorUnder(epoch.Timing, observation) - observation.ErrorSeconds) < ToleranceSeconds)
+                    return;
             }
         }
 
-        if (plan is { } missed)
-            throw Broken(entry, seen.View, FormattableString.Invariant($"the controller is {seen.ErrorSeconds} s late"),
-                FormattableString.Invariant($"by the epoch schedule it is {ErrorBy(missed, seen)} s late"));
+        if (plan is { } schedule)
+            throw Violation(entry, observation.View,
+                FormattableString.Invariant($"the controller is {observation.ErrorSeconds} s late"),
+                FormattableString.Invariant($"by the epoch schedule it is {ErrorUnder(schedule, observation)} s late"));
     }
 
-    private static double ErrorBy(EpochTiming plan, ControllerObservation seen)
+    private static double ErrorUnder(EpochTiming plan, ControllerObservation observation)
     {
-        ulong left = plan.FinalView.Value + 1 - seen.View.Value;
-        return left * (double)plan.TargetDurationSeconds / plan.Views
-            - (plan.TargetEnd - seen.At.TotalSeconds);
+        ulong viewsLeft = plan.FinalView.Value + 1 - observation.View.Value;
+        return viewsLeft * (double)plan.TargetDurationSeconds / plan.Views
+            - (plan.TargetEnd - observation.At.TotalSeconds);
     }
 }
 
@@ -161,17 +164,18 @@ internal sealed class ControllersAimAtPlans(CheckedNodes checkedNodes) : Oracle(
 /// Checks the target end times after an epoch extension. flow-go computes them in floating point and truncates to
 /// seconds, so they may be 1 s below the exact value (state/protocol/inmem/epoch.go; mutator_test.go).
 /// </summary>
-internal sealed class TargetsFollowViews(CheckedNodes cast) : FinalizedStates(
-    "An extension moves the target end time by its views, and the next epoch is scheduled from the new end.", cast)
+internal sealed class TargetsFollowViews(CheckedNodes checkedNodes) : FinalizedStates(
+    "An extension moves the target end time by its views, and the next epoch is scheduled from the new end.",
+    checkedNodes)
 {
     /// <summary>Whether a governance recovery leaves the schedule of later epochs unchanged.</summary>
-    private readonly bool keepsSchedule = cast.Spec.Protocol?.Governance.Any(
+    private readonly bool keepsSchedule = checkedNodes.Spec.Protocol?.Governance.Any(
         act => act.Call is ContractCall.Recover { KeepsSchedule: true }) == true;
 
     /// <summary>
     /// The counter and target end of the epoch from which the schedule counts: the run's first, or a spork's.
     /// </summary>
-    private (ulong Counter, ulong End) origin = (0, cast.Spec.Epochs[0].TargetEndTimeSeconds);
+    private (ulong Counter, ulong End) origin = (0, checkedNodes.Spec.Epochs[0].TargetEndTimeSeconds);
 
     protected override void Judge(in TraceEvent entry, in StateStep step)
     {
@@ -181,26 +185,29 @@ internal sealed class TargetsFollowViews(CheckedNodes cast) : FinalizedStates(
         EpochEntry current = step.After.Epochs.Current;
         EpochTiming timing = current.Timing;
         ServiceEvent.EpochSetup setup = current.Setup;
-        ulong planned = setup.Views.FinalView.Value - setup.Views.FirstView.Value + 1;
-        ulong added = current.FinalView.Value - setup.Views.FinalView.Value;
-        ulong exact = added * setup.TargetDurationSeconds / planned;
-        JudgeGrowth(entry, step, "end", unchecked(timing.TargetEndTimeSeconds - setup.TargetEndTimeSeconds), exact);
-        JudgeGrowth(entry, step, "length", timing.TargetDurationSeconds - setup.TargetDurationSeconds, exact);
+        ulong plannedViews = setup.Views.FinalView.Value - setup.Views.FirstView.Value + 1;
+        ulong addedViews = current.FinalView.Value - setup.Views.FinalView.Value;
+        ulong exactSeconds = addedViews * setup.TargetDurationSeconds / plannedViews;
+        JudgeGrowth(entry, step, "end", unchecked(timing.TargetEndTimeSeconds - setup.TargetEndTimeSeconds),
+            exactSeconds);
+        JudgeGrowth(entry, step, "length", timing.TargetDurationSeconds - setup.TargetDurationSeconds, exactSeconds);
         if (step.After.Epochs.Next is not { Commit: not null, Setup: var next }) return;
         if (next.TargetEndTimeSeconds == unchecked(timing.TargetEndTimeSeconds + next.TargetDurationSeconds)) return;
-        if (keepsSchedule && next.TargetEndTimeSeconds == Scheduled(next)) return;
-        throw Broken(entry, step.View, $"epoch {next.Counter} is scheduled to end at {next.TargetEndTimeSeconds} s",
+        if (keepsSchedule && next.TargetEndTimeSeconds == OriginallyScheduledEnd(next)) return;
+        throw Violation(entry, step.View, $"epoch {next.Counter} is scheduled to end at {next.TargetEndTimeSeconds} s",
             $"it lasts {next.TargetDurationSeconds} s, and the one before ends at {timing.TargetEndTimeSeconds} s");
     }
 
     /// <summary>An epoch's target end time on the original schedule, which ignores extensions.</summary>
-    private ulong Scheduled(ServiceEvent.EpochSetup epoch) =>
+    private ulong OriginallyScheduledEnd(ServiceEvent.EpochSetup epoch) =>
         unchecked(origin.End + (epoch.Counter - origin.Counter) * epoch.TargetDurationSeconds);
 
-    private void JudgeGrowth(in TraceEvent entry, in StateStep step, string what, ulong grown, ulong exact)
+    private void JudgeGrowth(in TraceEvent entry, in StateStep step, string what, ulong addedSeconds,
+        ulong exactSeconds)
     {
-        if (grown != exact && grown + 1 != exact)
-            throw Broken(entry, step.View, $"the planned {what} of epoch {step.After.EpochCounter} is {grown} s later",
-                $"its added views take {exact} s");
+        if (addedSeconds != exactSeconds && addedSeconds + 1 != exactSeconds)
+            throw Violation(entry, step.View,
+                $"the planned {what} of epoch {step.After.EpochCounter} is {addedSeconds} s later",
+                $"its added views take {exactSeconds} s");
     }
 }

@@ -8,10 +8,11 @@ namespace FlowSim.Oracles;
 /// Checks epoch switchovers and extensions. An extension is due at the first block within the safety threshold of the
 /// epoch's end; after failed views, that block may lie past the threshold view.
 /// </summary>
-internal sealed class EpochsFollowEachOther(CheckedNodes cast) : FinalizedStates(
-    "Only a committed epoch can start, and epoch fallback mode extends an epoch before its views run out.", cast)
+internal sealed class EpochsFollowEachOther(CheckedNodes checkedNodes) : FinalizedStates(
+    "Only a committed epoch can start, and epoch fallback mode extends an epoch before its views run out.",
+    checkedNodes)
 {
-    private View knownSince = cast.Root.View;
+    private View finalViewChangedAt = checkedNodes.Root.View;
 
     protected override void Judge(in TraceEvent entry, in StateStep step)
     {
@@ -20,37 +21,37 @@ internal sealed class EpochsFollowEachOther(CheckedNodes cast) : FinalizedStates
         if (step.IsSwitchover) JudgeSwitchover(entry, step, before, after);
         else if (after.FinalView != before.FinalView) JudgeExtension(entry, step, before, after);
         if (step.After.Epochs.Next is { Commit: not null } next && !next.FirstView.Follows(after.FinalView))
-            throw Broken(entry, step.View, $"epoch {next.Counter} is set to start at view {next.FirstView}",
+            throw Violation(entry, step.View, $"epoch {next.Counter} is set to start at view {next.FirstView}",
                 $"epoch {after.Counter} ends with view {after.FinalView}");
-        if (after.FinalView != before.FinalView) knownSince = step.View;
+        if (after.FinalView != before.FinalView) finalViewChangedAt = step.View;
     }
 
     private void JudgeSwitchover(in TraceEvent entry, in StateStep step, EpochEntry before, EpochEntry after)
     {
         if (!after.FirstView.Follows(before.FinalView) || after.Counter != before.Counter + 1)
-            throw Broken(entry, step.View, $"epoch {after.Counter} begins with view {after.FirstView}",
+            throw Violation(entry, step.View, $"epoch {after.Counter} begins with view {after.FirstView}",
                 $"epoch {before.Counter} ends with view {before.FinalView}");
         if (step.Before.Epochs.Next?.Commit is null)
-            throw Broken(entry, step.View, $"epoch {after.Counter} begins", "it was not committed before");
+            throw Violation(entry, step.View, $"epoch {after.Counter} begins", "it was not committed before");
         if (step.View <= before.FinalView)
-            throw Broken(entry, step.View, $"epoch {after.Counter} begins",
+            throw Violation(entry, step.View, $"epoch {after.Counter} begins",
                 $"epoch {before.Counter} lasts until view {before.FinalView}");
     }
 
     private void JudgeExtension(in TraceEvent entry, in StateStep step, EpochEntry before, EpochEntry after)
     {
         ulong threshold = step.Before.FinalizationSafetyThreshold;
-        ulong final = before.FinalView.Value;
-        string what = $"epoch {before.Counter} is extended from view {final} to {after.FinalView}";
-        if (after.FinalView.Value != final + step.Before.EpochExtensionViewCount)
-            throw Broken(entry, step.View, what, $"an extension has {step.Before.EpochExtensionViewCount} views");
-        if (step.View.Value + threshold < final)
-            throw Broken(entry, step.View, what, $"its end is more than {threshold} views away");
+        ulong finalView = before.FinalView.Value;
+        string what = $"epoch {before.Counter} is extended from view {finalView} to {after.FinalView}";
+        if (after.FinalView.Value != finalView + step.Before.EpochExtensionViewCount)
+            throw Violation(entry, step.View, what, $"an extension has {step.Before.EpochExtensionViewCount} views");
+        if (step.View.Value + threshold < finalView)
+            throw Violation(entry, step.View, what, $"its end is more than {threshold} views away");
         if (step.Before.Epochs.Next?.Commit is not null)
-            throw Broken(entry, step.View, what, "the next epoch is committed");
+            throw Violation(entry, step.View, what, "the next epoch is committed");
         View parent = step.Parent.View;
-        if (parent > knownSince && parent.Value + threshold >= final)
-            throw Broken(entry, step.View, what, $"the parent (view {parent}) should have triggered it");
+        if (parent > finalViewChangedAt && parent.Value + threshold >= finalView)
+            throw Violation(entry, step.View, what, $"the parent (view {parent}) should have triggered it");
     }
 }
 
@@ -72,7 +73,7 @@ internal sealed class EpochEndsOnTime(CheckedNodes checkedNodes, Stabilization s
     private static readonly SimDuration Margin = SimDuration.FromMilliseconds(50);
 
     private readonly bool isUndisturbed = IsUndisturbed(checkedNodes, stabilization);
-    private int epoch;
+    private int epochsEnded;
     private SimTime previousEnd;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } = [typeof(Notice.Incorporated)];
@@ -81,17 +82,17 @@ internal sealed class EpochEndsOnTime(CheckedNodes checkedNodes, Stabilization s
 
     public override void On(in TraceEvent entry)
     {
-        if (!isUndisturbed || stabilization.HasLost) return;
+        if (!isUndisturbed || stabilization.HasAnyNodeLeft) return;
         View view = ((Notice.Incorporated)entry.Notice).Block.View;
-        CommittedEpoch ending = CheckedNodes.Epochs.All[epoch];
+        CommittedEpoch ending = CheckedNodes.Epochs.All[epochsEnded];
         EpochTiming current = ending.Timing;
-        if (view <= current.FinalView || epoch + 1 == CheckedNodes.Epochs.All.Count) return;
-        epoch++;
-        double end = entry.At.TotalSeconds;
+        if (view <= current.FinalView || epochsEnded + 1 == CheckedNodes.Epochs.All.Count) return;
+        epochsEnded++;
+        double endSeconds = entry.At.TotalSeconds;
         bool isSteerable = IsSteerable(current);
         previousEnd = entry.At;
-        if (ending.Committee.Size >= MinMembers && isSteerable && double.Abs(end - current.TargetEnd) > 1)
-            throw Broken(entry, view, $"the epoch before it ends at {entry.At.Nanoseconds} ns",
+        if (ending.Committee.Size >= MinMembers && isSteerable && double.Abs(endSeconds - current.TargetEnd) > 1)
+            throw Violation(entry, view, $"the epoch before it ends at {entry.At.Nanoseconds} ns",
                 $"its target is {current.TargetEnd} s");
     }
 
@@ -114,14 +115,15 @@ internal sealed class EpochEndsOnTime(CheckedNodes checkedNodes, Stabilization s
     /// <summary>Whether the controller could meet the schedule of the epoch that has just ended.</summary>
     private bool IsSteerable(EpochTiming timing)
     {
-        long began = epoch == 1 ? 0 : CheckedNodes.Epochs.All[epoch - 2].Timing.TargetEnd;
+        long previousTargetEnd = epochsEnded == 1 ? 0 : CheckedNodes.Epochs.All[epochsEnded - 2].Timing.TargetEnd;
         // Uses the actual time left: the network may still be off schedule from an earlier epoch.
-        var view = new SimDuration(timing.DurationRemaining(previousEnd).Nanoseconds / (long)timing.Views);
+        var neededViewTime = new SimDuration(timing.DurationRemaining(previousEnd).Nanoseconds / (long)timing.Views);
         CruiseControlConfig config = CheckedNodes.Spec.Parameters.CruiseControl;
         return timing.Views >= MinViews
-            && view > config.MinViewDuration + Margin + stabilization.LongestDelay + stabilization.LongestDelay
-            && view < config.MaxViewDuration - Margin
-            && timing.TargetEnd - began == (long)timing.TargetDurationSeconds;
+            && neededViewTime > config.MinViewDuration + Margin + stabilization.LongestDelay
+                + stabilization.LongestDelay
+            && neededViewTime < config.MaxViewDuration - Margin
+            && timing.TargetEnd - previousTargetEnd == (long)timing.TargetDurationSeconds;
     }
 }
 
@@ -132,8 +134,8 @@ internal sealed class EpochEndsOnTime(CheckedNodes checkedNodes, Stabilization s
 internal sealed class BlocksWithinEpochs(CheckedNodes checkedNodes) : Oracle(
     "Epochs follow each other without gap or overlap, and every block lies within one.", checkedNodes)
 {
-    private readonly View first = checkedNodes.Spec.Epochs[0].FirstView;
-    private bool isChecked;
+    private readonly View firstView = checkedNodes.Spec.Epochs[0].FirstView;
+    private bool hasCheckedEpochs;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Started), typeof(Notice.Built), typeof(Notice.Incorporated)];
@@ -151,7 +153,7 @@ internal sealed class BlocksWithinEpochs(CheckedNodes checkedNodes) : Oracle(
                 Judge(entry, block);
                 break;
             default:
-                if (!isChecked) JudgeEpochs(entry);
+                if (!hasCheckedEpochs) JudgeEpochs(entry);
                 break;
         }
     }
@@ -159,28 +161,29 @@ internal sealed class BlocksWithinEpochs(CheckedNodes checkedNodes) : Oracle(
     private void Judge(in TraceEvent entry, Block block)
     {
         View view = block.View;
-        View final = CheckedNodes.Epochs.Newest.Timing.FinalView;
-        if (view < first || view > final)
-            throw Broken(entry, view, "there is a block", $"the epochs cover views {first} to {final}");
-        if (block.State is KeyValueSnapshot { Epochs.Current: var epochEntry }) JudgeOwn(entry, view, epochEntry);
+        View finalView = CheckedNodes.Epochs.Newest.Timing.FinalView;
+        if (view < firstView || view > finalView)
+            throw Violation(entry, view, "there is a block", $"the epochs cover views {firstView} to {finalView}");
+        if (block.State is KeyValueSnapshot { Epochs.Current: var epochEntry })
+            JudgeWithinOwnEpoch(entry, view, epochEntry);
     }
 
-    private void JudgeOwn(in TraceEvent entry, View view, EpochEntry epochEntry)
+    private void JudgeWithinOwnEpoch(in TraceEvent entry, View view, EpochEntry epochEntry)
     {
         if (view < epochEntry.FirstView || view > epochEntry.FinalView)
-            throw Broken(entry, view, "there is a block",
+            throw Violation(entry, view, "there is a block",
                 $"the epoch in its own state covers views {epochEntry.FirstView} to {epochEntry.FinalView}");
     }
 
     private void JudgeEpochs(in TraceEvent entry)
     {
-        isChecked = true;
+        hasCheckedEpochs = true;
         EpochTiming[] epochs = [.. CheckedNodes.Epochs.All.Select(epoch => epoch.Timing)];
         for (int i = 0; i < epochs.Length; i++)
         {
             if (epochs[i].FinalView < epochs[i].FirstView
                 || (i > 0 && !epochs[i].FirstView.Follows(epochs[i - 1].FinalView)))
-                throw Broken(entry, epochs[i].FirstView, "an epoch begins",
+                throw Violation(entry, epochs[i].FirstView, "an epoch begins",
                     $"it ends at {epochs[i].FinalView}, and the one before at {epochs[int.Max(i, 1) - 1].FinalView}");
         }
     }
@@ -191,40 +194,42 @@ internal sealed class BlocksWithinEpochs(CheckedNodes checkedNodes) : Oracle(
 /// committed successor, or if an epoch service event is sealed. Ejections may change a committed epoch's members, but
 /// not its setup and commit events.
 /// </summary>
-internal sealed class FallbackEndsByRecovery(CheckedNodes cast) : FinalizedStates(
-    "Epoch fallback mode starts only on a missed deadline or an invalid event, and ends only by a recovery.", cast)
+internal sealed class FallbackEndsByRecovery(CheckedNodes checkedNodes) : FinalizedStates(
+    "Epoch fallback mode starts only on a missed deadline or an invalid event, and ends only by a recovery.",
+    checkedNodes)
 {
     protected override void Judge(in TraceEvent entry, in StateStep step)
     {
         if (!step.IsChange) return;
         (EpochState before, EpochState after) = (step.Before.Epochs, step.After.Epochs);
         if (before.IsFallback && !after.IsFallback && !SealsRecovery(step))
-            throw Broken(entry, step.View, "EFM ends", "the block seals no recovery of the next epoch");
-        if (!before.IsFallback && after.IsFallback && !HasReason(step))
-            throw Broken(entry, step.View, "EFM starts",
+            throw Violation(entry, step.View, "EFM ends", "the block seals no recovery of the next epoch");
+        if (!before.IsFallback && after.IsFallback && !MayEnterFallback(step))
+            throw Violation(entry, step.View, "EFM starts",
                 $"epoch {before.Current.Counter} lasts until view {before.Current.FinalView} and all events are valid");
         if (before.Next is not { Commit: not null } committed) return;
         EpochEntry? kept = step.IsSwitchover ? after.Current : after.Next;
         if (kept?.Setup.Key != committed.Setup.Key || kept.Commit?.Key != committed.Commit.Key)
-            throw Broken(entry, step.View, $"epoch {committed.Counter} is dropped or replaced", "it was committed");
+            throw Violation(entry, step.View, $"epoch {committed.Counter} is dropped or replaced", "it was committed");
     }
 
     private static bool SealsRecovery(in StateStep step)
     {
-        foreach (ServiceEvent known in step.Sealed())
-            if (known is ServiceEvent.EpochRecover recover && step.After.Epochs.Next?.Setup.Key == recover.Setup.Key)
+        foreach (ServiceEvent sealedEvent in step.SealedEvents())
+            if (sealedEvent is ServiceEvent.EpochRecover recover
+                && step.After.Epochs.Next?.Setup.Key == recover.Setup.Key)
                 return true;
         return false;
     }
 
-    private static bool HasReason(in StateStep step)
+    private static bool MayEnterFallback(in StateStep step)
     {
         EpochState before = step.Before.Epochs;
         bool isNearEnd = step.View.Value + step.Before.FinalizationSafetyThreshold >= before.Current.FinalView.Value;
         if (before.Next?.Commit is null && isNearEnd) return true;
-        foreach (ServiceEvent known in step.Sealed())
+        foreach (ServiceEvent sealedEvent in step.SealedEvents())
         {
-            if (known is ServiceEvent.EpochSetup or ServiceEvent.EpochCommit or ServiceEvent.EpochRecover)
+            if (sealedEvent is ServiceEvent.EpochSetup or ServiceEvent.EpochCommit or ServiceEvent.EpochRecover)
                 return true;
         }
 
@@ -238,10 +243,10 @@ internal sealed class FallbackEndsByRecovery(CheckedNodes cast) : FinalizedState
 internal sealed class NodesHearAtFinality(CheckedNodes checkedNodes) : Oracle(
     "A node is notified of each protocol state change exactly once, when it finalizes the block.", checkedNodes)
 {
-    private readonly Block?[] finalized = new Block?[checkedNodes.Nodes];
+    private readonly Block?[] finalized = new Block?[checkedNodes.NodeCount];
 
     /// <summary>Whether a node's last finalized block changed the state, unreported so far; null if unknown.</summary>
-    private readonly bool?[] isOwed = new bool?[checkedNodes.Nodes];
+    private readonly bool?[] awaitsNotification = new bool?[checkedNodes.NodeCount];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
@@ -255,35 +260,35 @@ internal sealed class NodesHearAtFinality(CheckedNodes checkedNodes) : Oracle(
         switch (entry.Notice)
         {
             case Notice.Bootstrapped { Head: var head }:
-                (finalized[node], isOwed[node]) = (head, false);
+                (finalized[node], awaitsNotification[node]) = (head, false);
                 break;
             case Notice.Restored:
-                (finalized[node], isOwed[node]) = (null, null);
+                (finalized[node], awaitsNotification[node]) = (null, null);
                 break;
             case Notice.StateChanged { Block: var block }:
-                if (isOwed[node] == false || finalized[node]?.Id != block.Id)
-                    throw Broken(entry, block.View, "it is notified of a protocol state change in the block",
+                if (awaitsNotification[node] == false || finalized[node]?.Id != block.Id)
+                    throw Violation(entry, block.View, "it is notified of a protocol state change in the block",
                         finalized[node]?.Id == block.Id ? "there was none, or it was already notified"
                             : $"its finalized view is {finalized[node]?.View}");
-                isOwed[node] = false;
+                awaitsNotification[node] = false;
                 break;
             case Notice.Finalized { Block: var block }:
-                EnsureHeard(entry);
-                isOwed[node] = finalized[node] is { State: { } before }
+                EnsureNotified(entry);
+                awaitsNotification[node] = finalized[node] is { State: { } before }
                     ? !ReferenceEquals(before, block.State) && before.Id != block.State?.Id
                     : null;
                 finalized[node] = block;
                 break;
             case Notice.EnteredView:
-                EnsureHeard(entry);
+                EnsureNotified(entry);
                 break;
         }
     }
 
-    private void EnsureHeard(in TraceEvent entry)
+    private void EnsureNotified(in TraceEvent entry)
     {
-        if (isOwed[entry.Node.Index] == true && finalized[entry.Node.Index] is { } block)
-            throw Broken(entry, block.View, "it was not notified of the block's protocol state change",
+        if (awaitsNotification[entry.Node.Index] == true && finalized[entry.Node.Index] is { } block)
+            throw Violation(entry, block.View, "it was not notified of the block's protocol state change",
                 "it finalized the block");
     }
 }

@@ -7,13 +7,13 @@ namespace FlowSim.Oracles;
 internal sealed class ExecutionFollowsTheChain : Oracle
 {
     /// <summary>The minimum number of heights retained: half a day of mainnet blocks.</summary>
-    private const int Remembered = 1 << 16;
+    private const int KeptHeights = 1 << 16;
 
-    private readonly Record?[] records;
-    private readonly Dictionary<(NodeId Node, int Backup), Record> backups = [];
+    private readonly NodeHistory?[] histories;
+    private readonly Dictionary<(NodeId Node, int Backup), NodeHistory> backups = [];
     private readonly BlockTable<bool> certified = new();
-    private readonly HashSet<BlockId> withQc = [];
-    private Block? last;
+    private readonly HashSet<BlockId> withStandaloneQc = [];
+    private Block? lastLearned;
 
     public ExecutionFollowsTheChain(CheckedNodes checkedNodes)
         : base("A node executes only certified blocks, each after its parent and from its own result for the parent.",
@@ -21,10 +21,11 @@ internal sealed class ExecutionFollowsTheChain : Oracle
     {
         if (checkedNodes.Spec.AllRules.Any(rules => rules.FinalizesOnQc))
             ObservedNotices = [.. ObservedNotices, typeof(Notice.QcAssembled)];
-        records = new Record?[checkedNodes.Nodes];
-        for (int node = 0; node < records.Length; node++)
+        histories = new NodeHistory?[checkedNodes.NodeCount];
+        for (int node = 0; node < histories.Length; node++)
         {
-            if (checkedNodes.Spec.Nodes[node].Role == Role.Execution) records[node] = new Record(checkedNodes.Root);
+            if (checkedNodes.Spec.Nodes[node].Role == Role.Execution)
+                histories[node] = new NodeHistory(checkedNodes.Root);
         }
     }
 
@@ -41,142 +42,143 @@ internal sealed class ExecutionFollowsTheChain : Oracle
         switch (entry.Notice)
         {
             case Notice.Built { Block: var block }:
-                Learn(block);
+                MarkParentCertified(block);
                 break;
             case Notice.QcAssembled { Qc: var qc }:
-                withQc.Add(qc.BlockId);
+                withStandaloneQc.Add(qc.BlockId);
                 break;
             case Notice.Incorporated { Block: var block }:
-                Learn(block);
-                if (CheckedNodes.IsHonest(entry.Node)) records[entry.Node.Index]?.Take(block);
+                MarkParentCertified(block);
+                if (CheckedNodes.IsHonest(entry.Node)) histories[entry.Node.Index]?.AddBlock(block);
                 break;
             case Notice.Bootstrapped { Head: { Payload: Payload.Main { LastSeal: var seal } } head }:
-                records[entry.Node.Index]?.Begin(head, seal);
+                histories[entry.Node.Index]?.ResetToSnapshot(head, seal);
                 break;
-            case Notice.BackedUp { Backup: var backup } when records[entry.Node.Index] is { } ownRecord:
-                (backups[(entry.Node, backup)] = new Record(CheckedNodes.Root)).Copy(ownRecord);
+            case Notice.BackedUp { Backup: var backup } when histories[entry.Node.Index] is { } ownHistory:
+                (backups[(entry.Node, backup)] = new NodeHistory(CheckedNodes.Root)).CopyFrom(ownHistory);
                 break;
-            case Notice.Restored { Backup: { } backup } when backups.Remove((entry.Node, backup), out Record? saved):
-                records[entry.Node.Index] = saved;
-                saved.Restore(saved.MayBeGiven);
+            case Notice.Restored { Backup: { } backup } when backups
+                .Remove((entry.Node, backup), out NodeHistory? saved):
+                histories[entry.Node.Index] = saved;
+                saved.Restore(saved.MayBuildOnSealed);
                 break;
             case Notice.Restored or Notice.Mended:
-                records[entry.Node.Index]?.Restore(isGiven: entry.Notice is Notice.Mended);
+                histories[entry.Node.Index]?.Restore(mayBuildOnSealed: entry.Notice is Notice.Mended);
                 break;
-            case Notice.Cloned { From: var from } when records[from.Index] is { } source:
-                records[entry.Node.Index]?.Copy(source);
+            case Notice.Cloned { From: var from } when histories[from.Index] is { } source:
+                histories[entry.Node.Index]?.CopyFrom(source);
                 break;
             case Notice.Executed { Result: var result }
-                when CheckedNodes.IsHonest(entry.Node) && records[entry.Node.Index] is { } record:
-                Judge(entry, record, result);
+                when CheckedNodes.IsHonest(entry.Node) && histories[entry.Node.Index] is { } history:
+                Judge(entry, history, result);
                 break;
         }
     }
 
     /// <summary>Marks the block's parent as certified, as the block carries the parent's QC.</summary>
-    private void Learn(Block block)
+    private void MarkParentCertified(Block block)
     {
-        if (ReferenceEquals(block, last)) return;
-        last = block;
-        certified.At(Below(block.Height), block.ParentId) = true;
-        certified.Keep(Remembered);
+        if (ReferenceEquals(block, lastLearned)) return;
+        lastLearned = block;
+        certified.GetOrAdd(ParentHeight(block.Height), block.ParentId) = true;
+        certified.PruneTo(KeptHeights);
     }
 
-    private static Height Below(Height height) => new(ulong.Max(height.Value, 1) - 1);
+    private static Height ParentHeight(Height height) => new(ulong.Max(height.Value, 1) - 1);
 
-    private void Judge(in TraceEvent entry, Record record, ExecutionResult result)
+    private void Judge(in TraceEvent entry, NodeHistory history, ExecutionResult result)
     {
-        if (record.HasForgotten(result.Height))
+        if (history.HasForgotten(result.Height))
         {
             // Keep the result just below the retained heights: a node that catches up builds on it next.
-            if (!record.HasForgotten(result.Height.Next)) record.Complete(result);
+            if (!history.HasForgotten(result.Height.Next)) history.AddResult(result);
             return;
         }
 
-        if (record.IsInSegment(result.Height))
+        if (history.IsInSnapshot(result.Height))
         {
-            if (!record.HasResult(result.PreviousId))
-                throw Broken(entry, default, "executed a block of its snapshot", "not from its own parent result");
-            record.Complete(result);
+            if (!history.HasResult(result.PreviousId))
+                throw Violation(entry, default, "executed a block of its snapshot", "not from its own parent result");
+            history.AddResult(result);
             return;
         }
 
-        if (record.Find(result.Height, result.BlockId)?.Block is not { } block)
-            throw Broken(entry, default, "executed a block", "it never incorporated that block");
+        if (history.Find(result.Height, result.BlockId)?.Block is not { } block)
+            throw Violation(entry, default, "executed a block", "it never incorporated that block");
         if (result.Height >= certified.KeptFrom && certified.Find(result.Height, result.BlockId) is null
-            && !withQc.Contains(result.BlockId))
-            throw Broken(entry, block.View, "executed the block", "no node has a QC for it");
-        if (record.Find(Below(result.Height), block.ParentId)?.Result is not { } previous)
-            throw Broken(entry, block.View, "executed the block", "it has not executed the parent");
-        if (previous != result.PreviousId && !record.MayBeGiven)
-            throw Broken(entry, block.View, "executed the block", "not from its own parent result");
-        record.Complete(result);
+            && !withStandaloneQc.Contains(result.BlockId))
+            throw Violation(entry, block.View, "executed the block", "no node has a QC for it");
+        if (history.Find(ParentHeight(result.Height), block.ParentId)?.Result is not { } previous)
+            throw Violation(entry, block.View, "executed the block", "it has not executed the parent");
+        if (previous != result.PreviousId && !history.MayBuildOnSealed)
+            throw Violation(entry, block.View, "executed the block", "not from its own parent result");
+        history.AddResult(result);
     }
 
     /// <summary>The blocks that one node has incorporated and executed.</summary>
-    private sealed class Record
+    private sealed class NodeHistory
     {
-        private BlockTable<Known> blocks = new();
-        private Height segmentEnd;
+        private BlockTable<KnownBlock> blocks = new();
+        private Height snapshotHead;
         private bool isRestored;
 
         /// <summary>
         /// Whether the node's next execution may build on a sealed result that it did not compute. A rollback gives the
         /// node such a result if even its oldest stored state has diverged.
         /// </summary>
-        public bool MayBeGiven { get; private set; }
+        public bool MayBuildOnSealed { get; private set; }
 
-        public Record(Block root)
+        public NodeHistory(Block root)
         {
-            Take(root);
-            Complete(ExecutionResult.OfRoot(root));
+            AddBlock(root);
+            AddResult(ExecutionResult.OfRoot(root));
         }
 
         /// <summary>Resets the record to a bootstrap snapshot's sealed result and head block.</summary>
-        public void Begin(Block head, Seal seal)
+        public void ResetToSnapshot(Block head, Seal seal)
         {
-            blocks = new BlockTable<Known>();
-            Complete(seal.Result);
-            Take(head);
-            segmentEnd = head.Height;
+            blocks = new BlockTable<KnownBlock>();
+            AddResult(seal.Result);
+            AddBlock(head);
+            snapshotHead = head.Height;
         }
 
         /// <summary>Whether a height is part of the node's bootstrap snapshot.</summary>
-        public bool IsInSegment(Height height) => height <= segmentEnd;
+        public bool IsInSnapshot(Height height) => height <= snapshotHead;
 
         public bool HasResult(ResultId id) => blocks.Any(known => known.Result == id);
 
         /// <summary>
         /// Records a disk rollback, after which the node may re-execute blocks with different results.
         /// </summary>
-        public void Restore(bool isGiven) => (isRestored, MayBeGiven) = (true, isGiven);
+        public void Restore(bool mayBuildOnSealed) => (isRestored, MayBuildOnSealed) = (true, mayBuildOnSealed);
 
         /// <summary>Copies another node's blocks and results, when its disk is cloned.</summary>
-        public void Copy(Record other)
+        public void CopyFrom(NodeHistory other)
         {
             blocks = other.blocks.Copy();
-            (segmentEnd, MayBeGiven) = (other.segmentEnd, other.MayBeGiven);
+            (snapshotHead, MayBuildOnSealed) = (other.snapshotHead, other.MayBuildOnSealed);
         }
 
-        public void Take(Block block)
+        public void AddBlock(Block block)
         {
-            blocks.At(block.Height, block.Id).Block = (block.View, block.ParentId);
-            blocks.Keep(Remembered);
+            blocks.GetOrAdd(block.Height, block.Id).Block = (block.View, block.ParentId);
+            blocks.PruneTo(KeptHeights);
         }
 
         /// <summary>Whether a block of this height, or its parent, may have been pruned.</summary>
         public bool HasForgotten(Height height) => blocks.KeptFrom != default && height <= blocks.KeptFrom;
 
-        public Known? Find(Height height, BlockId id) => blocks.Find(height, id);
+        public KnownBlock? Find(Height height, BlockId id) => blocks.Find(height, id);
 
-        public void Complete(ExecutionResult result)
+        public void AddResult(ExecutionResult result)
         {
-            MayBeGiven = false;
-            ref Known known = ref blocks.At(result.Height, result.BlockId);
+            MayBuildOnSealed = false;
+            ref KnownBlock known = ref blocks.GetOrAdd(result.Height, result.BlockId);
             if (isRestored || known.Result is null) known.Result = result.Id;
         }
     }
 
     /// <summary>A block, if the node has incorporated it, and its result, if any.</summary>
-    private record struct Known((View View, BlockId ParentId)? Block, ResultId? Result);
+    private record struct KnownBlock((View View, BlockId ParentId)? Block, ResultId? Result);
 }

@@ -11,8 +11,8 @@ internal sealed class Agreement(CheckedNodes checkedNodes) : Oracle(
     "All nodes finalize one chain, block by block without a gap.", checkedNodes)
 {
     private readonly List<BlockId> chain = [checkedNodes.Root.Id];
-    private readonly int[] length = new int[checkedNodes.Nodes];
-    private View tip = checkedNodes.Root.View;
+    private readonly int[] finalizedHeights = new int[checkedNodes.NodeCount];
+    private View tipView = checkedNodes.Root.View;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Finalized), typeof(Notice.Bootstrapped), typeof(Notice.Restored)];
@@ -22,10 +22,10 @@ internal sealed class Agreement(CheckedNodes checkedNodes) : Oracle(
         switch (entry.Notice)
         {
             case Notice.Restored { Head: var head }:
-                length[entry.Node.Index] = (int)head.Value;
+                finalizedHeights[entry.Node.Index] = (int)head.Value;
                 break;
             case Notice.Bootstrapped { Head: var head }:
-                length[entry.Node.Index] = (int)head.Height.Value - 1;
+                finalizedHeights[entry.Node.Index] = (int)head.Height.Value - 1;
                 Finalize(entry, head);
                 break;
             case Notice.Finalized { Block: var block }:
@@ -36,25 +36,25 @@ internal sealed class Agreement(CheckedNodes checkedNodes) : Oracle(
 
     private void Finalize(in TraceEvent entry, Block block)
     {
-        if (!CheckedNodes.IsSafetyOwed(block.View)) return;
-        int height = ++length[entry.Node.Index];
+        if (!CheckedNodes.IsSafetyGuaranteed(block.View)) return;
+        int height = ++finalizedHeights[entry.Node.Index];
         if (block.Height.Value != (ulong)height)
-            throw Broken(entry, block.View, $"finalizes height {block.Height.Value}",
+            throw Violation(entry, block.View, $"finalizes height {block.Height.Value}",
                 $"the last height it finalized is {height - 1}");
         if (height > chain.Count) return;
         if (height == chain.Count) Extend(entry, block);
         if (chain[height] != block.Id)
-            throw Broken(entry, block.View, $"finalizes {block.Id.Value:x16} at height {height}",
+            throw Violation(entry, block.View, $"finalizes {block.Id.Value:x16} at height {height}",
                 $"another node finalized {chain[height].Value:x16} there");
     }
 
     private void Extend(in TraceEvent entry, Block block)
     {
-        if (block.ParentId != chain[^1] || block.View <= tip)
-            throw Broken(entry, block.View, $"finalizes a block with parent {block.ParentId.Value:x16}",
-                $"the last finalized block is {chain[^1].Value:x16} of view {tip}");
+        if (block.ParentId != chain[^1] || block.View <= tipView)
+            throw Violation(entry, block.View, $"finalizes a block with parent {block.ParentId.Value:x16}",
+                $"the last finalized block is {chain[^1].Value:x16} of view {tipView}");
         chain.Add(block.Id);
-        tip = block.View;
+        tipView = block.View;
     }
 }
 
@@ -68,9 +68,9 @@ internal sealed class FinalityHasProof(CheckedNodes checkedNodes, KnownBlocks bl
     checkedNodes)
 {
     private readonly ByView<BlockId> proven = new();
-    private ulong highest;
+    private ulong highestFinalized;
     private (Block Block, NodeId Node)? unproven;
-    private Block? last;
+    private Block? lastLearned;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
@@ -87,41 +87,42 @@ internal sealed class FinalityHasProof(CheckedNodes checkedNodes, KnownBlocks bl
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
-                if (block.Height.Value > highest && CheckedNodes.IsHonest(entry.Node)) FinalizedFirst(entry, block);
+                if (block.Height.Value > highestFinalized && CheckedNodes.IsHonest(entry.Node))
+                    OnFirstFinalization(entry, block);
                 return;
             case Notice.Incorporated { Block: var block }:
-                Learn(block);
+                RecordProof(block);
                 break;
             case Notice.Built { Block: var block }:
-                Learn(block);
+                RecordProof(block);
                 break;
             case Notice.QcAssembled { Qc: var qc }:
-                Learn(qc);
+                RecordProof(qc);
                 break;
         }
 
         if (unproven is { } lacking)
-            throw Broken(entry.At, CheckedNodes.NameOf(lacking.Node), lacking.Block.View, "finalized it",
+            throw Violation(entry.At, CheckedNodes.NameOf(lacking.Node), lacking.Block.View, "finalized it",
                 "neither it nor a descendant has a certified child in the next view");
     }
 
-    private void FinalizedFirst(in TraceEvent entry, Block block)
+    private void OnFirstFinalization(in TraceEvent entry, Block block)
     {
-        highest = block.Height.Value;
+        highestFinalized = block.Height.Value;
         bool isProven = proven.TryGet(block.View, out BlockId id) && id == block.Id;
         unproven = isProven ? null : (block, entry.Node);
         proven.Prune(block.View);
     }
 
-    private void Learn(Block block)
+    private void RecordProof(Block block)
     {
-        if (ReferenceEquals(block, last)) return;
-        last = block;
-        Learn(block.Qc);
+        if (ReferenceEquals(block, lastLearned)) return;
+        lastLearned = block;
+        RecordProof(block.Qc);
     }
 
     /// <summary>Records a proof of finality for the certified block's parent, if their views are consecutive.</summary>
-    private void Learn(QuorumCertificate qc)
+    private void RecordProof(QuorumCertificate qc)
     {
         if (blocks.Find(qc.BlockId) is { } child && child.View.Follows(child.Qc.View))
             proven.TryAdd(child.Qc.View, child.ParentId, out _);
@@ -138,12 +139,12 @@ internal sealed class FinalityHasProof(CheckedNodes checkedNodes, KnownBlocks bl
 internal sealed class FinalizationAdvances : Oracle
 {
     private const ulong LeadersInARow = 4;
-    private const int ChanceRuns = 200;
+    private const int BaseAllowedChances = 200;
 
     private readonly Stabilization stabilization;
-    private readonly bool isOwed;
-    private readonly double patience;
-    private View highest;
+    private readonly bool isChecked;
+    private readonly double allowedChances;
+    private View highestView;
     private View finalized;
 
     /// <summary>How often four healthy leaders have followed each other since the last finalization.</summary>
@@ -155,10 +156,12 @@ internal sealed class FinalizationAdvances : Oracle
     {
         this.stabilization = stabilization;
         (PacemakerConfig pacemaker, CruiseControlConfig cruise) = checkedNodes.Spec.Parameters;
-        var steps = new TimeoutController(pacemaker);
-        patience = ChanceRuns + 2 * Math.Floor(steps.MaxExponent + pacemaker.HappyPathMaxRoundFailures + 1);
-        SimDuration network = stabilization.LongestDelay + stabilization.LongestDelay;
-        isOwed = stabilization.IsLivenessOwed && cruise.MaxViewDuration + network + network < pacemaker.MaxTimeout;
+        var backoff = new TimeoutController(pacemaker);
+        allowedChances =
+            BaseAllowedChances + 2 * Math.Floor(backoff.MaxExponent + pacemaker.HappyPathMaxRoundFailures + 1);
+        SimDuration roundTrip = stabilization.LongestDelay + stabilization.LongestDelay;
+        isChecked =
+            stabilization.IsLivenessRequired && cruise.MaxViewDuration + roundTrip + roundTrip < pacemaker.MaxTimeout;
     }
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
@@ -168,15 +171,15 @@ internal sealed class FinalizationAdvances : Oracle
 
     public override void On(in TraceEvent entry)
     {
-        if (!isOwed) return;
-        if (!stabilization.IsLivenessOwed)
+        if (!isChecked) return;
+        if (!stabilization.IsLivenessRequired)
         {
-            if (entry.Notice is Notice.EnteredView entered) highest = entered.View;
+            if (entry.Notice is Notice.EnteredView entered) highestView = entered.View;
             chances = 0;
             return;
         }
 
-        if (entry.Notice is Notice.EnteredView { View: var view } && view > highest) Rise(entry, view);
+        if (entry.Notice is Notice.EnteredView { View: var view } && view > highestView) OnHigherView(entry, view);
         if (entry.Notice is Notice.Finalized { Block: var block } && block.View > finalized)
         {
             finalized = block.View;
@@ -184,25 +187,26 @@ internal sealed class FinalizationAdvances : Oracle
         }
     }
 
-    private void Rise(in TraceEvent entry, View view)
+    private void OnHigherView(in TraceEvent entry, View view)
     {
-        for (; highest < view; highest = highest.Next)
+        for (; highestView < view; highestView = highestView.Next)
         {
-            if (entry.At >= stabilization.OwedFrom && IsChance(highest, entry.At)) chances++;
+            if (entry.At >= stabilization.LivenessRequiredFrom && HasHealthyLeadersUpTo(highestView, entry.At))
+                chances++;
         }
 
-        if (chances > patience)
-            throw Broken(entry, view, $"a stable network had four healthy leaders in a row {chances} times",
+        if (chances > allowedChances)
+            throw Violation(entry, view, $"a stable network had four healthy leaders in a row {chances} times",
                 $"no block was finalized after view {finalized}");
     }
 
     /// <summary>Whether this view and the three before have healthy leaders.</summary>
-    private bool IsChance(View last, SimTime at)
+    private bool HasHealthyLeadersUpTo(View last, SimTime at)
     {
         if (last.Value < CheckedNodes.Root.View.Value + LeadersInARow) return false;
         for (ulong back = 0; back < LeadersInARow; back++)
         {
-            if (!stabilization.IsLedByFit(new View(last.Value - back), at)) return false;
+            if (!stabilization.HasHealthyLeader(new View(last.Value - back), at)) return false;
         }
 
         return true;
@@ -225,11 +229,11 @@ internal sealed class FinalizationGap(CheckedNodes checkedNodes, Stabilization s
     /// <summary>How many views one timeout keeps from being finalized, under the 2-chain rule.</summary>
     private const ulong SpoiledViews = 3;
 
-    private readonly SimDuration ample = Stabilization.AmpleTimeout(checkedNodes.Spec);
-    private View reference = checkedNodes.Root.View;
-    private View highest = checkedNodes.Root.View;
-    private SimDuration timeout;
-    private ulong excused;
+    private readonly SimDuration ampleTimeout = Stabilization.AmpleTimeout(checkedNodes.Spec);
+    private View countedFrom = checkedNodes.Root.View;
+    private View highestView = checkedNodes.Root.View;
+    private SimDuration lastTimeout;
+    private ulong excusedViews;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.EnteredView), typeof(Notice.Finalized)];
@@ -241,16 +245,16 @@ internal sealed class FinalizationGap(CheckedNodes checkedNodes, Stabilization s
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
-                if (block.View > reference) (reference, excused) = (block.View, 0);
+                if (block.View > countedFrom) (countedFrom, excusedViews) = (block.View, 0);
                 break;
-            case Notice.EnteredView { View: var view } entered when view > highest:
-                if (entered.ByTc && timeout < ample && stabilization.IsLedByFit(highest, entry.At)
-                    && stabilization.IsLedByFit(view, entry.At))
-                    excused = ulong.Min(excused + SpoiledViews, view.Value - reference.Value);
-                (highest, timeout) = (view, entered.Timeout);
-                if (entry.At < stabilization.OwedFrom) (reference, excused) = (view, 0);
-                else if (view.Value - reference.Value > SafetyThreshold + excused)
-                    throw Broken(entry, view, $"no block was finalized since view {reference}",
+            case Notice.EnteredView { View: var view } entered when view > highestView:
+                if (entered.ByTc && lastTimeout < ampleTimeout && stabilization.HasHealthyLeader(highestView, entry.At)
+                    && stabilization.HasHealthyLeader(view, entry.At))
+                    excusedViews = ulong.Min(excusedViews + SpoiledViews, view.Value - countedFrom.Value);
+                (highestView, lastTimeout) = (view, entered.Timeout);
+                if (entry.At < stabilization.LivenessRequiredFrom) (countedFrom, excusedViews) = (view, 0);
+                else if (view.Value - countedFrom.Value > SafetyThreshold + excusedViews)
+                    throw Violation(entry, view, $"no block was finalized since view {countedFrom}",
                         $"the limit is {SafetyThreshold} views");
                 break;
         }

@@ -11,15 +11,15 @@ namespace FlowSim.Oracles;
 internal sealed class LaggardsCatchUp(CheckedNodes checkedNodes, Stabilization stabilization) : Oracle(
     "Once the network is stable, every healthy node soon finalizes what one node has finalized.", checkedNodes)
 {
-    private const ulong HeightsBetween = 16;
+    private const ulong HeightsBetweenDeadlines = 16;
 
-    private readonly Block[] finalized = Repeated(checkedNodes.Root, checkedNodes.Nodes);
-    private readonly SimTime[] joined = new SimTime[checkedNodes.Nodes];
-    private readonly Queue<(Block Block, SimTime FinalizedAt, SimTime By)> promises = new();
-    private readonly Queue<(Block Block, SimTime FinalizedAt, SimTime By)> latePromises = new();
+    private readonly Block[] finalized = Repeated(checkedNodes.Root, checkedNodes.NodeCount);
+    private readonly SimTime[] joinedAt = new SimTime[checkedNodes.NodeCount];
+    private readonly Queue<(Block Block, SimTime FinalizedAt, SimTime By)> healthyDeadlines = new();
+    private readonly Queue<(Block Block, SimTime FinalizedAt, SimTime By)> laggardDeadlines = new();
     private readonly ulong tolerance = (ulong)(checkedNodes.Spec.Sync?.Tolerance ?? 0);
-    private ulong promised;
-    private SimTime owedFrom;
+    private ulong lastDeadlineHeight;
+    private SimTime lastStableFrom;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Finalized), typeof(Notice.Bootstrapped)];
@@ -32,76 +32,77 @@ internal sealed class LaggardsCatchUp(CheckedNodes checkedNodes, Stabilization s
         if (entry.Notice is Notice.Bootstrapped { Head: var head })
         {
             finalized[entry.Node.Index] = head;
-            joined[entry.Node.Index] = entry.At;
+            joinedAt[entry.Node.Index] = entry.At;
             return;
         }
 
         Block block = ((Notice.Finalized)entry.Notice).Block;
-        bool isLater = stabilization.OwedFrom > owedFrom;
-        owedFrom = stabilization.OwedFrom;
-        if (!stabilization.IsLivenessOwed || isLater)
+        bool hasStabilityMoved = stabilization.LivenessRequiredFrom > lastStableFrom;
+        lastStableFrom = stabilization.LivenessRequiredFrom;
+        if (!stabilization.IsLivenessRequired || hasStabilityMoved)
         {
             finalized[entry.Node.Index] = block;
-            promises.Clear();
-            latePromises.Clear();
+            healthyDeadlines.Clear();
+            laggardDeadlines.Clear();
             return;
         }
 
         Judge(entry.At);
         finalized[entry.Node.Index] = block;
-        if (block.Height.Value < promised + HeightsBetween || !IsHeard(entry.Node)) return;
-        promised = block.Height.Value;
-        SimTime from = SimTime.Max(entry.At, stabilization.OwedFrom);
-        promises.Enqueue((block, entry.At, from + stabilization.LongestView));
+        if (block.Height.Value < lastDeadlineHeight + HeightsBetweenDeadlines || !SetsDeadlines(entry.Node)) return;
+        lastDeadlineHeight = block.Height.Value;
+        SimTime from = SimTime.Max(entry.At, stabilization.LivenessRequiredFrom);
+        healthyDeadlines.Enqueue((block, entry.At, from + stabilization.LongestView));
         if (stabilization.CatchUp is { } catchUp)
-            latePromises.Enqueue((block, entry.At, from + catchUp.Longest(block.Height.Value - MinOfAway())));
+            laggardDeadlines
+                .Enqueue((block, entry.At, from + catchUp.TimeFor(block.Height.Value - LowestLaggardHeight())));
     }
 
     public override void End(SimTime at) => Judge(at);
 
     private void Judge(SimTime at)
     {
-        while (promises.TryPeek(out var promise) && promise.By < at)
+        while (healthyDeadlines.TryPeek(out var deadline) && deadline.By < at)
         {
-            (Block block, SimTime made, _) = promises.Dequeue();
+            (Block block, SimTime finalizedAt, _) = healthyDeadlines.Dequeue();
             for (int node = 0; node < finalized.Length; node++)
             {
-                if (stabilization.WasThere(new NodeId(node))
-                    && CheckedNodes.KnownSince(new NodeId(node), block.View) <= made
+                if (stabilization.MissedNothing(new NodeId(node))
+                    && CheckedNodes.KnownSince(new NodeId(node), block.View) <= finalizedAt
                     && finalized[node].View < block.View) throw Behind(at, node, block);
             }
         }
 
-        while (latePromises.TryPeek(out var promise) && promise.By < at)
+        while (laggardDeadlines.TryPeek(out var deadline) && deadline.By < at)
         {
-            (Block block, SimTime made, _) = latePromises.Dequeue();
+            (Block block, SimTime finalizedAt, _) = laggardDeadlines.Dequeue();
             for (int node = 0; node < finalized.Length; node++)
             {
-                if (!stabilization.WasAway(new NodeId(node)) || joined[node] > made
-                    || CheckedNodes.KnownSince(new NodeId(node), block.View) > made) continue;
+                if (!stabilization.MayLag(new NodeId(node)) || joinedAt[node] > finalizedAt
+                    || CheckedNodes.KnownSince(new NodeId(node), block.View) > finalizedAt) continue;
                 JudgedAfterAbsence++;
                 if (finalized[node].Height.Value + tolerance < block.Height.Value) throw Behind(at, node, block);
             }
         }
     }
 
-    private bool IsHeard(NodeId node) => stabilization.WasThere(node) || stabilization.WasAway(node);
+    private bool SetsDeadlines(NodeId node) => stabilization.MissedNothing(node) || stabilization.MayLag(node);
 
     /// <summary>
     /// The lowest finalized height among lagging nodes, capped at the latest height that has a deadline.
     /// </summary>
-    private ulong MinOfAway()
+    private ulong LowestLaggardHeight()
     {
-        ulong min = promised;
+        ulong min = lastDeadlineHeight;
         for (int node = 0; node < finalized.Length; node++)
         {
-            if (stabilization.WasAway(new NodeId(node))) min = ulong.Min(min, finalized[node].Height.Value);
+            if (stabilization.MayLag(new NodeId(node))) min = ulong.Min(min, finalized[node].Height.Value);
         }
 
         return min;
     }
 
-    private InvariantViolation Behind(SimTime at, int node, Block block) => Broken(at,
+    private InvariantViolation Behind(SimTime at, int node, Block block) => Violation(at,
         CheckedNodes.NameOf(new NodeId(node)),
         block.View, "another node finalized it", $"this node's finalized view is {finalized[node].View}");
 

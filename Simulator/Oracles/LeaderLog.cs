@@ -11,28 +11,28 @@ internal sealed class LeaderLog
 {
     private readonly RunSpec spec;
     private readonly KnownEpochs epochs;
-    private readonly ConsensusRules[] ofImage;
+    private readonly ConsensusRules[] rulesByImage;
     private readonly LeaderChoice[] choices;
-    private readonly View first;
+    private readonly View firstView;
     private readonly List<(NodeId? Leader, bool HasBuilt)> views = [];
     private readonly List<Block> uncertified = [];
-    private Block certified;
-    private NodeId foremost;
+    private Block newestCertified;
+    private NodeId firstToEnterView;
 
     public LeaderLog(RunSpec spec, KnownEpochs epochs, Block root)
     {
-        (this.spec, this.epochs, ofImage) = (spec, epochs, [.. spec.RulesByImage]);
-        choices = [.. spec.Nodes.Select(node => new LeaderChoice(ofImage[0], epochs, node.Name))];
-        (certified, first) = (root, root.View);
+        (this.spec, this.epochs, rulesByImage) = (spec, epochs, [.. spec.RulesByImage]);
+        choices = [.. spec.Nodes.Select(node => new LeaderChoice(rulesByImage[0], epochs, node.Name))];
+        (newestCertified, firstView) = (root, root.View);
     }
 
     /// <summary>A view's leader, predicted from the newest certified block if necessary; null if its epoch is unknown.
     /// </summary>
     public NodeId? FindLeader(View view)
     {
-        bool isLogged = view >= first && view.Value - first.Value < (ulong)views.Count;
+        bool isLogged = view >= firstView && view.Value - firstView.Value < (ulong)views.Count;
         if (isLogged && views[IndexOf(view)].Leader is { } leader) return leader;
-        return ChoiceOf(foremost).After(certified, view);
+        return ChoiceOf(firstToEnterView).LeaderAfter(newestCertified, view);
     }
 
     /// <summary>The leader selection that a node currently uses.</summary>
@@ -42,22 +42,22 @@ internal sealed class LeaderLog
     {
         switch (entry.Notice)
         {
-            case Notice.Runs runs when ofImage.Length > 1:
-                choices[entry.Node.Index] = new(ofImage[runs.Image], epochs, spec.Nodes[entry.Node.Index].Name);
+            case Notice.Runs runs when rulesByImage.Length > 1:
+                choices[entry.Node.Index] = new(rulesByImage[runs.Image], epochs, spec.Nodes[entry.Node.Index].Name);
                 break;
             case Notice.Built { Block: var block }:
                 uncertified.Add(block);
-                int index = Reach(block.View);
+                int index = EnsureIndex(block.View);
                 if (!views[index].HasBuilt) views[index] = (block.Proposer, HasBuilt: true);
                 break;
-            case Notice.QcAssembled { Qc: var qc } when qc.View > certified.View:
+            case Notice.QcAssembled { Qc: var qc } when qc.View > newestCertified.View:
                 Certify(qc);
                 break;
-            case Notice.Bootstrapped { Head: var head } when head.View > certified.View:
-                certified = head;
+            case Notice.Bootstrapped { Head: var head } when head.View > newestCertified.View:
+                newestCertified = head;
                 break;
-            case Notice.EnteredView { View: var view } when views[Reach(view)].Leader is null:
-                foremost = entry.Node;
+            case Notice.EnteredView { View: var view } when views[EnsureIndex(view)].Leader is null:
+                firstToEnterView = entry.Node;
                 views[IndexOf(view)] = (FindLeader(view), HasBuilt: false);
                 break;
         }
@@ -65,17 +65,17 @@ internal sealed class LeaderLog
 
     private void Certify(QuorumCertificate qc)
     {
-        certified = uncertified.Find(block => block.Id == qc.BlockId) ?? certified;
+        newestCertified = uncertified.Find(block => block.Id == qc.BlockId) ?? newestCertified;
         uncertified.RemoveUpTo(qc.View);
     }
 
-    private int Reach(View view)
+    private int EnsureIndex(View view)
     {
         while (views.Count <= IndexOf(view)) views.Add(default);
         return IndexOf(view);
     }
 
-    private int IndexOf(View view) => (int)(view.Value - first.Value);
+    private int IndexOf(View view) => (int)(view.Value - firstView.Value);
 }
 
 /// <summary>Forwards the events that determine leaders to the <see cref="LeaderLog"/>. It checks no invariant.

@@ -8,7 +8,7 @@ internal sealed class LeadersFollowFinality(CheckedNodes checkedNodes) : Oracle(
     "Under a leader rule, a block's leader depends only on blocks that every node with that block has finalized.",
     checkedNodes)
 {
-    private readonly Height[] finalized = new Height[checkedNodes.Nodes];
+    private readonly Height[] finalized = new Height[checkedNodes.NodeCount];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } = checkedNodes.Leaders is null
         ? []
@@ -42,9 +42,9 @@ internal sealed class LeadersFollowFinality(CheckedNodes checkedNodes) : Oracle(
 
     private void Judge(in TraceEvent entry, Block block)
     {
-        Height basis = LeaderHistory.Of(block).Basis.AsOf;
-        if (basis > finalized[entry.Node.Index])
-            throw Broken(entry, block.View, $"the leader depends on the block at height {basis}",
+        Height newestHeightUsed = LeaderHistory.Of(block).Basis.AsOf;
+        if (newestHeightUsed > finalized[entry.Node.Index])
+            throw Violation(entry, block.View, $"the leader depends on the block at height {newestHeightUsed}",
                 $"the node has finalized only height {finalized[entry.Node.Index]}");
     }
 }

@@ -12,10 +12,10 @@ internal sealed class MaximumVersionHolds(CheckedNodes checkedNodes) : Oracle(
     "Under a maximum version, no node executes a block, or reports a chunk fault in it, with an image that is too new.",
     checkedNodes)
 {
-    private readonly Image?[] running = new Image?[checkedNodes.Nodes];
+    private readonly Image?[] runningImages = new Image?[checkedNodes.NodeCount];
 
     /// <summary>The heights of the blocks for which some image exceeds the maximum version.</summary>
-    private readonly Dictionary<BlockId, Height> capped = [];
+    private readonly Dictionary<BlockId, Height> cappedHeights = [];
 
     private readonly VersionBoundary[] ranges = RequestedRanges(checkedNodes.Spec);
 
@@ -27,11 +27,11 @@ internal sealed class MaximumVersionHolds(CheckedNodes checkedNodes) : Oracle(
         switch (entry.Notice)
         {
             case Notice.Runs runs:
-                running[entry.Node.Index] = CheckedNodes.Spec.Upgrade!.Images[runs.Image];
+                runningImages[entry.Node.Index] = CheckedNodes.Spec.Upgrade!.Images[runs.Image];
                 break;
             case Notice.Executed { Result: var result }:
                 if (CheckedNodes.Spec.Upgrade!.Images.Any(image => IsTooNew(image, result.Height)))
-                    capped[result.BlockId] = result.Height;
+                    cappedHeights[result.BlockId] = result.Height;
                 Check(entry, result.BlockId, "executed");
                 break;
             case Notice.ChunkFault fault:
@@ -48,11 +48,11 @@ internal sealed class MaximumVersionHolds(CheckedNodes checkedNodes) : Oracle(
         return [initial, .. calls.OfType<ContractCall.SetBoundary>().Select(set => set.Boundary)];
     }
 
-    private void Check(in TraceEvent entry, BlockId block, string did)
+    private void Check(in TraceEvent entry, BlockId block, string action)
     {
-        if (capped.TryGetValue(block, out Height height) && running[entry.Node.Index] is { } image
+        if (cappedHeights.TryGetValue(block, out Height height) && runningImages[entry.Node.Index] is { } image
             && IsTooNew(image, height))
-            throw Broken(entry, default, FormattableString.Invariant($"{did} height {height.Value}"),
+            throw Violation(entry, default, FormattableString.Invariant($"{action} height {height.Value}"),
                 $"version {image.Version} is above the maximum for that height");
     }
 

@@ -13,16 +13,16 @@ internal sealed class ReplacedTimings(CheckedNodes checkedNodes)
 
     private readonly NodeSettings settings = new(checkedNodes.Spec);
     private readonly List<(View At, CruiseControlConfig Config)>?[] replaced =
-        new List<(View, CruiseControlConfig)>?[checkedNodes.Nodes];
+        new List<(View, CruiseControlConfig)>?[checkedNodes.NodeCount];
 
-    private View highest = checkedNodes.FirstView;
+    private View highestView = checkedNodes.FirstView;
 
     public void On(in TraceEvent entry)
     {
         int node = entry.Node.Index;
-        if (entry.Notice is Notice.EnteredView entered) highest = View.Max(highest, entered.View);
+        if (entry.Notice is Notice.EnteredView entered) highestView = View.Max(highestView, entered.View);
         if (entry.Notice is Notice.ConfigSet { Outcome: ConfigOutcome.Applied } && entry.At > SimTime.Zero)
-            (replaced[node] ??= []).Add((highest, settings.CruiseControlOf(node)));
+            (replaced[node] ??= []).Add((highestView, settings.CruiseControlOf(node)));
         settings.On(node, entry.Notice, entry.At);
     }
 

@@ -4,7 +4,7 @@ namespace FlowSim.Oracles;
 /// dropped.</summary>
 internal sealed class SealedBelowFinal : Oracle
 {
-    private readonly Seal ofRoot;
+    private readonly Seal rootSeal;
     private readonly Height[] lastSealed;
 
     public SealedBelowFinal(CheckedNodes checkedNodes)
@@ -12,8 +12,8 @@ internal sealed class SealedBelowFinal : Oracle
     "A node treats only finalized blocks as sealed, and its sealed height drops only if it loses its database.",
     checkedNodes)
     {
-        ofRoot = Seal.OfRoot(checkedNodes.Root);
-        lastSealed = new Height[checkedNodes.Nodes];
+        rootSeal = Seal.OfRoot(checkedNodes.Root);
+        lastSealed = new Height[checkedNodes.NodeCount];
         Array.Fill(lastSealed, checkedNodes.Root.Height);
     }
 
@@ -23,18 +23,18 @@ internal sealed class SealedBelowFinal : Oracle
     {
         if (entry.Notice is Notice.Restored)
         {
-            lastSealed[entry.Node.Index] = ofRoot.Height;
+            lastSealed[entry.Node.Index] = rootSeal.Height;
             return;
         }
 
         Block block = ((Notice.Finalized)entry.Notice).Block;
-        Height height = Seal.LastAsOf(block, ofRoot).Height;
+        Height height = Seal.LastAsOf(block, rootSeal).Height;
         if (height >= block.Height)
-            throw Broken(entry, block.View, $"the latest seal is for height {height.Value}",
+            throw Violation(entry, block.View, $"the latest seal is for height {height.Value}",
                 $"the finalized height is {block.Height.Value}");
         ref Height last = ref lastSealed[entry.Node.Index];
         if (height < last)
-            throw Broken(entry, block.View, $"the latest seal is for height {height.Value}",
+            throw Violation(entry, block.View, $"the latest seal is for height {height.Value}",
                 $"height {last.Value} was sealed before");
         last = height;
     }
@@ -45,11 +45,11 @@ internal sealed class SealedBelowFinal : Oracle
 /// spork or an operator may clear that evidence. Seals from Byzantine proposers and emergency seals are not checked:
 /// they may be unverified. Stores a few bytes per height of the whole run, since a node may lag arbitrarily.
 /// </summary>
-internal sealed class NoConflictingSeals(CheckedNodes cast) : Oracle(
-    "No block has two sealed results, and no node with evidence of an execution fork includes seals.", cast)
+internal sealed class NoConflictingSeals(CheckedNodes checkedNodes) : Oracle(
+    "No block has two sealed results, and no node with evidence of an execution fork includes seals.", checkedNodes)
 {
-    private readonly BlockTable<ResultId> results = new();
-    private readonly HashSet<NodeId> warned = [];
+    private readonly BlockTable<ResultId> sealedResults = new();
+    private readonly HashSet<NodeId> nodesWithForkEvidence = [];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
@@ -64,17 +64,17 @@ internal sealed class NoConflictingSeals(CheckedNodes cast) : Oracle(
         switch (entry.Notice)
         {
             case Notice.Bootstrapped { Head: var root } when root.IsSporkRoot():
-                warned.Remove(entry.Node);
+                nodesWithForkEvidence.Remove(entry.Node);
                 break;
             case Notice.ExecutionFork:
-                warned.Add(entry.Node);
+                nodesWithForkEvidence.Add(entry.Node);
                 break;
             case Notice.Mended { What: Remedy.ClearForkEvidence }:
-                warned.Remove(entry.Node);
+                nodesWithForkEvidence.Remove(entry.Node);
                 break;
             case Notice.Built { Block: { Payload: Payload.Main { Seals.Count: > 0 } } block }
-                when warned.Contains(entry.Node):
-                throw Broken(entry, block.View, "it builds a block with seals", "it has found an execution fork");
+                when nodesWithForkEvidence.Contains(entry.Node):
+                throw Violation(entry, block.View, "it builds a block with seals", "it has found an execution fork");
             case Notice.Finalized { Block: { Payload: Payload.Main { Seals: var seals } } block }
                 when CheckedNodes.IsHonest(block.Proposer):
                 foreach (Seal seal in seals.Items()) Judge(entry, block, seal);
@@ -85,10 +85,10 @@ internal sealed class NoConflictingSeals(CheckedNodes cast) : Oracle(
     private void Judge(in TraceEvent entry, Block block, Seal seal)
     {
         if (seal.IsEmergency) return;
-        if (results.Find(seal.Height, seal.BlockId) is not { } before)
-            results.At(seal.Height, seal.BlockId) = seal.Result.Id;
+        if (sealedResults.Find(seal.Height, seal.BlockId) is not { } before)
+            sealedResults.GetOrAdd(seal.Height, seal.BlockId) = seal.Result.Id;
         else if (before != seal.Result.Id)
-            throw Broken(entry, block.View, $"a result of height {seal.Height.Value} is sealed",
+            throw Violation(entry, block.View, $"a result of height {seal.Height.Value} is sealed",
                 "a different result for the same block was sealed before");
     }
 }

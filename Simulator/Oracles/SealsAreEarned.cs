@@ -19,28 +19,28 @@ internal sealed class SealsAreEarned : Oracle
     private const ulong MinDistance = 3;
 
     private readonly HeightQueue<BlockId> blocksByHeight = new();
-    private readonly HeightQueue<ResultId> meritsByHeight = new();
-    private readonly Seal ofRoot;
+    private readonly HeightQueue<ResultId> resultsByHeight = new();
+    private readonly Seal rootSeal;
     private readonly ChunkAssignments assignments;
     private readonly NodeSettings settings;
-    private readonly bool haveOwnSettings;
+    private readonly bool settingsVaryByNode;
 
     /// <summary>The approvals that a block's builder required then, where they differ from the run's.</summary>
-    private readonly Dictionary<BlockId, int> ownApprovals = [];
+    private readonly Dictionary<BlockId, int> requiredApprovalsByBlock = [];
     private IdMap<Block> blocks = new();
-    private IdMap<Merits> merits = new();
-    private Block final;
+    private IdMap<ResultEvidence> evidenceByResult = new();
+    private Block lastFinalized;
     private Height lastSealed;
 
     public SealsAreEarned(CheckedNodes checkedNodes)
         : base(
     "Blocks are sealed in height order, and an honest leader's seals have enough receipts and approvals.", checkedNodes)
     {
-        ofRoot = Seal.OfRoot(checkedNodes.Root);
-        blocks.At(checkedNodes.Root.Id.Value) = checkedNodes.Root;
-        final = checkedNodes.Root;
+        rootSeal = Seal.OfRoot(checkedNodes.Root);
+        blocks.GetOrAdd(checkedNodes.Root.Id.Value) = checkedNodes.Root;
+        lastFinalized = checkedNodes.Root;
         settings = new NodeSettings(checkedNodes.Spec);
-        haveOwnSettings = checkedNodes.Spec.Pipeline!.OfNodes.Count + checkedNodes.Spec.LiveChanges.Count > 0;
+        settingsVaryByNode = checkedNodes.Spec.Pipeline!.OfNodes.Count + checkedNodes.Spec.LiveChanges.Count > 0;
         assignments = new ChunkAssignments(new Roster(checkedNodes.Spec.Nodes, NodeSpec.Keys(checkedNodes.Spec.Nodes)),
             checkedNodes.Spec.Pipeline.Verification.PerChunk);
     }
@@ -60,21 +60,23 @@ internal sealed class SealsAreEarned : Oracle
         switch (entry.Notice)
         {
             case Notice.Executed { Result: var result }:
-                if (MeritsOf(result.Id, result.Height, entry.At)?.Executors is { } executors
+                if (GetOrAddEvidence(result.Id, result.Height, entry.At)?.Executors is { } executors
                     && !executors.Contains(CheckedNodes.IdentityOf(entry.Node)))
                     executors.Add(CheckedNodes.IdentityOf(entry.Node));
                 break;
             case Notice.Approved { Approval: var approval }:
-                merits.Find(approval.ResultId.Value)?.Approvals.Add(KeyOf(approval.Chunk, approval.Approver));
+                evidenceByResult.Find(approval.ResultId.Value)?.Approvals
+                    .Add(ApprovalKey(approval.Chunk, approval.Approver));
                 break;
             case Notice.Incorporated { Block: var block } when CheckedNodes.IsHonest(entry.Node):
-                if (block.Height > final.Height && blocks.TryAdd(block.Id.Value, block)) Take(entry, block);
+                if (block.Height > lastFinalized.Height && blocks.TryAdd(block.Id.Value, block))
+                    JudgeSeals(entry, block);
                 break;
             case Notice.Finalized { Block: var block } when CheckedNodes.IsHonest(entry.Node):
-                if (block.Height > final.Height) Prune(block);
+                if (block.Height > lastFinalized.Height) OnFinalized(block);
                 break;
             case Notice.Built { Block: var block }:
-                if (haveOwnSettings) NoteOwnApprovals(entry.Node, block);
+                if (settingsVaryByNode) RecordRequiredApprovals(entry.Node, block);
                 break;
             case Notice.Runs or Notice.ConfigSet or Notice.Stopped:
                 settings.On(entry.Node.Index, entry.Notice, entry.At);
@@ -84,32 +86,33 @@ internal sealed class SealsAreEarned : Oracle
 
     /// <summary>Records how many approvals a block's seals need. A result keeps the requirement from when its builder
     /// first handled it, so this is the builder's lowest setting since the oldest sealed result was computed.</summary>
-    private void NoteOwnApprovals(NodeId builder, Block block)
+    private void RecordRequiredApprovals(NodeId builder, Block block)
     {
         if (block.Payload is not Payload.Main { Seals: [var oldest, ..] }) return;
-        SimTime computed = merits.Find(oldest.Result.Id.Value)?.ComputedAt ?? SimTime.Zero;
+        SimTime computed = evidenceByResult.Find(oldest.Result.Id.Value)?.ComputedAt ?? SimTime.Zero;
         int required = settings.MinApprovalsSince(builder.Index, computed);
-        if (required != CheckedNodes.Spec.Pipeline!.Sealing.RequiredApprovals) ownApprovals[block.Id] = required;
+        if (required != CheckedNodes.Spec.Pipeline!.Sealing.RequiredApprovals)
+            requiredApprovalsByBlock[block.Id] = required;
     }
 
-    private static long KeyOf(int chunk, NodeId verifier) => ((long)chunk << 32) + verifier.Index;
+    private static long ApprovalKey(int chunk, NodeId verifier) => ((long)chunk << 32) + verifier.Index;
 
     /// <summary>A result's evidence, created if necessary; null if it has none and its height is already
     /// sealed.</summary>
-    private Merits? MeritsOf(ResultId id, Height height, SimTime computedAt = default)
+    private ResultEvidence? GetOrAddEvidence(ResultId id, Height height, SimTime computedAt = default)
     {
-        Merits? known = merits.Find(id.Value);
-        if (height <= lastSealed || known is not null) return known;
-        meritsByHeight.Add(height, id);
-        return merits.At(id.Value) = new Merits { ComputedAt = computedAt };
+        ResultEvidence? evidence = evidenceByResult.Find(id.Value);
+        if (height <= lastSealed || evidence is not null) return evidence;
+        resultsByHeight.Add(height, id);
+        return evidenceByResult.GetOrAdd(id.Value) = new ResultEvidence { ComputedAt = computedAt };
     }
 
-    private void Take(in TraceEvent entry, Block block)
+    private void JudgeSeals(in TraceEvent entry, Block block)
     {
         blocksByHeight.Add(block.Height, block.Id);
         if (block.Payload is not Payload.Main { Seals: { Count: > 0 } seals }) return;
-        if (blocks.Find(block.ParentId.Value) is not { } parent || !IsOnFinal(parent)) return;
-        Seal last = Seal.LastAsOf(parent, ofRoot);
+        if (blocks.Find(block.ParentId.Value) is not { } parent || !ExtendsFinalized(parent)) return;
+        Seal last = Seal.LastAsOf(parent, rootSeal);
         foreach (Seal seal in seals)
         {
             Judge(entry, block, parent, last, seal);
@@ -119,57 +122,59 @@ internal sealed class SealsAreEarned : Oracle
 
     /// <summary>Whether a block extends the latest finalized one. On an orphaned fork, a stalled leader can propose
     /// seals whose receipts and approvals are already pruned.</summary>
-    private bool IsOnFinal(Block? tip)
+    private bool ExtendsFinalized(Block? tip)
     {
-        while (tip?.Height > final.Height) tip = blocks.Find(tip.ParentId.Value);
-        return tip?.Id == final.Id;
+        while (tip?.Height > lastFinalized.Height) tip = blocks.Find(tip.ParentId.Value);
+        return tip?.Id == lastFinalized.Id;
     }
 
     private void Judge(in TraceEvent entry, Block block, Block parent, Seal last, Seal seal)
     {
         string what = $"the block seals a result of height {seal.Height.Value}";
         if (seal.Height != last.Height.Next)
-            throw Broken(entry, block.View, what, $"height {last.Height.Value} is sealed before it");
+            throw Violation(entry, block.View, what, $"height {last.Height.Value} is sealed before it");
         if (seal.Result.PreviousId != last.Result.Id)
-            throw Broken(entry, block.View, what, "it does not build on the result sealed before it");
+            throw Violation(entry, block.View, what, "it does not build on the result sealed before it");
         if (block.Height.Value < seal.Height.Value + MinDistance)
-            throw Broken(entry, block.View, what, $"the block's own height is {block.Height.Value}");
-        Block? incorporating = FirstWith(seal.Result.Id, parent);
-        if (incorporating is null) throw Broken(entry, block.View, what, "no ancestor has a receipt for it");
+            throw Violation(entry, block.View, what, $"the block's own height is {block.Height.Value}");
+        Block? incorporating = FirstBlockWithReceipt(seal.Result.Id, parent);
+        if (incorporating is null) throw Violation(entry, block.View, what, "no ancestor has a receipt for it");
         if (incorporating.Id == parent.Id)
-            throw Broken(entry, block.View, what, "its first receipt is in the block's parent");
+            throw Violation(entry, block.View, what, "its first receipt is in the block's parent");
         if (CheckedNodes.IsHonest(block.Proposer) && !seal.IsEmergency)
-            JudgeMerits(entry, block, incorporating, seal.Result, what);
+            JudgeEvidence(entry, block, incorporating, seal.Result, what);
     }
 
-    private void JudgeMerits(in TraceEvent entry, Block block, Block incorporating, ExecutionResult result, string what)
+    private void JudgeEvidence(in TraceEvent entry, Block block, Block incorporating, ExecutionResult result,
+        string what)
     {
-        Merits? known = merits.Find(result.Id.Value);
-        int executors = known?.Executors.Count(node => Roster.May(node, Role.Execution, result.State)) ?? 0;
+        ResultEvidence? evidence = evidenceByResult.Find(result.Id.Value);
+        int executors = evidence?.Executors.Count(node => Roster.IsActive(node, Role.Execution, result.State)) ?? 0;
         if (executors < CheckedNodes.Spec.Pipeline!.Sealing.RequiredExecutors)
-            throw Broken(entry, block.View, what, $"only {executors} execution nodes produced it");
-        if (!assignments.ArePossible(result))
-            throw Broken(entry, block.View, what, "there are too few verification nodes to check it");
-        int required = ownApprovals.GetValueOrDefault(block.Id, CheckedNodes.Spec.Pipeline.Sealing.RequiredApprovals);
+            throw Violation(entry, block.View, what, $"only {executors} execution nodes produced it");
+        if (!assignments.HasEnoughVerifiers(result))
+            throw Violation(entry, block.View, what, "there are too few verification nodes to check it");
+        int required =
+            requiredApprovalsByBlock.GetValueOrDefault(block.Id, CheckedNodes.Spec.Pipeline.Sealing.RequiredApprovals);
         NodeId[][] assigned = assignments.Verifiers(incorporating.Id, result);
         for (int chunk = 0; chunk < assigned.Length; chunk++)
         {
             int approvals = 0;
             foreach (NodeId verifier in assigned[chunk])
-                if (known!.Approvals.Contains(KeyOf(chunk, verifier))) approvals++;
+                if (evidence!.Approvals.Contains(ApprovalKey(chunk, verifier))) approvals++;
             if (approvals < required)
-                throw Broken(entry, block.View, what, $"chunk {chunk} has {approvals} valid approvals");
+                throw Violation(entry, block.View, what, $"chunk {chunk} has {approvals} valid approvals");
         }
     }
 
     /// <summary>
     /// The lowest block on a tip's chain that has a receipt for a result. The tip must extend the finalized block.
     /// </summary>
-    private Block? FirstWith(ResultId result, Block tip)
+    private Block? FirstBlockWithReceipt(ResultId result, Block tip)
     {
-        if (merits.Find(result.Value)?.FinalIn is { } finalIn) return finalIn;
+        if (evidenceByResult.Find(result.Value)?.FirstFinalizedIn is { } finalIn) return finalIn;
         Block? first = null;
-        for (Block? at = tip; at?.Height > final.Height; at = blocks.Find(at.ParentId.Value))
+        for (Block? at = tip; at?.Height > lastFinalized.Height; at = blocks.Find(at.ParentId.Value))
         {
             foreach (ExecutionReceipt receipt in ReceiptsOf(at))
                 if (receipt.Result.Id == result) first = at;
@@ -184,23 +189,23 @@ internal sealed class SealsAreEarned : Oracle
     /// <summary>
     /// Records a finalized block, and drops data below its last sealed height, which nothing may refer to.
     /// </summary>
-    private void Prune(Block block)
+    private void OnFinalized(Block block)
     {
-        final = block;
-        lastSealed = Seal.LastAsOf(block, ofRoot).Height;
+        lastFinalized = block;
+        lastSealed = Seal.LastAsOf(block, rootSeal).Height;
         foreach (ExecutionReceipt receipt in ReceiptsOf(block))
-            MeritsOf(receipt.Result.Id, receipt.Result.Height)?.FinalIn ??= block;
+            GetOrAddEvidence(receipt.Result.Id, receipt.Result.Height)?.FirstFinalizedIn ??= block;
         while (blocksByHeight.TryTakeBelow(lastSealed, out BlockId id))
         {
             blocks.Remove(id.Value);
-            ownApprovals.Remove(id);
+            requiredApprovalsByBlock.Remove(id);
         }
 
-        while (meritsByHeight.TryTakeBelow(lastSealed, out ResultId id)) merits.Remove(id.Value);
+        while (resultsByHeight.TryTakeBelow(lastSealed, out ResultId id)) evidenceByResult.Remove(id.Value);
     }
 
     /// <summary>A result's executors and approvals.</summary>
-    private sealed class Merits
+    private sealed class ResultEvidence
     {
         public SimTime ComputedAt { get; init; }
 
@@ -210,6 +215,6 @@ internal sealed class SealsAreEarned : Oracle
         public List<long> Approvals { get; } = new(8);
 
         /// <summary>The lowest finalized block with a receipt for the result.</summary>
-        public Block? FinalIn { get; set; }
+        public Block? FirstFinalizedIn { get; set; }
     }
 }

@@ -5,11 +5,12 @@ namespace FlowSim.Oracles;
 /// Repeated timeouts in one view resend one timeout object with an increasing tick (flow-go
 /// safetyrules/safety_rules.go).
 /// </summary>
-internal sealed class NoContradiction(CheckedNodes cast) : Oracle(
-    "A node votes or proposes at most once per view, in increasing views, and never after timing out in it.", cast)
+internal sealed class NoContradiction(CheckedNodes checkedNodes) : Oracle(
+    "A node votes or proposes at most once per view, in increasing views, and never after timing out in it.",
+    checkedNodes)
 {
-    private readonly View[] acknowledged = new View[cast.Nodes];
-    private readonly Message.Timeout?[] timeouts = new Message.Timeout?[cast.Nodes];
+    private readonly View[] acknowledged = new View[checkedNodes.NodeCount];
+    private readonly Message.Timeout?[] lastTimeouts = new Message.Timeout?[checkedNodes.NodeCount];
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Voted), typeof(Notice.Built), typeof(Notice.TimedOut)];
@@ -25,41 +26,43 @@ internal sealed class NoContradiction(CheckedNodes cast) : Oracle(
                 Acknowledge(entry, block.View, "proposes");
                 break;
             case Notice.TimedOut { Timeout: var timeout }:
-                GiveUp(entry, timeout);
+                JudgeTimeout(entry, timeout);
                 break;
         }
     }
 
-    private void Acknowledge(in TraceEvent entry, View view, string what)
+    private void Acknowledge(in TraceEvent entry, View view, string action)
     {
         ref View highest = ref acknowledged[entry.Node.Index];
         if (view <= highest)
-            throw Broken(entry, view, what, timeouts[entry.Node.Index]?.View == highest
+            throw Violation(entry, view, action, lastTimeouts[entry.Node.Index]?.View == highest
                 ? $"it timed out in view {highest}" : $"it voted or proposed in view {highest}");
         highest = view;
     }
 
-    private void GiveUp(in TraceEvent entry, Message.Timeout timeout)
+    private void JudgeTimeout(in TraceEvent entry, Message.Timeout timeout)
     {
         ref View highest = ref acknowledged[entry.Node.Index];
         if (timeout.View < highest)
-            throw Broken(entry, timeout.View, "times out", $"it acknowledged view {highest}");
+            throw Violation(entry, timeout.View, "times out", $"it acknowledged view {highest}");
         highest = timeout.View;
-        ref Message.Timeout? last = ref timeouts[entry.Node.Index];
-        bool isAgain = last?.View == timeout.View;
-        if (isAgain && (last!.NewestQc.Key != timeout.NewestQc.Key || last.LastViewTc?.Key != timeout.LastViewTc?.Key))
-            throw Broken(entry, timeout.View, $"times out with the QC of view {timeout.NewestQc.View}",
+        ref Message.Timeout? last = ref lastTimeouts[entry.Node.Index];
+        bool isRebroadcast = last?.View == timeout.View;
+        if (isRebroadcast
+            && (last!.NewestQc.Key != timeout.NewestQc.Key || last.LastViewTc?.Key != timeout.LastViewTc?.Key))
+            throw Violation(entry, timeout.View, $"times out with the QC of view {timeout.NewestQc.View}",
                 $"it timed out with the QC of view {last.NewestQc.View} before");
-        ulong due = isAgain ? last!.Tick + 1 : 0;
-        if (timeout.Tick != due)
-            throw Broken(entry, timeout.View, $"times out with tick {timeout.Tick}", $"tick {due} is expected");
+        ulong expectedTick = isRebroadcast ? last!.Tick + 1 : 0;
+        if (timeout.Tick != expectedTick)
+            throw Violation(entry, timeout.View, $"times out with tick {timeout.Tick}",
+                $"tick {expectedTick} is expected");
         last = timeout;
     }
 }
 
 /// <summary>Checks that only a view's committee members sign messages in it.</summary>
-internal sealed class OnlyMembersSpeak(CheckedNodes cast) : Oracle(
-    "Only members of a view's committee vote, propose and time out in it, each under its own identity.", cast)
+internal sealed class OnlyMembersSpeak(CheckedNodes checkedNodes) : Oracle(
+    "Only members of a view's committee vote, propose and time out in it, each under its own identity.", checkedNodes)
 {
     public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.Voted), typeof(Notice.Built), typeof(Notice.Published), typeof(Notice.TimedOut)];
@@ -83,10 +86,11 @@ internal sealed class OnlyMembersSpeak(CheckedNodes cast) : Oracle(
         }
     }
 
-    private void Judge(in TraceEvent entry, View view, NodeId signer, string what)
+    private void Judge(in TraceEvent entry, View view, NodeId signer, string action)
     {
         if (signer != CheckedNodes.IdentityOf(entry.Node))
-            throw Broken(entry, view, $"{what} as {CheckedNodes.NameOf(signer)}", "that is not its identity");
-        if (!CheckedNodes.IsMember(entry.Node, view)) throw Broken(entry, view, what, "it is not in the committee");
+            throw Violation(entry, view, $"{action} as {CheckedNodes.NameOf(signer)}", "that is not its identity");
+        if (!CheckedNodes.IsMember(entry.Node, view))
+            throw Violation(entry, view, action, "it is not in the committee");
     }
 }

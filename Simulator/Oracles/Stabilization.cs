@@ -26,53 +26,53 @@ internal sealed class Stabilization
 {
     /// <summary>The maximum number of upcoming views whose epoch a quorum must know before liveness is
     /// required.</summary>
-    private const ulong MaxReserve = 10;
+    private const ulong MaxLookaheadViews = 10;
 
     private readonly CheckedNodes checkedNodes;
     private readonly Attendance[] attendance;
-    private readonly bool isTimely;
-    private readonly Attendance[] atBest;
-    private readonly bool[] isBorn;
-    private readonly ulong reserve;
+    private readonly bool allowsLiveness;
+    private readonly Attendance[] attendanceWithoutExits;
+    private readonly bool[] hasBootstrapped;
+    private readonly ulong lookaheadViews;
     private Committee committee;
-    private SimTime lastBirth;
-    private SimTime notBefore;
-    private View horizon;
-    private bool wasQuorumThere = true;
+    private SimTime lastJoinAt;
+    private SimTime earliestLiveness;
+    private View lookaheadView;
+    private bool hasKeptQuorum = true;
 
     public Stabilization(CheckedNodes checkedNodes)
     {
         this.checkedNodes = checkedNodes;
-        attendance = new Attendance[checkedNodes.Nodes];
-        isBorn = new bool[checkedNodes.Nodes];
-        for (int node = 0; node < isBorn.Length; node++)
-            isBorn[node] = checkedNodes.Spec.Protocol is null || checkedNodes.Spec.Nodes[node].FirstEpoch == 0;
-        reserve = ulong.Min(MaxReserve, (checkedNodes.Spec.Protocol?.SafetyThreshold ?? 0) / 2);
+        attendance = new Attendance[checkedNodes.NodeCount];
+        hasBootstrapped = new bool[checkedNodes.NodeCount];
+        for (int node = 0; node < hasBootstrapped.Length; node++)
+            hasBootstrapped[node] = checkedNodes.Spec.Protocol is null || checkedNodes.Spec.Nodes[node].FirstEpoch == 0;
+        lookaheadViews = ulong.Min(MaxLookaheadViews, (checkedNodes.Spec.Protocol?.SafetyThreshold ?? 0) / 2);
         for (int node = 0; node < attendance.Length; node++)
             attendance[node] = checkedNodes.IsHonest(new NodeId(node)) ? Attendance.There : Attendance.Lost;
-        foreach (LinkFault fault in checkedNodes.Spec.LinkFaults) Note(fault);
-        foreach (NodeFault fault in checkedNodes.Spec.NodeFaults) Note(fault);
+        foreach (LinkFault fault in checkedNodes.Spec.LinkFaults) Record(fault);
+        foreach (NodeFault fault in checkedNodes.Spec.NodeFaults) Record(fault);
         foreach (ByzantineBehaviour behaviour in checkedNodes.Spec.Liars)
         {
-            if (behaviour is { WithholdsBlocks: true, Nodes.Members.Length: > 0 }) From = SimTime.Never;
+            if (behaviour is { WithholdsBlocks: true, Nodes.Members.Length: > 0 }) StableFrom = SimTime.Never;
         }
 
         if (checkedNodes.Spec.Network is { Gossip: not null, Sizes: var sizes }
-            && long.Max(sizes.Proposal, sizes.Timeout) > GossipSpec.MaxMessageBytes) From = SimTime.Never;
-        if (checkedNodes.Spec.Network.Gossip is { } gossip && From > SimTime.Zero && From != SimTime.Never)
-            From += gossip.Settling;
-        atBest = [.. attendance];
-        LongestDelay = Longest(checkedNodes.Spec);
-        PacemakerConfig patience = checkedNodes.Spec.Parameters.Pacemaker;
-        SimDuration round = patience.MaxTimeout + patience.MaxRebroadcastInterval + LongestDelay + LongestDelay;
+            && long.Max(sizes.Proposal, sizes.Timeout) > GossipSpec.MaxMessageBytes) StableFrom = SimTime.Never;
+        if (checkedNodes.Spec.Network.Gossip is { } gossip && StableFrom > SimTime.Zero && StableFrom != SimTime.Never)
+            StableFrom += gossip.Settling;
+        attendanceWithoutExits = [.. attendance];
+        LongestDelay = LongestDelayOf(checkedNodes.Spec);
+        PacemakerConfig pacemaker = checkedNodes.Spec.Parameters.Pacemaker;
+        SimDuration round = pacemaker.MaxTimeout + pacemaker.MaxRebroadcastInterval + LongestDelay + LongestDelay;
         LongestView = round + round;
         SimDuration broadcast = Links.WithoutNodes(checkedNodes.Spec.Network)
             .LongestBroadcast(checkedNodes.Spec.Nodes.Count);
-        isTimely = checkedNodes.Spec.HasOneSetting && LongestDelay < patience.MaxTimeout
+        allowsLiveness = checkedNodes.Spec.HasOneSetting && LongestDelay < pacemaker.MaxTimeout
             && broadcast < checkedNodes.Spec.Parameters.CruiseControl.MinViewDuration
             && checkedNodes.Spec.Parameters.Rules is not { HasUserRule: true };
         committee = checkedNodes.Epochs.All[0].Committee;
-        Review(SimTime.Zero);
+        Reevaluate(SimTime.Zero);
     }
 
     /// <summary>How much a node may have missed, from best to worst.</summary>
@@ -89,18 +89,18 @@ internal sealed class Stabilization
     }
 
     /// <summary>When the network becomes stable; never, if a fault other than a crash does not end.</summary>
-    public SimTime From { get; private set; }
+    public SimTime StableFrom { get; private set; }
 
     /// <summary>When lagging nodes must have caught up; never, if not required.</summary>
-    public SimTime BackFrom { get; private set; }
+    public SimTime CaughtUpFrom { get; private set; }
 
     /// <summary>The time from which the healthy nodes must make progress; never, if not required.</summary>
-    public SimTime OwedFrom { get; private set; }
+    public SimTime LivenessRequiredFrom { get; private set; }
 
     /// <summary>Whether any node has exited or been ejected.</summary>
-    public bool HasLost { get; private set; }
+    public bool HasAnyNodeLeft { get; private set; }
 
-    public bool IsLivenessOwed => OwedFrom != SimTime.Never;
+    public bool IsLivenessRequired => LivenessRequiredFrom != SimTime.Never;
 
     /// <summary>The maximum delay until a message is handled, without faults.</summary>
     public SimDuration LongestDelay { get; }
@@ -116,131 +116,133 @@ internal sealed class Stabilization
     public SimDuration LongestView { get; }
 
     /// <summary>A timeout that no view with healthy leaders outlasts in a network without faults.</summary>
-    internal static SimDuration AmpleTimeout(RunSpec spec) => Longest(spec).Times(4, 1)
+    internal static SimDuration AmpleTimeout(RunSpec spec) => LongestDelayOf(spec).Times(4, 1)
         + spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters).SelectMany(spec.WithLiveExtremes)
             .Max(parameters => SimDuration.Max(parameters.CruiseControl.MaxViewDuration,
                 parameters.CruiseControl.FallbackProposalDelay));
 
     /// <summary>A timeout that no cluster view with healthy leaders outlasts in a network without faults.</summary>
-    internal static SimDuration AmpleClusterTimeout(RunSpec spec) => Longest(spec).Times(4, 1)
+    internal static SimDuration AmpleClusterTimeout(RunSpec spec) => LongestDelayOf(spec).Times(4, 1)
         + spec.Pipeline!.OfNodes.Select(switches => switches.Spec).Append(spec.Pipeline)
             .Max(pipeline => pipeline.Clusters.ProposalDelay);
 
     /// <summary>Whether no fault could have made a node miss a message.</summary>
-    public bool WasThere(NodeId node) => Get(node) == Attendance.There;
+    public bool MissedNothing(NodeId node) => AttendanceOf(node) == Attendance.There;
 
     /// <summary>Whether a node may lack blocks but can fetch them.</summary>
-    public bool WasAway(NodeId node) => Get(node) == Attendance.Away;
+    public bool MayLag(NodeId node) => AttendanceOf(node) == Attendance.Away;
 
     /// <summary>Whether a view's leader is healthy at a given time.</summary>
-    public bool IsLedByFit(View view, SimTime at) => checkedNodes.LeaderOf(view) is { } leader
-        && (WasThere(leader) || (WasAway(leader) && at >= BackFrom));
+    public bool HasHealthyLeader(View view, SimTime at) => checkedNodes.LeaderOf(view) is { } leader
+        && (MissedNothing(leader) || (MayLag(leader) && at >= CaughtUpFrom));
 
     /// <summary>Records a node's exit; liveness checks then ignore the node, even after a restart.</summary>
-    internal void Lose(NodeId node)
+    internal void RecordExit(NodeId node)
     {
-        HasLost = true;
-        Note(node.Index, Attendance.Lost);
-        OwedFrom = SimTime.Max(Owed(), notBefore);
+        HasAnyNodeLeft = true;
+        Record(node.Index, Attendance.Lost);
+        LivenessRequiredFrom = SimTime.Max(ComputeLivenessStart(), earliestLiveness);
     }
 
     /// <summary>Excludes an ejected node permanently.</summary>
-    internal void Expel(NodeId node)
+    internal void RecordEjection(NodeId node)
     {
-        atBest[node.Index] = Attendance.Lost;
-        Lose(node);
+        attendanceWithoutExits[node.Index] = Attendance.Lost;
+        RecordExit(node);
     }
 
     /// <summary>
     /// Handles a spork: all nodes are down, and each is exempt from liveness checks until it bootstraps from the new
     /// root. Earlier exits no longer count.
     /// </summary>
-    internal void BeginAnew(SimTime at)
+    internal void RecordSpork(SimTime at)
     {
-        atBest.CopyTo(attendance, 0);
-        Array.Clear(isBorn);
-        Review(at);
+        attendanceWithoutExits.CopyTo(attendance, 0);
+        Array.Clear(hasBootstrapped);
+        Reevaluate(at);
     }
 
     /// <summary>Sets the active committee; a change re-evaluates the liveness requirement.</summary>
-    internal void Succeed(Committee next, SimTime at)
+    internal void SetCommittee(Committee next, SimTime at)
     {
         if (ReferenceEquals(next, committee)) return;
         committee = next;
-        Review(at);
+        Reevaluate(at);
     }
 
     /// <summary>Records that a node has bootstrapped from a snapshot; it counts as lagging.</summary>
-    internal void Join(NodeId node, SimTime at)
+    internal void RecordJoin(NodeId node, SimTime at)
     {
-        isBorn[node.Index] = true;
-        Note(node.Index, Attendance.Away);
-        lastBirth = at;
-        Review(at);
+        hasBootstrapped[node.Index] = true;
+        Record(node.Index, Attendance.Away);
+        lastJoinAt = at;
+        Reevaluate(at);
     }
 
     /// <summary>Re-evaluates whether liveness is required, after the highest view advances or a node learns an epoch.
     /// Only nodes that know the upcoming views' epoch count towards the quorum.</summary>
-    internal void Reach(View highest, SimTime at)
+    internal void OnHighestView(View highestView, SimTime at)
     {
-        horizon = new View(highest.Value + reserve);
-        SimTime owed = Owed();
-        bool willBeRequired = owed != SimTime.Never;
-        if (willBeRequired == IsLivenessOwed) return;
-        notBefore = at + LongestView;
-        OwedFrom = SimTime.Max(owed, notBefore);
+        lookaheadView = new View(highestView.Value + lookaheadViews);
+        SimTime livenessStart = ComputeLivenessStart();
+        bool willBeRequired = livenessStart != SimTime.Never;
+        if (willBeRequired == IsLivenessRequired) return;
+        earliestLiveness = at + LongestView;
+        LivenessRequiredFrom = SimTime.Max(livenessStart, earliestLiveness);
     }
 
-    private void Review(SimTime at)
+    private void Reevaluate(SimTime at)
     {
-        wasQuorumThere &= HasQuorum(Attendance.There, default);
-        if (From != SimTime.Never)
-            CatchUp = CatchUp.Of(checkedNodes.Spec, From, LongestView, LongestDelay, wasQuorumThere);
-        BackFrom = CatchUp is null ? SimTime.Never
-            : SimTime.Max(From, lastBirth) + CatchUp.Longest(CatchUp.MaxHeights);
-        SimTime owed = Owed();
-        if (owed != OwedFrom) OwedFrom = SimTime.Max(SimTime.Max(owed, at), notBefore);
+        hasKeptQuorum &= HasQuorum(Attendance.There, default);
+        if (StableFrom != SimTime.Never)
+            CatchUp = CatchUp.Of(checkedNodes.Spec, StableFrom, LongestView, LongestDelay, hasKeptQuorum);
+        CaughtUpFrom = CatchUp is null ? SimTime.Never
+            : SimTime.Max(StableFrom, lastJoinAt) + CatchUp.TimeFor(CatchUp.MaxHeights);
+        SimTime livenessStart = ComputeLivenessStart();
+        if (livenessStart != LivenessRequiredFrom)
+            LivenessRequiredFrom = SimTime.Max(SimTime.Max(livenessStart, at), earliestLiveness);
     }
 
-    private SimTime Owed()
+    private SimTime ComputeLivenessStart()
     {
-        if (!isTimely) return SimTime.Never;
-        if (HasQuorum(Attendance.There, horizon)) return From;
-        return HasQuorum(Attendance.Away, horizon) ? BackFrom : SimTime.Never;
+        if (!allowsLiveness) return SimTime.Never;
+        if (HasQuorum(Attendance.There, lookaheadView)) return StableFrom;
+        return HasQuorum(Attendance.Away, lookaheadView) ? CaughtUpFrom : SimTime.Never;
     }
 
-    private Attendance Get(NodeId node) => isBorn[node.Index] ? attendance[node.Index] : Attendance.Lost;
+    private Attendance AttendanceOf(NodeId node) =>
+        hasBootstrapped[node.Index] ? attendance[node.Index] : Attendance.Lost;
 
-    private void Note(LinkFault fault)
+    private void Record(LinkFault fault)
     {
-        From = SimTime.Max(From, fault.During.Until);
+        StableFrom = SimTime.Max(StableFrom, fault.During.Until);
         if (!fault.MayLose) return;
-        foreach (int node in fault.Receivers.Members) Note(node, Attendance.Away);
+        foreach (int node in fault.Receivers.Members) Record(node, Attendance.Away);
 
         // With gossip, any node may miss messages that are relayed over the faulty link.
         if (checkedNodes.Spec.Network.Gossip is null) return;
-        for (int node = 0; node < attendance.Length; node++) Note(node, Attendance.Away);
+        for (int node = 0; node < attendance.Length; node++) Record(node, Attendance.Away);
     }
 
-    private void Note(NodeFault fault)
+    private void Record(NodeFault fault)
     {
         Impairment effect = fault.Effect;
         bool isForever = fault.During.Until == SimTime.Never;
-        bool isLate = effect.IsFrozen || effect.CostPerMillion != Impairment.NormalCost;
-        From = SimTime.Max(From, effect.IsDown && isForever ? fault.During.From : fault.During.Until);
+        bool isSlowOrPaused = effect.IsFrozen || effect.CostPerMillion != Impairment.NormalCost;
+        StableFrom = SimTime.Max(StableFrom, effect.IsDown && isForever ? fault.During.From : fault.During.Until);
 
         // After an outage, the process may take the longest possible time to start up.
         if (effect.IsDown && !isForever && checkedNodes.Spec.Upgrade is { } upgrade)
-            From = SimTime.Max(From, fault.During.Until + upgrade.StartUpAt(ulong.MaxValue));
+            StableFrom = SimTime.Max(StableFrom, fault.During.Until + upgrade.StartUpAt(ulong.MaxValue));
         foreach (int node in fault.Nodes.Members)
         {
-            if (effect.IsDown) Note(node, isForever ? Attendance.Lost : Attendance.Away);
-            else if (isLate && !checkedNodes.IsParticipant(new NodeId(node))) Note(node, Attendance.Away);
+            if (effect.IsDown) Record(node, isForever ? Attendance.Lost : Attendance.Away);
+            else if (isSlowOrPaused && !checkedNodes.IsParticipant(new NodeId(node))) Record(node, Attendance.Away);
         }
     }
 
     /// <summary>Lowers a node's attendance; it never improves.</summary>
-    private void Note(int node, Attendance noted)
+    private void Record(int node, Attendance noted)
     {
         if (noted > attendance[node]) attendance[node] = noted;
     }
@@ -249,14 +251,14 @@ internal sealed class Stabilization
     /// Whether the members that know a view's epoch, and whose <see cref="Attendance"/> is no worse than the given one,
     /// form a quorum.
     /// </summary>
-    private bool HasQuorum(Attendance atMost, View known)
+    private bool HasQuorum(Attendance worstAttendance, View view)
     {
         ulong weight = 0;
         int keys = 0;
         for (int member = 0; member < committee.Size; member++)
         {
             NodeId node = committee.Members[member];
-            if (Get(node) > atMost || !checkedNodes.Knows(node, known)) continue;
+            if (AttendanceOf(node) > worstAttendance || !checkedNodes.Knows(node, view)) continue;
             weight += committee.WeightOf(member);
             if (checkedNodes.HoldsKey(committee, member)) keys++;
         }
@@ -264,7 +266,7 @@ internal sealed class Stabilization
         return weight >= committee.WeightToCertify && keys >= committee.BeaconSharesNeeded;
     }
 
-    private static SimDuration Longest(RunSpec spec)
+    private static SimDuration LongestDelayOf(RunSpec spec)
     {
         long Max(Func<ProcessingSpec, Quantiles> cost) => spec.AllProcessing.Max(work => cost(work).Tail[^1]);
         const int MaxSignaturesPerMessage = 4;
@@ -283,7 +285,7 @@ internal sealed class CommitteeChanges(CheckedNodes checkedNodes, Stabilization 
     : NoticeObserver(checkedNodes)
 {
     private readonly HashSet<NodeId> ejected = [];
-    private View highest;
+    private View highestView;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } = checkedNodes.Spec.Protocol is null
         ? [typeof(Notice.EnteredView)]
@@ -300,22 +302,22 @@ internal sealed class CommitteeChanges(CheckedNodes checkedNodes, Stabilization 
         switch (entry.Notice)
         {
             case Notice.EnteredView { View: var view }:
-                highest = View.Max(highest, view);
-                if (CheckedNodes.CommitteeAt(view) is { } committee) stabilization.Succeed(committee, entry.At);
+                highestView = View.Max(highestView, view);
+                if (CheckedNodes.CommitteeAt(view) is { } committee) stabilization.SetCommittee(committee, entry.At);
                 break;
             case Notice.StateChanged { After: KeyValueSnapshot after }:
-                foreach (NodeId node in after.Epochs.Current.Ejected) Expel(node);
+                foreach (NodeId node in after.Epochs.Current.Ejected) RecordEjection(node);
                 break;
             case Notice.Bootstrapped:
-                stabilization.Join(entry.Node, entry.At);
+                stabilization.RecordJoin(entry.Node, entry.At);
                 break;
         }
 
-        if (CheckedNodes.Spec.Protocol is not null) stabilization.Reach(highest, entry.At);
+        if (CheckedNodes.Spec.Protocol is not null) stabilization.OnHighestView(highestView, entry.At);
     }
 
-    private void Expel(NodeId node)
+    private void RecordEjection(NodeId node)
     {
-        if (ejected.Add(node)) stabilization.Expel(node);
+        if (ejected.Add(node)) stabilization.RecordEjection(node);
     }
 }

@@ -12,17 +12,17 @@ namespace FlowSim.Oracles;
 /// </summary>
 internal sealed class TimeoutsAreDue : Oracle
 {
-    private readonly SimTime[] due;
-    private readonly View[] joined;
-    private readonly bool[] hasGivenUp;
+    private readonly SimTime[] timeoutAt;
+    private readonly View[] partialTcView;
+    private readonly bool[] hasTimedOut;
 
     public TimeoutsAreDue(CheckedNodes checkedNodes)
         : base(
     "A node times out when its view timer expires, or earlier if more than a third of the weight has.", checkedNodes)
     {
-        due = new SimTime[checkedNodes.Nodes];
-        joined = new View[checkedNodes.Nodes];
-        hasGivenUp = new bool[checkedNodes.Nodes];
+        timeoutAt = new SimTime[checkedNodes.NodeCount];
+        partialTcView = new View[checkedNodes.NodeCount];
+        hasTimedOut = new bool[checkedNodes.NodeCount];
     }
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
@@ -38,42 +38,43 @@ internal sealed class TimeoutsAreDue : Oracle
         switch (entry.Notice)
         {
             case Notice.Started or Notice.Bootstrapped or Notice.Runs or Notice.ParametersAgreed:
-                Wait(node, entry.At + new TimeoutController(CheckedNodes.ParametersOf(entry.Node).Pacemaker).Timeout);
+                StartTimer(node, entry.At
+                    + new TimeoutController(CheckedNodes.ParametersOf(entry.Node).Pacemaker).Timeout);
                 break;
             case Notice.EnteredView entered:
                 EnsureNotLate(entry, entered.From);
-                Wait(node, entry.At + entered.Timeout);
+                StartTimer(node, entry.At + entered.Timeout);
                 break;
             case Notice.PartialTcAssembled partial:
-                joined[node] = partial.View;
+                partialTcView[node] = partial.View;
                 break;
             case Notice.TimedOut { Timeout: var timeout }:
-                if (entry.At < due[node] && joined[node] != timeout.View)
-                    throw Broken(entry, timeout.View, "times out",
-                        FormattableString.Invariant($"its timeout is at {due[node].TotalSeconds:F9} s"));
+                if (entry.At < timeoutAt[node] && partialTcView[node] != timeout.View)
+                    throw Violation(entry, timeout.View, "times out",
+                        FormattableString.Invariant($"its timeout is at {timeoutAt[node].TotalSeconds:F9} s"));
                 EnsureNotLate(entry, timeout.View);
-                hasGivenUp[node] = true;
+                hasTimedOut[node] = true;
                 break;
         }
     }
 
-    private void Wait(int node, SimTime until)
+    private void StartTimer(int node, SimTime until)
     {
-        due[node] = until;
-        hasGivenUp[node] = false;
+        timeoutAt[node] = until;
+        hasTimedOut[node] = false;
     }
 
     private void EnsureNotLate(in TraceEvent entry, View view)
     {
         int node = entry.Node.Index;
-        if (entry.At <= due[node] || hasGivenUp[node] || !CheckedNodes.IsPunctual(entry.Node)
+        if (entry.At <= timeoutAt[node] || hasTimedOut[node] || !CheckedNodes.IsPunctual(entry.Node)
             || !CheckedNodes.IsMember(entry.Node, view) || !CheckedNodes.Knows(entry.Node, view)) return;
-        SimTime learned = CheckedNodes.KnownSince(entry.Node, view);
-        SimTime deadline = learned < due[node]
-            ? due[node]
-            : learned + CheckedNodes.ParametersOf(entry.Node).Pacemaker.MaxRebroadcastInterval;
+        SimTime epochKnownSince = CheckedNodes.KnownSince(entry.Node, view);
+        SimTime deadline = epochKnownSince < timeoutAt[node]
+            ? timeoutAt[node]
+            : epochKnownSince + CheckedNodes.ParametersOf(entry.Node).Pacemaker.MaxRebroadcastInterval;
         if (entry.At > deadline)
-            throw Broken(entry, view, "is still in the view and has not timed out",
+            throw Violation(entry, view, "is still in the view and has not timed out",
                 FormattableString.Invariant($"its timeout was at {deadline.TotalSeconds:F9} s"));
     }
 }
@@ -86,19 +87,20 @@ internal sealed class TimeoutsAreDue : Oracle
 /// </summary>
 internal sealed class TimeoutsFollowFailures : Oracle
 {
-    private readonly TimeoutController[] expected;
+    private readonly TimeoutController[] controllers;
     private readonly Parameters[] parameters;
-    private readonly UserTimeouts?[] ruled;
-    private readonly bool[] isUnknown;
+    private readonly UserTimeouts?[] userRules;
+    private readonly bool[] checksOnlyLimits;
 
     public TimeoutsFollowFailures(CheckedNodes checkedNodes)
         : base(
     "A timeout lies within the configured limits and grows with failed views as configured.", checkedNodes)
     {
         parameters =
-            [.. Enumerable.Range(0, checkedNodes.Nodes).Select(node => checkedNodes.ParametersOf(new NodeId(node)))];
-        expected = Array.ConvertAll(parameters, parameter => new TimeoutController(parameter.Pacemaker));
-        (ruled, isUnknown) = (new UserTimeouts?[checkedNodes.Nodes], new bool[checkedNodes.Nodes]);
+            [.. Enumerable.Range(0, checkedNodes.NodeCount)
+                .Select(node => checkedNodes.ParametersOf(new NodeId(node)))];
+        controllers = Array.ConvertAll(parameters, parameter => new TimeoutController(parameter.Pacemaker));
+        (userRules, checksOnlyLimits) = (new UserTimeouts?[checkedNodes.NodeCount], new bool[checkedNodes.NodeCount]);
     }
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
@@ -107,25 +109,25 @@ internal sealed class TimeoutsFollowFailures : Oracle
     public override void On(in TraceEvent entry)
     {
         int node = entry.Node.Index;
-        ref TimeoutController rounds = ref expected[node];
+        ref TimeoutController controller = ref controllers[node];
         if (entry.Notice is not Notice.EnteredView entered)
         {
-            rounds = new TimeoutController(parameters[node].Pacemaker);
+            controller = new TimeoutController(parameters[node].Pacemaker);
             ConsensusRules rules = CheckedNodes.ParametersOf(entry.Node).Rules ?? ConsensusRules.FlowGo;
-            ruled[node] = rules.Timeouts is { } rule
+            userRules[node] = rules.Timeouts is { } rule
                 ? new UserTimeouts(rule, CheckedNodes.NameOf(entry.Node), entry.At) : null;
             bool hasUnreliableClock = rules.Timeouts is not null && !CheckedNodes.IsPunctual(entry.Node);
             bool ruleChanges = (rules.Activation?.Before ?? rules).Timeouts != rules.Timeouts;
-            isUnknown[node] = hasUnreliableClock || ruleChanges;
+            checksOnlyLimits[node] = hasUnreliableClock || ruleChanges;
             return;
         }
 
-        if (entered.ByTc) rounds.OnTimeout();
-        else rounds.OnProgress();
+        if (entered.ByTc) controller.OnTimeout();
+        else controller.OnProgress();
         if (!ReferenceEquals(parameters[node], CheckedNodes.ParametersOf(entry.Node)))
         {
             parameters[node] = CheckedNodes.ParametersOf(entry.Node);
-            rounds = rounds.Under(parameters[node].Pacemaker);
+            controller = controller.WithConfig(parameters[node].Pacemaker);
         }
 
         PacemakerConfig limits = parameters[node].Pacemaker;
@@ -133,14 +135,14 @@ internal sealed class TimeoutsFollowFailures : Oracle
         // Timeouts are truncated to whole milliseconds, so one may be just below the minimum.
         if (entered.Timeout > limits.MaxTimeout
             || entered.Timeout + SimDuration.FromMilliseconds(1) <= limits.MinTimeout)
-            throw Broken(entry, entered.View, $"sets a timeout of {entered.Timeout.Nanoseconds} ns",
+            throw Violation(entry, entered.View, $"sets a timeout of {entered.Timeout.Nanoseconds} ns",
                 $"the limits are {limits.MinTimeout.Nanoseconds} and {limits.MaxTimeout.Nanoseconds} ns");
-        if (isUnknown[node]) return;
-        SimDuration due = ruled[node]?.Enter(
-            entry.At, new ViewChange(entered.From, entered.View, entered.ByTc, rounds.Timeout), limits)
-            ?? rounds.Timeout;
-        if (entered.Timeout != due)
-            throw Broken(entry, entered.View, $"sets a timeout of {entered.Timeout.Nanoseconds} ns",
-                $"after {rounds.Failures} failed rounds {due.Nanoseconds} ns is expected");
+        if (checksOnlyLimits[node]) return;
+        SimDuration expectedTimeout = userRules[node]?.Enter(
+            entry.At, new ViewChange(entered.From, entered.View, entered.ByTc, controller.Timeout), limits)
+            ?? controller.Timeout;
+        if (entered.Timeout != expectedTimeout)
+            throw Violation(entry, entered.View, $"sets a timeout of {entered.Timeout.Nanoseconds} ns",
+                $"after {controller.Failures} failed rounds {expectedTimeout.Nanoseconds} ns is expected");
     }
 }

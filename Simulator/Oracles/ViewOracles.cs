@@ -7,11 +7,12 @@ namespace FlowSim.Oracles;
 /// whose protocol state its software does not support (the node exits). A leader rule adds two exceptions: two forks
 /// may have two honest leaders in one view, and images with different rules reject each other's leaders.
 /// </summary>
-internal sealed class ViewsHaveEvidence(CheckedNodes cast, KnownBlocks blocks) : Oracle(
-    "Every message carries a QC or TC that justifies its view, and honest nodes reject no honest message.", cast)
+internal sealed class ViewsHaveEvidence(CheckedNodes checkedNodes, KnownBlocks blocks) : Oracle(
+    "Every message carries a QC or TC that justifies its view, and honest nodes reject no honest message.",
+    checkedNodes)
 {
-    private readonly bool mayDisputeLeaders = cast.Spec.MayDisputeLeaders;
-    private readonly bool[] isTooOld = new bool[cast.Nodes];
+    private readonly bool leaderRulesDiffer = checkedNodes.Spec.MayDisputeLeaders;
+    private readonly bool[] hasOutdatedSoftware = new bool[checkedNodes.NodeCount];
     private View finalized;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
@@ -36,18 +37,18 @@ internal sealed class ViewsHaveEvidence(CheckedNodes cast, KnownBlocks blocks) :
                 Judge(entry, "times out", timeout.View, timeout.NewestQc, timeout.LastViewTc);
                 break;
             case Notice.UnsupportedVersion:
-                isTooOld[entry.Node.Index] = true;
+                hasOutdatedSoftware[entry.Node.Index] = true;
                 break;
             case Notice.Started:
-                isTooOld[entry.Node.Index] = false;
+                hasOutdatedSoftware[entry.Node.Index] = false;
                 break;
             case Notice.Rejected { Reason: RejectReason.VoteForEquivocatedView } when CheckedNodes.Leaders is not null:
-            case Notice.Rejected { Reason: RejectReason.WrongLeader } when mayDisputeLeaders:
+            case Notice.Rejected { Reason: RejectReason.WrongLeader } when leaderRulesDiffer:
                 break;
             case Notice.Rejected rejected:
-                if (!isTooOld[entry.Node.Index] && (uint)rejected.From.Index < (uint)CheckedNodes.Nodes
+                if (!hasOutdatedSoftware[entry.Node.Index] && (uint)rejected.From.Index < (uint)CheckedNodes.NodeCount
                     && CheckedNodes.IsHonest(rejected.From) && CheckedNodes.Knows(entry.Node, rejected.View))
-                    throw Broken(entry, rejected.View, $"rejects a message: {rejected.Reason}",
+                    throw Violation(entry, rejected.View, $"rejects a message: {rejected.Reason}",
                         $"the sender, {CheckedNodes.NameOf(rejected.From)}, is honest");
                 break;
             case Notice.Finalized { Block: var block }:
@@ -60,7 +61,7 @@ internal sealed class ViewsHaveEvidence(CheckedNodes cast, KnownBlocks blocks) :
     {
         if (vote.View < finalized) return;
         if (blocks.Find(vote.BlockId) is not { } block || block.View != vote.View)
-            throw Broken(entry, vote.View, $"votes for {vote.BlockId.Value:x16}",
+            throw Violation(entry, vote.View, $"votes for {vote.BlockId.Value:x16}",
                 "no node has such a block for this view");
     }
 
@@ -68,7 +69,7 @@ internal sealed class ViewsHaveEvidence(CheckedNodes cast, KnownBlocks blocks) :
         in TraceEvent entry, string what, View view, QuorumCertificate qc, TimeoutCertificate? tc)
     {
         if (FaultOf(view, qc, tc) is { } fault)
-            throw Broken(entry, view, $"{what} with the QC of view {qc.View}", $"it {fault}");
+            throw Violation(entry, view, $"{what} with the QC of view {qc.View}", $"it {fault}");
     }
 
     /// <summary>Why a message's certificates do not justify its view, as a phrase after "it"; null if they
@@ -87,11 +88,11 @@ internal sealed class ViewsHaveEvidence(CheckedNodes cast, KnownBlocks blocks) :
 /// Checks that views advance while healthy nodes are a quorum. Without such a quorum, flow-go also stalls in one view,
 /// rebroadcasting its timeouts.
 /// </summary>
-internal sealed class ViewsAdvance(CheckedNodes cast, Stabilization stabilization) : Oracle(
-    "Once the network is stable, views advance by a QC or by a TC.", cast)
+internal sealed class ViewsAdvance(CheckedNodes checkedNodes, Stabilization stabilization) : Oracle(
+    "Once the network is stable, views advance by a QC or by a TC.", checkedNodes)
 {
-    private View highest = cast.Root.View;
-    private SimTime rose;
+    private View highest = checkedNodes.Root.View;
+    private SimTime highestEnteredAt;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
         [typeof(Notice.EnteredView), typeof(Notice.TimedOut)];
@@ -103,17 +104,17 @@ internal sealed class ViewsAdvance(CheckedNodes cast, Stabilization stabilizatio
         Judge(entry.At);
         if (entry.Notice is not Notice.EnteredView { View: var view } || view <= highest) return;
         highest = view;
-        rose = entry.At;
+        highestEnteredAt = entry.At;
     }
 
     public override void End(SimTime at) => Judge(at);
 
     private void Judge(SimTime at)
     {
-        if (!stabilization.IsLivenessOwed) return;
-        SimTime since = SimTime.Max(rose, stabilization.OwedFrom);
+        if (!stabilization.IsLivenessRequired) return;
+        SimTime since = SimTime.Max(highestEnteredAt, stabilization.LivenessRequiredFrom);
         if (at > since + stabilization.LongestView)
-            throw Broken(at, "no node", highest, "entered a higher view",
+            throw Violation(at, "no node", highest, "entered a higher view",
                 FormattableString.Invariant($"a quorum has been healthy since {since.TotalSeconds:F9} s"));
     }
 }
@@ -124,7 +125,7 @@ internal sealed class ViewsAdvance(CheckedNodes cast, Stabilization stabilizatio
 /// </summary>
 internal sealed class OncePerView : Oracle
 {
-    private const int FewEnoughToKeep = 64;
+    private const int PruneThreshold = 64;
     private const int QcKind = 0, PartialTcKind = 1, TcKind = 2, Kinds = 3;
 
     /// <summary>The views of the certificates built so far, by kind and node.</summary>
@@ -137,8 +138,8 @@ internal sealed class OncePerView : Oracle
     {
         for (int kind = 0; kind < assembled.Length; kind++)
         {
-            assembled[kind] = new HashSet<View>[checkedNodes.Nodes];
-            for (int node = 0; node < checkedNodes.Nodes; node++) assembled[kind][node] = [];
+            assembled[kind] = new HashSet<View>[checkedNodes.NodeCount];
+            for (int node = 0; node < checkedNodes.NodeCount; node++) assembled[kind][node] = [];
         }
     }
 
@@ -155,13 +156,13 @@ internal sealed class OncePerView : Oracle
         switch (entry.Notice)
         {
             case Notice.QcAssembled { Qc: var qc }:
-                Once(entry, QcKind, qc.View, "a QC");
+                EnsureFirst(entry, QcKind, qc.View, "a QC");
                 break;
             case Notice.PartialTcAssembled partial:
-                Once(entry, PartialTcKind, partial.View, "a partial TC");
+                EnsureFirst(entry, PartialTcKind, partial.View, "a partial TC");
                 break;
             case Notice.TcAssembled { Tc: var tc }:
-                Once(entry, TcKind, tc.View, "a TC");
+                EnsureFirst(entry, TcKind, tc.View, "a TC");
                 break;
             case Notice.Started:
                 foreach (HashSet<View>[] kind in assembled) kind[entry.Node.Index].Clear();
@@ -172,12 +173,12 @@ internal sealed class OncePerView : Oracle
         }
     }
 
-    private void Once(in TraceEvent entry, int kind, View view, string what)
+    private void EnsureFirst(in TraceEvent entry, int kind, View view, string what)
     {
         HashSet<View> views = assembled[kind][entry.Node.Index];
         if (!views.Add(view))
-            throw Broken(entry, view, $"builds {what}", "it already built one for this view");
-        if (views.Count > FewEnoughToKeep) views.RemoveWhere(old => old < finalized);
+            throw Violation(entry, view, $"builds {what}", "it already built one for this view");
+        if (views.Count > PruneThreshold) views.RemoveWhere(old => old < finalized);
     }
 }
 
@@ -186,13 +187,13 @@ internal sealed class OncePerView : Oracle
 /// propose only once, even across restarts, and publish what it built. <c>OneContentPerBlock</c> checks that it leads
 /// the view. Certificates are observed when assembled, built upon or reported.
 /// </summary>
-internal sealed class OneBlockPerView(CheckedNodes cast) : Oracle(
-    "At most one block of a view is certified, and an honest leader proposes once in a view.", cast)
+internal sealed class OneBlockPerView(CheckedNodes checkedNodes) : Oracle(
+    "At most one block of a view is certified, and an honest leader proposes once in a view.", checkedNodes)
 {
     private readonly ByView<BlockId> certified = new();
     private readonly ByView<(NodeId Leader, BlockId Block)> built = new();
     private readonly ByView<(NodeId Leader, BlockId Block)> published = new();
-    private QuorumCertificate? last;
+    private QuorumCertificate? lastQc;
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
     [
@@ -207,21 +208,21 @@ internal sealed class OneBlockPerView(CheckedNodes cast) : Oracle(
         switch (entry.Notice)
         {
             case Notice.Incorporated { Block: var block }:
-                Certified(entry, block.Qc);
+                JudgeQc(entry, block.Qc);
                 break;
             case Notice.Built { Block: var block }:
                 if (!built.TryAdd(block.View, (entry.Node, block.Id), out var before) && before.Leader == entry.Node)
-                    throw Broken(entry, block.View, $"proposes {block.Id.Value:x16}",
+                    throw Violation(entry, block.View, $"proposes {block.Id.Value:x16}",
                         $"it proposed {before.Block.Value:x16} in this view before");
                 break;
             case Notice.Published { Block: var block }:
-                Published(entry, block);
+                JudgePublication(entry, block);
                 break;
             case Notice.QcAssembled { Qc: var qc }:
-                Certified(entry, qc);
+                JudgeQc(entry, qc);
                 break;
             case Notice.TimedOut { Timeout: var timeout }:
-                Certified(entry, timeout.NewestQc);
+                JudgeQc(entry, timeout.NewestQc);
                 break;
             case Notice.Finalized { Block: var block }:
                 certified.Prune(block.View);
@@ -231,20 +232,22 @@ internal sealed class OneBlockPerView(CheckedNodes cast) : Oracle(
         }
     }
 
-    private void Published(in TraceEvent entry, Block block)
+    private void JudgePublication(in TraceEvent entry, Block block)
     {
-        if (built.TryGet(block.View, out var pair) && pair.Leader == entry.Node && pair.Block != block.Id)
-            throw Broken(entry, block.View, $"publishes {block.Id.Value:x16}", $"it built {pair.Block.Value:x16}");
+        if (built.TryGet(block.View, out var builtBlock) && builtBlock.Leader == entry.Node
+            && builtBlock.Block != block.Id)
+            throw Violation(entry, block.View, $"publishes {block.Id.Value:x16}",
+                $"it built {builtBlock.Block.Value:x16}");
         if (!published.TryAdd(block.View, (entry.Node, block.Id), out var before) && before.Leader == entry.Node)
-            throw Broken(entry, block.View, "publishes a proposal", "it published one in this view before");
+            throw Violation(entry, block.View, "publishes a proposal", "it published one in this view before");
     }
 
-    private void Certified(in TraceEvent entry, QuorumCertificate qc)
+    private void JudgeQc(in TraceEvent entry, QuorumCertificate qc)
     {
-        if (ReferenceEquals(qc, last) || !CheckedNodes.IsSafetyOwed(qc.View)) return;
-        last = qc;
+        if (ReferenceEquals(qc, lastQc) || !CheckedNodes.IsSafetyGuaranteed(qc.View)) return;
+        lastQc = qc;
         if (!certified.TryAdd(qc.View, qc.BlockId, out BlockId other) && other != qc.BlockId)
-            throw Broken(entry, qc.View, $"there is a QC for {qc.BlockId.Value:x16}",
+            throw Violation(entry, qc.View, $"there is a QC for {qc.BlockId.Value:x16}",
                 $"there is one for {other.Value:x16} too");
     }
 }

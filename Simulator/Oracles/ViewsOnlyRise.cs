@@ -18,10 +18,10 @@ internal sealed class ViewsOnlyRise : Oracle
     checkedNodes)
     {
         this.blocks = blocks;
-        current = new View[checkedNodes.Nodes];
+        current = new View[checkedNodes.NodeCount];
         Array.Fill(current, checkedNodes.Root.View.Next);
-        locked = new View[checkedNodes.Nodes];
-        finalized = new View[checkedNodes.Nodes];
+        locked = new View[checkedNodes.NodeCount];
+        finalized = new View[checkedNodes.NodeCount];
     }
 
     public override IReadOnlyList<Type> ObservedNotices { get; } =
@@ -36,7 +36,7 @@ internal sealed class ViewsOnlyRise : Oracle
         switch (entry.Notice)
         {
             case Notice.EnteredView entered:
-                Enter(entry, entered);
+                JudgeViewChange(entry, entered);
                 break;
             case Notice.Bootstrapped { Head: var head }:
                 current[node] = head.View.Next;
@@ -46,41 +46,42 @@ internal sealed class ViewsOnlyRise : Oracle
                 finalized[node] = View.Max(finalized[node], block.View);
                 break;
             case Notice.Voted { Vote: var vote }:
-                Act(entry, vote.View, "votes");
-                if (blocks.Find(vote.BlockId) is { } chosen) locked[node] = View.Max(locked[node], chosen.Qc.View);
+                JudgeAction(entry, vote.View, "votes");
+                if (blocks.Find(vote.BlockId) is { } votedBlock)
+                    locked[node] = View.Max(locked[node], votedBlock.Qc.View);
                 break;
             case Notice.Built { Block: var block }:
-                Act(entry, block.View, "proposes");
+                JudgeAction(entry, block.View, "proposes");
                 locked[node] = View.Max(locked[node], block.Qc.View);
                 break;
             case Notice.TimedOut { Timeout: var timeout }:
-                Act(entry, timeout.View, "times out");
+                JudgeAction(entry, timeout.View, "times out");
                 if (timeout.NewestQc.View < locked[node])
-                    throw Broken(entry, timeout.View, $"times out with the QC of view {timeout.NewestQc.View}",
+                    throw Violation(entry, timeout.View, $"times out with the QC of view {timeout.NewestQc.View}",
                         $"it is locked on view {locked[node]}");
                 break;
         }
     }
 
-    private void Enter(in TraceEvent entry, Notice.EnteredView entered)
+    private void JudgeViewChange(in TraceEvent entry, Notice.EnteredView entered)
     {
         ref View view = ref current[entry.Node.Index];
         if (entered.View <= entered.From || entered.From != view)
-            throw Broken(entry, entered.View, $"enters it from view {entered.From}", $"it is in view {view}");
+            throw Violation(entry, entered.View, $"enters it from view {entered.From}", $"it is in view {view}");
         view = entered.View;
         EnsureAboveFinalized(entry, view);
     }
 
-    private void Act(in TraceEvent entry, View view, string what)
+    private void JudgeAction(in TraceEvent entry, View view, string action)
     {
         if (view != current[entry.Node.Index])
-            throw Broken(entry, view, what, $"it is in view {current[entry.Node.Index]}");
+            throw Violation(entry, view, action, $"it is in view {current[entry.Node.Index]}");
         EnsureAboveFinalized(entry, view);
     }
 
     private void EnsureAboveFinalized(in TraceEvent entry, View view)
     {
         if (view <= finalized[entry.Node.Index])
-            throw Broken(entry, view, "is in it", $"it has finalized view {finalized[entry.Node.Index]}");
+            throw Violation(entry, view, "is in it", $"it has finalized view {finalized[entry.Node.Index]}");
     }
 }

@@ -14,18 +14,18 @@ internal sealed class BugHost(int node, Role role, EngineStart start)
     private const long Million = 1_000_000;
 
     private readonly Height networkHead = start.NetworkHead ?? default;
-    private readonly bool isOld = start.NetworkHead is null && start.Snapshot is null;
-    private Height? first;
-    private Notice.BugTriggered? triggered;
+    private readonly bool predatesRun = start.NetworkHead is null && start.Snapshot is null;
+    private Height? firstHeight;
+    private Notice.BugTriggered? unreported;
 
     /// <summary>Records that the process executes a chunk or script.</summary>
-    public void Executes(Height height) => first ??= height;
+    public void OnExecute(Height height) => firstHeight ??= height;
 
     /// <summary>Records that a finalized block offers work on a height. So a process that has caught up ages even if
     /// no chunk or script is assigned to it.</summary>
-    public void Sees(Block block, Height height)
+    public void OnFinalized(Block block, Height height)
     {
-        if (block.Height > networkHead) first ??= height;
+        if (block.Height > networkHead) firstHeight ??= height;
     }
 
     /// <summary>Whether the process deviates on a chunk that a bug affects.</summary>
@@ -33,24 +33,24 @@ internal sealed class BugHost(int node, Role role, EngineStart start)
     /// <param name="draw">A random number for this bug, process and chunk.</param>
     public bool Deviates(int index, BugConditions conditions, Height height, ulong draw)
     {
-        ulong? age = isOld ? null : height.Value - ulong.Min(height.Value, first!.Value.Value);
+        ulong? age = predatesRun ? null : height.Value - ulong.Min(height.Value, firstHeight!.Value.Value);
         bool isCold = age < conditions.Memory;
-        bool hasAge = conditions.When switch
+        bool matchesAge = conditions.When switch
         {
             ProcessAge.Cold => isCold,
             ProcessAge.Warm => !isCold && role != Role.Verification,
             _ => true,
         };
-        if (!hasAge || conditions.Nodes?.Contains(node) is false) return false;
+        if (!matchesAge || conditions.Nodes?.Contains(node) is false) return false;
         if (KeyedRandom.Below(draw, Million) >= conditions.SharePerMillion) return false;
-        triggered ??= new Notice.BugTriggered(height, index, isCold ? age!.Value + 1 : 0);
+        unreported ??= new Notice.BugTriggered(height, index, isCold ? age!.Value + 1 : 0);
         return true;
     }
 
     /// <summary>Reports the first bug that was triggered since the last report, if any.</summary>
     public void Report(Effects into)
     {
-        if (triggered is not null) into.Report(triggered);
-        triggered = null;
+        if (unreported is not null) into.Report(unreported);
+        unreported = null;
     }
 }

@@ -35,7 +35,8 @@ internal sealed record KeyValueSnapshot(
         get
         {
             ulong key = Mix64.Then(Mix64.Then(60, Version), Epochs.Id);
-            if (Upgrade is { } known) key = Mix64.Then(Mix64.Then(key, known.Version), known.ActivationView.Value);
+            if (Upgrade is { } upgrade)
+                key = Mix64.Then(Mix64.Then(key, upgrade.Version), upgrade.ActivationView.Value);
             if (Parameters is { } changes) key = changes.Into(key);
             key = Mix64.Then(Mix64.Then(key, EpochExtensionViewCount), FinalizationSafetyThreshold);
             if (Execution != default) key = Execution.Into(key);
@@ -70,7 +71,7 @@ internal sealed record KeyValueSnapshot(
     public static ulong ShortestExtension(ulong safetyThreshold) => 2 * safetyThreshold;
 
     /// <summary>The version of a child block in the given view.</summary>
-    public ulong VersionAt(View view) => new ComponentVersion(Version, Upgrade).At(view);
+    public ulong VersionAt(View view) => new ComponentVersion(Version, Upgrade).VersionAt(view);
 
     /// <summary>The same state at the current or the next version (kvstore/models.go, Replicate).</summary>
     /// <exception cref="ProtocolStateException">Any other version, or one that the software does not
@@ -158,14 +159,14 @@ internal static class VersionUpgradeMachine
 internal sealed record ParameterChange(int Number, View ActivationView, ParameterChange? Before = null)
 {
     /// <summary>The index of the parameter set in force in a view.</summary>
-    public int? In(View view) => view >= ActivationView ? Number : Before?.In(view);
+    public int? NumberAt(View view) => view >= ActivationView ? Number : Before?.NumberAt(view);
 
     /// <summary>Adds a change; of two with the same activation view, the one added last wins.</summary>
-    internal ParameterChange With(int number, View from)
+    internal ParameterChange With(int number, View activationView)
     {
-        if (from > ActivationView) return new ParameterChange(number, from, this);
-        if (from == ActivationView) return this with { Number = number };
-        return this with { Before = Before?.With(number, from) ?? new ParameterChange(number, from) };
+        if (activationView > ActivationView) return new ParameterChange(number, activationView, this);
+        if (activationView == ActivationView) return this with { Number = number };
+        return this with { Before = Before?.With(number, activationView) ?? new ParameterChange(number, activationView) };
     }
 
     /// <summary>Mixes the schedule into a hash.</summary>
@@ -220,13 +221,14 @@ internal readonly record struct ComponentVersion(ulong Version, VersionUpgrade? 
 {
     /// <summary>The version of a child block in the given view.</summary>
     /// <remarks>The upgrade activates in the first block at or after its activation view (protocol_state.go).</remarks>
-    public ulong At(View view) =>
+    public ulong VersionAt(View view) =>
         Upgrade is { } upgrade && view >= upgrade.ActivationView ? upgrade.Version : Version;
 
     /// <summary>Mixes the version and its upgrade into a hash.</summary>
     public ulong Into(ulong key)
     {
         key = Mix64.Then(key, Version);
-        return Upgrade is { } known ? Mix64.Then(Mix64.Then(key, known.Version), known.ActivationView.Value) : key;
+        return Upgrade is { } upgrade ? Mix64.Then(Mix64.Then(key, upgrade.Version), upgrade.ActivationView.Value)
+            : key;
     }
 }

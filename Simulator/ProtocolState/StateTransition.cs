@@ -21,7 +21,7 @@ internal static class StateTransition
         if (!support.Reads(parent.Version))
             throw new ProtocolStateException(ProtocolStateFault.UndecodableVersion, string.Create(
                 CultureInfo.InvariantCulture, $"cannot read protocol state version {parent.Version}"));
-        KeyValueSnapshot replica = parent.Replicate(parent.VersionAt(view), support);
+        KeyValueSnapshot atNewVersion = parent.Replicate(parent.VersionAt(view), support);
 
         List<EventOutcome> outcomes = [];
         ulong threshold = parent.FinalizationSafetyThreshold;
@@ -30,11 +30,11 @@ internal static class StateTransition
         (Readiness? readiness, VersionUpgrade? upgrade) = Readiness.Evolve(parent, view, signal, requested);
         VersionUpgrade? executionUpgrade = VersionUpgradeMachine.Evolve<ServiceEvent.ExecutionVersionUpgrade>(
             parent.Execution, threshold, view, events, outcomes);
-        KeyValueSnapshot next = replica with
+        KeyValueSnapshot next = atNewVersion with
         {
             Upgrade = upgrade,
             Readiness = readiness,
-            Execution = new ComponentVersion(parent.Execution.At(view), executionUpgrade),
+            Execution = new ComponentVersion(parent.Execution.VersionAt(view), executionUpgrade),
             Epochs = HappyPathOrFallback.Evolve(parent, view, events, outcomes),
             EpochExtensionViewCount = SetValueMachine.Evolve(parent, events, outcomes),
             Parameters = ParameterMachine.Evolve(parent, view, events, outcomes),
@@ -51,9 +51,9 @@ internal sealed class Snapshots
     private readonly Dictionary<BlockId, KeyValueSnapshot> byBlock = [];
     private readonly VersionSupport support;
 
-    public Snapshots(BlockId root, KeyValueSnapshot ofRoot, VersionSupport support)
+    public Snapshots(BlockId root, KeyValueSnapshot rootState, VersionSupport support)
     {
-        byBlock.Add(root, ofRoot);
+        byBlock.Add(root, rootState);
         this.support = support;
     }
 
@@ -92,12 +92,12 @@ internal readonly record struct SealedEvents(Height Height, IReadOnlyList<Servic
         var ordered = new IReadOnlyList<ServiceEvent>?[seals.Count];
         foreach ((Height height, IReadOnlyList<ServiceEvent> events) in seals.Items())
         {
-            ulong place = height.Value - lowest;
-            if (place >= (ulong)ordered.Length)
+            ulong index = height.Value - lowest;
+            if (index >= (ulong)ordered.Length)
                 throw Fault(ProtocolStateFault.DiscontinuousSeals, "no seal for a height below", height);
-            if (ordered[place] is not null)
+            if (ordered[index] is not null)
                 throw Fault(ProtocolStateFault.DuplicateSealHeight, "two seals for height", height);
-            ordered[place] = events;
+            ordered[index] = events;
         }
 
         List<ServiceEvent> all = [];

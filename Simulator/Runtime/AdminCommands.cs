@@ -27,7 +27,7 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable processTable, Run
     {
         for (int change = 0; change < spec.LiveChanges.Count; change++)
         {
-            foreach ((int node, SimTime at) in Turns(spec.LiveChanges[change]))
+            foreach ((int node, SimTime at) in ArrivalTimesOf(spec.LiveChanges[change]))
             {
                 if (at == SimTime.Zero) Send(at, node, change);
                 else scheduler.Push(at, EventClass.Order, node, from: -1, new NodeCommand.SetConfig(change));
@@ -42,11 +42,11 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable processTable, Run
         {
             Notice.ConfigSet set = new(change, value, OutcomeOf(now, node, value, values));
             if (set.Outcome is ConfigOutcome.Applied) Apply(now, node, set);
-            observers.Inform(new TraceEvent(now, new NodeId(node), set));
+            observers.ReportToProbes(new TraceEvent(now, new NodeId(node), set));
         }
     }
 
-    public void Stopped(SimTime now, int node)
+    public void OnStopped(SimTime now, int node)
     {
         (configs[node], hasStopped[node]) = (null, true);
         settings.On(node, new Notice.Stopped(), now);
@@ -54,17 +54,18 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable processTable, Run
 
     /// <summary>Reports the changes that a restart has undone: those whose value the node's flags do not give
     /// it.</summary>
-    public void Started(SimTime now, int node, int image)
+    public void OnStarted(SimTime now, int node, int image)
     {
         settings.On(node, new Notice.Runs(image, default), now);
         if (!hasStopped[node]) return;
-        foreach (Notice.ConfigSet set in applied[node].Where(set => !settings.Has(node, set.Value)))
-            observers.Inform(new TraceEvent(now, new NodeId(node), set with { Outcome = ConfigOutcome.Undone }));
+        foreach (Notice.ConfigSet set in applied[node].Where(set => !settings.IsInEffect(node, set.Value)))
+            observers
+                .ReportToProbes(new TraceEvent(now, new NodeId(node), set with { Outcome = ConfigOutcome.Undone }));
         applied[node].Clear();
     }
 
     /// <summary>When each node gets a change: at equal intervals, in an order that the seed draws.</summary>
-    private IEnumerable<(int Node, SimTime At)> Turns(LiveChange change)
+    private IEnumerable<(int Node, SimTime At)> ArrivalTimesOf(LiveChange change)
     {
         KeyedRandom.Purpose order = new KeyedRandom(spec.Seed).For("turn in a live change");
         int[] nodes = change.Nodes.Members.ToArray();
@@ -72,14 +73,14 @@ internal sealed class AdminCommands(RunSpec spec, ProcessTable processTable, Run
             .Select((node, turn) => (node, change.At + change.Over.Times(turn, Math.Max(1, nodes.Length - 1))));
     }
 
-    /// <param name="together">All values of the change. Operators send them in an order that the node accepts.</param>
-    private ConfigOutcome OutcomeOf(SimTime now, int node, LiveValue value, IReadOnlyList<LiveValue> together)
+    /// <param name="allValues">All values of the change. Operators send them in an order that the node accepts.</param>
+    private ConfigOutcome OutcomeOf(SimTime now, int node, LiveValue value, IReadOnlyList<LiveValue> allValues)
     {
         if (!IsReachable(now, node)) return ConfigOutcome.Missed;
         if (value.Setting is not (LiveSetting.MinSealingLag or LiveSetting.MaxSealingLag)) return ConfigOutcome.Applied;
-        SealingThrottle wanted = together.Aggregate(settings.ThrottleOf(node),
+        SealingThrottle resulting = allValues.Aggregate(settings.ThrottleOf(node),
             (throttle, liveValue) => throttle.With(liveValue));
-        return wanted.MinLag > wanted.MaxLag ? ConfigOutcome.Refused : ConfigOutcome.Applied;
+        return resulting.MinLag > resulting.MaxLag ? ConfigOutcome.Refused : ConfigOutcome.Applied;
     }
 
     /// <summary>Whether a node takes admin commands: it is up and, if it is joining, has its snapshot.</summary>

@@ -26,19 +26,19 @@ internal sealed class Arrivals
 
     private readonly EventScheduler scheduler;
     private readonly Workload workload;
-    private readonly int[] nodes;
+    private readonly int[] accessNodes;
     private readonly KeyedRandom random;
     private readonly Queue<LoadStep> periods;
-    private readonly Queue<(SimTime Since, int Node, ClientCall Call)> waiting = new();
+    private readonly Queue<(SimTime Since, int Node, ClientCall Call)> waitingClients = new();
     private readonly List<GovernanceAct> governance;
-    private readonly KeyedRandom.Purpose transactions;
-    private bool isHolding;
-    private ulong submitted;
-    private ClientCall? newest;
-    private long made;
-    private SimTime at, periodEnd;
-    private Quantiles? gap;
-    private KeyedRandom.Purpose draws;
+    private readonly KeyedRandom.Purpose governanceDraws;
+    private bool holdsAnnouncements;
+    private ulong governanceSent;
+    private ClientCall? newestCall;
+    private long callsInPeriod;
+    private SimTime lastCallAt, periodEnd;
+    private Quantiles? gapDistribution;
+    private KeyedRandom.Purpose clientDraws;
 
     public Arrivals(EventScheduler scheduler, Workload? workload, IReadOnlyList<NodeSpec> population,
         KeyedRandom random, IReadOnlyList<GovernanceAct>? governance = null)
@@ -52,12 +52,12 @@ internal sealed class Arrivals
             if (population[i] is { Role: Role.Access, FirstEpoch: 0 }) access.Add(i);
         }
 
-        nodes = [.. access];
+        accessNodes = [.. access];
         periods = new(this.workload.Periods().Where(period => period.CallsPerThousandSeconds > 0));
         governance ??= [];
         this.governance = [.. governance.Where(act => !act.AwaitsRollouts)];
         AfterRollouts = [.. governance.Where(act => act.AwaitsRollouts)];
-        transactions = random.For("governance");
+        governanceDraws = random.For("governance");
     }
 
     /// <summary>The transactions that wait for <see cref="Release"/>.</summary>
@@ -67,96 +67,97 @@ internal sealed class Arrivals
     /// <param name="holdsAnnouncement">Whether boundaries and activations wait for <see cref="Announce"/>.</param>
     public void Begin(bool holdsAnnouncement = false)
     {
-        isHolding = holdsAnnouncement;
-        Govern([.. governance.Where(act => !IsHeld(act))]);
-        if (nodes.Length > 0) NextPeriod();
+        holdsAnnouncements = holdsAnnouncement;
+        SendGovernance([.. governance.Where(act => !IsHeld(act))]);
+        if (accessNodes.Length > 0) BeginNextPeriod();
     }
 
     /// <summary>The service account sends the planned boundaries and activations now.</summary>
     public void Announce(SimTime now)
     {
-        isHolding = false;
-        Govern([.. governance.Where(Announces).Select(act => act with { At = now })]);
+        holdsAnnouncements = false;
+        SendGovernance([.. governance.Where(IsAnnouncement).Select(act => act with { At = now })]);
     }
 
     /// <summary>The service account sends a transaction that has waited for the rollouts.</summary>
     public void Release(SimTime now, GovernanceAct act)
     {
         governance.Add(act with { At = now });
-        Govern([governance[^1]]);
+        SendGovernance([governance[^1]]);
     }
 
-    private static bool Announces(GovernanceAct act) =>
+    private static bool IsAnnouncement(GovernanceAct act) =>
         act.Call is ContractCall.SetBoundary or ContractCall.Emit { Event: ServiceEvent.Activation };
 
-    private bool IsHeld(GovernanceAct act) => isHolding && Announces(act);
+    private bool IsHeld(GovernanceAct act) => holdsAnnouncements && IsAnnouncement(act);
 
-    private void NextPeriod()
+    private void BeginNextPeriod()
     {
         if (!periods.TryDequeue(out LoadStep? period)) return;
-        (at, periodEnd) = period.During;
-        (made, gap) = (0, Gap(period.CallsPerThousandSeconds));
-        draws = random.For(at == workload.From ? "clients" : FormattableString.Invariant($"clients {at.Nanoseconds}"));
-        Next();
+        (lastCallAt, periodEnd) = period.During;
+        (callsInPeriod, gapDistribution) = (0, GapDistributionFor(period.CallsPerThousandSeconds));
+        clientDraws = random.For(lastCallAt == workload.From ? "clients"
+            : FormattableString.Invariant($"clients {lastCallAt.Nanoseconds}"));
+        ScheduleNextCall();
     }
 
     private SimDuration GapBefore(ulong number)
     {
         if (workload.Shape == ArrivalShape.Bursts && number % (ulong)workload.BurstSize != 0) return SimDuration.Zero;
-        long drawn = gap!.Value(draws.Draw(number, GapDraw));
+        long drawn = gapDistribution!.Value(clientDraws.Draw(number, GapDraw));
         // After a whole gap, each period of evenly spaced calls would have one too few.
-        bool followsChange = number == 0 && at != workload.From;
+        bool followsChange = number == 0 && lastCallAt != workload.From;
         return new SimDuration(followsChange && workload.Shape == ArrivalShape.Constant ? drawn / 2 : drawn);
     }
 
-    private void Next()
+    private void ScheduleNextCall()
     {
-        ulong number = (ulong)made++;
-        at += GapBefore(number);
-        if (at >= periodEnd)
+        ulong number = (ulong)callsInPeriod++;
+        lastCallAt += GapBefore(number);
+        if (lastCallAt >= periodEnd)
         {
-            NextPeriod();
+            BeginNextPeriod();
             return;
         }
 
-        ulong id = draws.Draw(number, IdDraw);
-        bool isScript = KeyedRandom.Below(draws.Draw(number, ScriptDraw), Million) < workload.ScriptsPerMillion;
-        long bytes = workload.Bytes.Value(draws.Draw(number, BytesDraw));
-        var call = new ClientCall(id, isScript, bytes, workload.Gas.Value(draws.Draw(number, GasDraw)));
-        int node = nodes[KeyedRandom.Below(draws.Draw(number, NodeDraw), nodes.Length)];
-        newest = call;
-        scheduler.Push(at, EventClass.Call, node, node, call);
+        ulong id = clientDraws.Draw(number, IdDraw);
+        bool isScript = KeyedRandom.Below(clientDraws.Draw(number, ScriptDraw), Million) < workload.ScriptsPerMillion;
+        long bytes = workload.Bytes.Value(clientDraws.Draw(number, BytesDraw));
+        var call = new ClientCall(id, isScript, bytes, workload.Gas.Value(clientDraws.Draw(number, GasDraw)));
+        int node = accessNodes[KeyedRandom.Below(clientDraws.Draw(number, NodeDraw), accessNodes.Length)];
+        newestCall = call;
+        scheduler.Push(lastCallAt, EventClass.Call, node, node, call);
     }
 
     /// <summary>Schedules the next client call when the most recently generated one arrives.</summary>
-    public void Came(ClientCall call)
+    public void OnCallArrived(ClientCall call)
     {
-        if (ReferenceEquals(call, newest)) Next();
+        if (ReferenceEquals(call, newestCall)) ScheduleNextCall();
     }
 
     /// <summary>A call reached an offline node: a client waits for it, the service account tries the next
     /// node.</summary>
-    public void IsDown(SimTime now, int node, ClientCall call)
+    public void OnNodeOffline(SimTime now, int node, ClientCall call)
     {
         if (call.Contract is null)
         {
-            waiting.Enqueue((now, node, call));
+            waitingClients.Enqueue((now, node, call));
             return;
         }
 
-        int next = nodes[(Array.IndexOf(nodes, node) + 1) % nodes.Length];
+        int next = accessNodes[(Array.IndexOf(accessNodes, node) + 1) % accessNodes.Length];
         scheduler.Push(now + Timeout, EventClass.Call, next, next, call);
     }
 
     /// <summary>A node has started: its waiting clients retry.</summary>
-    public void IsBack(SimTime now, int node)
+    public void OnNodeStarted(SimTime now, int node)
     {
-        for (int left = waiting.Count; left > 0; left--)
+        for (int left = waitingClients.Count; left > 0; left--)
         {
-            (SimTime since, int awaited, ClientCall call) = waiting.Dequeue();
-            if (call.IsGivenUp(since, now)) continue;
-            if (awaited == node) scheduler.Push(now, EventClass.Call, node, node, call);
-            else waiting.Enqueue((since, awaited, call));
+            (SimTime since, int awaitedNode, ClientCall call) = waitingClients.Dequeue();
+            if (call.HasTimedOut(since, now)) continue;
+            if (awaitedNode == node) scheduler.Push(now, EventClass.Call, node, node, call);
+            else waitingClients.Enqueue((since, awaitedNode, call));
         }
     }
 
@@ -165,24 +166,24 @@ internal sealed class Arrivals
     public void AnnounceAgain(SimTime now)
     {
         GovernanceAct[] sent = [.. governance.Where(act => act.At < now && !IsHeld(act)
-            && (Announces(act) || act.Call is ContractCall.SetFreezePeriod or ContractCall.DeleteBoundary))];
-        Govern([.. sent.Select(act => act with { At = now + (act.At - sent.Min(first => first.At)) })]);
+            && (IsAnnouncement(act) || act.Call is ContractCall.SetFreezePeriod or ContractCall.DeleteBoundary))];
+        SendGovernance([.. sent.Select(act => act with { At = now + (act.At - sent.Min(first => first.At)) })]);
     }
 
     /// <summary>Sends each service-account transaction to a random access node.</summary>
-    private void Govern(IReadOnlyList<GovernanceAct> acts)
+    private void SendGovernance(IReadOnlyList<GovernanceAct> acts)
     {
         foreach (GovernanceAct act in acts)
         {
-            ulong number = submitted++;
-            ulong id = transactions.Draw(number, 0);
+            ulong number = governanceSent++;
+            ulong id = governanceDraws.Draw(number, 0);
             var call = new ClientCall(id, IsScript: false, GovernanceBytes, GovernanceGas, act.Call);
-            int node = nodes[KeyedRandom.Below(transactions.Draw(number, 1), nodes.Length)];
+            int node = accessNodes[KeyedRandom.Below(governanceDraws.Draw(number, 1), accessNodes.Length)];
             scheduler.Push(act.At, EventClass.Call, node, node, call);
         }
     }
 
-    private Quantiles Gap(long callsPerThousandSeconds)
+    private Quantiles GapDistributionFor(long callsPerThousandSeconds)
     {
         long mean = NanosecondsPerThousandSeconds / callsPerThousandSeconds;
         return workload.Shape switch

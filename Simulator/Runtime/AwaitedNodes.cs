@@ -20,28 +20,29 @@ internal sealed class AwaitedNodes(RunSpec spec, ProcessTable processTable, Oper
 
     private readonly SimTime[] starts = new SimTime[spec.Nodes.Count];
 
-    public void Stopped(SimTime now, int node, StopCause cause) => stops[node] = (now, cause);
+    public void OnStopped(SimTime now, int node, StopCause cause) => stops[node] = (now, cause);
 
-    public void Started(SimTime now, int node) => starts[node] = now;
+    public void OnStarted(SimTime now, int node) => starts[node] = now;
 
-    public AwaitedNode[] At(SimTime end) =>
+    public AwaitedNode[] FindAt(SimTime end) =>
     [
         .. from node in Enumerable.Range(0, stops.Length)
            where stops[node].Cause is not StopCause.Failure
-           let start = processTable.IsUp(node) ? LoadsSince(node) : NextStart(node, end)
+           let start = processTable.IsUp(node) ? LoadingSince(node) : NextStart(node, end)
            where start is not null
            select new AwaitedNode(node, stops[node].At, stops[node].Cause, start.Value),
     ];
 
     /// <summary>When an execution node that is still loading its state restarted; null for any other node.</summary>
-    private SimTime? LoadsSince(int node) =>
-        starts[node] > SimTime.Zero && processTable.CoreOf(node).Executor is { Executed: null } ? starts[node] : null;
+    private SimTime? LoadingSince(int node) =>
+        starts[node] > SimTime.Zero && processTable.CoreOf(node).Executor is { ExecutedHeight: null } ? starts[node]
+            : null;
 
     private SimTime? NextStart(int node, SimTime end)
     {
         if (ProcessScheduler.IsHeldDown(node, end, spec.NodeFaults)) return null;
-        SimTime? underWay = startUps?.ReadyAt(node) ?? processTable.DiskOf(node).MigratedAt;
-        if (underWay >= end) return underWay;
+        SimTime? startUpOrMigrationEnd = startUps?.ReadyAt(node) ?? processTable.DiskOf(node).MigratedAt;
+        if (startUpOrMigrationEnd >= end) return startUpOrMigrationEnd;
         SimTime? planned = operations is null ? EndOfOutage(node) : operations.NextStartOf(node);
         return planned >= end ? planned : null;
     }

@@ -18,10 +18,10 @@ internal sealed class CoreFactory
     private readonly KnownEpochs planned;
     private readonly NodeId[] identities;
     private readonly ulong[] keys;
-    private readonly ByzantineFactory factory;
+    private readonly ByzantineFactory byzantineFactory;
     private readonly Block root;
     private readonly Archive archive;
-    private readonly KeyedRandom.Purpose elapsed;
+    private readonly KeyedRandom.Purpose timerAgeDraws;
     private readonly SyncPeers peers;
     private readonly Engines? engines;
     private readonly JoiningNodes? joining;
@@ -32,11 +32,12 @@ internal sealed class CoreFactory
         (this.spec, this.hooks, this.keys) = (spec, hooks, keys);
         planned = KnownEpochs.Planned(spec.Nodes, spec.Epochs, random, spec.LeadersInTurn);
         identities = NodeSpec.Identities(spec.Nodes);
-        factory = new ByzantineFactory(spec.Nodes, identities, spec.Liars, spec.Parameters.Pacemaker.MinTimeout)
+        byzantineFactory =
+            new ByzantineFactory(spec.Nodes, identities, spec.Liars, spec.Parameters.Pacemaker.MinTimeout)
         {
             HasGossip = spec.Network.Gossip is not null,
         };
-        elapsed = random.For("age of the synchronisation timer");
+        timerAgeDraws = random.For("age of the synchronisation timer");
         peers = new SyncPeers(random, keys);
         root = Block.Root(spec.Epochs[0].FirstView);
         if (spec.Pipeline is { } pipeline)
@@ -46,7 +47,7 @@ internal sealed class CoreFactory
         }
 
         if (spec.Protocol is { } protocol) joining = new JoiningNodes(spec, protocol, keys, random);
-        archive = new Archive(root, Readers());
+        archive = new Archive(root, CountRootLedgers());
         if (spec.Upgrade is not null && spec.Pipeline?.Deviations.Count > 0)
             throw new ArgumentException("a run can have images or execution deviations, but not both", nameof(spec));
         if (spec.Upgrade is { MaySpork: true } && (spec.Protocol is null || spec.Sync is null))
@@ -72,7 +73,7 @@ internal sealed class CoreFactory
     private Height?[] NetworkHeads => field ??= new Height?[spec.Nodes.Count];
 
     /// <summary>Records that a node's next process starts during the run.</summary>
-    public void StartsLate(int node, ProcessTable processTable)
+    public void RecordLateStart(int node, ProcessTable processTable)
     {
         if (spec.Upgrade?.HasConditionalBugs is not true) return;
         NetworkHeads[node] = new Height(
@@ -80,33 +81,33 @@ internal sealed class CoreFactory
     }
 
     /// <summary>Lets operators set the stop control of each starting node.</summary>
-    public void Follow(Operations operations) => engines?.Operations = operations;
+    public void Connect(Operations operations) => engines?.Operations = operations;
 
     /// <summary>Performs a spork: all nodes restart from one new root.</summary>
     /// <param name="processTable">The nodes, all down.</param>
     /// <param name="begins">When the new epoch is scheduled to begin.</param>
     /// <returns>The node whose chain the root extends, and the root.</returns>
-    public (int Node, Block Root) BeginAnew(ProcessTable processTable, SimTime begins)
+    public (int Node, Block Root) PerformSpork(ProcessTable processTable, SimTime begins)
     {
         NodeDisk[] disks = [.. Enumerable.Range(0, spec.Nodes.Count).Select(processTable.Flush)];
-        int highest = 0;
+        int highestNode = 0;
         for (int node = 0; node < disks.Length; node++)
         {
-            if (disks[node].Written is null) continue;
-            if (disks[highest].Chain is not { } best || disks[node].Chain!.Height > best.Height) highest = node;
+            if (disks[node].Persisted is null) continue;
+            if (disks[highestNode].Chain is not { } best || disks[node].Chain!.Height > best.Height) highestNode = node;
         }
 
-        Ledger chain = disks[highest].Chain!;
-        Disk written = disks[highest].Written!;
-        Height known = ((Payload.Main)written.Finalized.Payload!).LastSeal.Height;
-        Snapshot snapshot = SporkRoot.On(spec, chain, Array.ConvertAll(disks, disk => disk.Written), begins);
-        engines!.BeginAnew(chain, known);
+        Ledger chain = disks[highestNode].Chain!;
+        Disk written = disks[highestNode].Persisted!;
+        Height sealedHeight = ((Payload.Main)written.Finalized.Payload!).LastSeal.Height;
+        Snapshot snapshot = SporkRoot.AppendTo(spec, chain, Array.ConvertAll(disks, disk => disk.Persisted), begins);
+        engines!.OnSpork(chain, sealedHeight);
         spork = new SporkStart(snapshot, disks.Length);
         processTable.ForgetBackups();
         ulong epoch = snapshot.Head.State!.EpochCounter;
         for (int node = 0; node < disks.Length; node++)
         {
-            if (disks[node].Written is not null || (ulong)spec.Nodes[node].FirstEpoch <= epoch)
+            if (disks[node].Persisted is not null || (ulong)spec.Nodes[node].FirstEpoch <= epoch)
                 BeginAtRoot(node, disks[node]);
         }
 
@@ -114,7 +115,7 @@ internal sealed class CoreFactory
         // unused ledger keeps the archive from pruning that block.
         if (spec.Upgrade!.Operators.Restores is not null || spec.Upgrade.Acts.Any(act => act is OperatorAct.Restore))
             _ = new Ledger(archive, snapshot.Head.Height);
-        return (highest, snapshot.Head);
+        return (highestNode, snapshot.Head);
     }
 
     /// <summary>Wipes a node's disk and bootstraps it from the spork's root, instead of a pre-spork backup.</summary>
@@ -127,16 +128,17 @@ internal sealed class CoreFactory
     private void BeginAtRoot(int node, NodeDisk disk)
     {
         disk.Chain?.Discard();
-        disk.Written = spork!.Prepare(node, disk.Written);
+        disk.Persisted = spork!.Prepare(node, disk.Persisted);
         disk.Chain = LedgerFrom(spork.Snapshot);
         disk.Schema = 0;
     }
 
     /// <summary>The spork's root, if a node's next process bootstraps from it; otherwise null.</summary>
-    public Block? RootOf(int node, DiskLoss lost)
+    public Block? SporkRootFor(int node, DiskLoss lost)
     {
         if (spork is null) return null;
-        bool needsRoot = spork.IsDue(node) || (lost == DiskLoss.Everything && joining?.IsLater(node) != true);
+        bool needsRoot =
+            spork.StartsFromRoot(node) || (lost == DiskLoss.Everything && joining?.JoinsLater(node) != true);
         return needsRoot ? spork.Snapshot.Head : null;
     }
 
@@ -144,25 +146,26 @@ internal sealed class CoreFactory
     /// <param name="node">Index into the population.</param>
     /// <param name="disk">The node's disk; empty before its first start.</param>
     /// <param name="lost">What the disk has lost.</param>
-    public ICore Core(int node, NodeDisk disk, DiskLoss lost)
+    public ICore CreateCore(int node, NodeDisk disk, DiskLoss lost)
     {
-        if (disk.Written is null && RootOf(node, lost) is not null) BeginAtRoot(node, disk);
-        if (lost == DiskLoss.BeaconKeys && disk.Written is { Engine: ProtocolStateDisk keys } written)
-            disk.Written = written with { Engine = keys.WithoutKeys() };
-        Installations?.Run(node);
+        if (disk.Persisted is null && SporkRootFor(node, lost) is not null) BeginAtRoot(node, disk);
+        if (lost == DiskLoss.BeaconKeys && disk.Persisted is { Engine: ProtocolStateDisk keys } written)
+            disk.Persisted = written with { Engine = keys.WithoutKeys() };
+        Installations?.RecordStart(node);
         disk.Schema = Installations?.ImageOf(node).Schema ?? 0;
-        if (disk.Written is null && joining?.IsLater(node) == true)
-            return new Joiner(joining.Get(node, identities[node], served => Born(node, disk, served)));
-        Snapshot? snapshot = spork?.Take(node);
+        if (disk.Persisted is null && joining?.JoinsLater(node) == true)
+            return new Joiner(joining.Get(node, identities[node], served => CreateFromSnapshot(node, disk, served)));
+        Snapshot? snapshot = spork?.TakeSnapshot(node);
         disk.Chain ??= new Ledger(archive);
-        return Made(node, disk.Written ?? Disk.Bootstrapped(root), disk.Chain,
-            isRestart: disk.Written is not null && snapshot is null, snapshot, lost);
+        return Assemble(node, disk.Persisted ?? Disk.Bootstrapped(root), disk.Chain,
+            isRestart: disk.Persisted is not null && snapshot is null, snapshot, lost);
     }
 
-    private ICore Born(int node, NodeDisk disk, Snapshot snapshot)
+    private ICore CreateFromSnapshot(int node, NodeDisk disk, Snapshot snapshot)
     {
         disk.Chain = LedgerFrom(snapshot);
-        return Made(node, Disk.Bootstrapped(snapshot.Head), disk.Chain, isRestart: false, snapshot, DiskLoss.Nothing);
+        return Assemble(node, Disk.Bootstrapped(snapshot.Head), disk.Chain, isRestart: false, snapshot,
+            DiskLoss.Nothing);
     }
 
     /// <summary>The chain of a node that starts from a snapshot, which reaches back from its sealed block for as long
@@ -178,10 +181,10 @@ internal sealed class CoreFactory
         };
     }
 
-    private ICore Made(int node, Disk disk, Ledger ledger, bool isRestart, Snapshot? snapshot, DiskLoss lost)
+    private ICore Assemble(int node, Disk disk, Ledger ledger, bool isRestart, Snapshot? snapshot, DiskLoss lost)
     {
-        KnownEpochs epochs = engines?.Known(disk) ?? planned;
-        SyncStart? sync = spec.Sync is null ? null : Sync(spec.Sync, node, ledger, epochs, isFirst: !isRestart);
+        KnownEpochs epochs = engines?.KnownEpochsOf(disk) ?? planned;
+        SyncStart? sync = spec.Sync is null ? null : SyncStartOf(spec.Sync, node, ledger, epochs, isFirst: !isRestart);
         var start = new EngineStart(identities[node], root, disk, isRestart, ledger, engines?.Roster!,
             new KeyedRandom(spec.Seed), snapshot, Installations?.ImageOf(node))
         {
@@ -191,13 +194,13 @@ internal sealed class CoreFactory
             HasLostDisk = lost == DiskLoss.Everything,
         };
         IEngine? engine = engines?.Make(node, start, hooks, epochs);
-        ICore core = Chain(node, start.Disk, sync, engine, epochs);
+        ICore core = CreateChainCore(node, start.Disk, sync, engine, epochs);
         return engine is null ? core : new RoleNode(core, engine);
     }
 
     /// <summary>Builds a node's main-chain core: a consensus participant if it is ever in a committee, else a
     /// follower.</summary>
-    private ICore Chain(int node, Disk disk, SyncStart? sync, IEngine? engine, KnownEpochs epochs)
+    private ICore CreateChainCore(int node, Disk disk, SyncStart? sync, IEngine? engine, KnownEpochs epochs)
     {
         NodeId identity = identities[node];
         Parameters parameters = spec.ParametersOf(Installations?.Running(node) ?? 0);
@@ -219,31 +222,33 @@ internal sealed class CoreFactory
             Live = Admin?.ConfigOf(node),
             RunChoosesLeaders = spec.ChoosesLeaders,
         };
-        return factory.Disguised(node, hooks.Participant(start));
+        return byzantineFactory.Wrap(node, hooks.MakeCore(start));
     }
 
-    private SyncStart Sync(SyncConfig config, int node, Ledger ledger, KnownEpochs epochs, bool isFirst) => new(config,
-        ledger, peers.Get(node, identities[node], ledger, epochs), isFirst ? Elapsed(config, node) : SimDuration.Zero);
+    private SyncStart SyncStartOf(SyncConfig config, int node, Ledger ledger, KnownEpochs epochs,
+        bool isFirst) => new(config,
+        ledger, peers.Get(node, identities[node], ledger, epochs), isFirst ? DrawTimerAge(config, node)
+            : SimDuration.Zero);
 
     /// <summary>Draws the initial phase of a node's sync poll timer, as nodes started at arbitrary times before the
     /// run.</summary>
-    private SimDuration Elapsed(SyncConfig config, int node) =>
-        new(KeyedRandom.Below(elapsed.Draw(keys[node]), config.PollInterval.Nanoseconds));
+    private SimDuration DrawTimerAge(SyncConfig config, int node) =>
+        new(KeyedRandom.Below(timerAgeDraws.Draw(keys[node]), config.PollInterval.Nanoseconds));
 
     /// <summary>How many ledgers begin at the root: those of the initial nodes, and of nodes that restart with a wiped
     /// disk.</summary>
-    private int Readers()
+    private int CountRootLedgers()
     {
-        int readers = 0;
+        int ledgers = 0;
         for (int node = 0; node < spec.Nodes.Count; node++)
-            if (joining?.IsLater(node) != true && !ProcessScheduler.IsGone(node, SimTime.Zero, spec)) readers++;
+            if (joining?.JoinsLater(node) != true && !ProcessScheduler.IsGone(node, SimTime.Zero, spec)) ledgers++;
         foreach (NodeFault fault in spec.NodeFaults)
         {
             if (fault.Effect.Loses == DiskLoss.Everything && fault.During.Until != SimTime.Never)
-                readers += fault.Nodes.Members.Length;
+                ledgers += fault.Nodes.Members.Length;
         }
 
-        return readers;
+        return ledgers;
     }
 }
 
@@ -255,9 +260,9 @@ internal sealed class SyncPeers(KeyedRandom random, ulong[] keys)
     private readonly Dictionary<Committee, PeerTable> tables = [];
 
     public Peers Get(int node, NodeId identity, Ledger ledger, KnownEpochs epochs) =>
-        new(draws.About(keys[node]), () => TableOf(Current(ledger, epochs)), identity);
+        new(draws.About(keys[node]), () => TableOf(CurrentCommittee(ledger, epochs)), identity);
 
-    private static Committee Current(Ledger ledger, KnownEpochs epochs)
+    private static Committee CurrentCommittee(Ledger ledger, KnownEpochs epochs)
     {
         CommittedEpoch? epoch = ledger.At(ledger.Height) is { Block.View: var view } ? epochs.Find(view) : null;
         return (epoch ?? epochs.All[0]).Committee;
@@ -287,15 +292,15 @@ internal sealed class JoiningNodes
         (this.spec, this.protocol, this.keys) = (spec, protocol, keys);
         draws = random.For("access node to ask for a snapshot");
         for (int i = 0; i < spec.Nodes.Count; i++)
-            if (spec.Nodes[i].Role == Role.Access && !IsLater(i)) servers.Add(new NodeId(i));
+            if (spec.Nodes[i].Role == Role.Access && !JoinsLater(i)) servers.Add(new NodeId(i));
     }
 
     /// <summary>Whether a node joins after the run has begun.</summary>
-    public bool IsLater(int node) => spec.Nodes[node].FirstEpoch > 0;
+    public bool JoinsLater(int node) => spec.Nodes[node].FirstEpoch > 0;
 
     /// <summary>A joining node's configuration. Each attempt to fetch a snapshot goes to a random access
     /// node.</summary>
-    public JoinStart Get(int node, NodeId identity, Func<Snapshot, ICore> born) => new(identity,
+    public JoinStart Get(int node, NodeId identity, Func<Snapshot, ICore> createNode) => new(identity,
         spec.Nodes[node].FirstEpoch, protocol.Joining,
-        attempt => servers[(int)KeyedRandom.Below(draws.Draw(keys[node], attempt), servers.Count)], born);
+        attempt => servers[(int)KeyedRandom.Below(draws.Draw(keys[node], attempt), servers.Count)], createNode);
 }

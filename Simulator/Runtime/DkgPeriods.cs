@@ -12,48 +12,50 @@ internal static class DkgPeriods
     /// that begin by the given time.</summary>
     /// <remarks>One restart can lose a key share or make the DKG fail: consensus nodes take part in it, and access and
     /// collection nodes carry their transactions.</remarks>
-    public static IEnumerable<Window> Pauses(RunSpec spec, Role role, SimTime by)
+    public static IEnumerable<Window> QuietPeriods(RunSpec spec, Role role, SimTime until)
     {
         bool operatorsAvoidDkg = spec is { Upgrade.Operators.QuietDkg: true, Protocol: not null };
-        return operatorsAvoidDkg && role is Role.Consensus or Role.Collection or Role.Access ? Plan(spec, by) : [];
+        return operatorsAvoidDkg && role is Role.Consensus or Role.Collection or Role.Access
+            ? PlannedPeriods(spec, until) : [];
     }
 
     /// <summary>The planned DKG periods, padded by half a phase on each side: views deviate from their schedule, and
     /// the result is submitted after the third phase.</summary>
-    private static IEnumerable<Window> Plan(RunSpec spec, SimTime by)
+    private static IEnumerable<Window> PlannedPeriods(RunSpec spec, SimTime until)
     {
-        SimTime reached = SimTime.Zero;
+        SimTime epochStart = SimTime.Zero;
         SporkPlan? spork = spec.Upgrade!.Strategy.Spork;
-        SimTime cut = spork?.At ?? SimTime.Never;
+        SimTime sporkAt = spork?.At ?? SimTime.Never;
         int epoch = 0;
-        for (; epoch < spec.Epochs.Count && reached <= by && reached < cut; epoch++)
+        for (; epoch < spec.Epochs.Count && epochStart <= until && epochStart < sporkAt; epoch++)
         {
             EpochTiming timing = spec.Epochs[epoch];
             SimTime end = SimTime.FromSeconds(timing.TargetEnd);
-            Window dkg = Around(spec.Protocol!, epoch, timing, end, reached);
+            Window dkg = PaddedPeriod(spec.Protocol!, epoch, timing, end, epochStart);
             bool endedBeforeRun = epoch == 0 && spec.Protocol!.BeginsCommitted;
-            if (!endedBeforeRun && dkg.From < cut)
-                yield return new Window(dkg.From, SimTime.Min(dkg.Until, cut));
-            reached = SimTime.Max(reached, end);
+            if (!endedBeforeRun && dkg.From < sporkAt)
+                yield return new Window(dkg.From, SimTime.Min(dkg.Until, sporkAt));
+            epochStart = SimTime.Max(epochStart, end);
         }
 
         if (spork is null) yield break;
         // A spork starts a new epoch schedule.
-        for (reached = cut + spork.Preparation; epoch < spec.MaxEpochs() && reached <= by; epoch++)
+        for (epochStart = sporkAt + spork.Preparation; epoch < spec.MaxEpochs() && epochStart <= until; epoch++)
         {
-            SimTime end = reached + SimDuration.FromSeconds((long)spec.Epochs[^1].TargetDurationSeconds);
-            yield return Around(spec.Protocol!, epoch, spec.Epochs[^1], end, reached);
-            reached = end;
+            SimTime end = epochStart + SimDuration.FromSeconds((long)spec.Epochs[^1].TargetDurationSeconds);
+            yield return PaddedPeriod(spec.Protocol!, epoch, spec.Epochs[^1], end, epochStart);
+            epochStart = end;
         }
     }
 
-    private static Window Around(ProtocolSpec protocol, int epoch, EpochTiming timing, SimTime end, SimTime earliest)
+    private static Window PaddedPeriod(ProtocolSpec protocol, int epoch, EpochTiming timing, SimTime end,
+        SimTime earliest)
     {
         SimDuration length = SimDuration.FromSeconds((long)timing.TargetDurationSeconds);
-        (long staking, long phase) = ((long)protocol.StakingViewsOf(epoch), (long)protocol.DkgPhaseViews);
+        (long stakingViews, long phaseViews) = ((long)protocol.StakingViewsOf(epoch), (long)protocol.DkgPhaseViews);
         SimTime begin = end - length;
-        SimTime from = begin + length.Times(staking - phase / 2, (long)timing.Views);
-        SimTime threeAndAHalfPhases = begin + length.Times(staking + 7 * phase / 2, (long)timing.Views);
+        SimTime from = begin + length.Times(stakingViews - phaseViews / 2, (long)timing.Views);
+        SimTime threeAndAHalfPhases = begin + length.Times(stakingViews + 7 * phaseViews / 2, (long)timing.Views);
         return new Window(SimTime.Max(earliest, from), SimTime.Min(end, threeAndAHalfPhases));
     }
 }

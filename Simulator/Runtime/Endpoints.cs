@@ -11,9 +11,9 @@ internal sealed class Endpoints(ProcessTable processTable, ActiveLinkFaults link
     public EndpointState StateOf(NodeId server, NodeId client)
     {
         (int to, int from, SimTime now) = (server.Index, client.Index, clock());
-        if (!processTable.IsUp(to) || processTable.ChainOf(to) is null || linkFaults.Cuts(now, from, to)
-            || linkFaults.Cuts(now, to, from))
+        if (!processTable.IsUp(to) || processTable.ChainOf(to) is null || linkFaults.IsCut(now, from, to)
+            || linkFaults.IsCut(now, to, from))
             return EndpointState.Unreachable;
-        return processTable.StandsUntil(to) > now ? EndpointState.Silent : EndpointState.Serving;
+        return processTable.PausedUntil(to) > now ? EndpointState.Silent : EndpointState.Serving;
     }
 }

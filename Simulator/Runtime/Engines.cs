@@ -20,16 +20,16 @@ internal sealed class Engines
     private readonly PipelineSpec spec;
     private readonly ChunkAssignments assignments;
     private readonly ClusterPlan plan;
-    private readonly SharedClusterState clusters;
+    private readonly SharedClusterState clusterState;
     private readonly FinalizedCollections collections;
     private readonly CollectionLedger?[] collectionLedgers;
     private readonly WaitingClients?[] clients;
-    private readonly KeyedRandom.Purpose sensitivity;
+    private readonly KeyedRandom.Purpose affectedChunkDraws;
     private readonly Rank[] ranks;
     private readonly ContractReader contracts = new();
     private readonly SharedResults results = new();
     private readonly EpochPlanner? planner;
-    private readonly SharedEpochState? shared;
+    private readonly SharedEpochState? epochState;
 
     /// <summary>The version range of the blocks that no known beacon covers; null without a maximum version.</summary>
     private VersionBoundary? rootRange;
@@ -45,19 +45,20 @@ internal sealed class Engines
         clients = new WaitingClients?[run.Nodes.Count];
         assignments = new ChunkAssignments(roster, spec.Verification.PerChunk);
         plan = run.PlanClusters();
-        clusters = new SharedClusterState(run.Nodes, run.Seed, run.Sync, spec.Clusters, plan, roster,
-            heedsEjections: run.Protocol is { Ejection: not EjectionRule.AtSwitchover })
+        clusterState = new SharedClusterState(run.Nodes, run.Seed, run.Sync, spec.Clusters, plan, roster,
+            refusesEjectedProposers: run.Protocol is { Ejection: not EjectionRule.AtSwitchover })
         {
-            EarlierLoad = run.AllProcessing.Any(costs => costs.DeduplicateTransaction is not null)
+            EarlierTransactionsPerMillionBlocks =
+                run.AllProcessing.Any(costs => costs.DeduplicateTransaction is not null)
                 ? DuplicateScan.PerMillionBlocks(spec.Workload.EarlierTransactions, run.Epochs[0], spec.Clusters.Count)
                 : null,
         };
-        sensitivity = new KeyedRandom(run.Seed).For("sensitive chunk");
+        affectedChunkDraws = new KeyedRandom(run.Seed).For("sensitive chunk");
         Root = Block.Root(run.Epochs[0].FirstView);
         if (run.Protocol is not { } protocol) return;
         planner = Genesis.Planner(run, protocol, plan.Table);
         Root = Genesis.Root(run, protocol, planner);
-        shared = new SharedEpochState(new TransitionCache(), new EpochCommittees(run.Nodes.Count));
+        epochState = new SharedEpochState(new TransitionCache(), new EpochCommittees(run.Nodes.Count));
     }
 
     /// <summary>The trusted root block.</summary>
@@ -89,40 +90,42 @@ internal sealed class Engines
         {
             Execution = executesChunks ? start.Image?.Execution : null,
         };
-        var stateEngine = new ProtocolStateEngine(start, role, Parts(node, start, disk), stateSpec, epochs, shared!);
+        var stateEngine =
+            new ProtocolStateEngine(start, role, CreateEpochParts(node, start, disk), stateSpec, epochs, epochState!);
         return hooks.ProtocolState?.Invoke(start, stateEngine) ?? stateEngine;
     }
 
     /// <summary>The epochs that a node knows from its disk; null in runs without a protocol state.</summary>
-    public KnownEpochs? Known(Disk disk) => shared?.Committees.Known(ProtocolStateEngine.StateOf(disk.Finalized));
+    public KnownEpochs? KnownEpochsOf(Disk disk) =>
+        epochState?.Committees.KnownEpochsAt(ProtocolStateEngine.StateOf(disk.Finalized));
 
     /// <summary>Advances the shared main-chain state to a spork's root.</summary>
-    public void BeginAnew(Ledger chain, Height from)
+    public void OnSpork(Ledger chain, Height from)
     {
-        collections.Follow(chain, from);
+        collections.AdvanceToSporkRoot(chain, from);
         Block root = chain.At(chain.Height)!.Block;
-        plan.Begin(plan.EpochOf(root), root.State);
+        plan.BeginEpoch(plan.EpochOf(root), root.State);
         if (rootRange is null) return;
 
         // The root has no beacon, but like every snapshot it names the range that is in force. The contract's first
         // boundary is a placeholder.
-        Seal last = ((Payload.Main)root.Payload!).LastSeal;
-        rootRange = ((SystemContracts)last.Result.Contracts!).Versions.Boundaries.Skip(1)
-            .LastOrDefault(boundary => boundary.Height <= last.Height.Next, rootRange.Value);
+        Seal lastSeal = ((Payload.Main)root.Payload!).LastSeal;
+        rootRange = ((SystemContracts)lastSeal.Result.Contracts!).Versions.Boundaries.Skip(1)
+            .LastOrDefault(boundary => boundary.Height <= lastSeal.Height.Next, rootRange.Value);
     }
 
-    private IEngine? RoleEngine(int node, EngineStart start, Func<EngineStart, IEngine?, IEngine?>? replaced)
+    private IEngine? RoleEngine(int node, EngineStart start, Func<EngineStart, IEngine?, IEngine?>? replace)
     {
-        IEngine? engine = OfRole(node, start, spec.ForNode(node, start.Image?.Name));
-        return replaced is null ? engine : replaced(start, engine);
+        IEngine? engine = CreateForRole(node, start, spec.ForNode(node, start.Image?.Name));
+        return replace is null ? engine : replace(start, engine);
     }
 
-    private IEngine? OfRole(int node, EngineStart start, PipelineSpec pipeline) => run.Nodes[node].Role switch
+    private IEngine? CreateForRole(int node, EngineStart start, PipelineSpec pipeline) => run.Nodes[node].Role switch
     {
         Role.Consensus => new ConsensusEngine(start, pipeline.SealingOf(node), assignments, LedgerOf(node, start)),
-        Role.Collection => new CollectionEngine(start, clusters.With(pipeline.Clusters, start.Live))
+        Role.Collection => new CollectionEngine(start, clusterState.WithNodeSettings(pipeline.Clusters, start.Live))
         { EarlyJoiners = run.Protocol?.Joining.Phase is JoinPhase.AtOnce ? run.Nodes : null },
-        Role.Execution => Executor(node, start, pipeline.Execution),
+        Role.Execution => CreateExecutionEngine(node, start, pipeline.Execution),
         Role.Verification => new VerificationEngine(
             start, pipeline.Verification, assignments, MachineOf(node, start), VerifierStopOf(node, start.Image),
             StopOf(node, start.Image)),
@@ -134,7 +137,7 @@ internal sealed class Engines
         _ => null,
     };
 
-    private ExecutionEngine Executor(int node, EngineStart start, ExecutionSpec execution)
+    private ExecutionEngine CreateExecutionEngine(int node, EngineStart start, ExecutionSpec execution)
     {
         ExecutionEngine engine = new(start, execution, MachineOf(node, start), StopOf(node, start.Image))
         {
@@ -145,7 +148,7 @@ internal sealed class Engines
         return engine;
     }
 
-    private IReadOnlyList<IEpochPart> Parts(int node, EngineStart start, ProtocolStateDisk? disk) =>
+    private IReadOnlyList<IEpochPart> CreateEpochParts(int node, EngineStart start, ProtocolStateDisk? disk) =>
         run.Nodes[node].Role switch
         {
             Role.Consensus =>
@@ -189,7 +192,7 @@ internal sealed class Engines
     /// stall keeps the id, and repeats the same random outcomes.</remarks>
     private VirtualMachine MachineOf(int node, EngineStart start) => new(start.Image is { } image
         ? run.Upgrade!.Strategy.BehavioursOf(image, start.Beacons ?? new SealedBeacons())
-        : spec.BehaviourOf(node), sensitivity)
+        : spec.BehaviourOf(node), affectedChunkDraws)
     {
         Bugs = start.Image?.Bugs ?? [],
         Host = run.Upgrade?.HasConditionalBugs is true ? new BugHost(node, run.Nodes[node].Role, start) : null,
@@ -205,12 +208,12 @@ internal sealed class Engines
     /// it.</summary>
     private StopControl? StopOf(int node, Image? image) => image is null || EnforcesRanges(node)
         ? null
-        : Operations!.Adjusted(node, run.Upgrade!.Strategy.StopOf(run.Nodes[node].Role, image, ranks[node]));
+        : Operations!.AdjustStopControl(node, run.Upgrade!.Strategy.StopOf(run.Nodes[node].Role, image, ranks[node]));
 
     private Height? VerifierStopOf(int node, Image? image)
     {
         if (run.Upgrade is not { } upgrade) return null;
-        return upgrade.Strategy.VerifierStop(ReferenceEquals(image, upgrade.FirstOf(node)));
+        return upgrade.Strategy.VerifierStop(ReferenceEquals(image, upgrade.InitialImageOf(node)));
     }
 
     /// <summary>The version beacons from a process's disk and snapshot.</summary>
@@ -243,18 +246,19 @@ internal static class Genesis
     public static Block Root(RunSpec run, ProtocolSpec protocol, EpochPlanner planner)
     {
         EpochTiming first = run.Epochs[0];
-        ServiceEvent.EpochSetup setup = planner.Root(
+        ServiceEvent.EpochSetup setup = planner.RootSetup(
             first.FirstView, first.FinalView, first.TargetDurationSeconds, first.TargetEndTimeSeconds,
             protocol.StakingViewsOf(0));
-        ServiceEvent.EpochCommit keys = EpochPlanner.RootCommit(setup);
-        var epochs = new EpochState(Previous: null, EpochEntry.Of(setup, keys), Next: null, protocol.BeginsInFallback);
+        ServiceEvent.EpochCommit commit = EpochPlanner.RootCommit(setup);
+        var epochs =
+            new EpochState(Previous: null, EpochEntry.Of(setup, commit), Next: null, protocol.BeginsInFallback);
         var contracts = SystemContracts.Root(planner, setup);
-        if (protocol.BeginsCommitted && planner.After(setup, []) is { } next)
+        if (protocol.BeginsCommitted && planner.NextSetup(setup, []) is { } next)
         {
             // The DKG ended before the run, so the next epoch reuses the current beacon keys, as a recovery epoch can.
             epochs = epochs with
             {
-                Next = EpochEntry.Of(next, EpochPlanner.Commit(next.Counter, next.Clusters, keys.GroupKey,
+                Next = EpochEntry.Of(next, EpochPlanner.Commit(next.Counter, next.Clusters, commit.GroupKey,
                     Participants.WithWeight(next.Participants, Role.Consensus))),
             };
             contracts = contracts with { Clock = new EpochClock(ContractPhase.Committed, setup, next) };

@@ -8,20 +8,20 @@ namespace FlowSim;
 /// fields and the loop. A node's clock is ahead of true time by its clock offset.</content>
 internal sealed partial class EventLoop
 {
-    private void CarryOut(in Event due, SimDuration offset)
+    private void CarryOut(in Event due, SimDuration clockOffset)
     {
         StopCause? exit = null;
         for (int i = 0; i < effects.Count; i++)
         {
             ref readonly Effect effect = ref effects[i];
-            CarryOut(due.Node, effect, offset);
+            CarryOut(due.Node, effect, clockOffset);
             if (effect.Kind == EffectKind.Exit) exit ??= (StopCause)effect.Payload!;
         }
 
         Notice? reason = exit == StopCause.Outdated ? FindOutdatedNotice() : null;
         effects.Clear();
         if (exit is not { } cause) return;
-        inboxes?.Exits(due);
+        inboxes?.BeforeExit(due);
         processes.Stop(now, due.Node, cause, reason);
         UpdatePresence(due.Node);
     }
@@ -49,7 +49,7 @@ internal sealed partial class EventLoop
 
     /// <summary>Executes one effect of a node's state machine.</summary>
     /// <param name="effect">The effect, in the node's local time.</param>
-    private void CarryOut(int node, in Effect effect, SimDuration offset)
+    private void CarryOut(int node, in Effect effect, SimDuration clockOffset)
     {
         if (effect.Kind == EffectKind.Report)
         {
@@ -67,20 +67,20 @@ internal sealed partial class EventLoop
                 Send(node, effect);
                 break;
             case EffectKind.Publish:
-                work.Publish(now, node, (Message.Proposal)effect.Payload!, effect.At - offset);
+                work.Publish(now, node, (Message.Proposal)effect.Payload!, effect.At - clockOffset);
                 break;
             case EffectKind.SetTimer or EffectKind.SetSyncTimer:
                 SetTimer(node, effect.Kind == EffectKind.SetTimer ? TimerKind.View : TimerKind.Sync,
-                    effect.At - offset);
+                    effect.At - clockOffset);
                 break;
             case EffectKind.SetEngineTimer:
-                SetTimer(node, (TimerKind)effect.Payload!, effect.At - offset);
+                SetTimer(node, (TimerKind)effect.Payload!, effect.At - clockOffset);
                 break;
             case EffectKind.Multicast:
                 Multicast(node, new Audience(effect.To.Index), (Message)effect.Payload!);
                 break;
             case EffectKind.Begin:
-                work.Begin(now, node, (Job)effect.Payload!, offset);
+                work.BeginJob(now, node, (Job)effect.Payload!, clockOffset);
                 break;
             case EffectKind.Exit: // The caller stops the process after all its effects.
                 break;
@@ -104,7 +104,7 @@ internal sealed partial class EventLoop
         Notice unwrapped = (notice as Notice.OfCluster)?.Inner ?? notice;
         if (unwrapped is Notice.EnteredView entered && persistsViews) work.PersistView(now, node, entered.View);
         if (notice is not Notice.Bootstrapped) return;
-        processTable.Bootstrapped(node);
+        processTable.OnBootstrapped(node);
         processes.Bootstrapped(now, node);
         UpdatePresence(node);
     }
@@ -113,15 +113,15 @@ internal sealed partial class EventLoop
     /// time.</summary>
     private void Check(int node, NodeId from, Message proposal)
     {
-        FilterResult filterResult = processTable.CoreOf(node).Filter(from, proposal, asksAdmission: false);
+        FilterResult filterResult = processTable.CoreOf(node).Filter(from, proposal, checksSenders: false);
         if (filterResult is FilterResult.Reading or FilterResult.Caching)
-            work.Check(now, node, from.Index, proposal, isUnchecked: filterResult == FilterResult.Caching);
+            work.Check(now, node, from.Index, proposal, lacksParent: filterResult == FilterResult.Caching);
     }
 
     private void Send(int node, in Effect effect)
     {
         var message = (Message)effect.Payload!;
-        SimTime at = work.Persisted(now, node, message);
+        SimTime at = work.SendableAt(now, node, message);
         bool isSent = effect.Kind == EffectKind.Send
             ? transport.TrySend(at, node, effect.To, message)
             : transport.TryBroadcast(at, node, message, includesFollowers: effect.Kind == EffectKind.BroadcastToAll);
@@ -129,7 +129,7 @@ internal sealed partial class EventLoop
     }
 
     private void Multicast(int node, Audience to, Message message) =>
-        transport.Multicast(work.Persisted(now, node, message), node, audiences.Get(to), message);
+        transport.Multicast(work.SendableAt(now, node, message), node, audiences.Get(to), message);
 
-    private void SetTimer(int node, TimerKind kind, SimTime at) => alarms.Set(node, kind, SimTime.Max(at, now));
+    private void SetTimer(int node, TimerKind kind, SimTime at) => timers.Set(node, kind, SimTime.Max(at, now));
 }

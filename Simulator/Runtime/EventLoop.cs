@@ -19,7 +19,7 @@ internal sealed partial class EventLoop
 {
     private const int BatchSize = 1 << 12;
 
-    private static readonly SimDuration Instant = new(1);
+    private static readonly SimDuration OneNanosecond = new(1);
 
     private readonly RunSpec spec;
     private readonly EventScheduler scheduler;
@@ -27,12 +27,12 @@ internal sealed partial class EventLoop
     private readonly Gossip? gossip;
     private readonly Processing processing;
     private readonly WorkScheduler work;
-    private readonly TimerScheduler alarms;
+    private readonly TimerScheduler timers;
     private readonly Arrivals arrivals;
     private readonly Clocks clocks;
     private readonly Audiences audiences;
     private readonly RunObservers observers;
-    private readonly DeliveryListener? passages;
+    private readonly DeliveryListener? networkListener;
     private readonly ProcessTable processTable;
     private readonly Processes processes;
     private readonly Installations? installations;
@@ -42,35 +42,35 @@ internal sealed partial class EventLoop
 
     /// <summary>Whether nodes must check each message's sender, as they may refuse one, for example after an
     /// ejection.</summary>
-    private readonly bool asksAdmission;
+    private readonly bool checksSenders;
     private readonly bool persistsViews;
     private SimTime now;
     private readonly long[] deliveries = new long[Enum.GetValues<MessageKind>().Length];
     private long events;
 
     /// <summary>The last event, without its payload.</summary>
-    private (ulong Order, int Node) last;
+    private (ulong Order, int Node) lastEvent;
 
     public EventLoop(RunSpec spec, IReadOnlyList<IProbe> probes, TestHooks hooks, ProcedureCalls calls)
     {
         this.spec = spec;
-        asksAdmission = spec.Protocol is not null && (spec.MayEject || !hooks.KeepsNodes);
+        checksSenders = spec.Protocol is not null && (spec.MayEject || !hooks.UsesDefaultNodes);
         persistsViews = !hooks.HasFreeViewChanges;
         var random = new KeyedRandom(spec.Seed);
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
 
         observers = new RunObservers(probes, spec, hooks.DigestListener);
-        passages = observers.Passages;
-        effects.Stages = StageNotices.For(probes, () => now, () => last.Node);
+        networkListener = observers.NetworkListener;
+        effects.Stages = StageNotices.For(probes, () => now, () => lastEvent.Node);
         scheduler = new EventScheduler(hooks.Queue());
-        var boot = new CoreFactory(spec, hooks, keys, random);
-        installations = boot.Installations;
-        audiences = new Audiences(spec.Nodes, boot.Clusters);
-        processTable = new ProcessTable(boot.Core, spec.Nodes.Count);
+        var coreFactory = new CoreFactory(spec, hooks, keys, random);
+        installations = coreFactory.Installations;
+        audiences = new Audiences(spec.Nodes, coreFactory.Clusters);
+        processTable = new ProcessTable(coreFactory.CreateCore, spec.Nodes.Count);
         var links = new Links(spec.Network, spec.Nodes, keys, random);
         var linkFaults = new ActiveLinkFaults(spec.LinkFaults, keys, random);
-        boot.Endpoints = new Endpoints(processTable, linkFaults, () => now);
-        bool takesShortcuts = hooks.KeepsNodes && scheduler.SortsInsertions;
+        coreFactory.Endpoints = new Endpoints(processTable, linkFaults, () => now);
+        bool takesShortcuts = hooks.UsesDefaultNodes && scheduler.SortsInsertions;
         if (spec.Network.Gossip is { } pubsub)
             gossip = new Gossip(pubsub, spec.Nodes, spec.NodeFaults,
                 ByzantineBehaviour.SelectiveSender.FirstHops(spec.Liars, spec.Nodes.Count), audiences, links,
@@ -78,24 +78,25 @@ internal sealed partial class EventLoop
                 (node, notice) => observers.Report(new TraceEvent(now, new NodeId(node), notice)), takesShortcuts)
             { Traffic = new RelayTraffic(spec.Nodes.Count, spec.TrafficChanges) };
         transport = new Transport(scheduler, links, new OutboundQueues(spec.Nodes.Count), linkFaults, audiences,
-            new BroadcastOrder(keys, random), processTable.IsPast, hooks.Schedule, passages, gossip);
+            new BroadcastOrder(keys, random), processTable.IsObsolete, hooks.Schedule, networkListener, gossip);
         processing = new Processing(spec.AllProcessing, spec.NodeFaults, spec.Nodes, keys, random);
         work = new WorkScheduler(scheduler, processing, Classify, spec.Nodes.Count);
-        alarms = new TimerScheduler(scheduler, spec.Nodes.Count);
+        timers = new TimerScheduler(scheduler, spec.Nodes.Count);
         arrivals = new Arrivals(scheduler, spec.Pipeline?.Workload, spec.Nodes, random, spec.Protocol?.Governance);
         clocks = new Clocks(spec.NodeFaults);
-        processes = new Processes(spec, scheduler, boot, processTable, observers,
-            Reset, arrivals, calls, hooks.HasCaughtUp);
+        processes = new Processes(spec, scheduler, coreFactory, processTable, observers,
+            ResetForNewProcess, arrivals, calls, hooks.HasCaughtUp);
         arrivals.Begin(processes.HoldsAnnouncement);
-        if (passages is null)
+        if (networkListener is null)
             inboxes = TimeoutInboxes.Of(spec, hooks, scheduler, processTable, links, processing, work);
-        transport.Gatherer = inboxes;
-        if (passages is not null || !takesShortcuts || !DeferredDelivery.IsPossible(spec)) return;
+        transport.TimeoutBuffer = inboxes;
+        if (networkListener is not null || !takesShortcuts || !DeferredDelivery.IsPossible(spec)) return;
         transport.Mailboxes = new Mailboxes(scheduler, spec.Nodes.Count);
         // If a node can refuse a sender, the first receipt to arrive need not be the first that it reads.
-        if (!asksAdmission) transport.Redundant = new RedundantReceipts(scheduler, spec.Nodes.Count);
+        if (!checksSenders) transport.RedundantReceipts = new RedundantReceipts(scheduler, spec.Nodes.Count);
         deferred = new DeferredDelivery(
-            transport.Mailboxes, transport.Redundant, processTable, audiences, clocks, asksAdmission, deliveries);
+            transport.Mailboxes, transport.RedundantReceipts, processTable, audiences, clocks, checksSenders,
+            deliveries);
         deferred.ReportTo(probes);
     }
 
@@ -108,11 +109,11 @@ internal sealed partial class EventLoop
         {
             while (RunBatch()) cancel.ThrowIfCancellationRequested();
             end = observers.HasReachedStopView ? now : observers.End;
-            Event beyond = observers.HasReachedStopView
-                ? new Event(now, last.Order, last.Node, from: 0, payload: null)
+            Event firstAfterEnd = observers.HasReachedStopView
+                ? new Event(now, lastEvent.Order, lastEvent.Node, from: 0, payload: null)
                 : new Event(end, EventClass.Call, sequence: 0, node: 0, from: 0, payload: null);
-            inboxes?.Conclude(beyond);
-            deferred?.Conclude(beyond);
+            inboxes?.Conclude(firstAfterEnd);
+            deferred?.Conclude(firstAfterEnd);
             rollouts = processes.RolloutsAt(end);
             processes.End(end);
             observers.Conclude(end);
@@ -144,21 +145,21 @@ internal sealed partial class EventLoop
             {
                 if (observers.HasReachedStopView || !TryPop(out Event due)) return false;
                 events++;
-                (now, last) = (due.At, (due.Order, due.Node));
-                bool checksInvariants = inboxes?.Prepare(due) == true;
-                deferred?.Prepare(due);
+                (now, lastEvent) = (due.At, (due.Order, due.Node));
+                bool concernsInboxes = inboxes?.BeforeEvent(due) == true;
+                deferred?.DeliverBefore(due);
                 Handle(due);
-                deferred?.Update(due.Node, now);
-                if (checksInvariants) inboxes!.GoOn(due);
+                deferred?.UpdateLimit(due.Node, now);
+                if (concernsInboxes) inboxes!.AfterEvent(due);
             }
 
-            deferred?.Trim();
+            deferred?.DeliverLongBacklogs();
             return true;
         }
         catch (Exception failure) when (failure is not (InvariantViolation or RuleException or OutOfMemoryException))
         {
             throw new InvariantViolation(string.Create(CultureInfo.InvariantCulture,
-                $"{spec.Nodes[last.Node].Name} at {now.TotalSeconds:F9} s: {failure.Message}"), failure);
+                $"{spec.Nodes[lastEvent.Node].Name} at {now.TotalSeconds:F9} s: {failure.Message}"), failure);
         }
     }
 
@@ -168,11 +169,11 @@ internal sealed partial class EventLoop
         SimTime end = observers.End;
         while (true)
         {
-            SimTime next = inboxes?.Next ?? SimTime.Never;
-            bool isLast = next > end || next == SimTime.Never;
-            if (scheduler.TryPop(isLast ? end : next - Instant, out due)) return true;
-            if (isLast) return false;
-            inboxes!.LookAround();
+            SimTime nextInboxAt = inboxes?.NextWake ?? SimTime.Never;
+            bool isInboxAfterEnd = nextInboxAt > end || nextInboxAt == SimTime.Never;
+            if (scheduler.TryPop(isInboxAfterEnd ? end : nextInboxAt - OneNanosecond, out due)) return true;
+            if (isInboxAfterEnd) return false;
+            inboxes!.WakeDueNodes();
         }
     }
 
@@ -187,31 +188,31 @@ internal sealed partial class EventLoop
             return;
         }
 
-        if (due.Class == EventClass.Call) arrivals.Came((ClientCall)due.Payload!);
+        if (due.Class == EventClass.Call) arrivals.OnCallArrived((ClientCall)due.Payload!);
 
         // Messages and calls come from outside. Every other event dies with the process that caused it.
         bool isExternal = due.Class is EventClass.Arrival or EventClass.Call;
         if (!processTable.IsUp(due.Node) || (!isExternal && !processTable.IsCurrent(due)))
         {
-            ReportPassage(DeliveryStage.Dropped, due);
+            ReportStage(DeliveryStage.Dropped, due);
             if (due.Payload is ClientCall call)
             {
                 observers.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Unanswered(call)));
-                arrivals.IsDown(now, due.Node, call);
+                arrivals.OnNodeOffline(now, due.Node, call);
             }
 
             return;
         }
 
-        if (processTable.StandsUntil(due.Node) > now)
+        if (processTable.PausedUntil(due.Node) > now)
         {
             if (due.Payload is ClientCall call)
             {
                 observers.Report(new TraceEvent(now, new NodeId(due.Node), new Notice.Unanswered(call)));
-                if (call.IsGivenUp(now, processTable.StandsUntil(due.Node))) return;
+                if (call.HasTimedOut(now, processTable.PausedUntil(due.Node))) return;
             }
 
-            scheduler.Push(processTable.StandsUntil(due.Node), due.Class, due.Node, due.From, due.Payload);
+            scheduler.Push(processTable.PausedUntil(due.Node), due.Class, due.Node, due.From, due.Payload);
             return;
         }
 
@@ -219,10 +220,10 @@ internal sealed partial class EventLoop
         {
             case EventClass.Start:
                 Step(due, InputKind.Started);
-                arrivals.IsBack(now, due.Node);
+                arrivals.OnNodeStarted(now, due.Node);
                 break;
             case EventClass.Timer:
-                if (alarms.Fires(due, now, out InputKind timer)) Step(due, timer);
+                if (timers.Fires(due, now, out InputKind timer)) Step(due, timer);
                 break;
             case EventClass.Publication:
                 Step(due, InputKind.PublicationDue);
@@ -244,19 +245,19 @@ internal sealed partial class EventLoop
         }
     }
 
-    private void Reset(int node)
+    private void ResetForNewProcess(int node)
     {
-        alarms.Clear(node);
-        processing.Forget(node);
-        work.Forget(node);
-        processing.Runs(node, installations?.Running(node) ?? 0);
+        timers.Clear(node);
+        processing.ClearWorkers(node);
+        work.DropPendingWrite(node);
+        processing.SetImage(node, installations?.Running(node) ?? 0);
         StateReload reload = processTable.DiskOf(node).Reload;
         if (reload != StateReload.None) processing.Ledgers.Stop(node, spec.CompressionOf(reload));
     }
 
     private void OnArrival(in Event due)
     {
-        ReportPassage(DeliveryStage.Arrived, due);
+        ReportStage(DeliveryStage.Arrived, due);
         var message = (Message)due.Payload!;
         MessageKind kind = message.CachedKind;
         deliveries[(int)kind]++;
@@ -269,7 +270,7 @@ internal sealed partial class EventLoop
 
         if (installations?.CanRead(due.Node, due.From, kind) == false)
         {
-            ReportPassage(DeliveryStage.Ignored, due);
+            ReportStage(DeliveryStage.Ignored, due);
             observers.Report(new TraceEvent(now, new NodeId(due.Node),
                 new Notice.Unreadable(new NodeId(due.From), kind)));
             return;
@@ -277,8 +278,9 @@ internal sealed partial class EventLoop
 
         SimTime? checkedAt = Classify(due.Node, due.From, message) switch
         {
-            FilterResult.Reading => processing.Checked(now, due.Node, due.From, message),
-            FilterResult.Caching => processing.Unchecked(now, due.Node, due.From, message, isAlone: true),
+            FilterResult.Reading => processing.SubmitForCheck(now, due.Node, due.From, message),
+            FilterResult.Caching =>
+                processing.SubmitWithoutCheck(now, due.Node, due.From, message, countsTowardsLimit: true),
             _ => null,
         };
 
@@ -293,16 +295,16 @@ internal sealed partial class EventLoop
     /// <summary>Passes a validated message to the protocol, and frees its worker.</summary>
     private void Receive(in Event done, Message message)
     {
-        ReportPassage(DeliveryStage.Taken, done);
+        ReportStage(DeliveryStage.Taken, done);
         NodeId from = audiences.IdentityOf(done.From);
-        SimDuration offset = clocks.OffsetOf(done.Node, now);
+        SimDuration clockOffset = clocks.OffsetOf(done.Node, now);
         bool mayBeDeferred = message.CachedKind.MayBeDeferred();
         if (!mayBeDeferred) AddToDigest(done, InputKind.Received, message.Key);
-        processTable.CoreOf(done.Node).Receive(now + offset, from, message, effects);
+        processTable.CoreOf(done.Node).Receive(now + clockOffset, from, message, effects);
         if (effects.Count > 0)
         {
             if (mayBeDeferred) AddToDigest(done, InputKind.Received, message.Key);
-            CarryOut(done, offset);
+            CarryOut(done, clockOffset);
         }
 
         if (processTable.IsUp(done.Node)) work.CheckNext(now, done.Node, message);
@@ -312,16 +314,16 @@ internal sealed partial class EventLoop
     private FilterResult Classify(int node, int from, Message message)
     {
         FilterResult filterResult = processTable.CoreOf(node)
-            .Filter(audiences.IdentityOf(from), message, asksAdmission);
+            .Filter(audiences.IdentityOf(from), message, checksSenders);
         if (filterResult is FilterResult.Nothing or FilterResult.NothingEver)
-            passages?.Invoke(new DeliveryEvent(DeliveryStage.Ignored, now, from, node, message, now));
+            networkListener?.Invoke(new DeliveryEvent(DeliveryStage.Ignored, now, from, node, message, now));
         return filterResult;
     }
 
     /// <summary>Gives a node an input other than a message.</summary>
     private void Step(in Event due, InputKind kind)
     {
-        SimDuration offset = clocks.OffsetOf(due.Node, now);
+        SimDuration clockOffset = clocks.OffsetOf(due.Node, now);
         AddToDigest(due, kind, due.Payload switch
         {
             Publication publication => publication.Proposal.Key,
@@ -329,8 +331,8 @@ internal sealed partial class EventLoop
             ClientCall call => call.Id,
             _ => 0,
         });
-        processTable.CoreOf(due.Node).Step(now + offset, new Input(kind, default, due.Payload), effects);
-        CarryOut(due, offset);
+        processTable.CoreOf(due.Node).Step(now + clockOffset, new Input(kind, default, due.Payload), effects);
+        CarryOut(due, clockOffset);
     }
 
     /// <summary>Adds a node's input to the run's trace digest.</summary>
@@ -349,14 +351,15 @@ internal sealed partial class EventLoop
 
     /// <summary>Notifies the network probes; allocates nothing if there are none.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private void ReportPassage(DeliveryStage stage, in Event due)
+    private void ReportStage(DeliveryStage stage, in Event due)
     {
-        if (passages is not null) ReportMessagePassage(stage, due);
+        if (networkListener is not null) ReportMessageStage(stage, due);
     }
 
-    private void ReportMessagePassage(DeliveryStage stage, in Event due)
+    private void ReportMessageStage(DeliveryStage stage, in Event due)
     {
-        if (due.Payload is Message message) passages!(new DeliveryEvent(stage, now, due.From, due.Node, message, now));
+        if (due.Payload is Message message)
+            networkListener!(new DeliveryEvent(stage, now, due.From, due.Node, message, now));
     }
 
     /// <summary>An event's tag in the digest. Its top bit tells it from the tags of effects and notices.</summary>

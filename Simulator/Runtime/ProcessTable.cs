@@ -15,16 +15,16 @@ namespace FlowSim;
 /// dead process if it was queued before the current one started.</remarks>
 internal sealed class ProcessTable
 {
-    private readonly Func<int, NodeDisk, DiskLoss, ICore> boot;
+    private readonly Func<int, NodeDisk, DiskLoss, ICore> createCore;
     private readonly Process[] processes;
     private readonly NodeDisk[] disks;
     private readonly SortedDictionary<(int Node, int Backup), NodeDisk> backups = [];
 
     /// <summary>Creates the nodes, all down and with empty disks.</summary>
-    /// <param name="boot">Makes a node's core from its disk.</param>
-    public ProcessTable(Func<int, NodeDisk, DiskLoss, ICore> boot, int nodes)
+    /// <param name="createCore">Makes a node's core from its disk.</param>
+    public ProcessTable(Func<int, NodeDisk, DiskLoss, ICore> createCore, int nodes)
     {
-        this.boot = boot;
+        this.createCore = createCore;
         processes = new Process[nodes];
         disks = new NodeDisk[nodes];
         for (int node = 0; node < nodes; node++) disks[node] = new NodeDisk();
@@ -37,30 +37,30 @@ internal sealed class ProcessTable
     public Replica? ReplicaOf(int node) => processes[node].Running.Replica;
 
     /// <summary>Whether a message is permanently obsolete at a node, whenever it arrives.</summary>
-    public bool IsPast(int node, Message message) =>
+    public bool IsObsolete(int node, Message message) =>
         ReplicaOf(node)?.IsPast(message) ?? CoreOf(node).Core?.IsPast(message) == true;
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public bool IsUp(int node) => processes[node].Running.Core is not null;
 
     /// <summary>When a node's pause ends; in the past if it is not paused.</summary>
-    public SimTime StandsUntil(int node) => processes[node].StandsUntil;
+    public SimTime PausedUntil(int node) => processes[node].PausedUntil;
 
     /// <summary>Whether an internal event was queued after its node's current process started.</summary>
-    public bool IsCurrent(in Event due) => due.Sequence >= processes[due.Node].BornAt;
+    public bool IsCurrent(in Event due) => due.Sequence >= processes[due.Node].FirstSequence;
 
     /// <summary>Starts a process from its disk, or from the root block if the disk is empty.</summary>
     /// <param name="sequence">The number of the next event.</param>
     /// <param name="lost">What is missing from the disk.</param>
     public void Start(int node, long sequence, DiskLoss lost)
     {
-        processes[node].Running = new RunningCore(boot(node, disks[node], lost));
-        processes[node].BornAt = sequence;
+        processes[node].Running = new RunningCore(createCore(node, disks[node], lost));
+        processes[node].FirstSequence = sequence;
     }
 
     /// <summary>Refreshes a joining node's <see cref="RunningCore"/> after it has bootstrapped from a
     /// snapshot.</summary>
-    public void Bootstrapped(int node) => processes[node].Running = new RunningCore(CoreOf(node).Core!);
+    public void OnBootstrapped(int node) => processes[node].Running = new RunningCore(CoreOf(node).Core!);
 
     /// <summary>Kills a process; only its disk remains.</summary>
     public void Stop(int node)
@@ -78,14 +78,14 @@ internal sealed class ProcessTable
 
     /// <summary>How many chunk faults a verification node has logged; 0 for other nodes.</summary>
     public int ChunkFaultsOf(int node) =>
-        CoreOf(node).Verifier?.Faults ?? (SavedBy(node) as VerificationDisk)?.Faults ?? 0;
+        CoreOf(node).Verifier?.Faults ?? (SavedBy(node) as VerificationDisk)?.FaultCount ?? 0;
 
     /// <summary>Copies a running process's persisted state to its disk. This is slow during a stall, when nothing is
     /// pruned.</summary>
     public NodeDisk Flush(int node)
     {
         NodeDisk disk = disks[node];
-        disk.Written = CoreOf(node).Core?.Disk ?? disk.Written;
+        disk.Persisted = CoreOf(node).Core?.Disk ?? disk.Persisted;
         return disk;
     }
 
@@ -130,11 +130,11 @@ internal sealed class ProcessTable
         backups.Clear();
     }
 
-    public void Freeze(int node, SimTime until) => processes[node].StandsUntil = SimTime.Max(StandsUntil(node), until);
+    public void Pause(int node, SimTime until) => processes[node].PausedUntil = SimTime.Max(PausedUntil(node), until);
 
     /// <summary>The role state on a node's flushed disk; null if a built-in engine is running, which callers ask
     /// directly.</summary>
-    private object? SavedBy(int node) => CoreOf(node).HasBuiltInEngine ? null : Flush(node).OfRole;
+    private object? SavedBy(int node) => CoreOf(node).HasBuiltInEngine ? null : Flush(node).RoleState;
 
     private void Replace(int node, NodeDisk disk)
     {
@@ -146,8 +146,8 @@ internal sealed class ProcessTable
     private struct Process
     {
         public RunningCore Running;
-        public long BornAt;
-        public SimTime StandsUntil;
+        public long FirstSequence;
+        public SimTime PausedUntil;
     }
 }
 
@@ -156,7 +156,7 @@ internal sealed class ProcessTable
 internal sealed class NodeDisk
 {
     /// <summary>What the node's core has persisted; null until it has a root block.</summary>
-    public Disk? Written { get; set; }
+    public Disk? Persisted { get; set; }
 
     /// <summary>The finalized chain; null as long as the node has no root.</summary>
     public Ledger? Chain { get; set; }
@@ -171,31 +171,31 @@ internal sealed class NodeDisk
     public StateReload Reload { get; set; }
 
     /// <summary>The last finalized height; 0 without a root.</summary>
-    public Height Head => Written?.Finalized.Height ?? default;
+    public Height Head => Persisted?.Finalized.Height ?? default;
 
     /// <summary>What the engine of the node's role has written.</summary>
-    public object? OfRole => (Written?.Engine as ProtocolStateDisk)?.Role ?? Written?.Engine;
+    public object? RoleState => (Persisted?.Engine as ProtocolStateDisk)?.Role ?? Persisted?.Engine;
 
     /// <summary>Applies an operator's repair to the role engine's persisted state, while the process is down.</summary>
-    public void Repair(Remedy what)
+    public void Repair(Remedy remedy)
     {
-        if (Written is not { } written) return;
-        object? engine = written.Engine is ProtocolStateDisk { Role: IRepairable role } keeper
-            ? keeper with { Role = role.Repaired(what) }
-            : (written.Engine as IRepairable)?.Repaired(what) ?? written.Engine;
-        Written = written with { Engine = engine };
-        if (what is Remedy.RollBack) Reload = StateReload.RollBack;
+        if (Persisted is not { } persisted) return;
+        object? engine = persisted.Engine is ProtocolStateDisk { Role: IRepairable role } stateDisk
+            ? stateDisk with { Role = role.Repaired(remedy) }
+            : (persisted.Engine as IRepairable)?.Repaired(remedy) ?? persisted.Engine;
+        Persisted = persisted with { Engine = engine };
+        if (remedy is Remedy.RollBack) Reload = StateReload.RollBack;
     }
 
     public NodeDisk Copy() =>
-        new() { Written = Detached(), Chain = Chain?.Copy(), Schema = Schema, MigratedAt = MigratedAt };
+        new() { Persisted = PersistedCopy(), Chain = Chain?.Copy(), Schema = Schema, MigratedAt = MigratedAt };
 
     /// <summary>What is written, with a copy of a database that the node will change.</summary>
-    private Disk? Detached()
+    private Disk? PersistedCopy()
     {
-        if (Written is not { } written || OfRole is not OpenDatabase open) return Written;
+        if (Persisted is not { } persisted || RoleState is not OpenDatabase open) return Persisted;
         ExecutionDisk copy = open.Copy();
-        return written with
-        { Engine = written.Engine is ProtocolStateDisk keeper ? keeper with { Role = copy } : copy };
+        return persisted with
+        { Engine = persisted.Engine is ProtocolStateDisk stateDisk ? stateDisk with { Role = copy } : copy };
     }
 }

@@ -13,10 +13,10 @@ internal sealed class Processes
 {
     private readonly RunSpec spec;
     private readonly EventScheduler scheduler;
-    private readonly CoreFactory boot;
+    private readonly CoreFactory coreFactory;
     private readonly ProcessTable processTable;
     private readonly RunObservers observers;
-    private readonly Action<int> forget;
+    private readonly Action<int> dropPendingWork;
     private readonly Installations? installations;
     private readonly Operations? operations;
     private readonly Migrations? migrations;
@@ -28,43 +28,43 @@ internal sealed class Processes
     private readonly List<(int Node, int Backup)> waitingBackups = [];
 
     /// <summary>The time of the order (fault or operator action) being executed.</summary>
-    private SimTime clock;
+    private SimTime commandTime;
 
     /// <param name="calls">Tells a watchdog when a user's procedure is running.</param>
     /// <param name="hasCaughtUp">A test's replacement for the operators' judgement; null for none.</param>
-    public Processes(RunSpec spec, EventScheduler scheduler, CoreFactory boot, ProcessTable processTable,
-        RunObservers observers, Action<int> forget,
+    public Processes(RunSpec spec, EventScheduler scheduler, CoreFactory coreFactory, ProcessTable processTable,
+        RunObservers observers, Action<int> dropPendingWork,
         Arrivals arrivals, ProcedureCalls calls, Func<int, bool>? hasCaughtUp)
     {
-        (this.spec, this.scheduler, this.boot, this.processTable) = (spec, scheduler, boot, processTable);
-        (this.observers, this.forget) = (observers, forget);
-        installations = boot.Installations;
+        (this.spec, this.scheduler, this.coreFactory, this.processTable) = (spec, scheduler, coreFactory, processTable);
+        (this.observers, this.dropPendingWork) = (observers, dropPendingWork);
+        installations = coreFactory.Installations;
         if (spec.Upgrade is { } upgrade)
         {
             startUps = new StartUps(spec.Nodes, new KeyedRandom(spec.Seed));
             SimTime end = spec.Stop.Time;
-            SimTime latest = end == SimTime.Never ? end : end + Runbook.LongestExtension;
+            SimTime latestEnd = end == SimTime.Never ? end : end + Runbook.LongestExtension;
             int requiredExecutors = spec.Pipeline?.Sealing.RequiredExecutors ?? 1;
             operations = new Operations(upgrade, spec.Nodes, installations!, processTable.ChainOf,
-                processTable.ChunkFaultsOf, CanStart, new KeyedRandom(spec.Seed), Take, Report, IsStartingUp,
-                upgrade.Runbook is null ? null : operators => RunbookOf(operators, arrivals.AnnounceAgain),
+                processTable.ChunkFaultsOf, CanStart, new KeyedRandom(spec.Seed), Schedule, Report, IsStartingUp,
+                upgrade.Runbook is null ? null : operators => CreateRunbookRun(operators, arrivals.AnnounceAgain),
                 processTable.DatabaseOf, ToleratedRefusals,
-                new LastingFaults(spec.Nodes, spec.NodeFaults, spec.LinkFaults, latest, requiredExecutors),
-                ExecutedHeightOf, new ProcedureLinks(processTable.DatabaseOf, arrivals.Announce, calls, latest),
+                new LastingFaults(spec.Nodes, spec.NodeFaults, spec.LinkFaults, latestEnd, requiredExecutors),
+                ExecutedHeightOf, new ProcedureLinks(processTable.DatabaseOf, arrivals.Announce, calls, latestEnd),
                 processTable.LagsInCluster, hasCaughtUp, spec.Protocol?.Governance.Select(act => act.Call).ToArray());
             observers.Runbook = operations.Runbook;
             observers.Recoveries = operations.Recoveries;
             observers.Drain = operations.Drain;
-            observers.Late = operations.Late;
+            observers.LateOperators = operations.Late;
             observers.Procedures = operations.Procedures;
-            boot.Follow(operations);
+            coreFactory.Connect(operations);
             foreach (GovernanceAct act in arrivals.AfterRollouts)
-                operations.Hold(act.At, act.Call, now => arrivals.Release(now, act));
+                operations.HoldUntilRolledOut(act.At, act.Call, now => arrivals.Release(now, act));
             migrations = new Migrations(upgrade.Operators, spec.Nodes, new KeyedRandom(spec.Seed));
         }
 
         awaited = new AwaitedNodes(spec, processTable, operations, startUps);
-        if (spec.LiveChanges.Count > 0) boot.Admin = admin = new AdminCommands(spec, processTable, observers);
+        if (spec.LiveChanges.Count > 0) coreFactory.Admin = admin = new AdminCommands(spec, processTable, observers);
     }
 
     /// <summary>Whether a user's procedure decides when governance announces the upgrade.</summary>
@@ -75,14 +75,14 @@ internal sealed class Processes
     {
         ProcessScheduler.Schedule(scheduler, spec.Nodes.Count, spec.NodeFaults);
         operations?.Begin();
-        new RandomCrashes(spec.Nodes, new KeyedRandom(spec.Seed), operations, Take)
-            .Begin(spec.Outages, spec.Upgrade?.Operators.Crashes ?? [], IsUnaffected);
+        new RandomCrashes(spec.Nodes, new KeyedRandom(spec.Seed), operations, Schedule)
+            .Begin(spec.Outages, spec.Upgrade?.Operators.Crashes ?? [], IsInQuietDkg);
         if (spec.Upgrade is { Operators.Restores: { } rate } upgrade)
             new RandomRestores(rate, upgrade, spec.Nodes, new KeyedRandom(spec.Seed),
-                operations!, Take, IsUnaffected).Begin();
+                operations!, Schedule, IsInQuietDkg).Begin();
         EpochTiming epoch = spec.Epochs[^1];
         SimDuration viewTime = SimDuration.FromSeconds((long)epoch.TargetDurationSeconds).Times(1, (long)epoch.Views);
-        observers.Restarts = operations?.BeginRestarts(viewTime, new KeyedRandom(spec.Seed), IsUnaffected);
+        observers.Restarts = operations?.BeginRestarts(viewTime, new KeyedRandom(spec.Seed), IsInQuietDkg);
         admin?.Begin(scheduler);
     }
 
@@ -91,7 +91,7 @@ internal sealed class Processes
     {
         if (waitingBackups.Count == 0 || processTable.ChainOf(node) is null) return;
         foreach ((_, int backup) in waitingBackups.FindAll(waiting => waiting.Node == node))
-            Take(now, node, new NodeCommand.BackUp(backup, WaitsForState: true));
+            Schedule(now, node, new NodeCommand.BackUp(backup, WaitsForState: true));
         waitingBackups.RemoveAll(waiting => waiting.Node == node);
     }
 
@@ -104,15 +104,15 @@ internal sealed class Processes
             return;
         }
 
-        clock = now;
+        commandTime = now;
         observers.DigestListener?.Invoke(new DigestEntry(now, node, -1, command.GetType().Name), observers.Digest);
         observers.Digest.Add(EventLoop.PackEventKey(EventClass.Order, node, 0), (ulong)now.Nanoseconds, command.Number,
             (ulong)command.Image);
         switch (command)
         {
-            case NodeCommand.Start when operations?.OfflineUntil(node, now) is { } back:
+            case NodeCommand.Start when operations?.OfflineUntil(node, now) is { } returnsAt:
                 // The end of a fault or migration does not shorten a time offline.
-                Take(back, node, command);
+                Schedule(returnsAt, node, command);
                 break;
             case NodeCommand.Start start:
                 if (!processTable.IsUp(node)) Start(now, node, start.Lost);
@@ -124,12 +124,12 @@ internal sealed class Processes
                 if (ProcessScheduler.IsGone(node, now, spec)) processTable.ChainOf(node)?.Discard();
                 break;
             case NodeCommand.Freeze freeze:
-                processTable.Freeze(node, freeze.Until);
+                processTable.Pause(node, freeze.Until);
                 break;
             case NodeCommand.Install:
                 installations!.Install(node, command.Image);
                 Report(now, node, new Notice.Installed(command.Image));
-                operations!.Installed(now, node);
+                operations!.OnInstalled(now, node);
                 break;
             case NodeCommand.ForgetMigration:
                 installations!.ForgetMigration(node, command.Image);
@@ -152,8 +152,8 @@ internal sealed class Processes
                 Report(now, node, new Notice.Mended(repair.What));
                 break;
             case NodeCommand.BeginAnew spork:
-                (int whose, Block root) = boot.BeginAnew(processTable, now + spork.Preparation);
-                Report(now, whose, new Notice.Sporked(root));
+                (int chainOwner, Block root) = coreFactory.PerformSpork(processTable, now + spork.Preparation);
+                Report(now, chainOwner, new Notice.Sporked(root));
                 break;
             case NodeCommand.Attend attend:
                 attend.Act(now);
@@ -166,56 +166,58 @@ internal sealed class Processes
     public void End(SimTime now) => operations?.End(now);
 
     /// <summary>The nodes that are offline or loading at the run's end, and due to work again.</summary>
-    public AwaitedNode[] AwaitedAt(SimTime end) => awaited.At(end);
+    public AwaitedNode[] AwaitedAt(SimTime end) => awaited.FindAt(end);
 
     /// <summary>How far each rollout has come at the run's end.</summary>
     public RolloutState[] RolloutsAt(SimTime end) => operations?.RolloutsAt(end) ?? [];
 
     /// <summary>Stops a node's process and notifies the observers and operators.</summary>
-    /// <param name="why">The reason that an outdated process reported.</param>
-    public void Stop(SimTime now, int node, StopCause cause, Notice? why = null)
+    /// <param name="reason">The reason that an outdated process reported.</param>
+    public void Stop(SimTime now, int node, StopCause cause, Notice? reason = null)
     {
         processTable.Stop(node);
-        admin?.Stopped(now, node);
-        awaited.Stopped(now, node, cause);
+        admin?.OnStopped(now, node);
+        awaited.OnStopped(now, node, cause);
         if (operations is not null) Report(now, node, new Notice.Ending(cause));
         Report(now, node, new Notice.Stopped());
-        operations?.Stopped(now, node, cause, Requirement(node, why), (why as Notice.OutsideVersionRange)?.InForce);
+        operations?.OnStopped(now, node, cause, Requirement(node, reason),
+            (reason as Notice.OutsideVersionRange)?.InForce);
     }
 
     /// <summary>Makes an outage the reason why a node that was down already is offline.</summary>
     private void StayOffline(SimTime now, int node)
     {
-        awaited.Stopped(now, node, StopCause.Outage);
+        awaited.OnStopped(now, node, StopCause.Outage);
         Report(now, node, new Notice.Ending(StopCause.Outage));
-        operations!.StaysOffline(now, node);
+        operations!.OnStaysOffline(now, node);
     }
 
     /// <summary>A predicate: whether an image meets the version requirement that stopped a node. Null if the
     /// requirement is unknown.</summary>
-    private Predicate<Image>? Requirement(int node, Notice? why)
+    private Predicate<Image>? Requirement(int node, Notice? reason)
     {
-        if (why is Notice.UnsupportedVersion needed)
+        if (reason is Notice.UnsupportedVersion needed)
             return image => (needed.IsOfExecution ? image.Execution : image.Protocol).Reads(needed.Version);
-        if (why is not Notice.StoppedAtBoundary stop) return null;
+        if (reason is not Notice.StoppedAtBoundary stop) return null;
         if (installations!.ImageOf(node) is not { Version: not null } ownImage) return null;
-        if (processTable.DiskOf(node).Written?.Engine is not ProtocolStateDisk { Beacons: [_, ..] beacons })
+        if (processTable.DiskOf(node).Persisted?.Engine is not ProtocolStateDisk { Beacons: [_, ..] beacons })
             return null;
 
         StopControl? control = spec.Upgrade!.Strategy.StopOf(spec.Nodes[node].Role,
             ownImage, Rank.Among(spec.Nodes)[node]);
-        string? required = SealedBeacons.RequiredAtStop(beacons, ownImage, stop.Boundary, control?.Beyond ?? 0);
+        string? required =
+            SealedBeacons.RequiredAtStop(beacons, ownImage, stop.Boundary, control?.BlocksPastBoundary ?? 0);
         return required is null ? null : image => image.Version is null || image.Meets(required);
     }
 
-    private RunbookRun RunbookOf(OperatorContext operators, Action<SimTime> announceAgain) => new(operators,
+    private RunbookRun CreateRunbookRun(OperatorContext operators, Action<SimTime> announceAgain) => new(operators,
         new VersionPlan(spec.Upgrade!, operators.Governance), spec.Stop.Time,
         spec.Stop.Awaited?.Last, spec.Pipeline?.Sealing.RequiredExecutors ?? 1)
     { AnnounceAgain = announceAgain };
 
     /// <summary>A node's executed height. Without a pipeline, an execution node only follows the chain.</summary>
     private Height? ExecutedHeightOf(int node) =>
-        processTable.CoreOf(node).Executor is { } engine ? engine.Executed : processTable.ChainOf(node)?.Height;
+        processTable.CoreOf(node).Executor is { } engine ? engine.ExecutedHeight : processTable.ChainOf(node)?.Height;
 
     /// <summary>How many verifiers may refuse a chunk that the most lenient consensus node still seals.</summary>
     private int ToleratedRefusals()
@@ -232,18 +234,19 @@ internal sealed class Processes
     private bool CanStart(int node, SimTime at) => !IsSchemaTooNew(node) && processTable.DiskOf(node).MigratedAt <= at
         && !ProcessScheduler.IsHeldDown(node, at, spec.NodeFaults);
 
-    private bool IsSchemaTooNew(int node) => installations?.NextOf(node).Schema < processTable.DiskOf(node).Schema;
+    private bool IsSchemaTooNew(int node) => installations?.NextImageOf(node).Schema < processTable.DiskOf(node).Schema;
 
-    private bool IsStartingUp(int node, SimTime at) => startUps?.IsOver(node, installations!.NextOf(node), at) == false;
+    private bool IsStartingUp(int node, SimTime at) =>
+        startUps?.IsReady(node, installations!.NextImageOf(node), at) == false;
 
     /// <summary>Launches a process that takes time to come up. A stop in between kills it.</summary>
     private void Launch(SimTime now, int node, DiskLoss lost)
     {
-        if (startUps!.Begin(node, installations!.NextOf(node), now) is not { } launch) return;
-        Report(now, node, new Notice.StartsUp(installations.OnDisk(node), launch.Ready - now));
-        Take(launch.Ready, node, new NodeCommand.Attend(at =>
+        if (startUps!.Begin(node, installations!.NextImageOf(node), now) is not { } launch) return;
+        Report(now, node, new Notice.StartsUp(installations.OnDisk(node), launch.ReadyAt - now));
+        Schedule(launch.ReadyAt, node, new NodeCommand.Attend(at =>
         {
-            if (startUps.IsCurrent(node, launch)) Take(at, node, new NodeCommand.Start(lost));
+            if (startUps.IsCurrent(node, launch)) Schedule(at, node, new NodeCommand.Start(lost));
         }));
     }
 
@@ -255,37 +258,37 @@ internal sealed class Processes
             return;
         }
 
-        bool isRestart = processTable.DiskOf(node).Written is not null;
+        bool isRestart = processTable.DiskOf(node).Persisted is not null;
         if (lost == DiskLoss.Everything) processTable.Wipe(node);
         if (IsSchemaTooNew(node))
         {
             Report(now, node, new Notice.RefusedToStart(installations!.OnDisk(node)));
             startUps!.End(node);
-            operations!.RefusedToStart(now, node);
+            operations!.OnRefusedToStart(now, node);
             return;
         }
 
-        Block? root = boot.RootOf(node, lost);
-        if (root is null && MigratedAt(now, node) is var migrated && migrated > now)
+        Block? root = coreFactory.SporkRootFor(node, lost);
+        if (root is null && EnsureMigrated(now, node) is var migrated && migrated > now)
         {
-            Take(migrated, node, new NodeCommand.Start(lost));
+            Schedule(migrated, node, new NodeCommand.Start(lost));
             return;
         }
 
         startUps?.End(node);
-        if (now > SimTime.Zero) boot.StartsLate(node, processTable);
+        if (now > SimTime.Zero) coreFactory.RecordLateStart(node, processTable);
         processTable.Start(node, scheduler.Pushed, lost);
-        awaited.Started(now, node);
+        awaited.OnStarted(now, node);
         NodeDisk disk = processTable.DiskOf(node);
         if (lost == DiskLoss.Everything) disk.Reload = StateReload.NewDisk;
-        forget(node);
+        dropPendingWork(node);
         Report(now, node, new Notice.Started(isRestart) { Reload = disk.Reload });
         disk.Reload = StateReload.None;
         if (installations is not null)
             Report(now, node, new Notice.Runs(installations.Running(node), processTable.DiskOf(node).Head));
         if (root is not null) Report(now, node, new Notice.Bootstrapped(root));
-        admin?.Started(now, node, installations?.Running(node) ?? 0);
-        operations?.Started(now, node);
+        admin?.OnStarted(now, node, installations?.Running(node) ?? 0);
+        operations?.OnStarted(now, node);
         scheduler.Push(now, EventClass.Start, node, node, null);
         Bootstrapped(now, node);
     }
@@ -293,11 +296,11 @@ internal sealed class Processes
     /// <summary>Returns when a node's database is ready for its installed image, starting a schema migration if
     /// needed.</summary>
     /// <remarks>A migration is irreversible once started. A new database needs none.</remarks>
-    private SimTime MigratedAt(SimTime now, int node)
+    private SimTime EnsureMigrated(SimTime now, int node)
     {
         NodeDisk disk = processTable.DiskOf(node);
-        if (disk.Written is null || installations?.NeedsMigration(node, disk.Schema) != true) return disk.MigratedAt;
-        int schema = installations.NextOf(node).Schema;
+        if (disk.Persisted is null || installations?.NeedsMigration(node, disk.Schema) != true) return disk.MigratedAt;
+        int schema = installations.NextImageOf(node).Schema;
         SimDuration time = migrations!.TimeOf(node, schema);
         (disk.Schema, disk.MigratedAt) = (schema, now + time);
         if (time > SimDuration.Zero) Report(now, node, new Notice.Migrates(installations.OnDisk(node), time));
@@ -307,7 +310,7 @@ internal sealed class Processes
     private void BackUp(SimTime now, int node, NodeCommand.BackUp order)
     {
         // Between a spork and its restart, a node has only the root, which needs no backup.
-        if (boot.RootOf(node, DiskLoss.Nothing) is not null) return;
+        if (coreFactory.SporkRootFor(node, DiskLoss.Nothing) is not null) return;
         if (order.WaitsForState && processTable.ChainOf(node) is null)
         {
             waitingBackups.Add((node, order.Backup));
@@ -322,41 +325,41 @@ internal sealed class Processes
     /// root.</summary>
     private void Restore(SimTime now, int node, int backup)
     {
-        Height lost = processTable.DiskOf(node).Head;
+        Height lostHeight = processTable.DiskOf(node).Head;
         bool exists = processTable.TryRestore(node, backup);
-        if (!exists) boot.BeginAtRoot(node, processTable);
+        if (!exists) coreFactory.BeginAtRoot(node, processTable);
         processTable.DiskOf(node).Reload = StateReload.NewDisk;
         Report(now, node,
-            new Notice.Restored(processTable.DiskOf(node).Head, lost) { Backup = exists ? backup : null });
+            new Notice.Restored(processTable.DiskOf(node).Head, lostHeight) { Backup = exists ? backup : null });
     }
 
     /// <summary>Copies another node's disk to a node, unless either has never run.</summary>
     private void CopyDisk(SimTime now, int node, int from)
     {
         if (processTable.ChainOf(node) is null || processTable.ChainOf(from) is null) return;
-        Height lost = processTable.DiskOf(node).Head;
+        Height lostHeight = processTable.DiskOf(node).Head;
         processTable.Copy(from, node);
         processTable.DiskOf(node).Reload = StateReload.NewDisk;
-        Report(now, node, new Notice.Restored(processTable.DiskOf(node).Head, lost));
+        Report(now, node, new Notice.Restored(processTable.DiskOf(node).Head, lostHeight));
         Report(now, node, new Notice.Cloned(new NodeId(from)));
     }
 
-    private bool IsUnaffected(Role role, SimTime at) =>
-        DkgPeriods.Pauses(spec, role, at).Any(pause => pause.Contains(at));
+    private bool IsInQuietDkg(Role role, SimTime at) =>
+        DkgPeriods.QuietPeriods(spec, role, at).Any(pause => pause.Contains(at));
 
     /// <summary>Schedules an operation on a node. A start is skipped if a fault holds the node down.</summary>
-    private void Take(SimTime due, int node, NodeCommand command)
+    private void Schedule(SimTime due, int node, NodeCommand command)
     {
         if (command is not NodeCommand.Start || !ProcessScheduler.IsHeldDown(node, due, spec.NodeFaults))
             scheduler.Push(due, EventClass.Order, node, from: -1, command);
         else if (operations is not null)
-            Report(clock, node, new Notice.Skipped(new OperatorAction(ActionKind.Start), SkipReason.HeldDown));
+            Report(commandTime, node, new Notice.Skipped(new OperatorAction(ActionKind.Start), SkipReason.HeldDown));
     }
 
     private void Report(SimTime now, int node, Notice notice)
     {
         var entry = new TraceEvent(now, new NodeId(node), notice);
-        if (notice is Notice.Skipped or Notice.BackedUp) observers.Inform(entry);
+        if (notice is Notice.Skipped or Notice.BackedUp) observers.ReportToProbes(entry);
         else observers.Report(entry);
     }
 }

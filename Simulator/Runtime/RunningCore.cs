@@ -20,20 +20,21 @@ namespace FlowSim;
 internal readonly struct RunningCore
 {
     private readonly Follower? follower;
-    private readonly IEngine? role;
+    private readonly IEngine? roleEngine;
     private readonly AccessEngine? access;
-    private readonly bool isAlwaysSilent;
+    private readonly bool neverReactsToReceipts;
 
     public RunningCore(ICore core)
     {
         Core = core;
         ICore chain = (core as Joiner)?.Node ?? core;
         if (chain is RoleNode node)
-            (chain, role) = (node.Chain, RoleEngineOf(node));
+            (chain, roleEngine) = (node.Chain, RoleEngineOf(node));
         (Replica, follower) = (chain as Replica, chain as Follower);
-        if (role is not (ConsensusEngine or CollectionEngine or AccessEngine or VerificationEngine)) role = null;
-        access = role as AccessEngine;
-        isAlwaysSilent = role is ConsensusEngine or VerificationEngine;
+        if (roleEngine is not (ConsensusEngine or CollectionEngine or AccessEngine or VerificationEngine))
+            roleEngine = null;
+        access = roleEngine as AccessEngine;
+        neverReactsToReceipts = roleEngine is ConsensusEngine or VerificationEngine;
     }
 
     /// <summary>The node's protocol state machine; null if the process is down.</summary>
@@ -43,25 +44,26 @@ internal readonly struct RunningCore
     public Replica? Replica { get; }
 
     /// <summary>The node's consensus engine, if any.</summary>
-    public ConsensusEngine? SealingEngine => role as ConsensusEngine;
+    public ConsensusEngine? SealingEngine => roleEngine as ConsensusEngine;
 
     /// <summary>The node's verification engine, if any.</summary>
-    public VerificationEngine? Verifier => role as VerificationEngine;
+    public VerificationEngine? Verifier => roleEngine as VerificationEngine;
 
     /// <summary>The node's cluster replicas, if it has a collection engine.</summary>
-    public ClusterReplicas? Replicas => (role as CollectionEngine)?.Replicas;
+    public ClusterReplicas? Replicas => (roleEngine as CollectionEngine)?.Replicas;
 
     /// <summary>The node's execution engine, if any.</summary>
     public ExecutionEngine? Executor =>
         ((Core as Joiner)?.Node ?? Core) is RoleNode node ? RoleEngineOf(node) as ExecutionEngine : null;
 
-    public bool HasBuiltInEngine => role is not null || Executor is not null;
+    public bool HasBuiltInEngine => roleEngine is not null || Executor is not null;
 
     /// <summary>The height below which guarantees and receipts cause no effects at the node. Valid until the node gets
     /// any other input.</summary>
-    public Height SilentBelow => isAlwaysSilent ? new Height(ulong.MaxValue) : access?.SilentBelow ?? default;
+    public Height DeferrableBelow =>
+        neverReactsToReceipts ? new Height(ulong.MaxValue) : access?.LowestRelevantHeight ?? default;
 
-    public ReceiptUse ReceiptUse => role switch
+    public ReceiptUse ReceiptUse => roleEngine switch
     {
         AccessEngine => ReceiptUse.FirstOfBlock,
         VerificationEngine => ReceiptUse.None,
@@ -70,13 +72,13 @@ internal readonly struct RunningCore
 
     /// <summary>Whether the node processes a message now.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public bool Reads(NodeId from, Message message, bool asksAdmission) =>
-        Filter(from, message, asksAdmission) == FilterResult.Reading;
+    public bool WouldRead(NodeId from, Message message, bool checksSenders) =>
+        Filter(from, message, checksSenders) == FilterResult.Reading;
 
     /// <summary>Classifies a sender's message before validation.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public FilterResult Filter(NodeId from, Message message, bool asksAdmission) =>
-        !asksAdmission || Core!.Admits(from, message) ? Filter(message) : FilterResult.Nothing;
+    public FilterResult Filter(NodeId from, Message message, bool checksSenders) =>
+        !checksSenders || Core!.Admits(from, message) ? Filter(message) : FilterResult.Nothing;
 
     private static IEngine RoleEngineOf(RoleNode node) =>
         (node.Engine as ProtocolStateEngine)?.RoleEngine ?? node.Engine;
@@ -88,7 +90,7 @@ internal readonly struct RunningCore
         if (kind.IsMainChain())
             return Replica?.Filter(message) ?? follower?.Filter(message) ?? Core!.Filter(message);
         if (ProtocolStateEngine.ReadsItself(kind)) return Core!.Filter(message);
-        return role switch
+        return roleEngine switch
         {
             ConsensusEngine consensus => consensus.Filter(message),
             CollectionEngine collection => collection.Filter(message),
@@ -103,11 +105,11 @@ internal readonly struct RunningCore
     {
         MessageKind kind = message.CachedKind;
         if (kind.IsMainChain()) StepChain(now, new Input(InputKind.Received, from, message), into);
-        else if (role is null || ProtocolStateEngine.ReadsItself(kind))
+        else if (roleEngine is null || ProtocolStateEngine.ReadsItself(kind))
             Core!.Step(now, new Input(InputKind.Received, from, message), into);
-        else if (role is ConsensusEngine consensus) consensus.Receive(now, from, message, into);
-        else if (role is CollectionEngine collection) collection.Receive(now, from, message, into);
-        else role.Receive(now, from, message, into);
+        else if (roleEngine is ConsensusEngine consensus) consensus.Receive(now, from, message, into);
+        else if (roleEngine is CollectionEngine collection) collection.Receive(now, from, message, into);
+        else roleEngine.Receive(now, from, message, into);
     }
 
     /// <summary>Handles an input other than a message.</summary>

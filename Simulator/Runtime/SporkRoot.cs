@@ -25,30 +25,30 @@ internal static class SporkRoot
     /// <param name="chain">The highest finalized chain of any node; the root is appended to it.</param>
     /// <param name="disks">The nodes' disks; null for those that never ran.</param>
     /// <param name="begins">When the new epoch is scheduled to begin.</param>
-    public static Snapshot On(RunSpec run, Ledger chain, IReadOnlyList<Disk?> disks, SimTime begins)
+    public static Snapshot AppendTo(RunSpec run, Ledger chain, IReadOnlyList<Disk?> disks, SimTime begins)
     {
         Block tip = chain.At(chain.Height)!.Block;
-        Seal last = ((Payload.Main)tip.Payload!).LastSeal;
-        View view = Highest(tip, disks).Next;
+        Seal lastSeal = ((Payload.Main)tip.Payload!).LastSeal;
+        View view = HighestView(tip, disks).Next;
         var before = (KeyValueSnapshot)ProtocolStateEngine.StateOf(tip);
-        var contracts = (SystemContracts)last.Result.Contracts!;
+        var contracts = (SystemContracts)lastSeal.Result.Contracts!;
         ServiceEvent.EpochSetup setup =
-            contracts.Planner.AtSpork(before.EpochCounter + 1, view, begins, contracts.Ejected);
-        ExecutionResult result = last.Result with
+            contracts.Planner.SporkSetup(before.EpochCounter + 1, view, begins, contracts.Ejected);
+        ExecutionResult result = lastSeal.Result with
         {
-            Id = new ResultId(Mix64.Then(last.Result.Id.Value, setup.Key)),
+            Id = new ResultId(Mix64.Then(lastSeal.Result.Id.Value, setup.Key)),
             ServiceEvents = [],
             Contracts = contracts.Reset(setup, tip.Height.Next),
         };
         EpochEntry epoch = EpochEntry.Of(setup, EpochPlanner.RootCommit(setup));
         EpochState epochs = new(Previous: null, epoch, Next: null, IsFallback: false);
-        var seal = new Seal(last.BlockId, last.Height, result);
+        var seal = new Seal(lastSeal.BlockId, lastSeal.Height, result);
         var payload = new Payload.Main(Guarantees: [], Receipts: [], Seals: [], seal, NewStore(run, before, epochs));
         Block root = Block.RootOn(tip, view, payload);
         chain.Append(new Message.Proposal(root, LastViewTc: null));
 
         List<Block> segment = [];
-        for (Height height = last.Height; height <= root.Height; height = height.Next)
+        for (Height height = lastSeal.Height; height <= root.Height; height = height.Next)
             segment.Add(chain.At(height)!.Block);
         return new Snapshot(segment, Beacons: []);
     }
@@ -71,7 +71,7 @@ internal static class SporkRoot
         };
     }
 
-    private static View Highest(Block tip, IReadOnlyList<Disk?> disks)
+    private static View HighestView(Block tip, IReadOnlyList<Disk?> disks)
     {
         View highest = tip.View;
         foreach (Disk? disk in disks)
@@ -93,30 +93,30 @@ internal static class SporkRoot
 /// <param name="snapshot">The root snapshot.</param>
 internal sealed class SporkStart(Snapshot snapshot, int nodes)
 {
-    private readonly bool[] isDue = new bool[nodes];
+    private readonly bool[] startsFromRoot = new bool[nodes];
 
     public Snapshot Snapshot => snapshot;
 
     /// <summary>Whether a node's next start is from the root.</summary>
-    public bool IsDue(int node) => isDue[node];
+    public bool StartsFromRoot(int node) => startsFromRoot[node];
 
     /// <summary>The disk with which a node begins at the root.</summary>
-    /// <param name="left">Its previous disk; null for none.</param>
-    public Disk Prepare(int node, Disk? left)
+    /// <param name="oldDisk">Its previous disk; null for none.</param>
+    public Disk Prepare(int node, Disk? oldDisk)
     {
-        isDue[node] = true;
-        return Disk.Bootstrapped(snapshot.Head) with { Engine = Kept(left?.Engine as ProtocolStateDisk) };
+        startsFromRoot[node] = true;
+        return Disk.Bootstrapped(snapshot.Head) with { Engine = RetainedPart(oldDisk?.Engine as ProtocolStateDisk) };
     }
 
     /// <summary>Returns the root snapshot once, at a node's first start after the spork.</summary>
-    public Snapshot? Take(int node)
+    public Snapshot? TakeSnapshot(int node)
     {
-        if (!isDue[node]) return null;
-        isDue[node] = false;
+        if (!startsFromRoot[node]) return null;
+        startsFromRoot[node] = false;
         return snapshot;
     }
 
-    private static ProtocolStateDisk? Kept(ProtocolStateDisk? left) => left is null
+    private static ProtocolStateDisk? RetainedPart(ProtocolStateDisk? oldDisk) => oldDisk is null
         ? null
-        : left with { Role = (left.Role as CollectionDisk)?.Store, Beacons = [] };
+        : oldDisk with { Role = (oldDisk.Role as CollectionDisk)?.Store, Beacons = [] };
 }

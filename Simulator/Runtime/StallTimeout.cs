@@ -14,15 +14,15 @@ namespace FlowSim;
 /// </remarks>
 internal sealed class StallTimeout
 {
-    private const long Timeouts = 3;
-    private static readonly SimDuration Rest = SimDuration.FromSeconds(600);
+    private const long TimeoutsPerStall = 3;
+    private static readonly SimDuration Allowance = SimDuration.FromSeconds(600);
     private static readonly SimDuration Day = SimDuration.FromSeconds(86_400);
 
     private readonly IReadOnlyList<NodeSpec> nodes;
     private readonly Window[] faults;
-    private readonly SimDuration outage;
-    private readonly HashSet<int> awaited = [];
-    private View highest;
+    private readonly SimDuration outageLength;
+    private readonly HashSet<int> nodesAwaitingRestart = [];
+    private View highestView;
     private SimDuration timeout;
 
     public StallTimeout(RunSpec spec)
@@ -31,7 +31,7 @@ internal sealed class StallTimeout
         faults = [.. spec.LinkFaults.Select(fault => fault.During).Concat(spec.NodeFaults.Select(fault => fault.During))
             .Where(during => during.Until != SimTime.Never).OrderBy(during => during.From)];
         timeout = spec.Parameters.Pacemaker.MinTimeout;
-        outage = spec.Outages?.Lasting ?? SimDuration.Zero;
+        outageLength = spec.Outages?.Lasting ?? SimDuration.Zero;
         WaitFrom(SimTime.Zero);
     }
 
@@ -45,13 +45,13 @@ internal sealed class StallTimeout
         int node = entry.Node.Index;
         switch (entry.Notice)
         {
-            case Notice.EnteredView entered when entered.View > highest:
-                (highest, timeout) = (entered.View, entered.Timeout);
+            case Notice.EnteredView entered when entered.View > highestView:
+                (highestView, timeout) = (entered.View, entered.Timeout);
                 break;
             case Notice.Ending { Cause: not StopCause.Fault } when nodes[node].IsParticipant:
-                awaited.Add(node);
+                nodesAwaitingRestart.Add(node);
                 break;
-            case Notice.Started or Notice.RefusedToStart when awaited.Remove(node):
+            case Notice.Started or Notice.RefusedToStart when nodesAwaitingRestart.Remove(node):
                 break;
             default:
                 return;
@@ -62,14 +62,15 @@ internal sealed class StallTimeout
 
     private void WaitFrom(SimTime at)
     {
-        SimDuration patience = Rest + outage + new SimDuration(Timeouts * timeout.Nanoseconds);
+        SimDuration longestStall = Allowance + outageLength + new SimDuration(TimeoutsPerStall * timeout.Nanoseconds);
         SimTime latest = at + Day;
-        SimTime held = awaited.Count > 0 ? latest : at;
+        SimTime lastObstacleEnd = nodesAwaitingRestart.Count > 0 ? latest : at;
         foreach (Window fault in faults)
         {
-            if (fault.From <= held + patience) held = SimTime.Max(held, SimTime.Min(fault.Until, latest));
+            if (fault.From <= lastObstacleEnd + longestStall)
+                lastObstacleEnd = SimTime.Max(lastObstacleEnd, SimTime.Min(fault.Until, latest));
         }
 
-        End = held + patience;
+        End = lastObstacleEnd + longestStall;
     }
 }

@@ -15,13 +15,13 @@ internal readonly record struct Copy(SimTime At, long Sequence, Message.Timeout 
 internal sealed class TimeoutInbox
 {
     /// <summary>The maximum number of timeout objects in flight to a node; also the index mask.</summary>
-    public const ulong Places = (1 << PlaceBits) - 1;
+    public const ulong IndexMask = (1 << IndexBits) - 1;
 
-    private const int PlaceBits = 20;
+    private const int IndexBits = 20;
 
     private Copy[] arrivals = new Copy[16];
 
-    public int Arrivals { get; private set; }
+    public int ArrivalCount { get; private set; }
 
     /// <summary>Pending events: validation completions, and the node's own timeout objects.</summary>
     public List<Event> Checks { get; } = [];
@@ -29,16 +29,16 @@ internal sealed class TimeoutInbox
     /// <summary>No arrival or validation in the inbox is due before this time.</summary>
     public SimTime Earliest { get; set; } = SimTime.Never;
 
-    public bool IsEmpty => Arrivals + Checks.Count == 0;
+    public bool IsEmpty => ArrivalCount + Checks.Count == 0;
 
-    public bool IsFull => Arrivals == arrivals.Length;
+    public bool IsFull => ArrivalCount == arrivals.Length;
 
     public ref readonly Copy this[int index] => ref arrivals[index];
 
     public void Add(in Copy arrival)
     {
-        if (IsFull) Array.Resize(ref arrivals, 2 * Arrivals);
-        arrivals[Arrivals++] = arrival;
+        if (IsFull) Array.Resize(ref arrivals, 2 * ArrivalCount);
+        arrivals[ArrivalCount++] = arrival;
         Earliest = SimTime.Min(Earliest, arrival.At);
     }
 
@@ -50,41 +50,42 @@ internal sealed class TimeoutInbox
     }
 
     /// <summary>Finds the timeout objects that arrive before an event, in arrival order.</summary>
-    /// <param name="places">Receives a sort key for each: arrival time in the high bits, index in the low bits.</param>
+    /// <param name="sortKeys">Receives a sort key for each: arrival time in the high bits, index in the low
+    /// bits.</param>
     /// <returns>How many there are.</returns>
-    public int Arrived(in Event until, ref ulong[] places)
+    public int SortArrivalsBefore(in Event until, ref ulong[] sortKeys)
     {
-        if (places.Length < Arrivals) places = new ulong[2 * Arrivals];
+        if (sortKeys.Length < ArrivalCount) sortKeys = new ulong[2 * ArrivalCount];
         int count = 0;
-        for (int i = 0; i < Arrivals; i++)
+        for (int i = 0; i < ArrivalCount; i++)
         {
             // Equal times keep insertion order.
             if (arrivals[i].IsBefore(until))
-                places[count++] = ((ulong)(arrivals[i].At - Earliest).Nanoseconds << PlaceBits) | (uint)i;
+                sortKeys[count++] = ((ulong)(arrivals[i].At - Earliest).Nanoseconds << IndexBits) | (uint)i;
         }
 
-        places.AsSpan(0, count).Sort();
+        sortKeys.AsSpan(0, count).Sort();
         return count;
     }
 
     /// <summary>Drops the arrivals before an event, and returns their number.</summary>
-    public int Forget(in Event until)
+    public int DropArrivalsBefore(in Event until)
     {
-        int kept = 0;
+        int keptCount = 0;
         Earliest = SimTime.Never;
-        for (int i = 0; i < Arrivals; i++)
+        for (int i = 0; i < ArrivalCount; i++)
         {
             if (arrivals[i].IsBefore(until)) continue;
             Earliest = SimTime.Min(Earliest, arrivals[i].At);
-            if (kept < i) arrivals[kept] = arrivals[i];
-            kept++;
+            if (keptCount < i) arrivals[keptCount] = arrivals[i];
+            keptCount++;
         }
 
         foreach (Event check in Checks.Items()) Earliest = SimTime.Min(Earliest, check.At);
-        int forgotten = Arrivals - kept;
-        Array.Clear(arrivals, kept, forgotten);
-        Arrivals = kept;
-        return forgotten;
+        int dropped = ArrivalCount - keptCount;
+        Array.Clear(arrivals, keptCount, dropped);
+        ArrivalCount = keptCount;
+        return dropped;
     }
 
     /// <summary>On process exit, drops pending validations and the arrivals before the exit. Returns the number of
@@ -92,15 +93,15 @@ internal sealed class TimeoutInbox
     public int Abandon(in Event exit)
     {
         Checks.Clear();
-        return Forget(exit);
+        return DropArrivalsBefore(exit);
     }
 
     /// <summary>Moves everything to the main event queue.</summary>
     public void PutBack(int node, EventScheduler scheduler)
     {
-        for (int i = 0; i < Arrivals; i++) scheduler.PutBack(arrivals[i].ArrivalAt(node));
-        Array.Clear(arrivals, 0, Arrivals);
-        Arrivals = 0;
+        for (int i = 0; i < ArrivalCount; i++) scheduler.PutBack(arrivals[i].ArrivalAt(node));
+        Array.Clear(arrivals, 0, ArrivalCount);
+        ArrivalCount = 0;
         PutBackChecks(scheduler);
         Earliest = SimTime.Never;
     }
@@ -126,7 +127,7 @@ internal sealed class TimeoutInbox
         return first;
     }
 
-    public Event Take(int check)
+    public Event TakeCheck(int check)
     {
         Event taken = Checks[check];
         // The list's order is irrelevant.

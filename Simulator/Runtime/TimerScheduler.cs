@@ -9,19 +9,19 @@ namespace FlowSim;
 /// events. The payload is the timer's kind (null for the view timer).</remarks>
 internal sealed class TimerScheduler(EventScheduler scheduler, int nodes)
 {
-    private readonly Timers timers = new(nodes * TimerNames.Count);
+    private readonly Timers timers = new(nodes * BoxedTimers.Count);
 
     /// <summary>Cancels a node's timers, as in a crash.</summary>
     public void Clear(int node)
     {
-        for (int kind = 0; kind < TimerNames.Count; kind++) timers.Clear(kind * nodes + node);
+        for (int kind = 0; kind < BoxedTimers.Count; kind++) timers.Clear(kind * nodes + node);
     }
 
     /// <summary>Moves a node's timer.</summary>
     public void Set(int node, TimerKind kind, SimTime at)
     {
         int slot = (int)kind * nodes + node;
-        if (timers.Set(slot, at)) Queue(node, kind, slot);
+        if (timers.Set(slot, at)) Enqueue(node, kind, slot);
     }
 
     /// <summary>Whether a dequeued timer event expires now. An early event is requeued; a stale one is
@@ -41,12 +41,12 @@ internal sealed class TimerScheduler(EventScheduler scheduler, int nodes)
             _ => throw new UnreachableException(),
         };
         int slot = (int)kind * nodes + due.Node;
-        switch (timers.Wake(slot, due.From, now))
+        switch (timers.Classify(slot, due.From, now))
         {
             case Timers.EntryState.Due:
                 return true;
             case Timers.EntryState.Early:
-                Queue(due.Node, kind, slot);
+                Enqueue(due.Node, kind, slot);
                 return false;
             case Timers.EntryState.Stale:
                 return false;
@@ -55,8 +55,9 @@ internal sealed class TimerScheduler(EventScheduler scheduler, int nodes)
         }
     }
 
-    private void Queue(int node, TimerKind kind, int slot) => scheduler.Push(timers.DeadlineOf(slot), EventClass.Timer,
-        node, timers.GenerationOf(slot), kind == TimerKind.View ? null : TimerNames.Of(kind));
+    private void Enqueue(int node, TimerKind kind,
+        int slot) => scheduler.Push(timers.DeadlineOf(slot), EventClass.Timer,
+        node, timers.GenerationOf(slot), kind == TimerKind.View ? null : BoxedTimers.Of(kind));
 }
 
 /// <summary>One lazy timer per slot (node and kind).</summary>
@@ -77,8 +78,8 @@ internal sealed class Timers(int slots)
         Stale,
     }
 
-    private readonly SimTime[] deadline = Filled(slots);
-    private readonly SimTime[] queuedFor = Filled(slots);
+    private readonly SimTime[] deadline = AllNever(slots);
+    private readonly SimTime[] queuedFor = AllNever(slots);
     private readonly int[] generation = new int[slots];
 
     public SimTime DeadlineOf(int slot) => deadline[slot];
@@ -104,7 +105,7 @@ internal sealed class Timers(int slots)
     }
 
     /// <summary>Classifies a dequeued entry.</summary>
-    public EntryState Wake(int slot, int entryGeneration, SimTime now)
+    public EntryState Classify(int slot, int entryGeneration, SimTime now)
     {
         if (entryGeneration != generation[slot]) return EntryState.Stale;
         if (deadline[slot] > now)
@@ -118,7 +119,7 @@ internal sealed class Timers(int slots)
         return EntryState.Due;
     }
 
-    private static SimTime[] Filled(int slots)
+    private static SimTime[] AllNever(int slots)
     {
         var times = new SimTime[slots];
         System.Array.Fill(times, SimTime.Never);

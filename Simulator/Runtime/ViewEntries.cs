@@ -2,27 +2,27 @@ namespace FlowSim;
 
 /// <summary>When each recent view was first entered by any node, which bounds when nodes can time out in it.
 /// <see cref="TimeoutInboxes"/> uses it to decide whether timeout objects can stay deferred.</summary>
-/// <param name="timeout">The minimum time from entering a view until a timeout object for it can be sent, less the
+/// <param name="safePeriod">The minimum time from entering a view until a timeout object for it can be sent, less the
 /// longest validation time.</param>
-internal sealed class ViewEntries(SimDuration timeout)
+internal sealed class ViewEntries(SimDuration safePeriod)
 {
-    private const int Kept = 64;
+    private const int KeptViews = 64;
 
-    private readonly SimTime[] entered = new SimTime[Kept];
-    private ulong highest;
+    private readonly SimTime[] enteredAt = new SimTime[KeptViews];
+    private ulong highestView;
 
     public void Enter(ulong view, SimTime now)
     {
-        if (view > highest + Kept) highest = view - Kept;
-        while (highest < view) entered[++highest % Kept] = now;
+        if (view > highestView + KeptViews) highestView = view - KeptViews;
+        while (highestView < view) enteredAt[++highestView % KeptViews] = now;
     }
 
     /// <summary>Whether a node that leaves a view now finishes validating that view's timeout objects before any of a
     /// later view can arrive.</summary>
-    public bool IsSafe(ulong view, SimTime now)
+    public bool MayLeaveWithoutOverlap(ulong view, SimTime now)
     {
-        if (timeout <= SimDuration.Zero || view == 0 || view > highest) return false;
-        if (view == highest) return true;
-        return highest - view < Kept && now < entered[(view + 1) % Kept] + timeout;
+        if (safePeriod <= SimDuration.Zero || view == 0 || view > highestView) return false;
+        if (view == highestView) return true;
+        return highestView - view < KeptViews && now < enteredAt[(view + 1) % KeptViews] + safePeriod;
     }
 }

@@ -15,22 +15,22 @@ namespace FlowSim.Sealing;
 internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimTime startedAt)
 {
     /// <summary>The attempts after which a request is suspended.</summary>
-    private const int Attempts = 3;
+    private const int AttemptsBeforeSuspension = 3;
 
     /// <summary>How many of the lowest unsealed heights never have their requests suspended.</summary>
-    private const ulong ProbedHeights = 20;
+    private const ulong NeverSuspendedHeights = 20;
 
-    private readonly KeyedRandom.Purpose blackouts = start.Random.For("blackout of an approval request")
+    private readonly KeyedRandom.Purpose draws = start.Random.For("blackout of an approval request")
         .About(start.Key).About(unchecked((ulong)startedAt.Nanoseconds));
 
-    private readonly PriorityQueue<Lack, (SimTime Until, long Order)> waiting = new();
+    private readonly PriorityQueue<MissingApproval, (SimTime Until, long Order)> waiting = new();
     private readonly PriorityQueue<Suspended, (ulong Height, long Order)> suspended = new();
-    private Height looked;
-    private long order;
-    private bool isAnswered;
+    private Height lastScannedHeight;
+    private long nextOrder;
+    private bool hasNewAnswer;
 
     /// <summary>Records that a requested approval has arrived.</summary>
-    public void Answered() => isAnswered = true;
+    public void OnAnswer() => hasNewAnswer = true;
 
     /// <summary>Handles a finalized block while sealing lags by more than the threshold.</summary>
     /// <param name="now">The node's own clock.</param>
@@ -38,41 +38,44 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
     public void OnFinalized(SimTime now, BlockTree tree, Effects into)
     {
         var upTo = new Height(tree.Finalized.Height.Value - spec.ApprovalRequestThreshold);
-        Height from = looked < tree.FinalChain[0].Height ? tree.FinalChain[0].Height : looked.Next;
+        Height from =
+            lastScannedHeight < tree.FinalChain[0].Height ? tree.FinalChain[0].Height : lastScannedHeight.Next;
         for (Height height = from; height <= upTo; height = height.Next)
         {
             foreach (IncorporatedResult incorporated in tree.FinalAt(height)!.Incorporated)
             {
                 for (int chunk = 0; chunk < incorporated.Known.Result.Chunks.Count; chunk++)
-                    Wait(now, new Lack(incorporated, chunk, 0), tree);
+                    ScheduleRequest(now, new MissingApproval(incorporated, chunk, 0), tree);
             }
 
-            looked = height;
+            lastScannedHeight = height;
         }
 
         Resume(now, tree);
-        while (waiting.TryPeek(out Lack? due, out (SimTime Until, long) key) && key.Until <= now)
+        while (waiting.TryPeek(out MissingApproval? due, out (SimTime Until, long) key) && key.Until <= now)
         {
             waiting.Dequeue();
-            if (IsLacking(due, tree)) Ask(now, due, tree, into);
+            if (IsLacking(due, tree)) SendRequest(now, due, tree, into);
         }
     }
 
-    private static bool IsLacking(Lack lack, BlockTree tree) =>
-        lack.In.Known.Height > tree.SealedHeight && lack.In.IsAssigned && lack.In.Lacks(lack.Chunk);
+    private static bool IsLacking(MissingApproval missing, BlockTree tree) =>
+        missing.Incorporated.Known.Height > tree.SealedHeight && missing.Incorporated.IsAssigned
+            && missing.Incorporated.Lacks(missing.Chunk);
 
-    private static bool IsProbed(Lack lack, BlockTree tree) =>
-        lack.In.Known.Height.Value <= tree.SealedHeight.Value + ProbedHeights;
+    private static bool IsNeverSuspended(MissingApproval missing, BlockTree tree) =>
+        missing.Incorporated.Known.Height.Value <= tree.SealedHeight.Value + NeverSuspendedHeights;
 
-    private void Wait(SimTime now, Lack lack, BlockTree tree)
+    private void ScheduleRequest(SimTime now, MissingApproval missing, BlockTree tree)
     {
-        if (!IsLacking(lack, tree)) return;
-        long span = spec.LongestBlackout.Nanoseconds - spec.ShortestBlackout.Nanoseconds;
-        long drawn = KeyedRandom.Below(blackouts.Draw(lack.Key, (ulong)lack.Attempt), span + 1);
+        if (!IsLacking(missing, tree)) return;
+        long blackoutRange = spec.LongestBlackout.Nanoseconds - spec.ShortestBlackout.Nanoseconds;
+        long drawn = KeyedRandom.Below(draws.Draw(missing.Key, (ulong)missing.Attempt), blackoutRange + 1);
         SimDuration blackout = spec.ShortestBlackout + new SimDuration(drawn);
-        if (lack.Attempt < Attempts || spec.RepeatsAllRequests || IsProbed(lack, tree))
-            waiting.Enqueue(lack, (now + blackout, order++));
-        else suspended.Enqueue(new Suspended(lack, now, blackout), (lack.In.Known.Height.Value, order++));
+        if (missing.Attempt < AttemptsBeforeSuspension || spec.RepeatsAllRequests || IsNeverSuspended(missing, tree))
+            waiting.Enqueue(missing, (now + blackout, nextOrder++));
+        else suspended
+            .Enqueue(new Suspended(missing, now, blackout), (missing.Incorporated.Known.Height.Value, nextOrder++));
     }
 
     /// <summary>Resumes suspended requests after any answer, or when their height is among the lowest unsealed. After
@@ -80,37 +83,37 @@ internal sealed class ApprovalRequests(EngineStart start, SealingSpec spec, SimT
     private void Resume(SimTime now, BlockTree tree)
     {
         while (suspended.TryPeek(out Suspended? next, out (ulong, long Order) key)
-            && (isAnswered || IsProbed(next.Lack, tree)))
+            && (hasNewAnswer || IsNeverSuspended(next.MissingApproval, tree)))
         {
             suspended.Dequeue();
             long repeats = (now - next.Since).Nanoseconds / Math.Max(1, next.Blackout.Nanoseconds);
-            SimTime due = next.Since + next.Blackout.Times(isAnswered ? repeats + 1 : 1);
-            if (IsLacking(next.Lack, tree)) waiting.Enqueue(next.Lack, (due, key.Order));
+            SimTime due = next.Since + next.Blackout.Times(hasNewAnswer ? repeats + 1 : 1);
+            if (IsLacking(next.MissingApproval, tree)) waiting.Enqueue(next.MissingApproval, (due, key.Order));
         }
 
-        isAnswered = false;
+        hasNewAnswer = false;
     }
 
-    private void Ask(SimTime now, Lack lack, BlockTree tree, Effects into)
+    private void SendRequest(SimTime now, MissingApproval missing, BlockTree tree, Effects into)
     {
-        ulong nonce = blackouts.Draw(lack.Key, (ulong)lack.Attempt, 1);
-        var request = new Message.Pipeline.ApprovalRequest(lack.In.Known.Result.Id, lack.Chunk, nonce);
-        foreach (NodeId verifier in lack.In.VerifiersOf(lack.Chunk))
+        ulong nonce = draws.Draw(missing.Key, (ulong)missing.Attempt, 1);
+        var request = new Message.Pipeline.ApprovalRequest(missing.Incorporated.Known.Result.Id, missing.Chunk, nonce);
+        foreach (NodeId verifier in missing.Incorporated.VerifiersOf(missing.Chunk))
         {
-            if (!lack.In.Known.IsApprovedBy(lack.Chunk, verifier)) into.Send(verifier, request);
+            if (!missing.Incorporated.Known.IsApprovedBy(missing.Chunk, verifier)) into.Send(verifier, request);
         }
 
-        Wait(now, lack with { Attempt = lack.Attempt + 1 }, tree);
+        ScheduleRequest(now, missing with { Attempt = missing.Attempt + 1 }, tree);
     }
 
     /// <summary>A chunk with too few approvals.</summary>
-    private sealed record Lack(IncorporatedResult In, int Chunk, int Attempt)
+    private sealed record MissingApproval(IncorporatedResult Incorporated, int Chunk, int Attempt)
     {
         public ulong Key => Mix64.Then(
-            Mix64.Then(In.Known.Result.Id.Value, In.Block.Block.Id.Value), (ulong)Chunk);
+            Mix64.Then(Incorporated.Known.Result.Id.Value, Incorporated.Block.Block.Id.Value), (ulong)Chunk);
     }
 
     /// <summary>A suspended approval request, and the retry delay (blackout) that began with its last
     /// attempt.</summary>
-    private sealed record Suspended(Lack Lack, SimTime Since, SimDuration Blackout);
+    private sealed record Suspended(MissingApproval MissingApproval, SimTime Since, SimDuration Blackout);
 }

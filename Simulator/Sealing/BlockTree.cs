@@ -41,15 +41,15 @@ internal sealed class BlockTree
 {
     private readonly List<TreeBlock> finalized = [];
     private readonly List<TreeBlock> unfinalized = [];
-    private readonly Seal ofRoot;
+    private readonly Seal rootSeal;
     private IdMap<TreeBlock> blocks = new();
 
     /// <summary>Creates a tree that holds only finalized blocks.</summary>
     /// <param name="tail">Finalized blocks up to the last one, the lowest first.</param>
-    /// <param name="ofRoot">The seal that is trusted from the start.</param>
-    public BlockTree(IReadOnlyList<Block> tail, Seal ofRoot)
+    /// <param name="rootSeal">The seal that is trusted from the start.</param>
+    public BlockTree(IReadOnlyList<Block> tail, Seal rootSeal)
     {
-        this.ofRoot = ofRoot;
+        this.rootSeal = rootSeal;
         foreach (Block block in tail) Put(block, finalized.LastOrDefault(), finalized).IsFinal = true;
         Finalized = finalized[^1];
         SealedHeight = LastFinalSeal.Height;
@@ -77,11 +77,11 @@ internal sealed class BlockTree
     }
 
     /// <summary>Whether a block's parent is the last finalized block or a descendant of it.</summary>
-    public bool IsExtension(Block block) => Find(block.ParentId) is { IsOrphaned: false } parent
+    public bool ExtendsFinalized(Block block) => Find(block.ParentId) is { IsOrphaned: false } parent
         && (!parent.IsFinal || parent == Finalized);
 
     /// <summary>Adds a block; null if it is known or does not extend the finalized chain.</summary>
-    public TreeBlock? Add(Block block) => blocks.Contains(block.Id.Value) || !IsExtension(block)
+    public TreeBlock? Add(Block block) => blocks.Contains(block.Id.Value) || !ExtendsFinalized(block)
         ? null
         : Put(block, Find(block.ParentId), unfinalized);
 
@@ -120,16 +120,16 @@ internal sealed class BlockTree
     public static bool IsOnFork(TreeBlock block, TreeBlock tip)
     {
         if (block.IsFinal) return true;
-        TreeBlock? at = tip;
-        while (at is { IsFinal: false } && at.Height > block.Height) at = at.Parent;
-        return at == block;
+        TreeBlock? current = tip;
+        while (current is { IsFinal: false } && current.Height > block.Height) current = current.Parent;
+        return current == block;
     }
 
     private TreeBlock Put(Block block, TreeBlock? parent, List<TreeBlock> list)
     {
-        var joined = new TreeBlock(block, parent, Seal.LastAsOf(block, ofRoot));
-        blocks.At(block.Id.Value) = joined;
-        list.Add(joined);
-        return joined;
+        var added = new TreeBlock(block, parent, Seal.LastAsOf(block, rootSeal));
+        blocks.GetOrAdd(block.Id.Value) = added;
+        list.Add(added);
+        return added;
     }
 }

@@ -5,7 +5,7 @@ namespace FlowSim.Sealing;
 /// <param name="executors">How many receipts to make room for.</param>
 internal sealed class KnownResult(ExecutionResult result, int executors)
 {
-    private readonly int chunks = result.Chunks.Items().Length;
+    private readonly int chunkCount = result.Chunks.Items().Length;
 
     /// <summary>The blocks that include receipts for the result.</summary>
     private SmallList<TreeBlock> includedIn;
@@ -67,7 +67,7 @@ internal sealed class KnownResult(ExecutionResult result, int executors)
     public void AddIncorporation(IncorporatedResult incorporation) => incorporations.Add(incorporation);
 
     /// <summary>Records a block that includes receipts for the result; false if it was the last one recorded.</summary>
-    public bool Include(TreeBlock block)
+    public bool TryAddIncludingBlock(TreeBlock block)
     {
         if (includedIn.Count > 0 && includedIn.Items[^1] == block) return false;
         includedIn.Add(block);
@@ -77,19 +77,19 @@ internal sealed class KnownResult(ExecutionResult result, int executors)
     /// <summary>Whether a verifier has approved a chunk. Also true for an invalid chunk index, so that such an approval
     /// is ignored like a duplicate.</summary>
     public bool IsApprovedBy(int chunk, NodeId approver) =>
-        (uint)chunk >= (uint)chunks || approvals.Items().Contains(KeyOf(chunk, approver));
+        (uint)chunk >= (uint)chunkCount || approvals.Items().Contains(KeyOf(chunk, approver));
 
     public void AddApproval(int chunk, NodeId approver)
     {
         const int UsualApprovalsPerChunk = 3;
-        (approvals ??= new(UsualApprovalsPerChunk * chunks)).Add(KeyOf(chunk, approver));
+        (approvals ??= new(UsualApprovalsPerChunk * chunkCount)).Add(KeyOf(chunk, approver));
     }
 
     /// <summary>Counts the approvals received so far against one block's verifier assignment for this result.</summary>
     public void CountApprovals(IncorporatedResult incorporation)
     {
         foreach (long key in approvals.Items())
-            incorporation.Count((int)(key >> 32), new NodeId((int)(key & int.MaxValue)));
+            incorporation.CountApproval((int)(key >> 32), new NodeId((int)(key & int.MaxValue)));
     }
 
     /// <summary>Whether a receipt is included in the tip or its ancestors.</summary>
@@ -104,7 +104,7 @@ internal sealed class KnownResult(ExecutionResult result, int executors)
     }
 
     /// <summary>The result's incorporation in a fork's tip or its ancestors; null for none.</summary>
-    public IncorporatedResult? On(TreeBlock tip)
+    public IncorporatedResult? IncorporationOn(TreeBlock tip)
     {
         foreach (IncorporatedResult incorporation in Incorporations)
         {

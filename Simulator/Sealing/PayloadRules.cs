@@ -6,7 +6,7 @@ namespace FlowSim.Sealing;
 internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionLedger ledger)
 {
     /// <summary>Whether a guarantee's reference block is on the parent's fork and has not expired.</summary>
-    public bool IsReferenceFit(Guarantee guarantee, TreeBlock parent)
+    public bool HasValidReference(Guarantee guarantee, TreeBlock parent)
     {
         if (IsExpired(guarantee, parent.Height.Next)) return false;
         if (ledger.IsFinal(guarantee.ReferenceId, guarantee.ReferenceHeight)) return true;
@@ -18,7 +18,7 @@ internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionL
     public bool IsExpired(Guarantee guarantee, Height at) => guarantee.ReferenceHeight.Value + spec.Expiry < at.Value;
 
     /// <summary>Collects the collection IDs in the unfinalized blocks up to a tip.</summary>
-    public static void UnfinalizedCollections(TreeBlock tip, HashSet<CollectionId> found)
+    public static void CollectUnfinalized(TreeBlock tip, HashSet<CollectionId> found)
     {
         found.Clear();
         for (TreeBlock? at = tip; at is { IsFinal: false }; at = at.Parent)
@@ -33,8 +33,8 @@ internal sealed class PayloadRules(SealingSpec spec, BlockTree tree, CollectionL
 
     /// <summary>Whether a receipt's executed block is in the tree, and its signer is an active execution node at that
     /// block.</summary>
-    public bool MayExecute(ExecutionReceipt receipt) => tree.Find(receipt.Result.BlockId) is { } executed
-        && Roster.May(receipt.Executor, Role.Execution, executed.Block.State);
+    public bool IsFromActiveExecutor(ExecutionReceipt receipt) => tree.Find(receipt.Result.BlockId) is { } executed
+        && Roster.IsActive(receipt.Executor, Role.Execution, executed.Block.State);
 
     /// <summary>Whether a result's block is in the tree, and the result correctly extends the previous one.</summary>
     public bool IsWellFormed(ExecutionResult result, ExecutionResult previous) =>
@@ -72,40 +72,40 @@ internal sealed class PayloadBuilder(
     SealingSpec spec, BlockTree tree, PayloadRules rules, GuaranteePool pool, CollectionLedger ledger,
     ResultTree results)
 {
-    private readonly HashSet<CollectionId> onFork = [];
-    private readonly ReceiptSearch receipts = new(spec, tree, rules, results);
+    private readonly HashSet<CollectionId> collectionsOnFork = [];
+    private readonly ReceiptSearch receiptSearch = new(spec, tree, rules, results);
 
     /// <summary>The payload of a block.</summary>
-    /// <param name="seals">Whether it may include seals.</param>
-    public Payload.Main Build(TreeBlock parent, bool seals)
+    /// <param name="includesSeals">Whether it may include seals.</param>
+    public Payload.Main Build(TreeBlock parent, bool includesSeals)
     {
-        IReadOnlyList<Seal> chosen = seals ? Seals(parent) : [];
+        IReadOnlyList<Seal> chosen = includesSeals ? ChooseSeals(parent) : [];
         Seal lastSeal = chosen.Count > 0 ? chosen[^1] : parent.LastSeal;
-        return new Payload.Main(Guarantees(parent), receipts.Above(parent), chosen, lastSeal);
+        return new Payload.Main(ChooseGuarantees(parent), receiptSearch.ChooseFor(parent), chosen, lastSeal);
     }
 
-    private List<Guarantee> Guarantees(TreeBlock parent)
+    private List<Guarantee> ChooseGuarantees(TreeBlock parent)
     {
         List<Guarantee> chosen = [];
-        PayloadRules.UnfinalizedCollections(parent, onFork);
+        PayloadRules.CollectUnfinalized(parent, collectionsOnFork);
         LinkedListNode<Guarantee>? next = pool.First;
         while (next is not null && chosen.Count < spec.MaxGuarantees)
         {
             Guarantee guarantee = next.Value;
             next = next.Next;
             if (rules.IsExpired(guarantee, parent.Height.Next)) pool.Remove(guarantee.CollectionId);
-            else if (!onFork.Contains(guarantee.CollectionId) && !ledger.Contains(guarantee.CollectionId)
-                && rules.IsReferenceFit(guarantee, parent)) chosen.Add(guarantee);
+            else if (!collectionsOnFork.Contains(guarantee.CollectionId) && !ledger.Contains(guarantee.CollectionId)
+                && rules.HasValidReference(guarantee, parent)) chosen.Add(guarantee);
         }
 
         return chosen;
     }
 
-    private List<Seal> Seals(TreeBlock parent)
+    private List<Seal> ChooseSeals(TreeBlock parent)
     {
         List<Seal> chosen = [];
         Seal last = parent.LastSeal;
-        while (chosen.Count < spec.MaxSeals && Next(last, parent) is { } seal)
+        while (chosen.Count < spec.MaxSeals && NextSeal(last, parent) is { } seal)
         {
             chosen.Add(seal);
             last = seal;
@@ -114,7 +114,7 @@ internal sealed class PayloadBuilder(
         return chosen;
     }
 
-    private Seal? Next(Seal last, TreeBlock parent)
+    private Seal? NextSeal(Seal last, TreeBlock parent)
     {
         foreach (KnownResult result in results.At(last.Height.Next))
         {
@@ -137,24 +137,24 @@ internal sealed class PayloadBuilder(
 internal sealed class GuaranteePool(int capacity)
 {
     private readonly LinkedList<Guarantee> byArrival = new();
-    private IdMap<LinkedListNode<Guarantee>> places = new();
+    private IdMap<LinkedListNode<Guarantee>> entriesById = new();
 
     /// <summary>The oldest guarantee, at the list's head.</summary>
     public LinkedListNode<Guarantee>? First => byArrival.First;
 
-    public bool Contains(CollectionId collection) => places.Contains(collection.Value);
+    public bool Contains(CollectionId collection) => entriesById.Contains(collection.Value);
 
     public void Add(Guarantee guarantee, StageNotices? stages)
     {
         if (Contains(guarantee.CollectionId)) return;
-        Guarantee? evicted = places.Count >= capacity ? byArrival.First!.Value : null;
+        Guarantee? evicted = entriesById.Count >= capacity ? byArrival.First!.Value : null;
         if (evicted is not null) Remove(evicted.CollectionId);
-        places.At(guarantee.CollectionId.Value) = byArrival.AddLast(guarantee);
+        entriesById.GetOrAdd(guarantee.CollectionId.Value) = byArrival.AddLast(guarantee);
         stages?.Pooled(guarantee, evicted);
     }
 
     public void Remove(CollectionId collection)
     {
-        if (places.Remove(collection.Value) is { } place) byArrival.Remove(place);
+        if (entriesById.Remove(collection.Value) is { } entry) byArrival.Remove(entry);
     }
 }

@@ -8,20 +8,20 @@ namespace FlowSim.Sealing;
 internal sealed class PayloadValidator(
     SealingSpec spec, PayloadRules rules, CollectionLedger ledger, ResultTree results)
 {
-    private readonly HashSet<CollectionId> onFork = [];
-    private readonly HashSet<ulong> receipts = [];
-    private readonly Dictionary<ResultId, ExecutionResult> brought = [];
+    private readonly HashSet<CollectionId> collectionsOnFork = [];
+    private readonly HashSet<ulong> receiptKeysInPayload = [];
+    private readonly Dictionary<ResultId, ExecutionResult> resultsInPayload = [];
 
     /// <summary>Whether a block's payload is valid on its fork.</summary>
     public bool IsValid(Block block, TreeBlock parent)
     {
-        if (ledger.Shared.IsFoundValid(block)) return true;
-        if (!Judge(block, parent)) return false;
-        ledger.Shared.FoundValid(block);
+        if (ledger.Shared.IsKnownValid(block)) return true;
+        if (!Validate(block, parent)) return false;
+        ledger.Shared.RecordValid(block);
         return true;
     }
 
-    private bool Judge(Block block, TreeBlock parent) => block.Payload is Payload.Main main
+    private bool Validate(Block block, TreeBlock parent) => block.Payload is Payload.Main main
         && main.Guarantees.Count <= spec.MaxGuarantees && main.Receipts.Count <= spec.MaxReceipts
         && main.Seals.Count <= spec.MaxSeals
         && AreGuaranteesValid(main.Guarantees, parent) && AreReceiptsValid(main.Receipts, parent)
@@ -30,45 +30,45 @@ internal sealed class PayloadValidator(
     private bool AreGuaranteesValid(IReadOnlyList<Guarantee> guarantees, TreeBlock parent)
     {
         if (guarantees.Count == 0) return true;
-        PayloadRules.UnfinalizedCollections(parent, onFork);
+        PayloadRules.CollectUnfinalized(parent, collectionsOnFork);
         foreach (Guarantee guarantee in guarantees.Items())
         {
-            if (!onFork.Add(guarantee.CollectionId) || ledger.Contains(guarantee.CollectionId)
-                || !rules.IsReferenceFit(guarantee, parent)) return false;
+            if (!collectionsOnFork.Add(guarantee.CollectionId) || ledger.Contains(guarantee.CollectionId)
+                || !rules.HasValidReference(guarantee, parent)) return false;
         }
 
         return true;
     }
 
-    private bool AreReceiptsValid(IReadOnlyList<ExecutionReceipt> all, TreeBlock parent)
+    private bool AreReceiptsValid(IReadOnlyList<ExecutionReceipt> payloadReceipts, TreeBlock parent)
     {
-        receipts.Clear();
-        brought.Clear();
-        foreach (ExecutionReceipt receipt in all.Items())
+        receiptKeysInPayload.Clear();
+        resultsInPayload.Clear();
+        foreach (ExecutionReceipt receipt in payloadReceipts.Items())
         {
             ExecutionResult result = receipt.Result;
-            if (!receipts.Add(receipt.Key) || !rules.IsUnsealedOn(result, parent)
-                || !rules.MayExecute(receipt)) return false;
+            if (!receiptKeysInPayload.Add(receipt.Key) || !rules.IsUnsealedOn(result, parent)
+                || !rules.IsFromActiveExecutor(receipt)) return false;
             KnownResult? known = results.Find(result.Id);
             if (known?.IsIncludedOn(parent, receipt) == true) return false;
-            if (known?.On(parent) is null && !IsFounded(result, parent)) return false;
-            brought.TryAdd(result.Id, result);
+            if (known?.IncorporationOn(parent) is null && !ExtendsKnownResult(result, parent)) return false;
+            resultsInPayload.TryAdd(result.Id, result);
         }
 
         return true;
     }
 
     /// <summary>Whether a result correctly extends one on the fork or earlier in this payload.</summary>
-    private bool IsFounded(ExecutionResult result, TreeBlock parent) =>
+    private bool ExtendsKnownResult(ExecutionResult result, TreeBlock parent) =>
         FindOnFork(result.PreviousId, parent) is { } previous && rules.IsWellFormed(result, previous);
 
     private ExecutionResult? FindOnFork(ResultId id, TreeBlock parent)
     {
         Seal last = parent.LastSeal;
         if (id == last.Result.Id) return last.Result;
-        if (brought.TryGetValue(id, out ExecutionResult? inPayload)) return inPayload;
+        if (resultsInPayload.TryGetValue(id, out ExecutionResult? inPayload)) return inPayload;
         if (results.Find(id) is not { } known || known.Height <= last.Height) return null;
-        return known.On(parent) is null ? null : known.Result;
+        return known.IncorporationOn(parent) is null ? null : known.Result;
     }
 
     private bool AreSealsValid(Payload.Main main, TreeBlock parent)
@@ -79,7 +79,7 @@ internal sealed class PayloadValidator(
             if (seal.Height != last.Height.Next || seal.Height != seal.Result.Height
                 || seal.BlockId != seal.Result.BlockId || seal.Result.PreviousId != last.Result.Id
                 || !rules.IsUnsealedOn(seal.Result, parent)) return false;
-            if (results.Find(seal.Result.Id)?.On(parent) is not { } incorporated
+            if (results.Find(seal.Result.Id)?.IncorporationOn(parent) is not { } incorporated
                 || !PayloadRules.MaySeal(incorporated, parent)) return false;
             last = seal;
         }

@@ -10,13 +10,13 @@ namespace FlowSim.Sealing;
 /// </remarks>
 internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTime startedAt)
 {
-    private readonly KeyedRandom.Purpose choice = start.Random.For("whom to ask for receipts").About(start.Key)
+    private readonly KeyedRandom.Purpose draws = start.Random.For("whom to ask for receipts").About(start.Key)
         .About(unchecked((ulong)startedAt.Nanoseconds));
 
     private readonly List<Wanted> wanted = [];
-    private readonly HashSet<BlockId> blocks = [];
+    private readonly HashSet<BlockId> wantedIds = [];
     private readonly OpenRequests<BlockId> requests = new(spec.ReceiptRetry);
-    private SimTime? last;
+    private SimTime? lastRequestAt;
 
     /// <summary>The number of blocks whose receipts are being requested.</summary>
     public int Count => wanted.Count;
@@ -34,20 +34,20 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
             long periods = (earliest - startedAt).Nanoseconds / interval;
             if ((earliest - startedAt).Nanoseconds % interval != 0) periods++;
             SimTime next = startedAt + new SimDuration(periods * interval);
-            return last is { } before ? SimTime.Max(next, before + spec.ReceiptRequestInterval) : next;
+            return lastRequestAt is { } before ? SimTime.Max(next, before + spec.ReceiptRequestInterval) : next;
         }
     }
 
     public void Want(SimTime now, Block block)
     {
-        if (start.Roster.NodesOf(Role.Execution).Count == 0 || !blocks.Add(block.Id)) return;
-        wanted.Add(new Wanted(block) { DueAt = now, Wait = spec.ReceiptRetry });
+        if (start.Roster.NodesOf(Role.Execution).Count == 0 || !wantedIds.Add(block.Id)) return;
+        wanted.Add(new Wanted(block) { DueAt = now, Timeout = spec.ReceiptRetry });
     }
 
     /// <summary>Stops requesting a block whose receipt has arrived.</summary>
     public void Forget(BlockId block)
     {
-        if (Count == 0 || !blocks.Remove(block)) return;
+        if (Count == 0 || !wantedIds.Remove(block)) return;
         for (int i = wanted.Count - 1; i >= 0; i--)
             if (wanted[i].Block.Id == block) wanted.RemoveAt(i);
     }
@@ -55,14 +55,14 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
     /// <summary>Stops requesting blocks up to a sealed height.</summary>
     public void Prune(Height lastSealed)
     {
-        int kept = 0;
+        int keptCount = 0;
         for (int i = 0; i < wanted.Count; i++)
         {
-            if (wanted[i].Block.Height <= lastSealed) blocks.Remove(wanted[i].Block.Id);
-            else wanted[kept++] = wanted[i];
+            if (wanted[i].Block.Height <= lastSealed) wantedIds.Remove(wanted[i].Block.Id);
+            else wanted[keptCount++] = wanted[i];
         }
 
-        wanted.RemoveRange(kept, wanted.Count - kept);
+        wanted.RemoveRange(keptCount, wanted.Count - keptCount);
     }
 
     /// <summary>Sends a request, if one is due.</summary>
@@ -72,28 +72,28 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
     public void OnTimer(SimTime now, Block finalized, Effects into)
     {
         if (now < Deadline) return;
-        last = now;
+        lastRequestAt = now;
         List<BlockId> due = [];
         foreach (Wanted entry in wanted.Items())
         {
             if (entry.DueAt > now || due.Count == spec.ReceiptRequestBatch) continue;
             due.Add(entry.Block.Id);
-            entry.Wait = SimDuration.Min(entry.Wait + entry.Wait, spec.LongestReceiptRetry);
-            entry.DueAt = now + entry.Wait;
+            entry.Timeout = SimDuration.Min(entry.Timeout + entry.Timeout, spec.LongestReceiptRetry);
+            entry.DueAt = now + entry.Timeout;
         }
 
         List<NodeId> executors =
             [.. start.Roster.NodesOf(Role.Execution).Where(node => Roster.MayRequestFrom(node, finalized.State))];
         if (due.Count == 0 || executors.Count == 0) return;
         ulong randomKey = unchecked((ulong)now.Nanoseconds);
-        NodeId executor = executors[(int)KeyedRandom.Below(choice.Draw(randomKey), executors.Count)];
-        ulong nonce = choice.Draw(randomKey, 1);
+        NodeId executor = executors[(int)KeyedRandom.Below(draws.Draw(randomKey), executors.Count)];
+        ulong nonce = draws.Draw(randomKey, 1);
         requests.Open(now, nonce, due);
         into.Send(executor, new Message.Pipeline.ReceiptRequest(due, nonce));
     }
 
     /// <summary>Handles a response: the blocks still missing are due again, unless the request has expired.</summary>
-    public void Answered(SimTime now, Message.Pipeline.ReceiptResponse response)
+    public void OnResponse(SimTime now, Message.Pipeline.ReceiptResponse response)
     {
         IReadOnlyList<BlockId> requested = requests.Close(now, response.Nonce);
         foreach (Wanted entry in wanted.Items())
@@ -107,6 +107,6 @@ internal sealed class ReceiptRequests(EngineStart start, SealingSpec spec, SimTi
         public SimTime DueAt { get; set; }
 
         /// <summary>The last request's timeout; it doubles before each request, including the first.</summary>
-        public SimDuration Wait { get; set; }
+        public SimDuration Timeout { get; set; }
     }
 }

@@ -12,25 +12,26 @@ internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRul
     private readonly List<KnownResult> visited = [];
 
     /// <summary>The visited results whose block or receipts are not all known to be finalized.</summary>
-    private readonly List<KnownResult> open = [];
+    private readonly List<KnownResult> unsettled = [];
 
     private long visits;
 
     /// <summary>The receipts that a child of a block may include.</summary>
-    public List<ExecutionReceipt> Above(TreeBlock parent)
+    public List<ExecutionReceipt> ChooseFor(TreeBlock parent)
     {
         List<ExecutionReceipt> chosen = [];
         if (results.Find(parent.LastSeal.Result.Id) is not { } lastSealed) return chosen;
         Resume(lastSealed);
-        for (int next = FirstFrom(visited[^1].Height); next < visited.Count; next++)
+        for (int next = FirstIndexFrom(visited[^1].Height); next < visited.Count; next++)
         {
             foreach (KnownResult child in visited[next].Children)
                 if (child.IsSettled || rules.IsUnsealedOn(child.Result, parent)) Visit(child);
         }
 
-        for (int i = 0; i < open.Count && chosen.Count < spec.MaxReceipts; i++) Choose(open[i], parent, chosen);
-        open.RemoveAll(static result => result.IsSettled);
-        Drop(FirstFrom(tree.Finalized.Height.Next), visited.Count);
+        for (int i = 0; i < unsettled.Count && chosen.Count < spec.MaxReceipts; i++)
+            ChooseReceiptsOf(unsettled[i], parent, chosen);
+        unsettled.RemoveAll(static result => result.IsSettled);
+        Drop(FirstIndexFrom(tree.Finalized.Height.Next), visited.Count);
         return chosen;
     }
 
@@ -38,10 +39,10 @@ internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRul
     /// sealed results.</summary>
     private void Resume(KnownResult lastSealed)
     {
-        Drop(FirstFrom(results.LowestAdded), visited.Count);
-        int below = 0;
-        while (below < visited.Count && visited[below].Height < lastSealed.Height) below++;
-        Drop(0, below);
+        Drop(FirstIndexFrom(results.LowestAdded), visited.Count);
+        int sealedCount = 0;
+        while (sealedCount < visited.Count && visited[sealedCount].Height < lastSealed.Height) sealedCount++;
+        Drop(0, sealedCount);
 
         // Restart the search unless the sealed result is the only cached one at its height: higher results might
         // descend from a competing result.
@@ -53,11 +54,11 @@ internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRul
         }
 
         lastSealed.SearchOrder = 0;
-        open.RemoveAll(static result => result.SearchOrder == 0);
+        unsettled.RemoveAll(static result => result.SearchOrder == 0);
         if (results.Reopened.Count > 0)
         {
-            open.AddRange(results.Reopened.FindAll(static result => result.SearchOrder > 0));
-            open.Sort(static (known, other) => known.SearchOrder.CompareTo(other.SearchOrder));
+            unsettled.AddRange(results.Reopened.FindAll(static result => result.SearchOrder > 0));
+            unsettled.Sort(static (one, other) => one.SearchOrder.CompareTo(other.SearchOrder));
         }
 
         results.ForgetChanges();
@@ -67,10 +68,10 @@ internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRul
     {
         result.SearchOrder = ++visits;
         visited.Add(result);
-        if (!result.IsSettled) open.Add(result);
+        if (!result.IsSettled) unsettled.Add(result);
     }
 
-    private void Choose(KnownResult result, TreeBlock parent, List<ExecutionReceipt> chosen)
+    private void ChooseReceiptsOf(KnownResult result, TreeBlock parent, List<ExecutionReceipt> chosen)
     {
         bool isSettled = result.Height <= tree.Finalized.Height;
         foreach (ExecutionReceipt receipt in result.Receipts.Items())
@@ -89,7 +90,7 @@ internal sealed class ReceiptSearch(SealingSpec spec, BlockTree tree, PayloadRul
         visited.RemoveRange(from, to - from);
     }
 
-    private int FirstFrom(Height height)
+    private int FirstIndexFrom(Height height)
     {
         int first = visited.Count;
         while (first > 0 && visited[first - 1].Height >= height) first--;

@@ -13,16 +13,16 @@ internal sealed class SealCandidates
     private readonly SealingSpec spec;
     private readonly ChunkAssignments assignments;
     private readonly BlockTree tree;
-    private readonly PendingReceipts pending;
-    private readonly ApprovalsCache cache;
-    private readonly Queue<ExecutionReceipt> arrived = new();
-    private int candidates;
+    private readonly PendingReceipts pendingReceipts;
+    private readonly ApprovalsCache approvalsCache;
+    private readonly Queue<ExecutionReceipt> unblockedReceipts = new();
+    private int sealsInPool;
 
     public SealCandidates(Roster roster, SealingSpec spec, ChunkAssignments assignments, BlockTree tree)
     {
         (this.roster, this.spec, this.assignments, this.tree) = (roster, spec, assignments, tree);
-        pending = new PendingReceipts(spec.PendingReceipts);
-        cache = new ApprovalsCache(spec.ApprovalsCache);
+        pendingReceipts = new PendingReceipts(spec.PendingReceipts);
+        approvalsCache = new ApprovalsCache(spec.ApprovalsCache);
         Results = new ResultTree(tree.LastFinalSeal, roster.NodesOf(Role.Execution).Count);
         Suppressor = new ForkSuppressor(spec, Results);
         RequiredApprovals = spec.RequiredApprovals;
@@ -39,15 +39,15 @@ internal sealed class SealCandidates
     /// cannot restart with that result on disk (sealing/core.go).</summary>
     public bool LacksVerifiers { get; private set; }
 
-    private Height Sealed => tree.SealedHeight;
+    private Height SealedHeight => tree.SealedHeight;
 
     /// <summary>Whether a receipt needs processing.</summary>
     public FilterResult Filter(ExecutionReceipt receipt)
     {
-        if (receipt.Result.Height <= Sealed) return FilterResult.NothingEver;
+        if (receipt.Result.Height <= SealedHeight) return FilterResult.NothingEver;
         bool isKnown = Results.Find(receipt.Result.Id) is { } known
             ? known.IsSignedBy(receipt.Executor)
-            : pending.Contains(receipt);
+            : pendingReceipts.Contains(receipt);
         return isKnown ? FilterResult.Nothing : FilterResult.Reading;
     }
 
@@ -55,8 +55,8 @@ internal sealed class SealCandidates
     public FilterResult Filter(ResultApproval approval)
     {
         bool isKnown = Results.Find(approval.ResultId) is { } known
-            ? known.IsApprovedBy(approval.Chunk, approval.Approver) || cache.Contains(approval)
-            : cache.Contains(approval);
+            ? known.IsApprovedBy(approval.Chunk, approval.Approver) || approvalsCache.Contains(approval)
+            : approvalsCache.Contains(approval);
         return isKnown ? FilterResult.Nothing : FilterResult.Reading;
     }
 
@@ -64,33 +64,33 @@ internal sealed class SealCandidates
     /// <remarks>A receipt for an unknown block is dropped, and requested later (matching/core.go).</remarks>
     public void Receive(ExecutionReceipt receipt)
     {
-        Take(receipt);
-        TakeArrived();
+        ProcessReceipt(receipt);
+        ProcessUnblocked();
     }
 
-    private void TakeArrived()
+    private void ProcessUnblocked()
     {
-        while (arrived.TryDequeue(out ExecutionReceipt? receipt)) Take(receipt);
+        while (unblockedReceipts.TryDequeue(out ExecutionReceipt? receipt)) ProcessReceipt(receipt);
     }
 
-    private void Take(ExecutionReceipt receipt)
+    private void ProcessReceipt(ExecutionReceipt receipt)
     {
         ExecutionResult result = receipt.Result;
-        if (result.Height <= Sealed || tree.Find(result.BlockId) is not { } executed
+        if (result.Height <= SealedHeight || tree.Find(result.BlockId) is not { } executed
             || roster.RoleOf(receipt.Executor) != Role.Execution
-            || !Roster.May(receipt.Executor, Role.Execution, executed.Block.State)) return;
+            || !Roster.IsActive(receipt.Executor, Role.Execution, executed.Block.State)) return;
         if (Results.Find(result.Id) is { } known)
         {
             AddReceipt(known, receipt);
         }
         else if (Results.Find(result.PreviousId) is not { } previous)
         {
-            pending.Add(receipt);
+            pendingReceipts.Add(receipt);
         }
         else if (PayloadRules.Follows(result, previous.Result, executed.Block))
         {
             AddReceipt(Results.Add(result), receipt);
-            foreach (ExecutionReceipt next in pending.Take(result.Id).Items()) arrived.Enqueue(next);
+            foreach (ExecutionReceipt next in pendingReceipts.Take(result.Id).Items()) unblockedReceipts.Enqueue(next);
         }
     }
 
@@ -103,8 +103,9 @@ internal sealed class SealCandidates
     public void Receive(ResultApproval approval, Effects into)
     {
         if (roster.RoleOf(approval.Approver) != Role.Verification) return;
-        if (Results.Find(approval.ResultId) is { Incorporations.IsEmpty: false } known) Count(known, approval, into);
-        else cache.Add(approval);
+        if (Results.Find(approval.ResultId) is { Incorporations.IsEmpty: false } known)
+            CountApproval(known, approval, into);
+        else approvalsCache.Add(approval);
     }
 
     /// <summary>Processes a new block's receipts, and assigns verifiers for the results in its now certified parent.
@@ -113,7 +114,7 @@ internal sealed class SealCandidates
     {
         foreach (ReceiptGroup group in block.Payload?.ReceiptGroups ?? [])
         {
-            if (group.Result.Height <= Sealed) continue;
+            if (group.Result.Height <= SealedHeight) continue;
             KnownResult known = Results.Find(group.Result.Id) ?? Results.Add(group.Result);
             // Usually, the receipts have all arrived before the block.
             if (!known.IsSignedByAll(group.Executors))
@@ -122,16 +123,17 @@ internal sealed class SealCandidates
                     AddReceipt(known, receipt);
             }
 
-            if (known.Include(block) && known.On(block) is null) Incorporate(known, block, into);
-            if (pending.Count == 0) continue;
-            foreach (ExecutionReceipt next in pending.Take(group.Result.Id)) arrived.Enqueue(next);
-            TakeArrived();
+            if (known.TryAddIncludingBlock(block) && known.IncorporationOn(block) is null)
+                Incorporate(known, block, into);
+            if (pendingReceipts.Count == 0) continue;
+            foreach (ExecutionReceipt next in pendingReceipts.Take(group.Result.Id)) unblockedReceipts.Enqueue(next);
+            ProcessUnblocked();
         }
 
         foreach (IncorporatedResult incorporated in block.Parent is { } parent ? parent.Incorporated : [])
         {
             if (incorporated.IsAssigned) continue;
-            if (!assignments.ArePossible(incorporated.Known.Result))
+            if (!assignments.HasEnoughVerifiers(incorporated.Known.Result))
             {
                 LacksVerifiers = true;
                 into.Report(new Notice.TooFewVerifiers());
@@ -141,17 +143,17 @@ internal sealed class SealCandidates
 
             incorporated.Assign(assignments.Verifiers(block.Block.ParentId, incorporated.Known.Result),
                 RequiredApprovals);
-            if (incorporated.IsApproved) Offer(incorporated, isEmergency: false, into);
+            if (incorporated.IsApproved) AddToSealPool(incorporated, isEmergency: false, into);
         }
     }
 
     /// <summary>Prunes sealed data and checks for emergency sealing after a finalization.</summary>
     public void Finalize(Effects into)
     {
-        candidates -= Results.Prune(Sealed);
-        pending.Prune(Sealed);
-        Suppressor.Prune(Sealed);
-        if (spec.EmergencySealing) OfferOld(into);
+        sealsInPool -= Results.Prune(SealedHeight);
+        pendingReceipts.Prune(SealedHeight);
+        Suppressor.Prune(SealedHeight);
+        if (spec.EmergencySealing) AddEmergencySeals(into);
     }
 
     private void Incorporate(KnownResult known, TreeBlock block, Effects into)
@@ -159,23 +161,23 @@ internal sealed class SealCandidates
         var incorporated = new IncorporatedResult(known, block);
         known.AddIncorporation(incorporated);
         block.Add(incorporated);
-        if (cache.Take(known.Result.Id) is not { } cached) return;
-        foreach (ResultApproval approval in cached.Items()) Count(known, approval, into);
+        if (approvalsCache.Take(known.Result.Id) is not { } cached) return;
+        foreach (ResultApproval approval in cached.Items()) CountApproval(known, approval, into);
     }
 
-    private void Count(KnownResult known, ResultApproval approval, Effects into)
+    private void CountApproval(KnownResult known, ResultApproval approval, Effects into)
     {
         if (known.IsApprovedBy(approval.Chunk, approval.Approver)) return;
         known.AddApproval(approval.Chunk, approval.Approver);
         foreach (IncorporatedResult incorporated in known.Incorporations)
         {
-            bool was = incorporated.IsApproved;
-            incorporated.Count(approval.Chunk, approval.Approver);
-            if (!was && incorporated.IsApproved) Offer(incorporated, isEmergency: false, into);
+            bool wasApproved = incorporated.IsApproved;
+            incorporated.CountApproval(approval.Chunk, approval.Approver);
+            if (!wasApproved && incorporated.IsApproved) AddToSealPool(incorporated, isEmergency: false, into);
         }
     }
 
-    private void Offer(IncorporatedResult incorporated, bool isEmergency, Effects into)
+    private void AddToSealPool(IncorporatedResult incorporated, bool isEmergency, Effects into)
     {
         KnownResult known = incorporated.Known;
         into.Report(new Notice.SealReady(isEmergency ? known.Seal with { IsEmergency = true } : known.Seal,
@@ -188,7 +190,7 @@ internal sealed class SealCandidates
             Suppressor.Add(known);
         }
 
-        if (++candidates <= spec.SealPool) return;
+        if (++sealsInPool <= spec.SealPool) return;
         into.Report(new Notice.SealPoolOverflow(spec.SealPool));
         into.Exit();
     }
@@ -196,21 +198,21 @@ internal sealed class SealCandidates
     /// <summary>Creates emergency seal candidates, which need no approvals, for the lowest unsealed heights
     /// (sealing/core.go).</summary>
     /// <remarks>flow-go's height range includes the last sealed height and excludes its upper end.</remarks>
-    private void OfferOld(Effects into)
+    private void AddEmergencySeals(Effects into)
     {
         ulong finalized = tree.Finalized.Height.Value;
-        ulong lag = finalized - Sealed.Value;
+        ulong lag = finalized - SealedHeight.Value;
         if (lag <= spec.EmergencyAfterFinalized + 1) return;
         ulong heights = ulong.Min(lag - spec.EmergencyAfterFinalized - 1, spec.EmergencyHeights);
         for (ulong above = 1; above <= heights; above++)
         {
-            foreach (KnownResult known in Results.At(new Height(Sealed.Value + above)))
+            foreach (KnownResult known in Results.At(new Height(SealedHeight.Value + above)))
                 foreach (IncorporatedResult incorporated in known.Incorporations)
                 {
                     if (incorporated.IsSealable || !incorporated.Block.IsFinal
                         || incorporated.Block.Height.Value + spec.EmergencyAfterIncorporated > finalized) continue;
                     incorporated.IsEmergency = true;
-                    Offer(incorporated, isEmergency: true, into);
+                    AddToSealPool(incorporated, isEmergency: true, into);
                 }
         }
     }
@@ -221,15 +223,15 @@ internal sealed class SealCandidates
 internal sealed class ApprovalsCache(int capacity)
 {
     private readonly Queue<ResultApproval> byArrival = new();
-    private IdMap<ResultApproval> kept = new();
+    private IdMap<ResultApproval> approvalsByKey = new();
     private IdMap<List<ResultApproval>> byResult = new();
 
-    public bool Contains(ResultApproval approval) => kept.Contains(approval.Key);
+    public bool Contains(ResultApproval approval) => approvalsByKey.Contains(approval.Key);
 
     public void Add(ResultApproval approval)
     {
-        if (!kept.TryAdd(approval.Key, approval)) return;
-        (byResult.At(approval.ResultId.Value) ??= []).Add(approval);
+        if (!approvalsByKey.TryAdd(approval.Key, approval)) return;
+        (byResult.GetOrAdd(approval.ResultId.Value) ??= []).Add(approval);
         byArrival.Enqueue(approval);
         while (byArrival.Count > capacity) Drop(byArrival.Dequeue());
     }
@@ -238,14 +240,14 @@ internal sealed class ApprovalsCache(int capacity)
     public List<ResultApproval>? Take(ResultId result)
     {
         if (byResult.Remove(result.Value) is not { } found) return null;
-        foreach (ResultApproval approval in found.Items()) kept.Remove(approval.Key);
+        foreach (ResultApproval approval in found.Items()) approvalsByKey.Remove(approval.Key);
         return found;
     }
 
     private void Drop(ResultApproval oldest)
     {
-        if (!ReferenceEquals(kept.Find(oldest.Key), oldest)) return;
-        kept.Remove(oldest.Key);
+        if (!ReferenceEquals(approvalsByKey.Find(oldest.Key), oldest)) return;
+        approvalsByKey.Remove(oldest.Key);
         List<ResultApproval> siblings = byResult.Find(oldest.ResultId.Value)!;
         siblings.Remove(oldest);
         if (siblings.Count == 0) byResult.Remove(oldest.ResultId.Value);
@@ -259,7 +261,7 @@ internal sealed class PendingReceipts(int capacity)
     private readonly Dictionary<ResultId, List<ExecutionReceipt>> byPrevious = [];
     private readonly Queue<ExecutionReceipt> byArrival = new();
     private IdMap<ExecutionReceipt> waiting = new();
-    private Height? pruned;
+    private Height? lastPrunedHeight;
 
     public int Count => waiting.Count;
 
@@ -288,8 +290,8 @@ internal sealed class PendingReceipts(int capacity)
     public void Prune(Height lastSealed)
     {
         // While sealing stalls, a scan at every block would take quadratic time.
-        if (lastSealed == pruned) return;
-        pruned = lastSealed;
+        if (lastSealed == lastPrunedHeight) return;
+        lastPrunedHeight = lastSealed;
         int count = byArrival.Count;
         for (int i = 0; i < count; i++)
         {

@@ -17,16 +17,18 @@ internal sealed record LiveChange(SimTime At, SimDuration Over, NodeSet Nodes, I
 
     /// <summary>Returns the configured cruise control settings, and every combination of them with the lowest and the
     /// highest live value of each setting. A minimum view duration is capped by the maximum, which prevails.</summary>
-    public static IEnumerable<CruiseControlConfig> Extremes(CruiseControlConfig flags, IEnumerable<LiveValue> values)
+    public static IEnumerable<CruiseControlConfig> Extremes(CruiseControlConfig configured,
+        IEnumerable<LiveValue> values)
     {
-        CruiseControlConfig[] all = [flags];
-        foreach (var same in values.Where(value => value.IsCruiseControl).GroupBy(value => value.Setting))
+        CruiseControlConfig[] configs = [configured];
+        foreach (var valuesOfSetting in values.Where(value => value.IsCruiseControl).GroupBy(value => value.Setting))
         {
-            LiveValue[] ends = [same.MinBy(value => value.Value), same.MaxBy(value => value.Value)];
-            all = [.. all.Union(all.SelectMany(config => ends.Select(config.With)))];
+            LiveValue[] minAndMax =
+                [valuesOfSetting.MinBy(value => value.Value), valuesOfSetting.MaxBy(value => value.Value)];
+            configs = [.. configs.Union(configs.SelectMany(config => minAndMax.Select(config.With)))];
         }
 
-        return all.Select(config =>
+        return configs.Select(config =>
             config with { MinViewDuration = SimDuration.Min(config.MinViewDuration, config.MaxViewDuration) });
     }
 }

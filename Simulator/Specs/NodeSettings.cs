@@ -7,7 +7,7 @@ namespace FlowSim.Specs;
 /// process got from set-config or from the protocol state.</summary>
 internal sealed class NodeSettings(RunSpec spec)
 {
-    private readonly int?[] images = new int?[spec.Nodes.Count];
+    private readonly int?[] runningImages = new int?[spec.Nodes.Count];
 
     /// <summary>Per node, the values that its current process was given, oldest first; null for none.</summary>
     private readonly List<(SimTime At, LiveValue Value)>?[] changes = new List<(SimTime, LiveValue)>?[spec.Nodes.Count];
@@ -20,15 +20,15 @@ internal sealed class NodeSettings(RunSpec spec)
                 changes[node] = null;
                 break;
             case Notice.Runs runs:
-                images[node] = runs.Image;
+                runningImages[node] = runs.Image;
                 break;
             case Notice.ConfigSet { Outcome: ConfigOutcome.Applied } set:
-                Add(node, at, set.Value);
+                RecordChange(node, at, set.Value);
                 break;
             case Notice.ParametersAgreed agreed:
                 CruiseControlConfig limits = spec.AgreedParameters[agreed.Number].CruiseControl;
-                Add(node, at, new LiveValue(LiveSetting.MinViewDuration, limits.MinViewDuration.Nanoseconds));
-                Add(node, at, new LiveValue(LiveSetting.MaxViewDuration, limits.MaxViewDuration.Nanoseconds));
+                RecordChange(node, at, new LiveValue(LiveSetting.MinViewDuration, limits.MinViewDuration.Nanoseconds));
+                RecordChange(node, at, new LiveValue(LiveSetting.MaxViewDuration, limits.MaxViewDuration.Nanoseconds));
                 break;
         }
     }
@@ -37,16 +37,17 @@ internal sealed class NodeSettings(RunSpec spec)
         .Aggregate(spec.ParametersOf(ImageOf(node)).CruiseControl, (config, change) => config.With(change.Value));
 
     public SealingThrottle ThrottleOf(int node) => (changes[node] ?? [])
-        .Aggregate(SwitchesOf(node).Clusters.Throttle, (throttle, change) => throttle.With(change.Value));
+        .Aggregate(PipelineSettingsOf(node).Clusters.Throttle, (throttle, change) => throttle.With(change.Value));
 
     /// <summary>A node's pipeline settings without live changes.</summary>
-    public PipelineSpec SwitchesOf(int node) => spec.Pipeline!.ForNode(node, spec.Upgrade?.Images[ImageOf(node)].Name);
+    public PipelineSpec PipelineSettingsOf(int node) =>
+        spec.Pipeline!.ForNode(node, spec.Upgrade?.Images[ImageOf(node)].Name);
 
     /// <summary>The number of approvals that a node required at the given time. A result keeps the number that applied
     /// when the node began to collect its approvals.</summary>
     public int ApprovalsAt(int node, SimTime at)
     {
-        int required = SwitchesOf(node).Sealing.RequiredApprovals;
+        int required = PipelineSettingsOf(node).Sealing.RequiredApprovals;
         foreach ((SimTime since, LiveValue value) in changes[node].Items())
         {
             if (since <= at && value.Setting is LiveSetting.RequiredApprovals) required = (int)value.Value;
@@ -61,7 +62,7 @@ internal sealed class NodeSettings(RunSpec spec)
 
     /// <summary>Whether a node's current setting equals the given value, so that applying it would change
     /// nothing.</summary>
-    public bool Has(int node, LiveValue value)
+    public bool IsInEffect(int node, LiveValue value)
     {
         if (value.IsCruiseControl) return CruiseControlOf(node).With(value) == CruiseControlOf(node);
         if (value.IsThrottle) return ThrottleOf(node).With(value) == ThrottleOf(node);
@@ -71,9 +72,9 @@ internal sealed class NodeSettings(RunSpec spec)
     /// <summary>The index of the image that a node last started, or else of its initial image.</summary>
     private int ImageOf(int node)
     {
-        if (images[node] is { } image) return image;
+        if (runningImages[node] is { } image) return image;
         return node < spec.Upgrade?.Initial.Count ? spec.Upgrade.Initial[node] : 0;
     }
 
-    private void Add(int node, SimTime at, LiveValue value) => (changes[node] ??= []).Add((at, value));
+    private void RecordChange(int node, SimTime at, LiveValue value) => (changes[node] ??= []).Add((at, value));
 }

@@ -50,12 +50,13 @@ internal sealed record PipelineSpec
     }
 
     /// <summary>Whether the run-wide settings, or those of any node, meet a test.</summary>
-    internal bool Anywhere(Func<PipelineSpec, bool> test) => test(this) || OfNodes.Any(switches => test(switches.Spec));
+    internal bool HoldsForAnyNode(Func<PipelineSpec, bool> test) =>
+        test(this) || OfNodes.Any(switches => test(switches.Spec));
 
     /// <summary>The distribution of the time that a starting execution node needs to load its state, or to connect to
     /// the ledger service that holds it.</summary>
-    internal Quantiles LoadTime(ProcessingSpec work) =>
-        Execution.Ledger == LedgerPlace.InProcess ? work.LoadState : work.ReachLedger;
+    internal Quantiles LoadTime(ProcessingSpec processing) =>
+        Execution.Ledger == LedgerPlace.InProcess ? processing.LoadState : processing.ReachLedger;
 
     /// <summary>A consensus node's sealing rules.</summary>
     public SealingSpec SealingOf(int node) => EmergencySealers is { } nodes

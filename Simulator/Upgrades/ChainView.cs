@@ -2,25 +2,25 @@ namespace FlowSim.Upgrades;
 
 /// <summary>The chain as operators see it: that of the node with the highest finalized block.</summary>
 /// <param name="chainOf">A node's finalized chain; null until it is bootstrapped.</param>
-internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
+internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodeCount)
 {
     /// <summary>Sealing counts as late if more than this many finalized blocks are unsealed. flow-go's emergency
     /// sealing would begin there (approvals/verifying_assignment_collector.go).</summary>
-    private const ulong LongestLag = 100;
+    private const ulong MaxUnsealedBlocks = 100;
 
-    public bool IsSealingLate => Final.Value > Sealed.Value + LongestLag;
+    public bool IsSealingLate => Final.Value > Sealed.Value + MaxUnsealedBlocks;
 
     /// <summary>The highest finalized height.</summary>
-    public Height Final => Longest?.Height ?? default;
+    public Height Final => LongestChain?.Height ?? default;
 
     /// <summary>The view of the highest finalized block.</summary>
-    public View FinalView => Longest is { } chain ? chain.At(chain.Height)?.Block.View ?? default : default;
+    public View FinalView => LongestChain is { } chain ? chain.At(chain.Height)?.Block.View ?? default : default;
 
-    public CommittedState? FinalState => Longest is { } chain ? chain.At(chain.Height)?.Block.State : null;
+    public CommittedState? FinalState => LongestChain is { } chain ? chain.At(chain.Height)?.Block.State : null;
 
     /// <summary>The highest height whose seal is finalized; the finalized height if sealing is not simulated.</summary>
-    public Height Sealed => Longest is { } chain && chain.At(chain.Height)?.Block.Payload is Payload.Main last
-        ? last.LastSeal.Height
+    public Height Sealed => LongestChain is { } chain && chain.At(chain.Height)?.Block.Payload is Payload.Main payload
+        ? payload.LastSeal.Height
         : Final;
 
     /// <summary>Whether a node has a root block; a joining node has none until it is bootstrapped.</summary>
@@ -29,12 +29,12 @@ internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
     /// <summary>The height that a node has finalized.</summary>
     public Height FinalOf(int node) => chainOf(node)?.Height ?? default;
 
-    private Ledger? Longest
+    private Ledger? LongestChain
     {
         get
         {
             Ledger? longest = null;
-            for (int node = 0; node < nodes; node++)
+            for (int node = 0; node < nodeCount; node++)
             {
                 if (chainOf(node) is { } chain && (longest is null || chain.Height > longest.Height)) longest = chain;
             }
@@ -46,20 +46,20 @@ internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodes)
     /// <summary>Whether a finalized receipt from one of the selected nodes conflicts with another receipt for the same
     /// block.</summary>
     /// <param name="from">The first height to search.</param>
-    public bool Contradicts(Predicate<int> predicate, Height from)
+    public bool HasConflictingReceipt(Predicate<int> isSelected, Height from)
     {
-        Ledger? chain = Longest;
-        Dictionary<BlockId, (ResultId Result, bool HasSelectedSigner)> signed = [];
+        Ledger? chain = LongestChain;
+        Dictionary<BlockId, (ResultId Result, bool HasSelectedSigner)> firstResultByBlock = [];
         for (Height height = from; height <= chain?.Height; height = height.Next)
         {
             if (chain.At(height)?.Block.Payload is not Payload.Main payload) continue;
             foreach (ExecutionReceipt receipt in payload.Receipts)
             {
-                bool isTheirs = predicate(receipt.Executor.Index);
+                bool isFromSelected = isSelected(receipt.Executor.Index);
                 (ResultId Result, bool HasSelectedSigner) first =
-                    signed.GetValueOrDefault(receipt.Result.BlockId, (receipt.Result.Id, isTheirs));
-                if (first.Result != receipt.Result.Id && (isTheirs || first.HasSelectedSigner)) return true;
-                signed[receipt.Result.BlockId] = (first.Result, first.HasSelectedSigner || isTheirs);
+                    firstResultByBlock.GetValueOrDefault(receipt.Result.BlockId, (receipt.Result.Id, isFromSelected));
+                if (first.Result != receipt.Result.Id && (isFromSelected || first.HasSelectedSigner)) return true;
+                firstResultByBlock[receipt.Result.BlockId] = (first.Result, first.HasSelectedSigner || isFromSelected);
             }
         }
 

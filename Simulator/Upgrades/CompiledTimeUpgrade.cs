@@ -14,7 +14,7 @@ internal sealed record CompiledTimeUpgrade : Strategy
     /// <see cref="ForkSchedule"/>.</summary>
     public override IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) =>
-        new ForkSchedule(images, isByTime: true, outAt: _ => 0).Activations;
+        new ForkSchedule(images, activatesByTime: true, arrivalOf: _ => 0).Activations;
 
     private sealed class ByTimestamp(Image image) : IBehaviours
     {

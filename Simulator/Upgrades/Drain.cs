@@ -12,7 +12,7 @@ internal sealed record Drain(SimDuration Window, SimDuration Deadline, SimDurati
 {
     /// <summary>The height to which operators move the stop to cancel a drain. flow-go has no command that removes a
     /// stop.</summary>
-    public static readonly Height Never = new(999_999_999_999);
+    public static readonly Height UnreachableHeight = new(999_999_999_999);
 
     /// <summary>The first version boundary, at whose height operators set the manual stop.</summary>
     public VersionBoundary Boundary { get; init; }
@@ -47,6 +47,6 @@ internal sealed record Drain(SimDuration Window, SimDuration Deadline, SimDurati
     public SimDuration Length => Absent > 0 ? Window + AbsentFor : Window;
 
     /// <summary>The height from which a beacon requires the release; null if it does not.</summary>
-    public Height? HeightIn(ServiceEvent.VersionBeacon beacon) => beacon.Boundaries
+    public Height? BoundaryHeightIn(ServiceEvent.VersionBeacon beacon) => beacon.Boundaries
         .Where(boundary => boundary.Version == Boundary.Version).Min(boundary => (Height?)boundary.Height);
 }

@@ -16,25 +16,25 @@ internal interface IAdminPort
 /// <remarks>They act once the change is sealed. Any earlier, the old image could execute past a boundary that stays.
 /// </remarks>
 /// <param name="databaseOf">An execution node's database; null until it has one.</param>
-/// <param name="stopSet">Called with each node that accepts a stop.</param>
+/// <param name="onStopSet">Called with each node that accepts a stop.</param>
 internal sealed class DrainChanges(
-    OperatorContext context, Drain drain, Func<int, IExecutionDatabase?> databaseOf, Action<int> stopSet)
+    OperatorContext context, Drain drain, Func<int, IExecutionDatabase?> databaseOf, Action<int> onStopSet)
 {
     /// <summary>An offset that keeps the random keys of these reaction times apart from those of incidents.</summary>
     private const int FirstRandomKey = 1 << 20;
 
     /// <summary>The beacons that are not sealed yet, with the heights of the blocks that emitted them.</summary>
-    private readonly List<(ServiceEvent.VersionBeacon Beacon, Height EmittedAt)> unsealed = [];
+    private readonly List<(ServiceEvent.VersionBeacon Beacon, Height EmittedAt)> unsealedBeacons = [];
 
-    private readonly List<Job> jobs = [];
-    private int changes;
+    private readonly List<PendingReaction> pendingReactions = [];
+    private int changeCount;
 
     /// <summary>The height of the block that emitted the beacon with the latest announced change.</summary>
-    private Height changedIn;
+    private Height lastChangeEmittedAt;
 
     /// <summary>The node that restarted last, and the height that it must execute before the next one
     /// restarts.</summary>
-    private (int Node, Height Until)? restarted;
+    private (int Node, Height Until)? lastRestarted;
 
     /// <summary>What an operator does about a change: send the node a new stop, restart it, or miss the news until the
     /// node stops.</summary>
@@ -48,66 +48,67 @@ internal sealed class DrainChanges(
     /// <summary>The boundary's height; null once it is deleted.</summary>
     private Height? ActiveHeight => IsCancelled ? null : Height;
 
-    public void Emitted(ServiceEvent.VersionBeacon beacon, Height block)
+    public void OnBeaconEmitted(ServiceEvent.VersionBeacon beacon, Height block)
     {
-        if (block <= changedIn) return;
-        unsealed.RemoveAll(entry => entry.Beacon.Sequence == beacon.Sequence);
-        unsealed.Add((beacon, block));
+        if (block <= lastChangeEmittedAt) return;
+        unsealedBeacons.RemoveAll(entry => entry.Beacon.Sequence == beacon.Sequence);
+        unsealedBeacons.Add((beacon, block));
     }
 
     /// <summary>Announces a sealed change, and lets the operators act on it.</summary>
     /// <param name="nodes">The execution nodes that take part.</param>
-    public void Look(SimTime now, IEnumerable<int> nodes)
+    public void Poll(SimTime now, IEnumerable<int> nodes)
     {
-        int newestSealed = unsealed.FindLastIndex(entry => entry.EmittedAt <= context.Chain.Sealed);
+        int newestSealed = unsealedBeacons.FindLastIndex(entry => entry.EmittedAt <= context.Chain.Sealed);
         if (newestSealed >= 0)
         {
-            (ServiceEvent.VersionBeacon beacon, Height block) = unsealed[newestSealed];
-            unsealed.RemoveRange(0, newestSealed + 1);
-            Height? height = drain.HeightIn(beacon);
+            (ServiceEvent.VersionBeacon beacon, Height block) = unsealedBeacons[newestSealed];
+            unsealedBeacons.RemoveRange(0, newestSealed + 1);
+            Height? height = drain.BoundaryHeightIn(beacon);
             if (height != ActiveHeight) Announce(now, height, block, nodes);
         }
 
-        jobs.RemoveAll(job => Advance(now, job));
+        pendingReactions.RemoveAll(pending => Advance(now, pending));
     }
 
     private void Announce(SimTime now, Height? height, Height block, IEnumerable<int> nodes)
     {
-        (Height, IsCancelled, changedIn) = (height ?? Height, height is null, block);
-        changes++;
+        (Height, IsCancelled, lastChangeEmittedAt) = (height ?? Height, height is null, block);
+        changeCount++;
         Report(now, IsCancelled ? DrainStep.Cancelled : DrainStep.Moved, node: 0);
-        jobs.Clear();
-        foreach ((int place, int node) in nodes.Reverse().Index())
+        pendingReactions.Clear();
+        foreach ((int rank, int node) in nodes.Reverse().Index())
         {
-            Reaction reaction = ReactionOf(place);
-            jobs.Add(new Job(node) { Reaction = reaction, Due = reaction is Reaction.Miss ? null : DueAt(now, node) });
+            Reaction reaction = ReactionOf(rank);
+            pendingReactions.Add(new PendingReaction(
+                node) { Reaction = reaction, Due = reaction is Reaction.Miss ? null : DueAt(now, node) });
         }
     }
 
-    private Reaction ReactionOf(int place)
+    private Reaction ReactionOf(int rank)
     {
-        if (place < drain.RestartsOnChange) return Reaction.Restart;
-        return place < drain.RestartsOnChange + drain.MissedChanges ? Reaction.Miss : Reaction.Resend;
+        if (rank < drain.RestartsOnChange) return Reaction.Restart;
+        return rank < drain.RestartsOnChange + drain.MissedChanges ? Reaction.Miss : Reaction.Resend;
     }
 
     /// <summary>Lets an operator react, if that is due. Returns whether the operator has nothing more to do.</summary>
-    private bool Advance(SimTime now, Job job)
+    private bool Advance(SimTime now, PendingReaction pending)
     {
-        if (!context.Restarts.IsUp(job.Node) || context.AdminPorts[job.Node] is not { } port) return false;
-        bool isStale = HasStoppedTooEarly(job.Node, port.Control);
-        if (isStale) job.Due ??= DueAt(now, job.Node);
-        if (job.Due is not { } due || now < due) return false;
-        if (isStale)
+        if (!context.Restarts.IsUp(pending.Node) || context.AdminPorts[pending.Node] is not { } port) return false;
+        bool stoppedTooEarly = HasStoppedTooEarly(pending.Node, port.Control);
+        if (stoppedTooEarly) pending.Due ??= DueAt(now, pending.Node);
+        if (pending.Due is not { } due || now < due) return false;
+        if (stoppedTooEarly)
         {
-            Restart(now, job.Node);
-            return job.Reaction is Reaction.Restart;
+            Restart(now, pending.Node);
+            return pending.Reaction is Reaction.Restart;
         }
 
-        if (job.Reaction is not Reaction.Restart) return Resend(now, job.Node, port);
+        if (pending.Reaction is not Reaction.Restart) return Resend(now, pending.Node, port);
         bool isPreviousCatchingUp =
-            restarted is var (previous, until) && !(databaseOf(previous)?.LastExecuted >= until);
+            lastRestarted is var (previous, until) && !(databaseOf(previous)?.LastExecuted >= until);
         if (isPreviousCatchingUp) return false;
-        Restart(now, job.Node);
+        Restart(now, pending.Node);
         return true;
     }
 
@@ -119,33 +120,33 @@ internal sealed class DrainChanges(
     /// <returns>False if the operator must try again, because the node has not logged the change yet.</returns>
     private bool Resend(SimTime now, int node, IAdminPort port)
     {
-        bool hasLoggedChange = port.LoggedBeacon?.SealHeight > changedIn
-            && drain.HeightIn(port.LoggedBeacon.Beacon) == ActiveHeight;
+        bool hasLoggedChange = port.LoggedBeacon?.SealHeight > lastChangeEmittedAt
+            && drain.BoundaryHeightIn(port.LoggedBeacon.Beacon) == ActiveHeight;
         if (!hasLoggedChange) return false;
-        Height stop = IsCancelled ? Drain.Never : Height;
+        Height stop = IsCancelled ? Drain.UnreachableHeight : Height;
         // A beacon's stop can be replaced only by a lower manual stop, but a manual stop by any other. So if the node
         // refuses, the operator first sets a stop one block lower.
         bool isAccepted = port.TryStopAt(stop) || (port.TryStopAt(new Height(stop.Value - 1)) && port.TryStopAt(stop));
         if (!isAccepted) return true;
-        stopSet(node);
+        onStopSet(node);
         Report(now, IsCancelled ? DrainStep.StopLifted : DrainStep.StopResent, node);
         return true;
     }
 
     private void Restart(SimTime now, int node)
     {
-        (restarted, context.AdminPorts[node]) = ((node, context.Chain.Final), null);
+        (lastRestarted, context.AdminPorts[node]) = ((node, context.Chain.Final), null);
         Report(now, DrainStep.Restarted, node);
-        context.Restarts.Rework(now, node, []);
+        context.Restarts.RestartWith(now, node, []);
     }
 
-    private SimTime DueAt(SimTime now, int node) => now + context.Delays.Response(node, FirstRandomKey + changes);
+    private SimTime DueAt(SimTime now, int node) => now + context.Delays.Response(node, FirstRandomKey + changeCount);
 
     private void Report(SimTime now, DrainStep step, int node) =>
         context.Report(now, node, new Notice.Draining(step, Height));
 
     /// <summary>What an execution node's operator has yet to do about the latest change.</summary>
-    private sealed class Job(int node)
+    private sealed class PendingReaction(int node)
     {
         public int Node => node;
 

@@ -10,25 +10,25 @@ namespace FlowSim.Upgrades;
 /// <param name="releases">Gives the release to an execution node that is stopped as outdated.</param>
 /// <param name="runbook">The runbook's executor; null without a runbook.</param>
 /// <param name="databaseOf">An execution node's database; null until it has one.</param>
-/// <param name="tolerated">How many verification nodes may refuse a chunk without preventing its seal.</param>
+/// <param name="toleratedVerifiers">How many verification nodes may refuse a chunk without preventing its seal.</param>
 internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwaps releases, RunbookRun? runbook,
-    Func<int, IExecutionDatabase?> databaseOf, Func<int> tolerated, KeyedRandom random)
+    Func<int, IExecutionDatabase?> databaseOf, Func<int> toleratedVerifiers, KeyedRandom random)
 {
     /// <summary>How often operators poll the chain and their nodes.</summary>
-    private static readonly SimDuration Interval = SimDuration.FromMilliseconds(500);
+    private static readonly SimDuration PollInterval = SimDuration.FromMilliseconds(500);
 
-    private readonly Executor[] executors = [.. context.Nodes.Select(_ => new Executor())];
+    private readonly ExecutorState[] executors = [.. context.Nodes.Select(_ => new ExecutorState())];
 
     /// <summary>The verification nodes that have yet to be stopped.</summary>
-    private readonly List<(int Node, SimTime Due, OpenActions.Entry Action)> verifiers = [];
+    private readonly List<(int Node, SimTime Due, OpenActions.Entry Action)> pendingVerifiers = [];
 
     private Phase phase;
 
     /// <summary>The block that first emitted a beacon with the boundary; null if the newest beacon lacks it.</summary>
     private Height? announcedIn;
 
-    private ulong newestBeacon;
-    private bool haveHazardsStruck;
+    private ulong newestBeaconSequence;
+    private bool wereStopsLost;
 
     /// <summary>Whether an execution node started the release before it had executed all old blocks.</summary>
     private bool hasEarlyExecutor;
@@ -46,49 +46,50 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     public SimTime BusyUntil { get; private set; }
 
     /// <summary>Whether sealing stalls as planned, so that operators silence its alert.</summary>
-    public bool IsStallPlanned => phase == Phase.AwaitingVerifiers && lastSealed.Next >= Height;
+    public bool IsStallPlanned => phase == Phase.AwaitingVerifiers && lastSealed.Next >= BoundaryHeight;
 
     /// <summary>Follows governance's changes to the boundary, which it may move or delete.</summary>
     public DrainChanges Changes =>
-        field ??= new DrainChanges(context, drain, databaseOf, node => executors[node].HasStop = true);
+        field ??= new DrainChanges(context, drain, databaseOf, node => executors[node].HasManualStop = true);
 
-    private Height Height => Changes.Height;
+    private Height BoundaryHeight => Changes.Height;
 
     private Release Release => context.Spec.Releases[0];
 
-    public void Begin() => context.Attend(SimTime.Zero + Interval, node: 0, Look);
+    public void Begin() => context.ScheduleCallback(SimTime.Zero + PollInterval, node: 0, Poll);
 
     public void On(Notice notice)
     {
         if (notice is not Notice.ServiceEventEmitted { Event: ServiceEvent.VersionBeacon beacon, Block: var block }
-            || beacon.Sequence < newestBeacon) return;
-        newestBeacon = beacon.Sequence;
-        announcedIn = drain.HeightIn(beacon) is null ? null : announcedIn ?? block.Height;
-        Changes.Emitted(beacon, block.Height);
+            || beacon.Sequence < newestBeaconSequence) return;
+        newestBeaconSequence = beacon.Sequence;
+        announcedIn = drain.BoundaryHeightIn(beacon) is null ? null : announcedIn ?? block.Height;
+        Changes.OnBeaconEmitted(beacon, block.Height);
     }
 
     /// <summary>Applies the operator's admin command or flag to a starting node's stop control.</summary>
-    public StopControl Adjusted(int node, StopControl control) => StepAtStart(node) switch
+    public StopControl AdjustStopControl(int node, StopControl control) => StepAtStart(node) switch
     {
-        DrainStep.StopSet => control.Set(Height, exits: false)!,
+        DrainStep.StopSet => control.Set(BoundaryHeight, exits: false)!,
         DrainStep.Paused => control with { IsStopped = true },
         _ => control,
     };
 
-    public void Started(SimTime now, int node)
+    public void OnNodeStarted(SimTime now, int node)
     {
-        hasEarlyExecutor |= context.Nodes[node].Role == Role.Execution && !IsOld(node) && !IsAtHeight(node);
+        hasEarlyExecutor |= context.Nodes[node].Role == Role.Execution && !RunsOldImage(node)
+            && !HasExecutedAllOldBlocks(node);
         DrainStep? step = StepAtStart(node);
-        executors[node].HasStop = step is DrainStep.StopSet;
-        if (step is { } taken) Report(now, taken, node);
+        executors[node].HasManualStop = step is DrainStep.StopSet;
+        if (step is { } stepTaken) Report(now, stepTaken, node);
     }
 
     /// <summary>Handles a node that exited at the boundary: until its turn, it must serve chunk data.</summary>
     /// <returns>False if the node gets the release now.</returns>
-    public bool Holds(SimTime now, int node)
+    public bool TryRestartOnOldImage(SimTime now, int node)
     {
         if (phase > Phase.AwaitingVerifiers || context.Nodes[node].Role != Role.Execution) return false;
-        if (executors[node].IsAutomatic || IsNew(context.Installations.NextOf(node)))
+        if (executors[node].UpgradesAutomatically || IsNew(context.Installations.NextImageOf(node)))
         {
             Report(now, DrainStep.AutoUpgrade, node);
             return false;
@@ -103,18 +104,20 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     /// or has lost it. Null if none of these applies.</summary>
     private DrainStep? StepAtStart(int node)
     {
-        if (phase > Phase.AwaitingVerifiers || context.Nodes[node].Role != Role.Execution || !IsOld(node)) return null;
-        if (Changes.IsCancelled || !IsPresent(node)) return null;
-        if (executors[node].HasExited && IsAtHeight(node)) return DrainStep.Paused;
-        if (announcedIn is null && context.Chain.Final < Height && TakesPart(node)) return DrainStep.StopSet;
-        return executors[node].HasStop ? DrainStep.StopLost : null;
+        if (phase > Phase.AwaitingVerifiers || context.Nodes[node].Role != Role.Execution || !RunsOldImage(node))
+            return null;
+        if (Changes.IsCancelled || !IsOperatorPresent(node)) return null;
+        if (executors[node].HasExited && HasExecutedAllOldBlocks(node)) return DrainStep.Paused;
+        if (announcedIn is null && context.Chain.Final < BoundaryHeight && TakesPart(node)) return DrainStep.StopSet;
+        return executors[node].HasManualStop ? DrainStep.StopLost : null;
     }
 
-    private void Look(SimTime now)
+    private void Poll(SimTime now)
     {
-        if (!haveHazardsStruck && context.Chain.Sealed >= announcedIn) LoseStops(now);
-        if (phase == Phase.AwaitingSeal) Changes.Look(now, Old(Role.Execution).Where(TakesPart).Where(IsPresent));
-        bool isUpgradeDue = !Changes.IsCancelled && context.Chain.Final >= Height && now >= Release.At;
+        if (!wereStopsLost && context.Chain.Sealed >= announcedIn) LoseStops(now);
+        if (phase == Phase.AwaitingSeal)
+            Changes.Poll(now, OldNodes(Role.Execution).Where(TakesPart).Where(IsOperatorPresent));
+        bool isUpgradeDue = !Changes.IsCancelled && context.Chain.Final >= BoundaryHeight && now >= Release.At;
         if (isUpgradeDue && runbook?.IsRepairing(now) != true)
         {
             if (phase == Phase.AwaitingSeal) AwaitSeal(now);
@@ -124,20 +127,21 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         }
 
         bool hasWorkLeft =
-            phase < Phase.Upgrading || verifiers.Count > 0 || (phase == Phase.Upgrading && Waiting().Any());
-        if (hasWorkLeft) context.Attend(now + Interval, node: 0, Look);
+            phase < Phase.Upgrading || pendingVerifiers.Count > 0
+                || (phase == Phase.Upgrading && WaitingExecutors().Any());
+        if (hasWorkLeft) context.ScheduleCallback(now + PollInterval, node: 0, Poll);
     }
 
     /// <summary>Crashes and restarts the execution nodes that the scenario makes lose their manual stop.</summary>
     private void LoseStops(SimTime now)
     {
-        haveHazardsStruck = true;
-        IEnumerable<int> candidates = Old(Role.Execution).Where(TakesPart).Where(IsPresent).Reverse();
-        foreach ((int place, int node) in candidates.Take(drain.AutoUpgrades + drain.LostStops).Index())
+        wereStopsLost = true;
+        IEnumerable<int> candidates = OldNodes(Role.Execution).Where(TakesPart).Where(IsOperatorPresent).Reverse();
+        foreach ((int rank, int node) in candidates.Take(drain.AutoUpgrades + drain.LostStops).Index())
         {
-            executors[node].IsAutomatic = place < drain.AutoUpgrades;
+            executors[node].UpgradesAutomatically = rank < drain.AutoUpgrades;
             if (!context.Restarts.IsUp(node)) continue;
-            context.Give(now, node, new NodeCommand.Stop(StopCause.Crash));
+            context.Schedule(now, node, new NodeCommand.Stop(StopCause.Crash));
             context.Restarts.StartAfter(context.Delays.Downtime(node), now, node);
         }
     }
@@ -147,13 +151,14 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     /// would not resume execution any sooner.</summary>
     private void AwaitSeal(SimTime now)
     {
-        bool holdsUp = Waiting().Any(IsAtHeight);
-        if (!holdsUp || context.Chain.Sealed != lastSealed) stalledSince = now;
+        bool isExecutionWaiting = WaitingExecutors().Any(HasExecutedAllOldBlocks);
+        if (!isExecutionWaiting || context.Chain.Sealed != lastSealed) stalledSince = now;
         // A wait that cannot succeed does not extend the run.
-        if (holdsUp && !IsSealHopeless(now)) Busy(now);
-        if (!holdsUp || deadline == SimTime.Never || context.Chain.Sealed != lastSealed || runbook?.IsOpen == true)
+        if (isExecutionWaiting && !IsSealHopeless(now)) ExtendBusyUntil(now);
+        if (!isExecutionWaiting || deadline == SimTime.Never || context.Chain.Sealed != lastSealed
+            || runbook?.HasOpenIncident == true)
             (lastSealed, deadline) = (context.Chain.Sealed, now + drain.Deadline);
-        bool isSealed = lastSealed.Next >= Height;
+        bool isSealed = lastSealed.Next >= BoundaryHeight;
         if (!isSealed && now < deadline) return;
         if (announcedIn is null) CallOff(now);
         else OpenWindow(now, isSealed ? DrainStep.Sealed : DrainStep.SealOverdue);
@@ -165,68 +170,70 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         runbook?.HasGivenUp ?? context.Lasting?.PreventSeals(now, stalledSince) ?? false;
 
     /// <summary>Draws the time at which each verification node is stopped for its upgrade.</summary>
-    private void OpenWindow(SimTime now, DrainStep why)
+    private void OpenWindow(SimTime now, DrainStep reason)
     {
-        Report(now, why);
+        Report(now, reason);
         (phase, graceEnd) = (Phase.AwaitingVerifiers, now + drain.Window + drain.Grace);
         deadline = now + drain.LongestWait;
         KeyedRandom.Purpose turns = random.For("turn in a drain");
         ulong[] keys = NodeSpec.Keys(context.Nodes);
-        foreach ((int place, int node) in Old(Role.Verification).Where(TakesPart).Reverse().Index())
+        foreach ((int rank, int node) in OldNodes(Role.Verification).Where(TakesPart).Reverse().Index())
         {
             long offsetNanoseconds = KeyedRandom.Below(turns.Draw(keys[node]), drain.Window.Nanoseconds + 1);
             SimTime due = now + new SimDuration(offsetNanoseconds);
-            if (place < drain.Absent) due += drain.AbsentFor;
-            verifiers.Add((node, due, context.Actions.Open(node, new OperatorAction(ActionKind.Release))));
+            if (rank < drain.Absent) due += drain.AbsentFor;
+            pendingVerifiers.Add((node, due, context.Actions.Open(node, new OperatorAction(ActionKind.Release))));
         }
     }
 
     private void RestartVerifiers(SimTime now)
     {
         foreach ((int node, _, OpenActions.Entry action) in
-            verifiers.Where(verifier => IsDue(verifier.Node, verifier.Due)))
+            pendingVerifiers.Where(verifier => IsDue(verifier.Node, verifier.Due)))
         {
             action.Done();
-            if (!IsOld(node)) continue;
-            context.Restarts.Rework(now, node, [new NodeCommand.Install(Release.Image)]);
-            Busy(context.Restarts.DueAt(node));
+            if (!RunsOldImage(node)) continue;
+            context.Restarts.RestartWith(now, node, [new NodeCommand.Install(Release.Image)]);
+            ExtendBusyUntil(context.Restarts.DueAt(node));
         }
 
-        verifiers.RemoveAll(verifier => IsDue(verifier.Node, verifier.Due));
-        if (verifiers.Count > 0) Busy(now);
+        pendingVerifiers.RemoveAll(verifier => IsDue(verifier.Node, verifier.Due));
+        if (pendingVerifiers.Count > 0) ExtendBusyUntil(now);
 
-        bool IsDue(int node, SimTime due) => (due <= now && IsPresent(node)) || !IsOld(node);
+        bool IsDue(int node, SimTime due) => (due <= now && IsOperatorPresent(node)) || !RunsOldImage(node);
     }
 
     /// <summary>Waits for the verification nodes that are not upgraded yet: until the deadline if they could halt
     /// sealing, or else until the grace period ends.</summary>
     private void AwaitVerifiers(SimTime now)
     {
-        int[] old = [.. verifiers.Select(verifier => verifier.Node),
-            .. Old(Role.Verification).Where(node => !TakesPart(node))];
-        bool couldHalt = old.Length > 0 && NodesOf(Role.Verification).Count(CannotApproveNewChunks) > tolerated();
-        Busy(now);
-        bool keepsWaiting = couldHalt ? now < deadline : verifiers.Count > 0 && now < graceEnd;
+        int[] lateVerifiers = [.. pendingVerifiers.Select(verifier => verifier.Node),
+            .. OldNodes(Role.Verification).Where(node => !TakesPart(node))];
+        bool couldHalt =
+            lateVerifiers.Length > 0 && NodesOf(Role.Verification).Count(CannotApproveNewChunks) > toleratedVerifiers();
+        ExtendBusyUntil(now);
+        bool keepsWaiting = couldHalt ? now < deadline : pendingVerifiers.Count > 0 && now < graceEnd;
         if (keepsWaiting) return;
         phase = Phase.Upgrading;
-        if (old.Length == 0) Report(now, DrainStep.VerifiersDown);
-        foreach (int node in old) Report(now, DrainStep.VerifierOverdue, node);
-        if (couldHalt || NodesOf(Role.Execution).Any(IsPastHeight)) SealUnverified(now);
+        if (lateVerifiers.Length == 0) Report(now, DrainStep.VerifiersDown);
+        foreach (int node in lateVerifiers) Report(now, DrainStep.VerifierOverdue, node);
+        if (couldHalt || NodesOf(Role.Execution).Any(HasExecutedNewBlock)) EnableEmergencySealingIfSafe(now);
 
         bool CannotApproveNewChunks(int node) =>
-            context.Nodes[node].Weight > 0 && (IsOld(node) || !context.Restarts.IsUp(node));
+            context.Nodes[node].Weight > 0 && (RunsOldImage(node) || !context.Restarts.IsUp(node));
     }
 
     /// <summary>Turns on emergency sealing, because old verifiers will meet new chunks. That could seal an incorrect
     /// result, so it is done only if the old blocks are sealed and every execution node ran the right version for
     /// them.</summary>
-    private void SealUnverified(SimTime now)
+    private void EnableEmergencySealingIfSafe(SimTime now)
     {
-        if (context.Chain.Sealed.Next < Height || hasEarlyExecutor || !Old(Role.Execution).All(TakesPart)) return;
+        if (context.Chain.Sealed.Next < BoundaryHeight || hasEarlyExecutor || !OldNodes(Role.Execution).All(TakesPart))
+            return;
         foreach (int node in Repairs.EmergencySealer(context))
         {
-            context.Restarts.Rework(now, node, [new NodeCommand.Mend(Remedy.EmergencySealing)]);
-            Busy(context.Restarts.DueAt(node));
+            context.Restarts.RestartWith(now, node, [new NodeCommand.Mend(Remedy.EmergencySealing)]);
+            ExtendBusyUntil(context.Restarts.DueAt(node));
         }
     }
 
@@ -234,14 +241,14 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     /// </summary>
     private void UpgradeExecution(SimTime now)
     {
-        foreach (int node in Waiting().Where(IsAtHeight).Where(IsPresent))
+        foreach (int node in WaitingExecutors().Where(HasExecutedAllOldBlocks).Where(IsOperatorPresent))
         {
             bool isUp = context.Restarts.IsUp(node);
             if (!isUp && !executors[node].HasExited) continue;
-            executors[node].IsReleased = true;
-            context.Give(now, node, new NodeCommand.Stop(StopCause.Outdated));
-            if (!isUp) releases.Stopped(now, node, IsNew);
-            Busy(now + context.Delays.SwapDelay(node, Release.Image));
+            executors[node].IsUpgradeStarted = true;
+            context.Schedule(now, node, new NodeCommand.Stop(StopCause.Outdated));
+            if (!isUp) releases.OnStopped(now, node, IsNew);
+            ExtendBusyUntil(now + context.Delays.SwapDelay(node, Release.Image));
         }
     }
 
@@ -251,51 +258,52 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     {
         phase = Phase.CalledOff;
         Report(now, DrainStep.Unannounced);
-        foreach (int node in Waiting().Where(context.Restarts.IsUp).Where(IsPresent))
+        foreach (int node in WaitingExecutors().Where(context.Restarts.IsUp).Where(IsOperatorPresent))
         {
-            context.Restarts.Rework(now, node, []);
-            Busy(context.Restarts.DueAt(node));
+            context.Restarts.RestartWith(now, node, []);
+            ExtendBusyUntil(context.Restarts.DueAt(node));
         }
     }
 
-    private IEnumerable<int> Waiting() => Old(Role.Execution).Where(node => !executors[node].IsReleased);
+    private IEnumerable<int> WaitingExecutors() =>
+        OldNodes(Role.Execution).Where(node => !executors[node].IsUpgradeStarted);
 
-    private IEnumerable<int> Old(Role role) => NodesOf(role).Where(IsOld);
+    private IEnumerable<int> OldNodes(Role role) => NodesOf(role).Where(RunsOldImage);
 
     private IEnumerable<int> NodesOf(Role role) => Enumerable.Range(0, executors.Length)
         .Where(node => context.Nodes[node].Role == role && context.Chain.HasRoot(node));
 
     private bool IsNew(Image image) => image.Meets(drain.Boundary.Version);
 
-    private bool IsOld(int node) => !IsNew(context.Installations.ImageOf(node));
+    private bool RunsOldImage(int node) => !IsNew(context.Installations.ImageOf(node));
 
     /// <summary>False for a node on an older release than the run's first image.</summary>
     private bool TakesPart(int node) =>
         context.Installations.ImageOf(node).Version?.CompareTo(context.Spec.Images[0].Version) >= 0;
 
-    private bool IsPresent(int node) => !context.Late.IsAbsent(node);
+    private bool IsOperatorPresent(int node) => !context.Late.IsAbsent(node);
 
-    private bool IsAtHeight(int node) => databaseOf(node)?.LastExecuted.Next >= Height;
+    private bool HasExecutedAllOldBlocks(int node) => databaseOf(node)?.LastExecuted.Next >= BoundaryHeight;
 
-    private bool IsPastHeight(int node) => databaseOf(node)?.LastExecuted >= Height;
+    private bool HasExecutedNewBlock(int node) => databaseOf(node)?.LastExecuted >= BoundaryHeight;
 
-    private void Busy(SimTime until) => BusyUntil = SimTime.Max(BusyUntil, until);
+    private void ExtendBusyUntil(SimTime until) => BusyUntil = SimTime.Max(BusyUntil, until);
 
     private void Report(SimTime now, DrainStep step, int node = 0) =>
-        context.Report(now, node, new Notice.Draining(step, Height));
+        context.Report(now, node, new Notice.Draining(step, BoundaryHeight));
 
     /// <summary>What an execution node's operator knows.</summary>
-    private sealed class Executor
+    private sealed class ExecutorState
     {
-        public bool HasStop { get; set; }
+        public bool HasManualStop { get; set; }
 
         /// <summary>Whether the node exited at the boundary before its turn.</summary>
         public bool HasExited { get; set; }
 
         /// <summary>Whether automatic upgrades were left on.</summary>
-        public bool IsAutomatic { get; set; }
+        public bool UpgradesAutomatically { get; set; }
 
         /// <summary>Whether the node's upgrade has begun.</summary>
-        public bool IsReleased { get; set; }
+        public bool IsUpgradeStarted { get; set; }
     }
 }

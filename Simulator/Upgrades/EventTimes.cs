@@ -6,10 +6,10 @@ namespace FlowSim.Upgrades;
 internal sealed class EventTimes
 {
     private readonly ulong purpose;
-    private readonly Quantiles gap;
+    private readonly Quantiles gapNanoseconds;
 
     private EventTimes(string purpose, SimDuration mean) =>
-        (this.purpose, gap) = (Mix64.OfText(purpose), Quantiles.Exponential(mean.Nanoseconds));
+        (this.purpose, gapNanoseconds) = (Mix64.OfText(purpose), Quantiles.Exponential(mean.Nanoseconds));
 
     public static EventTimes OfCrashes(SimDuration mean) => new("accident of a process", mean);
 
@@ -18,13 +18,14 @@ internal sealed class EventTimes
     public static EventTimes OfRestores(SimDuration mean) => new("time between restores", mean);
 
     /// <summary>When a node's next event is due.</summary>
-    /// <param name="last">When its previous event ended, or the start of the run.</param>
-    public SimTime Next(KeyedRandom random, ulong node, SimTime last, ulong count) =>
-        After(last, DrawsUnder(random).Draw(node, count));
+    /// <param name="previousEnd">When its previous event ended, or the start of the run.</param>
+    public SimTime Next(KeyedRandom random, ulong nodeKey, SimTime previousEnd, ulong earlierEvents) =>
+        After(previousEnd, StreamOf(random).Draw(nodeKey, earlierEvents));
 
     /// <summary>A seed's random stream, which is keyed by node and count.</summary>
-    public KeyedRandom.Purpose DrawsUnder(KeyedRandom random) => random.For(purpose);
+    public KeyedRandom.Purpose StreamOf(KeyedRandom random) => random.For(purpose);
 
     /// <summary>The time of the next event, given the uniform random number that selects the gap.</summary>
-    public SimTime After(SimTime last, ulong draw) => last + new SimDuration(long.Max(1, gap.Value(draw)));
+    public SimTime After(SimTime previousEnd, ulong draw) =>
+        previousEnd + new SimDuration(long.Max(1, gapNanoseconds.Value(draw)));
 }

@@ -19,42 +19,42 @@ internal enum GateCheck : byte
 /// engine/execution/provider), and its later ones extend a result that no block has. Its own check compares only the
 /// state (engine/execution/checker). The admin command <c>read-results</c> returns its own result, whose ID covers the
 /// events and all earlier results.</remarks>
-internal sealed class HealthGate(OperatorContext context, GateCheck check, Func<int, int> faultsOf)
+internal sealed class HealthGate(OperatorContext context, GateCheck check, Func<int, int> chunkFaultsOf)
 {
     /// <summary>The upgraded nodes, with the chunk faults that each had reported before.</summary>
-    private readonly SortedList<int, int> changed = [];
+    private readonly SortedList<int, int> faultsBeforeUpgrade = [];
 
-    private readonly SortedSet<int> ended = [];
+    private readonly SortedSet<int> exitedNodes = [];
 
     /// <summary>The upgraded execution nodes that have not been compared yet, with the finalized height at their
     /// upgrade.</summary>
     private readonly SortedList<int, Height> uncompared = [];
 
-    private Height? from;
+    private Height? firstUpgradeHeight;
 
     /// <summary>Whether an upgraded node has exited by itself.</summary>
-    public bool HasEnded => ended.Count > 0;
+    public bool HasAnyExited => exitedNodes.Count > 0;
 
-    public void Changed(int node)
+    public void OnUpgraded(int node)
     {
-        changed[node] = faultsOf(node);
-        from ??= context.Chain.Final;
+        faultsBeforeUpgrade[node] = chunkFaultsOf(node);
+        firstUpgradeHeight ??= context.Chain.Final;
         if (check is GateCheck.OwnResult && context.DatabaseOf(node) is not null)
             uncompared[node] = context.Chain.Final;
     }
 
-    public void Ended(int node)
+    public void OnExited(int node)
     {
-        if (changed.ContainsKey(node)) ended.Add(node);
+        if (faultsBeforeUpgrade.ContainsKey(node)) exitedNodes.Add(node);
     }
 
-    public bool HasExited(int node) => ended.Contains(node);
+    public bool HasExited(int node) => exitedNodes.Contains(node);
 
-    public bool HasFailed() => HasEnded || check switch
+    public bool HasFailed() => HasAnyExited || check switch
     {
         GateCheck.Exit => false,
         GateCheck.Health => IsUnhealthy(),
-        GateCheck.OwnResult => IsUnhealthy() || changed.Keys.Any(ContradictsSeal),
+        GateCheck.OwnResult => IsUnhealthy() || faultsBeforeUpgrade.Keys.Any(ContradictsSeal),
         _ => throw new InvalidOperationException(),
     };
 
@@ -74,7 +74,8 @@ internal sealed class HealthGate(OperatorContext context, GateCheck check, Func<
 
     private bool ContradictsSeal(int node) => context.DatabaseOf(node) is { ContradictsSeal: true };
 
-    private bool IsUnhealthy() => changed.Any(pair => faultsOf(pair.Key) > pair.Value)
+    private bool IsUnhealthy() => faultsBeforeUpgrade.Any(pair => chunkFaultsOf(pair.Key) > pair.Value)
         || context.Chain.IsSealingLate
-        || (from is { } since && context.Chain.Contradicts(changed.ContainsKey, since));
+        || (firstUpgradeHeight is { } since
+            && context.Chain.HasConflictingReceipt(faultsBeforeUpgrade.ContainsKey, since));
 }

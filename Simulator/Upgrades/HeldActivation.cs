@@ -6,39 +6,39 @@ namespace FlowSim.Upgrades;
 /// <param name="plan">The plan of the recovery runbook; null without one.</param>
 /// <param name="send">Submits the transaction.</param>
 internal sealed class HeldActivation(
-    OperatorContext context, ContractCall call, VersionPlan? plan, Action<SimTime> send)
+    OperatorContext context, ContractCall scheduleVersion, VersionPlan? plan, Action<SimTime> send)
 {
-    private static readonly SimDuration LookInterval = SimDuration.FromSeconds(1);
+    private static readonly SimDuration PollInterval = SimDuration.FromSeconds(1);
 
     /// <summary>The rollouts that no user's procedure carries out.</summary>
-    private IEnumerable<RolloutRun> Rollouts =>
+    private IEnumerable<RolloutRun> BuiltInRollouts =>
         context.Pause.Rollouts.Where((_, index) => context.Spec.Rollouts[index].Procedure is null);
 
-    private bool IsStopped => plan is { IsCalledOff: true } || Rollouts.Any(run => run.IsClosed);
+    private bool IsAbandoned => plan is { IsCalledOff: true } || BuiltInRollouts.Any(run => run.IsClosed);
 
     private bool HaveAllFinished =>
-        Rollouts.All(run => run.IsFinished) && context.Pause.Procedures.All(run => run.IsFinished);
+        BuiltInRollouts.All(run => run.IsFinished) && context.Pause.Procedures.All(run => run.IsFinished);
 
     /// <summary>Starts polling at the time for which the transaction was planned. Polls wait while rollouts are
     /// paused.</summary>
     public void Begin(SimTime earliest)
     {
-        plan?.Hold(call, isHeld: true);
-        context.Pause.Attend(earliest, node: 0, Look);
+        plan?.Hold(scheduleVersion, isHeld: true);
+        context.Pause.ScheduleStep(earliest, node: 0, Poll);
     }
 
-    private void Look(SimTime now)
+    private void Poll(SimTime now)
     {
-        if (IsStopped) return;
+        if (IsAbandoned) return;
         if (!HaveAllFinished)
         {
-            context.Pause.Attend(now + LookInterval, node: 0, Look);
+            context.Pause.ScheduleStep(now + PollInterval, node: 0, Poll);
             return;
         }
 
         if (context.Pause.Rollouts.Any(run => run.IsWithdrawn(now))) return;
-        if (!Rollouts.All(run => run.CheckAgain(now))) return;
-        plan?.Hold(call, isHeld: false);
+        if (!BuiltInRollouts.All(run => run.CheckAgain(now))) return;
+        plan?.Hold(scheduleVersion, isHeld: false);
         send(now);
     }
 }

@@ -60,11 +60,11 @@ internal sealed class ProcedureCalls
 internal sealed record ProcedureCall(string Procedure, SimTime At)
 {
     /// <summary>The error that ends the command.</summary>
-    /// <param name="what">What the procedure did, as a clause.</param>
+    /// <param name="clause">What the procedure did, as a clause.</param>
     /// <param name="source">The file and line; null if unknown.</param>
-    public RuleException Error(string what, string? source = null, Exception? cause = null) => new(
+    public RuleException Error(string clause, string? source = null, Exception? cause = null) => new(
         FormattableString.Invariant($"the procedure '{Procedure}' failed at {At.TotalSeconds:0.###} s")
-        + (source is null ? "" : $" ({source})") + $": {what}", cause);
+        + (source is null ? "" : $" ({source})") + $": {clause}", cause);
 }
 
 /// <summary>A procedure did something that FlowSim does not allow. The message says what, as a clause.</summary>

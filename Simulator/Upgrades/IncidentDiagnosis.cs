@@ -19,26 +19,26 @@ internal interface IExecutionDatabase
 internal sealed class IncidentDiagnosis(
     OperatorContext context, VersionPlan plan, NodeLogs logs, Func<int, IExecutionDatabase?> databaseOf)
 {
-    /// <summary>Operators resort to a spork after <see cref="FruitlessRepairs"/> repairs without a new seal, or after
-    /// <see cref="MaxRepairs"/> repairs of outages in total.</summary>
-    private const int FruitlessRepairs = 2, MaxRepairs = 6;
+    /// <summary>Operators resort to a spork after <see cref="MaxFruitlessRepairs"/> repairs without a new seal, or
+    /// after <see cref="MaxRepairs"/> repairs of outages in total.</summary>
+    private const int MaxFruitlessRepairs = 2, MaxRepairs = 6;
 
     private readonly RollBackDiagnosis rollBack = new(context, logs);
-    private Height stalledAt;
-    private int fruitless;
-    private int repairs;
+    private Height sealedAtLastOutage;
+    private int repairsWithoutSeal;
+    private int outageRepairs;
 
     /// <summary>Whether the spork is still available as a last resort: a run has at most one.</summary>
     private bool maySpork = context.Spec.Strategy.Spork is null;
 
     /// <summary>The nodes whose logs are read and that can be repaired: all but those of late operators.</summary>
-    private IEnumerable<int> All =>
-        Enumerable.Range(0, context.Nodes.Count).Where(number => !context.Late.IsAbsent(number));
+    private IEnumerable<int> ReachableNodes =>
+        Enumerable.Range(0, context.Nodes.Count).Where(node => !context.Late.IsAbsent(node));
 
-    public bool HasFailedNodes => All.Any(HasFailed);
+    public bool HasFailedNodes => ReachableNodes.Any(HasFailed);
 
     /// <summary>Whether a consensus node has found an execution fork, which takes the network down.</summary>
-    public bool HasFork => All.Any(node => logs[node].HasForkEvidence);
+    public bool HasFork => ReachableNodes.Any(node => logs[node].HasForkEvidence);
 
     /// <summary>Whether the last diagnosis of an outage had no spork to fall back on.</summary>
     public bool IsOutOfRemedies { get; private set; }
@@ -49,23 +49,24 @@ internal sealed class IncidentDiagnosis(
     /// <summary>Whether a node has exited for a reason that alerts its operator.</summary>
     public bool HasFailed(int node) => logs[node].HasFailed;
 
-    public IEnumerable<int> NodesOf(Role role) => All.Where(node => context.Nodes[node].Role == role);
+    public IEnumerable<int> NodesOf(Role role) => ReachableNodes.Where(node => context.Nodes[node].Role == role);
 
     /// <summary>Diagnoses an incident's cause; null if nothing is left to repair.</summary>
-    public IncidentCause? Find(SimTime now, bool isDown)
+    public IncidentCause? Diagnose(SimTime now, bool isNetworkDown)
     {
-        if (!isDown && !HasFailedNodes) return null;
-        IncidentCause cause = Examine(isDown);
-        IsOutOfRemedies = isDown;
+        if (!isNetworkDown && !HasFailedNodes) return null;
+        IncidentCause cause = FindCause(isNetworkDown);
+        IsOutOfRemedies = isNetworkDown;
         // A spork would help neither a faulty release, which needs its fix, nor nodes that cannot start.
-        if (!isDown || cause is IncidentCause.FaultyRelease) return cause;
-        if (cause is IncidentCause.OfflineNodes && Offline().Any(node => !context.CanStart(node, now))) return cause;
+        if (!isNetworkDown || cause is IncidentCause.FaultyRelease) return cause;
+        if (cause is IncidentCause.OfflineNodes && OfflineNodes().Any(node => !context.CanStart(node, now)))
+            return cause;
 
         IsOutOfRemedies = !maySpork;
-        fruitless = context.Chain.Sealed == stalledAt ? fruitless + 1 : 1;
-        stalledAt = context.Chain.Sealed;
+        repairsWithoutSeal = context.Chain.Sealed == sealedAtLastOutage ? repairsWithoutSeal + 1 : 1;
+        sealedAtLastOutage = context.Chain.Sealed;
         if (!maySpork) return cause;
-        if (fruitless <= FruitlessRepairs && ++repairs <= MaxRepairs) return cause;
+        if (repairsWithoutSeal <= MaxFruitlessRepairs && ++outageRepairs <= MaxRepairs) return cause;
         maySpork = false;
         return IncidentCause.RepairFailed;
     }
@@ -77,61 +78,63 @@ internal sealed class IncidentDiagnosis(
     /// <summary>Whether an execution node needs a rollback, or executed unsealed blocks with a version that operators
     /// have abandoned: a withdrawn release, or a previous version that is faulty or that they force all nodes to
     /// leave.</summary>
-    public bool IsSuspect(int node) => rollBack.IsNeededWithout(node, image => plan.KindOf(image) switch
+    public bool IsSuspect(int node) => rollBack.IsNeededToAbandon(node, image => plan.KindOf(image) switch
     {
         ImageKind.Release => plan.IsWithdrawn,
-        ImageKind.Previous => RunsFaultyPrevious(node) || plan is { IsForced: true, IsCalledOff: false },
+        ImageKind.Previous => RunsFaultyPrevious(node) || plan is { IsRolloutForced: true, IsCalledOff: false },
         _ => false,
     });
 
     /// <summary>Whether an execution node's results agree with the seals.</summary>
-    public bool Matches(int node) => !logs[node].HasDiverged && databaseOf(node) is { ContradictsSeal: false };
+    public bool MatchesSeals(int node) => !logs[node].HasDiverged && databaseOf(node) is { ContradictsSeal: false };
 
     /// <summary>The first block that an execution node executes after a rollback.</summary>
-    public Height AfterRollBack(int node) => databaseOf(node)!.LastMatching.Next;
+    public Height FirstHeightAfterRollBack(int node) => databaseOf(node)!.LastMatching.Next;
 
     /// <summary>The height that an execution or verification node processes next.</summary>
-    public Height NextOf(int node) => (databaseOf(node)?.LastExecuted ?? context.Chain.Sealed).Next;
+    public Height NextHeightOf(int node) => (databaseOf(node)?.LastExecuted ?? context.Chain.Sealed).Next;
 
     /// <summary>The execution node whose state matches the most seals; null if all contradict one.</summary>
-    public int? BestMatch(int except) => NodesOf(Role.Execution).Where(node => node != except && Matches(node))
-        .OrderByDescending(AfterRollBack).Select(node => (int?)node).FirstOrDefault();
+    public int? BestMatchingExecutor(int except) => NodesOf(Role.Execution)
+        .Where(node => node != except && MatchesSeals(node))
+        .OrderByDescending(FirstHeightAfterRollBack).Select(node => (int?)node).FirstOrDefault();
 
     /// <summary>The nodes that are down, or that stopped as outdated and now idle on the same version.</summary>
-    public IEnumerable<int> Offline() => Enumerable.Range(0, context.Nodes.Count)
-        .Where(node => context.Chain.HasRoot(node) && !context.Restarts.IsUp(node)).Union(Outdated());
+    public IEnumerable<int> OfflineNodes() => Enumerable.Range(0, context.Nodes.Count)
+        .Where(node => context.Chain.HasRoot(node) && !context.Restarts.IsUp(node)).Union(OutdatedNodes());
 
     /// <summary>The nodes that stopped as outdated and do not run the release yet.</summary>
-    public IEnumerable<int> Outdated() => All.Where(node =>
+    public IEnumerable<int> OutdatedNodes() => ReachableNodes.Where(node =>
         logs[node].IsOutdated && plan.KindOf(context.Installations.Running(node)) < ImageKind.Release);
 
     private bool RunsFaultyPrevious(int node) => IsPreviousFaulty && context.Installations.Running(node) == 0;
 
-    private IncidentCause Examine(bool isDown)
+    private IncidentCause FindCause(bool isNetworkDown)
     {
-        bool isRefused = logs.LastFault > context.Chain.Sealed;
-        if (IsReleaseFaulty(isRefused)) return IncidentCause.FaultyRelease;
-        if (!isDown) return IncidentCause.DivergedNode;
+        bool hasUnsealedChunkFault = logs.LastFaultHeight > context.Chain.Sealed;
+        if (IsReleaseFaulty(hasUnsealedChunkFault)) return IncidentCause.FaultyRelease;
+        if (!isNetworkDown) return IncidentCause.DivergedNode;
         if (HasFork || NodesOf(Role.Execution).Any(IsSuspect)) return IncidentCause.WrongVersion;
-        if (isRefused) return IncidentCause.RefusingVerifiers;
-        return Offline().Any() ? IncidentCause.OfflineNodes : IncidentCause.Unknown;
+        if (hasUnsealedChunkFault) return IncidentCause.RefusingVerifiers;
+        return OfflineNodes().Any() ? IncidentCause.OfflineNodes : IncidentCause.Unknown;
     }
 
     /// <summary>Whether the release is diagnosed as faulty. A rolling upgrade that changes results cannot be reverted
     /// if no node on the previous version matches the seals; operators then complete it instead.</summary>
-    private bool IsReleaseFaulty(bool isRefused)
+    private bool IsReleaseFaulty(bool hasUnsealedChunkFault)
     {
         if (NodesOf(Role.Execution).Concat(NodesOf(Role.Verification)).Any(RunsFaultyPrevious)) return true;
         bool canReplaceRelease = plan.IsRolling || context.Spec.Runbook!.Fix is not null;
         if (!canReplaceRelease) return false;
-        if (plan.IsWithdrawn) return All.Any(ExecutesChunksWithRelease);
+        if (plan.IsWithdrawn) return ReachableNodes.Any(ExecutesChunksWithRelease);
         if (logs.IsReleaseUnstable) return true;
         if (!plan.IsRolling) return logs.DoesReleaseDiffer;
-        if (plan.IsForced || !(HasFailedNodes || isRefused)) return false;
+        if (plan.IsRolloutForced || !(HasFailedNodes || hasUnsealedChunkFault)) return false;
 
-        bool canRevert = NodesOf(Role.Execution).Any(node => Matches(node) && NextOf(node) > context.Chain.Sealed
+        bool canRevert = NodesOf(Role.Execution)
+            .Any(node => MatchesSeals(node) && NextHeightOf(node) > context.Chain.Sealed
             && plan.KindOf(context.Installations.Running(node)) == ImageKind.Previous);
-        plan.IsForced = !canRevert;
+        plan.IsRolloutForced = !canRevert;
         return canRevert;
     }
 

@@ -21,15 +21,15 @@ internal sealed record Lateness(NodeSet Nodes, SimDuration By)
 /// <summary>Keeps late operators away from their nodes, and has them act when they return.</summary>
 /// <remarks>A node that exits by itself stays down. One that is killed by a crash or a fault restarts as usual, which
 /// needs no operator.</remarks>
-internal sealed class LateOperators(OperatorContext context, Lateness? late)
+internal sealed class LateOperators(OperatorContext context, Lateness? lateness)
 {
     /// <summary>How often the chain is checked for the height or view.</summary>
-    private static readonly SimDuration Interval = SimDuration.FromMilliseconds(500);
+    private static readonly SimDuration PollInterval = SimDuration.FromMilliseconds(500);
 
-    private readonly List<Action<SimTime>> overdue = [];
+    private readonly List<Action<SimTime>> deferredActions = [];
 
     /// <summary>The response to each node's last exit.</summary>
-    private readonly SortedList<int, Action<SimTime>> exits = [];
+    private readonly SortedList<int, Action<SimTime>> responsesToExits = [];
 
     private SimTime returnsAt = SimTime.Never;
     private bool haveReturned;
@@ -38,36 +38,36 @@ internal sealed class LateOperators(OperatorContext context, Lateness? late)
     public SimTime BusyUntil { get; private set; }
 
     /// <summary>Whether a node's operator is late, and has not returned yet.</summary>
-    public bool IsAbsent(int node) => !haveReturned && late?.Nodes.Contains(node) == true;
+    public bool IsAbsent(int node) => !haveReturned && lateness?.Nodes.Contains(node) == true;
 
     /// <summary>Whether a node's operator will still be absent at a time, as far as is known.</summary>
     public bool IsAbsent(int node, SimTime at) => IsAbsent(node) && at < returnsAt;
 
     /// <summary>When a late operator returns to a node that has exited; null for other nodes, or if that is unknown.
     /// </summary>
-    public SimTime? ReturnTo(int node) =>
-        IsAbsent(node) && exits.ContainsKey(node) && returnsAt != SimTime.Never ? returnsAt : null;
+    public SimTime? ReturnTimeFor(int node) =>
+        IsAbsent(node) && responsesToExits.ContainsKey(node) && returnsAt != SimTime.Never ? returnsAt : null;
 
     public void Begin()
     {
-        if (late is not { Nodes.Members.Length: > 0 }) return;
-        if (late is { AfterHeight: null, AfterView: null }) CountFrom(late.After);
-        else context.Attend(SimTime.Zero + Interval, node: 0, Look);
+        if (lateness is not { Nodes.Members.Length: > 0 }) return;
+        if (lateness is { AfterHeight: null, AfterView: null }) StartDelay(lateness.After);
+        else context.ScheduleCallback(SimTime.Zero + PollInterval, node: 0, Poll);
     }
 
     /// <summary>Runs an operator's action now, or defers it until the node's late operator returns.</summary>
     public void WhenPresent(SimTime now, int node, Action<SimTime> act)
     {
-        if (IsAbsent(node)) overdue.Add(act);
+        if (IsAbsent(node)) deferredActions.Add(act);
         else act(now);
     }
 
     /// <summary>Runs the operator's response to a node's exit now, or defers it until the late operator returns. A
     /// deferred response is dropped if something else has started the node by then.</summary>
-    public void Exited(SimTime now, int node, StopCause cause, Action<SimTime> respond)
+    public void OnExited(SimTime now, int node, StopCause cause, Action<SimTime> respond)
     {
-        bool isDelayTiedToView = late is { AfterView: not null, Nodes.Members.Length: > 0 };
-        if (cause == StopCause.Outdated && isDelayTiedToView) CountFrom(now);
+        bool isDelayTiedToView = lateness is { AfterView: not null, Nodes.Members.Length: > 0 };
+        if (cause == StopCause.Outdated && isDelayTiedToView) StartDelay(now);
         if (!IsAbsent(node))
         {
             respond(now);
@@ -75,29 +75,30 @@ internal sealed class LateOperators(OperatorContext context, Lateness? late)
         }
 
         context.Restarts.Abandon(node);
-        exits[node] = respond;
+        responsesToExits[node] = respond;
     }
 
-    private void Look(SimTime now)
+    private void Poll(SimTime now)
     {
-        if (context.Chain.Final >= late!.AfterHeight || context.Chain.FinalView >= late.AfterView) CountFrom(now);
-        if (returnsAt == SimTime.Never) context.Attend(now + Interval, node: 0, Look);
+        if (context.Chain.Final >= lateness!.AfterHeight || context.Chain.FinalView >= lateness.AfterView)
+            StartDelay(now);
+        if (returnsAt == SimTime.Never) context.ScheduleCallback(now + PollInterval, node: 0, Poll);
     }
 
-    private void CountFrom(SimTime from)
+    private void StartDelay(SimTime from)
     {
         if (returnsAt != SimTime.Never) return;
-        returnsAt = from + late!.By;
+        returnsAt = from + lateness!.By;
         BusyUntil = returnsAt + context.Delays.Allowance;
-        context.Attend(returnsAt, node: 0, Return);
+        context.ScheduleCallback(returnsAt, node: 0, OnReturn);
     }
 
-    private void Return(SimTime now)
+    private void OnReturn(SimTime now)
     {
         haveReturned = true;
-        foreach (int node in late!.Nodes.Members) context.Report(now, node, new Notice.OperatorReturned());
-        foreach (Action<SimTime> act in overdue) act(now);
-        foreach ((int node, Action<SimTime> respond) in exits)
+        foreach (int node in lateness!.Nodes.Members) context.Report(now, node, new Notice.OperatorReturned());
+        foreach (Action<SimTime> act in deferredActions) act(now);
+        foreach ((int node, Action<SimTime> respond) in responsesToExits)
         {
             if (context.Restarts.IsAbandoned(node)) respond(now);
         }

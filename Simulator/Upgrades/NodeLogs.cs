@@ -4,15 +4,15 @@ namespace FlowSim.Upgrades;
 /// </summary>
 /// <remarks>Results are compared only with each other. Nothing here knows which is correct.</remarks>
 /// <param name="plan">The runbook's plan, by which versions are compared; null for scripted recoveries.</param>
-internal sealed class NodeLogs(VersionPlan? plan, Installations installations, int nodes)
+internal sealed class NodeLogs(VersionPlan? plan, Installations installations, int nodeCount)
 {
     /// <summary>Results are kept for comparison until they are this many heights below the sealed height.</summary>
-    private const ulong Kept = 200;
+    private const ulong KeptHeights = 200;
 
-    private readonly Log[] logs = [.. Enumerable.Range(0, nodes).Select(_ => new Log())];
-    private readonly Dictionary<ResultId, Signed> results = [];
-    private readonly Dictionary<(BlockId Block, ResultId Previous), Signed> byStart = [];
-    private readonly Queue<ExecutionResult> byAge = new();
+    private readonly Log[] logs = [.. Enumerable.Range(0, nodeCount).Select(_ => new Log())];
+    private readonly Dictionary<ResultId, SeenResult> results = [];
+    private readonly Dictionary<(BlockId Block, ResultId Previous), SeenResult> firstResultByInput = [];
+    private readonly Queue<ExecutionResult> resultsOldestFirst = new();
 
     /// <summary>Whether nodes on the new release have crashed, or have disagreed with each other.</summary>
     public bool IsReleaseUnstable { get; private set; }
@@ -24,7 +24,7 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
     public bool DoesReleaseDiffer { get; private set; }
 
     /// <summary>The highest block with a chunk fault reported since the last re-verification.</summary>
-    public Height LastFault { get; set; }
+    public Height LastFaultHeight { get; set; }
 
     public Log this[int node] => logs[node];
 
@@ -40,10 +40,11 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
     /// <summary>Forgets results that are long sealed.</summary>
     public void Prune(Height lastSealed)
     {
-        while (byAge.TryPeek(out ExecutionResult? oldest) && oldest.Height.Value + Kept < lastSealed.Value)
+        while (resultsOldestFirst.TryPeek(out ExecutionResult? oldest) && oldest.Height.Value
+            + KeptHeights < lastSealed.Value)
         {
-            results.Remove(byAge.Dequeue().Id);
-            byStart.Remove((oldest.BlockId, oldest.PreviousId));
+            results.Remove(resultsOldestFirst.Dequeue().Id);
+            firstResultByInput.Remove((oldest.BlockId, oldest.PreviousId));
         }
     }
 
@@ -52,10 +53,10 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
         switch (notice)
         {
             case Notice.Executed { Result.Height: var height }:
-                logs[node].Add(installations.Running(node), height);
+                logs[node].RecordExecution(installations.Running(node), height);
                 break;
             case Notice.Restored restored:
-                logs[node].Restored = restored.Head;
+                logs[node].RestoredHeight = restored.Head;
                 break;
             case Notice.ChunkCrashed:
                 logs[node].HasCrashed = true;
@@ -70,8 +71,8 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
                 logs[node].IsOutdated = true;
                 break;
             case Notice.Sporked:
-                for (int each = 0; each < logs.Length; each++) Clear(each);
-                LastFault = default;
+                for (int other = 0; other < logs.Length; other++) Clear(other);
+                LastFaultHeight = default;
                 break;
         }
     }
@@ -83,9 +84,9 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
             case Notice.Executed { Result: var result }:
                 CompareResult(node, result, versions);
                 break;
-            case Notice.ChunkFault fault when results.TryGetValue(fault.ResultId, out Signed? signed):
-                if (signed.Result.Height > LastFault) LastFault = signed.Result.Height;
-                if (versions.Allows(Kind(), signed.Result)) Disagrees(Kind(), signed);
+            case Notice.ChunkFault fault when results.TryGetValue(fault.ResultId, out SeenResult? seen):
+                if (seen.Result.Height > LastFaultHeight) LastFaultHeight = seen.Result.Height;
+                if (versions.Allows(Kind(), seen.Result)) RecordDisagreement(Kind(), seen);
                 break;
             case Notice.ChunkCrashed:
                 IsReleaseUnstable |= Kind() == ImageKind.Release;
@@ -99,29 +100,29 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
     private void CompareResult(int node, ExecutionResult result, VersionPlan versions)
     {
         ImageKind kind = versions.KindOf(installations.Running(node));
-        if (!results.TryGetValue(result.Id, out Signed? signed))
+        if (!results.TryGetValue(result.Id, out SeenResult? seen))
         {
-            results.Add(result.Id, signed = new Signed(result));
-            byAge.Enqueue(result);
+            results.Add(result.Id, seen = new SeenResult(result));
+            resultsOldestFirst.Enqueue(result);
         }
 
         if (!versions.Allows(kind, result))
         {
-            logs[node].WithWrongVersion = result.Height;
+            logs[node].LastWithWrongVersion = result.Height;
             return;
         }
 
-        signed.IsByRelease |= kind == ImageKind.Release;
-        signed.IsByPrevious |= kind == ImageKind.Previous;
-        if (byStart.TryAdd((result.BlockId, result.PreviousId), signed)) return;
+        seen.IsByRelease |= kind == ImageKind.Release;
+        seen.IsByPrevious |= kind == ImageKind.Previous;
+        if (firstResultByInput.TryAdd((result.BlockId, result.PreviousId), seen)) return;
         // Another result for the same block and the same previous result means that two nodes disagree.
-        Signed first = byStart[(result.BlockId, result.PreviousId)];
-        if (first != signed) Disagrees(kind, first);
+        SeenResult first = firstResultByInput[(result.BlockId, result.PreviousId)];
+        if (first != seen) RecordDisagreement(kind, first);
     }
 
     /// <summary>Records that a node on the given kind of image disagrees with those that produced another
     /// result.</summary>
-    private void Disagrees(ImageKind kind, Signed other)
+    private void RecordDisagreement(ImageKind kind, SeenResult other)
     {
         IsReleaseUnstable |= kind == ImageKind.Release && other.IsByRelease;
         IsPreviousUnstable |= kind == ImageKind.Previous && other.IsByPrevious;
@@ -135,14 +136,14 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
         private readonly SortedList<int, Height> lastByImage = [];
 
         /// <summary>The last block that the node executed.</summary>
-        public Height Executed { get; private set; }
+        public Height LastExecuted { get; private set; }
 
         /// <summary>The height of the backup or copy that last replaced the disk. The log does not say which images
         /// executed its blocks.</summary>
-        public Height Restored { get; set; }
+        public Height RestoredHeight { get; set; }
 
         /// <summary>The last block that the node executed with a version not allowed for it.</summary>
-        public Height WithWrongVersion { get; set; }
+        public Height LastWithWrongVersion { get; set; }
 
         /// <summary>Whether the node exited because its state contradicts a seal.</summary>
         public bool HasDiverged { get; set; }
@@ -158,17 +159,17 @@ internal sealed class NodeLogs(VersionPlan? plan, Installations installations, i
         /// <summary>Whether the node exited for a reason that alerts its operator.</summary>
         public bool HasFailed => HasDiverged || HasCrashed || HasForkEvidence;
 
-        public void Add(int image, Height executed) => Executed = lastByImage[image] = executed;
+        public void RecordExecution(int image, Height executed) => LastExecuted = lastByImage[image] = executed;
 
         /// <summary>The last height that the node executed with any of the selected images; 0 if it ran none of
         /// them.</summary>
-        public Height LastWith(Predicate<int> isAmong) =>
-            lastByImage.Where(last => isAmong(last.Key)).Select(last => last.Value).DefaultIfEmpty().Max();
+        public Height LastExecutedWith(Predicate<int> isSelectedImage) =>
+            lastByImage.Where(last => isSelectedImage(last.Key)).Select(last => last.Value).DefaultIfEmpty().Max();
     }
 
     /// <summary>An execution result, and whether the previous version or the new release produced it. Only versions
     /// allowed for its block count.</summary>
-    private sealed class Signed(ExecutionResult result)
+    private sealed class SeenResult(ExecutionResult result)
     {
         public ExecutionResult Result => result;
 

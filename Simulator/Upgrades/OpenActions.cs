@@ -16,37 +16,37 @@ internal sealed class OpenActions(Action<SimTime, int, Notice> report)
     /// <summary>Reports all open actions as skipped when the run ends.</summary>
     public void End(SimTime now)
     {
-        while (open.First is { Value: var entry }) entry.Skip(now, entry.Obstacle);
+        while (open.First is { Value: var entry }) entry.Skip(now, entry.ReasonIfUnfinished);
     }
 
     /// <summary>A planned action. Only the first call that closes it counts.</summary>
     internal sealed class Entry
     {
-        private readonly OpenActions all;
+        private readonly OpenActions owner;
         private readonly int node;
         private readonly OperatorAction action;
-        private readonly LinkedListNode<Entry> place;
+        private readonly LinkedListNode<Entry> listNode;
 
-        public Entry(OpenActions all, int node, OperatorAction action)
+        public Entry(OpenActions owner, int node, OperatorAction action)
         {
-            (this.all, this.node, this.action) = (all, node, action);
-            place = all.open.AddLast(this);
+            (this.owner, this.node, this.action) = (owner, node, action);
+            listNode = owner.open.AddLast(this);
         }
 
         /// <summary>The skip reason reported if the run ends now.</summary>
-        public SkipReason Obstacle { get; set; } = SkipReason.RunEnded;
+        public SkipReason ReasonIfUnfinished { get; set; } = SkipReason.RunEnded;
 
-        public bool IsOpen => place.List is not null;
+        public bool IsOpen => listNode.List is not null;
 
         /// <summary>Closes the action as carried out.</summary>
-        public void Done() => place.List?.Remove(place);
+        public void Done() => listNode.List?.Remove(listNode);
 
         /// <summary>Closes the action and reports it as skipped.</summary>
         public void Skip(SimTime now, SkipReason reason)
         {
             if (!IsOpen) return;
             Done();
-            all.Skip(now, node, action, reason);
+            owner.Skip(now, node, action, reason);
         }
     }
 }

@@ -36,12 +36,12 @@ public sealed class OperatedNode
     private readonly OpenActions.Entry action;
 
     /// <summary>The image before the first upgrade; null until then.</summary>
-    private int? previous;
+    private int? imageBeforeUpgrade;
 
     /// <summary>When the procedure last stopped the node; never while that waits for a late operator.</summary>
     private SimTime stoppedAt;
 
-    private int restarts;
+    private int restartCount;
 
     internal OperatedNode(ProcedureRun run, int index, OpenActions.Entry action) =>
         (this.run, context, Index, this.action) = (run, run.Context, index, action);
@@ -103,14 +103,14 @@ public sealed class OperatedNode
 
     /// <summary>Whether the node is up, or its start is due, so that its restart will end by itself.</summary>
     internal bool IsComingBack => IsRestarting && stoppedAt != SimTime.Never && context.Chain.HasRoot(Index)
-        && (context.Restarts.IsUp(Index) || run.Reaches(context.Restarts.DueAt(Index)))
+        && (context.Restarts.IsUp(Index) || run.CanExtendTo(context.Restarts.DueAt(Index)))
         && !context.Restarts.IsStuck(Index, SimTime.Max(run.Now, context.Restarts.DueAt(Index)));
 
     /// <summary>Whether the node has, or is about to get, the rollout's image or one that superseded it.</summary>
-    internal bool IsUpgraded => HasOrder ?? context.Installations.Running(Index) == run.Rollout.Image;
+    internal bool IsUpgraded => IsUpgradeOrdered ?? context.Installations.Running(Index) == run.Rollout.Image;
 
     /// <summary>True if the procedure last ordered the upgrade, false if its rollback, and null if neither.</summary>
-    private bool? HasOrder { get; set; }
+    private bool? IsUpgradeOrdered { get; set; }
 
     private IExecutionDatabase? Database => run.DatabaseOf(Index);
 
@@ -125,10 +125,10 @@ public sealed class OperatedNode
     /// <summary>Stops the node, and starts it with the rollout's image.</summary>
     /// <param name="downtime">Null to draw the scenario's <c>downtime</c>.</param>
     /// <returns>An event that succeeds once the node is up again, with its state loaded, or has exited.</returns>
-    public SimEvent Upgrade(TimeSpan? downtime = null) => Rework(downtime, isPaused: false, now =>
+    public SimEvent Upgrade(TimeSpan? downtime = null) => RestartWith(downtime, isPaused: false, now =>
     {
-        HasOrder = true;
-        bool isSuperseded = context.Succession.HasEnded(run.Index, Index, now)
+        IsUpgradeOrdered = true;
+        bool isSuperseded = context.Succession.IsSuperseded(run.Index, Index, now)
             || !context.Announcements.TryFollow(Index, run.Rollout.Image, run.Rollout.From);
         if (isSuperseded)
         {
@@ -136,7 +136,7 @@ public sealed class OperatedNode
             return null;
         }
 
-        previous ??= context.Installations.Running(Index);
+        imageBeforeUpgrade ??= context.Installations.Running(Index);
         return [new NodeCommand.Install(run.Rollout.Image)];
     });
 
@@ -145,15 +145,15 @@ public sealed class OperatedNode
     /// <param name="pauseExecution">Whether an execution node starts with <c>--pause-execution</c>, so that it serves
     /// chunk data but executes nothing. That lasts until the procedure restarts it again.</param>
     public SimEvent Restart(TimeSpan? downtime = null, bool pauseExecution = false) =>
-        Rework(downtime, pauseExecution, _ => []);
+        RestartWith(downtime, pauseExecution, _ => []);
 
     /// <summary>Undoes <see cref="Upgrade"/>: the node restarts with its former image. An execution node also drops
     /// its results after the last one that is sealed, and loads its state, even with a ledger service.</summary>
     /// <param name="downtime">Null to draw the scenario's <c>downtime</c>.</param>
-    public SimEvent RollBack(TimeSpan? downtime = null) => Rework(downtime, isPaused: false, _ =>
+    public SimEvent RollBack(TimeSpan? downtime = null) => RestartWith(downtime, isPaused: false, _ =>
     {
-        if (previous is not { } image) return null;
-        HasOrder = false;
+        if (imageBeforeUpgrade is not { } image) return null;
+        IsUpgradeOrdered = false;
         NodeCommand install = new NodeCommand.Install(image);
         return Role is Role.Execution ? [new NodeCommand.Mend(Remedy.RollBack), install] : [install];
     });
@@ -173,44 +173,46 @@ public sealed class OperatedNode
     }
 
     /// <summary>Closes the node's step of the rollout: as done if the node is upgraded, or else as skipped.</summary>
-    internal void Conclude(SimTime now, SkipReason otherwise)
+    internal void Conclude(SimTime now, SkipReason skipReason)
     {
         if (IsUpgraded) action.Done();
-        else action.Skip(now, otherwise);
+        else action.Skip(now, skipReason);
     }
 
     /// <summary>Checks whether a restart is over. The stop takes effect only after the procedure has yielded.</summary>
-    internal bool IsBack()
+    internal bool CheckRestartOver()
     {
         if (run.Now > stoppedAt && (Exit is not null || State is NodeState.Up)) IsRestarting = false;
         return !IsRestarting;
     }
 
     /// <summary>Stops the node once its operator is present, applies some commands, and restarts it.</summary>
-    /// <param name="work">Returns the commands, given the time of the stop; or null to leave the node running.</param>
-    private SimEvent Rework(TimeSpan? downtime, bool isPaused, Func<SimTime, NodeCommand[]?> work)
+    /// <param name="commandsAt">Returns the commands, given the time of the stop; or null to leave the node
+    /// running.</param>
+    private SimEvent RestartWith(TimeSpan? downtime, bool isPaused, Func<SimTime, NodeCommand[]?> commandsAt)
     {
         if (!run.HasBegun)
             throw new ProcedureMistake($"it restarted {Name} too early; first write 'yield return operators.Begin'");
         if (isPaused && Role is not Role.Execution)
             throw new ProcedureMistake($"it paused the execution of {Name}, which does not execute");
-        if (++restarts > MaxRestarts)
+        if (++restartCount > MaxRestarts)
             throw new ProcedureMistake(
                 FormattableString.Invariant($"it restarted {Name} over {MaxRestarts} times, as in an endless loop"));
-        SimDuration? down = downtime is { } knownDowntime ? Operators.DurationOf(knownDowntime, "a downtime") : null;
+        SimDuration? requestedDowntime =
+            downtime is { } knownDowntime ? Operators.DurationOf(knownDowntime, "a downtime") : null;
         (IsRestarting, stoppedAt) = (true, SimTime.Never);
         context.Late.WhenPresent(run.Now, Index, now =>
         {
             stoppedAt = now;
-            if (work(now) is not { } commands)
+            if (commandsAt(now) is not { } commands)
             {
                 IsRestarting = false;
                 return;
             }
 
             (Exit, IsPaused) = (null, isPaused);
-            context.Restarts.Rework(now, Index, commands, down);
+            context.Restarts.RestartWith(now, Index, commands, requestedDowntime);
         });
-        return run.Operators.Until(IsBack);
+        return run.Operators.Until(CheckRestartOver);
     }
 }

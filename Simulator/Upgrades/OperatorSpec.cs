@@ -7,14 +7,14 @@ namespace FlowSim.Upgrades;
 /// assumptions in results.</remarks>
 internal sealed record OperatorSpec
 {
-    private const long Minute = 60 * SimDuration.NanosecondsPerSecond;
+    private const long NanosecondsPerMinute = 60 * SimDuration.NanosecondsPerSecond;
 
     /// <summary>The defaults, all of them assumptions.</summary>
     public static readonly OperatorSpec Assumed = new();
 
     /// <summary>Time from a process's exit to its restart by an operator or supervisor. An execution node then also
     /// loads its state, as set in the processing times.</summary>
-    public Quantiles Downtime { get; init; } = Quantiles.Lognormal(2 * Minute, 0.5);
+    public Quantiles Downtime { get; init; } = Quantiles.Lognormal(2 * NanosecondsPerMinute, 0.5);
 
     /// <summary>Downtime overrides per role; the first matching entry applies.</summary>
     public IReadOnlyList<RoleDowntime> Downtimes { get; init; } = [];
@@ -25,14 +25,14 @@ internal sealed record OperatorSpec
 
     /// <summary>Time from an outdated node's exit to its start with the newest image, if the operator is
     /// available.</summary>
-    public Quantiles SwapDelay { get; init; } = Quantiles.Lognormal(5 * Minute, 0.6);
+    public Quantiles SwapDelay { get; init; } = Quantiles.Lognormal(5 * NanosecondsPerMinute, 0.6);
 
     /// <summary>Probability that an operator is unavailable when it must respond; one draw covers all its
     /// nodes.</summary>
     public long AsleepPerMillion { get; init; }
 
     /// <summary>Additional delay if the operator is unavailable.</summary>
-    public Quantiles Asleep { get; init; } = Quantiles.Lognormal(240 * Minute, 0.7);
+    public Quantiles Asleep { get; init; } = Quantiles.Lognormal(240 * NanosecondsPerMinute, 0.7);
 
     /// <summary>Whether a node that exited on a failure is restarted with its installed image.</summary>
     public bool RestartsAfterFailure { get; init; } = true;
@@ -58,9 +58,9 @@ internal sealed record OperatorSpec
 internal sealed record RoleDowntime(Role Role, Quantiles Time)
 {
     /// <summary>Looks up a role's downtime; null if it is not listed.</summary>
-    public static Quantiles? Find(Role role, IReadOnlyList<RoleDowntime> among)
+    public static Quantiles? Find(Role role, IReadOnlyList<RoleDowntime> downtimes)
     {
-        foreach (RoleDowntime entry in among)
+        foreach (RoleDowntime entry in downtimes)
         {
             if (entry.Role == role) return entry.Time;
         }
@@ -79,17 +79,17 @@ internal sealed record CrashRate(Role Role, SimDuration MeanBetween);
 [StoredAs("Habit")]
 internal sealed record AdoptionClass(long SharePerMillion, Quantiles Delay)
 {
-    private const long Hour = 3600 * SimDuration.NanosecondsPerSecond;
+    private const long NanosecondsPerHour = 3600 * SimDuration.NanosecondsPerSecond;
 
     /// <summary>Upgrade delay of prompt operators (ASSUMPTION).</summary>
-    public static readonly Quantiles Prompt = Quantiles.Lognormal(4 * Hour, 1);
+    public static readonly Quantiles Prompt = Quantiles.Lognormal(4 * NanosecondsPerHour, 1);
 
     /// <summary>Upgrade delay of typical operators (ASSUMPTION).</summary>
-    public static readonly Quantiles Normal = Quantiles.Lognormal(48 * Hour, 0.8);
+    public static readonly Quantiles Normal = Quantiles.Lognormal(48 * NanosecondsPerHour, 0.8);
 
     /// <summary>Upgrade delay of slow operators (ASSUMPTION); some have been observed several versions
     /// behind.</summary>
-    public static readonly Quantiles Laggard = Quantiles.Lognormal(240 * Hour, 0.7);
+    public static readonly Quantiles Laggard = Quantiles.Lognormal(240 * NanosecondsPerHour, 0.7);
 }
 
 /// <summary>A scripted operator action on some nodes, outside any rollout.</summary>

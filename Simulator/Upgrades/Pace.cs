@@ -11,10 +11,10 @@ internal abstract record Pace
     public abstract SimDuration? Everybody { get; }
 
     /// <summary>The time from a wave's start until a node or operator upgrades; null for never.</summary>
-    /// <param name="decider">The random key of a node, or of an operator who decides for several.</param>
+    /// <param name="deciderKey">The random key of a node, or of an operator who decides for several.</param>
     /// <param name="lots">The random stream that selects the adoption class.</param>
     /// <param name="delays">The random stream that selects the delay.</param>
-    public abstract SimDuration? After(ulong decider, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays);
+    public abstract SimDuration? After(ulong deciderKey, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays);
 
     /// <summary>Upgrade times that are uniformly distributed over a period.</summary>
     /// <param name="Length">Zero means all at once.</param>
@@ -22,8 +22,8 @@ internal abstract record Pace
     {
         public override SimDuration? Everybody => Length;
 
-        public override SimDuration? After(ulong decider, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays) =>
-            new SimDuration(KeyedRandom.Below(delays.Draw(decider), Length.Nanoseconds + 1));
+        public override SimDuration? After(ulong deciderKey, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays) =>
+            new SimDuration(KeyedRandom.Below(delays.Draw(deciderKey), Length.Nanoseconds + 1));
     }
 
     /// <summary>A mixture of adoption classes, such as prompt and slow operators. If the shares add up to less than 100
@@ -34,12 +34,13 @@ internal abstract record Pace
 
         public override SimDuration? Everybody => null;
 
-        public override SimDuration? After(ulong decider, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays)
+        public override SimDuration? After(ulong deciderKey, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays)
         {
-            long lot = KeyedRandom.Below(lots.Draw(decider), Million);
+            long lot = KeyedRandom.Below(lots.Draw(deciderKey), Million);
             foreach (AdoptionClass adoption in Shares)
             {
-                if (lot < adoption.SharePerMillion) return new SimDuration(adoption.Delay.Value(delays.Draw(decider)));
+                if (lot < adoption.SharePerMillion)
+                    return new SimDuration(adoption.Delay.Value(delays.Draw(deciderKey)));
                 lot -= adoption.SharePerMillion;
             }
 

@@ -19,23 +19,26 @@ internal sealed record RestoreRate(
     /// null for none. It preserves the share of nodes that are loading at any time.</summary>
     internal int? Compression { get; init; }
 
-    private static readonly ulong Ages = Mix64.OfText("age of a backup");
+    private static readonly ulong AgePurpose = Mix64.OfText("age of a backup");
 
     /// <summary>When the backup for a restore is taken.</summary>
-    /// <param name="ages">The node's random stream, from <see cref="AgesUnder"/>.</param>
+    /// <param name="ages">The node's random stream, from <see cref="AgeStreamOf"/>.</param>
     /// <param name="at">When the restore is due.</param>
-    internal SimTime BackupTime(KeyedRandom.Purpose ages, SimTime at, ulong count) => Before(at, DrawAge(ages, count));
+    internal SimTime BackupTime(KeyedRandom.Purpose ages, SimTime at, ulong earlierRestores) =>
+        SubtractClamped(at, DrawAge(ages, earlierRestores));
 
     /// <summary>The age of the backup for a restore, which may reach back before the run.</summary>
-    internal SimDuration DrawAge(KeyedRandom.Purpose ages, ulong count) =>
+    internal SimDuration DrawAge(KeyedRandom.Purpose ages, ulong earlierRestores) =>
         YoungestBackup
-            + new SimDuration(KeyedRandom.Below(ages.Draw(count), (OldestBackup - YoungestBackup).Nanoseconds + 1));
+            + new SimDuration(KeyedRandom.Below(ages.Draw(earlierRestores), (OldestBackup - YoungestBackup).Nanoseconds
+                + 1));
 
     /// <summary>A seed's random stream of backup ages, which is keyed by node and count.</summary>
-    internal static KeyedRandom.Purpose AgesUnder(KeyedRandom random) => random.For(Ages);
+    internal static KeyedRandom.Purpose AgeStreamOf(KeyedRandom random) => random.For(AgePurpose);
 
     /// <summary>Subtracts a duration from a time, but not to before the start of the run.</summary>
-    internal static SimTime Before(SimTime at, SimDuration by) => at - SimTime.Zero > by ? at - by : SimTime.Zero;
+    internal static SimTime SubtractClamped(SimTime at, SimDuration by) =>
+        at - SimTime.Zero > by ? at - by : SimTime.Zero;
 }
 
 /// <summary>Schedules random restores and the backups that they need.</summary>
@@ -48,8 +51,8 @@ internal sealed class RandomRestores
     private readonly OperatorSpec operators;
     private readonly IReadOnlyList<NodeSpec> nodes;
     private readonly Operations operations;
-    private readonly Action<SimTime, int, NodeCommand> give;
-    private readonly Func<Role, SimTime, bool> isUnaffected;
+    private readonly Action<SimTime, int, NodeCommand> schedule;
+    private readonly Func<Role, SimTime, bool> skipsRestore;
     private readonly ulong[] keys;
     private readonly KeyedRandom random;
     private readonly EventTimes times;
@@ -59,10 +62,10 @@ internal sealed class RandomRestores
     private readonly int firstBackup;
 
     public RandomRestores(RestoreRate rate, UpgradeSpec spec, IReadOnlyList<NodeSpec> nodes, KeyedRandom random,
-        Operations operations, Action<SimTime, int, NodeCommand> give, Func<Role, SimTime, bool> isUnaffected)
+        Operations operations, Action<SimTime, int, NodeCommand> schedule, Func<Role, SimTime, bool> skipsRestore)
     {
-        this.isUnaffected = isUnaffected;
-        (this.rate, this.nodes, this.operations, this.give) = (rate, nodes, operations, give);
+        this.skipsRestore = skipsRestore;
+        (this.rate, this.nodes, this.operations, this.schedule) = (rate, nodes, operations, schedule);
         (operators, firstBackup) = (spec.Operators, spec.Acts.Count);
         keys = NodeSpec.Keys(nodes);
         (this.random, times) = (random, EventTimes.OfRestores(rate.MeanBetween));
@@ -71,29 +74,31 @@ internal sealed class RandomRestores
 
     public void Begin()
     {
-        foreach (int node in rate.Nodes.Members) Await(node, SimTime.Zero, 0);
+        foreach (int node in rate.Nodes.Members) PlanNext(node, SimTime.Zero, 0);
     }
 
     /// <summary>Draws the time of a node's next restore, and schedules a callback early enough for its oldest possible
     /// backup. The callback in turn plans the restore after it.</summary>
-    private void Await(int node, SimTime last, int count)
+    private void PlanNext(int node, SimTime previousRestore, int earlierRestores)
     {
-        SimTime at = times.Next(random, keys[node], last, (ulong)count);
+        SimTime at = times.Next(random, keys[node], previousRestore, (ulong)earlierRestores);
         if (at >= rate.During.Until) return;
-        give(RestoreRate.Before(at, rate.OldestBackup), node, new NodeCommand.Attend(_ =>
+        schedule(RestoreRate.SubtractClamped(at, rate.OldestBackup), node, new NodeCommand.Attend(_ =>
         {
-            if (at >= rate.During.From && !isUnaffected(nodes[node].Role, at)) Schedule(node, at, count);
-            Await(node, at, count + 1);
+            if (at >= rate.During.From && !skipsRestore(nodes[node].Role, at))
+                ScheduleBackupAndRestore(node, at, earlierRestores);
+            PlanNext(node, at, earlierRestores + 1);
         }));
     }
 
-    private void Schedule(int node, SimTime at, int count)
+    private void ScheduleBackupAndRestore(int node, SimTime at, int earlierRestores)
     {
         var downtime = new SimDuration(
-            operators.DowntimeOf(nodes[node].Role).Value(downtimes.Draw(keys[node], (ulong)count)));
-        int backup = firstBackup + count;
-        KeyedRandom.Purpose ages = RestoreRate.AgesUnder(random).About(keys[node]);
-        give(rate.BackupTime(ages, at, (ulong)count), node, new NodeCommand.BackUp(backup, WaitsForState: true));
-        give(at, node, new NodeCommand.Attend(now => operations.Restore(now, node, backup, downtime)));
+            operators.DowntimeOf(nodes[node].Role).Value(downtimes.Draw(keys[node], (ulong)earlierRestores)));
+        int backup = firstBackup + earlierRestores;
+        KeyedRandom.Purpose ages = RestoreRate.AgeStreamOf(random).About(keys[node]);
+        schedule(rate.BackupTime(ages, at, (ulong)earlierRestores), node,
+            new NodeCommand.BackUp(backup, WaitsForState: true));
+        schedule(at, node, new NodeCommand.Attend(now => operations.Restore(now, node, backup, downtime)));
     }
 }

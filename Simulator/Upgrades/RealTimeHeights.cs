@@ -19,11 +19,11 @@ internal sealed record RealTimeHeights(Height Boundary, ulong Before, ulong Afte
     public Behaviour Raised { get; init; }
 
     /// <summary>The rules that any verifier applies to a chunk; null if its image decides.</summary>
-    public Behaviour? RulesFor(KeyedRandom.Purpose chance, Height height, ulong content, bool isSystem)
+    public Behaviour? RulesFor(KeyedRandom.Purpose chunkDraws, Height height, ulong content, bool isSystem)
     {
         bool isOutside = height.Value + Before < Boundary.Value || height.Value >= Boundary.Value + After;
         if (isOutside) return null;
-        bool isReallyAffected = Real.OnChunk(isSystem).Differs(chance, content);
+        bool isReallyAffected = Real.ForChunk(isSystem).Differs(chunkDraws, content);
         if (isReallyAffected) return null;
         return height < Boundary ? Behaviour.Specified : Raised;
     }

@@ -8,11 +8,11 @@ namespace FlowSim.Upgrades;
 /// <param name="runbook">The runbook's decisions; null without a runbook.</param>
 internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook)
 {
-    private readonly Swap?[] waiting = new Swap?[context.Nodes.Count];
+    private readonly Swap?[] pendingSwaps = new Swap?[context.Nodes.Count];
     private readonly AvailableImages available = new(context.Spec);
 
     /// <summary>For each node left stopped without a suitable image, the version range that it needs.</summary>
-    private readonly VersionBoundary?[] stranded = new VersionBoundary?[context.Nodes.Count];
+    private readonly VersionBoundary?[] strandedRanges = new VersionBoundary?[context.Nodes.Count];
 
     /// <summary>The image that this class is installing on each node. Such installs are not added to the operator's
     /// <c>AvailableImages</c>.</summary>
@@ -20,7 +20,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
 
     /// <summary>The skipped releases already reported, so that a node that stops repeatedly reports each
     /// once.</summary>
-    private readonly HashSet<(int Node, OperatorAction Action)> skipped = [];
+    private readonly HashSet<(int Node, OperatorAction Action)> reportedSkips = [];
 
     /// <summary>The releases that nodes have put off for an older image on disk. Each counts as skipped only if its
     /// node never gets it.</summary>
@@ -28,51 +28,53 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
 
     /// <summary>Handles a node that stopped as outdated.</summary>
     /// <param name="suffices">Whether an image meets the requirement that stopped it; null if that is unknown.</param>
-    public void Stopped(SimTime now, int node, Predicate<Image>? suffices)
+    public void OnStopped(SimTime now, int node, Predicate<Image>? suffices)
     {
-        Swap? swap = Newest(now) is { } release
+        Swap? swap = NewestRelease(now) is { } release
             ? new Swap(node, context.Spec.Releases[release].Image, release) { Suffices = suffices }
             : null;
-        if (swap is null || KeepsDisk(swap)) Restart(now, node, swap);
-        else Await(now, swap, now);
+        if (swap is null || KeepsInstalledImage(swap)) Restart(now, node, swap);
+        else ScheduleSwap(now, swap, now);
     }
 
     /// <summary>Handles a node that stopped outside a block's version range.</summary>
-    public void Stopped(SimTime now, int node, VersionBoundary range)
+    public void OnStopped(SimTime now, int node, VersionBoundary range)
     {
-        AvailableImages.Choice? choice = available.For(node, range, now);
-        if (context.Installations.NextOf(node).Fits(range))
+        AvailableImages.Choice? choice = available.Choose(node, range, now);
+        if (context.Installations.NextImageOf(node).Fits(range))
         {
-            Restart(now, node, swap: null);
+            Restart(now, node, skippedSwap: null);
         }
         else if (choice is not null)
         {
-            Await(now, new Swap(node, choice.Image, choice.Release) { Range = range }, SimTime.Max(now, choice.Since));
+            ScheduleSwap(now, new Swap(node, choice.Image, choice.Release) { Range = range },
+                SimTime.Max(now, choice.Since));
         }
         else
         {
-            stranded[node] = range;
+            strandedRanges[node] = range;
             context.Restarts.Abandon(node);
             context.Actions.Skip(now, node, new OperatorAction(ActionKind.VersionSwap), SkipReason.NoSuitableImage);
         }
     }
 
-    public void Started(int node) => stranded[node] = null;
+    public void OnStarted(int node) => strandedRanges[node] = null;
 
     /// <summary>Handles a newly installed image, which may make the node's pending swap unnecessary.</summary>
-    public void Installed(SimTime now, int node)
+    public void OnInstalled(SimTime now, int node)
     {
         int image = context.Installations.OnDisk(node);
-        foreach ((Swap later, OpenActions.Entry action) in postponed)
+        foreach ((Swap postponedSwap, OpenActions.Entry action) in postponed)
         {
-            if (later.Node == node && later.Image == image) action.Done();
+            if (postponedSwap.Node == node && postponedSwap.Image == image) action.Done();
         }
 
         if (installing[node] == image) installing[node] = null;
-        else available.Installed(now, node, image);
-        if (stranded[node] is { } range && context.Restarts.IsAbandoned(node) && context.Spec.Images[image].Fits(range))
-            Restart(now, node, swap: null);
-        if (waiting[node] is not { } swap || !KeepsDisk(swap)) return;
+        else available.OnInstalled(now, node, image);
+        if (strandedRanges[node] is { } range && context.Restarts.IsAbandoned(node)
+            && context.Spec.Images[image].Fits(range))
+            Restart(now, node, skippedSwap: null);
+        if (pendingSwaps[node] is not { } swap || !KeepsInstalledImage(swap)) return;
         Close(swap);
         Skip(now, swap, SkipReason.ImageOnDisk);
         // If the node still waits for the swap, an ordinary restart may bring it back sooner.
@@ -82,34 +84,36 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     }
 
     /// <summary>Restarts a node with its installed image, and skips the given image swap, if any.</summary>
-    private void Restart(SimTime now, int node, Swap? swap)
+    private void Restart(SimTime now, int node, Swap? skippedSwap)
     {
-        if (swap is not null) Skip(now, swap, SkipReason.ImageOnDisk);
+        if (skippedSwap is not null) Skip(now, skippedSwap, SkipReason.ImageOnDisk);
         context.Restarts.StartAfter(context.Delays.Downtime(node), now, node);
     }
 
     /// <summary>Schedules an image swap. The operator's delay starts once the image is available.</summary>
-    private void Await(SimTime now, Swap swap, SimTime from)
+    private void ScheduleSwap(SimTime now, Swap swap, SimTime availableFrom)
     {
         // A withdrawn release has an execution bug, so only execution and verification nodes wait for its fix.
-        if (runbook?.FixAt is { } fix && runbook.KindOf(swap.Image) == ImageKind.Release
-            && context.Nodes[swap.Node].Role is Role.Execution or Role.Verification) from = SimTime.Max(from, fix);
-        waiting[swap.Node] = swap;
+        if (runbook?.FixReleasedAt is { } fix && runbook.KindOf(swap.Image) == ImageKind.Release
+            && context.Nodes[swap.Node].Role is Role.Execution or Role.Verification) availableFrom =
+                SimTime.Max(availableFrom, fix);
+        pendingSwaps[swap.Node] = swap;
         swap.Open = context.Actions.Open(swap.Node, swap.Action);
-        swap.Due = from + context.Delays.SwapDelay(swap.Node, swap.Image);
-        context.Restarts.StartAfter(swap.Due - now, now, swap.Node, (due, starts) => Install(due, swap, starts));
+        swap.Due = availableFrom + context.Delays.SwapDelay(swap.Node, swap.Image);
+        context.Restarts
+            .StartAfter(swap.Due - now, now, swap.Node, (due, nodeStarts) => Install(due, swap, nodeStarts));
     }
 
-    private void Install(SimTime now, Swap swap, bool starts)
+    private void Install(SimTime now, Swap swap, bool nodeStarts)
     {
         if (swap.Open is null) return;
         Close(swap);
         // A newer announcement normally cancels the swap, but not if a version range requires the swap or the run has a
         // runbook. Any swap is skipped if the node's start does not take place.
-        if (starts && (TryFollow(swap) || swap.Range is not null || runbook is not null))
+        if (nodeStarts && (TryFollow(swap) || swap.Range is not null || runbook is not null))
         {
             installing[swap.Node] = swap.Image;
-            context.Give(now, swap.Node, new NodeCommand.Install(swap.Image));
+            context.Schedule(now, swap.Node, new NodeCommand.Install(swap.Image));
         }
         else
         {
@@ -124,7 +128,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     {
         swap.Open?.Done();
         swap.Open = null;
-        if (waiting[swap.Node] == swap) waiting[swap.Node] = null;
+        if (pendingSwaps[swap.Node] == swap) pendingSwaps[swap.Node] = null;
     }
 
     /// <summary>Reports a swap as skipped, once. If the node keeps an older image, the report waits, as the node may
@@ -132,17 +136,17 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
     private void Skip(SimTime now, Swap swap, SkipReason reason)
     {
         int onDisk = context.Installations.OnDisk(swap.Node);
-        if (onDisk == swap.Image || !skipped.Add((swap.Node, swap.Action))) return;
+        if (onDisk == swap.Image || !reportedSkips.Add((swap.Node, swap.Action))) return;
 
         OpenActions.Entry action = context.Actions.Open(swap.Node, swap.Action);
-        action.Obstacle = reason;
+        action.ReasonIfUnfinished = reason;
         bool isOlder = context.Spec.Images[onDisk].Version?.CompareTo(context.Spec.Images[swap.Image].Version) < 0;
         if (reason is SkipReason.ImageOnDisk && isOlder) postponed.Add((swap, action));
         else action.Skip(now, reason);
     }
 
     /// <summary>Whether the image on a node's disk makes a swap unnecessary.</summary>
-    private bool KeepsDisk(Swap swap)
+    private bool KeepsInstalledImage(Swap swap)
     {
         int onDisk = context.Installations.OnDisk(swap.Node);
         (Image installed, Image released) = (context.Spec.Images[onDisk], context.Spec.Images[swap.Image]);
@@ -154,7 +158,7 @@ internal sealed class ReleaseSwaps(OperatorContext context, VersionPlan? runbook
         return isDowngrade && swap.Suffices?.Invoke(released) != true;
     }
 
-    private int? Newest(SimTime now)
+    private int? NewestRelease(SimTime now)
     {
         int? newest = null;
         for (int release = 0; release < context.Spec.Releases.Count; release++)

@@ -6,36 +6,39 @@ internal sealed class Restarts
 {
     /// <summary>After this many starts of a node in one instant, a zero restart delay becomes one second, so that time
     /// advances.</summary>
-    private const int MaxAtOnce = 10;
+    private const int MaxStartsPerInstant = 10;
 
     private readonly OperatorDelays delays;
     private readonly Func<int, SimTime, bool> canStart;
-    private readonly Action<SimTime, int, NodeCommand> give;
+    private readonly Action<SimTime, int, NodeCommand> schedule;
 
     /// <summary>Per node, a counter that rises whenever its pending start is cancelled. A start takes place only if the
     /// counter is still as it was when the start was scheduled.</summary>
-    private readonly int[] planned;
+    private readonly int[] startGenerations;
 
     private readonly bool[] isUp;
     private readonly SimTime[] lastStart;
     private readonly SimTime[] lastStop;
-    private readonly int[] startsThen;
+    private readonly int[] startsInLastInstant;
 
     /// <summary>When each node's latest outage ends. It cannot start earlier.</summary>
     private readonly SimTime[] offlineUntil;
 
     /// <summary>When each node's latest start is or was due; never if it stays down until an operator
     /// intervenes.</summary>
-    private readonly SimTime[] due;
+    private readonly SimTime[] startDueAt;
 
     /// <param name="canStart">Whether a node can start at a given time.</param>
-    /// <param name="give">Schedules a command for a node.</param>
+    /// <param name="schedule">Schedules a command for a node.</param>
     public Restarts(
-        int nodes, OperatorDelays delays, Func<int, SimTime, bool> canStart, Action<SimTime, int, NodeCommand> give)
+        int nodeCount, OperatorDelays delays, Func<int, SimTime, bool> canStart,
+        Action<SimTime, int, NodeCommand> schedule)
     {
-        (this.delays, this.canStart, this.give) = (delays, canStart, give);
-        (planned, isUp, lastStart, due) = (new int[nodes], new bool[nodes], new SimTime[nodes], new SimTime[nodes]);
-        (startsThen, lastStop, offlineUntil) = (new int[nodes], new SimTime[nodes], new SimTime[nodes]);
+        (this.delays, this.canStart, this.schedule) = (delays, canStart, schedule);
+        (startGenerations, isUp, lastStart, startDueAt) =
+            (new int[nodeCount], new bool[nodeCount], new SimTime[nodeCount], new SimTime[nodeCount]);
+        (startsInLastInstant, lastStop, offlineUntil) =
+            (new int[nodeCount], new SimTime[nodeCount], new SimTime[nodeCount]);
     }
 
     /// <summary>Whether a node started at a given time must still wait for its image's start-up; null for
@@ -51,30 +54,30 @@ internal sealed class Restarts
     public SimTime OfflineUntil(int node) => offlineUntil[node];
 
     /// <summary>When a node's latest start is or was due; never if none is planned.</summary>
-    public SimTime DueAt(int node) => due[node];
+    public SimTime DueAt(int node) => startDueAt[node];
 
     public SimTime StartedAt(int node) => lastStart[node];
 
     public SimTime StoppedAt(int node) => lastStop[node];
 
-    public void Started(SimTime now, int node)
+    public void OnStarted(SimTime now, int node)
     {
-        startsThen[node] = lastStart[node] == now ? startsThen[node] + 1 : 1;
+        startsInLastInstant[node] = lastStart[node] == now ? startsInLastInstant[node] + 1 : 1;
         (isUp[node], lastStart[node]) = (true, now);
     }
 
-    public void Stopped(SimTime now, int node) => (isUp[node], lastStop[node]) = (false, now);
+    public void OnStopped(SimTime now, int node) => (isUp[node], lastStop[node]) = (false, now);
 
     /// <summary>Marks a stopped node as having no planned restart.</summary>
-    public void Abandon(int node) => due[node] = SimTime.Never;
+    public void Abandon(int node) => startDueAt[node] = SimTime.Never;
 
     /// <summary>Stops a node, applies the given operations, and leaves it down.</summary>
-    public void Hold(SimTime now, int node, IReadOnlyList<NodeCommand> commands)
+    public void StopAndHold(SimTime now, int node, IReadOnlyList<NodeCommand> commands)
     {
         if (commands.Any(command => command is NodeCommand.Mend { What: Remedy.RollBack })) RolledBack.Add(node);
-        give(now, node, new NodeCommand.Stop(StopCause.Plan));
-        foreach (NodeCommand command in commands) give(now, node, command);
-        planned[node]++;
+        schedule(now, node, new NodeCommand.Stop(StopCause.Plan));
+        foreach (NodeCommand command in commands) schedule(now, node, command);
+        startGenerations[node]++;
         Abandon(node);
     }
 
@@ -85,95 +88,96 @@ internal sealed class Restarts
     public bool HasReturned(int node, SimTime since, SimTime now)
     {
         if (lastStart[node] > since) return true;
-        if (due[node] > now) return false;
+        if (startDueAt[node] > now) return false;
         return isUp[node] || (CanStart(node, now) && IsStartingUp?.Invoke(node, now) != true);
     }
 
     /// <summary>Whether a node is down with no planned restart.</summary>
-    public bool IsAbandoned(int node) => !isUp[node] && due[node] == SimTime.Never;
+    public bool IsAbandoned(int node) => !isUp[node] && startDueAt[node] == SimTime.Never;
 
     /// <summary>Whether a node is down and either has no planned restart or cannot start now.</summary>
     public bool IsStuck(int node, SimTime now) => IsAbandoned(node) || (!isUp[node] && !CanStart(node, now));
 
     /// <summary>Stops a node, applies the given operations, and schedules its restart.</summary>
     /// <param name="downtime">Null to draw one.</param>
-    public void Rework(SimTime now, int node, IReadOnlyList<NodeCommand> commands, SimDuration? downtime = null)
+    public void RestartWith(SimTime now, int node, IReadOnlyList<NodeCommand> commands, SimDuration? downtime = null)
     {
-        Hold(now, node, commands);
+        StopAndHold(now, node, commands);
         StartAfter(downtime ?? delays.Downtime(node), now, node);
     }
 
     /// <summary>Schedules the return from an outage. Any other start of the node waits for it.</summary>
-    public void KeepOffline(SimDuration lasting, SimTime now, int node)
+    public void KeepOffline(SimDuration duration, SimTime now, int node)
     {
-        offlineUntil[node] = now + lasting;
+        offlineUntil[node] = now + duration;
         // A node that is down already keeps its pending start, or its wait for an operator.
-        if (!isUp[node] && due[node] > now) due[node] = SimTime.Max(due[node], offlineUntil[node]);
-        else StartAfter(lasting, now, node);
+        if (!isUp[node] && startDueAt[node] > now) startDueAt[node] = SimTime.Max(startDueAt[node], offlineUntil[node]);
+        else StartAfter(duration, now, node);
     }
 
     /// <summary>Schedules a node's start, unless another start scheduled later replaces it.</summary>
-    /// <param name="before">Called when the start is due; its flag says whether the start takes place.</param>
-    public void StartAfter(SimDuration delay, SimTime now, int node, Action<SimTime, bool>? before = null)
+    /// <param name="beforeStart">Called when the start is due; its flag says whether the start takes place.</param>
+    public void StartAfter(SimDuration delay, SimTime now, int node, Action<SimTime, bool>? beforeStart = null)
     {
-        if (delay == SimDuration.Zero && lastStart[node] == now && startsThen[node] >= MaxAtOnce)
+        if (delay == SimDuration.Zero && lastStart[node] == now && startsInLastInstant[node] >= MaxStartsPerInstant)
             delay = SimDuration.FromSeconds(1);
-        int own = ++planned[node];
-        due[node] = SimTime.Max(now + delay, offlineUntil[node]);
-        give(due[node], node, new NodeCommand.Attend(Start));
+        int generation = ++startGenerations[node];
+        startDueAt[node] = SimTime.Max(now + delay, offlineUntil[node]);
+        schedule(startDueAt[node], node, new NodeCommand.Attend(Start));
 
         void Start(SimTime at)
         {
-            bool starts = own == planned[node] && !isUp[node];
+            bool starts = generation == startGenerations[node] && !isUp[node];
             if (starts && IsKeptOffline(node, at))
             {
-                give(offlineUntil[node], node, new NodeCommand.Attend(Start));
+                schedule(offlineUntil[node], node, new NodeCommand.Attend(Start));
                 return;
             }
 
-            before?.Invoke(at, starts);
-            if (starts) give(at, node, new NodeCommand.Start());
+            beforeStart?.Invoke(at, starts);
+            if (starts) schedule(at, node, new NodeCommand.Start());
         }
     }
 }
 
 /// <summary>Which announcement each node's operator follows: a rollout, a release or a recovery.</summary>
-internal sealed class Announcements(Installations installations, int nodes)
+internal sealed class Announcements(Installations installations, int nodeCount)
 {
-    private readonly SimTime[] followed = new SimTime[nodes];
+    private readonly SimTime[] followedAnnouncementTimes = new SimTime[nodeCount];
 
     /// <summary>The image about to be installed on each node in this instant.</summary>
-    private readonly int?[] pending = new int?[nodes];
+    private readonly int?[] pendingImages = new int?[nodeCount];
 
     /// <summary>Records an ordered install, which takes effect after the other decisions of the same instant.</summary>
-    public void Ordered(int node, int image) => pending[node] = image;
+    public void OnOrdered(int node, int image) => pendingImages[node] = image;
 
     /// <summary>Clears a node's pending install once it has taken effect.</summary>
-    public void Installed(int node)
+    public void OnInstalled(int node)
     {
-        if (pending[node] == installations.OnDisk(node)) pending[node] = null;
+        if (pendingImages[node] == installations.OnDisk(node)) pendingImages[node] = null;
     }
 
     /// <summary>Makes a node follow an upgrade announcement; false if it already follows a newer one.</summary>
     /// <remarks>An older announcement of the installed image is still followed, as it causes only a restart.</remarks>
     public bool TryFollow(int node, int image, SimTime announced)
     {
-        if (announced < followed[node] && image != (pending[node] ?? installations.OnDisk(node))) return false;
-        followed[node] = SimTime.Max(followed[node], announced);
+        if (announced < followedAnnouncementTimes[node] && image != (pendingImages[node] ?? installations.OnDisk(node)))
+            return false;
+        followedAnnouncementTimes[node] = SimTime.Max(followedAnnouncementTimes[node], announced);
         return true;
     }
 
     /// <summary>Makes a node's operator ignore all announcements before the given time.</summary>
-    public void Revoke(int node, SimTime now) => followed[node] = now;
+    public void IgnoreBefore(int node, SimTime cutoff) => followedAnnouncementTimes[node] = cutoff;
 }
 
 /// <summary>State shared by the components of <see cref="Operations"/>.</summary>
 /// <param name="Installations">Each node's image; read-only here.</param>
-/// <param name="Give">Schedules a command for a node.</param>
+/// <param name="Schedule">Schedules a command for a node.</param>
 /// <param name="Report">Emits a trace event.</param>
 internal sealed record OperatorContext(
     UpgradeSpec Spec, IReadOnlyList<NodeSpec> Nodes, Installations Installations, ChainView Chain,
-    OperatorDelays Delays, Restarts Restarts, Action<SimTime, int, NodeCommand> Give,
+    OperatorDelays Delays, Restarts Restarts, Action<SimTime, int, NodeCommand> Schedule,
     Action<SimTime, int, Notice> Report)
 {
     public Announcements Announcements { get; } = new(Installations, Nodes.Count);
@@ -186,7 +190,7 @@ internal sealed record OperatorContext(
 
     /// <summary>The highest finalized height that a running execution node has executed; null while it loads its
     /// state.</summary>
-    public Func<int, Height?> ExecutedBy { get; init; } = _ => null;
+    public Func<int, Height?> ExecutedHeightOf { get; init; } = _ => null;
 
     /// <summary>An execution node's database; null until it has one, and for other roles.</summary>
     public Func<int, IExecutionDatabase?> DatabaseOf { get; init; } = _ => null;
@@ -200,7 +204,7 @@ internal sealed record OperatorContext(
     public RolloutSuccession Succession { get; } = new(Spec.Rollouts);
 
     public NodeStatus Status =>
-        field ??= new NodeStatus(Nodes, Restarts, Chain, ExecutedBy, LagsInCluster, HasCaughtUp);
+        field ??= new NodeStatus(Nodes, Restarts, Chain, ExecutedHeightOf, LagsInCluster, HasCaughtUp);
 
     public LateOperators Late => field ??= new LateOperators(this, Spec.Late);
 
@@ -209,11 +213,12 @@ internal sealed record OperatorContext(
 
     public OpenActions Actions { get; } = new(Report);
 
-    public RolloutPause Pause { get; } = new((at, node, act) => Give(at, node, new NodeCommand.Attend(act)));
+    public RolloutPause Pause { get; } = new((at, node, act) => Schedule(at, node, new NodeCommand.Attend(act)));
 
     /// <summary>Schedules an operator's callback, as an event of the given node. Callbacks that concern no particular
     /// node use node 0.</summary>
-    public void Attend(SimTime at, int node, Action<SimTime> act) => Give(at, node, new NodeCommand.Attend(act));
+    public void ScheduleCallback(SimTime at, int node, Action<SimTime> act) =>
+        Schedule(at, node, new NodeCommand.Attend(act));
 
     /// <summary>Whether a node can start at a given time, and its operator is there to start it.</summary>
     public bool CanStart(int node, SimTime at) => Restarts.CanStart(node, at) && !Late.IsAbsent(node, at);
@@ -223,22 +228,22 @@ internal sealed record OperatorContext(
     /// image.</remarks>
     public void Spork(SimTime now, SimDuration preparation, Func<int, int> imageOf)
     {
-        for (int node = 0; node < Nodes.Count; node++) Give(now, node, new NodeCommand.Stop(StopCause.Plan));
-        Give(now, 0, new NodeCommand.BeginAnew(preparation));
+        for (int node = 0; node < Nodes.Count; node++) Schedule(now, node, new NodeCommand.Stop(StopCause.Plan));
+        Schedule(now, 0, new NodeCommand.BeginAnew(preparation));
         ILookup<bool, int> byAbsence = Enumerable.Range(0, Nodes.Count).ToLookup(Late.IsAbsent);
         (IEnumerable<int> attended, IEnumerable<int> unattended) = (byAbsence[false], byAbsence[true]);
-        foreach (int node in attended) Give(now, node, new NodeCommand.Install(imageOf(node)));
+        foreach (int node in attended) Schedule(now, node, new NodeCommand.Install(imageOf(node)));
         foreach (int node in attended)
             Restarts.StartAfter(preparation + Delays.SwapDelay(node, imageOf(node)), now, node);
         foreach (int node in unattended)
         {
             int image = imageOf(node);
-            Restarts.Hold(now, node, []);
+            Restarts.StopAndHold(now, node, []);
             Late.WhenPresent(now, node, returnedAt =>
             {
                 SimDuration waitForRoot = SimTime.Max(returnedAt, now + preparation) - returnedAt;
                 NodeCommand install = new NodeCommand.Install(image);
-                Restarts.Rework(returnedAt, node, [install], waitForRoot + Delays.Downtime(node));
+                Restarts.RestartWith(returnedAt, node, [install], waitForRoot + Delays.Downtime(node));
             });
         }
     }

@@ -1,61 +1,61 @@
 namespace FlowSim.Upgrades;
 
 /// <summary>Pauses all rollouts during an incident, delaying their remaining steps by its length.</summary>
-/// <param name="attend">Schedules an operator's callback for a node.</param>
-internal sealed class RolloutPause(Action<SimTime, int, Action<SimTime>> attend)
+/// <param name="scheduleCallback">Schedules an operator's callback for a node.</param>
+internal sealed class RolloutPause(Action<SimTime, int, Action<SimTime>> scheduleCallback)
 {
-    private readonly List<Action<SimTime>> held = [];
-    private SimTime? since;
-    private SimDuration total;
-    private int pending;
+    private readonly List<Action<SimTime>> heldSteps = [];
+    private SimTime? pausedSince;
+    private SimDuration totalPaused;
+    private int pendingSteps;
 
     public IReadOnlyList<RolloutRun> Rollouts { get; set; } = [];
 
     public IReadOnlyList<ProcedureRun> Procedures { get; set; } = [];
 
-    public bool IsOn => since is not null;
+    public bool IsActive => pausedSince is not null;
 
     /// <summary>Whether a rollout has something left to do.</summary>
-    public bool HasSteps => pending > 0 || Procedures.Any(run => run.HasSteps);
+    public bool HasSteps => pendingSteps > 0 || Procedures.Any(run => run.HasSteps);
 
     /// <summary>Schedules a step of a rollout. Any pause before it is due postpones it by that pause's
     /// length.</summary>
-    public void Attend(SimTime at, int node, Action<SimTime> act)
+    public void ScheduleStep(SimTime at, int node, Action<SimTime> act)
     {
-        SimDuration before = total;
-        pending++;
-        attend(at, node, Due);
+        SimDuration pausedBefore = totalPaused;
+        pendingSteps++;
+        scheduleCallback(at, node, OnDue);
 
-        void Due(SimTime now)
+        void OnDue(SimTime now)
         {
-            if (IsOn)
+            if (IsActive)
             {
-                held.Add(Due);
+                heldSteps.Add(OnDue);
                 return;
             }
 
-            SimTime postponedTo = at + (total - before);
+            SimTime postponedTo = at + (totalPaused - pausedBefore);
             if (postponedTo > now)
             {
-                attend(postponedTo, node, Due);
+                scheduleCallback(postponedTo, node, OnDue);
                 return;
             }
 
-            pending--;
+            pendingSteps--;
             act(now);
         }
     }
 
-    public void Begin(SimTime now) => since ??= now;
+    public void Begin(SimTime now) => pausedSince ??= now;
 
     public void End(SimTime now)
     {
-        if (since is not { } from) return;
-        (since, total) = (null, total + (now - from));
-        Action<SimTime>[] steps = [.. held];
-        held.Clear();
+        if (pausedSince is not { } pauseStart) return;
+        (pausedSince, totalPaused) = (null, totalPaused + (now - pauseStart));
+        Action<SimTime>[] steps = [.. heldSteps];
+        heldSteps.Clear();
         foreach (Action<SimTime> step in steps) step(now);
-        foreach (RolloutRun rollout in Rollouts) rollout.Started(now);
+        foreach (RolloutRun rollout in Rollouts) rollout.RetryQueuedSteps(now);
     }
 
     /// <summary>Ends all rollouts.</summary>

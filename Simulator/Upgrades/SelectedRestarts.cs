@@ -32,14 +32,14 @@ internal sealed record RestartPlan(NodeSet Nodes)
 /// <remarks>All draws are keyed by node and count, so they depend on neither the strategy nor the run's length. A plain
 /// restart is skipped if its node is already down, but an outage of a set length is not.</remarks>
 /// <param name="blockTime">The target time between two blocks.</param>
-/// <param name="isUnaffected">Whether to skip a role's random restart at a given time.</param>
+/// <param name="skipsRestart">Whether to skip a role's random restart at a given time.</param>
 internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context, SimDuration blockTime,
-    KeyedRandom random, Func<Role, SimTime, bool> isUnaffected)
+    KeyedRandom random, Func<Role, SimTime, bool> skipsRestart)
 {
     private readonly ulong[] keys = NodeSpec.Keys(context.Nodes);
 
     /// <summary>The height after which each node goes offline; null if it does not wait for one.</summary>
-    private readonly Height?[] lastHeights = new Height?[context.Nodes.Count];
+    private readonly Height?[] lastOnlineHeights = new Height?[context.Nodes.Count];
 
     /// <summary>The length of each outage; zero for plain restarts.</summary>
     private SimDuration Lasting => plan.Lasting ?? SimDuration.Zero;
@@ -49,11 +49,12 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
         foreach (int node in plan.Nodes.Members)
         {
             if (plan.MeanUptime is { } uptime)
-                Await(EventTimes.OfCrashes(uptime), node, FirstReturn(node, uptime), count: 0);
+                ScheduleNextRestart(EventTimes.OfCrashes(uptime), node, FirstReturn(node, uptime), earlierRestarts: 0);
             else if (plan.UpgradeHeight is { } height)
-                lastHeights[node] = LastHeight(node, height);
+                lastOnlineHeights[node] = LastOnlineHeight(node, height);
             else
-                context.Attend(RestoreRate.Before(plan.UpgradeTime, Lasting), node, now => Stop(now, node));
+                context.ScheduleCallback(RestoreRate.SubtractClamped(plan.UpgradeTime, Lasting), node,
+                    now => Stop(now, node));
         }
     }
 
@@ -61,7 +62,7 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
     public void On(in TraceEvent entry)
     {
         int node = entry.Node.Index;
-        if (lastHeights[node] is not { } last) return;
+        if (lastOnlineHeights[node] is not { } last) return;
         Height? processed = entry.Notice switch
         {
             Notice.Executed { Result.Height: var height } => height,
@@ -69,19 +70,19 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
             _ => null,
         };
         if (!(processed >= last)) return;
-        lastHeights[node] = null;
-        context.Attend(entry.At, node, now => Stop(now, node));
+        lastOnlineHeights[node] = null;
+        context.ScheduleCallback(entry.At, node, now => Stop(now, node));
     }
 
     /// <summary>The last height that a node processes before it misses the blocks up to the upgrade.</summary>
     /// <remarks>A height is exact where a time is not: in a compressed run, the time offline may span a single block.
     /// A fraction of a block is rounded at random, which preserves the mean.</remarks>
-    private Height LastHeight(int node, Height upgrade)
+    private Height LastOnlineHeight(int node, Height upgrade)
     {
         long rounding = KeyedRandom.Below(random.For("blocks missed in an outage").Draw(keys[node]),
             blockTime.Nanoseconds);
-        ulong missed = (ulong)((Lasting.Nanoseconds + rounding) / blockTime.Nanoseconds);
-        return new Height(upgrade.Value - ulong.Min(missed + 1, upgrade.Value));
+        ulong missedBlocks = (ulong)((Lasting.Nanoseconds + rounding) / blockTime.Nanoseconds);
+        return new Height(upgrade.Value - ulong.Min(missedBlocks + 1, upgrade.Value));
     }
 
     /// <summary>When a node would return from an outage that began before the run; zero if it was online.</summary>
@@ -95,14 +96,14 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
     }
 
     /// <summary>Schedules a node's next random restart, which in turn schedules the one after it.</summary>
-    private void Await(EventTimes times, int node, SimTime online, ulong count)
+    private void ScheduleNextRestart(EventTimes times, int node, SimTime onlineSince, ulong earlierRestarts)
     {
-        SimTime at = times.Next(random, keys[node], online, count);
+        SimTime at = times.Next(random, keys[node], onlineSince, earlierRestarts);
         if (at >= plan.During.Until) return;
-        context.Attend(at, node, now =>
+        context.ScheduleCallback(at, node, now =>
         {
-            Await(times, node, now + Lasting, count + 1);
-            if (now >= plan.During.From && !isUnaffected(context.Nodes[node].Role, now)) Stop(now, node);
+            ScheduleNextRestart(times, node, now + Lasting, earlierRestarts + 1);
+            if (now >= plan.During.From && !skipsRestart(context.Nodes[node].Role, now)) Stop(now, node);
         });
     }
 
@@ -111,19 +112,19 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
         if (plan.Lasting is not { } lasting)
         {
             if (!context.Restarts.IsUp(node)) return;
-            context.Give(now, node, new NodeCommand.Stop(StopCause.Crash));
+            context.Schedule(now, node, new NodeCommand.Stop(StopCause.Crash));
             context.Restarts.StartAfter(context.Delays.Downtime(node), now, node);
             return;
         }
 
         // A node that waits for its operator keeps that reason for being down.
-        if (!context.Restarts.IsAbandoned(node)) context.Give(now, node, new NodeCommand.Stop(StopCause.Outage));
-        context.Attend(now + lasting, node, back => Upgrade(back, node));
+        if (!context.Restarts.IsAbandoned(node)) context.Schedule(now, node, new NodeCommand.Stop(StopCause.Outage));
+        context.ScheduleCallback(now + lasting, node, returnedAt => UpgradeOnReturn(returnedAt, node));
         context.Restarts.KeepOffline(lasting, now, node);
     }
 
     /// <summary>Installs the new image on a returning node, if its operator considers the upgrade done.</summary>
-    private void Upgrade(SimTime now, int node)
+    private void UpgradeOnReturn(SimTime now, int node)
     {
         if (plan.Image is not { } image) return;
         if (context.Nodes[node].Role is not (Role.Execution or Role.Verification)) return;
@@ -131,6 +132,6 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
         bool isDue = returnsAtUpgrade || context.Chain.Final >= plan.UpgradeHeight;
         if (!isDue || context.Late.IsAbsent(node) || context.Installations.OnDisk(node) == image) return;
         if (context.Announcements.TryFollow(node, image, SimTime.Zero))
-            context.Give(now, node, new NodeCommand.Install(image));
+            context.Schedule(now, node, new NodeCommand.Install(image));
     }
 }

@@ -29,37 +29,37 @@ internal abstract record SpecifiedChange(int Image)
     /// <remarks>Every call is treated as successful. This is safe because observers pass only the boundaries that the
     /// contract holds, and a version change applies only to blocks whose state has that version.</remarks>
     /// <param name="calls">Governance's contract calls, in order.</param>
-    public static IReadOnlyList<SpecifiedChange> AskedFor(
+    public static IReadOnlyList<SpecifiedChange> RequestedBy(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls)
     {
         SortedList<Height, SpecifiedChange> boundaries = [];
-        SortedSet<ulong> versions = [];
-        SortedSet<ulong> ofExecution = [];
+        SortedSet<ulong> protocolVersions = [];
+        SortedSet<ulong> executionVersions = [];
         foreach (ContractCall call in calls)
         {
             switch (call)
             {
                 case ContractCall.SetBoundary { Boundary: var boundary }:
                     boundaries.Remove(boundary.Height);
-                    if (ImageMeeting(images, boundary.Version) is { } meeting)
-                        boundaries.Add(boundary.Height, new FromHeight(boundary.Height, meeting));
+                    if (ImageMeeting(images, boundary.Version) is { } image)
+                        boundaries.Add(boundary.Height, new FromHeight(boundary.Height, image));
                     break;
                 case ContractCall.DeleteBoundary { Height: var height }:
                     boundaries.Remove(height);
                     break;
                 case ContractCall.Emit { Event: ServiceEvent.ProtocolStateVersionUpgrade upgrade }:
-                    versions.Add(upgrade.NewVersion);
+                    protocolVersions.Add(upgrade.NewVersion);
                     break;
                 case ContractCall.Emit { Event: ServiceEvent.ExecutionVersionUpgrade upgrade }:
-                    ofExecution.Add(upgrade.NewVersion);
+                    executionVersions.Add(upgrade.NewVersion);
                     break;
             }
         }
 
         return
         [
-            .. OfProtocol(images, versions),
-            .. ImagesFor(images, ofExecution, image => image.Execution, entry => entry.ExecutionVersion)
+            .. ForProtocolVersions(images, protocolVersions),
+            .. ImagesFor(images, executionVersions, image => image.Execution, entry => entry.ExecutionVersion)
                 .Select(entry => new FromExecutionVersion(entry.Version, entry.Image)),
             .. boundaries.Values,
         ];
@@ -85,7 +85,8 @@ internal abstract record SpecifiedChange(int Image)
     }
 
     /// <summary>The changes of the reference image for the given protocol state versions, in ascending order.</summary>
-    internal static IEnumerable<SpecifiedChange> OfProtocol(IReadOnlyList<Image> images, IEnumerable<ulong> versions) =>
+    internal static IEnumerable<SpecifiedChange> ForProtocolVersions(IReadOnlyList<Image> images,
+        IEnumerable<ulong> versions) =>
         ImagesFor(images, versions, image => image.Protocol, entry => entry.ProtocolVersion)
             .Select(entry => new FromVersion(entry.Version, entry.Image));
 
@@ -95,7 +96,7 @@ internal abstract record SpecifiedChange(int Image)
     /// <remarks>The image chosen for one version may support the next version without having its execution rules. The
     /// first supporting image with rules for that version, if any, is then chosen.</remarks>
     private static IEnumerable<(ulong Version, int Image)> ImagesFor(IReadOnlyList<Image> images,
-        IEnumerable<ulong> versions, Func<Image, VersionSupport> support, Func<ImageBehaviour, ulong?> condition)
+        IEnumerable<ulong> versions, Func<Image, VersionSupport> support, Func<ImageBehaviour, ulong?> versionOfRules)
     {
         int reference = 0;
         foreach (ulong version in versions)
@@ -110,7 +111,7 @@ internal abstract record SpecifiedChange(int Image)
             {
                 int fallback = supporting.Contains(reference) ? reference : supporting[0];
                 reference = supporting.FirstOrDefault(
-                    i => images[i].Behaviours.Any(entry => condition(entry) == version), fallback);
+                    i => images[i].Behaviours.Any(entry => versionOfRules(entry) == version), fallback);
             }
 
             yield return (version, reference);
@@ -168,7 +169,7 @@ internal abstract record SpecifiedChange(int Image)
     public sealed record FromExecutionVersion(ulong Version, int Image) : SpecifiedChange(Image)
     {
         public override bool Applies(Height height, CommittedState? state, Height? sporked) =>
-            state is KeyValueSnapshot known && known.Execution.Version >= Version;
+            state is KeyValueSnapshot snapshot && snapshot.Execution.Version >= Version;
 
         public override bool IsAnnouncedBy(ServiceEvent emitted) =>
             emitted is ServiceEvent.ExecutionVersionUpgrade upgrade && upgrade.NewVersion == Version;

@@ -14,10 +14,10 @@ internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, KeyedRandom random
         new(image.StartUp?.Value(draws.Draw(keys[node], Mix64.OfText(image.Name))) ?? 0);
 
     /// <summary>Whether a node started with an image at a given time has no start-up time left.</summary>
-    public bool IsOver(int node, Image image, SimTime at)
+    public bool IsReady(int node, Image image, SimTime at)
     {
         if (at == SimTime.Zero) return true;
-        return Find(node, image) is { } launch ? launch.Ready <= at : TimeOf(node, image) == SimDuration.Zero;
+        return Find(node, image) is { } launch ? launch.ReadyAt <= at : TimeOf(node, image) == SimDuration.Zero;
     }
 
     /// <summary>Launches a process; null if one with that image is starting up already.</summary>
@@ -28,7 +28,7 @@ internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, KeyedRandom random
     }
 
     /// <summary>When a node's launched process comes up; null if none is starting up.</summary>
-    public SimTime? ReadyAt(int node) => launches[node]?.Ready;
+    public SimTime? ReadyAt(int node) => launches[node]?.ReadyAt;
 
     /// <summary>Whether a launch is still in progress.</summary>
     public bool IsCurrent(int node, Launch launch) => launches[node] == launch;
@@ -40,10 +40,10 @@ internal sealed class StartUps(IReadOnlyList<NodeSpec> nodes, KeyedRandom random
         ReferenceEquals(launches[node]?.Image, image) ? launches[node] : null;
 
     /// <summary>One process's start-up.</summary>
-    internal sealed class Launch(Image image, SimTime ready)
+    internal sealed class Launch(Image image, SimTime readyAt)
     {
         public Image Image => image;
 
-        public SimTime Ready => ready;
+        public SimTime ReadyAt => readyAt;
     }
 }

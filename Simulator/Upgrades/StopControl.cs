@@ -42,17 +42,17 @@ internal readonly record struct StopStep(StopControl Control, StopEffect Effect)
 internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBoundary = true, bool IsStopped = false)
 {
     /// <summary>How many blocks beyond the boundary this node stops; 0 in flow-go.</summary>
-    public ulong Beyond { get; init; }
+    public ulong BlocksPastBoundary { get; init; }
 
     public StopBoundary Boundary { get; init; }
 
     /// <summary>The height of the block that sealed the last version beacon processed.</summary>
-    internal Height? BeaconSeen { get; private init; }
+    internal Height? LastBeaconSealHeight { get; private init; }
 
     /// <summary>Sets a stop height at the operator's request.</summary>
     /// <returns>The updated control; null if the stop cannot be changed.</returns>
     public StopControl? Set(Height beforeHeight, bool exits) =>
-        Changed(new StopBoundary(beforeHeight, exits, StopSource.Manual));
+        TryChange(new StopBoundary(beforeHeight, exits, StopSource.Manual));
 
     /// <summary>Whether a block may be executed; a refusal makes the stop height immutable.</summary>
     /// <param name="next">The updated control.</param>
@@ -67,10 +67,10 @@ internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBou
 
     /// <summary>Handles a finalized block. At start-up it is called with the latest finalized block.</summary>
     /// <param name="knowledge">The node's state, including this block.</param>
-    public StopStep Finalized(Height height, BlockId parent, IExecutionKnowledge knowledge)
+    public StopStep OnFinalized(Height height, BlockId parent, IExecutionKnowledge knowledge)
     {
         if (IsStopped || Boundary.LastBlock is not null) return new StopStep(this, StopEffect.None);
-        StopControl next = WithBeacon(height, knowledge);
+        StopControl next = ApplyNewestBeacon(height, knowledge);
         if (next.Boundary.BeforeHeight is not { } stop || height < stop) return new StopStep(next, StopEffect.None);
 
         BlockId? last = null;
@@ -78,13 +78,13 @@ internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBou
         else if (stop.Value > 0) last = knowledge.FinalizedAt(new Height(stop.Value - 1));
         if (last is null) return new StopStep(next, StopEffect.Fail);
         next = next with { Boundary = next.Boundary with { LastBlock = last } };
-        return knowledge.IsExecuted(parent) ? next.Stopped() : new StopStep(next, StopEffect.None);
+        return knowledge.IsExecuted(parent) ? next.StopNow() : new StopStep(next, StopEffect.None);
     }
 
     /// <summary>Handles an executed block: the node stops if it is the last one below the stop height.</summary>
-    public StopStep Executed(BlockId block, Height height) =>
+    public StopStep OnExecuted(BlockId block, Height height) =>
         !IsStopped && Boundary.LastBlock == block && Boundary.BeforeHeight == height.Next
-            ? Stopped()
+            ? StopNow()
             : new StopStep(this, StopEffect.None);
 
     /// <summary>The stop height for a beacon's first boundary that requires a newer version; null for none.</summary>
@@ -93,27 +93,27 @@ internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBou
         foreach (VersionBoundary boundary in beacon.Boundaries)
         {
             if (NodeVersion?.CompareTo(SemanticVersion.Parse(boundary.Version)) < 0)
-                return new Height(boundary.Height.Value + Beyond);
+                return new Height(boundary.Height.Value + BlocksPastBoundary);
         }
 
         return null;
     }
 
-    private StopStep Stopped() =>
+    private StopStep StopNow() =>
         new(this with { IsStopped = true }, Boundary.Exits ? StopEffect.Exit : StopEffect.None);
 
-    private StopControl WithBeacon(Height height, IExecutionKnowledge knowledge)
+    private StopControl ApplyNewestBeacon(Height height, IExecutionKnowledge knowledge)
     {
-        if (NodeVersion is null || BeaconSeen >= height) return this;
-        if (knowledge.Highest(height) is not { } newest || BeaconSeen >= newest.SealHeight) return this;
-        StopControl seen = this with { BeaconSeen = newest.SealHeight };
+        if (NodeVersion is null || LastBeaconSealHeight >= height) return this;
+        if (knowledge.Highest(height) is not { } newest || LastBeaconSealHeight >= newest.SealHeight) return this;
+        StopControl seen = this with { LastBeaconSealHeight = newest.SealHeight };
         var requested = new StopBoundary(StopHeightIn(newest.Beacon), ExitsAtBoundary, StopSource.VersionBeacon);
-        return seen.Changed(requested) ?? seen;
+        return seen.TryChange(requested) ?? seen;
     }
 
     /// <summary>Sets a new stop boundary; null if refused. An operator and a version beacon can move each other's stop
     /// only to an earlier height.</summary>
-    private StopControl? Changed(StopBoundary boundary)
+    private StopControl? TryChange(StopBoundary boundary)
     {
         if (IsStopped || Boundary.IsFixed) return null;
         bool isAllowed = Boundary.BeforeHeight is not { } stop || Boundary.Source == boundary.Source
@@ -165,7 +165,7 @@ internal sealed record RoleStops(
 internal readonly record struct StopRange(ulong First, ulong Last)
 {
     /// <summary>How many blocks past the boundary a node stops.</summary>
-    public ulong At(Rank rank) =>
+    public ulong OffsetOf(Rank rank) =>
         rank.Total < 2 ? First : First + (Last - First) * (ulong)rank.Place / (ulong)(rank.Total - 1);
 }
 

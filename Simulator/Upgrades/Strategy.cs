@@ -10,8 +10,8 @@ namespace FlowSim.Upgrades;
 internal abstract record Strategy
 {
     /// <summary>Selects an image's execution rules for each block. Both nodes and observers use this.</summary>
-    /// <param name="known">The node's version beacon index, which keeps growing.</param>
-    public abstract IBehaviours BehavioursOf(Image image, SealedBeacons known);
+    /// <param name="beacons">The node's version beacon index, which keeps growing.</param>
+    public abstract IBehaviours BehavioursOf(Image image, SealedBeacons beacons);
 
     /// <summary>The successive changes of the reference image, which defines correct execution and is initially image
     /// 0. A scenario can override them.</summary>
@@ -88,10 +88,10 @@ internal enum VersionRecord : byte
 /// <remarks>Correct only if the images behave identically, which nothing checks.</remarks>
 internal sealed record RollingUpgrade : Strategy
 {
-    public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ImageBehaviours(image);
+    public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => new ImageBehaviours(image);
 
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.AskedFor(images, calls);
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.RequestedBy(images, calls);
 }
 
 /// <summary>Height-coordinated upgrade (HCU): version beacons announce the height from which execution nodes need a
@@ -125,16 +125,16 @@ internal sealed record HeightCoordinatedUpgrade(
 
     public override VersionRecord Record => VersionRecord.Beacons;
 
-    public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => image.ForEveryBlock;
+    public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => image.ForEveryBlock;
 
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.AskedFor(images, calls);
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.RequestedBy(images, calls);
 
     public override StopControl? StopOf(Role role, Image image, Rank rank)
     {
         if (role == Role.Execution) return new StopControl(image.Version);
-        if (Others?.Find(role) is not { } beyond) return null;
-        return new StopControl(image.Version) { Beyond = beyond.At(rank) };
+        if (Others?.Find(role) is not { } stopRange) return null;
+        return new StopControl(image.Version) { BlocksPastBoundary = stopRange.OffsetOf(rank) };
     }
 
     /// <summary>The verifiers' stop-height flag, which operators set for the initial image and remove when they
@@ -153,20 +153,21 @@ internal sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : S
 
     public override VersionRecord Record => VersionRecord.Beacons;
 
-    public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ByFlag(image, known, Flip);
+    public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => new ByFlag(image, beacons, Flip);
 
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.AskedFor(images, calls);
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.RequestedBy(images, calls);
 
     public override StopControl? StopOf(Role role, Image image, Rank rank) =>
         role == Role.Execution ? new StopControl(image.Version) : null;
 
-    private sealed class ByFlag(Image image, SealedBeacons known, FlagFlip flip) : IBehaviours
+    private sealed class ByFlag(Image image, SealedBeacons beacons, FlagFlip flip) : IBehaviours
     {
         public Behaviour Get(Height height, CommittedState? state)
         {
             SemanticVersion? required = VersionAt(height);
-            return image.FirstOf(entry => entry.FromVersion is not { } from || required?.CompareTo(from) >= 0);
+            return image.FirstMatchingBehaviour(entry => entry.FromVersion is not { } from
+                || required?.CompareTo(from) >= 0);
         }
 
         /// <summary>The software version that selects a block's rules. <c>WhenKnown</c> reads only a beacon's first
@@ -174,7 +175,7 @@ internal sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : S
         /// node learns that the beacon emitted at the boundary is sealed.</summary>
         private SemanticVersion? VersionAt(Height height)
         {
-            if (known.Highest(height)?.Beacon.Boundaries is not { } boundaries) return null;
+            if (beacons.Highest(height)?.Beacon.Boundaries is not { } boundaries) return null;
             VersionBoundary current = flip == FlagFlip.WhenKnown
                 ? boundaries[0]
                 : boundaries.LastOrDefault(boundary => boundary.Height <= height);
@@ -201,13 +202,13 @@ internal enum FlagFlip : byte
 /// </remarks>
 internal sealed record CompiledHeightUpgrade : Strategy
 {
-    public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ByHeight(image);
+    public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => new ByHeight(image);
 
     /// <summary>The fork activations, assuming that every release arrives in time. A run uses its own
     /// <see cref="ForkSchedule"/>.</summary>
     public override IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) =>
-        new ForkSchedule(images, isByTime: false, outAt: _ => 0).Activations;
+        new ForkSchedule(images, activatesByTime: false, arrivalOf: _ => 0).Activations;
 
     private sealed class ByHeight(Image image) : IBehaviours
     {
@@ -228,17 +229,18 @@ internal sealed record ComponentVersionUpgrade : Strategy
 
     public override AwaitedEvent Awaits => AwaitedEvent.ExecutionVersion;
 
-    public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ByExecutionVersion(image);
+    public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => new ByExecutionVersion(image);
 
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.AskedFor(images, calls);
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.RequestedBy(images, calls);
 
     private sealed class ByExecutionVersion(Image image) : IBehaviours
     {
         public Behaviour Get(Height height, CommittedState? state)
         {
             ulong required = (state as KeyValueSnapshot)?.Execution.Version ?? 0;
-            return image.FirstOf(entry => entry.ExecutionVersion is not { } version || version == required);
+            return image.FirstMatchingBehaviour(entry => entry.ExecutionVersion is not { } version
+                || version == required);
         }
     }
 }
@@ -253,10 +255,10 @@ internal sealed record ProtocolVersionUpgrade : Strategy
 
     public override AwaitedEvent Awaits => AwaitedEvent.ProtocolVersion;
 
-    public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ImageBehaviours(image);
+    public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => new ImageBehaviours(image);
 
     public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.AskedFor(images, calls);
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.RequestedBy(images, calls);
 }
 
 /// <summary>Readiness signalling: the protocol state activates the next version once enough consensus nodes signal
@@ -273,7 +275,7 @@ internal sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : St
 
     public override Readiness? Readiness => new(SharePerMillion, Within);
 
-    public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new ImageBehaviours(image);
+    public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => new ImageBehaviours(image);
 
     /// <summary>The protocol version activations that need another image or have their own execution rules. Versions
     /// activate one at a time, as far as images support them.</summary>
@@ -286,7 +288,7 @@ internal sealed record WhenReadyUpgrade(long SharePerMillion, ulong Within) : St
             KeyValueSnapshot.DefaultVersion + 1, .. images.Select(image => image.Protocol.NewestRead + 1),
             .. images.SelectMany(image => image.Behaviours).Select(entry => entry.ProtocolVersion).OfType<ulong>(),
         ];
-        return [.. SpecifiedChange.OfProtocol(images,
+        return [.. SpecifiedChange.ForProtocolVersions(images,
             versions.Where(version => version > KeyValueSnapshot.DefaultVersion))];
     }
 }
@@ -302,11 +304,11 @@ internal sealed record SporkUpgrade(SporkPlan Plan) : Strategy
     /// which the node's root identifies.</summary>
     public override VersionRecord Record => VersionRecord.BlockState;
 
-    public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => image.ForEveryBlock;
+    public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => image.ForEveryBlock;
 
     public override IReadOnlyList<SpecifiedChange> Changes(
         IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) =>
-        [.. SpecifiedChange.AskedFor(images, calls), new SpecifiedChange.FromRoot(Plan.Image)];
+        [.. SpecifiedChange.RequestedBy(images, calls), new SpecifiedChange.FromRoot(Plan.Image)];
 }
 
 /// <summary>A spork as it is announced.</summary>

@@ -14,7 +14,7 @@ internal sealed record UpgradeSpec
     public IReadOnlyList<int> Initial { get; init; } = [];
 
     /// <summary>A node's initial image.</summary>
-    public Image FirstOf(int node) => Images[node < Initial.Count ? Initial[node] : 0];
+    public Image InitialImageOf(int node) => Images[node < Initial.Count ? Initial[node] : 0];
 
     /// <summary>A quantile of the start-up time, for the slowest image. <c>draw</c> selects the quantile: 0 is the
     /// lowest, <c>ulong.MaxValue</c> the highest.</summary>

@@ -26,13 +26,13 @@ internal sealed class VersionPlan
     private readonly Runbook runbook;
 
     /// <summary>The change to the release's rules; null if the upgrade has no activation.</summary>
-    private readonly SpecifiedChange? change;
+    private readonly SpecifiedChange? rulesChange;
 
     /// <summary>The view for which governance schedules the upgrade; null if it schedules none.</summary>
-    private readonly View? scheduled;
+    private readonly View? activationView;
 
-    private Height? sporked;
-    private Height? activation;
+    private Height? firstHeightAfterSpork;
+    private Height? activationHeight;
     private bool awaitsRollouts;
 
     /// <summary>Finds the upgrade's activation point.</summary>
@@ -41,11 +41,11 @@ internal sealed class VersionPlan
     public VersionPlan(UpgradeSpec upgrade, IReadOnlyList<ContractCall> calls)
     {
         (this.upgrade, runbook) = (upgrade, upgrade.Runbook!);
-        change = IsRolling ? null
+        rulesChange = IsRolling ? null
             : upgrade.Strategy.Changes(upgrade.Images, calls)
                 .FirstOrDefault(specifiedChange => specifiedChange.Image > 0);
-        scheduled = calls.OfType<ContractCall.Emit>().Select(call => call.Event).OfType<ServiceEvent.Activation>()
-            .FirstOrDefault(candidate => change?.IsAnnouncedBy(candidate) == true)?.ActiveView;
+        activationView = calls.OfType<ContractCall.Emit>().Select(call => call.Event).OfType<ServiceEvent.Activation>()
+            .FirstOrDefault(candidate => rulesChange?.IsAnnouncedBy(candidate) == true)?.ActiveView;
         IsAnnounced = upgrade.Strategy.Awaits == AwaitedEvent.Nothing;
     }
 
@@ -56,30 +56,30 @@ internal sealed class VersionPlan
     public bool IsRolling => upgrade.Strategy is RollingUpgrade || (awaitsRollouts && !IsAnnounced);
 
     /// <summary>Whether the release may also process the blocks before its activation.</summary>
-    public bool HasOldRules => upgrade.Strategy is not (HeightCoordinatedUpgrade or SporkUpgrade);
+    public bool ReleaseHasOldRules => upgrade.Strategy is not (HeightCoordinatedUpgrade or SporkUpgrade);
 
     /// <summary>Whether the activation is compiled in: nothing stops a node that lacks the release by then, so the
     /// rollout must always continue.</summary>
-    public bool HasDeadline => upgrade.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade;
+    public bool IsActivationCompiledIn => upgrade.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade;
 
     /// <summary>When the fix of a withdrawn release comes out; null while the release is not withdrawn.</summary>
-    public SimTime? FixAt { get; private set; }
+    public SimTime? FixReleasedAt { get; private set; }
 
     public bool IsCalledOff { get; private set; }
 
     /// <summary>Whether operators have decided to complete a rolling upgrade although it changes results.</summary>
-    public bool IsForced { get; set; }
+    public bool IsRolloutForced { get; set; }
 
-    public bool IsWithdrawn => IsCalledOff || FixAt is not null;
+    public bool IsWithdrawn => IsCalledOff || FixReleasedAt is not null;
 
-    public void Withdraw(SimTime now) => FixAt ??= now + runbook.FixAfter;
+    public void Withdraw(SimTime now) => FixReleasedAt ??= now + runbook.FixAfter;
 
     public void CallOff() => IsCalledOff = true;
 
     /// <summary>Records whether governance holds a call back until the rollouts have finished.</summary>
     public void Hold(ContractCall call, bool isHeld)
     {
-        if (call is ContractCall.Emit emit && change?.IsAnnouncedBy(emit.Event) == true) awaitsRollouts = isHeld;
+        if (call is ContractCall.Emit emit && rulesChange?.IsAnnouncedBy(emit.Event) == true) awaitsRollouts = isHeld;
     }
 
     /// <summary>Tracks the announcement and activation from trace events.</summary>
@@ -88,24 +88,26 @@ internal sealed class VersionPlan
         switch (notice)
         {
             case Notice.ServiceEventEmitted emitted:
-                IsAnnounced |= change?.IsAnnouncedBy(emitted.Event) == true;
+                IsAnnounced |= rulesChange?.IsAnnouncedBy(emitted.Event) == true;
                 break;
             case Notice.Sporked spork when upgrade.Strategy.Spork is not null:
-                activation = sporked = spork.FirstExecuted;
+                activationHeight = firstHeightAfterSpork = spork.FirstExecuted;
                 break;
             case Notice.Sporked spork when upgrade.Strategy.Awaits != AwaitedEvent.Nothing:
                 // The new root has no beacon and no pending version, so an activation ahead must be announced again.
                 IsAnnounced &= IsActive(spork.Root.Height);
                 break;
-            case Notice.Finalized { Block: var block } when activation is null && IsAnnounced && change is not null:
-                activation = change.First(sporked)
-                    ?? (change.Applies(block.Height, block.State, sporked, block.Timestamp) ? block.Height : null);
+            case Notice.Finalized { Block: var block } when activationHeight is null && IsAnnounced
+                && rulesChange is not null:
+                activationHeight = rulesChange.First(firstHeightAfterSpork)
+                    ?? (rulesChange.Applies(block.Height, block.State, firstHeightAfterSpork, block.Timestamp)
+                        ? block.Height : null);
                 break;
         }
     }
 
     /// <summary>Whether the new rules apply at a height, which must be finalized or the next one.</summary>
-    public bool IsActive(Height height) => height >= activation;
+    public bool IsActive(Height height) => height >= activationHeight;
 
     /// <summary>Whether the activation may come within some time, at the chain's mean block rate so far. True if it has
     /// no known height or view.</summary>
@@ -113,8 +115,8 @@ internal sealed class VersionPlan
     {
         if (IsActive(chain.Final)) return true;
         ulong blocks = (ulong)((Int128)chain.Final.Value * time.Nanoseconds / long.Max(1, now.Nanoseconds));
-        if (change?.First(sporked) is { } height) return height.Value <= chain.Final.Value + blocks;
-        return scheduled is not { } view || view.Value <= chain.FinalView.Value + blocks;
+        if (rulesChange?.First(firstHeightAfterSpork) is { } height) return height.Value <= chain.Final.Value + blocks;
+        return activationView is not { } view || view.Value <= chain.FinalView.Value + blocks;
     }
 
     public ImageKind KindOf(int image)
@@ -132,27 +134,28 @@ internal sealed class VersionPlan
     /// block.</summary>
     public bool Allows(ImageKind kind, ExecutionResult result)
     {
-        bool isActive = IsAnnounced && change?.Applies(result.Height, result.State, sporked, result.Timestamp) == true;
+        bool isActive = IsAnnounced
+            && rulesChange?.Applies(result.Height, result.State, firstHeightAfterSpork, result.Timestamp) == true;
         return kind switch
         {
             ImageKind.Outdated => false,
             ImageKind.Previous => !isActive,
-            _ => isActive || HasOldRules,
+            _ => isActive || ReleaseHasOldRules,
         };
     }
 
     /// <summary>The image for a node whose next block has the given height.</summary>
-    public int ImageFor(Height next, SimTime now)
+    public int ImageFor(Height nextHeight, SimTime now)
     {
-        bool keepsPrevious = IsCalledOff || (!IsActive(next) && (!HasOldRules || now < FixAt));
-        return Current(keepsPrevious ? 0 : runbook.Release, now);
+        bool keepsPrevious = IsCalledOff || (!IsActive(nextHeight) && (!ReleaseHasOldRules || now < FixReleasedAt));
+        return FixedVersionOf(keepsPrevious ? 0 : runbook.Release, now);
     }
 
     /// <summary>The image that operators actually install instead of the given one: its fix, once that is
     /// out.</summary>
-    public int Current(int image, SimTime now)
+    public int FixedVersionOf(int image, SimTime now)
     {
-        bool isFixOut = now >= FixAt;
+        bool isFixOut = now >= FixReleasedAt;
         if (!isFixOut) return image;
         if (image == 0 && runbook.PreviousFix is { } previousFix) return previousFix;
         return image == runbook.Release && runbook.Fix is { } fix ? fix : image;

@@ -6,18 +6,18 @@ namespace FlowSim.Upgrades;
 /// no longer lists.</remarks>
 /// <param name="image">What the process runs.</param>
 /// <param name="initial">The range of the blocks below the first boundary.</param>
-/// <param name="known">The node's version beacon index, which keeps growing.</param>
-internal sealed class VersionRanges(Image image, VersionBoundary initial, SealedBeacons known)
+/// <param name="beacons">The node's version beacon index, which keeps growing.</param>
+internal sealed class VersionRanges(Image image, VersionBoundary initial, SealedBeacons beacons)
 {
-    private VersionBoundary? fitting;
+    private VersionBoundary? lastFittingRange;
 
     /// <summary>Why the image must not process a block; null if it may.</summary>
     public Notice.OutsideVersionRange? Refusal(Height height)
     {
-        VersionBoundary inForce = known.RangeOf(height, initial);
-        if (inForce != fitting && !image.Fits(inForce))
+        VersionBoundary inForce = beacons.RangeOf(height, initial);
+        if (inForce != lastFittingRange && !image.Fits(inForce))
             return new Notice.OutsideVersionRange(height, inForce, image.Exceeds(inForce));
-        fitting = inForce;
+        lastFittingRange = inForce;
         return null;
     }
 }
@@ -30,21 +30,21 @@ internal sealed class AvailableImages(UpgradeSpec spec)
     private readonly List<(int Node, Choice Choice)> installed = [];
 
     /// <summary>Records an image installed by a rollout, a scripted action or a recovery.</summary>
-    public void Installed(SimTime now, int node, int image) => installed.Add((node, new Choice(image, now)));
+    public void OnInstalled(SimTime now, int node, int image) => installed.Add((node, new Choice(image, now)));
 
     /// <summary>The latest available image within a version range, or else the first future release within it; null for
     /// neither.</summary>
-    public Choice? For(int node, VersionBoundary range, SimTime now)
+    public Choice? Choose(int node, VersionBoundary range, SimTime now)
     {
         int initialImage = node < spec.Initial.Count ? spec.Initial[node] : 0;
-        Choice[] all =
+        Choice[] candidates =
         [
             new(Image: 0, SimTime.Zero), new(initialImage, SimTime.Zero),
             .. spec.Releases.Select((release, index) => new Choice(release.Image, release.At, index)),
             .. installed.Where(entry => entry.Node == node).Select(entry => entry.Choice),
         ];
         Choice[] suitable =
-            [.. all.Where(choice => spec.Images[choice.Image].Fits(range)).OrderBy(choice => choice.Since)];
+            [.. candidates.Where(choice => spec.Images[choice.Image].Fits(range)).OrderBy(choice => choice.Since)];
         return suitable.LastOrDefault(choice => choice.Since <= now) ?? suitable.FirstOrDefault();
     }
 

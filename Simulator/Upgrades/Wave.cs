@@ -10,12 +10,12 @@ internal abstract record Wave(SimDuration Soak)
 
     /// <summary>The wave's end index (exclusive) in a role's ordered list of nodes or operators. The wave begins at
     /// <see cref="WaveProgress.Next"/>.</summary>
-    public abstract int Until(WaveProgress at);
+    public abstract int Until(WaveProgress progress);
 
     /// <summary>A fixed number of nodes, or operators, per role.</summary>
     public sealed record Canaries(int PerRole, SimDuration Soak) : Wave(Soak)
     {
-        public override int Until(WaveProgress at) => int.Min(at.Next + PerRole, at.Count);
+        public override int Until(WaveProgress progress) => int.Min(progress.Next + PerRole, progress.Count);
     }
 
     /// <summary>A share of each role's nodes, or operators, in addition to earlier waves.</summary>
@@ -26,18 +26,19 @@ internal abstract record Wave(SimDuration Soak)
         public override long RaisePerMillion => PerMillion;
 
         /// <summary>The cumulative share of the role, rounded to the nearest node.</summary>
-        public override int Until(WaveProgress at) => (int)((at.Count * at.DuePerMillion + Million / 2) / Million);
+        public override int Until(WaveProgress progress) =>
+            (int)((progress.Count * progress.DuePerMillion + Million / 2) / Million);
     }
 
     /// <summary>All remaining nodes of one role.</summary>
     public sealed record OfRole(Role Role, SimDuration Soak) : Wave(Soak)
     {
-        public override int Until(WaveProgress at) => at.Role == Role ? at.Count : at.Next;
+        public override int Until(WaveProgress progress) => progress.Role == Role ? progress.Count : progress.Next;
     }
 
     /// <summary>All remaining nodes.</summary>
     public sealed record Rest(SimDuration Soak) : Wave(Soak)
     {
-        public override int Until(WaveProgress at) => at.Count;
+        public override int Until(WaveProgress progress) => progress.Count;
     }
 }

@@ -9,27 +9,27 @@ namespace FlowSim.Verification;
 internal sealed class CertifiedBlocks(Disk disk)
 {
     private readonly List<Block> unfinalized = [.. disk.Proposals.Select(proposal => proposal.Block)];
-    private BlockId final = disk.Finalized.Id;
+    private BlockId finalizedId = disk.Finalized.Id;
 
     /// <summary>Adds a certified block.</summary>
     /// <returns>The results in its unfinalized ancestors; null if it conflicts with the finalized chain.</returns>
     public HashSet<ResultId>? Add(Block block)
     {
         unfinalized.Add(block);
-        HashSet<ResultId> earlier = [];
-        for (BlockId id = block.ParentId; id != final;)
+        HashSet<ResultId> ancestorResults = [];
+        for (BlockId id = block.ParentId; id != finalizedId;)
         {
             if (Find(id) is not { Payload: Payload.Main payload } ancestor) return null;
-            foreach (ReceiptGroup group in payload.ReceiptGroups) earlier.Add(group.Result.Id);
+            foreach (ReceiptGroup group in payload.ReceiptGroups) ancestorResults.Add(group.Result.Id);
             id = ancestor.ParentId;
         }
 
-        return earlier;
+        return ancestorResults;
     }
 
-    public void Finalized(Block block)
+    public void OnFinalized(Block block)
     {
-        final = block.Id;
+        finalizedId = block.Id;
         unfinalized.RemoveAll(other => other.View <= block.View);
     }
 
@@ -37,19 +37,20 @@ internal sealed class CertifiedBlocks(Disk disk)
 }
 
 /// <summary>What a verifier has begun for a result that no finalized block includes yet. It is persisted.</summary>
-/// <param name="Newest">The highest view of a certified block with the result. Once that view is finalized without the
-/// result, all those blocks are orphaned.</param>
-/// <param name="Assigners">The blocks whose assignments the node has followed.</param>
+/// <param name="NewestView">The highest view of a certified block with the result. Once that view is finalized without
+/// the result, all those blocks are orphaned.</param>
+/// <param name="AssigningBlocks">The blocks whose assignments the node has followed.</param>
 /// <param name="Chunks">The chunks that it has queued or verified, for any fork.</param>
-internal sealed record EarlyWork(View Newest, BlockId[] Assigners, int[] Chunks)
+internal sealed record EarlyAssignment(View NewestView, BlockId[] AssigningBlocks, int[] Chunks)
 {
-    public static readonly EarlyWork None = new(default, [], []);
+    public static readonly EarlyAssignment None = new(default, [], []);
 
     /// <summary>Returns a copy that also records the assignment of the given block.</summary>
-    public EarlyWork AssignedBy(Block block) =>
-        new(block.View > Newest ? block.View : Newest, [.. Assigners, block.Id], Chunks);
+    public EarlyAssignment AssignedBy(Block block) =>
+        new(block.View > NewestView ? block.View : NewestView, [.. AssigningBlocks, block.Id], Chunks);
 
-    public EarlyWork With(int chunk) => this with { Chunks = [.. Chunks, chunk] };
+    public EarlyAssignment WithChunk(int chunk) => this with { Chunks = [.. Chunks, chunk] };
 
-    public EarlyWork Without(int chunk) => this with { Chunks = Array.FindAll(Chunks, other => other != chunk) };
+    public EarlyAssignment WithoutChunk(int chunk) =>
+        this with { Chunks = Array.FindAll(Chunks, other => other != chunk) };
 }

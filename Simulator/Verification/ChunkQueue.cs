@@ -20,7 +20,7 @@ internal sealed class ChunkJob(ExecutionResult result, int chunk)
     public SimTime RetryAt { get; set; }
 
     /// <summary>The backoff after the last request.</summary>
-    public SimDuration Wait { get; set; }
+    public SimDuration Backoff { get; set; }
 }
 
 /// <summary>A FIFO queue of a node's assigned chunks, with a fixed number of workers.</summary>
@@ -37,37 +37,38 @@ internal sealed class ChunkQueue(int workers)
 
     /// <summary>The chunks from the oldest in progress on. flow-go stores only the index of that one, and so repeats
     /// the later ones after a restart (module/jobqueue/consumer.go).</summary>
-    private readonly Queue<ChunkJob> sinceOldest = new();
+    private readonly Queue<ChunkJob> startedSinceOldestActive = new();
 
     /// <summary>The number of active jobs whose data has not arrived.</summary>
-    private int fetching;
+    private int fetchingCount;
 
     /// <summary>The chunks in progress, oldest first.</summary>
     public ReadOnlySpan<ChunkJob> Active => active.Items();
 
     public bool IsEmpty => active.Count == 0 && waiting.Count == 0;
 
-    public bool IsFetching => fetching > 0;
+    public bool IsFetching => fetchingCount > 0;
 
     public void Add(ExecutionResult result, int chunk) => waiting.Enqueue(new ChunkJob(result, chunk));
 
     /// <summary>Starts the next chunk; null if there is none, or no free worker.</summary>
-    public ChunkJob? Next()
+    public ChunkJob? StartNext()
     {
         if (active.Count >= workers || !waiting.TryDequeue(out ChunkJob? next)) return null;
         active.Add(next);
-        sinceOldest.Enqueue(next);
+        startedSinceOldestActive.Enqueue(next);
         resultIds.Add(next.Result.Id.Value);
-        fetching++;
+        fetchingCount++;
         return next;
     }
 
     /// <summary>A chunk's job; null unless it is in progress.</summary>
     public ChunkJob? Find(ResultId result, int chunk)
     {
-        for (int at = resultIds.IndexOf(result.Value); at >= 0; at = resultIds.IndexOf(result.Value, at + 1))
+        for (int index = resultIds.IndexOf(result.Value); index >= 0; index =
+            resultIds.IndexOf(result.Value, index + 1))
         {
-            if (active[at].Chunk == chunk) return active[at];
+            if (active[index].Chunk == chunk) return active[index];
         }
 
         return null;
@@ -79,32 +80,33 @@ internal sealed class ChunkQueue(int workers)
     public void MarkFetched(ChunkJob job)
     {
         job.HasData = true;
-        fetching--;
+        fetchingCount--;
     }
 
     /// <summary>Frees the worker of a chunk that was verified or given up.</summary>
     public void Remove(ChunkJob job)
     {
-        int at = active.IndexOf(job, resultIds.IndexOf(job.Result.Id.Value));
-        active.RemoveAt(at);
-        resultIds.RemoveAt(at);
-        if (!job.HasData) fetching--;
+        int index = active.IndexOf(job, resultIds.IndexOf(job.Result.Id.Value));
+        active.RemoveAt(index);
+        resultIds.RemoveAt(index);
+        if (!job.HasData) fetchingCount--;
         job.IsDone = true;
-        while (sinceOldest.TryPeek(out ChunkJob? oldest) && oldest.IsDone) sinceOldest.Dequeue();
+        while (startedSinceOldestActive.TryPeek(out ChunkJob? oldest) && oldest.IsDone)
+            startedSinceOldestActive.Dequeue();
     }
 
     /// <summary>The chunks that the next process must verify after a restart.</summary>
-    public List<(ExecutionResult Result, int Chunk)> ToList(Height lastSealed)
+    public List<(ExecutionResult Result, int Chunk)> ChunksToResume(Height lastSealed)
     {
-        var list = new List<(ExecutionResult, int)>();
-        foreach (ChunkJob job in sinceOldest)
+        var chunks = new List<(ExecutionResult, int)>();
+        foreach (ChunkJob job in startedSinceOldestActive)
         {
             // A chunk that was given up, or whose block is sealed by now, would only be dropped again.
             bool isRepeated = job.HasData && job.Result.Height > lastSealed;
-            if (!job.IsDone || isRepeated) list.Add((job.Result, job.Chunk));
+            if (!job.IsDone || isRepeated) chunks.Add((job.Result, job.Chunk));
         }
 
-        foreach (ChunkJob job in waiting) list.Add((job.Result, job.Chunk));
-        return list;
+        foreach (ChunkJob job in waiting) chunks.Add((job.Result, job.Chunk));
+        return chunks;
     }
 }

@@ -15,28 +15,30 @@ namespace FlowSim.Verification;
 /// chunk exits at once: skipping the chunk could stall sealing permanently, and newer chunks could keep the node busy
 /// indefinitely.</para>
 /// </remarks>
-/// <param name="flag">The stop height that a flag sets; null without one.</param>
-/// <param name="processed">The height of the last finalized block whose chunks earlier processes have assigned.</param>
-/// <param name="first">Follows the version beacons; null if the node ignores them.</param>
-internal sealed class ChunkStop(Height? flag, Height processed, StopControl? first, EngineStart start)
+/// <param name="flagHeight">The stop height that a flag sets; null without one.</param>
+/// <param name="processedHeight">The height of the last finalized block whose chunks earlier processes have
+/// assigned.</param>
+/// <param name="initialControl">Follows the version beacons; null if the node ignores them.</param>
+internal sealed class ChunkStop(Height? flagHeight, Height processedHeight, StopControl? initialControl,
+    EngineStart start)
     : IExecutionKnowledge
 {
     private readonly SealedBeacons beacons = start.Beacons ?? new SealedBeacons();
-    private StopControl? control = first;
-    private bool hasMetFlag;
+    private StopControl? control = initialControl;
+    private bool hasReachedFlagHeight;
 
     /// <summary>The exit notice for the lowest chunk outside the node's version range.</summary>
-    private Notice.OutsideVersionRange? lowest;
+    private Notice.OutsideVersionRange? lowestRefusal;
 
     /// <summary>The notice that the process reports when it exits.</summary>
-    public Notice Reason => (Notice?)lowest ?? new Notice.StoppedAtBoundary(Boundary!.Value);
+    public Notice ExitNotice => (Notice?)lowestRefusal ?? new Notice.StoppedAtBoundary(Boundary!.Value);
 
     /// <summary>The first height that the node does not verify.</summary>
-    private Height? Boundary => flag ?? control?.Boundary.BeforeHeight;
+    private Height? Boundary => flagHeight ?? control?.Boundary.BeforeHeight;
 
-    public void Finalized(Block block)
+    public void OnFinalized(Block block)
     {
-        if (control is not null) control = control.Finalized(block.Height, block.ParentId, this).Control;
+        if (control is not null) control = control.OnFinalized(block.Height, block.ParentId, this).Control;
     }
 
     /// <summary>Decides what becomes of the next assigned chunk.</summary>
@@ -45,11 +47,11 @@ internal sealed class ChunkStop(Height? flag, Height processed, StopControl? fir
     {
         if (start.Ranges is { } ranges) return DecideByRange(ranges, height, isSealed);
         if (Admits(height)) return ChunkFate.Verify;
-        if (flag is null) return ChunkFate.Leave;
+        if (flagHeight is null) return ChunkFate.Leave;
 
         // flow-go exits in the middle of a finalized block, and the next process assigns that whole block again.
-        hasMetFlag |= height == flag && processed < flag;
-        return hasMetFlag ? ChunkFate.Leave : ChunkFate.Skip;
+        hasReachedFlagHeight |= height == flagHeight && processedHeight < flagHeight;
+        return hasReachedFlagHeight ? ChunkFate.Leave : ChunkFate.Skip;
     }
 
     /// <summary>Whether the node verifies chunks at a height, and neither skips them nor exits.</summary>
@@ -58,7 +60,7 @@ internal sealed class ChunkStop(Height? flag, Height processed, StopControl? fir
 
     /// <summary>Whether the process exits as soon as it leaves a chunk for the next image, without finishing its
     /// queue.</summary>
-    public bool IsAtOnce => flag is not null || lowest is { IsTooNew: true };
+    public bool ExitsAtOnce => flagHeight is not null || lowestRefusal is { IsTooNew: true };
 
     public SealedBeacon? Highest(Height height) => beacons.Highest(height);
 
@@ -73,7 +75,7 @@ internal sealed class ChunkStop(Height? flag, Height processed, StopControl? fir
         // A sealed chunk is not worth a restart with another image.
         if (isSealed) return ChunkFate.Skip;
         if (ranges.Refusal(height) is not { } refusal) return ChunkFate.Verify;
-        if (lowest is null || height < lowest.Height) lowest = refusal;
+        if (lowestRefusal is null || height < lowestRefusal.Height) lowestRefusal = refusal;
         return ChunkFate.Leave;
     }
 }

@@ -2,67 +2,67 @@ namespace FlowSim.Verification;
 
 /// <summary>The results that a verification node has found in blocks, down to the sealed height. A record is early
 /// while only certified blocks, and no finalized one, include its result.</summary>
-internal sealed class ResultFiles
+internal sealed class VerifierResults
 {
     private readonly HeightQueue<ExecutionResult> byHeight = new();
-    private IdMap<ResultRecord> files = new();
-    private bool hasEarly;
+    private IdMap<ResultRecord> records = new();
+    private bool hasEarlyRecords;
 
     /// <summary>Restores the records that were persisted before a restart.</summary>
-    public ResultFiles(IReadOnlyList<ResultRecord> written, Seal lastSeal)
+    public VerifierResults(IReadOnlyList<ResultRecord> persisted, Seal lastSeal)
     {
         LastSeal = lastSeal;
-        foreach (ResultRecord file in written) Add(file);
+        foreach (ResultRecord record in persisted) Add(record);
     }
 
     /// <summary>The newest finalized seal.</summary>
     public Seal LastSeal { get; private set; }
 
-    public ResultRecord? Find(ResultId id) => files.Find(id.Value);
+    public ResultRecord? Find(ResultId id) => records.Find(id.Value);
 
     /// <summary>Finds a record in order to change it. One that is shared with a saved disk is copied first.</summary>
     public ResultRecord? Edit(ResultId id)
     {
-        ResultRecord? file = Find(id);
-        return file is { IsShared: true } ? files.At(id.Value) = file.Copy() : file;
+        ResultRecord? record = Find(id);
+        return record is { IsShared: true } ? records.GetOrAdd(id.Value) = record.Copy() : record;
     }
 
     /// <summary>Whether a result's block is sealed, so that verification is unnecessary.</summary>
-    public bool IsPast(ExecutionResult result) => result.Height <= LastSeal.Height;
+    public bool IsBlockSealed(ExecutionResult result) => result.Height <= LastSeal.Height;
 
     /// <summary>Records a result's receipts in a finalized block.</summary>
     /// <returns>The result's record; null if an earlier finalized block has it, or its block is sealed.</returns>
-    public ResultRecord? Take(ReceiptGroup group, BlockId within)
+    public ResultRecord? AddFinalized(ReceiptGroup group, BlockId includingBlock)
     {
         if (Edit(group.Result.Id) is { } known)
         {
             known.AddExecutors(group.Executors);
-            if (known.Early is null || IsPast(group.Result)) return null;
-            known.Within = within;
+            if (known.Early is null || IsBlockSealed(group.Result)) return null;
+            known.IncludingBlock = includingBlock;
             return known;
         }
 
-        if (IsPast(group.Result)) return null;
-        var file = new ResultRecord(group.Result, within);
-        file.AddExecutors(group.Executors);
-        Add(file);
-        return file;
+        if (IsBlockSealed(group.Result)) return null;
+        var record = new ResultRecord(group.Result, includingBlock);
+        record.AddExecutors(group.Executors);
+        Add(record);
+        return record;
     }
 
     /// <summary>Records a result's receipts in a certified block.</summary>
     /// <returns>The result's record; null if a finalized block has the result, or its block is sealed.</returns>
-    public ResultRecord? TakeEarly(ReceiptGroup group)
+    public ResultRecord? AddCertified(ReceiptGroup group)
     {
-        if (IsPast(group.Result)) return null;
-        ResultRecord? file = Edit(group.Result.Id);
-        if (file is null)
+        if (IsBlockSealed(group.Result)) return null;
+        ResultRecord? record = Edit(group.Result.Id);
+        if (record is null)
         {
-            file = new ResultRecord(group.Result, within: default) { Early = EarlyWork.None };
-            Add(file);
+            record = new ResultRecord(group.Result, includingBlock: default) { Early = EarlyAssignment.None };
+            Add(record);
         }
 
-        file.AddExecutors(group.Executors);
-        return file.Early is null ? null : file;
+        record.AddExecutors(group.Executors);
+        return record.Early is null ? null : record;
     }
 
     /// <summary>Forgets a queued chunk if only orphaned blocks have its result. A later block may assign it again.
@@ -70,65 +70,66 @@ internal sealed class ResultFiles
     /// <remarks>The executed block may be orphaned too. A worker must not wait for its data.</remarks>
     public bool TryWithdraw(ChunkJob job, View finalized)
     {
-        if (!hasEarly || Find(job.Result.Id)?.Early is not { } early || early.Newest > finalized) return false;
-        Edit(job.Result.Id)!.Early = early.Without(job.Chunk);
+        if (!hasEarlyRecords || Find(job.Result.Id)?.Early is not { } early || early.NewestView > finalized)
+            return false;
+        Edit(job.Result.Id)!.Early = early.WithoutChunk(job.Chunk);
         return true;
     }
 
     /// <summary>Whether an executor signed another result of the same block.</summary>
-    public bool Contradicts(NodeId executor, ExecutionResult result) =>
+    public bool HasSignedOtherResult(NodeId executor, ExecutionResult result) =>
         byHeight.Any(result.Height, (Files: this, executor, result), static (other, requested) =>
             other.Id != requested.result.Id && other.BlockId == requested.result.BlockId
             && requested.Files.Find(other.Id)!.IsSignedBy(requested.executor));
 
     /// <summary>Prunes the results below a finalized seal; chunk faults at its own height are kept.</summary>
-    public void Seal(Seal seal)
+    public void PruneBelow(Seal seal)
     {
         LastSeal = seal;
-        while (byHeight.TryTakeBelow(seal.Height, out ExecutionResult? lowest)) files.Remove(lowest.Id.Value);
+        while (byHeight.TryTakeBelow(seal.Height, out ExecutionResult? lowest)) records.Remove(lowest.Id.Value);
     }
 
     /// <summary>Whether the node trusts a result's predecessor. The predecessor must be the last sealed result or an
     /// approved one, and the node must have found no chunk fault in it.</summary>
-    /// <param name="byApproval">Whether this node's approval of one of its chunks suffices.</param>
-    public bool IsPreviousGood(ExecutionResult result, bool byApproval)
+    /// <param name="ownApprovalSuffices">Whether this node's approval of one of its chunks suffices.</param>
+    public bool TrustsPrevious(ExecutionResult result, bool ownApprovalSuffices)
     {
         ResultRecord? previous = Find(result.PreviousId);
         if (previous?.HasFault == true) return false;
-        return result.PreviousId == LastSeal.Result.Id || (byApproval && previous?.Approvals.Length > 0);
+        return result.PreviousId == LastSeal.Result.Id || (ownApprovalSuffices && previous?.Approvals.Length > 0);
     }
 
     /// <summary>A snapshot of all records, by height and ID.</summary>
     public List<ResultRecord> ToList()
     {
-        List<ResultRecord> list = files.Values();
-        foreach (ResultRecord file in list) file.IsShared = true;
+        List<ResultRecord> list = records.Values();
+        foreach (ResultRecord record in list) record.IsShared = true;
         list.Sort((a, b) => a.Result.Height != b.Result.Height
             ? a.Result.Height.CompareTo(b.Result.Height)
             : a.Result.Id.Value.CompareTo(b.Result.Id.Value));
         return list;
     }
 
-    private void Add(ResultRecord file)
+    private void Add(ResultRecord record)
     {
-        files.At(file.Result.Id.Value) = file;
-        byHeight.Add(file.Result.Height, file.Result);
-        hasEarly |= file.Early is not null;
+        records.GetOrAdd(record.Result.Id.Value) = record;
+        byHeight.Add(record.Result.Height, record.Result);
+        hasEarlyRecords |= record.Early is not null;
     }
 }
 
 /// <summary>A verification node's record of one result.</summary>
-/// <param name="within">The first finalized block with the result; it determines the chunk assignment.</param>
-internal sealed class ResultRecord(ExecutionResult result, BlockId within)
+/// <param name="includingBlock">The first finalized block with the result; it determines the chunk assignment.</param>
+internal sealed class ResultRecord(ExecutionResult result, BlockId includingBlock)
 {
     private NodeBits executors;
 
     public ExecutionResult Result { get; } = result;
 
-    public BlockId Within { get; set; } = within;
+    public BlockId IncludingBlock { get; set; } = includingBlock;
 
     /// <summary>The work that certified blocks have assigned; null once a finalized block has the result.</summary>
-    public EarlyWork? Early { get; set; }
+    public EarlyAssignment? Early { get; set; }
 
     /// <summary>Whether a disk holds this record, so that it must not change.</summary>
     /// <remarks>Every verifier has a record for each unsealed block, so copies would dominate a long outage's memory.
@@ -162,10 +163,10 @@ internal sealed class ResultRecord(ExecutionResult result, BlockId within)
     public ResultRecord WithoutVerdicts()
     {
         if (this is { HasFault: false, Approvals: [], Withheld: [], Early: null }) return this;
-        EarlyWork? early = Early is null ? null : EarlyWork.None;
-        return new(Result, Within) { executors = executors.Copy(), IsShared = true, Early = early };
+        EarlyAssignment? early = Early is null ? null : EarlyAssignment.None;
+        return new(Result, IncludingBlock) { executors = executors.Copy(), IsShared = true, Early = early };
     }
 
-    public ResultRecord Copy() => new(Result, Within)
+    public ResultRecord Copy() => new(Result, IncludingBlock)
     { executors = executors.Copy(), HasFault = HasFault, Approvals = Approvals, Withheld = Withheld, Early = Early };
 }

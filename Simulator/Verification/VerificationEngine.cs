@@ -19,7 +19,7 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     private readonly ChunkAssignments assignments;
     private readonly VirtualMachine machine;
     private readonly NodeId self;
-    private readonly ResultFiles files;
+    private readonly VerifierResults results;
     private readonly ChunkQueue queue;
     private readonly ChunkRequester requester;
     private readonly ChunkStop stop;
@@ -28,46 +28,46 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     private readonly CertifiedBlocks? certified;
 
     private readonly EngineAlarm alarm = new();
-    private readonly List<ExecutionResult> withholding = [];
-    private readonly List<ChunkJob> past = [];
-    private readonly IReadOnlyList<(ExecutionResult Result, int Chunk)> unfinished;
-    private readonly bool isToRepeat;
+    private readonly List<ExecutionResult> resultsWithWithheldApprovals = [];
+    private readonly List<ChunkJob> droppedJobs = [];
+    private readonly IReadOnlyList<(ExecutionResult Result, int Chunk)> unfinishedOnDisk;
+    private readonly bool verifiesAllAgain;
     private readonly bool hasMoreWorkers;
-    private int faults;
-    private Block newest;
-    private readonly List<(ExecutionResult Result, int Chunk)> left = [];
+    private int faultCount;
+    private Block lastFinalized;
+    private readonly List<(ExecutionResult Result, int Chunk)> chunksForNextImage = [];
     private bool hasStarted;
-    private bool hasEnded;
+    private bool hasExited;
 
     /// <summary>Creates a verification node from its disk.</summary>
     /// <param name="assignments">The chunk assignments, shared by all nodes.</param>
     /// <param name="machine">This node's virtual machine.</param>
-    /// <param name="flag">The stop height set by its flag; null without one.</param>
+    /// <param name="flagHeight">The stop height set by its flag; null without one.</param>
     /// <param name="control">Its stop control for version beacons; null without one.</param>
     public VerificationEngine(EngineStart start, VerificationSpec spec, ChunkAssignments assignments,
-        VirtualMachine machine, Height? flag = null, StopControl? control = null)
+        VirtualMachine machine, Height? flagHeight = null, StopControl? control = null)
     {
         this.spec = spec;
         this.assignments = assignments;
         this.machine = machine;
         self = start.Self;
         VerificationDisk disk = start.Disk.Engine as VerificationDisk ?? VerificationDisk.Bootstrap(start);
-        files = new ResultFiles(disk.Files, disk.LastSeal);
+        results = new VerifierResults(disk.Records, disk.LastSeal);
         hasMoreWorkers = disk.HasMoreWorkers;
         queue = new ChunkQueue(hasMoreWorkers ? int.MaxValue : spec.ChunkWorkers);
-        foreach (ResultRecord written in disk.Files)
+        foreach (ResultRecord persisted in disk.Records)
         {
-            if (written.Withheld.Length > 0) withholding.Add(written.Result);
+            if (persisted.Withheld.Length > 0) resultsWithWithheldApprovals.Add(persisted.Result);
         }
 
         requester = new ChunkRequester(start, spec);
-        Height processed = disk.IsToRepeat ? disk.LastSeal.Height : start.Disk.Finalized.Height;
-        stop = new ChunkStop(flag, processed, control, start);
+        Height processed = disk.VerifiesAllAgain ? disk.LastSeal.Height : start.Disk.Finalized.Height;
+        stop = new ChunkStop(flagHeight, processed, control, start);
         certified = spec.StartsWhenCertified ? new CertifiedBlocks(start.Disk) : null;
-        unfinished = disk.Unfinished;
-        isToRepeat = disk.IsToRepeat;
-        faults = disk.Faults;
-        newest = start.Disk.Finalized;
+        unfinishedOnDisk = disk.Unfinished;
+        verifiesAllAgain = disk.VerifiesAllAgain;
+        faultCount = disk.FaultCount;
+        lastFinalized = start.Disk.Finalized;
     }
 
     /// <summary>The state to persist. Until the engine has started, the unfinished chunks are those loaded from
@@ -76,10 +76,11 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     {
         get
         {
-            List<ResultRecord> records = files.ToList();
-            IReadOnlyList<(ExecutionResult Result, int Chunk)> chunks = unfinished;
-            if (hasStarted) chunks = [.. queue.ToList(files.LastSeal.Height), .. left];
-            return new VerificationDisk(records, chunks, files.LastSeal, faults, IsToRepeat: isToRepeat && !hasStarted)
+            List<ResultRecord> records = results.ToList();
+            IReadOnlyList<(ExecutionResult Result, int Chunk)> chunks = unfinishedOnDisk;
+            if (hasStarted) chunks = [.. queue.ChunksToResume(results.LastSeal.Height), .. chunksForNextImage];
+            return new VerificationDisk(records, chunks, results.LastSeal, faultCount,
+                VerifiesAllAgain: verifiesAllAgain && !hasStarted)
             {
                 HasMoreWorkers = hasMoreWorkers,
             };
@@ -87,13 +88,13 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     }
 
     /// <summary>How many chunk faults the node has logged.</summary>
-    internal int Faults => faults;
+    internal int Faults => faultCount;
 
     ChunkStatus IVerifierStatus.StatusOf(ResultId result, int chunk)
     {
-        ResultRecord? file = files.Find(result);
-        if (file?.ApprovalOf(chunk) is not null) return ChunkStatus.Approved;
-        if (file?.Withheld.Any(approval => approval.Chunk == chunk) is true) return ChunkStatus.Withheld;
+        ResultRecord? record = results.Find(result);
+        if (record?.ApprovalOf(chunk) is not null) return ChunkStatus.Approved;
+        if (record?.Withheld.Any(approval => approval.Chunk == chunk) is true) return ChunkStatus.Withheld;
         if (queue.Find(result, chunk) is { } job) return job.HasData ? ChunkStatus.Verifying : ChunkStatus.AwaitsData;
         return queue.IsWaiting(result, chunk) ? ChunkStatus.AwaitsWorker : ChunkStatus.None;
     }
@@ -102,53 +103,53 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     {
         into.Stages?.Started(self, this);
         hasStarted = true;
-        stop.Finalized(newest);
-        foreach ((ExecutionResult result, int chunk) in unfinished) Enqueue(result, chunk, into);
-        foreach (ResultRecord file in isToRepeat ? files.ToList() : [])
+        stop.OnFinalized(lastFinalized);
+        foreach ((ExecutionResult result, int chunk) in unfinishedOnDisk) Enqueue(result, chunk, into);
+        foreach (ResultRecord record in verifiesAllAgain ? results.ToList() : [])
         {
-            if (file.Early is null) Assign(file, file.Within, into);
+            if (record.Early is null) Assign(record, record.IncludingBlock, into);
         }
 
-        TakeUp(now, into);
+        DispatchChunks(now, into);
     }
 
     public void Incorporated(SimTime now, Block block, Effects into)
     {
-        if (certified?.Add(block) is not { } onFork || block.Payload is not Payload.Main payload) return;
+        if (certified?.Add(block) is not { } resultsOnFork || block.Payload is not Payload.Main payload) return;
         foreach (ReceiptGroup group in payload.ReceiptGroups)
         {
-            if (files.TakeEarly(group) is not { } file || !onFork.Add(file.Result.Id)) continue;
+            if (results.AddCertified(group) is not { } record || !resultsOnFork.Add(record.Result.Id)) continue;
             // Only a finalized block may make the node exit.
-            if (!stop.Admits(file.Result.Height) || !assignments.ArePossible(file.Result)) continue;
-            file.Early = file.Early!.AssignedBy(block);
-            Assign(file, block.Id, into);
+            if (!stop.Admits(record.Result.Height) || !assignments.HasEnoughVerifiers(record.Result)) continue;
+            record.Early = record.Early!.AssignedBy(block);
+            Assign(record, block.Id, into);
         }
 
-        TakeUp(now, into);
+        DispatchChunks(now, into);
     }
 
     public void Finalized(SimTime now, Block block, Effects into)
     {
-        certified?.Finalized(block);
+        certified?.OnFinalized(block);
         if (block.Payload is not Payload.Main payload) return;
-        newest = block;
-        stop.Finalized(block);
+        lastFinalized = block;
+        stop.OnFinalized(block);
         foreach (ReceiptGroup group in payload.ReceiptGroups)
         {
-            if (files.Take(group, block.Id) is not { } file) continue;
-            machine.Host?.Sees(block, file.Result.Height);
-            bool wasAssignedWhenCertified = file.Early?.Assigners.Contains(block.Id) is true;
-            if (!wasAssignedWhenCertified) Assign(file, block.Id, into);
-            file.Early = null;
+            if (results.AddFinalized(group, block.Id) is not { } record) continue;
+            machine.Host?.OnFinalized(block, record.Result.Height);
+            bool wasAssignedWhenCertified = record.Early?.AssigningBlocks.Contains(block.Id) is true;
+            if (!wasAssignedWhenCertified) Assign(record, block.Id, into);
+            record.Early = null;
         }
 
         if (!payload.Seals.Items().IsEmpty)
         {
-            files.Seal(payload.LastSeal);
-            Release(into);
+            results.PruneBelow(payload.LastSeal);
+            PublishWithheld(into);
         }
 
-        TakeUp(now, into);
+        DispatchChunks(now, into);
     }
 
     public void Receive(SimTime now, NodeId from, Message message, Effects into)
@@ -162,7 +163,7 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
                 into.Begin(new Job.Verify(job.Result, job.Chunk));
                 break;
             case Message.Pipeline.ApprovalRequest request:
-                if (files.Find(request.ResultId)?.ApprovalOf(request.Chunk) is { } approval)
+                if (results.Find(request.ResultId)?.ApprovalOf(request.Chunk) is { } approval)
                     into.Send(from, new Message.Pipeline.Approval(approval, request.Nonce));
                 break;
         }
@@ -174,18 +175,18 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
         foreach (ChunkJob job in queue.Active)
         {
             if (job.HasData) continue;
-            if (TryDrop(job)) past.Add(job);
-            else requester.Ask(now, job, files, into);
+            if (TryDrop(job)) droppedJobs.Add(job);
+            else requester.RequestIfDue(now, job, results, into);
         }
 
-        foreach (ChunkJob job in past) queue.Remove(job);
-        past.Clear();
-        TakeUp(now, into);
+        foreach (ChunkJob job in droppedJobs) queue.Remove(job);
+        droppedJobs.Clear();
+        DispatchChunks(now, into);
     }
 
     public void Done(SimTime now, Job job, Effects into)
     {
-        if (job is not Job.Verify verify || queue.Find(verify.Result.Id, verify.Chunk) is not { } done) return;
+        if (job is not Job.Verify verify || queue.Find(verify.Result.Id, verify.Chunk) is not { } finishedJob) return;
         ExecutionResult result = verify.Result;
         Chunk chunk = result.Chunks[verify.Chunk];
         ChunkOutcome? outcome = machine.Outcome(result.Height, result.State, result.Timestamp, chunk.Start,
@@ -199,9 +200,9 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
             return;
         }
 
-        queue.Remove(done);
+        queue.Remove(finishedJob);
         Judge(result, chunk, chunkOutcome, into);
-        TakeUp(now, into);
+        DispatchChunks(now, into);
     }
 
     public void OnCall(SimTime now, ClientCall call, Effects into)
@@ -218,29 +219,30 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     };
 
     /// <summary>Drops a chunk if its block is sealed, or its result is orphaned.</summary>
-    private bool TryDrop(ChunkJob job) => files.IsPast(job.Result) || files.TryWithdraw(job, newest.View);
+    private bool TryDrop(ChunkJob job) =>
+        results.IsBlockSealed(job.Result) || results.TryWithdraw(job, lastFinalized.View);
 
     /// <summary>Queues the chunks that a block assigns to this node, unless another fork has done so.</summary>
-    private void Assign(ResultRecord file, BlockId within, Effects into)
+    private void Assign(ResultRecord record, BlockId assigningBlock, Effects into)
     {
-        ExecutionResult result = file.Result;
-        if (!Roster.May(self, Role.Verification, result.State)) return;
-        if (!assignments.ArePossible(result))
+        ExecutionResult result = record.Result;
+        if (!Roster.IsActive(self, Role.Verification, result.State)) return;
+        if (!assignments.HasEnoughVerifiers(result))
         {
             into.Report(new Notice.TooFewVerifiers());
             into.Exit();
             return;
         }
 
-        NodeId[][] assignment = assignments.Verifiers(within, result);
+        NodeId[][] assignment = assignments.Verifiers(assigningBlock, result);
         for (int chunk = 0; chunk < assignment.Length; chunk++)
         {
             foreach (NodeId verifier in assignment[chunk])
             {
                 if (verifier != self) continue;
-                into.Stages?.ChunkAssigned(self, result, chunk, within);
-                if (file.Early?.Chunks.Contains(chunk) is true) continue;
-                file.Early = file.Early?.With(chunk);
+                into.Stages?.ChunkAssigned(self, result, chunk, assigningBlock);
+                if (record.Early?.Chunks.Contains(chunk) is true) continue;
+                record.Early = record.Early?.WithChunk(chunk);
                 Enqueue(result, chunk, into);
             }
         }
@@ -249,32 +251,32 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     /// <summary>Queues an assigned chunk. A chunk that triggers an exit stays on disk for the next image.</summary>
     private void Enqueue(ExecutionResult result, int chunk, Effects into)
     {
-        ChunkFate fate = stop.Decide(result.Height, files.IsPast(result));
+        ChunkFate fate = stop.Decide(result.Height, results.IsBlockSealed(result));
         if (fate is ChunkFate.Skip) return;
         if (fate is ChunkFate.Verify) queue.Add(result, chunk);
-        else left.Add((result, chunk));
-        if (left.Count > 0 && stop.IsAtOnce) End(into);
+        else chunksForNextImage.Add((result, chunk));
+        if (chunksForNextImage.Count > 0 && stop.ExitsAtOnce) ExitAsOutdated(into);
     }
 
-    private void End(Effects into)
+    private void ExitAsOutdated(Effects into)
     {
-        if (hasEnded) return;
-        hasEnded = true;
-        into.Report(stop.Reason);
+        if (hasExited) return;
+        hasExited = true;
+        into.Report(stop.ExitNotice);
         into.Exit(StopCause.Outdated);
     }
 
     /// <summary>Assigns chunks to free workers, and drops those of sealed blocks.</summary>
-    private void TakeUp(SimTime now, Effects into)
+    private void DispatchChunks(SimTime now, Effects into)
     {
-        while (queue.Next() is { } next)
+        while (queue.StartNext() is { } next)
         {
             if (TryDrop(next)) queue.Remove(next);
             else into.Stages?.ChunkReached(self, next.Result, next.Chunk, ChunkStep.TakenUp);
         }
 
-        if (left.Count > 0 && queue.IsEmpty) End(into);
-        if (queue.IsFetching) alarm.Within(requester.TickAfter(now), into);
+        if (chunksForNextImage.Count > 0 && queue.IsEmpty) ExitAsOutdated(into);
+        if (queue.IsFetching) alarm.FireBy(requester.TickAfter(now), into);
     }
 
     /// <summary>Compares a re-executed chunk with its claimed outcome: reports a chunk fault, or publishes or withholds
@@ -282,52 +284,52 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     /// <param name="outcome">The outcome that the node computed.</param>
     private void Judge(ExecutionResult result, Chunk chunk, ChunkOutcome outcome, Effects into)
     {
-        ResultRecord? file = files.Edit(result.Id);
+        ResultRecord? record = results.Edit(result.Id);
         if (!outcome.Approves(chunk.Outcome))
         {
-            if (file is not null) file.HasFault = true;
-            faults++;
+            if (record is not null) record.HasFault = true;
+            faultCount++;
             into.Report(new Notice.ChunkFault(result.BlockId, result.Id, chunk, outcome.End));
             return;
         }
 
         var approval = new ResultApproval(result.BlockId, result.Id, chunk.Index, self);
-        if (file is null || spec.DescendantApproval || files.IsPreviousGood(result, spec.OwnApprovalSuffices))
+        if (record is null || spec.DescendantApproval || results.TrustsPrevious(result, spec.OwnApprovalSuffices))
         {
-            Approve(file, approval, into);
-            Release(into);
+            Approve(record, approval, into);
+            PublishWithheld(into);
             return;
         }
 
         into.Stages?.ChunkReached(self, result, chunk.Index, ChunkStep.Withheld);
-        if (file.Withheld.Length == 0) withholding.Add(file.Result);
-        if (!file.Withheld.Contains(approval)) file.Withheld = [.. file.Withheld, approval];
+        if (record.Withheld.Length == 0) resultsWithWithheldApprovals.Add(record.Result);
+        if (!record.Withheld.Contains(approval)) record.Withheld = [.. record.Withheld, approval];
     }
 
-    private static void Approve(ResultRecord? file, ResultApproval approval, Effects into)
+    private static void Approve(ResultRecord? record, ResultApproval approval, Effects into)
     {
         // A chunk that is repeated after a restart has its approval stored, but publishes it again.
-        if (file?.ApprovalOf(approval.Chunk) is null) file?.Approvals = [.. file.Approvals, approval];
+        if (record?.ApprovalOf(approval.Chunk) is null) record?.Approvals = [.. record.Approvals, approval];
         into.Report(new Notice.Approved(approval));
         into.Multicast(Audience.Of(Role.Consensus), new Message.Pipeline.Approval(approval));
     }
 
     /// <summary>Publishes the withheld approvals that are now allowed, including those that they unblock.</summary>
-    private void Release(Effects into)
+    private void PublishWithheld(Effects into)
     {
-        for (int i = 0; i < withholding.Count; i++)
+        for (int i = 0; i < resultsWithWithheldApprovals.Count; i++)
         {
-            ExecutionResult result = withholding[i];
-            bool isPast = files.IsPast(result);
-            if (!isPast && !files.IsPreviousGood(result, spec.OwnApprovalSuffices)) continue;
-            withholding.RemoveAt(i);
-            ResultRecord? file = files.Edit(result.Id);
-            if (!isPast)
+            ExecutionResult result = resultsWithWithheldApprovals[i];
+            bool isSealed = results.IsBlockSealed(result);
+            if (!isSealed && !results.TrustsPrevious(result, spec.OwnApprovalSuffices)) continue;
+            resultsWithWithheldApprovals.RemoveAt(i);
+            ResultRecord? record = results.Edit(result.Id);
+            if (!isSealed)
             {
-                foreach (ResultApproval approval in file!.Withheld) Approve(file, approval, into);
+                foreach (ResultApproval approval in record!.Withheld) Approve(record, approval, into);
             }
 
-            file?.Withheld = [];
+            record?.Withheld = [];
             // These approvals may unblock a result that the loop has passed, so it starts again.
             i = -1;
         }

@@ -48,41 +48,41 @@ internal sealed record VerificationSpec
 }
 
 /// <summary>A verification node's persisted state, including its chunk queue.</summary>
-/// <param name="Files">The results that it knows.</param>
+/// <param name="Records">The results that it knows.</param>
 /// <param name="Unfinished">The assigned chunks, from the oldest without a verdict on.</param>
 /// <param name="LastSeal">The newest finalized seal.</param>
-/// <param name="Faults">The total number of chunk faults that the node has logged.</param>
-/// <param name="IsToRepeat">Whether all assigned chunks of the results are to be verified again.</param>
+/// <param name="FaultCount">The total number of chunk faults that the node has logged.</param>
+/// <param name="VerifiesAllAgain">Whether all assigned chunks of the results are to be verified again.</param>
 internal sealed record VerificationDisk(
-    IReadOnlyList<ResultRecord> Files, IReadOnlyList<(ExecutionResult Result, int Chunk)> Unfinished, Seal LastSeal,
-    int Faults = 0, bool IsToRepeat = false) : IRepairable
+    IReadOnlyList<ResultRecord> Records, IReadOnlyList<(ExecutionResult Result, int Chunk)> Unfinished, Seal LastSeal,
+    int FaultCount = 0, bool VerifiesAllAgain = false) : IRepairable
 {
     /// <summary>Whether the node's operator has lifted the limit on chunk workers.</summary>
     public bool HasMoreWorkers { get; init; }
 
-    public object Repaired(Remedy what)
+    public object Repaired(Remedy remedy)
     {
-        if (what == Remedy.VerifyAgain)
+        if (remedy == Remedy.VerifyAgain)
         {
-            IReadOnlyList<ResultRecord> records = [.. Files.Select(file => file.WithoutVerdicts())];
-            return this with { Files = records, Unfinished = [], IsToRepeat = true };
+            IReadOnlyList<ResultRecord> records = [.. Records.Select(record => record.WithoutVerdicts())];
+            return this with { Records = records, Unfinished = [], VerifiesAllAgain = true };
         }
 
-        return this with { HasMoreWorkers = HasMoreWorkers || what == Remedy.MoreChunkWorkers };
+        return this with { HasMoreWorkers = HasMoreWorkers || remedy == Remedy.MoreChunkWorkers };
     }
 
     /// <summary>The state before a node's first start. flow-go's block consumer begins above the sealed block, so the
     /// node has to verify the results in its snapshot.</summary>
     public static VerificationDisk Bootstrap(EngineStart start)
     {
-        ResultFiles files = new([], Seal.LastAsOf(start.Disk.Finalized, Seal.OfRoot(start.Root)));
+        VerifierResults results = new([], Seal.LastAsOf(start.Disk.Finalized, Seal.OfRoot(start.Root)));
         // A spork invalidates the receipts below its root.
-        foreach (Block block in start.Snapshot?.Segment.Except(start.Snapshot.BeforeSpork) ?? [])
+        foreach (Block block in start.Snapshot?.Segment.Except(start.Snapshot.BlocksBeforeSpork) ?? [])
         {
             if (block.Payload is not Payload.Main payload) continue;
-            foreach (ReceiptGroup group in payload.ReceiptGroups) files.Take(group, block.Id);
+            foreach (ReceiptGroup group in payload.ReceiptGroups) results.AddFinalized(group, block.Id);
         }
 
-        return new(files.ToList(), Unfinished: [], files.LastSeal, IsToRepeat: true);
+        return new(results.ToList(), Unfinished: [], results.LastSeal, VerifiesAllAgain: true);
     }
 }

@@ -42,7 +42,7 @@ public class TallyBenchmarks
     [Benchmark]
     public TimeoutCertificate? Timeouts()
     {
-        collector.Begin(Some.Block.View, committee);
+        collector.Reset(Some.Block.View, committee);
         TimeoutCertificate? certificate = null;
         for (int i = 0; i < Nodes; i++)
         {

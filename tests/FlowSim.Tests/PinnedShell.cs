@@ -6,5 +6,5 @@ namespace FlowSim.Tests;
 internal static class PinnedShell
 {
     [ModuleInitializer]
-    public static void Pin() => Environment.SetEnvironmentVariable(ShellQuoting.Setting, "sh");
+    public static void Pin() => Environment.SetEnvironmentVariable(ShellQuoting.OverrideVariable, "sh");
 }

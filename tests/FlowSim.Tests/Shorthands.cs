@@ -6,7 +6,7 @@ internal static class Shorthands
     extension(Sensitivity)
     {
         public static double OfAny(double perChunk, long chunks) =>
-            chunks == 0 ? 0 : Sensitivity.OfAny(chunks * Sensitivity.LogOfNone(perChunk));
+            chunks == 0 ? 0 : Sensitivity.ChanceOfAny(chunks * Sensitivity.LogOfNone(perChunk));
     }
 
     extension(DivergenceText)
@@ -40,7 +40,7 @@ internal static class Shorthands
             new(comparison.Study.Scenario, question, comparison.Study.Sets, repeat,
                 PageScenario.PicturesOf(comparison, runs, costs), EffectSizeChart.Of(comparison, named));
 
-        public PageScenario With(ScenarioResult result, StudyComparison? comparison = null) => page.With(
+        public PageScenario With(ScenarioResult result, StudyComparison? comparison = null) => page.WithResult(
             result, comparison, new AnswerContext(page.Repeat.File, page.Repeat.Options) { Seeds = page.Repeat.Seeds });
     }
 
@@ -52,7 +52,7 @@ internal static class Shorthands
             : answer.ListSentences(Section.Verdict, Section.Evidence));
 
         /// <summary>A line for each error and warning.</summary>
-        public IReadOnlyList<string> Failures => [.. answer.Diagnostics
+        public IReadOnlyList<string> Failures => [.. answer.Findings
             .Where(finding => finding.Severity is not FindingSeverity.Note).Select(finding => finding.Line)];
     }
 
@@ -66,11 +66,11 @@ internal static class Shorthands
         store.Publish(record.Id, RecordText.Write(record));
 
     public static ReplayChart? SoftwareIn(IReadOnlyList<Measurement> runs) =>
-        ReplayChart.WithTimeline(runs) is [_, ..] shown
+        ReplayChart.SelectUpgradeRuns(runs) is [_, ..] shown
             ? ReplayChart.Of([.. shown.Select(run => new PlayedRun(run))], [.. runs.Select(run => run.Key.Set)],
                 ["set"], set => [set])
             : null;
 
     private static ScenarioResult Framed(DivergenceResult rates) =>
-        FindingCatalogue.Frame([.. rates.Arms.Select(arm => arm.Name)]) with { Divergence = rates };
+        FindingCatalogue.EmptyResult([.. rates.Arms.Select(arm => arm.Name)]) with { Divergence = rates };
 }

@@ -18,7 +18,7 @@ internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors
     public IReadOnlyList<LabelledLine> Sets { get; init; } = [];
 
     /// <summary>The Answer without its evidence, which a terminal's <see cref="Screen"/> repeats at its end.</summary>
-    public IReadOnlyList<string> Decision { get; init; } = [];
+    public IReadOnlyList<string> ClosingLines { get; init; } = [];
 }
 
 /// <summary>What <c>--details</c> adds to an answer: why things happened, and how they were computed.</summary>
@@ -36,7 +36,7 @@ internal sealed record AnswerDetails(IReadOnlyList<string> Sentences, IReadOnlyL
 
     /// <summary>These details without the descriptions of sets that an answer printed before them already
     /// has.</summary>
-    public AnswerDetails After(AnswerParts answer) =>
+    public AnswerDetails WithoutSetsOf(AnswerParts answer) =>
         this with { Notes = [.. Notes.Except(answer.Sets.Select(set => set.InOneText))] };
 }
 

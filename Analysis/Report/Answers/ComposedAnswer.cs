@@ -6,25 +6,26 @@ namespace FlowSim.Analysis.Report;
 /// from it.</summary>
 public sealed record ComposedAnswer
 {
-    private static readonly Section[] OfAnswer = [Section.Verdict, Section.Evidence, Section.Outcomes, Section.Reasons];
+    private static readonly Section[] AnswerSections =
+        [Section.Verdict, Section.Evidence, Section.Outcomes, Section.Reasons];
 
     /// <summary>Every sentence. The other properties are views of this list.</summary>
     internal IReadOnlyList<AnswerClaim> Claims { get; init; } = [];
 
     /// <summary>The Answer as running text: the verdict, the outcomes and the reasons.</summary>
-    public string Answer => string.Join(' ', ListSentences(OfAnswer));
+    public string Answer => string.Join(' ', ListSentences(AnswerSections));
 
     /// <summary>The Answer as the reports print it.</summary>
-    internal string[] Lines => ListLines(OfAnswer);
+    internal string[] Lines => ListLines(AnswerSections);
 
     /// <summary>The scenario and its question.</summary>
     internal string Title { get; init; } = "";
 
     /// <summary>The size of the study, such as <c>94 nodes, 4 sets x 10 seeds</c>.</summary>
-    internal string Size { get; init; } = "";
+    internal string SizeText { get; init; } = "";
 
     /// <summary>The findings, most severe first.</summary>
-    internal IReadOnlyList<FindingGroup> Diagnostics { get; init; } = [];
+    internal IReadOnlyList<FindingGroup> Findings { get; init; } = [];
 
     /// <summary>The result that it describes.</summary>
     internal ScenarioResult? Source { get; init; }
@@ -35,7 +36,7 @@ public sealed record ComposedAnswer
     internal AnswerParts Parts => Composer.PartsOf(this);
 
     /// <summary>What <c>--details</c> adds.</summary>
-    internal AnswerDetails Appendix => Composer.DetailsOf(this);
+    internal AnswerDetails DetailParts => Composer.DetailsOf(this);
 
     /// <summary>The labels of the sets that the verdict favours.</summary>
     internal IReadOnlyList<string> Recommended { get; init; } = [];
@@ -46,7 +47,7 @@ public sealed record ComposedAnswer
     internal IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
     /// <summary>The table that a topic chose for Results; null for the usual one.</summary>
-    internal SummaryTable? Key { get; init; }
+    internal SummaryTable? KeyTable { get; init; }
 
     /// <summary>Further values in words, which follow the table Results, or else go to the details.</summary>
     internal IReadOnlyList<RichText> Values { get; init; } = [];
@@ -54,12 +55,12 @@ public sealed record ComposedAnswer
     /// <summary>Trade-offs of the verdict, each naming its set.</summary>
     public IReadOnlyList<string> Drawbacks => ListSentences(Section.Drawbacks);
 
-    internal IEnumerable<AnswerClaim> In(params Section[] sections) =>
+    internal IEnumerable<AnswerClaim> ClaimsIn(params Section[] sections) =>
         Claims.Where(claim => sections.Contains(claim.Section));
 
     internal string[] ListLines(params Section[] sections) =>
-        [.. In(sections).SelectMany(claim => AnswerLines.Split(claim.Sentence))];
+        [.. ClaimsIn(sections).SelectMany(claim => AnswerLines.Split(claim.Sentence))];
 
     internal string[] ListSentences(params Section[] sections) =>
-        [.. In(sections).Select(claim => AnswerLines.InOneLine(claim.Sentence))];
+        [.. ClaimsIn(sections).Select(claim => AnswerLines.InOneLine(claim.Sentence))];
 }

@@ -16,8 +16,9 @@ internal static class NextSteps
 
         // Without a verdict, runs only need to cover the plan. A verdict also needs the period that it judges.
         bool hasVerdicts = result.AsksVerdict;
-        bool isShort = hasVerdicts ? NeededDuration.PrecedesSeeds(result) : NeededDuration.CutsPlanShort(result);
-        string? duration = isShort ? NeededDuration.Find(result) : null;
+        bool areRunsTooShort =
+            hasVerdicts ? NeededDuration.IsNeededBeforeMoreSeeds(result) : NeededDuration.CutsPlanShort(result);
+        string? duration = areRunsTooShort ? NeededDuration.FormatKey(result) : null;
         if (duration is null && hasVerdicts && NeededDuration.AdviceOnTails(result) is { } advice)
             yield return new LabelledLine("lengthen", advice);
         if (duration is not null)
@@ -32,25 +33,25 @@ internal static class NextSteps
                 yield return new("compare", "move the fault into a condition, to see the runs without it");
             string? differing = new OutcomeComparison(outcomes).DifferingMetric;
             if ((differing ?? result.DifferingMetrics().FirstOrDefault()) is { } metric)
-                yield return new("verdict", $"write 'decides: [{ChooseDeciding(result, metric)}]' in the scenario");
+                yield return new("verdict", $"write 'decides: [{MetricToSuggest(result, metric)}]' in the scenario");
         }
-        else if (LargestForecast(result) is { } open)
+        else if (LargestForecast(result) is { } forecast)
         {
-            yield return ToDecide(open.Reported, open.Seeds);
+            yield return StepToDecide(forecast.Reported, forecast.Seeds);
         }
         else if (NeedsSeedsForMeans(result))
         {
-            string seeds = Invariant($" --seeds {SequentialTest.MinForMean}");
+            string seeds = Invariant($" --seeds {SequentialTest.MinPairsForMean}");
             yield return new LabelledLine("compare means", Command("run", result.Scenario, seeds));
         }
 
-        if (AffectedRuns.Worst(result, answer.Diagnostics) is { } run)
+        if (AffectedRuns.FindWorstRun(result, answer.Findings) is { } run)
         {
             string selection = Invariant($" --set {Quote.Argument(run.Set)} --seed {run.Seed}");
             yield return new LabelledLine("see why", Command("explain", run.Scenario, selection));
         }
 
-        LabelledLine ToDecide(Contrast reported, int? seeds)
+        LabelledLine StepToDecide(Contrast reported, int? seeds)
         {
             if (seeds is null) return new("seeds", $"more are unlikely to help: {WhyNoSeeds(reported)}");
             // --until-decided would stop at once, as it accepts a significant direction.
@@ -60,8 +61,8 @@ internal static class NextSteps
             return new("decide", Invariant($"{compare} --until-decided {seeds}"));
         }
 
-        string Command(string verb, string scenario, string more) =>
-            $"{context.Executable} {verb} {context.File} --scenario {Quote.Argument(scenario)}{more}{context.Options}";
+        string Command(string verb, string scenario, string extraOptions) =>
+            $"{context.Executable} {verb} {context.File} --scenario {Quote.Argument(scenario)}{extraOptions}{context.Options}";
     }
 
     /// <summary>The forecast that needs the most seeds, of a result and of each level of its sweep of the environment;
@@ -69,25 +70,27 @@ internal static class NextSteps
     private static (Contrast Reported, int? Seeds)? LargestForecast(ScenarioResult result)
     {
         bool decidesByLevel =
-            result is { Decides: [_, ..], HasDefaultMetric: false, VariesNodeCounts: false, IsArmStudy: false };
+            result is { RankingMetricsAsWritten: [_, ..], HasDefaultMetric: false, VariesNodeCounts: false, IsArmStudy: false };
         IEnumerable<CurveLevel> levels = decidesByLevel ? result.Curve?.Levels ?? [] : [];
-        return levels.Select(level => level.Result).Append(result).Select(Forecast).Where(entry => entry is not null)
+        return levels.Select(level => level.Result).Append(result).Select(ForecastSeeds)
+            .Where(entry => entry is not null)
             .MaxBy(entry => entry!.Value.Seeds ?? 0);
     }
 
     /// <summary>Whether the leader's largest gain holds only for most runs, just because the seeds are too few for a
     /// verdict on means.</summary>
     private static bool NeedsSeedsForMeans(ScenarioResult result) =>
-        result is { HasOnlySets: true, IsArmStudy: false, Decision.Gains: [var gain, ..] }
+        result is { HasOnlyOwnSets: true, IsArmStudy: false, Decision.Gains: [var gain, ..] }
         && gain is { IsOfMostRuns: true, IsMeanUnknown: false }
-        && !NoVerdict.IsOnlyBound(result, result.Decision, gain.Set);
+        && !NoVerdict.HasOnlyCensoredValue(result, result.Decision, gain.Set);
 
     /// <summary>The comparison that keeps a decision open, with the seeds that should decide it. Null if seeds do not
     /// bear on the decision, or <c>compare</c> does not apply.</summary>
-    private static (Contrast Reported, int? Seeds)? Forecast(ScenarioResult result)
+    private static (Contrast Reported, int? Seeds)? ForecastSeeds(ScenarioResult result)
     {
-        if (result.Decision is not { Forecast.Telling: { } reported } decision || !CanCompare(result)) return null;
-        if (NoVerdict.Obstacle(result, decision) is not null) return null;
+        if (result.Decision is not { Forecast.LimitingContrast: { } reported } decision || !CanCompare(result))
+            return null;
+        if (NoVerdict.FindObstacle(result, decision) is not null) return null;
         // So few runs cannot give any verdict, and are no basis for saying that none will.
         if (result.Seeds < decision.FewestSeeds)
             return (reported, Math.Max(reported.SeedsToDecide ?? 0, decision.FewestSeeds));
@@ -98,17 +101,17 @@ internal static class NextSteps
     private static bool CanCompare(ScenarioResult result)
     {
         bool isSweptStudy = result.Arms is [{ Factors.Count: > 0 }, ..];
-        if (result.HasDefaultMetric || !result.HasOnlySets || isSweptStudy) return false;
+        if (result.HasDefaultMetric || !result.HasOnlyOwnSets || isSweptStudy) return false;
         if (result.Subject is not (AnswerSubject.Metrics or AnswerSubject.Risk or AnswerSubject.Impact)) return false;
-        return !(result.Subject.IsUpgrade() && IsBeyondSeeds(result, result.Decision!));
+        return !(result.Subject.IsUpgrade() && CannotMoreSeedsHelp(result, result.Decision!));
     }
 
     /// <summary>Whether no set leads, and halts or the design of an upgrade keep more seeds from changing that.
     /// </summary>
-    private static bool IsBeyondSeeds(ScenarioResult result, Decision decision)
+    private static bool CannotMoreSeedsHelp(ScenarioResult result, Decision decision)
     {
         if (decision.Winners is not [] || new RankingWriter(result, decision).HasVerdict) return false;
-        bool needsSeeds = new RankingWriter(result, decision).NeedsSeeds
+        bool needsSeeds = new RankingWriter(result, decision).MayMoreSeedsDecide
             || result.BestInFlowGo?.SeedsNeeded is not null;
         return NoVerdict.Find(result, decision).IsCensored || !needsSeeds;
     }
@@ -122,8 +125,8 @@ internal static class NextSteps
 
     /// <summary>The metric to suggest for <c>decides</c>. Under a temporary disturbance a latency becomes that of its
     /// worst window: the plain one would rank plans by the time after them, in which they are alike.</summary>
-    private static string ChooseDeciding(ScenarioResult result, string metric) =>
-        PeriodMetrics.IsLatency(metric) && SamplePeriods.All(result).Any(sample => sample.HasDuring)
+    private static string MetricToSuggest(ScenarioResult result, string metric) =>
+        PeriodMetrics.IsLatency(metric) && SamplePeriods.FindAll(result).Any(sample => sample.HasTemporaryDisturbance)
             ? PeriodMetrics.In(metric, Period.Worst).Name
             : metric;
 }

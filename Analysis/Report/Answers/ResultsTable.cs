@@ -18,22 +18,22 @@ internal static class ResultsTable
             return values with { Sentences = [.. values.Sentences, .. answer.Values.Select(row => row.Text)] };
 
         IEnumerable<ResultBlock> metrics = values.Blocks
-            .Where(block => HasOwnMetric(result) && !RunPeriods.Has(block.Rows[0].Key!.Metric));
-        return Timeline(story, metrics, answer.Values);
+            .Where(block => HasNonDefaultMetric(result) && !RunPeriods.IsMetricByPeriod(block.Rows[0].Key!.Metric));
+        return BuildTimeline(story, metrics, answer.Values);
     }
 
     private static KeyTable BuildValues(ScenarioResult result, ComposedAnswer answer, SetDescriptions descriptions)
     {
-        if (answer.Key is { } table) return ToKeyTable(table, descriptions);
+        if (answer.KeyTable is { } table) return ToKeyTable(table, descriptions);
         bool hasBlocks = result.Subject is AnswerSubject.Tune || LatencySubject.DescribesSets(result);
         return hasBlocks ? ResultBlocks.Results(result, descriptions) : ToKeyTable(answer.Tables[0], descriptions);
     }
 
     /// <summary>Whether a primary metric is not one of the default risks, which the story already covers.</summary>
-    private static bool HasOwnMetric(ScenarioResult result) => result.Subject is AnswerSubject.Risk
+    private static bool HasNonDefaultMetric(ScenarioResult result) => result.Subject is AnswerSubject.Risk
         && result.PrimaryMetrics.Except(WindowMetrics.Primary).Any();
 
-    private static KeyTable Timeline(RunStory story, IEnumerable<ResultBlock> values, IEnumerable<RichText> totals)
+    private static KeyTable BuildTimeline(RunStory story, IEnumerable<ResultBlock> values, IEnumerable<RichText> totals)
     {
         (string Time, string Text)[] events =
         [
@@ -54,7 +54,7 @@ internal static class ResultsTable
         IEnumerable<KeyRow> rows =
             table.Rows.Select((row, i) => new KeyRow(row[0]) { Group = table.Groups.ElementAtOrDefault(i) ?? "" });
         return new KeyTable(MetricFormatter.InLowerCase(table.Title), [.. rows],
-            [.. columns.Skip(1)], [.. table.Notes.Skip(table.SetNotes)])
+            [.. columns.Skip(1)], [.. table.Notes.Skip(table.SetNoteCount)])
         { Corner = table.Header[0], Sets = [.. descriptions.NamedIn([table])] };
 
         IEnumerable<KeyCell> CellsIn(int column) => table.Cells.Select((row, i) =>

@@ -32,7 +32,7 @@ internal static class TopicCatalogue
             LowestCellText.Describe(result),
             SeedsText.Describe(result),
             DescribeStudy(result, marked),
-            SweepOpening.WeighLeaders(result),
+            SweepOpening.DescribeLeadingThresholds(result),
             UpgradeEvidence.Describe(result),
             ExpectationText.Describe(result),
             SymptomTopic.Describe(result),
@@ -45,10 +45,11 @@ internal static class TopicCatalogue
             PeriodTopic.Describe(result),
             OutageText.Describe(result),
         ];
-        AnswerContent all = topics.Aggregate(new AnswerContent(), (sum, topic) => sum + topic);
+        AnswerContent combined = topics.Aggregate(new AnswerContent(), (sum, topic) => sum + topic);
 
         // What happened comes last, as it depends on the sets that the topics recommend and on what they have counted.
-        return all + new OutcomeAnswer(new Outcomes(result, findings), all.Recommended, all.Counted).Write();
+        return combined
+            + new OutcomeAnswer(new Outcomes(result, findings), combined.Recommended, combined.CountedProblems).Write();
     }
 
     private static AnswerContent? DescribeStudy(ScenarioResult result, ScenarioResult marked) => result.Subject switch
@@ -72,7 +73,8 @@ internal static class TopicCatalogue
         { JudgesMetrics: false } => null,
         { Sets.Count: 1 } => SingleSetText.Describe(result),
         { Decision: null } or { Unchanged.NoSetCanDiffer: true } => null,
-        _ when result.IsArmStudy && SweepTrend.HasLines(result) => new CurveText(result).OfStudy(),
+        _ when result.IsArmStudy && SweepTrend.IsReportedAsTrend(result) =>
+            new CurveText(result).DescribeUpgradeStudy(),
         _ => DecisionText.Describe(result, marked),
     };
 
@@ -87,7 +89,7 @@ internal static class TopicCatalogue
             .GroupBy(strategy => NameMetCriteria([.. strategy]), strategy => strategy.Key)
             .Select(strategies => $"{strategies.Key} with {Strings.Joined(strategies, "and")}");
         string summary = $"Criteria met in every seed: {string.Join("; ", clauses)}.";
-        return new AnswerContent { Verdict = [summary], Tables = [table], Key = table };
+        return new AnswerContent { Verdict = [summary], Tables = [table], KeyTableSource = table };
 
         static string CellOf(ScoreResult score) => Invariant($"{score.Met}/{score.Seeds} {score.Verdict}");
     }
@@ -95,8 +97,8 @@ internal static class TopicCatalogue
     /// <summary>Names the criteria that a strategy meets, or those that it misses if they are fewer.</summary>
     private static string NameMetCriteria(ScoreResult[] scores)
     {
-        var byMet = scores.ToLookup(IsMet, score => $"'{score.Criterion}'");
-        (string[] met, string[] missed) = ([.. byMet[true]], [.. byMet[false]]);
+        var namesByIsMet = scores.ToLookup(IsMet, score => $"'{score.Criterion}'");
+        (string[] met, string[] missed) = ([.. namesByIsMet[true]], [.. namesByIsMet[false]]);
         if (missed is []) return "all";
         if (met is []) return "none";
         return missed.Length < met.Length ? $"all but {Strings.Joined(missed, "and")}"

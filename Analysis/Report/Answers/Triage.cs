@@ -17,12 +17,12 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
         {
             int failureBit = Findings.Contains(Concern.Failure) ? 1 << 16 : 0;
             int concernBits = Findings.Sum(concern => 1 << (Concern.Other - concern));
-            return -(failureBit + (Severity << 8) + concernBits);
+            return -(failureBit + (SymptomSeverity << 8) + concernBits);
         }
     }
 
     /// <summary>0 without symptoms, and higher for graver kinds.</summary>
-    private int Severity { get; init; }
+    private int SymptomSeverity { get; init; }
 
     /// <summary>
     /// Whether the result is unexpected: a check failed, a leading set has a symptom that the scenario does not
@@ -34,28 +34,32 @@ internal sealed record Triage(IReadOnlyList<Concern> Findings)
         Of(result, FindingCatalogue.DetectAll(new ArmLabels(result).Labelled(), isShort: true), result.Sets);
 
     /// <summary>Triages a result whose findings are already detected.</summary>
-    /// <param name="leading">The sets that the conclusion favours, or else all.</param>
-    public static Triage Of(ScenarioResult result, IReadOnlyList<FindingGroup> groups, IEnumerable<string> leading)
+    /// <param name="leadingSets">The sets that the conclusion favours, or else all.</param>
+    public static Triage Of(ScenarioResult result, IReadOnlyList<FindingGroup> findingGroups,
+        IEnumerable<string> leadingSets)
     {
-        SymptomKind[] symptoms = [.. SymptomLabel.Primary(result.Sets.SelectMany(set => result.SymptomsOf(set)))
+        SymptomKind[] symptoms =
+            [.. SymptomLabel.WithoutConsequences(result.Sets.SelectMany(set => result.SymptomsOf(set)))
             .Select(scopedSymptom => scopedSymptom.Symptom.Kind).Order()];
-        FindingGroup[] found =
-            [.. groups.Where(finding => finding.Severity is not FindingSeverity.Note || finding.IsInAnswer)];
+        FindingGroup[] notable =
+            [.. findingGroups.Where(finding => finding.Severity is not FindingSeverity.Note || finding.IsInAnswer)];
         // Any symptom counts as the concern Halt.
-        SortedSet<Concern> findings = [.. found.Select(ConcernOf), .. symptoms.Select(_ => Concern.Halt)];
-        if (findings.Contains(Concern.Divergence)) findings.Remove(Concern.Exposure);
-        bool studiesDivergence = result.HasCells || result.Subject.IsUpgrade() || result.Divergence is null;
-        return new Triage([.. findings])
+        SortedSet<Concern> concerns = [.. notable.Select(ConcernOf), .. symptoms.Select(_ => Concern.Halt)];
+        if (concerns.Contains(Concern.Divergence)) concerns.Remove(Concern.Exposure);
+        bool studiesDivergence = result.IsMapOrGrid || result.Subject.IsUpgrade() || result.Divergence is null;
+        return new Triage([.. concerns])
         {
-            Severity = symptoms is [var mostSevere, ..] ? byte.MaxValue - (int)mostSevere : 0,
-            IsUnexpected = findings.Contains(Concern.Failure)
-                || (findings.Contains(Concern.Divergence) && !studiesDivergence)
-                || (!result.HasCells
-                    && SymptomLabel.Primary(leading.SelectMany(set => result.SymptomsOf(set))).Any(IsUnprovoked)),
+            SymptomSeverity = symptoms is [var mostSevere, ..] ? byte.MaxValue - (int)mostSevere : 0,
+            IsUnexpected = concerns.Contains(Concern.Failure)
+                || (concerns.Contains(Concern.Divergence) && !studiesDivergence)
+                || (!result.IsMapOrGrid
+                    && SymptomLabel.WithoutConsequences(leadingSets.SelectMany(set => result.SymptomsOf(set)))
+                        .Any(IsUnprovoked)),
         };
     }
 
-    private static Concern ConcernOf(FindingGroup finding) => finding.Fails ? Concern.Failure : finding.Rule.Concern;
+    private static Concern ConcernOf(FindingGroup finding) =>
+        finding.FailsCheck ? Concern.Failure : finding.Rule.Concern;
 
     /// <summary>Whether the scenario did not set out to cause a symptom. A condition provokes any symptom, and an
     /// upgrade provokes halts, incorrect seals and stuck nodes.</summary>

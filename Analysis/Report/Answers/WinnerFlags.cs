@@ -10,7 +10,7 @@ internal sealed record WinnerFlags(string Set, string Lines, bool NeedsRelease)
     public static IEnumerable<WinnerFlags> List(ComposedAnswer answer)
     {
         if (answer.Source is not { } source) return [];
-        if (answer.Diagnostics.Any(finding => finding.Severity is FindingSeverity.Error)) return [];
+        if (answer.Findings.Any(finding => finding.Severity is FindingSeverity.Error)) return [];
         ArmLabels labels = new(source);
         return ListWinners(labels.Labelled(), answer.Recommended).Take(Strings.MaxNamedSets)
             .Select(label => answer.Context.FindFlags(labels.SetOf(label)!)).OfType<WinnerFlags>();

@@ -16,78 +16,81 @@ internal sealed record BlockSubject(string Metric, string Condition);
 /// periods.</remarks>
 internal sealed class BlockChoice(ScenarioResult result)
 {
-    private readonly string[] requested = ReportedMetrics.ForQuestion(result);
+    private readonly string[] requestedMetrics = ReportedMetrics.ForQuestion(result);
 
-    private readonly ILookup<string, SamplePeriods> disturbed =
-        (result.IsDisturbed ? SamplePeriods.All(result) : []).ToLookup(sample => sample.Condition);
+    private readonly ILookup<string, SamplePeriods> disturbedByCondition =
+        (result.IsDisturbed ? SamplePeriods.FindAll(result) : []).ToLookup(sample => sample.Condition);
 
-    private string[] Causes => field ??= ReportedMetrics.Causes(result, requested);
+    private string[] ExplainingMetrics => field ??= ReportedMetrics.ExplainingFinality(result, requestedMetrics);
 
     /// <summary>The blocks of Results: the metrics that rank the sets, then those of the disturbance and its recovery,
     /// the missed bounds, and the metrics that explain a latency.</summary>
-    public BlockSubject[] OfResults()
+    public BlockSubject[] ChooseForResults()
     {
-        IEnumerable<BlockSubject> all =
+        IEnumerable<BlockSubject> subjects =
         [
-            .. Expand(requested, result.Sets.Count == 1 ? InAllPeriods : InRankingPeriods),
-            .. Expand(requested, InDisturbance),
+            .. ToSubjects(requestedMetrics, result.Sets.Count == 1 ? InAllPeriods : InRankingPeriods),
+            .. ToSubjects(requestedMetrics, InDisturbance),
             .. RecoveryLengths(),
             .. MissedBounds(),
-            .. Expand(Causes, InRankingPeriods),
-            .. Expand(Causes, InDisturbance),
+            .. ToSubjects(ExplainingMetrics, InRankingPeriods),
+            .. ToSubjects(ExplainingMetrics, InDisturbance),
         ];
-        return WithoutRepeats(all);
+        return WithoutRepeats(subjects);
     }
 
     /// <summary>The blocks of Results, their other periods, and the metrics with a bound or a drawback.</summary>
-    public BlockSubject[] OfDetails()
+    public BlockSubject[] ChooseForDetails()
     {
         IEnumerable<Drawback> drawbacks = result.Drawbacks;
-        IEnumerable<BlockSubject> all =
+        IEnumerable<BlockSubject> subjects =
         [
-            .. OfResults(),
-            .. Expand(requested, (metric, condition) => [.. InAllPeriods(metric, condition), metric]),
-            .. Expand(Causes, InAllPeriods),
-            .. Expand(ReportedMetrics.Related(result, requested), InRankingPeriods),
-            .. disturbed.Select(same => new BlockSubject(RunPeriods.RecoveryLength, same.Key)),
+            .. ChooseForResults(),
+            .. ToSubjects(requestedMetrics, (metric, condition) => [.. InAllPeriods(metric, condition), metric]),
+            .. ToSubjects(ExplainingMetrics, InAllPeriods),
+            .. ToSubjects(ReportedMetrics.Related(result, requestedMetrics), InRankingPeriods),
+            .. disturbedByCondition.Select(condition => new BlockSubject(RunPeriods.RecoveryLength, condition.Key)),
             .. result.Bounds.Select(SubjectOf),
             .. drawbacks.Select(drawback => new BlockSubject(drawback.Contrast.Metric, drawback.Contrast.Condition)),
         ];
-        return WithoutRepeats(all);
+        return WithoutRepeats(subjects);
     }
 
     /// <summary>The first few whole-run metrics in the base case, which the result sorts by their differences; none for
     /// an upgrade study.</summary>
-    public IEnumerable<BlockSubject> Headlines()
+    public IEnumerable<BlockSubject> ChooseHeadlines()
     {
         if (result.IsArmStudy) return [];
-        return result.Estimates.Select(estimate => estimate.Metric).Distinct().Where(metric => !RunPeriods.Has(metric))
-            .Take(ResultTables.MaxRows).Select(metric => new BlockSubject(metric, result.Conditions[0]));
+        return result.Estimates.Select(estimate => estimate.Metric).Distinct()
+            .Where(metric => !RunPeriods.IsMetricByPeriod(metric))
+            .Take(ResultTables.MaxExtraMetrics).Select(metric => new BlockSubject(metric, result.Conditions[0]));
     }
 
-    private BlockSubject[] WithoutRepeats(IEnumerable<BlockSubject> all) =>
-        [.. all.DistinctBy(subject => (ExposureValues.ForDisplay(result, subject.Metric), subject.Condition))];
+    private BlockSubject[] WithoutRepeats(IEnumerable<BlockSubject> subjects) =>
+        [.. subjects.DistinctBy(subject => (ExposureValues.ForDisplay(result, subject.Metric), subject.Condition))];
 
     /// <summary>A subject for each metric, condition and period. A metric that is weighted over the conditions appears
     /// only under the first.</summary>
-    private IEnumerable<BlockSubject> Expand(string[] metrics, Func<string, string, string[]> inPeriods) =>
+    private IEnumerable<BlockSubject> ToSubjects(string[] metrics, Func<string, string, string[]> namesByPeriod) =>
         from metric in metrics
-        from condition in MetricFormatter.IsWeighted(result, metric) ? result.Conditions.Take(1) : result.Conditions
-        from name in inPeriods(metric, condition)
+        from condition in MetricFormatter.IsWeightedOverConditions(result, metric) ? result.Conditions.Take(1)
+            : result.Conditions
+        from name in namesByPeriod(metric, condition)
         select new BlockSubject(name, condition);
 
     /// <summary>Whether a metric is shown by period. It is not if the scenario asks only for whole runs.</summary>
     private bool IsShownByPeriod(string metric, string condition)
     {
-        if (!PeriodMetrics.IsLatency(metric) || !disturbed.Contains(condition)) return false;
-        return result.RankingMetrics.Any(RunPeriods.Has) || !result.RankingMetrics.Any(PeriodMetrics.IsLatency);
+        if (!PeriodMetrics.IsLatency(metric) || !disturbedByCondition.Contains(condition)) return false;
+        return result.RankingMetrics.Any(RunPeriods.IsMetricByPeriod)
+            || !result.RankingMetrics.Any(PeriodMetrics.IsLatency);
     }
 
     private string[] InRankingPeriods(string metric, string condition)
     {
-        string[] written = [.. result.PrimaryMetrics.Where(name => PeriodMetrics.Plain(name) == metric)];
-        if (!IsShownByPeriod(metric, condition)) return [written.FirstOrDefault(IsMeasured, metric)];
-        return [.. written.DefaultIfEmpty(metric).Select(result.RankedAs), .. InWholeRun(metric, condition)];
+        string[] primaryNames = [.. result.PrimaryMetrics.Where(name => PeriodMetrics.WithoutPeriod(name) == metric)];
+        if (!IsShownByPeriod(metric, condition)) return [primaryNames.FirstOrDefault(IsMeasured, metric)];
+        return [.. primaryNames.DefaultIfEmpty(metric).Select(result.RankedAs), .. InWholeRun(metric, condition)];
 
         bool IsMeasured(string name) => result.Find(name, result.Sets[0], condition)?.Estimate is not null;
     }
@@ -95,7 +98,8 @@ internal sealed class BlockChoice(ScenarioResult result)
     private string[] InAllPeriods(string metric, string condition)
     {
         if (!IsShownByPeriod(metric, condition)) return InRankingPeriods(metric, condition);
-        IEnumerable<string> periods = RunPeriods.Parts.Select(period => PeriodMetrics.In(metric, period).Name);
+        IEnumerable<string> periods =
+            RunPeriods.ConsecutivePeriods.Select(period => PeriodMetrics.In(metric, period).Name);
         return [.. periods, .. InWholeRun(metric, condition)];
     }
 
@@ -104,7 +108,8 @@ internal sealed class BlockChoice(ScenarioResult result)
     private string[] InDisturbance(string metric, string condition)
     {
         if (!IsShownByPeriod(metric, condition)) return [];
-        bool endsInRecovery = disturbed[condition].Any(sample => sample is { LacksAfter: true, HasDuring: false });
+        bool endsInRecovery = disturbedByCondition[condition]
+            .Any(sample => sample is { LacksPeriodAfterRecovery: true, HasTemporaryDisturbance: false });
         Period[] periods = endsInRecovery ? [Period.During, Period.Recovery] : [Period.During];
         return [.. periods.Select(period => PeriodMetrics.In(metric, period).Name)];
     }
@@ -112,15 +117,15 @@ internal sealed class BlockChoice(ScenarioResult result)
     /// <summary>The whole-run latency, if it is judged or quoted, or stands in for a period that runs lack.</summary>
     private string[] InWholeRun(string latency, string condition)
     {
-        if (result.Subject is AnswerSubject.Impact && LatencySubject.Deciding(result) is []) return [];
+        if (result.Subject is AnswerSubject.Impact && LatencySubject.PrimaryLatencies(result) is []) return [];
         if (result.RankingMetrics is [] || result.RankingMetrics.Contains(latency)) return [latency];
-        return disturbed[condition].Any(sample => sample.LacksAfter) ? [latency] : [];
+        return disturbedByCondition[condition].Any(sample => sample.LacksPeriodAfterRecovery) ? [latency] : [];
     }
 
     private IEnumerable<BlockSubject> RecoveryLengths()
     {
-        if (requested.Contains(Recovery.Time.Name)) return [];
-        return result.Conditions.Where(condition => requested.Any(metric => IsShownByPeriod(metric, condition)))
+        if (requestedMetrics.Contains(Recovery.Time.Name)) return [];
+        return result.Conditions.Where(condition => requestedMetrics.Any(metric => IsShownByPeriod(metric, condition)))
             .Select(condition => new BlockSubject(RunPeriods.RecoveryLength, condition));
     }
 

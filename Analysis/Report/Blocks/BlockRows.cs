@@ -17,30 +17,32 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     private readonly ResultCells cells = new(result);
 
-    private readonly ILookup<EstimateKey, BoundResult> limits = result.Bounds
+    private readonly ILookup<EstimateKey, BoundResult> limitsByKey = result.Bounds
         .Where(bound => bound.Key is BoundKey.Limits)
         .ToLookup(bound => new EstimateKey(bound.Metric, bound.Set, bound.Condition));
 
     /// <summary>The rows of one block, and the margin of their changes. These share one unit, so that each can be
     /// compared with the margin.</summary>
-    public (BlockRow[] Rows, string Margin) Fill(IEnumerable<(string Label, EstimateKey Key)> places)
+    public (BlockRow[] Rows, string Margin) Fill(IEnumerable<(string Label, EstimateKey Key)> rowKeys)
     {
-        BlockRow[] rows = [.. places.Select(place => WithValue(place.Label, place.Key))];
-        if (result.Sets.Count == 1) return (Array.ConvertAll(rows, VersusBaseCase), Margin: "");
+        BlockRow[] rows = [.. rowKeys.Select(rowKey => RowWithValue(rowKey.Label, rowKey.Key))];
+        if (result.Sets.Count == 1) return (Array.ConvertAll(rows, WithChangeFromBaseCase), Margin: "");
 
         // A metric that only has limits shows their verdicts instead of a comparison.
         if (Array.Exists(rows, row => LimitVerdict(row.Key!) is not null))
             return (Array.ConvertAll(rows, row => row with { Verdict = LimitVerdict(row.Key!) ?? "" }), Margin: "");
 
         Contrast?[] contrasts = Array.ConvertAll(rows, ContrastOf);
-        Contrast[] tested = [.. contrasts.OfType<Contrast>().Where(IsPrinted).Select(ForDisplay)];
-        Contrast[] changes = [.. rows.Zip(contrasts).Where(entry => HasChange(entry.First, entry.Second))
+        Contrast[] printedContrasts = [.. contrasts.OfType<Contrast>().Where(IsPrinted).Select(ForDisplay)];
+        Contrast[] shownChanges = [.. rows.Zip(contrasts).Where(entry => HasChange(entry.First, entry.Second))
             .Select(entry => entry.Second!)];
-        bool isInPercent = !isDetailed && changes is not [] && changes.All(PairedChange.HasPercent);
-        rows = [.. rows.Zip(contrasts, (row, change) => VersusBaseline(row, change, isInPercent))];
+        bool isInPercent = !isDetailed && shownChanges is not [] && shownChanges.All(PairedChange.CanShowInPercent);
+        rows = [.. rows.Zip(contrasts, (row, change) => WithChangeFromBaseline(row, change, isInPercent))];
         // A set's own interval says nothing about its verdict, so Results has that of the change instead.
-        if (!isDetailed && tested is not [] && !ComparesLevels) rows = Array.ConvertAll(rows, WithoutInterval);
-        return (rows, ComparesLevels ? "" : PairedChange.Margin(isInPercent ? changes : tested, isInPercent));
+        if (!isDetailed && printedContrasts is not [] && !ComparesLevels)
+            rows = Array.ConvertAll(rows, WithoutInterval);
+        return (rows, ComparesLevels ? ""
+            : PairedChange.FormatMargin(isInPercent ? shownChanges : printedContrasts, isInPercent));
     }
 
     /// <summary>Whether the changes are between the levels of an environment, among which nobody chooses.</summary>
@@ -49,8 +51,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     /// <summary>Whether a row meets its limits; null without limits, or if the metric ranks the sets.</summary>
     private string? LimitVerdict(EstimateKey key)
     {
-        if (cells.Deciding.Contains(PeriodMetrics.Plain(key.Metric))) return null;
-        return limits[key].Max(bound => (BoundVerdict?)bound.Verdict) switch
+        if (cells.Deciding.Contains(PeriodMetrics.WithoutPeriod(key.Metric))) return null;
+        return limitsByKey[key].Max(bound => (BoundVerdict?)bound.Verdict) switch
         {
             null => null,
             BoundVerdict.Met => LimitMet,
@@ -59,7 +61,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         };
     }
 
-    private BlockRow WithValue(string label, EstimateKey key)
+    private BlockRow RowWithValue(string label, EstimateKey key)
     {
         BlockRow row = new(label, Unmeasured) { Key = key };
         if (Placeholder(key) is var (text, term)) return row with { Value = text, Term = term };
@@ -67,9 +69,9 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         return row with
         {
             Value = cell.Amount.Text,
-            Interval = Interval(cell),
+            Interval = IntervalText(cell),
             Tone = cell.Tone,
-            Bar = Bar(cell),
+            Bar = BarOf(cell),
             IsZeroByConstruction = cell.IsZeroByConstruction,
         };
     }
@@ -78,8 +80,8 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     /// value.</summary>
     private (string Text, BlockTerm? Term)? Placeholder(EstimateKey key)
     {
-        if (result.IsCancelled(key.Set, key.Condition)) return (ContrastText.NotTested, null);
-        if (!RunPeriods.Has(key.Metric)) return null;
+        if (result.OverridesCondition(key.Set, key.Condition)) return (ContrastText.NotTested, null);
+        if (!RunPeriods.IsMetricByPeriod(key.Metric)) return null;
         if (SamplePeriods.Of(result, key.Set, key.Condition) is not { IsDisturbed: true } sample) return null;
         if (key.Metric is RunPeriods.RecoveryLength && 2 * sample.UnsteadyRuns >= sample.Runs)
             return (BlockTerm.Unsettled.Word, BlockTerm.Unsettled);
@@ -93,14 +95,14 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     {
         if (PrintedRates.ArmOf(result, key.Set, key.Condition) is not { } arm)
             return cells.Format(key.Metric, key.Set, key.Condition);
-        if (BlockTitle.CountsOtherNodes(result, key.Metric))
+        if (BlockTitle.CountsNonExecutionNodes(result, key.Metric))
         {
             if (arm.Find(result.Divergence!.MainRole) is not { } role) return null;
             return ResultCells.Format(result.Divergence, role.Nodes, role.ByConstruction is not null);
         }
 
-        bool isOfStarts = key.Metric == ExposureMetrics.Starts.Name;
-        if (isOfStarts && new ExposureTable(result).Total(arm).Starts is { Text: not "" } starts) return starts;
+        bool isOfStarts = key.Metric == ExposureMetrics.ExposedStarts.Name;
+        if (isOfStarts && new ExposureTable(result).TotalRow(arm).Starts is { Text: not "" } starts) return starts;
         return cells.Format(key.Metric, key.Set, key.Condition);
     }
 
@@ -115,29 +117,32 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     private Contrast? ContrastOf(EstimateKey key)
     {
-        if (BlockTitle.CountsOtherNodes(result, key.Metric)) return null;
+        if (BlockTitle.CountsNonExecutionNodes(result, key.Metric)) return null;
         // The change of a latency that pools its periods could contradict the verdict.
         bool isPooled = PeriodText.OverWholeRun(result, key.Metric, key.Condition) is not "";
-        if (isPooled && result.RankingMetrics.Any(RunPeriods.Has) && !result.RankingMetrics.Contains(key.Metric))
+        if (isPooled && result.RankingMetrics.Any(RunPeriods.IsMetricByPeriod)
+            && !result.RankingMetrics.Contains(key.Metric))
             return null;
         if (result.Find(key.Metric, key.Set, key.Condition)?.VersusBaseline is { } tested) return tested;
         if (key.Metric != CountedRate.DivergedRuns.Metric || result.Curve is not null) return null;
         return result.DivergedRuns.Between(key.Set, result.Sets[0], key.Condition);
     }
 
-    private BlockRow VersusBaseline(BlockRow row, Contrast? change, bool isInPercent)
+    private BlockRow WithChangeFromBaseline(BlockRow row, Contrast? change, bool isInPercent)
     {
         if (change is null) return row;
         if (!ComparesLevels) row = row with { Verdict = ContrastText.Word(change), Term = ContrastText.TermOf(change) };
         if (!ComparesLevels && row.Tone is Tone.Plain) row = row with { Tone = ContrastText.ToneOf(change) };
         if (!HasChange(row, change)) return row;
-        return WithChange(row, isInPercent ? PairedChange.Relative(change) : PairedChange.Absolute(ForDisplay(change)));
+        return WithChange(row, isInPercent ? PairedChange.FormatRelative(change)
+            : PairedChange.FormatAbsolute(ForDisplay(change)));
     }
 
     /// <summary>Whether a row shows its change: it must have a known size, and the sets must differ.</summary>
     private bool HasChange(BlockRow row, Contrast? change)
     {
-        if (change?.Difference is null or { Censoring: CensoringKind.InPart } || change.IsEndless) return false;
+        if (change?.Difference is null or { Censoring: CensoringKind.InPart } || change.InvolvesEndlessWait)
+            return false;
         if (change.AreTwins || change is { Verdict: VerdictKind.Identical, IsEqual: true }) return false;
         return row.Bar is not null && IsPrinted(change);
     }
@@ -155,7 +160,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     /// <summary>Adds a lone set's change from the base case. No test covers that change, so only the details show
     /// it.</summary>
-    private BlockRow VersusBaseCase(BlockRow row)
+    private BlockRow WithChangeFromBaseCase(BlockRow row)
     {
         EstimateKey key = row.Key!;
         if (!isDetailed || result.Find(key.Metric, key.Set, key.Condition) is not { } metricEstimate) return row;
@@ -176,7 +181,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
         row with { Change = change.Narrow.Text, ChangeInterval = change.Ends()?.Text ?? "" };
 
     /// <summary>The interval beside a value, or the mark of a zero by construction.</summary>
-    private static string Interval(KeyCell cell)
+    private static string IntervalText(KeyCell cell)
     {
         if (cell.IsZeroByConstruction) return DivergenceRows.ZeroMark;
         if (cell.Value is not { } value) return "";
@@ -186,9 +191,9 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
 
     /// <summary>The bar that draws a value; null if it has no finite size. So a row with a bar has a usable
     /// value.</summary>
-    private static ValueBar? Bar(KeyCell cell)
+    private static ValueBar? BarOf(KeyCell cell)
     {
-        if (cell.Value is not { IsUnknown: false, Never: null } value || !double.IsFinite(value.Value))
+        if (cell.Value is not { IsUnknown: false, EndlessWaits: null } value || !double.IsFinite(value.Value))
             return null;
         if (cell.IsZeroByConstruction) return new ValueBar(0, null, null);
         return new ValueBar(value.Value, value.Low, value.High);

@@ -6,10 +6,10 @@ namespace FlowSim.Analysis.Report;
 /// details.</summary>
 internal sealed class BlockSets(ScenarioResult result)
 {
-    public const string NotInFlowGo = "°";
+    public const string NotInFlowGoMark = "°";
 
     /// <summary>A ranking shows the baseline and the nine best other sets.</summary>
-    private const int MaxRanked = 10;
+    private const int MaxSetsInResults = 10;
 
     /// <summary>Whether the sets of a parameter's sweep are labelled by their values alone, under a caption that has
     /// the <see cref="SweptKey"/>.</summary>
@@ -19,17 +19,18 @@ internal sealed class BlockSets(ScenarioResult result)
 
     /// <summary>All sets, in the order of the result's estimates. In a sweep of the environment, the sets of each level
     /// follow each other.</summary>
-    public string[] All => field ??= result.Curve is null
+    public string[] AllSets => field ??= result.Curve is null
         ? [.. result.Estimates.Select(estimate => estimate.Set).Intersect(result.Sets).Union(result.Sets)]
-        : [.. result.Sets.GroupBy(set => SweepCurve.PlaceOf(result.LevelsOf(set))).SelectMany(same => same)];
+        : [.. result.Sets.GroupBy(set => SweepCurve.LevelKeyOf(result.LevelsOf(set))).SelectMany(level => level)];
 
     /// <summary>The end of a title that says what the levels in the labels stand for, such as <c>, by offline
     /// share</c>; empty without levels.</summary>
-    public string Axis
+    public string AxisSuffix
     {
         get
         {
-            string[] factors = [.. result.Sets.SelectMany(LevelsIn).Where(level => level.Kind is not FactorKind.Series)
+            string[] factors = [.. result.Sets.SelectMany(LevelsInLabel)
+                .Where(level => level.Kind is not FactorKind.Series)
                 .Select(SweepLabels.Axis).Distinct()];
             return factors is [] ? "" : $", by {Strings.Joined(factors, "and")}";
         }
@@ -37,58 +38,60 @@ internal sealed class BlockSets(ScenarioResult result)
 
     /// <summary>The sets that Results shows: the baseline and other references, and the best of the ranking. For a
     /// search, the current set, the chosen ones and those with symptoms.</summary>
-    public string[] Leading()
+    public string[] SetsForResults()
     {
         if (result.Tune is { } tune)
         {
-            IEnumerable<string> withSymptoms = All.Where(set => result.SymptomsOf(set).Any());
+            IEnumerable<string> withSymptoms = AllSets.Where(set => result.SymptomsOf(set).Any());
             return [.. tune.Chosen.Select(proposedSet => proposedSet.Set).Prepend(tune.Today).Union(withSymptoms)];
         }
 
-        if (result.Decision is not { } decision) return All;
-        string?[] references = [result.Sets[0], result.Lowest?.Own?.Set, result.BestInFlowGo?.Ranking[0].Set];
+        if (result.Decision is not { } decision) return AllSets;
+        string?[] references = [result.Sets[0], result.BestCell?.Own?.Set, result.BestInFlowGo?.Ranking[0].Set];
         IEnumerable<string> best = references.OfType<string>()
             .Union(decision.Ranking.Select(placedSet => placedSet.Set));
-        return [.. All.Intersect(best.Take(MaxRanked))];
+        return [.. AllSets.Intersect(best.Take(MaxSetsInResults))];
     }
 
     /// <summary>A row's label: the set's name with any mark and remark, as in <c>low-gain° (ruled out)</c>.</summary>
     public string Label(string set)
     {
-        string name = Name(set) + (result.IsInFlowGo(set) ? "" : NotInFlowGo);
-        return Standing(set) is [_, ..] standing ? $"{name} ({standing})" : name;
+        string name = Name(set) + (result.IsInFlowGo(set) ? "" : NotInFlowGoMark);
+        return RemarkOn(set) is [_, ..] standing ? $"{name} ({standing})" : name;
     }
 
     public string Name(string set)
     {
         if (SweptKey is not null && result.LevelsOf(set).FirstOrDefault() is { } level) return SweepLabels.Brief(level);
         IEnumerable<string> series = result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series);
-        if (LevelsIn(set).Any()) return string.Join(", ", series.Concat(LevelsIn(set).Select(SweepLabels.Brief)));
+        if (LevelsInLabel(set).Any())
+            return string.Join(", ", series.Concat(LevelsInLabel(set).Select(SweepLabels.Brief)));
         if (!result.IsArmStudy && !result.LevelsOf(set).Any() && PrintedRates.ArmOf(result, set, null) is { } arm)
             return arm.Name;
         return SweepLabels.InFull(result, set);
     }
 
     /// <summary>A line for each set that has a description, from the scenario or built in.</summary>
-    public IEnumerable<LabelledLine> Described(string[] shown, SetDescriptions descriptions)
+    public IEnumerable<LabelledLine> Describe(string[] shown, SetDescriptions descriptions)
     {
         foreach (string set in shown)
         {
-            string? series = LevelsIn(set).FirstOrDefault(level => level.Kind is FactorKind.Series)?.Text;
-            if ((descriptions.Find(set) ?? Meaning(set)) is { } text) yield return new(series ?? Name(set), text);
+            string? series = LevelsInLabel(set).FirstOrDefault(level => level.Kind is FactorKind.Series)?.Text;
+            if ((descriptions.Find(set) ?? BuiltInMeaning(set)) is { } text)
+                yield return new(series ?? Name(set), text);
         }
     }
 
     /// <summary>The levels that label a point of a curve. Empty for a set that users choose among, which keeps its
     /// name.</summary>
-    private IEnumerable<FactorLevel> LevelsIn(string set) =>
+    private IEnumerable<FactorLevel> LevelsInLabel(string set) =>
         result is { Curve: null, VariesNodeCounts: false } ? [] : result.LevelsOf(set);
 
     /// <summary>Explains the proposal of a search, or a set that is named after a strategy of flow-go.</summary>
-    private string? Meaning(string set)
+    private string? BuiltInMeaning(string set)
     {
-        if (result.Tune?.Proposals.FirstOrDefault(proposedSet => proposedSet.Set == set) is { } found)
-            return SetDescriptions.ListChanges(found);
+        if (result.Tune?.Proposals.FirstOrDefault(proposedSet => proposedSet.Set == set) is { } proposal)
+            return SetDescriptions.ListChanges(proposal);
         if (!result.Arms.Any(arm => (arm.Set, arm.Strategy) == (set, set))) return null;
         return set switch
         {
@@ -102,7 +105,7 @@ internal sealed class BlockSets(ScenarioResult result)
 
     /// <summary>The remark after a set's name, such as <c>ruled out</c>; empty for most eligible sets, which the Answer
     /// ranks.</summary>
-    private string Standing(string set)
+    private string RemarkOn(string set)
     {
         if (result.Committees?.FirstOrDefault(committee => committee.Set == set) is { } size)
             return CommitteeText.Standing(size);
@@ -111,7 +114,7 @@ internal sealed class BlockSets(ScenarioResult result)
         {
             null or { IsEligible: true } => "",
             { IsRuledOut: true } => "ruled out",
-            _ when result.OverriddenConditions.Any(cancelled => cancelled.IsRanked && cancelled.Set == set) =>
+            _ when result.OverriddenConditions.Any(cancelled => cancelled.AffectsRanking && cancelled.Set == set) =>
                 "not ranked",
             _ => ResultTables.PlaceText(result, set),
         };

@@ -10,7 +10,7 @@ internal static class KeyLegend
         ("≥", "≥ Lower bound: the runs halted, ended or otherwise did not show all of it."),
         ("≤", "≤ Upper bound: the runs ended before the value settled."),
         (DivergenceRows.ZeroMark, DivergenceRows.ZeroNote),
-        (BlockSets.NotInFlowGo, $"{BlockSets.NotInFlowGo} Not in flow-go."),
+        (BlockSets.NotInFlowGoMark, $"{BlockSets.NotInFlowGoMark} Not in flow-go."),
         ("until halt", "until halt: the value covers only the time before the chain halted."),
         ("never:", "never: the percentile falls on a refused or lost transaction. The share is of that period."),
         ("inconclusive", "inconclusive: the runs show neither a difference nor equivalence."),
@@ -27,22 +27,22 @@ internal static class KeyLegend
         BlockRow[] rows = [.. blocks.SelectMany(block => block.Rows)];
         string cells = string.Join('\n', rows.SelectMany(row => row.Cells));
         // A set's name may contain any word, so only the symbols of labels count.
-        string marks = string.Concat(rows.SelectMany(row => row.Label).Where(letter => !char.IsAscii(letter)));
-        IEnumerable<string> words = BlockTerm.All.Where(term => rows.Any(row => row.Term == term))
+        string marksInLabels = string.Concat(rows.SelectMany(row => row.Label).Where(letter => !char.IsAscii(letter)));
+        IEnumerable<string> termNotes = BlockTerm.All.Where(term => rows.Any(row => row.Term == term))
             .Select(term => $"{term.Word}: {term.Meaning}");
-        IEnumerable<string> around = blocks.SelectMany(block => block.Notes.Prepend(block.Title));
-        return Describe(string.Join('\n', [cells, marks, .. around])).Concat(words);
+        IEnumerable<string> titlesAndNotes = blocks.SelectMany(block => block.Notes.Prepend(block.Title));
+        return Describe(string.Join('\n', [cells, marksInLabels, .. titlesAndNotes])).Concat(termNotes);
     }
 
     /// <summary>A table with its legend before its own notes. The legend replaces the note on censored
     /// values.</summary>
-    public static KeyTable? AddedTo(KeyTable? table)
+    public static KeyTable? AddTo(KeyTable? table)
     {
         if (table is null) return null;
         string text = string.Join('\n', table.Columns
             .SelectMany(column => column.Cells.Select(cell => cell.Text).Append(column.Heading))
             .Concat(table.Rows.Select(row => row.Label)).Append(table.Caption));
-        IEnumerable<string> notes = table.Notes.Where(note => note is not DivergenceTable.Censored);
+        IEnumerable<string> notes = table.Notes.Where(note => note is not DivergenceTable.CensoredNote);
         return table with { Notes = [.. Describe(text).Union(Describe(table.Blocks)).Union(notes)] };
     }
 

@@ -10,25 +10,26 @@ internal static class PairedChange
         "Paired change: the median of the differences per seed, not the difference of the medians.";
 
     /// <summary>A reader who divides two medians notices a gap of this share of the baseline.</summary>
-    private const double NoticeableGap = 0.05;
+    private const double NoticeableGapShare = 0.05;
 
     /// <summary>A change of this many times the baseline is not given in percent.</summary>
-    private const int MaxTimes = 10;
+    private const int MaxMultipleOfBaseline = 10;
 
     /// <summary>Whether a change can be given in percent. It cannot for a share, or if the baseline is censored or near
     /// 0.</summary>
-    public static bool HasPercent(Contrast change) =>
+    public static bool CanShowInPercent(Contrast change) =>
         change is { Unit: not "share", Compared.Reference: { Censoring: CensoringKind.None } baseline }
-        && !(baseline.Value <= change.Margin) && Math.Abs(change.Difference!.Value) < MaxTimes * baseline.Value;
+        && !(baseline.Value <= change.Margin)
+        && Math.Abs(change.Difference!.Value) < MaxMultipleOfBaseline * baseline.Value;
 
     /// <summary>The change in percent of the baseline, with its interval.</summary>
-    public static FormattedValue Relative(Contrast change) =>
-        Absolute(change).Times(1 / change.Compared.Reference!.Value, Notation.Share);
+    public static FormattedValue FormatRelative(Contrast change) =>
+        FormatAbsolute(change).Times(1 / change.Compared.Reference!.Value, Notation.Share);
 
     /// <summary>The change in the metric's unit, with its interval.</summary>
-    public static FormattedValue Absolute(Contrast change)
+    public static FormattedValue FormatAbsolute(Contrast change)
     {
-        if (change.IsWindowMetric) return ArmTable.FigureOf(change);
+        if (change.IsWindowMetric) return ArmTable.DifferenceOf(change);
         return new MetricFormatter(change).Format(change.Difference!, isSigned: true) with
         {
             IsMeanPerRun = false,
@@ -42,19 +43,19 @@ internal static class PairedChange
     {
         if (change.Difference is not { Statistic: Statistic.Median } paired) return false;
         if (change.Compared is not { Set: { } estimate, Reference: { Value: > 0 } baseline }) return false;
-        return Math.Abs(estimate.Value - baseline.Value - paired.Value) > NoticeableGap * baseline.Value;
+        return Math.Abs(estimate.Value - baseline.Value - paired.Value) > NoticeableGapShare * baseline.Value;
     }
 
     /// <summary>The equivalence margin of a block's changes, in their unit; empty for none. It is a range if the
     /// margins differ, as between the levels of a sweep.</summary>
-    public static string Margin(Contrast[] changes, bool isInPercent)
+    public static string FormatMargin(Contrast[] changes, bool isInPercent)
     {
-        double[] sizes = [.. changes
+        double[] margins = [.. changes
             .Select(contrast => contrast.Margin / (isInPercent ? contrast.Compared.Reference!.Value : 1))
             .OfType<double>()];
-        if (sizes is []) return "";
+        if (margins is []) return "";
         Notation notation =
-            isInPercent ? Notation.Share : new MetricFormatter(changes[0].Metric, [], sizes.Min()).OfSteps;
-        return notation.Range(sizes.Min(), sizes.Max()).Text;
+            isInPercent ? Notation.Share : new MetricFormatter(changes[0].Metric, [], margins.Min()).DifferenceNotation;
+        return notation.Range(margins.Min(), margins.Max()).Text;
     }
 }

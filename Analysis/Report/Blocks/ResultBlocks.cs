@@ -28,23 +28,24 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
         new ResultBlocks(result, isDetailed: true).Details();
 
     /// <summary>What the changes in Results and in the details are measured from.</summary>
-    public static string NameBaseline(ScenarioResult result) => new ResultBlocks(result, isDetailed: true).Baseline();
+    public static string NameBaseline(ScenarioResult result) =>
+        new ResultBlocks(result, isDetailed: true).BaselineName();
 
     private KeyTable Results(SetDescriptions descriptions)
     {
-        string[] shown = sets.Leading();
-        ResultBlock[] all = Blocks(choice.OfResults(), shown);
-        ResultBlock[] blocks = Array.FindAll(all, block => HasValue(block) && !IsUnrequestedZero(block));
-        if (blocks is []) blocks = [.. all.OrderByDescending(HasValue).Take(1)];
+        string[] shown = sets.SetsForResults();
+        ResultBlock[] candidates = BuildBlocks(choice.ChooseForResults(), shown);
+        ResultBlock[] blocks = Array.FindAll(candidates, block => HasValue(block) && !IsUnrequestedZero(block));
+        if (blocks is []) blocks = [.. candidates.OrderByDescending(HasValue).Take(1)];
         List<string> notes = [];
         if (blocks.SelectMany(block => block.Rows).Any(HasSurprisingChange)) notes.Add(PairedChange.Definition);
-        int omitted = sets.All.Except(shown).Count();
+        int omitted = sets.AllSets.Except(shown).Count();
         if (omitted > 0) notes.Add($"The details have {Count(omitted, "more set")}.");
         if (SlownessNote(result) is { } slowness) notes.Add(slowness);
-        return new KeyTable(Caption(blocks), [], [], notes)
+        return new KeyTable(CaptionOf(blocks), [], [], notes)
         {
-            Blocks = UnderOneHeading(blocks),
-            Sets = [.. sets.Described(shown, descriptions).Distinct()],
+            Blocks = WithSharedHeadings(blocks),
+            Sets = [.. sets.Describe(shown, descriptions).Distinct()],
         };
     }
 
@@ -56,7 +57,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
 
     /// <summary>Heads counts, shares and means alike as "value" if there are several kinds. Their intervals have the
     /// same level, so the blocks can then share one header.</summary>
-    private static ResultBlock[] UnderOneHeading(ResultBlock[] blocks)
+    private static ResultBlock[] WithSharedHeadings(ResultBlock[] blocks)
     {
         if (blocks.Where(block => block.Level is MeanLevel).DistinctBy(block => block.Statistic).Count() < 2)
             return blocks;
@@ -70,33 +71,34 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
 
     private SummaryTable Details()
     {
-        BlockSubject[] subjects = choice.OfDetails();
-        ResultBlock[] headlines = Blocks(choice.Headlines().Except(subjects), sets.Leading());
-        ResultBlock[] blocks = [.. Blocks(subjects, sets.All).Concat(headlines).Where(HasValue)];
+        BlockSubject[] subjects = choice.ChooseForDetails();
+        ResultBlock[] headlines = BuildBlocks(choice.ChooseHeadlines().Except(subjects), sets.SetsForResults());
+        ResultBlock[] blocks = [.. BuildBlocks(subjects, sets.AllSets).Concat(headlines).Where(HasValue)];
         IEnumerable<RichText[]> lines =
             from block in blocks
             from row in block.Rows
             select (RichText[])[block.Title + PlainTable.GroupMark + row.Label, .. row.Cells];
-        string[] header = ["", "value", "CI", ResultTables.Change, "CI of the change", "verdict"];
-        return new SummaryTable(Caption(blocks), header, cells: [.. lines],
+        string[] header = ["", "value", "CI", ResultTables.ChangeHeading, "CI of the change", "verdict"];
+        return new SummaryTable(CaptionOf(blocks), header, cells: [.. lines],
             [.. MethodNotes(blocks), .. KeyLegend.Describe(blocks)])
         { Blocks = blocks };
     }
 
-    private ResultBlock[] Blocks(IEnumerable<BlockSubject> subjects, string[] shown)
+    private ResultBlock[] BuildBlocks(IEnumerable<BlockSubject> subjects, string[] shown)
     {
-        if (result.Sets.Count > 1) return [.. subjects.Select(subject => BySet(subject, shown))];
-        return [.. subjects.GroupBy(subject => PeriodMetrics.Plain(subject.Metric),
-            (metric, same) => OfOnlySet(metric, same))];
+        if (result.Sets.Count > 1) return [.. subjects.Select(subject => BlockWithRowPerSet(subject, shown))];
+        return [.. subjects.GroupBy(subject => PeriodMetrics.WithoutPeriod(subject.Metric),
+            (metric, sameMetric) => BlockOfOnlySet(metric, sameMetric))];
     }
 
-    private ResultBlock BySet(BlockSubject subject, string[] shown)
+    private ResultBlock BlockWithRowPerSet(BlockSubject subject, string[] shown)
     {
         (string metric, string condition) = subject;
-        string title = BlockTitle.Format(result, metric, condition, BlockTitle.Unit(result, metric)) + sets.Axis;
+        string title =
+            BlockTitle.Format(result, metric, condition, BlockTitle.UnitSuffix(result, metric)) + sets.AxisSuffix;
         (BlockRow[] blockRows, string margin) =
             rows.Fill(shown.Select(set => (sets.Label(set), new EstimateKey(metric, set, condition))));
-        return Block(metric, title, blockRows, row => $" with {sets.Name(row.Key!.Set)}") with
+        return ToBlock(metric, title, blockRows, row => $" with {sets.Name(row.Key!.Set)}") with
         {
             Margin = margin,
             HasOwnIntervals = isDetailed || margin is "",
@@ -104,32 +106,33 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     }
 
     /// <summary>A block for a scenario with one set. Its rows are the conditions and periods.</summary>
-    private ResultBlock OfOnlySet(string metric, IEnumerable<BlockSubject> subjects)
+    private ResultBlock BlockOfOnlySet(string metric, IEnumerable<BlockSubject> subjects)
     {
-        IEnumerable<(string, EstimateKey)> places = subjects
+        IEnumerable<(string, EstimateKey)> rowKeys = subjects
             .OrderBy(subject => result.Conditions.ToList().IndexOf(subject.Condition))
-            .Select(subject => (PlaceOf(subject), new EstimateKey(subject.Metric, result.Sets[0], subject.Condition)));
-        BlockRow[] blockRows = Array.FindAll(rows.Fill(places).Rows, HasValue);
-        if (blockRows is []) return BySet(subjects.First(), sets.All);
-        if (blockRows is [{ Key: { } only }]) return BySet(new(only.Metric, only.Condition), sets.All);
-        string title = BlockTitle.Name(result, metric) + BlockTitle.Unit(result, metric);
-        if (!result.IsInFlowGo(result.Sets[0])) title += BlockSets.NotInFlowGo;
-        return Block(metric, title, blockRows, row => $" ({row.Label})");
+            .Select(subject =>
+                (RowLabelOf(subject), new EstimateKey(subject.Metric, result.Sets[0], subject.Condition)));
+        BlockRow[] blockRows = Array.FindAll(rows.Fill(rowKeys).Rows, HasValue);
+        if (blockRows is []) return BlockWithRowPerSet(subjects.First(), sets.AllSets);
+        if (blockRows is [{ Key: { } only }]) return BlockWithRowPerSet(new(only.Metric, only.Condition), sets.AllSets);
+        string title = BlockTitle.Name(result, metric) + BlockTitle.UnitSuffix(result, metric);
+        if (!result.IsInFlowGo(result.Sets[0])) title += BlockSets.NotInFlowGoMark;
+        return ToBlock(metric, title, blockRows, row => $" ({row.Label})");
     }
 
-    private string PlaceOf(BlockSubject subject)
+    private string RowLabelOf(BlockSubject subject)
     {
-        string period = BlockTitle.When(result, subject.Metric, subject.Condition).TrimStart();
+        string period = BlockTitle.PeriodSuffix(result, subject.Metric, subject.Condition).TrimStart();
         if (result.Conditions.Count == 1) return period;
         string condition = BugTable.Heading(result, subject.Condition);
         return period is "" ? condition : $"{condition}, {period}";
     }
 
-    private ResultBlock Block(string metric, string title, BlockRow[] rows, Func<BlockRow, string> nameOf)
+    private ResultBlock ToBlock(string metric, string title, BlockRow[] rows, Func<BlockRow, string> suffixOf)
     {
-        bool isMedian = MetricCatalogue.Named(metric) is { IsWindowMetric: false, CountsCases: false };
+        bool isMedian = MetricCatalogue.Named(metric) is { IsWindowMetric: false, CountsFailures: false };
         return new ResultBlock(MetricFormatter.Capitalized(title), StatisticOf(metric, isMedian),
-            isMedian ? MedianLevel : MeanLevel, rows, new BlockNotes(result, rows, nameOf).All(isDetailed));
+            isMedian ? MedianLevel : MeanLevel, rows, new BlockNotes(result, rows, suffixOf).ListNotes(isDetailed));
     }
 
     /// <summary>The heading of a block's column of values.</summary>
@@ -137,7 +140,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     {
         if (metric == ScheduleDrift.Drift.Name) return "state";
         if (result.Divergence is not null && CountedRate.Of(metric) is not null) return "count";
-        if (BlockTitle.CountsOtherNodes(result, metric)) return "count";
+        if (BlockTitle.CountsNonExecutionNodes(result, metric)) return "count";
         if (result.Seeds == 1) return "value";
         if (isMedian) return "median";
         return MetricCatalogue.Named(ExposureValues.ForDisplay(result, metric)).Unit is "share" ? "share" : "mean";
@@ -154,14 +157,14 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private static bool IsZeroByConstruction(ResultBlock block) =>
         block.Rows.Where(HasValue).All(row => row.IsZeroByConstruction);
 
-    private string Caption(ResultBlock[] blocks)
+    private string CaptionOf(ResultBlock[] blocks)
     {
         string caption = Count(result.Seeds, "run") + (result.Sets.Count > 1 ? " per set" : "");
         if (MetricsOf(blocks).Any(DependsOnWindow))
             caption += $", observed for {PeriodText.Length(result.Divergence!)}";
         if (sets.SweptKey is { } key) caption += $", by {key}";
         bool isCompared = blocks.SelectMany(block => block.Rows).Any(ComparesWithBaseline);
-        return isCompared ? $"{caption}, vs {Baseline()}" : caption;
+        return isCompared ? $"{caption}, vs {BaselineName()}" : caption;
     }
 
     private static bool ComparesWithBaseline(BlockRow row) => row.Change is not ""
@@ -170,7 +173,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private bool DependsOnWindow(string metric) =>
         MetricCatalogue.Named(metric).IsWindowMetric && PeriodText.Over(result, metric) is not "";
 
-    private string Baseline()
+    private string BaselineName()
     {
         if (result.Sets.Count == 1) return "the base case";
         if (result.Curve is { Levels: [_, ..] }) return "the first set at each level";
@@ -180,15 +183,15 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     private IEnumerable<string> MethodNotes(ResultBlock[] blocks)
     {
         ResultBlock[] medians = Array.FindAll(blocks, block => block.Statistic is "median");
-        if (medians is not [] && result.Seeds < Median.Min)
-            yield return $"A confidence interval of a median needs {Count(Median.Min, "seed")}.";
+        if (medians is not [] && result.Seeds < Median.MinRuns)
+            yield return $"A confidence interval of a median needs {Count(Median.MinRuns, "seed")}.";
         if (medians.SelectMany(block => block.Rows).Any(row => row.Change is not ""))
             yield return PairedChange.Definition;
         string[] metrics = MetricsOf(blocks);
         bool hasWaits = metrics.Any(metric =>
             PeriodMetrics.KindOf(metric) is LatencyKind.ToFinality or LatencyKind.ToExecution or LatencyKind.ToSeal);
-        if (hasWaits && metrics.Any(ClientLatencies.Has) && !ResultTables.IsAboutTransactions(result))
-            yield return ResultTables.TwoClocks;
+        if (hasWaits && metrics.Any(ClientLatencies.IsClientLatency) && !ResultTables.IsAboutTransactions(result))
+            yield return ResultTables.TimeVersusLatencyNote;
         if (result is { Limits.Count: > 0, IsArmStudy: false }) yield return LimitText.Rule(result);
     }
 
@@ -198,7 +201,7 @@ internal sealed class ResultBlocks(ScenarioResult result, bool isDetailed)
     /// apply.</summary>
     private static string? SlownessNote(ScenarioResult result)
     {
-        if (result.Causes is [] || ReportedMetrics.AreLoweredBySlowness(result)) return null;
+        if (result.LatencyCauses is [] || ReportedMetrics.AreLoweredBySlowness(result)) return null;
         return ReportedMetrics.ForQuestion(result).Any(SlowerNetworks.CanLower) ? NetworkText.SlowerIsNoGain : null;
     }
 }

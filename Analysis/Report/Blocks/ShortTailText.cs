@@ -7,19 +7,19 @@ namespace FlowSim.Analysis.Report;
 internal static class ShortTailText
 {
     /// <summary>The note under a block; null if its runs are long enough.</summary>
-    /// <param name="nameOf">The words that name a row, such as <c> with hcu</c>.</param>
-    public static string? Note(ScenarioResult result, BlockRow[] rows, Func<BlockRow, string> nameOf)
+    /// <param name="suffixOf">The words that name a row, such as <c> with hcu</c>.</param>
+    public static string? Note(ScenarioResult result, BlockRow[] rows, Func<BlockRow, string> suffixOf)
     {
-        BlockRow[] marked = Array.FindAll(rows, row => row.Bar is not null && Find(result, row.Key!) is not null);
-        if (marked is []) return null;
-        string which = marked.Length == rows.Length ? "" : string.Join(',', marked.Select(nameOf));
+        BlockRow[] tooShort = Array.FindAll(rows, row => row.Bar is not null && Find(result, row.Key!) is not null);
+        if (tooShort is []) return null;
+        string which = tooShort.Length == rows.Length ? "" : string.Join(',', tooShort.Select(suffixOf));
         return $"Likely too low{which}: the runs are too short for this quantile";
     }
 
     /// <summary>The note of a plot; null if all runs are long enough.</summary>
     public static string? Caption(ScenarioResult result)
     {
-        string[] sets = [.. InResults(result).Where(key => Find(result, key) is not null).Select(key => key.Set)];
+        string[] sets = [.. KeysInResults(result).Where(key => Find(result, key) is not null).Select(key => key.Set)];
         if (sets is []) return null;
         return $"The runs of {Strings.Capped(sets.Distinct(), "and")} are too short for a latency's high quantiles.";
     }
@@ -28,26 +28,26 @@ internal static class ShortTailText
     /// stalled.</summary>
     public static double? NeededSeconds(ScenarioResult result)
     {
-        double?[] needs = [.. All(result).Select(tail => tail.NeededSeconds)];
-        return needs.Contains(null) ? null : needs.Max();
+        double?[] neededSeconds = [.. FindAll(result).Select(tail => tail.NeededSeconds)];
+        return neededSeconds.Contains(null) ? null : neededSeconds.Max();
     }
 
     /// <summary>The quantiles in Results, and those of bounds, for which the runs are too short.</summary>
-    public static ShortTail[] All(ScenarioResult result)
+    public static ShortTail[] FindAll(ScenarioResult result)
     {
-        IEnumerable<EstimateKey> limited = result.Bounds.Where(bound => bound.Cause is UnknownCause.ShortTail)
+        IEnumerable<EstimateKey> ofBounds = result.Bounds.Where(bound => bound.Cause is UnknownCause.ShortTail)
             .Select(bound => new EstimateKey(bound.Metric, bound.Set, bound.Condition));
-        return [.. InResults(result).Union(limited).Select(key => Find(result, key)).OfType<ShortTail>()];
+        return [.. KeysInResults(result).Union(ofBounds).Select(key => Find(result, key)).OfType<ShortTail>()];
     }
 
-    private static IEnumerable<EstimateKey> InResults(ScenarioResult result)
+    private static IEnumerable<EstimateKey> KeysInResults(ScenarioResult result)
     {
         if (result is not { Subject: AnswerSubject.Metrics or AnswerSubject.Impact, Estimates.Count: > 0 }) return [];
-        string[] sets = new BlockSets(result).Leading();
-        return new BlockChoice(result).OfResults()
+        string[] sets = new BlockSets(result).SetsForResults();
+        return new BlockChoice(result).ChooseForResults()
             .SelectMany(_ => sets, (block, set) => new EstimateKey(block.Metric, set, block.Condition));
     }
 
     private static ShortTail? Find(ScenarioResult result, EstimateKey key) =>
-        ShortTail.Of(key.Metric, SamplePeriods.Of(result, key.Set, key.Condition)?.Measured ?? []);
+        ShortTail.Of(key.Metric, SamplePeriods.Of(result, key.Set, key.Condition)?.Measurements ?? []);
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed record EstimateRow(string Set, string Condition, string Metric, string Unit, IntervalEstimate? Estimate)
 {
     /// <summary>The metric whose caveats apply; null if the catalogue has none.</summary>
-    public MetricDefinition? Source { get; init; }
+    public MetricDefinition? Definition { get; init; }
 
     /// <summary>Whether a rate depends on protocol timing, which time compression does not scale.</summary>
     public bool IsTimed { get; init; }
@@ -20,7 +20,7 @@ internal sealed record EstimateRow(string Set, string Condition, string Metric, 
 
     /// <summary><c>min</c> or <c>max</c> if the value is the smallest or largest of the runs. It replaces the
     /// estimate's statistic.</summary>
-    public string? Extreme { get; init; }
+    public string? ExtremeName { get; init; }
 
     public (string Set, string Condition, string Metric) Key => (Set, Condition, Metric);
 
@@ -30,21 +30,21 @@ internal sealed record EstimateRow(string Set, string Condition, string Metric, 
 
     /// <summary>A metric's row without a value, from which to derive others.</summary>
     public static EstimateRow Of(string set, string condition, MetricDefinition metric) =>
-        new(set, condition, metric.Name, metric.Unit, Estimate: null) { Source = metric };
+        new(set, condition, metric.Name, metric.Unit, Estimate: null) { Definition = metric };
 
     public static EstimateRow OfShare(string set, string condition, string name, RateResult? rate) =>
         new(set, condition, name, "share", rate?.Share) { Count = rate };
 
     /// <summary>A share of independent runs, with its interval; null without runs.</summary>
-    public static RateResult? AmongRuns(int events, int runs) =>
+    public static RateResult? ShareOfRuns(int events, int runs) =>
         runs == 0 ? null : RateResult.Of(Frequency.OfRuns(Enumerable.Range(0, runs).Select(run => run < events)));
 
     /// <summary>A row for another value of the same metric, named <c>metric:name</c>, so that a script that selects the
     /// metric does not get it.</summary>
-    public EstimateRow Part(string name, IntervalEstimate? estimate) =>
+    public EstimateRow DerivedRow(string name, IntervalEstimate? estimate) =>
         this with { Metric = $"{Metric}:{name}", Estimate = estimate };
 
-    /// <summary>A <see cref="Part"/> that is a share.</summary>
-    public EstimateRow Share(string name, RateResult? rate) =>
-        Part(name, rate?.Share) with { Unit = "share", Count = rate };
+    /// <summary>A <see cref="DerivedRow"/> that is a share.</summary>
+    public EstimateRow DerivedShareRow(string name, RateResult? rate) =>
+        DerivedRow(name, rate?.Share) with { Unit = "share", Count = rate };
 }

@@ -7,22 +7,23 @@ internal static class FactorColumns
 {
     /// <summary>A column for each factor. If only some of its levels are numbers, a second column, ending in
     /// <c>-text</c>, has all levels as written.</summary>
-    /// <param name="taken">The other headings. A factor that has the name of one gets the prefix <c>factor-</c>.
+    /// <param name="otherHeadings">The other headings. A factor that has the name of one gets the prefix
+    /// <c>factor-</c>.
     /// </param>
     public static IEnumerable<Column<TRow>> List<TRow>(
-        IEnumerable<TRow> rows, Func<TRow, IEnumerable<FactorLevel>> levels, IEnumerable<string> taken)
+        IEnumerable<TRow> rows, Func<TRow, IEnumerable<FactorLevel>> levelsOf, IEnumerable<string> otherHeadings)
     {
-        HashSet<string> names = new([.. taken, "file", "program"]);
-        foreach (var factor in rows.SelectMany(levels).GroupBy(level => level.Factor))
+        HashSet<string> usedNames = new([.. otherHeadings, "file", "program"]);
+        foreach (var factor in rows.SelectMany(levelsOf).GroupBy(level => level.Factor))
         {
             string name = factor.Key;
-            while (!names.Add(name)) name = $"factor-{name}";
+            while (!usedNames.Add(name)) name = $"factor-{name}";
             bool hasNumbers = factor.Any(level => level.Value is not null);
             if (hasNumbers) yield return new(name, "", row => LevelOf(row)?.Value);
             if (factor.Any(level => level.Value is null))
                 yield return new(hasNumbers ? $"{name}-text" : name, "", row => LevelOf(row)?.Text);
 
-            FactorLevel? LevelOf(TRow row) => levels(row).FirstOrDefault(level => level.Factor == factor.Key);
+            FactorLevel? LevelOf(TRow row) => levelsOf(row).FirstOrDefault(level => level.Factor == factor.Key);
         }
     }
 }

@@ -18,9 +18,11 @@ public static partial class ResultJson
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
         Converters =
         {
-            new Names(), new Optional<VerdictKind>(), new Optional<Stratum>(), new Optional<StructuralZero>(),
-            new Optional<SetPlace>(), new Optional<UnknownCause>(), new Optional<PairedDirection>(),
-            new Optional<Period>(),
+            new Names(), new NullableEnumConverter<VerdictKind>(), new NullableEnumConverter<Stratum>(),
+            new NullableEnumConverter<StructuralZero>(),
+            new NullableEnumConverter<SetPlace>(), new NullableEnumConverter<UnknownCause>(),
+            new NullableEnumConverter<PairedDirection>(),
+            new NullableEnumConverter<Period>(),
         },
     };
 
@@ -42,7 +44,7 @@ public static partial class ResultJson
     }
 
     /// <summary>Writes a nullable enum, as the generated converter cannot wrap <see cref="Names"/>.</summary>
-    private sealed class Optional<T> : JsonConverter<T?>
+    private sealed class NullableEnumConverter<T> : JsonConverter<T?>
         where T : struct, Enum
     {
         public override T? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>

@@ -11,9 +11,9 @@ internal static class BeaconKeyFindings
     public const string Code = "missing-beacon-keys";
 
     public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
-        result.Samples.Where(sample => sample.Runs.Any(IsIn)).Select(Detect);
+        result.Samples.Where(sample => sample.Runs.Any(HasKeylessNodes)).Select(Detect);
 
-    public static RichText Say(FindingText text) => text.InRuns("Consensus nodes had no beacon key",
+    public static RichText Say(FindingText text) => text.SentenceWithRuns("Consensus nodes had no beacon key",
         "with flow-go's default flags, they cannot restart in that epoch");
 
     /// <summary>A clause on the commonest reason why nodes had no key, after a comma; null if the records have only the
@@ -21,34 +21,34 @@ internal static class BeaconKeyFindings
     public static string? Reason(Occurrence[] occurrences)
     {
         KeyLack[] reasons = [.. occurrences.SelectMany(occurrence => occurrence.Runs)
-            .SelectMany(run => run.Health?.Keyless?.Each ?? [])
-            .CountBy(node => node.Why).OrderByDescending(same => same.Value).Select(same => same.Key)];
+            .SelectMany(run => run.Health?.Keyless?.Members ?? [])
+            .CountBy(node => node.Why).OrderByDescending(reason => reason.Value).Select(reason => reason.Key)];
         return reasons is [] ? null : $", {(reasons is [_] ? "" : "mainly ")}{CauseText.WhyKeyless(reasons[0])}";
     }
 
     private static Occurrence Detect(ScopedRuns sample)
     {
-        Measurement[] affected = [.. sample.Runs.Where(IsIn)];
-        Measurement worst = affected.MaxBy(ShareOf)!;
-        string upTo = affected.DistinctBy(ShareOf).Count() > 1 ? "up to " : "";
+        Measurement[] affected = [.. sample.Runs.Where(HasKeylessNodes)];
+        Measurement worst = affected.MaxBy(KeylessShareOf)!;
+        string upTo = affected.DistinctBy(KeylessShareOf).Count() > 1 ? "up to " : "";
         RichText nodes = worst.Health?.Keyless is { } keyless
             ? Invariant($"{keyless.Nodes} of {keyless.Participants} nodes")
-            : RichText.Say($"{MetricFormatter.Percent(ShareOf(worst))} of the nodes");
+            : RichText.Say($"{MetricFormatter.Percent(KeylessShareOf(worst))} of the nodes");
         string[] names =
-            [.. affected.SelectMany(run => run.Health?.Keyless?.Each ?? [], (_, node) => node.Name).Distinct()];
+            [.. affected.SelectMany(run => run.Health?.Keyless?.Members ?? [], (_, node) => node.Name).Distinct()];
         if (names is [var only]) nodes = only;
-        return new Occurrence(sample.Scope, new(affected.Length, sample.Runs.Count) { Value = ShareOf(worst) })
+        return new Occurrence(sample.Scope, new(affected.Length, sample.Runs.Count) { Value = KeylessShareOf(worst) })
         {
-            IsIn = IsIn,
+            AffectsRun = HasKeylessNodes,
             Detail = upTo + nodes,
         };
     }
 
-    private static bool IsIn(Measurement run) => ShareOf(run) > 0;
+    private static bool HasKeylessNodes(Measurement run) => KeylessShareOf(run) > 0;
 
     /// <summary>The share of consensus nodes without a key in a run's worst epoch. If that is not stored, it is the
     /// share over all the run's DKGs.</summary>
-    private static double ShareOf(Measurement run) => run.Lacks(NotStored.KeylessNodes)
+    private static double KeylessShareOf(Measurement run) => run.Lacks(NotStored.KeylessNodes)
         ? 1 - run[EpochMetrics.DkgShares.Name]!.Value
         : run.Health?.Keyless?.Share ?? 0;
 }

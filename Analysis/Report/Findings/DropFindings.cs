@@ -12,16 +12,16 @@ internal static class DropFindings
 
     public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
         from sample in result.Samples
-        let shares = sample.Runs.Select(run => run.Health?.Drops?.Share).OfType<double>().ToArray()
+        let shares = sample.Runs.Select(run => run.Health?.PoolDrops?.Share).OfType<double>().ToArray()
         where shares.Length > 0
         select new Occurrence(sample.Scope, new(shares.Length, sample.Runs.Count) { Value = shares.Max() })
         {
-            IsIn = run => run.Health?.Drops is not null,
-            CauseIn = run => run.Health?.Drops?.Cause,
+            AffectsRun = run => run.Health?.PoolDrops is not null,
+            BlockerIn = run => run.Health?.PoolDrops?.Cause,
             Detail = (shares.Length > 1 ? "up to " : "") + MetricFormatter.Percent(shares.Max()),
         };
 
-    public static RichText Dropped(Occurrence[] occurrences) =>
+    public static RichText Clause(Occurrence[] occurrences) =>
         $"{ProblemLabels.LargestShare(occurrences)} of transactions {Predicate}";
 
     public static RichText Say(FindingText text) => SymptomFindings.SayShare(text, Predicate);

@@ -13,25 +13,25 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
 
     /// <summary>The rule that detected it. Free text gets an empty rule.</summary>
     public FindingRule Rule { get; private init; } =
-        new(Code, label: null, Severity, detect: _ => [], say: text => text.Each(), meaning: "");
+        new(Code, label: null, Severity, detect: _ => [], say: text => text.JoinDetailSentences(), meaning: "");
 
     public IReadOnlyList<Occurrence> Occurrences { get; init; } = [];
 
     /// <summary>Whether it affects the exit code.</summary>
-    public bool Fails => Occurrences.Any(occurrence => occurrence.Status is not ResultStatus.Ok);
+    public bool FailsCheck => Occurrences.Any(occurrence => occurrence.Status is not ResultStatus.Ok);
 
     /// <summary>Whether the report's conclusion already states this finding.</summary>
     public bool IsInAnswer => Occurrences.Any(occurrence => occurrence.IsInAnswer);
 
     /// <summary>Whether some of its runs had the problem only after an upgrade's observation window.</summary>
-    public bool IsLate => Occurrences.Any(occurrence => occurrence.IsLate);
+    public bool IsLate => Occurrences.Any(occurrence => occurrence.IsAfterWindow);
 
     /// <summary>Whether the table "What happened" counts its runs by set. Otherwise its row there is just its
     /// sentence.</summary>
-    public bool CountsRuns => Occurrences.Count > 0 && Rule.Label is not null
+    public bool HasRunCounts => Occurrences.Count > 0 && Rule.Label is not null
         && Occurrences.All(occurrence => occurrence is { Scope.Set: not null, Evidence: { Runs: > 0, OfRuns: > 0 } });
 
-    public string Kind => Severity switch
+    public string SeverityLabel => Severity switch
     {
         FindingSeverity.Error => "Error",
         FindingSeverity.Note => "Note",
@@ -39,37 +39,38 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
     };
 
     /// <summary>The printed line, such as <c>Warning: Sealing stopped in 2 of 3 runs, at 99 s. [halt]</c></summary>
-    public string Line => Code.Length == 0 ? Text : $"{Kind}: {Text} [{Code}]";
+    public string Line => Code.Length == 0 ? Text : $"{SeverityLabel}: {Text} [{Code}]";
 
-    public static FindingGroup Of(FindingRule rule, Occurrence[] found, ScenarioResult result, bool isShort) =>
-        new(rule.Code, IsNote(found) ? FindingSeverity.Note : rule.Severity,
-            rule.Say(new FindingText(result, found, isShort)) + AffectedRuns.CauseSentence(rule, found))
+    public static FindingGroup Of(FindingRule rule, Occurrence[] occurrences, ScenarioResult result, bool isShort) =>
+        new(rule.Code, IsNote(occurrences) ? FindingSeverity.Note : rule.Severity,
+            rule.Say(new FindingText(result, occurrences, isShort)) + AffectedRuns.CauseSentence(rule, occurrences))
         {
             Rule = rule,
-            Occurrences = found,
+            Occurrences = occurrences,
         };
 
     /// <summary>A line for each set and condition in which "What happened" counts it.</summary>
-    public IEnumerable<string> LinesByScope(ScenarioResult result) => Occurrences.Where(_ => CountsRuns)
+    public IEnumerable<string> LinesByScope(ScenarioResult result) => Occurrences.Where(_ => HasRunCounts)
         .GroupBy(occurrence => occurrence.Scope)
-        .Select(same => Of(Rule, [.. same], result, isShort: false).Line);
+        .Select(sameScope => Of(Rule, [.. sameScope], result, isShort: false).Line);
 
     /// <summary>Whether the finding is only a note, as the Answer states it already, or it merely follows from a
     /// divergence.</summary>
-    private static bool IsNote(Occurrence[] found) =>
-        found.Any(occurrence => occurrence.IsInAnswer) || found.All(occurrence => occurrence.FollowsDivergence);
+    private static bool IsNote(Occurrence[] occurrences) =>
+        occurrences.Any(occurrence => occurrence.IsInAnswer)
+            || occurrences.All(occurrence => occurrence.FollowsDivergence);
 
     /// <summary>The findings of result.json, one per occurrence.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="setOf">Maps a label to its set.</param>
-    public IEnumerable<ResultFinding> Findings(ScenarioResult result, Func<string?, string?> setOf) =>
+    public IEnumerable<ResultFinding> ToResultFindings(ScenarioResult result, Func<string?, string?> setOf) =>
         from occurrence in Occurrences
         select new ResultFinding(Code, Severity, occurrence.Scope with { Set = setOf(occurrence.Scope.Set) },
             occurrence.Evidence)
         {
             Status = occurrence.Status,
             Message = Rule.Say(new FindingText(result, [occurrence], isShort: false)).Text,
-            Example = occurrence.Keys is [var first, ..] ? first : null,
-            Causes = AffectedRuns.Causes(Rule, occurrence),
+            Example = occurrence.RunKeys is [var first, ..] ? first : null,
+            Causes = AffectedRuns.ListCauses(Rule, occurrence),
         };
 }

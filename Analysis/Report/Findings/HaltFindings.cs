@@ -13,16 +13,16 @@ namespace FlowSim.Analysis.Report;
 /// or more.</summary>
 internal static class HaltFindings
 {
-    public const string FormatChange = "after a change of the message format";
+    public const string FormatChangeClause = "after a change of the message format";
 
     /// <summary>The suffix of an outage's cause if it outlasted its run, as in <c>sealing-to-the-end</c>.</summary>
-    private const string Open = "-to-the-end";
+    private const string ToTheEndSuffix = "-to-the-end";
 
     /// <summary>
     /// Detects halts. If a halt is in both the problem list and the divergence result, uses the divergence result,
     /// which has more detail.
     /// </summary>
-    public static IEnumerable<Occurrence> Halts(ScenarioResult result)
+    public static IEnumerable<Occurrence> DetectHalts(ScenarioResult result)
     {
         Occurrence[] listed = ListedHalts(result);
         if (result.Runs == 0) return listed;
@@ -30,8 +30,8 @@ internal static class HaltFindings
         // Add the halts that only the runs' symptoms show: a result that was evaluated without its scenario lists no
         // problems.
         return listed.Concat(
-            from found in SymptomFindings.In(result, SymptomKind.Halt)
-            where !listed.Any(candidate => Covers(result.AsSampled(candidate.Scope), found.Sample.Scope))
+            from found in SymptomFindings.SamplesWith(result, SymptomKind.Halt)
+            where !listed.Any(candidate => Covers(result.ScopeInSamples(candidate.Scope), found.Sample.Scope))
             let kind = KindOf(found.Symptom.Worst.Run)
             where kind is not null
             let occurrence = SymptomFindings.Detect(found.Sample, found.Symptom)
@@ -47,7 +47,7 @@ internal static class HaltFindings
     {
         CensoredValue[] lengths = [.. runs.Select(RunStalls.HaltOf).OfType<RunStall>()
             .Where(halt => halt.Ending is StallEnding.Repaired).Select(halt => halt.Length.Seconds)];
-        return lengths is [] ? null : Say($"for {FormattedValue.Longest(lengths).Plainly}");
+        return lengths is [] ? null : Say($"for {FormattedValue.Longest(lengths).WordsWithoutIdleUpTo}");
     }
 
     /// <summary>Whether a scope includes a sample's runs. A null set or stratum in the scope matches any.</summary>
@@ -68,21 +68,22 @@ internal static class HaltFindings
            select occurrence with
            {
                Evidence = occurrence.Evidence with { Cause = NameOf(kind.Value) },
-               IsIn = run => KindOf(run) == kind,
+               AffectsRun = run => KindOf(run) == kind,
                Proviso = kind is HaltKind.Sealing ? problem.Detail : null,
-               Detail = FindingText.Details(UnreadableText(problem.UnreadableMessages), occurrence.Detail),
+               Detail = FindingText.JoinDetails(UnreadableText(problem.UnreadableMessages), occurrence.Detail),
            },
-        .. from arm in UpgradeFindings.Arms(result)
+        .. from arm in UpgradeFindings.ListArms(result)
            from halts in arm.Arm.Halts.GroupBy(halt => halt.Kind).OrderBy(same => same.Key)
-           select WithParts(result, arm.Place, [.. halts], arm.Arm.Recovery),
+           select DetectWithLateParts(result, arm.Place, [.. halts], arm.Arm.Recovery),
     ];
 
     /// <summary>One sentence on the halts of all sets and causes.</summary>
     public static RichText SayHalts(FindingText text)
     {
-        string[] leads = [.. text.All.Select(occurrence => LeadOf(occurrence.Evidence.Cause!)).Distinct()];
-        IEnumerable<Occurrence> byScope = text.All.GroupBy(occurrence => occurrence.Scope).Select(Merge);
-        return text.For(byScope).InRuns(leads is [var only] ? only : "Finalization or sealing halted");
+        string[] openings =
+            [.. text.Occurrences.Select(occurrence => SentenceOpeningOf(occurrence.Evidence.Cause!)).Distinct()];
+        IEnumerable<Occurrence> byScope = text.Occurrences.GroupBy(occurrence => occurrence.Scope).Select(Merge);
+        return text.ForOnly(byScope).SentenceWithRuns(openings is [var only] ? only : "Finalization or sealing halted");
 
         static Occurrence Merge(IEnumerable<Occurrence> same) => same.First() with
         {
@@ -92,22 +93,22 @@ internal static class HaltFindings
                 FirstSeconds = same.Min(occurrence => occurrence.Evidence.FirstSeconds),
                 LastSeconds = same.Max(occurrence => occurrence.Evidence.LastSeconds),
             },
-            Detail = FindingText.Details(same.Select(occurrence => occurrence.Detail)),
+            Detail = FindingText.JoinDetails(same.Select(occurrence => occurrence.Detail)),
         };
     }
 
     /// <summary>The clause on permanent halts, such as <c>sealing halted</c>; null if some halt ended, or still
     /// may.</summary>
-    public static RichText? Halted(Occurrence[] occurrences)
+    public static RichText? HaltClause(Occurrence[] occurrences)
     {
-        if (occurrences.Any(occurrence => Ending(occurrence) is not null)) return null;
-        return ProblemLabels.Causes(occurrences, StageOf) + " halted";
+        if (occurrences.Any(occurrence => LabelIfNotPermanent(occurrence) is not null)) return null;
+        return ProblemLabels.JoinCauses(occurrences, StageOf) + " halted";
 
         static string StageOf(Occurrence halt) => halt.Evidence.Cause is "sealing" ? "sealing" : "finalization";
     }
 
     /// <summary>The label of a halt that ended, or still may; null for any other.</summary>
-    public static string? Ending(Occurrence occurrence) => occurrence.Evidence.Cause switch
+    public static string? LabelIfNotPermanent(Occurrence occurrence) => occurrence.Evidence.Cause switch
     {
         "finalization-may-resume" => "Finalization stalled until the end",
         "resumed" => "The chain stalled beyond the observed period",
@@ -123,71 +124,77 @@ internal static class HaltFindings
             yield return $"Where sealing halted, {shared}.";
     }
 
-    public static RichText Stalled(Occurrence[] occurrences)
+    public static RichText StallClause(Occurrence[] occurrences)
     {
-        bool isOpen = occurrences.All(occurrence => occurrence.IsOpen);
-        return $"{ProblemLabels.Causes(occurrences, occurrence => NameOf(occurrence.Stage))} stalled "
+        bool isOpen = occurrences.All(occurrence => occurrence.OutlastsRuns);
+        return $"{ProblemLabels.JoinCauses(occurrences, occurrence => NameOf(occurrence.Stage))} stalled "
             + Say($"{(isOpen ? "until the end, " : "")}for "
             + $"{FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))}");
     }
 
     /// <summary>The longest outage of each stage, in each set and condition. An outage that follows from another
     /// stage's is left out, unless that stage is execution.</summary>
-    public static IEnumerable<Occurrence> Outages(ScenarioResult result) =>
+    public static IEnumerable<Occurrence> DetectOutages(ScenarioResult result) =>
         from sample in result.Samples
         from same in sample.Runs.SelectMany(RunStalls.Outages)
             .Where(
-                stall => stall is { Follows: null or SymptomKind.ExecutionStall, Stage: not StalledStage.Collection })
+                stall =>
+                    stall is { ExplainedBy: null or SymptomKind.ExecutionStall, Stage: not StalledStage.Collection })
             .GroupBy(stall => (stall.IsOpen, stall.Stage)).OrderBy(same => same.Key)
-        let cause = NameOf(same.Key.Stage) + (same.Key.IsOpen ? Open : "")
-        select OfStalls(sample, same, cause, same.Key.IsOpen) with { Stage = same.Key.Stage };
+        let cause = NameOf(same.Key.Stage) + (same.Key.IsOpen ? ToTheEndSuffix : "")
+        select OccurrenceOfStalls(sample, same, cause, same.Key.IsOpen) with { Stage = same.Key.Stage };
 
     /// <summary>The occurrence of some stalls, with the longest in real seconds as its value.</summary>
-    public static Occurrence OfStalls(ScopedRuns sample, IEnumerable<RunStall> stalls, string cause, bool isOpen)
+    public static Occurrence OccurrenceOfStalls(ScopedRuns sample, IEnumerable<RunStall> stalls, string cause,
+        bool isOpen)
     {
-        Dictionary<RunKey, RunStall> runs = stalls.OrderByDescending(stall => stall.Length.Seconds.Value)
+        Dictionary<RunKey, RunStall> longestByRun = stalls.OrderByDescending(stall => stall.Length.Seconds.Value)
             .DistinctBy(stall => stall.Run.Key).ToDictionary(stall => stall.Run.Key);
-        var longest = FormattedValue.Longest(runs.Values.Select(stall => stall.Length.Seconds));
-        return new Occurrence(sample.Scope, new(runs.Count, sample.Runs.Count) { Cause = cause, Value = longest.Value })
+        var longest = FormattedValue.Longest(longestByRun.Values.Select(stall => stall.Length.Seconds));
+        return new Occurrence(sample.Scope,
+            new(longestByRun.Count, sample.Runs.Count) { Cause = cause, Value = longest.Value })
         {
-            IsIn = run => runs.ContainsKey(run.Key),
-            CauseIn = run => runs[run.Key].Cause,
+            AffectsRun = run => longestByRun.ContainsKey(run.Key),
+            BlockerIn = run => longestByRun[run.Key].Cause,
             Size = longest,
-            IsOpen = isOpen,
+            OutlastsRuns = isOpen,
         };
     }
 
     public static RichText SayOutages(FindingText text) => MetricFormatter.Capitalized(RichText.Join("; ",
-        from layer in text.All.GroupBy(occurrence => (occurrence.Stage, occurrence.IsOpen))
-        let isSeveral = layer.DistinctBy(occurrence => occurrence.Size!.Cell.Text).Count() > 1
-        let longest = FormattedValue.Largest(layer.Select(occurrence => occurrence.Size!))
-        select Say($"{NameOf(layer.Key.Stage)} stalled for {longest} ") + text.For(layer.Select(occurrence =>
-            isSeveral ? occurrence with { Detail = occurrence.Size!.Plainly } : occurrence)).ListPlaces()
-            + (layer.Key.IsOpen ? ", until the run ended" : ", and then resumed"))) + ".";
+        from stage in text.Occurrences.GroupBy(occurrence => (occurrence.Stage, occurrence.OutlastsRuns))
+        let doSizesDiffer = stage.DistinctBy(occurrence => occurrence.Size!.Cell.Text).Count() > 1
+        let longest = FormattedValue.Largest(stage.Select(occurrence => occurrence.Size!))
+        select Say($"{NameOf(stage.Key.Stage)} stalled for {longest} ") + text.ForOnly(stage.Select(occurrence =>
+            doSizesDiffer ? occurrence with { Detail = occurrence.Size!.WordsWithoutIdleUpTo }
+                : occurrence)).ListPlaces()
+            + (stage.Key.OutlastsRuns ? ", until the run ended" : ", and then resumed"))) + ".";
 
     /// <summary>The occurrence of an arm's halts of one kind, with parts for those within the observation window and
     /// after it.</summary>
-    private static Occurrence WithParts(ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery)
+    private static Occurrence DetectWithLateParts(ScenarioResult result, Occurrence template, RunHalt[] halts,
+        ArmRecovery? recovery)
     {
-        ILookup<bool, RunHalt> isLate = halts.ToLookup(halt => !halt.IsInWindow);
+        ILookup<bool, RunHalt> byIsLate = halts.ToLookup(halt => !halt.IsInWindow);
         // The mean outage is that of both parts together.
-        ArmRecovery? ofPart = isLate.Count == 1 ? recovery : null;
-        return Detect(result, place, halts, recovery, isLate[true].Count()) with
+        ArmRecovery? recoveryOfPart = byIsLate.Count == 1 ? recovery : null;
+        return OccurrenceOfHalts(result, template, halts, recovery, byIsLate[true].Count()) with
         {
-            Parts = [.. isLate.Select(group => Detect(result, place with { IsLate = group.Key }, [.. group], ofPart))],
+            Parts = [.. byIsLate.Select(group =>
+                OccurrenceOfHalts(result, template with { IsAfterWindow = group.Key }, [.. group], recoveryOfPart))],
         };
     }
 
-    private static Occurrence Detect(
-        ScenarioResult result, Occurrence place, RunHalt[] halts, ArmRecovery? recovery, int late = 0)
+    private static Occurrence OccurrenceOfHalts(
+        ScenarioResult result, Occurrence template, RunHalt[] halts, ArmRecovery? recovery, int lateRuns = 0)
     {
         HaltKind kind = halts[0].Kind;
         ILookup<ulong, RunStall?> stalls = halts.ToLookup(halt => halt.Seed, halt => halt.Stall);
-        return place with
+        return template with
         {
-            IsIn = run => stalls.Contains(run.Key.Seed),
-            CauseIn = run => stalls[run.Key.Seed].First()?.Cause,
-            Evidence = place.Evidence with
+            AffectsRun = run => stalls.Contains(run.Key.Seed),
+            BlockerIn = run => stalls[run.Key.Seed].First()?.Cause,
+            Evidence = template.Evidence with
             {
                 Runs = halts.Length,
                 Cause = NameOf(kind),
@@ -196,15 +203,15 @@ internal static class HaltFindings
                 LastSeconds = halts.Max(halt => halt.Since).TotalSeconds,
             },
             Status = result.Problems.Where(IsProblemOfArm).Select(problem => problem.Status).DefaultIfEmpty().Max(),
-            Detail = FindingText.Details(
+            Detail = FindingText.JoinDetails(
                 DetailOfKind(result, halts, recovery),
                 EndedByItself(halts),
-                late > 0 ? UpgradeFindings.Late(late) : null,
+                lateRuns > 0 ? UpgradeFindings.Late(lateRuns) : null,
                 UnreadableText(halts.Sum(halt => halt.UnreadableMessages))),
         };
 
         bool IsProblemOfArm(ResultProblem problem) =>
-            problem.IsInDivergence && problem.IsHalt && ProblemFindings.Detect(problem).Scope == place.Scope;
+            problem.IsInDivergence && problem.IsHalt && ProblemFindings.Detect(problem).Scope == template.Scope;
     }
 
     /// <summary>What a sentence adds about halts of one kind; null for nothing.</summary>
@@ -226,11 +233,11 @@ internal static class HaltFindings
             .Where(stall => stall.Ending is StallEnding.Resumed).Select(stall => stall.Length.Seconds)];
         if (lengths is []) return null;
         var longest = FormattedValue.Longest(lengths);
-        return $"{(lengths.Length > 1 ? "the longest stall" : "the stall")} ended by itself after {longest.Alone()}";
+        return $"{(lengths.Length > 1 ? "the longest stall" : "the stall")} ended by itself after {longest.WithoutUpTo()}";
     }
 
     private static string? UnreadableText(long? messages) => messages > 0
-        ? Invariant($"{FormatChange}: nodes dropped {messages:N0} messages that they cannot decode")
+        ? Invariant($"{FormatChangeClause}: nodes dropped {messages:N0} messages that they cannot decode")
         : null;
 
     private static HaltKind? KindOf(ProblemKind kind) => kind switch
@@ -249,7 +256,7 @@ internal static class HaltFindings
         return halt.Ending is StallEnding.Repaired ? HaltKind.Recovered : RunHalt.KindOf(halt);
     }
 
-    private static string LeadOf(string cause) =>
+    private static string SentenceOpeningOf(string cause) =>
         Enum.GetValues<HaltKind>().First(kind => NameOf(kind) == cause) switch
         {
             HaltKind.FinalizationMayResume => "Finalization stalled until the end",

@@ -12,7 +12,7 @@ internal static class HaltRiskFindings
     /// <summary>The false-alarm rate of a whole study.</summary>
     private const double Alpha = 0.01;
 
-    public static IEnumerable<Occurrence> Direct(ScenarioResult result) =>
+    public static IEnumerable<Occurrence> DetectDirectRuns(ScenarioResult result) =>
         from arm in result.HaltRisk?.Arms ?? []
         where arm.DirectBecause is not null
         let setsAlike = result.HaltRisk!.Arms
@@ -27,7 +27,7 @@ internal static class HaltRiskFindings
         };
 
     /// <summary>The arms whose halts are improbable at either end of the estimate's confidence interval.</summary>
-    public static IEnumerable<Occurrence> Contradicted(ScenarioResult result) =>
+    public static IEnumerable<Occurrence> DetectContradictions(ScenarioResult result) =>
         from arm in result.HaltRisk?.Estimated ?? []
         where arm.Condition is not ArmHaltRisk.ByChance
         let risk = arm.AsWritten!.Risk

@@ -11,20 +11,21 @@ internal static class LateFindings
     /// <summary>A finding within the counted period, and then after it. A part without runs is left out.</summary>
     public static IEnumerable<FindingGroup> Split(ScenarioResult result, FindingGroup finding)
     {
-        if (result.Runs <= 1 || !finding.CountsRuns || MetricOf(result, finding.Rule) is not { } metric)
+        if (result.Runs <= 1 || !finding.HasRunCounts || WindowMetricOf(result, finding.Rule) is not { } metric)
             return [finding];
         return finding.Occurrences
-            .SelectMany(occurrence => occurrence.Parts?.Select(part => AffectedRuns.Added(finding.Rule, part, result))
-                ?? ByMetric(occurrence, metric))
-            .GroupBy(occurrence => occurrence.IsLate).OrderBy(same => same.Key)
-            .Select(same => finding with { Occurrences = [.. same] });
+            .SelectMany(occurrence =>
+                occurrence.Parts?.Select(part => AffectedRuns.WithRuns(finding.Rule, part, result))
+                ?? SplitByMetric(occurrence, metric))
+            .GroupBy(occurrence => occurrence.IsAfterWindow).OrderBy(part => part.Key)
+            .Select(part => finding with { Occurrences = [.. part] });
     }
 
     /// <summary>Says that something happened only after the counted period.</summary>
     public static string Label(string what) => $"After the counted period, {MetricFormatter.InLowerCase(what)}";
 
     /// <summary>The metric that counts a finding within the window; null if the answer counts whole runs.</summary>
-    private static string? MetricOf(ScenarioResult result, FindingRule rule)
+    private static string? WindowMetricOf(ScenarioResult result, FindingRule rule)
     {
         // The finding on divergence counts only the window already.
         if (rule is not { Rate.Metric: var metric, Rank: not OutcomeRank.Divergence }) return null;
@@ -37,16 +38,16 @@ internal static class LateFindings
 
     /// <summary>Splits an occurrence by the window's metric: an affected run in which that is 0 had the problem
     /// later.</summary>
-    private static IEnumerable<Occurrence> ByMetric(Occurrence whole, string metric)
+    private static IEnumerable<Occurrence> SplitByMetric(Occurrence whole, string metric)
     {
-        ILookup<bool, Measurement> isLate = whole.Runs.ToLookup(run => run[metric] == 0);
-        if (!isLate.Contains(true) || whole.Runs.Count != whole.Evidence.Runs) return [whole];
-        return isLate.Select(runs => whole with
+        ILookup<bool, Measurement> byIsLate = whole.Runs.ToLookup(run => run[metric] == 0);
+        if (!byIsLate.Contains(true) || whole.Runs.Count != whole.Evidence.Runs) return [whole];
+        return byIsLate.Select(runs => whole with
         {
-            IsLate = runs.Key,
+            IsAfterWindow = runs.Key,
             Evidence = whole.Evidence with { Runs = runs.Count() },
             Runs = [.. runs],
-            Affected = null,
+            AffectedKeys = null,
             Detail = null,
         });
     }

@@ -14,11 +14,12 @@ internal static class LiveChangeFindings
         select occurrence with
         {
             Label = label,
-            Evidence = occurrence.Evidence with { Cause = Strings.NameOf(problem.Kind), Count = problem.Nodes },
+            Evidence = occurrence.Evidence with { Cause = Strings.NameOf(problem.Kind), Count = problem.NodesDueBack },
         };
 
     public static RichText Say(FindingText text) => RichText.Join(" ",
-        text.All.GroupBy(occurrence => occurrence.Label!).Select(same => text.For(same).InRuns(same.Key)));
+        text.Occurrences.GroupBy(occurrence => occurrence.Label!)
+            .Select(same => text.ForOnly(same).SentenceWithRuns(same.Key)));
 
     private static string? LabelOf(ProblemKind kind) => kind switch
     {

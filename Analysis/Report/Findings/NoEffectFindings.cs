@@ -9,15 +9,15 @@ namespace FlowSim.Analysis.Report;
 internal static class NoEffectFindings
 {
     /// <summary>One occurrence per cause. Its <c>cause</c> lists the keys' paths.</summary>
-    public static IEnumerable<Occurrence> OfKeys(ScenarioResult result) =>
-        from same in IneffectiveKeyText.ByCause(result.IdleKeys)
-        let paths = string.Join(", ", same.Select(key => key.Path).Distinct())
+    public static IEnumerable<Occurrence> DetectIneffectiveKeys(ScenarioResult result) =>
+        from alike in IneffectiveKeyText.GroupByCause(result.IneffectiveKeys)
+        let paths = string.Join(", ", alike.Select(key => key.Path).Distinct())
         select new Occurrence(new FindingScope(), new FindingEvidence { Cause = paths })
         {
-            Detail = IneffectiveKeyText.Sentence(same),
+            Detail = IneffectiveKeyText.Sentence(alike),
         };
 
-    public static IEnumerable<Occurrence> OfRuns(ScenarioResult result) =>
+    public static IEnumerable<Occurrence> DetectUnchangedRuns(ScenarioResult result) =>
         from input in result.Unchanged.Inputs
         where IsFinding(result, input)
         let scope = input.Kind switch
@@ -28,29 +28,29 @@ internal static class NoEffectFindings
         }
         select new Occurrence(scope, new FindingEvidence
         {
-            Cause = input.CannotApply ? "cannot-apply" : "did-not-arise",
-            Value = input.CannotApply ? null : ZeroEventBound.Share(input.Seeds),
+            Cause = input.CanNeverDiffer ? "cannot-apply" : "did-not-arise",
+            Value = input.CanNeverDiffer ? null : ZeroEventBound.UpperBound(input.Seeds),
         })
-        { Unchanged = input };
+        { UnchangedInput = input };
 
     /// <summary>The sentences on keys without effect, and then those on unchanged runs.</summary>
     public static RichText Say(FindingText text)
     {
-        ILookup<bool, Occurrence> byIsKey = text.All.ToLookup(occurrence => occurrence.Unchanged is null);
-        IReadOnlyList<IneffectiveKey> reported = byIsKey[true].Any() ? text.Result.IdleKeys : [];
-        IEnumerable<RichText> runs =
-            from input in byIsKey[false].Select(found => found.Unchanged!)
-            where !IsExplained(input, reported)
-            group input by (IsVariant(input), input.CannotApply, Reason: Reason(input, text.Result)) into same
-            select same.Key.Reason is { } reason ? $"No run changed with {Names([.. same])}, as {reason}."
-                : Sentence([.. same]);
-        return RichText.Join(" ", byIsKey[true].Select(occurrence => occurrence.Detail!).Concat(runs));
+        ILookup<bool, Occurrence> byIsKey = text.Occurrences.ToLookup(occurrence => occurrence.UnchangedInput is null);
+        IReadOnlyList<IneffectiveKey> reportedKeys = byIsKey[true].Any() ? text.Result.IneffectiveKeys : [];
+        IEnumerable<RichText> runSentences =
+            from input in byIsKey[false].Select(found => found.UnchangedInput!)
+            where !IsExplained(input, reportedKeys)
+            group input by (IsVariant(input), input.CanNeverDiffer, Reason: WhyUnchanged(input, text.Result)) into alike
+            select alike.Key.Reason is { } reason ? $"No run changed with {NameInputs([.. alike])}, as {reason}."
+                : DescribeUnchanged([.. alike]);
+        return RichText.Join(" ", byIsKey[true].Select(occurrence => occurrence.Detail!).Concat(runSentences));
     }
 
     /// <summary>Why an input that applies changed no run; null if that is not known.</summary>
-    public static string? Reason(UnchangedInput input, ScenarioResult result)
+    public static string? WhyUnchanged(UnchangedInput input, ScenarioResult result)
     {
-        if (IsTooLate(input, result)) return "the runs ended before the fault";
+        if (DidFaultNeverBegin(input, result)) return "the runs ended before the fault";
         if (input is not { Kind: VariedKind.Set, Reference: { } reference }) return null;
         var differing = result.LevelsOf(input.Name).Zip(result.LevelsOf(reference))
             .Where(pair => pair.First.Text != pair.Second.Text).ToArray();
@@ -59,12 +59,13 @@ internal static class NoEffectFindings
     }
 
     /// <summary>Whether the sentences on idle keys already say why something changed no run.</summary>
-    private static bool IsExplained(UnchangedInput input, IReadOnlyList<IneffectiveKey> reported) => input.CannotApply
-        && (IsVariant(input) ? reported.Any(key => key.Variants.Contains(input.Name))
-            : input.Keys.Count > 0 && input.Keys.All(path => reported.Any(key => key.Covers(path))));
+    private static bool IsExplained(UnchangedInput input,
+        IReadOnlyList<IneffectiveKey> reportedKeys) => input.CanNeverDiffer
+        && (IsVariant(input) ? reportedKeys.Any(key => key.Variants.Contains(input.Name))
+            : input.Keys.Count > 0 && input.Keys.All(path => reportedKeys.Any(key => key.Covers(path))));
 
     /// <summary>Whether a condition's fault began in no run. A longer run helps then, and more seeds do not.</summary>
-    private static bool IsTooLate(UnchangedInput input, ScenarioResult result) => IsVariant(input)
+    private static bool DidFaultNeverBegin(UnchangedInput input, ScenarioResult result) => IsVariant(input)
         && result.Problems.Any(problem => problem.Kind is ProblemKind.FaultNotReached && problem.Runs == problem.OfRuns
             && input.Name == problem.Condition);
 
@@ -76,33 +77,33 @@ internal static class NoEffectFindings
     public static bool IsFinding(ScenarioResult result, UnchangedInput input) =>
         input.Kind is not VariedKind.BuiltInVariant || result.Unchanged.NoVariantDiffers;
 
-    private static RichText Sentence(UnchangedInput[] same)
+    private static RichText DescribeUnchanged(UnchangedInput[] alike)
     {
-        bool isOne = same.Length == 1;
-        string[] keys = [.. same.SelectMany(input => input.Keys).Distinct()];
-        string? named = keys is [] ? null : OverrideText.Named(keys.Select(key => $"'{key}'"));
-        string start = $"No run changed with {Names(same)}";
-        if (same[0].CannotApply)
+        bool isOne = alike.Length == 1;
+        string[] keys = [.. alike.SelectMany(input => input.Keys).Distinct()];
+        string? keyNames = keys is [] ? null : OverrideText.JoinAtMostFour(keys.Select(key => $"'{key}'"));
+        string opening = $"No run changed with {NameInputs(alike)}";
+        if (alike[0].CanNeverDiffer)
         {
-            return named is not null ? $"{start}, as {named} cannot apply here."
-                : $"{start}, as nothing that {(isOne ? "it varies" : "they vary")} applies here.";
+            return keyNames is not null ? $"{opening}, as {keyNames} cannot apply here."
+                : $"{opening}, as nothing that {(isOne ? "it varies" : "they vary")} applies here.";
         }
 
-        int seeds = same.Min(input => input.Seeds);
-        bool isPlural = named is null ? !isOne : keys.Length > 1;
-        return RichText.Say($"{start}: in {Count(seeds, "seed")}, no situation arose in which "
-            + $"{named ?? (isOne ? "it" : "they")} "
+        int seeds = alike.Min(input => input.Seeds);
+        bool isPlural = keyNames is null ? !isOne : keys.Length > 1;
+        return RichText.Say($"{opening}: in {Count(seeds, "seed")}, no situation arose in which "
+            + $"{keyNames ?? (isOne ? "it" : "they")} "
             + $"{(isPlural ? "matter" : "matters")}. One may in up to "
-            + $"{MetricFormatter.Percent(ZeroEventBound.Share(seeds))} of runs; ")
+            + $"{MetricFormatter.Percent(ZeroEventBound.UpperBound(seeds))} of runs; ")
             + "add seeds, or provoke it.";
     }
 
-    private static string Names(UnchangedInput[] same)
+    private static string NameInputs(UnchangedInput[] alike)
     {
-        if (IsVariant(same[0])) return OverrideText.Named(same.Select(input => $"'{input.Name}'"));
-        return same.DistinctBy(input => input.Reference).Count() == 1
-            ? OverrideText.Named(same.Select(input => input.Name)) + Versus(same[0])
-            : OverrideText.Named(same.Select(input => input.Name + Versus(input)));
+        if (IsVariant(alike[0])) return OverrideText.JoinAtMostFour(alike.Select(input => $"'{input.Name}'"));
+        return alike.DistinctBy(input => input.Reference).Count() == 1
+            ? OverrideText.JoinAtMostFour(alike.Select(input => input.Name)) + Versus(alike[0])
+            : OverrideText.JoinAtMostFour(alike.Select(input => input.Name + Versus(input)));
 
         static string Versus(UnchangedInput input) => input.Reference is null ? "" : $" vs {input.Reference}";
     }

@@ -10,15 +10,15 @@ namespace FlowSim.Analysis.Report;
 internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
 {
     /// <summary>The set's display name; null to use the name in <c>Scope</c>.</summary>
-    public string? Name { get; init; }
+    public string? SetName { get; init; }
 
     public ResultStatus Status { get; init; }
 
     /// <summary>Selects the affected runs of the scope; null if the finding's rule does.</summary>
-    public Func<Measurement, bool>? IsIn { get; init; }
+    public Func<Measurement, bool>? AffectsRun { get; init; }
 
     /// <summary>What held up an affected run; null if the finding has no such causes.</summary>
-    public Func<Measurement, Blocker?>? CauseIn { get; init; }
+    public Func<Measurement, Blocker?>? BlockerIn { get; init; }
 
     /// <summary>Whether it only follows from a halt or another finding, so that its causes are not listed
     /// again.</summary>
@@ -32,7 +32,7 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     public bool FollowsDivergence { get; init; }
 
     /// <summary>Whether its runs had the problem only after an upgrade's observation window.</summary>
-    public bool IsLate { get; init; }
+    public bool IsAfterWindow { get; init; }
 
     /// <summary>The occurrence split into its runs within the observation window and those after it; null if only the
     /// runs' metrics tell these apart.</summary>
@@ -42,13 +42,13 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     public bool IsByGate { get; init; }
 
     /// <summary>The <c>duration</c> that would avoid it, as a quoted key and value; null for none.</summary>
-    public string? Duration { get; init; }
+    public string? NeededDurationKey { get; init; }
 
     /// <summary>The stage that stalled, in a finding on outages.</summary>
     public StalledStage Stage { get; init; }
 
     /// <summary>Whether its stalls outlasted their runs.</summary>
-    public bool IsOpen { get; init; }
+    public bool OutlastsRuns { get; init; }
 
     /// <summary>Whether the evidence's value is a lower bound.</summary>
     public bool IsLowerBound { get; init; }
@@ -61,7 +61,7 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     public IReadOnlyList<Measurement> Runs { get; init; } = [];
 
     /// <summary>The operators that a finding on large operators is about.</summary>
-    public LargeOperators? Large { get; init; }
+    public LargeOperators? LargeOperators { get; init; }
 
     /// <summary>The overload of the median run, in a finding on that symptom.</summary>
     public Overload? Overload { get; init; }
@@ -70,16 +70,16 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     public bool IsTrendOnly { get; init; }
 
     /// <summary>What changed no run, in a finding on that.</summary>
-    public UnchangedInput? Unchanged { get; init; }
+    public UnchangedInput? UnchangedInput { get; init; }
 
     /// <summary>An affected run that has no measurement, as it violated an invariant.</summary>
-    public RunKey? Unmeasured { get; init; }
+    public RunKey? UnmeasuredRun { get; init; }
 
-    public RunKey[] Keys => Unmeasured is { } key ? [key] : [.. Runs.Select(run => run.Key)];
+    public RunKey[] RunKeys => UnmeasuredRun is { } key ? [key] : [.. Runs.Select(run => run.Key)];
 
-    /// <summary>All affected runs, of which <see cref="Keys"/> may have only an example.</summary>
+    /// <summary>All affected runs, of which <see cref="RunKeys"/> may have only an example.</summary>
     [AllowNull]
-    public RunKey[] Affected { get => field ?? Keys; init; }
+    public RunKey[] AffectedKeys { get => field ?? RunKeys; init; }
 
     /// <summary>The circumstance of a halt, such as the setting of emergency sealing; null for none.</summary>
     public string? Proviso { get; init; }

@@ -12,16 +12,17 @@ internal static class OverloadFindings
     public static IEnumerable<Occurrence> Detect(ScenarioResult result)
     {
         List<Occurrence> trends =
-            [.. ProblemFindings.Overloads(result).Select(occurrence => occurrence with { IsTrendOnly = true })];
-        foreach ((ScopedRuns sample, SharedSymptom symptom) in SymptomFindings.In(result, SymptomKind.Overload))
+            [.. ProblemFindings.DetectOverloads(result).Select(occurrence => occurrence with { IsTrendOnly = true })];
+        foreach ((ScopedRuns sample, SharedSymptom symptom) in SymptomFindings
+            .SamplesWith(result, SymptomKind.Overload))
         {
             foreach (var stage in symptom.Runs
                 .SelectMany(run => run.Health!.Overloads, (run, overload) => (run.Key, overload))
-                .GroupBy(pair => pair.overload.Stage).OrderBy(same => same.Key))
+                .GroupBy(pair => pair.overload.Stage).OrderBy(stage => stage.Key))
             {
-                Occurrence found = OfStage(sample, stage.ToDictionary());
+                Occurrence found = OccurrenceOfStage(sample, stage.ToDictionary());
                 Occurrence? trend = trends.Find(candidate =>
-                    result.AsSampled(candidate.Scope) == sample.Scope && Explains(found, candidate));
+                    result.ScopeInSamples(candidate.Scope) == sample.Scope && Explains(found, candidate));
                 if (trend is not null) trends.Remove(trend);
                 yield return trend is null ? found : WithTrend(found, trend);
             }
@@ -39,30 +40,30 @@ internal static class OverloadFindings
     {
         List<RichText> sentences =
         [
-            .. from stage in text.All.Where(occurrence => !occurrence.IsTrendOnly)
+            .. from stage in text.Occurrences.Where(occurrence => !occurrence.IsTrendOnly)
                    .GroupBy(occurrence => OverloadText.Clause([occurrence.Overload!]))
                let advice = stage.Any(occurrence => occurrence.IsLowerBound)
                    ? "latencies that grow with the length of the run are lower bounds"
                    : null
-               select text.For(stage).InRuns(MetricFormatter.Capitalized(stage.Key), advice),
+               select text.ForOnly(stage).SentenceWithRuns(MetricFormatter.Capitalized(stage.Key), advice),
         ];
-        Occurrence[] trends = [.. text.All.Where(occurrence => occurrence.IsTrendOnly)];
-        if (trends.Length > 0) sentences.Insert(0, text.For(trends).Each());
+        Occurrence[] trends = [.. text.Occurrences.Where(occurrence => occurrence.IsTrendOnly)];
+        if (trends.Length > 0) sentences.Insert(0, text.ForOnly(trends).JoinDetailSentences());
         return RichText.Join(" ", sentences);
     }
 
     /// <summary>Names the stages; null if only a growing latency shows some overload.</summary>
-    public static string? Name(Occurrence[] occurrences) =>
+    public static string? NameStages(Occurrence[] occurrences) =>
         occurrences.Any(found => found.Overload is null)
             ? null : OverloadText.Clause(occurrences.Select(found => found.Overload!));
 
     /// <summary>Names the stages, with their capacity if all have the same.</summary>
-    public static RichText? Overloaded(Occurrence[] occurrences)
+    public static RichText? Clause(Occurrence[] occurrences)
     {
-        if (Name(occurrences) is not { } stages) return null;
+        if (NameStages(occurrences) is not { } stages) return null;
         if (occurrences.All(occurrence => occurrence.Overload!.Stage is LoadedStage.Gossip))
         {
-            Overload worst = occurrences.MaxBy(occurrence => occurrence.Overload!.Load)!.Overload!;
+            Overload worst = occurrences.MaxBy(occurrence => occurrence.Overload!.LoadFactor)!.Overload!;
             return RichText.Say($"{OverloadText.Clause([worst])} ({OverloadText.Rates(worst)})");
         }
 
@@ -71,18 +72,18 @@ internal static class OverloadFindings
         return stages + (capacities is [var only] ? RichText.Say($" (capacity {only})") : "");
     }
 
-    private static Occurrence OfStage(ScopedRuns sample, Dictionary<RunKey, Overload> byRun)
+    private static Occurrence OccurrenceOfStage(ScopedRuns sample, Dictionary<RunKey, Overload> byRun)
     {
-        Overload median = byRun.Values.OrderBy(overload => overload.Load).ElementAt(byRun.Count / 2);
+        Overload median = byRun.Values.OrderBy(overload => overload.LoadFactor).ElementAt(byRun.Count / 2);
         FindingEvidence evidence = new(byRun.Count, sample.Runs.Count)
         {
             Metric = median.Stage is LoadedStage.Gossip ? null : Overloads.MetricOf(median.Stage).Name,
-            Value = median.Load,
+            Value = median.LoadFactor,
         };
         return new Occurrence(sample.Scope, evidence)
         {
-            IsIn = run => byRun.ContainsKey(run.Key),
-            CauseIn = run => byRun[run.Key].Obstacle,
+            AffectsRun = run => byRun.ContainsKey(run.Key),
+            BlockerIn = run => byRun[run.Key].Obstacle,
             Overload = median,
             Detail = OverloadText.Rates(median),
         };

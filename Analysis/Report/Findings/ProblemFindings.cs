@@ -13,7 +13,7 @@ internal static class ProblemFindings
     /// The detector for a kind of problem whose detail needs no rewording. Each problem becomes one occurrence.
     /// </summary>
     public static Func<ScenarioResult, IEnumerable<Occurrence>> Detect(ProblemKind kind) =>
-        result => Where(result, kind).Select(Detect);
+        result => ProblemsOfKind(result, kind).Select(Detect);
 
     public static Occurrence Detect(ResultProblem problem)
     {
@@ -30,9 +30,9 @@ internal static class ProblemFindings
         return new(scope, evidence)
         {
             Status = problem.Status,
-            IsIn = problem.Example is { } example ? run => run.Key == example : null,
-            Unmeasured = problem.Kind is ProblemKind.ProtocolViolation ? problem.Example : null,
-            Affected = problem.Affected,
+            AffectsRun = problem.Example is { } example ? run => run.Key == example : null,
+            UnmeasuredRun = problem.Kind is ProblemKind.ProtocolViolation ? problem.Example : null,
+            AffectedKeys = problem.AffectedRuns,
             Detail = problem.Detail?.TrimEnd('.'),
         };
     }
@@ -41,45 +41,46 @@ internal static class ProblemFindings
     /// Detects forks in the result's problem list. A standalone divergence result has no such list, so its arms are
     /// searched.
     /// </summary>
-    public static IEnumerable<Occurrence> Forks(ScenarioResult result) => Where(result, ProblemKind.Fork).Any()
-        ? Where(result, ProblemKind.Fork).Select(Detect)
-        : UpgradeFindings.InArms(result, arm => arm.ForkedRuns, (arm, occurrence) =>
+    public static IEnumerable<Occurrence> DetectForks(ScenarioResult result) => ProblemsOfKind(result, ProblemKind.Fork)
+        .Any()
+        ? ProblemsOfKind(result, ProblemKind.Fork).Select(Detect)
+        : UpgradeFindings.DetectInArms(result, arm => arm.ForkedRuns, (arm, occurrence) =>
             occurrence with { Evidence = occurrence.Evidence with { OfRuns = arm.Runs + arm.ForkedRuns } });
 
     /// <summary>Detects all incorrect seals. Those that the scenario does not allow are also problems, and fail the
     /// check.</summary>
-    public static IEnumerable<Occurrence> IncorrectSeals(ScenarioResult result)
+    public static IEnumerable<Occurrence> DetectIncorrectSeals(ScenarioResult result)
     {
-        ResultProblem[] failing = [.. Where(result, ProblemKind.IncorrectSeal)];
+        ResultProblem[] failing = [.. ProblemsOfKind(result, ProblemKind.IncorrectSeal)];
         Occurrence[] found =
             [.. SymptomFindings.Detect(SymptomKind.IncorrectSeal, UpgradeFindings.IncorrectSeals)(result)];
         if (found is []) return failing.Select(Detect);
         return found.Select(seal =>
-            Fails(result.AsSampled(seal.Scope)) ? seal with { Status = ResultStatus.CheckFailed } : seal);
+            Fails(result.ScopeInSamples(seal.Scope)) ? seal with { Status = ResultStatus.CheckFailed } : seal);
 
         bool Fails(FindingScope scope) =>
             failing.Any(problem =>
                 (problem.Set is null || problem.Set == scope.Set) && problem.Condition == scope.Condition);
     }
 
-    public static IEnumerable<Occurrence> MissedExpectations(ScenarioResult result) =>
-        from problem in Where(result, ProblemKind.ExpectationMissed)
-        let label = $"The expectation {BoundOf(problem)} "
+    public static IEnumerable<Occurrence> DetectMissedExpectations(ScenarioResult result) =>
+        from problem in ProblemsOfKind(result, ProblemKind.ExpectationMissed)
+        let label = $"The expectation {BoundTextOf(problem)} "
             + (problem.Bound?.Verdict is BoundVerdict.Unknown ? "could not be judged" : "was missed")
         let occurrence = Detect(problem)
         select occurrence with
         {
             Label = label,
-            Detail = $"{label} {FindingText.Runs(result, occurrence)}"
+            Detail = $"{label} {FindingText.DescribeRuns(result, occurrence)}"
                 + (problem.Bound is { } judged ? $" ({BoundText.Evidence(judged)})." : "."),
         };
 
-    public static string BoundOf(ResultProblem miss) =>
+    public static string BoundTextOf(ResultProblem miss) =>
         miss.Bound?.Bound ?? new Limit(MetricCatalogue.Named(miss.Metric!), miss.Min, miss.Max).Text;
 
-    public static IEnumerable<Occurrence> Reversals(ScenarioResult result) =>
-        from problem in Where(result, ProblemKind.VerdictReversed)
-        let occurrence = Detect(problem with { Detail = Reversal(result, problem)?.Text })
+    public static IEnumerable<Occurrence> DetectReversals(ScenarioResult result) =>
+        from problem in ProblemsOfKind(result, ProblemKind.VerdictReversed)
+        let occurrence = Detect(problem with { Detail = DescribeReversal(result, problem)?.Text })
         select occurrence with
         {
             Detail = $"The verdict is not robust{(occurrence.Scope.Set is { } set ? $": {set}" : " in")} "
@@ -87,32 +88,33 @@ internal static class ProblemFindings
         };
 
     /// <summary>What reverses a verdict, with the labels that the result gives its sets.</summary>
-    private static RichText? Reversal(ScenarioResult result, ResultProblem problem)
+    private static RichText? DescribeReversal(ScenarioResult result, ResultProblem problem)
     {
-        if (problem.Challenged is { } answer) return SensitivityText.Change(result.Scenario, answer);
+        if (problem.ReversedVerdict is { } answer) return SensitivityText.DescribeChange(result.Scenario, answer);
         if (problem.Set is not { } set || result.Robustness?.LossesOf(set).Any() is not true) return problem.Detail;
-        return RobustnessText.CountLosses(result.Robustness, set);
+        return RobustnessText.DescribeLosses(result.Robustness, set);
     }
 
     /// <summary>Detects the overloads that a growing latency shows. A problem with a metric names the stage's load; one
     /// without has its own text.</summary>
-    public static IEnumerable<Occurrence> Overloads(ScenarioResult result) =>
-        from problem in Where(result, ProblemKind.Overload)
+    public static IEnumerable<Occurrence> DetectOverloads(ScenarioResult result) =>
+        from problem in ProblemsOfKind(result, ProblemKind.Overload)
         let occurrence = Detect(problem)
         let hasDiverged = result.Divergence?.Arms.Any(arm =>
             arm.Set == problem.Set && arm.Impact?.DivergedRuns > 0) is true
         select occurrence with
         {
-            IsIn = occurrence.IsIn ?? (problem.Metric is { } load ? run => run[load] > 1 : null),
+            AffectsRun = occurrence.AffectsRun ?? (problem.Metric is { } load ? run => run[load] > 1 : null),
             Detail = problem.Metric is null
-                ? Say($"{MetricFormatter.Capitalized(occurrence.Detail!)} {FindingText.Runs(result, occurrence)}")
+                ? Say(
+                    $"{MetricFormatter.Capitalized(occurrence.Detail!)} {FindingText.DescribeRuns(result, occurrence)}")
                     + (hasDiverged ? "; diverged nodes may be the cause." : ".")
                 : $"The {MetricCatalogue.Named(problem.Metric).DisplayName} exceeds capacity "
-                    + $"{FindingText.Runs(result, occurrence)}"
+                    + $"{FindingText.DescribeRuns(result, occurrence)}"
                     + Invariant($" (median {100 * problem.Value:0.#}%), so later stages' latencies grow with the ")
                     + "length of the run and are lower bounds.",
         };
 
-    public static IEnumerable<ResultProblem> Where(ScenarioResult result, ProblemKind kind) =>
+    public static IEnumerable<ResultProblem> ProblemsOfKind(ScenarioResult result, ProblemKind kind) =>
         result.Problems.Where(problem => problem.Kind == kind);
 }

@@ -12,40 +12,41 @@ internal static class ProblemLabels
     public static RichText Describe(FindingGroup finding, Occurrence[] occurrences)
     {
         FindingRule rule = finding.Rule;
-        if (rule.Clause?.Invoke(occurrences) is { } sized) return MetricFormatter.Capitalized(sized);
-        string label = occurrences.Select(rule.KindOf).Distinct().ToArray() is [{ } only] ? only : rule.Label!;
+        if (rule.ClauseWithSize?.Invoke(occurrences) is { } sized) return MetricFormatter.Capitalized(sized);
+        string label = occurrences.Select(rule.SubKindOf).Distinct().ToArray() is [{ } only] ? only : rule.Label!;
 
-        return label + rule.Qualifier?.Invoke(occurrences);
+        return label + rule.LabelSuffix?.Invoke(occurrences);
     }
 
     /// <summary>The label without any size. A halt's clause has none, and so is used as it is.</summary>
-    public static string Name(FindingGroup finding, Occurrence[] occurrences)
+    public static string NameWithoutSize(FindingGroup finding, Occurrence[] occurrences)
     {
         FindingRule rule = finding.Rule;
-        if (rule.Clause is null || rule.Rank is OutcomeRank.Halt) return Describe(finding, occurrences).Text;
-        return MetricFormatter.Capitalized(rule.Name?.Invoke(occurrences) ?? rule.Label!);
+        if (rule.ClauseWithSize is null || rule.Rank is OutcomeRank.Halt) return Describe(finding, occurrences).Text;
+        return MetricFormatter.Capitalized(rule.ExactLabel?.Invoke(occurrences) ?? rule.Label!);
     }
 
     public static bool IsAboutOneRun(ScenarioResult result) =>
         result is { Runs: 1, Samples.Count: <= 1, Conditions.Count: 1 };
 
     /// <summary>When a problem began in the only run, to follow its label; empty if that is not known.</summary>
-    public static RichText Onset(FindingRule rule, Occurrence[] occurrences)
+    public static RichText DescribeOnset(FindingRule rule, Occurrence[] occurrences)
     {
         if (occurrences.Min(occurrence => occurrence.Evidence.FirstSeconds) is not { } onset) return "";
-        bool isFinal = rule.Rank is OutcomeRank.Halt && occurrences.All(occurrence => rule.KindOf(occurrence) is null);
-        return $"{(isFinal ? " at" : ", from")} {Notation.ForTime(onset).Text(onset)}";
+        bool isPermanentHalt =
+            rule.Rank is OutcomeRank.Halt && occurrences.All(occurrence => rule.SubKindOf(occurrence) is null);
+        return $"{(isPermanentHalt ? " at" : ", from")} {Notation.ForTime(onset).Text(onset)}";
     }
 
     /// <summary>Lists the causes of some occurrences: with "and" if every affected run has them all, and otherwise with
     /// "or".</summary>
-    public static string Causes(Occurrence[] occurrences, Func<Occurrence, string> nameOf)
+    public static string JoinCauses(Occurrence[] occurrences, Func<Occurrence, string> nameOf)
     {
-        bool isEachInAll = occurrences.GroupBy(nameOf).All(same => Runs(same) == Runs(occurrences));
+        bool isEachInAll = occurrences.GroupBy(nameOf).All(same => CountRuns(same) == CountRuns(occurrences));
         return Joined(occurrences.Select(nameOf).Distinct().Order(StringComparer.Ordinal), isEachInAll ? "and" : "or");
 
-        static int Runs(IEnumerable<Occurrence> all) =>
-            all.SelectMany(occurrence => occurrence.Affected).Distinct().Count();
+        static int CountRuns(IEnumerable<Occurrence> some) =>
+            some.SelectMany(occurrence => occurrence.AffectedKeys).Distinct().Count();
     }
 
     /// <summary>The largest share, such as <c>up to 35%</c>. That of one run, or one set's pooled drift (which has a

@@ -8,41 +8,44 @@ namespace FlowSim.Analysis.Report;
 internal static class ProblemScopes
 {
     /// <summary>Returns the regrouped findings, and the result with its sets and samples merged likewise.</summary>
-    public static (ScenarioResult, FindingGroup[]) Group(ScenarioResult result, IEnumerable<FindingGroup> findings)
+    public static (ScenarioResult, FindingGroup[]) RegroupBySet(ScenarioResult result,
+        IEnumerable<FindingGroup> findings)
     {
-        FindingGroup[] all = [.. findings.SelectMany(finding => LateFindings.Split(result, BySet(result, finding)))];
+        FindingGroup[] split =
+            [.. findings.SelectMany(finding => LateFindings.Split(result, SplitBySet(result, finding)))];
 
         // In a study of orderings each set is one ordering, but the report shows mechanisms.
         if (result.Limitations is { } orderings)
-            return Regrouped(result, all, set => orderings.MechanismOf.GetValueOrDefault(set, set));
+            return MergeSets(result, split, set => orderings.MechanismBySet.GetValueOrDefault(set, set));
         bool isGrid = result.PlannedSubject is AnswerSubject.Scores;
-        if (!isGrid || result.Divergence is not { } rates) return (result, all);
+        if (!isGrid || result.Divergence is not { } rates) return (result, split);
 
         // A grid's cells that share their runs have one arm.
-        var names = rates.Arms.ToLookup(arm => arm.Set, arm => arm.Name);
-        return Regrouped(result, all, set => result.SamplesOf(set).Any() ? names[set].FirstOrDefault() : set);
+        var armNamesBySet = rates.Arms.ToLookup(arm => arm.Set, arm => arm.Name);
+        return MergeSets(result, split, set => result.SamplesOf(set).Any() ? armNamesBySet[set].FirstOrDefault() : set);
     }
 
     /// <summary>Splits the occurrences in which a map, grid or study pools its sets. The finding on limits names only
     /// the leading sets, so its row also gets the breaches of the others.</summary>
-    public static FindingGroup BySet(ScenarioResult result, FindingGroup finding) => finding with
+    public static FindingGroup SplitBySet(ScenarioResult result, FindingGroup finding) => finding with
     {
-        Occurrences = finding is { Rule.InAllSets: { } inAllSets, CountsRuns: true }
-            ? [.. inAllSets(result).Select(occurrence => AffectedRuns.Added(finding.Rule, occurrence, result))]
+        Occurrences = finding is { Rule.DetectInAllSets: { } inAllSets, HasRunCounts: true }
+            ? [.. inAllSets(result).Select(occurrence => AffectedRuns.WithRuns(finding.Rule, occurrence, result))]
             : [.. finding.Occurrences.SelectMany(occurrence => Split(result, occurrence))],
     };
 
     private static IEnumerable<Occurrence> Split(ScenarioResult result, Occurrence pooled)
     {
         // Only the keys of the affected runs tell their sets, so every run that the evidence counts needs one.
-        bool namesAllRuns = pooled.Affected is not [] && pooled.Affected.Length == pooled.Evidence.Runs;
+        bool namesAllRuns = pooled.AffectedKeys is not [] && pooled.AffectedKeys.Length == pooled.Evidence.Runs;
         if (pooled.Scope.Set is not null || !namesAllRuns) return [pooled];
-        var labels = result.Samples.ToLookup(sample => sample.Runs[0].Key.Set, sample => sample.Scope.Set);
-        var sets = pooled.Affected.ToLookup(run => labels[run.Set].FirstOrDefault() ?? run.Set);
+        var labelsBySet = result.Samples.ToLookup(sample => sample.Runs[0].Key.Set, sample => sample.Scope.Set);
+        var affectedBySet = pooled.AffectedKeys.ToLookup(run => labelsBySet[run.Set].FirstOrDefault() ?? run.Set);
         return
-            from set in sets
+            from set in affectedBySet
             let scope = pooled.Scope with { Set = set.Key }
-            let runs = result.SamplesOf(set.Key).FirstOrDefault(entry => entry.Scope == result.AsSampled(scope))?.Runs
+            let runs =
+                result.SamplesOf(set.Key).FirstOrDefault(entry => entry.Scope == result.ScopeInSamples(scope))?.Runs
                 ?? []
             select pooled with
             {
@@ -52,41 +55,41 @@ internal static class ProblemScopes
                     Runs = set.Count(),
                     OfRuns = set.Union(runs.Select(run => run.Key)).Count(),
                     // The earliest onset is known only for all sets together.
-                    FirstSeconds = sets.Count == 1 ? pooled.Evidence.FirstSeconds : null,
+                    FirstSeconds = affectedBySet.Count == 1 ? pooled.Evidence.FirstSeconds : null,
                 },
                 Runs = [.. runs.Where(run => set.Contains(run.Key))],
-                Affected = [.. set],
-                Unmeasured = pooled.Unmeasured is null ? null : set.First(),
+                AffectedKeys = [.. set],
+                UnmeasuredRun = pooled.UnmeasuredRun is null ? null : set.First(),
                 // A detail that goes with a count over several sets does not describe one of them.
-                Detail = sets.Count > 1 && pooled.Evidence.Count is not null ? null : pooled.Detail,
+                Detail = affectedBySet.Count > 1 && pooled.Evidence.Count is not null ? null : pooled.Detail,
             };
     }
 
     /// <summary>Replaces each set by its group, in a result and in its findings.</summary>
-    /// <param name="nameOf">The name of a set's group; null to drop the set, as another has the same runs.</param>
-    private static (ScenarioResult, FindingGroup[]) Regrouped(
-        ScenarioResult result, FindingGroup[] findings, Func<string, string?> nameOf)
+    /// <param name="groupOf">The name of a set's group; null to drop the set, as another has the same runs.</param>
+    private static (ScenarioResult, FindingGroup[]) MergeSets(
+        ScenarioResult result, FindingGroup[] findings, Func<string, string?> groupOf)
     {
         ILookup<FindingScope, Measurement> runs = result.Samples.Where(sample => IsKept(sample.Scope))
-            .SelectMany(sample => sample.Runs, (sample, run) => (Scope: Regroup(sample.Scope), run))
+            .SelectMany(sample => sample.Runs, (sample, run) => (Scope: GroupScopeOf(sample.Scope), run))
             .ToLookup(entry => entry.Scope, entry => entry.run);
         ScenarioResult merged = result with
         {
-            Sets = [.. result.Sets.Select(nameOf).OfType<string>().Distinct()],
+            Sets = [.. result.Sets.Select(groupOf).OfType<string>().Distinct()],
             Samples = [.. runs.Select(same => new ScopedRuns(same.Key, [.. same]))],
         };
-        return (merged, [.. findings.Select(finding => !finding.CountsRuns ? finding : finding with
+        return (merged, [.. findings.Select(finding => !finding.HasRunCounts ? finding : finding with
         {
-            Occurrences = [.. finding.Occurrences.Where(occurrence => IsKept(occurrence.Scope)).Select(InGroup)],
+            Occurrences = [.. finding.Occurrences.Where(occurrence => IsKept(occurrence.Scope)).Select(MoveToGroup)],
         })]);
 
-        bool IsKept(FindingScope scope) => Regroup(scope).Set is not null;
+        bool IsKept(FindingScope scope) => GroupScopeOf(scope).Set is not null;
 
-        FindingScope Regroup(FindingScope scope) => scope with { Set = nameOf(scope.Set!) };
+        FindingScope GroupScopeOf(FindingScope scope) => scope with { Set = groupOf(scope.Set!) };
 
-        Occurrence InGroup(Occurrence occurrence)
+        Occurrence MoveToGroup(Occurrence occurrence)
         {
-            FindingScope scope = Regroup(occurrence.Scope);
+            FindingScope scope = GroupScopeOf(occurrence.Scope);
             int ofRuns = Math.Max(occurrence.Evidence.OfRuns ?? 0, runs[scope].Count());
             return occurrence with { Scope = scope, Evidence = occurrence.Evidence with { OfRuns = ofRuns } };
         }

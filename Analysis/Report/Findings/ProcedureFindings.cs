@@ -9,27 +9,29 @@ namespace FlowSim.Analysis.Report;
 /// left nodes on the old image.</summary>
 internal static class ProcedureFindings
 {
-    public static IEnumerable<Occurrence> Overruns(ScenarioResult result) =>
+    public static IEnumerable<Occurrence> DetectOverruns(ScenarioResult result) =>
         from sample in result.Samples
-        let late = sample.Runs.Where(Overran).Select(run => run[ProcedureObserver.Overrun.Name]!.Value).ToArray()
-        where late.Length > 0
-        select new Occurrence(sample.Scope, new FindingEvidence(late.Length, sample.Runs.Count) { Value = late.Max() })
+        let overrunSeconds =
+            sample.Runs.Where(Overran).Select(run => run[ProcedureObserver.Overrun.Name]!.Value).ToArray()
+        where overrunSeconds.Length > 0
+        select new Occurrence(sample.Scope,
+            new FindingEvidence(overrunSeconds.Length, sample.Runs.Count) { Value = overrunSeconds.Max() })
         {
-            Detail = Invariant($"by up to {Math.Ceiling(late.Max()):N0} s"),
-            IsIn = Overran,
+            Detail = Invariant($"by up to {Math.Ceiling(overrunSeconds.Max()):N0} s"),
+            AffectsRun = Overran,
         };
 
-    public static RichText OverrunText(FindingText text) => text.InRuns("The procedure outlasted its time",
+    public static RichText SayOverruns(FindingText text) => text.SentenceWithRuns("The procedure outlasted its time",
         "rates can miss what happened later, so write a longer 'within'");
 
     /// <summary>The most nodes that a procedure left on the old image in a run; null if other actions were skipped too.
     /// </summary>
-    public static int? MostLeft(IReadOnlyList<Measurement> runs) =>
-        runs.All(OnlyLeftNodes) ? (int?)runs.Max(run => run[ProcedureObserver.Left.Name]) : null;
+    public static int? MostNodesLeftOnOldImage(IReadOnlyList<Measurement> runs) =>
+        runs.All(SkippedOnlyUpgrades) ? (int?)runs.Max(run => run[ProcedureObserver.NodesLeftBehind.Name]) : null;
 
-    private static bool OnlyLeftNodes(Measurement run)
+    private static bool SkippedOnlyUpgrades(Measurement run)
     {
-        double? leftNodes = run[ProcedureObserver.Left.Name];
+        double? leftNodes = run[ProcedureObserver.NodesLeftBehind.Name];
         return leftNodes > 0 && run[SkippedActions.Count.Name] == leftNodes;
     }
 

@@ -17,23 +17,23 @@ internal static class StudyFindings
     /// <summary>Warns of each limit that an endorsed set breaks in some runs, under its worst condition. For a
     /// scenario's only set, also warns of limits that it may break. The report's conclusion may omit such a limit,
     /// because the median meets it or the scenario asks about something else.</summary>
-    public static IEnumerable<Occurrence> Limits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
-        Concerned(result).SelectMany(set => LimitText.Select(result, set))
+    public static IEnumerable<Occurrence> DetectBrokenLimits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
+        SetsToWarnAbout(result).SelectMany(set => LimitText.LimitsOf(result, set))
             .Where(limit => limit.Runs > 0 || result.Sets.Count == 1)
             .OrderByDescending(limit => limit.State)
             .ThenByDescending(limit => (double)limit.Runs / Math.Max(1, limit.OfRuns))
             .DistinctBy(limit => (limit.Set, limit.Limit))
-            .Select(limit => Detect(result, limit));
+            .Select(limit => OccurrenceOfLimit(result, limit));
 
     /// <summary>The runs that break a limit, in all sets and under all conditions.</summary>
     public static IEnumerable<Occurrence> AllBreaches(ScenarioResult result) =>
-        result.Limits.Where(limit => limit.Runs > 0).Select(limit => Detect(result, limit));
+        result.Limits.Where(limit => limit.Runs > 0).Select(limit => OccurrenceOfLimit(result, limit));
 
     /// <summary>The whole sentence, if only one set and condition breaks a limit.</summary>
-    public static IEnumerable<string> OnlyBreach(FindingGroup finding) =>
+    public static IEnumerable<string> SentenceIfOnlyBreach(FindingGroup finding) =>
         finding.Occurrences.DistinctBy(occurrence => occurrence.Scope).Count() == 1 ? [finding.Text] : [];
 
-    private static Occurrence Detect(ScenarioResult result, LimitResult limit)
+    private static Occurrence OccurrenceOfLimit(ScenarioResult result, LimitResult limit)
     {
         FindingScope scope = new(limit.Set, limit.Condition == result.Conditions[0] ? null : limit.Condition);
         FindingEvidence counts = limit.Runs > 0 ? new(limit.Runs, limit.OfRuns) : new();
@@ -41,10 +41,10 @@ internal static class StudyFindings
         return new(scope, counts with { Metric = limit.Metric, Value = worst, Cause = NameOf(limit.State) })
         {
             // Only the worst run is selected, as an example.
-            IsIn = limit.Runs > 0 && worst is not null ? run => run[limit.Metric] == worst : null,
-            Label = $"The limit {limit.InPercent} was "
+            AffectsRun = limit.Runs > 0 && worst is not null ? run => run[limit.Metric] == worst : null,
+            Label = $"The limit {limit.TextInPercent} was "
                 + (limit.Estimate?.CensoredRuns > 0 ? "broken or its value censored" : "broken"),
-            Detail = Text(result, limit),
+            Detail = DescribeBreach(result, limit),
         };
     }
 
@@ -92,14 +92,14 @@ internal static class StudyFindings
     /// even halt times may be compressed.
     /// </summary>
     public static IEnumerable<Occurrence> NoScenarioFile(ScenarioResult result) =>
-        Gaps(result, gap => gap <= Measures.NotStored.TimeCompression);
+        DetectGaps(result, gap => gap <= Measures.NotStored.TimeCompression);
 
     /// <summary>Detects the other data that stored runs lack. The enum lists the gaps of a missing scenario file first,
     /// up to <c>TimeCompression</c>.</summary>
     public static IEnumerable<Occurrence> NotStored(ScenarioResult result) =>
-        Gaps(result, gap => gap > Measures.NotStored.TimeCompression);
+        DetectGaps(result, gap => gap > Measures.NotStored.TimeCompression);
 
-    private static IEnumerable<Occurrence> Gaps(ScenarioResult result, Func<NotStored, bool> matches) =>
+    private static IEnumerable<Occurrence> DetectGaps(ScenarioResult result, Func<NotStored, bool> matches) =>
         (result.NotStored ?? []).Where(matches)
             .Select(gap => ForWholeStudy(new FindingEvidence { Cause = NameOf(gap) }, NotStoredText.Lines([gap])[0]));
 
@@ -109,7 +109,7 @@ internal static class StudyFindings
     /// <summary>
     /// The sets whose limits get warnings: those that the report's conclusion endorses, or else those not ruled out.
     /// </summary>
-    private static IEnumerable<string> Concerned(ScenarioResult result) => result switch
+    private static IEnumerable<string> SetsToWarnAbout(ScenarioResult result) => result switch
     {
         { Tune: { } tune } => tune.Chosen.Select(proposedSet => proposedSet.Set).DefaultIfEmpty(tune.Today),
         { Sets.Count: 1 } => result.Sets,
@@ -117,10 +117,11 @@ internal static class StudyFindings
             sizes.Where(committee => committee.MeetsLimits is true).Select(committee => committee.Set),
         { Decision: { } decision } when RankingLeaders.Recommended(result, decision) is [_, ..] best =>
             best.Union(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric).Select(set => set.Set)),
-        _ => result.Sets.Where(set => LimitText.Select(result, set).All(limit => limit.State is not LimitState.Broken)),
+        _ => result.Sets
+            .Where(set => LimitText.LimitsOf(result, set).All(limit => limit.State is not LimitState.Broken)),
     };
 
-    private static RichText Text(ScenarioResult result, LimitResult limit)
+    private static RichText DescribeBreach(ScenarioResult result, LimitResult limit)
     {
         string runs = Invariant($"{limit.Runs} of {Count(limit.OfRuns, "run")}");
         if (limit.State is not LimitState.Met)
@@ -129,15 +130,15 @@ internal static class StudyFindings
             return LimitText.Sentence(result, limit) + (limit.Runs > 0 ? $" It is {broken} in {runs}." : "");
         }
 
-        EndlessWaits? never = KeyMetricText.RunsOf(result, limit.Set, limit.Condition)
+        EndlessWaits? endlessWaits = KeyMetricText.RunsOf(result, limit.Set, limit.Condition)
             .Select(run => Comparison.EndlessQuantiles.InRun(run, limit.Metric)).MaxBy(waits => waits?.Share);
         RichText worst = limit.WorstCensoring is CensoringKind.InPart ? "censored by a halt"
-            : "worst: " + new MetricFormatter(limit.Quantity, [limit.Worst]).Text(
+            : "worst: " + new MetricFormatter(limit.MetricInUnitOfLimit, [limit.Worst]).Text(
                 new IntervalEstimate(limit.Worst!.Value, Statistic.Median, 1)
-                { Censoring = limit.WorstCensoring, Never = never });
-        return $"{limit.Set} breaks {limit.InPercent} in {runs}"
+                { Censoring = limit.WorstCensoring, Never = endlessWaits });
+        return $"{limit.Set} breaks {limit.TextInPercent} in {runs}"
             + $"{MetricFormatter.Under(limit.Condition, result)} ({worst}), "
-            + $"although its {(MetricCatalogue.Named(limit.Metric).CountsCases ? "mean" : "median")} meets it.";
+            + $"although its {(MetricCatalogue.Named(limit.Metric).CountsFailures ? "mean" : "median")} meets it.";
     }
 
     public static IEnumerable<Occurrence> LargeOperators(ScenarioResult result) =>
@@ -147,12 +148,12 @@ internal static class StudyFindings
             new FindingEvidence(operators.Runs, operators.OfRuns)
             { Value = operators.Chance, Cause = operators.All[0].Name })
         {
-            IsIn = run => run.Key == operators.Example,
-            Large = operators,
+            AffectsRun = run => run.Key == operators.Example,
+            LargeOperators = operators,
         };
 
     public static RichText SayLargeOperators(FindingText text) =>
-        OperatorText.Sentences([.. text.All.Select(occurrence => occurrence.Large!)]);
+        OperatorText.Sentences([.. text.Occurrences.Select(occurrence => occurrence.LargeOperators!)]);
 
     public static IEnumerable<Occurrence> Overrides(ScenarioResult result) =>
         from cancelled in result.OverriddenConditions
@@ -160,6 +161,6 @@ internal static class StudyFindings
             new FindingScope(cancelled.Set, cancelled.Variant), new FindingEvidence { Cause = cancelled.Keys });
 
     public static RichText SayOverrides(FindingText text) => OverrideText.Say(
-        text.All.Select(occurrence =>
+        text.Occurrences.Select(occurrence =>
             new CancelledOverride(occurrence.Scope.Condition!, occurrence.Scope.Set!, occurrence.Evidence.Cause!)));
 }

@@ -10,36 +10,37 @@ namespace FlowSim.Analysis.Report;
 internal static class SymptomFindings
 {
     /// <summary>A detector for a kind of symptom.</summary>
-    /// <param name="ofArms">Detects the symptom in the arms of an upgrade, where it can also name strata and the
+    /// <param name="detectInArms">Detects the symptom in the arms of an upgrade, where it can also name strata and the
     /// window. Its occurrences replace those of the same scopes.</param>
     public static Func<ScenarioResult, IEnumerable<Occurrence>> Detect(
-        SymptomKind kind, Func<ScenarioResult, IEnumerable<Occurrence>>? ofArms = null) => result =>
+        SymptomKind kind, Func<ScenarioResult, IEnumerable<Occurrence>>? detectInArms = null) => result =>
     {
-        Occurrence[] arms = [.. ofArms?.Invoke(result) ?? []];
-        HashSet<FindingScope> coveredScopes = [.. arms.Select(occurrence => result.AsSampled(occurrence.Scope))];
-        return arms.Concat(In(result, kind).Where(entry => !coveredScopes.Contains(entry.Sample.Scope))
+        Occurrence[] inArms = [.. detectInArms?.Invoke(result) ?? []];
+        HashSet<FindingScope> coveredScopes = [.. inArms.Select(occurrence => result.ScopeInSamples(occurrence.Scope))];
+        return inArms.Concat(SamplesWith(result, kind).Where(entry => !coveredScopes.Contains(entry.Sample.Scope))
             .Select(entry => Detect(entry.Sample, entry.Symptom)));
     };
 
     public static RichText SayUnsealed(FindingText text) =>
-        SayShare(text, UnsealedText.Predicate(text.All.SelectMany(occurrence => occurrence.Runs)));
+        SayShare(text, UnsealedText.Predicate(text.Occurrences.SelectMany(occurrence => occurrence.Runs)));
 
-    public static RichText Unsealed(Occurrence[] occurrences) => ProblemLabels.LargestShare(occurrences)
+    public static RichText UnsealedClause(Occurrence[] occurrences) => ProblemLabels.LargestShare(occurrences)
         + $" of transactions {UnsealedText.Predicate(occurrences.SelectMany(occurrence => occurrence.Runs))}";
 
-    public static RichText FailedScripts(IEnumerable<Occurrence> occurrences) =>
+    public static RichText FailedScriptsClause(IEnumerable<Occurrence> occurrences) =>
         ProblemLabels.LargestShare([.. occurrences]) + " of scripts failed in the worst two minutes";
 
     /// <summary>Opens with the largest share, as in <c>Up to 74% of transactions were not sealed</c>.</summary>
     public static RichText SayShare(FindingText text, string predicate)
     {
         // A share that all occurrences have is in the opening, and need not be repeated as their detail.
-        bool isDetailShared = text.All.All(occurrence => Equals(occurrence.Detail, text.All[0].Detail));
+        bool isDetailShared = text.Occurrences.All(occurrence => Equals(occurrence.Detail, text.Occurrences[0].Detail));
         FindingText places =
-            text.For(text.All.Select(occurrence => isDetailShared ? occurrence with { Detail = null } : occurrence));
-        string upTo = text.All.Sum(occurrence => occurrence.Evidence.Runs) > 1 ? "Up to " : "";
-        double largest = text.All.Max(occurrence => occurrence.Evidence.Value!.Value);
-        return places.InRuns(upTo + Say($"{MetricFormatter.Percent(largest)} of transactions {predicate}"));
+            text.ForOnly(text.Occurrences.Select(occurrence => isDetailShared ? occurrence with { Detail = null }
+                : occurrence));
+        string upTo = text.Occurrences.Sum(occurrence => occurrence.Evidence.Runs) > 1 ? "Up to " : "";
+        double largest = text.Occurrences.Max(occurrence => occurrence.Evidence.Value!.Value);
+        return places.SentenceWithRuns(upTo + Say($"{MetricFormatter.Percent(largest)} of transactions {predicate}"));
     }
 
     /// <summary>Says whether epoch fallback mode ended in the affected runs; null if some run did not store
@@ -47,8 +48,8 @@ internal static class SymptomFindings
     public static Sequel? EndOfFallback(Occurrence[] occurrences)
     {
         Measurement[] runs = [.. occurrences.SelectMany(occurrence => occurrence.Runs)];
-        int ended = runs.Count(run => run.Health?.Fallback is { Censoring: Statistics.CensoringKind.None });
-        if (runs.Any(run => run.Health?.Fallback is null)) return null;
+        int ended = runs.Count(run => run.Health?.FallbackSeconds is { Censoring: Statistics.CensoringKind.None });
+        if (runs.Any(run => run.Health?.FallbackSeconds is null)) return null;
         if (ended == 0) return Sequel.Ending("did not end");
         return Sequel.Ending(ended == runs.Length ? "later ended" : $"ended in {Count(ended, "run")}");
     }
@@ -66,9 +67,11 @@ internal static class SymptomFindings
         && Symptoms.Detect(run).Any(symptom => symptom.Cause?.Cause is StallCause.EpochFallback);
 
     public static RichText SayCrashLoops(FindingText text) =>
-        text.InRuns(MetricFormatter.Capitalized(CrashText.Clause(text.All.SelectMany(occurrence => occurrence.Runs))));
+        text.SentenceWithRuns(MetricFormatter
+            .Capitalized(CrashText.Clause(text.Occurrences.SelectMany(occurrence => occurrence.Runs))));
 
-    public static IEnumerable<(ScopedRuns Sample, SharedSymptom Symptom)> In(ScenarioResult result, SymptomKind kind) =>
+    public static IEnumerable<(ScopedRuns Sample, SharedSymptom Symptom)> SamplesWith(ScenarioResult result,
+        SymptomKind kind) =>
         from sample in result.Samples
         from symptom in sample.Symptoms
         where symptom.Kind == kind
@@ -78,45 +81,47 @@ internal static class SymptomFindings
     public static Occurrence Detect(ScopedRuns sample, SharedSymptom symptom)
     {
         ILookup<RunKey, Blocker?> causes =
-            symptom.Each.ToLookup(runSymptom => runSymptom.Run.Key, runSymptom => runSymptom.Cause);
-        bool hasCause = !symptom.IsConsequence && symptom.Each.Any(runSymptom => runSymptom.Cause is not null);
-        Occurrence found = new(sample.Scope, new(symptom.Each.Count, symptom.OfRuns))
+            symptom.ByRun.ToLookup(runSymptom => runSymptom.Run.Key, runSymptom => runSymptom.Cause);
+        bool hasCause = !symptom.IsConsequence && symptom.ByRun.Any(runSymptom => runSymptom.Cause is not null);
+        Occurrence found = new(sample.Scope, new(symptom.ByRun.Count, symptom.SampleSize))
         {
-            IsIn = run => causes.Contains(run.Key),
-            CauseIn = hasCause ? run => causes[run.Key].First() : null,
+            AffectsRun = run => causes.Contains(run.Key),
+            BlockerIn = hasCause ? run => causes[run.Key].First() : null,
             FollowsDivergence = symptom.FollowsDivergence,
             IsExplained = symptom.IsConsequence,
             IsConsequence = symptom.IsConsequence
                 && (symptom.Kind is SymptomKind.CrashLoop
-                    || symptom.Each.All(runSymptom => Harm.Halt.IsIn(runSymptom.Run))),
+                    || symptom.ByRun.All(runSymptom => Harm.Halt.IsIn(runSymptom.Run))),
         };
         double largest = symptom.Worst.Size?.Value ?? 0;
-        int nodes = symptom.Each.Sum(runSymptom => runSymptom.Nodes.Count);
-        string upTo = symptom.Each.Count > 1 ? "up to " : "";
-        string[] names = [.. symptom.Each.SelectMany(runSymptom => runSymptom.Nodes).Distinct()];
-        int max = symptom.Each.Max(runSymptom => runSymptom.Nodes.Count);
-        string who = names.Length is 1 or 2 && max == names.Length ? Joined(names, "and")
-            : $"{(max > 1 ? upTo : "")}{Count(max, "node")}, such as {names.FirstOrDefault()}";
+        int nodeCount = symptom.ByRun.Sum(runSymptom => runSymptom.Nodes.Count);
+        string upTo = symptom.ByRun.Count > 1 ? "up to " : "";
+        string[] names = [.. symptom.ByRun.SelectMany(runSymptom => runSymptom.Nodes).Distinct()];
+        int mostNodesInRun = symptom.ByRun.Max(runSymptom => runSymptom.Nodes.Count);
+        string nodesText = names.Length is 1 or 2 && mostNodesInRun == names.Length ? Joined(names, "and")
+            : $"{(mostNodesInRun > 1 ? upTo : "")}{Count(mostNodesInRun, "node")}, such as {names.FirstOrDefault()}";
         return symptom.Kind switch
         {
             SymptomKind.UnsealedTransactions or SymptomKind.FailedScripts =>
-                With(count: null, largest, upTo + MetricFormatter.Percent(largest)),
+                WithEvidence(count: null, largest, upTo + MetricFormatter.Percent(largest)),
             SymptomKind.CrashLoop =>
-                With(nodes, largest, CrashText.Extent(symptom), NameOf(CrashLoops.MainCause(symptom.Worst.Run))),
-            SymptomKind.StuckNodes => With(nodes, value: null, who),
-            SymptomKind.NodesBehind => With(nodes, largest, $"{who}, by {upTo}{Count((int)largest, "block")}"),
+                WithEvidence(nodeCount, largest, CrashText.DescribeWorstRun(symptom),
+                    NameOf(CrashLoops.MainCause(symptom.Worst.Run))),
+            SymptomKind.StuckNodes => WithEvidence(nodeCount, value: null, nodesText),
+            SymptomKind.NodesBehind =>
+                WithEvidence(nodeCount, largest, $"{nodesText}, by {upTo}{Count((int)largest, "block")}"),
             SymptomKind.UnverifiedSeals =>
-                Unverified([.. symptom.Each.Select(runSymptom => (int)runSymptom.Size!.Value.Value)]),
+                WithUnverifiedSeals([.. symptom.ByRun.Select(runSymptom => (int)runSymptom.Size!.Value.Value)]),
             _ => found,
         };
 
-        Occurrence With(int? count, double? value, RichText detail, string? cause = null) => found with
+        Occurrence WithEvidence(int? count, double? value, RichText detail, string? cause = null) => found with
         {
             Evidence = found.Evidence with { Count = count, Value = value, Cause = cause },
             Detail = detail,
         };
 
-        Occurrence Unverified(int[] blocks) => With(blocks.Sum(), blocks.Average(),
+        Occurrence WithUnverifiedSeals(int[] blocks) => WithEvidence(blocks.Sum(), blocks.Average(),
             Count((int)Math.Round(blocks.Average()), "block") + (blocks.Length > 1 ? " per run" : "")
             + WhyUnverified(sample.Runs));
     }
@@ -126,8 +131,8 @@ internal static class SymptomFindings
         const string ByEmergency = ", by emergency sealing";
         const string NoneRequired = "as leaders required no approvals";
         double emergency = runs.Sum(run => run[Metrics.PipelineMetrics.EmergencySeals.Name] ?? 0);
-        double all = runs.Sum(run => run[Metrics.PipelineMetrics.UnverifiedSeals.Name] ?? 0);
-        if (all <= emergency) return ByEmergency;
+        double unverified = runs.Sum(run => run[Metrics.PipelineMetrics.UnverifiedSeals.Name] ?? 0);
+        if (unverified <= emergency) return ByEmergency;
         return emergency > 0 ? $"{ByEmergency} or {NoneRequired}" : $", {NoneRequired}";
     }
 }

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 internal static class UnfinishedFindings
 {
     public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
-        Detect(result, new Lazy<string?>(() => NeededDuration.Find(result)));
+        Detect(result, new Lazy<string?>(() => NeededDuration.FormatKey(result)));
 
     private static IEnumerable<Occurrence> Detect(ScenarioResult result, Lazy<string?> duration) =>
         from problem in result.Problems
@@ -18,9 +18,9 @@ internal static class UnfinishedFindings
         let advice = problem.NeededSeconds is null ? "" : $"; write {duration.Value}, or an earlier time"
         select occurrence with
         {
-            Evidence = occurrence.Evidence with { Cause = NameOf(problem.Kind), Count = problem.Nodes },
-            IsLowerBound = problem.Censors,
-            Duration = problem.NeededSeconds is null ? null : duration.Value,
+            Evidence = occurrence.Evidence with { Cause = NameOf(problem.Kind), Count = problem.NodesDueBack },
+            IsLowerBound = problem.MayHideDivergence,
+            NeededDurationKey = problem.NeededSeconds is null ? null : duration.Value,
             Detail = problem.Kind switch
             {
                 ProblemKind.EpochsUsedUp => "the epochs were used up before the duration; write longer epochs",
@@ -30,40 +30,43 @@ internal static class UnfinishedFindings
             },
         };
 
-    public static RichText Say(FindingText text) => RichText.Join(" ", text.All.GroupBy(LeadOf)
-        .Select(same => text.For(same).InRuns(same.Key, Advice([.. same]))));
+    public static RichText Say(FindingText text) => RichText.Join(" ", text.Occurrences.GroupBy(SentenceOpeningOf)
+        .Select(alike => text.ForOnly(alike).SentenceWithRuns(alike.Key, AdviceOnNodesDueBack([.. alike]))));
 
     /// <summary>Whether the end of the runs censors how many nodes diverge.</summary>
-    public static bool Censors(ScenarioResult result) => result.Problems.Any(problem => problem.Censors);
+    public static bool MayHideDivergence(ScenarioResult result) =>
+        result.Problems.Any(problem => problem.MayHideDivergence);
 
-    public static bool AwaitsNodes(Occurrence occurrence) => Is(occurrence, ProblemKind.NodesDueBack);
+    public static bool AwaitsNodes(Occurrence occurrence) => HasCause(occurrence, ProblemKind.NodesDueBack);
 
-    public static string LeadOf(Occurrence occurrence)
+    public static string SentenceOpeningOf(Occurrence occurrence)
     {
         if (AwaitsNodes(occurrence)) return "Nodes were still offline, loading or catching up at the end";
-        return Is(occurrence, ProblemKind.ActionTooLate) ? "An action came too late" : "The simulation ended too early";
+        return HasCause(occurrence, ProblemKind.ActionTooLate) ? "An action came too late"
+            : "The simulation ended too early";
     }
 
     /// <summary>The advice to run until the nodes are back; null for other causes.</summary>
-    public static string? Advice(Occurrence[] all)
+    public static string? AdviceOnNodesDueBack(Occurrence[] occurrences)
     {
-        if (!AwaitsNodes(all[0])) return null;
-        string reason = all.Any(occurrence => occurrence.IsLowerBound) ? "they may yet diverge, so " : "";
-        return $"{reason}write {all[0].Duration} to observe their return";
+        if (!AwaitsNodes(occurrences[0])) return null;
+        string reason = occurrences.Any(occurrence => occurrence.IsLowerBound) ? "they may yet diverge, so " : "";
+        return $"{reason}write {occurrences[0].NeededDurationKey} to observe their return";
     }
 
     /// <summary>A sentence for each cause, on what to change in the scenario.</summary>
     public static IEnumerable<string> Remedies(FindingGroup finding)
     {
-        return finding.Occurrences.GroupBy(LeadOf).SelectMany(RemediesOf);
+        return finding.Occurrences.GroupBy(SentenceOpeningOf).SelectMany(RemediesOf);
 
-        static IEnumerable<string> RemediesOf(IGrouping<string, Occurrence> same)
+        static IEnumerable<string> RemediesOf(IGrouping<string, Occurrence> alike)
         {
-            if (Advice([.. same]) is { } advice) return [$"Some nodes were not back at the end; {advice}."];
-            return same.DistinctBy(occurrence => occurrence.Evidence.Cause)
-                .Select(occurrence => $"{same.Key}: {occurrence.Detail}.");
+            if (AdviceOnNodesDueBack([.. alike]) is { } advice)
+                return [$"Some nodes were not back at the end; {advice}."];
+            return alike.DistinctBy(occurrence => occurrence.Evidence.Cause)
+                .Select(occurrence => $"{alike.Key}: {occurrence.Detail}.");
         }
     }
 
-    private static bool Is(Occurrence occurrence, ProblemKind kind) => occurrence.Evidence.Cause == NameOf(kind);
+    private static bool HasCause(Occurrence occurrence, ProblemKind kind) => occurrence.Evidence.Cause == NameOf(kind);
 }

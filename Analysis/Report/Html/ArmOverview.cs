@@ -8,9 +8,10 @@ namespace FlowSim.Analysis.Report.Html;
 /// sliders.</summary>
 internal sealed class ArmOverview(ScenarioResult result)
 {
-    private static readonly string[] CostMetrics = [WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
+    private static readonly string[] CostMetrics =
+        [WindowMetrics.ExecutionPause.Name, WindowMetrics.OperatorActions.Name];
 
-    private readonly string metric = result switch
+    private readonly string mainMetric = result switch
     {
         { Subject: AnswerSubject.Liveness } => WindowMetrics.FinalizationStall.Name,
         { RankingMetrics: [] } => CostMetrics[0],
@@ -19,15 +20,15 @@ internal sealed class ArmOverview(ScenarioResult result)
 
     /// <summary>The metrics that get a chart each, the main one first.</summary>
     private IEnumerable<string> ChartedMetrics => result.Subject is AnswerSubject.Liveness
-        ? SweepTable.Metrics(result).Prepend(metric).Except([WindowMetrics.Diverged.Name])
-        : SweepTable.Metrics(result);
+        ? SweepTable.ListMetrics(result).Prepend(mainMetric).Except([WindowMetrics.DivergedExecutionShare.Name])
+        : SweepTable.ListMetrics(result);
 
     private StudyArm[] Arms => [.. result.Sets.Select(set => ArmLabels.ArmOf(result, set))];
 
     /// <summary>Whether the main metric is the share of diverged nodes.</summary>
-    private bool IsAboutDivergence => metric == WindowMetrics.Diverged.Name;
+    private bool IsAboutDivergence => mainMetric == WindowMetrics.DivergedExecutionShare.Name;
 
-    public static bool Applies(ScenarioResult result) =>
+    public static bool AppliesTo(ScenarioResult result) =>
         result.IsArmStudy && (result.Decision is not null || result.Curve is not null);
 
     /// <summary>The overview of a study's risks. If no node can diverge, it shows the upgrade's costs
@@ -35,37 +36,41 @@ internal sealed class ArmOverview(ScenarioResult result)
     public Overview Build(FigureCharts figures)
     {
         if (BugTable.Applies(result))
-            return Overview.From(figures.Values, new BugOverview(result).Chart, Differences());
-        if (figures.Rates!.IsZeroByConstruction && IsAboutDivergence) return OfPrice(figures);
+            return Overview.From(figures.Values, new BugOverview(result).Chart, DifferenceChartOfMetrics());
+        if (figures.Rates!.IsZeroByConstruction && IsAboutDivergence) return BuildForCosts(figures);
         if (figures.Sweep.Length > 0) return Overview.From(figures.Sweep);
-        return Overview.From(figures.Values ?? figures.Rates.Headline, Differences());
+        return Overview.From(figures.Values ?? figures.Rates.Headline, DifferenceChartOfMetrics());
     }
 
     /// <summary>The overview of each arm's stall of finalization.</summary>
-    public Overview OfLiveness(FigureCharts figures) =>
-        figures.Sweep.Length > 0 ? Overview.From(figures.Sweep) : Overview.From(figures.Values, Differences());
+    public Overview BuildForLiveness(FigureCharts figures) =>
+        figures.Sweep.Length > 0 ? Overview.From(figures.Sweep)
+            : Overview.From(figures.Values, DifferenceChartOfMetrics());
 
     /// <summary>The overview of the upgrade's costs: the pause of execution and the operators' actions.</summary>
-    public Overview OfPrice(FigureCharts figures) =>
-        figures.Sweep.Length > 0 ? Overview.From(figures.Sweep) : Overview.From(figures.Values, Price());
+    public Overview BuildForCosts(FigureCharts figures) =>
+        figures.Sweep.Length > 0 ? Overview.From(figures.Sweep) : Overview.From(figures.Values, CostChart());
 
     /// <summary>The overview of the arms at one sweep point. Its charts have the same axes at every point.</summary>
-    public Overview At(IReadOnlyList<string> sets)
+    public Overview BuildAtSweepPoint(IReadOnlyList<string> sets)
     {
         StudyArm[] arms = [.. sets.Select(set => ArmLabels.ArmOf(result, set))];
-        return Overview.From([.. ChartedMetrics.Select(Chart)])
-            .WithCards(result, arms.Select(arm => Number(arm with { Label = arm.Series }, metric, change: null)));
+        return Overview.From([.. ChartedMetrics.Select(ChartOf)])
+            .WithCards(result,
+                arms.Select(arm => KeyNumberOf(arm with { Label = arm.Series }, mainMetric, change: null)));
 
-        Intervals Chart(string shown)
+        Intervals ChartOf(string metricShown)
         {
-            MetricMarks values = new(result, null, shown);
+            MetricMarks values = new(result, null, metricShown);
             string condition = result.Conditions[0];
-            Facet all = values.FacetOf(condition, result.Sets.Select(set => values.RowOf(0, set, condition)));
+            Facet facetOfAllSets =
+                values.FacetOf(condition, result.Sets.Select(set => values.RowOf(0, set, condition)));
             IEnumerable<ChartRow> rows =
-                arms.Select((arm, i) => values.RowOf(i, arm.Set, condition) with { Label = Marked(arm.Series, arm) });
+                arms.Select((arm,
+                    i) => values.RowOf(i, arm.Set, condition) with { Label = WithFlowGoMark(arm.Series, arm) });
             return new Intervals(values.Label, $"{MetricFormatter.Capitalized(values.Label)}: {values.Summary}",
                 [.. arms.Select(arm => Series.OfSet(result, arm.Set, arm.Series))],
-                [all with { Rows = [.. rows], Spans = [0, all.Extent.Max()] }]);
+                [facetOfAllSets with { Rows = [.. rows], Spans = [0, facetOfAllSets.Extent.Max()] }]);
         }
     }
 
@@ -79,63 +84,70 @@ internal sealed class ArmOverview(ScenarioResult result)
         if (arms.Length == 0) arms = Arms;
         if (arms is [{ Factors: [] } only])
         {
-            Contrast? paused = result.Find(WindowMetrics.Paused.Name, only.Set)?.VersusBaseline;
-            string price = paused?.Difference?.Low > 0 ? paused.Metric : WindowMetrics.Actions.Name;
-            return ((string[])[metric, WindowMetrics.Halted.Name, price]).Distinct()
-                .Select(shown => Number(only, shown, result.Find(shown, only.Set)?.VersusBaseline));
+            Contrast? paused = result.Find(WindowMetrics.ExecutionPause.Name, only.Set)?.VersusBaseline;
+            string costMetric = paused?.Difference?.Low > 0 ? paused.Metric : WindowMetrics.OperatorActions.Name;
+            return ((string[])[mainMetric, WindowMetrics.Halted.Name, costMetric]).Distinct()
+                .Select(metricShown =>
+                    KeyNumberOf(only, metricShown, result.Find(metricShown, only.Set)?.VersusBaseline));
         }
 
-        IEnumerable<StudyArm> byChange = arms.OrderByDescending(arm => Math.Abs(Change(arm)?.Difference?.Value ?? 0));
-        if (arms is not [{ Factors: [_, ..] }, ..]) return byChange.Select(arm => Number(arm, metric, Change(arm)));
-        StudyArm mostChanged = byChange.First(), highest = arms.OrderByDescending(Mean).First();
+        IEnumerable<StudyArm> byChange = arms.OrderByDescending(arm => Math.Abs(ChangeOf(arm)?.Difference?.Value ?? 0));
+        if (arms is not [{ Factors: [_, ..] }, ..])
+            return byChange.Select(arm => KeyNumberOf(arm, mainMetric, ChangeOf(arm)));
+        StudyArm mostChanged = byChange.First(), highest = arms.OrderByDescending(MainValueOf).First();
         return
         [
-            Number(mostChanged, metric, Change(mostChanged), "Largest change"),
-            Number(highest, metric, Change(highest), "Highest"),
+            KeyNumberOf(mostChanged, mainMetric, ChangeOf(mostChanged), "Largest change"),
+            KeyNumberOf(highest, mainMetric, ChangeOf(highest), "Highest"),
         ];
 
-        Contrast? Change(StudyArm arm) => result.Find(metric, arm.Set)?.VersusBaseline;
+        Contrast? ChangeOf(StudyArm arm) => result.Find(mainMetric, arm.Set)?.VersusBaseline;
     }
 
-    private static string Marked(string name, StudyArm arm) => name + (arm.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);
+    private static string WithFlowGoMark(string name, StudyArm arm) =>
+        name + (arm.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);
 
-    private double? Mean(StudyArm arm) => result.Find(metric, arm.Set)?.Estimate?.Value;
+    private double? MainValueOf(StudyArm arm) => result.Find(mainMetric, arm.Set)?.Estimate?.Value;
 
     /// <summary>An arm's key number in one metric.</summary>
     /// <param name="change">The paired difference from another arm; null for none.</param>
     /// <param name="reason">Why this level of a sweep was chosen; null outside a sweep.</param>
-    private KeyNumber Number(StudyArm arm, string shown, Contrast? change, string? reason = null)
+    private KeyNumber KeyNumberOf(StudyArm arm, string metricShown, Contrast? change, string? reason = null)
     {
-        bool isZeroByConstruction = shown == WindowMetrics.Diverged.Name && PrintedRates
+        bool isZeroByConstruction = metricShown == WindowMetrics.DivergedExecutionShare.Name && PrintedRates
             .ArmOf(result, arm.Set, condition: null)?.Find(result.Divergence!.MainRole)?.ByConstruction is not null;
-        string? zero = isZeroByConstruction ? DivergenceRows.ByConstruction : null;
-        shown = ExposureValues.ForDisplay(result, shown);
+        string? zeroNote = isZeroByConstruction ? DivergenceRows.ByConstruction : null;
+        metricShown = ExposureValues.ForDisplay(result, metricShown);
         if (change is not null) change = ExposureValues.ForDisplay(result, change);
-        string metricName = result.Labelled(shown).DisplayName;
+        string metricName = result.LabelledMetric(metricShown).DisplayName;
         string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
-        string? versus = change is null || result.Find(shown, change.Reference)?.Estimate is not { } other ? null
-            : $"vs {ArmLabels.ArmOf(result, change.Reference).Series} ({MetricFormatter.FigureOf(shown, other).Cell}): "
+        string? versus = change is null || result.Find(metricShown, change.Reference)?.Estimate is not { } other ? null
+            : $"vs {ArmLabels.ArmOf(result, change.Reference).Series} ({MetricFormatter.FormatForUpgradeStudy(metricShown, other).Cell}): "
                 + ContrastText.Word(change);
         string value =
-            result.Find(shown, arm.Set)?.Estimate is { } mean ? MetricFormatter.FigureOf(shown, mean).Cell.Text : "-";
+            result.Find(metricShown, arm.Set)?.Estimate is { } mean
+                ? MetricFormatter.FormatForUpgradeStudy(metricShown, mean).Cell.Text : "-";
 
         // A card of a sweep is titled by its reason, so its arm and metric move to the note.
-        string title = reason is null ? Marked(arm.Label, arm) : $"{reason}, at {levels}";
+        string title = reason is null ? WithFlowGoMark(arm.Label, arm) : $"{reason}, at {levels}";
         string? subtitle = reason is null
-            ? metricName + CompressionText.ClockOf(result, shown) + PeriodText.OfSet(result, shown, arm.Set)
+            ? metricName + CompressionText.SimulatedSuffix(result, metricShown)
+                + PeriodText.NameForSet(result, metricShown, arm.Set)
             : null;
-        string?[] notes = [reason is null ? null : $"{Marked(arm.Series, arm)}: {metricName}", zero, versus];
+        string?[] notes =
+            [reason is null ? null : $"{WithFlowGoMark(arm.Series, arm)}: {metricName}", zeroNote, versus];
         return new KeyNumber(title, subtitle, value, string.Join(" · ", notes.OfType<string>()), startsWithName: true)
         {
             Set = arm.Set,
             Contrast = change,
-            Change = change?.Verdict is VerdictKind.Identical ? "=" : ArmTable.Gap(change),
+            Change = change?.Verdict is VerdictKind.Identical ? "=" : ArmTable.DifferenceText(change),
             Tone = ContrastText.ToneOf(change),
         };
     }
 
-    private Intervals? Differences() => DifferenceChart.Build(result, "Differences", result.Decides.Union(CostMetrics));
+    private Intervals? DifferenceChartOfMetrics() =>
+        DifferenceChart.Build(result, "Differences", result.RankingMetricsAsWritten.Union(CostMetrics));
 
-    private Intervals? Price() => DifferenceChart.Build(result, "Price",
+    private Intervals? CostChart() => DifferenceChart.Build(result, "Price",
         result.Subject is AnswerSubject.Price ? [.. CostMetrics, .. LatencySubject.BlockFinality] : CostMetrics);
 }

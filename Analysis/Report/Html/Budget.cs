@@ -10,14 +10,15 @@ internal sealed record Budget(IReadOnlyList<StageChart> Charts) : Chart
     /// tab.</summary>
     /// <param name="subject">The set to compare with the baseline; null for the set that the conclusion is
     /// about.</param>
-    public static Overview AddedTo(Overview overview, ScenarioResult result, string? subject)
+    public static Overview AddTo(Overview overview, ScenarioResult result, string? subject)
     {
         if (StageChart.All(result, subject) is not [_, ..] charts) return overview;
         Budget budget = new(charts);
 
         // The chart of a limit that decides the answer keeps its place.
-        bool isShown = StageBudget.IsRequested(result) && result.Limits.All(limit => limit.State is LimitState.Met);
-        if (!isShown) return overview with { More = [.. overview.More, budget] };
+        bool isInOverview =
+            StageBudget.IsRequested(result) && result.Limits.All(limit => limit.State is LimitState.Met);
+        if (!isInOverview) return overview with { More = [.. overview.More, budget] };
         return overview with
         {
             Charts = [.. overview.Charts.Take(1), budget],

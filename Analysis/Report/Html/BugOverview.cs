@@ -9,15 +9,16 @@ internal sealed class BugOverview(ScenarioResult result)
 {
     /// <summary>A heatmap of the harmed runs of each plan under each bug.</summary>
     public Heatmap Chart => new("Bugs", "Runs with a halt or an incorrect seal", "if the release has", "plan",
-        BugTable.Headings(result), [.. result.Sets.Select(Name)],
-        [.. from set in result.Sets from condition in result.Conditions select Cell(set, condition)]);
+        BugTable.Headings(result), [.. result.Sets.Select(LabelOf)],
+        [.. from set in result.Sets from condition in result.Conditions select CellOf(set, condition)]);
 
-    private string Name(string set) => Series.LabelOf(result, set);
+    private string LabelOf(string set) => Series.LabelOf(result, set);
 
-    private HeatCell Cell(string set, string condition)
+    private HeatCell CellOf(string set, string condition)
     {
-        if (result.IsCancelled(set, condition) || PrintedRates.ArmOf(result, set, condition) is not { Runs: > 0 } arm)
-            return new(null, "-", ContrastText.NotTested, $"{Name(set)} was not tested under {condition}.");
+        if (result.OverridesCondition(set, condition)
+            || PrintedRates.ArmOf(result, set, condition) is not { Runs: > 0 } arm)
+            return new(null, "-", ContrastText.NotTested, $"{LabelOf(set)} was not tested under {condition}.");
         (int harmed, int runs) = (arm.RunsHarmed, arm.Runs);
         string?[] counts =
         [
@@ -26,7 +27,7 @@ internal sealed class BugOverview(ScenarioResult result)
         ];
         string harms = string.Join(", ", counts.OfType<string>());
         return new HeatCell((double)(runs - harmed) / runs, Invariant($"{harmed} of {runs}"), harms,
-            Invariant($"{Name(set)}, {MetricFormatter.Heading(condition)}: {arm.RunsHalted.Events} of ")
+            Invariant($"{LabelOf(set)}, {MetricFormatter.Heading(condition)}: {arm.RunsHalted.Events} of ")
             + $"{Strings.Count(runs, "run")} halted, and "
                 + Invariant($"{arm.RunsWithWrongSeal.Events} sealed an incorrect result."));
     }

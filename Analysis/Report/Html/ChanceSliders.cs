@@ -16,12 +16,12 @@ internal sealed record ChanceSliders(IReadOnlyList<ConditionChance> Chances, IRe
     /// <summary>Builds the sliders; null without condition probabilities.</summary>
     public static ChanceSliders? Of(ScenarioResult study)
     {
-        ScenarioResult result = new ArmLabels(study, marks: true).Labelled();
-        if (result.Downtime is not { } terms) return null;
-        IEnumerable<WeightedArm> arms = terms.Arms.Select(arm => new WeightedArm(arm.Set, arm.MeanSeconds,
+        ScenarioResult result = new ArmLabels(study, marksNotInFlowGo: true).Labelled();
+        if (result.Downtime is not { } downtimes) return null;
+        IEnumerable<WeightedArm> arms = downtimes.Arms.Select(arm => new WeightedArm(arm.Set, arm.MeanSeconds,
             IsCensored: arm.Censoring is not CensoringKind.None,
             SymptomLabel.Format(result.AvoidableSymptomsOf(arm.Set))));
-        return new(terms.Chances, [.. arms], terms.Contests,
+        return new(downtimes.Chances, [.. arms], downtimes.Rankings,
             [.. new DowntimeText(result).BreakEvens().Select(entry => entry.Text)]);
     }
 }

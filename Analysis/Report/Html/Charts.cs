@@ -28,7 +28,7 @@ internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> 
 
     /// <summary>The chart's title if this facet's metric is shown without the others; null if the title stays the
     /// same.</summary>
-    internal string? TitleAlone { get; init; }
+    internal string? TitleIfOnlyMetric { get; init; }
 
     internal IEnumerable<Mark> Marks => Rows.SelectMany(row => row.Marks);
 
@@ -53,10 +53,10 @@ internal sealed record ChartRow(string Label, string Text, IReadOnlyList<Mark> M
     public Tone Tone { get; init; }
 
     /// <summary>What went wrong in the row's runs, printed in red after the verdict.</summary>
-    public string Problems => Joined([.. Listed.Select(problem => problem.Text)]);
+    public string Problems => JoinRemarks([.. ProblemList.Select(problem => problem.Text)]);
 
     /// <summary>The problems that <see cref="Problems"/> joins.</summary>
-    internal RowProblem[] Listed { get; init; } = [];
+    internal RowProblem[] ProblemList { get; init; } = [];
 
     /// <summary>Whether the plan rules out any other value than 0.</summary>
     internal bool IsZeroByConstruction { get; init; }
@@ -65,17 +65,17 @@ internal sealed record ChartRow(string Label, string Text, IReadOnlyList<Mark> M
     public bool IsTotal { get; init; }
 
     /// <summary>The value and the verdict in one line.</summary>
-    internal string Caption => Joined(Text, Badge);
+    internal string Caption => JoinRemarks(Text, Badge);
 
     /// <summary>The same row with further problems.</summary>
-    internal ChartRow With(params RowProblem[] problems) =>
-        this with { Listed = [.. Listed, .. problems.Where(problem => problem.Text is not "")] };
+    internal ChartRow WithProblems(params RowProblem[] problems) =>
+        this with { ProblemList = [.. ProblemList, .. problems.Where(problem => problem.Text is not "")] };
 
     /// <summary>The same row with symptoms, which count their runs.</summary>
-    internal ChartRow With(string symptoms) => With(new RowProblem(symptoms, CountsRuns: true));
+    internal ChartRow WithProblems(string symptoms) => WithProblems(new RowProblem(symptoms, CountsRuns: true));
 
     /// <summary>Lists the remarks that are not empty.</summary>
-    internal static string Joined(params string[] remarks) =>
+    internal static string JoinRemarks(params string[] remarks) =>
         string.Join("; ", remarks.Where(remark => remark is not ""));
 }
 
@@ -145,7 +145,7 @@ internal sealed record Curves(
 
     /// <summary>The levels from left to right.</summary>
     public IReadOnlyList<AxisStop> Stops =>
-        [.. Axis.Stops.Zip(Axis.Places, (level, place) => new AxisStop(level.Text, place, level.Value is not null))];
+        [.. Axis.Stops.Zip(Axis.Positions, (level, place) => new AxisStop(level.Text, place, level.Value is not null))];
 
     /// <summary>How the horizontal axis departs from a linear one, such as <c>log scale</c>; empty if it does
     /// not.</summary>

@@ -29,46 +29,47 @@ internal sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> L
         SeenView[] views, IReadOnlyList<Func<ViewRow, double>> quantities, double seconds, int count)
     {
         int?[][] bands = [.. quantities.Select(_ => new int?[count * Quantiles.Length])];
-        ulong?[] longest = new ulong?[count];
+        ulong?[] longestViews = new ulong?[count];
         ulong[] seeds = new ulong[count];
-        int[] lasted = new int[count];
-        int[] lost = new int[count];
-        int[] stories = new int[count];
+        int[] longestMilliseconds = new int[count];
+        int[] lostThousandths = new int[count];
+        int[] storyIndexes = new int[count];
         List<string> texts = [];
         int from = 0;
         for (int column = 0; column < count; column++)
         {
-            stories[column] = -1;
+            storyIndexes[column] = -1;
             int until = from;
             while (until < views.Length && views[until].Row.EnteredSeconds * count < seconds * (column + 1)) until++;
             if (until == from) continue;
             ReadOnlySpan<SeenView> inColumn = views.AsSpan(from..until);
             from = until;
-            for (int i = 0; i < bands.Length; i++) Fill(bands[i], column, inColumn, quantities[i]);
-            SeenView slowest = inColumn[0];
+            for (int i = 0; i < bands.Length; i++) FillQuantiles(bands[i], column, inColumn, quantities[i]);
+            SeenView longest = inColumn[0];
             foreach (SeenView view in inColumn)
             {
-                if (view.Length > slowest.Length) slowest = view;
-                if (view.IsLost) lost[column]++;
+                if (view.Length > longest.Length) longest = view;
+                if (view.IsLost) lostThousandths[column]++;
             }
 
-            lost[column] = (int)Math.Ceiling(Thousand * lost[column] / inColumn.Length);
+            lostThousandths[column] = (int)Math.Ceiling(Thousand * lostThousandths[column] / inColumn.Length);
 
-            (longest[column], seeds[column]) = (slowest.Row.View, slowest.Seed);
-            lasted[column] = (int)Math.Round(slowest.Length * Thousand);
-            if (slowest.Story.Length == 0) continue;
-            stories[column] = texts.Count;
-            texts.Add(slowest.Story);
+            (longestViews[column], seeds[column]) = (longest.Row.View, longest.Seed);
+            longestMilliseconds[column] = (int)Math.Round(longest.Length * Thousand);
+            if (longest.Story.Length == 0) continue;
+            storyIndexes[column] = texts.Count;
+            texts.Add(longest.Story);
         }
 
-        return new Columns(bands, lost, longest, seeds, lasted, stories, texts);
+        return new Columns(bands, lostThousandths, longestViews, seeds, longestMilliseconds, storyIndexes, texts);
     }
 
     /// <summary>The quantile of sorted values, without interpolation.</summary>
-    public static double Share(ReadOnlySpan<double> ascending, double share) =>
+    public static double QuantileOf(ReadOnlySpan<double> ascending, double share) =>
         ascending[(int)Math.Round(share * (ascending.Length - 1))];
 
-    private static void Fill(int?[] band, int column, ReadOnlySpan<SeenView> views, Func<ViewRow, double> quantity)
+    private static void FillQuantiles(int?[] band, int column, ReadOnlySpan<SeenView> views,
+        Func<ViewRow, double> quantity)
     {
         double[] values = new double[views.Length];
         int filled = 0;
@@ -84,7 +85,8 @@ internal sealed record Columns(IReadOnlyList<int?[]> Bands, IReadOnlyList<int> L
         for (int i = 0; i < Quantiles.Length; i++)
         {
             bool showsMean = Quantiles[i] == 0.5 && quantity == TimeSeriesChart.ViewTime;
-            double value = showsMean ? values.Take(filled).Average() : Share(values.AsSpan(0, filled), Quantiles[i]);
+            double value =
+                showsMean ? values.Take(filled).Average() : QuantileOf(values.AsSpan(0, filled), Quantiles[i]);
             band[column * Quantiles.Length + i] = (int)Math.Round(value * Thousand);
         }
     }

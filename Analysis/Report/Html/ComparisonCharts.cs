@@ -24,7 +24,7 @@ internal sealed record Map(string Outcome, string Measured, string XName, string
     IReadOnlyList<string> Ys, IReadOnlyList<MapPlace> Cells) : Chart
 {
     /// <summary>The minimum share of runs at which the outcome holds.</summary>
-    public double Holds { get; } = MapText.Holds;
+    public double Holds { get; } = MapText.MinShareToHold;
 
     /// <summary>The outcome in words.</summary>
     public string Title { get; init; } = Outcome;
@@ -36,10 +36,10 @@ internal sealed record Map(string Outcome, string Measured, string XName, string
         [.. map.Xs.Select(map.Labels.X)], [.. map.Ys.Select(map.Labels.Y)],
         [.. map.Cells.Select((cell, i) => MapPlace.Of(map, cell, sets[i]))])
     {
-        Title = LimitText.Outcome(map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max),
+        Title = LimitText.DescribeBounds(map.Outcome.Metric.Name, map.Outcome.Min, map.Outcome.Max),
     };
 
-    internal Map With(ScenarioResult result) => this with
+    internal Map WithSymptoms(ScenarioResult result) => this with
     {
         Cells = [.. Cells.Select(cell => cell with { Symptoms = SymptomLabel.Format(result.SymptomsOf(cell.Set)) })],
     };
@@ -65,9 +65,9 @@ internal sealed record MapPlace(string Set, double? Share, string Met, string Ra
         return new MapPlace(set, cell.Probability?.Value, FormattableString.Invariant($"{cell.Met} of {cell.Runs}"),
             cell.Probability is { } share ? MapTable.RangeText(share) : "",
             cell.Median is { } median
-                ? MetricFormatter.Alone(median, metric)
+                ? MetricFormatter.FormatAlone(median, metric)
                 : "not measured")
-        { Halted = cell.Stopped };
+        { Halted = cell.HaltedRuns };
     }
 }
 
@@ -88,7 +88,7 @@ internal sealed record EffectSizeChart(
     {
         HashSet<MetricDefinition> listed = [.. study.Study.Metrics.Where(SummaryTable.IsListed)
             .Select(comparison => comparison.Metric)];
-        ComparedMetric[] leading = [.. SetEvaluation.InOrder(study, named)];
+        ComparedMetric[] leading = [.. SetEvaluation.SelectMetricsInOrder(study, named)];
         IEnumerable<ComparedMetric> others =
             study.Metrics.Where(metric => listed.Contains(metric.Metric)).Except(leading);
         IReadOnlyList<string> sets = study.Study.Sets;
@@ -124,8 +124,9 @@ internal sealed record MarginRow(
         MarginCell CellOf(PairedVerdict other)
         {
             IntervalEstimate? difference =
-                IntervalEstimate.Of(other.Difference, definition)?.Between(other.Figure, metric.Baseline);
-            return new MarginCell(CompareTable.Name(other), format.Paired(difference).Text, PlaceOf(metric, other))
+                IntervalEstimate.Of(other.Difference, definition)?.AsDifferenceBetween(other.Figure, metric.Baseline);
+            return new MarginCell(CompareTable.Name(other), format.Paired(difference).Text,
+                PlaceInMargins(metric, other))
             {
                 Label = ContrastText.Verdict(metric, other)
                     + (NoVerdictText.Hint(Contrast.WithBaseline(metric, other)) is { } hint ? $" ({hint})" : ""),
@@ -135,16 +136,16 @@ internal sealed record MarginRow(
             };
         }
 
-        string ValueOf(SetEstimate estimate) => estimate.Any is { } any
-            ? CountText.Short(estimate, any, definition) + CountText.Censoring(estimate, definition)
+        string ValueOf(SetEstimate estimate) => estimate.RunsWithFailure is { } any
+            ? CountText.FormatShort(estimate, any, definition) + CountText.Censoring(estimate, definition)
             : format.Cell(ForDisplay(estimate)).Text;
 
         IntervalEstimate? ForDisplay(SetEstimate estimate) =>
-            IntervalEstimate.Of(metric.Others.Count == 0 ? estimate.Estimate : estimate.Compared, definition);
+            IntervalEstimate.Of(metric.Others.Count == 0 ? estimate.Estimate : estimate.ComparedEstimate, definition);
     }
 
     /// <summary>The difference and its confidence limits, in equivalence margins.</summary>
-    private static double?[]? PlaceOf(ComparedMetric metric, PairedVerdict other)
+    private static double?[]? PlaceInMargins(ComparedMetric metric, PairedVerdict other)
     {
         if (metric.Margin is not { } margin || !(margin > 0)) return null;
         if (other.Difference is not { Censoring: CensoringKind.None } estimate) return null;
@@ -195,11 +196,11 @@ internal sealed record ConditionChart(string Scenario, IReadOnlyList<string> Con
     public static ConditionChart? Of(
         IReadOnlyList<CostStudy> studies, Shortlist? shortlist, RobustnessStudy? robustness = null) =>
         studies.Count == 0 || (studies[0].Conditions.Count == 0 && shortlist is null && robustness is null) ? null
-            : new ConditionChart(studies[0].Scenario, [studies[0].Here, .. studies[0].Conditions],
+            : new ConditionChart(studies[0].Scenario, [studies[0].ReferenceCondition, .. studies[0].Conditions],
                 [.. studies.Select(study => ConditionMetric.Of(study, shortlist, robustness))]);
 
     /// <summary>The chart with "not tested" instead of the values of each set that overrides a condition.</summary>
-    internal ConditionChart With(ScenarioResult result)
+    internal ConditionChart WithUntestedMarked(ScenarioResult result)
     {
         ConditionPoint untested = new(ContrastText.NotTested, Value: null, Cost: "", Share: 0, MayBeChance: false);
         return this with
@@ -208,7 +209,8 @@ internal sealed record ConditionChart(string Scenario, IReadOnlyList<string> Con
         ConditionRow MarkUntested(ConditionRow row) => row with
         {
             There =
-                [.. row.There.Zip(Conditions, (point, name) => result.IsCancelled(row.Set, name) ? untested : point)],
+                [.. row.There.Zip(Conditions, (point, name) => result.OverridesCondition(row.Set, name) ? untested
+                    : point)],
         };
     }
 }
@@ -219,7 +221,8 @@ internal sealed record ConditionMetric(string Metric, string Unit, IReadOnlyList
     internal static ConditionMetric Of(CostStudy study, Shortlist? shortlist, RobustnessStudy? robustness)
     {
         MetricDefinition metric = study.Metric;
-        double max = study.Sets.SelectMany(set => set.ByCondition).Select(impact => Math.Abs(impact?.Cost?.Value ?? 0))
+        double largestCost = study.Sets.SelectMany(set => set.ByCondition)
+            .Select(impact => Math.Abs(impact?.Cost?.Value ?? 0))
             .DefaultIfEmpty(0).Max();
         return new ConditionMetric(
             metric.DisplayName, metric.Unit, [.. CostTable.InOrder(study, shortlist).Select(RowOf)]);
@@ -230,9 +233,10 @@ internal sealed record ConditionMetric(string Metric, string Unit, IReadOnlyList
             string? limits =
                 shortlist is null ? null : LimitText.Cell(CostTable.StandingOf(shortlist, costs), isShort: true);
             ConditionPoint baseCase =
-                ConditionPoint.Of(costs.BaseCase, cost: null, metric, max) with { Range = RangeOf(set, study.Here) };
+                ConditionPoint.Of(costs.BaseCase, cost: null, metric,
+                    largestCost) with { Range = RangeOf(set, study.ReferenceCondition) };
             IEnumerable<ConditionPoint> underConditions = costs.ByCondition.Select((impact, i) =>
-                ConditionPoint.Of(impact?.Figure, impact?.Cost, metric, max) with
+                ConditionPoint.Of(impact?.Estimated, impact?.Cost, metric, largestCost) with
                 { Range = RangeOf(set, study.Conditions[i]) });
             return new ConditionRow(set, limits, [baseCase, .. underConditions]);
         }
@@ -244,7 +248,7 @@ internal sealed record ConditionMetric(string Metric, string Unit, IReadOnlyList
             [
                 .. robustness.Sets.Single(entry => entry.Set == set).ByVariant
                     .Where(variant => variant.Variant.Condition == condition)
-                    .Select(variant => variant.Figure.Estimate?.Value).OfType<double>(),
+                    .Select(variant => variant.Estimated.Estimate?.Value).OfType<double>(),
             ];
             return estimates.Length < 2 ? null : [estimates.Min(), estimates.Max()];
         }
@@ -267,10 +271,12 @@ internal sealed record ConditionPoint(string Text, double? Value, string Cost, d
     /// <summary>The minimum and maximum over model variants; null if none measured this metric.</summary>
     public IReadOnlyList<double>? Range { get; init; }
 
-    internal static ConditionPoint Of(SetEstimate? estimate, Estimate? cost, MetricDefinition metric, double max) =>
-        new(MetricFormatter.Alone(estimate?.Estimate, metric), estimate?.Estimate?.Value,
-            Cost: cost is null ? "" : MetricFormatter.Alone(cost, metric, isSigned: true),
-            Share: cost is null || max == 0 ? 0 : Math.Abs(cost.Value) / max, CostTable.MayBeChance(cost));
+    internal static ConditionPoint Of(SetEstimate? estimate, Estimate? cost, MetricDefinition metric,
+        double largestCost) =>
+        new(MetricFormatter.FormatAlone(estimate?.Estimate, metric), estimate?.Estimate?.Value,
+            Cost: cost is null ? "" : MetricFormatter.FormatAlone(cost, metric, isSigned: true),
+            Share: cost is null || largestCost == 0 ? 0
+                : Math.Abs(cost.Value) / largestCost, CostTable.MayBeChance(cost));
 }
 
 /// <summary>Transaction latency at each stage from submission to seal.</summary>
@@ -278,7 +284,7 @@ internal sealed record ConditionPoint(string Text, double? Value, string Cost, d
 [StoredAs("Journey")]
 internal sealed record StageLatencyChart(IReadOnlyList<string> Stages, IReadOnlyList<SetStageLatencies> Sets) : Chart
 {
-    private static readonly (string Name, IReadOnlyList<MetricDefinition> Times)[] All =
+    private static readonly (string Name, IReadOnlyList<MetricDefinition> Times)[] StageMetrics =
     [
         ("accepted", PipelineMetrics.TimeToSubmission), ("finalized", PipelineMetrics.TimeToFinality),
         ("executed", PipelineMetrics.TimeToExecution), ("sealed", PipelineMetrics.TimeToSeal),
@@ -290,11 +296,12 @@ internal sealed record StageLatencyChart(IReadOnlyList<string> Stages, IReadOnly
         var estimates = study.Metrics.ToDictionary(metric => metric.Metric.Name, metric => metric.Sets);
         SetStageLatencies[] sets = [.. study.Sets.Select((set, i) => new SetStageLatencies(set,
         [
-            .. All.Select(stage => stage.Times.Select(time => estimates[time.Name][i].Estimate?.Value).ToArray()),
+            .. StageMetrics.Select(stage => stage.Times.Select(time => estimates[time.Name][i].Estimate?.Value)
+                .ToArray()),
         ]))];
         return sets.All(set => set.Times.All(times => times.All(time => time is null)))
             ? null
-            : new StageLatencyChart([.. All.Select(stage => stage.Name)], sets);
+            : new StageLatencyChart([.. StageMetrics.Select(stage => stage.Name)], sets);
     }
 }
 

@@ -6,13 +6,13 @@ namespace FlowSim.Analysis.Report.Html;
 internal sealed record Controller : Chart
 {
     /// <summary>Further seeds are added to the chart while all seeds together have at most this many views.</summary>
-    private const int ViewsOfAllSeeds = 48_000;
+    private const int MaxViewsOfAllSeeds = 48_000;
 
     /// <summary>
     /// The maximum number of views per seed, over all sets (2 to 4 MB of data). Longer series are truncated, not
     /// downsampled further.
     /// </summary>
-    private const int ViewsOfOneSeed = 150_000;
+    private const int MaxViewsOfOneSeed = 150_000;
 
     public Controller(ControllerRuns runs)
     {
@@ -21,17 +21,17 @@ internal sealed record Controller : Chart
         int views = 0;
         foreach (ulong seed in runs.Seeds)
         {
-            ControllerRun[] sets = runs.With(seed);
+            ControllerRun[] sets = runs.RunsWithSeed(seed);
             views += sets.Sum(controllerRun => controllerRun.Run.Views.Rows.Count);
-            if (seeds.Count > 0 && views > ViewsOfAllSeeds) break;
+            if (seeds.Count > 0 && views > MaxViewsOfAllSeeds) break;
             (ulong from, ulong until) = runs.WindowOf(seed);
-            int max = Math.Max(ControllerRuns.ViewsAtFirst, ViewsOfOneSeed / sets.Length);
+            int maxViews = Math.Max(ControllerRuns.InitialViewCount, MaxViewsOfOneSeed / sets.Length);
             seeds.Add(new ControllerSeed(seed, from, until,
-                [.. sets.Select(run => ControllerLane.Of(run, from, max, leaders, stories))]));
+                [.. sets.Select(run => ControllerLane.Of(run, from, maxViews, leaders, stories))]));
         }
 
         (Seeds, AllSeeds, Leaders, Stories) = (seeds, runs.Seeds.Count, leaders.All, stories.All);
-        ScenarioName origin = runs.With(runs.Seeds[0])[0].Run.Key.Origin;
+        ScenarioName origin = runs.RunsWithSeed(runs.Seeds[0])[0].Run.Key.Origin;
         (Scenario, Condition) = (origin.Text, origin.Variant);
     }
 
@@ -83,25 +83,25 @@ internal sealed record ControllerLane(string Set, ulong First, int Stride, IRead
 
     /// <summary>Builds a run's chart data.</summary>
     /// <param name="from">The first view that must be kept.</param>
-    /// <param name="max">How many views may be kept.</param>
+    /// <param name="maxViews">How many views may be kept.</param>
     /// <param name="leaders">Receives the leaders' names.</param>
     /// <param name="stories">Receives the causes of failed views.</param>
-    public static ControllerLane Of(ControllerRun run, ulong from, int max, TextTable leaders, TextTable stories)
+    public static ControllerLane Of(ControllerRun run, ulong from, int maxViews, TextTable leaders, TextTable stories)
     {
         ViewSeries views = run.Run.Views;
-        int before = views.Rows.Count(row => row.View < from);
+        int viewsBefore = views.Rows.Count(row => row.View < from);
         // Keep a range of views that is centred on those shown at first.
-        int skipped = Math.Clamp(before - (max - ControllerRuns.ViewsAtFirst) / 2, 0,
-            Math.Max(0, views.Rows.Count - max));
-        ViewRow[] rows = [.. views.Rows.Skip(skipped).Take(max)];
-        var failed = SeenView.List(run.Run).Where(view => view.IsLost).ToDictionary(view => view.Row.View,
+        int skipped = Math.Clamp(viewsBefore - (maxViews - ControllerRuns.InitialViewCount) / 2, 0,
+            Math.Max(0, views.Rows.Count - maxViews));
+        ViewRow[] rows = [.. views.Rows.Skip(skipped).Take(maxViews)];
+        var storyByFailedView = SeenView.List(run.Run).Where(view => view.IsLost).ToDictionary(view => view.Row.View,
             view => view.Story);
         return new ControllerLane(run.Run.Key.Set, rows[0].View, views.Stride,
             [.. ControllerRuns.Quantities.Select(
                 quantity => Array.ConvertAll(rows, row => Milliseconds(quantity(row))))],
             Array.ConvertAll(rows, row => row.Timeouts ?? 0),
-            Array.ConvertAll(rows, row => leaders.PlaceOf(row.Leader)),
-            Array.ConvertAll(rows, row => stories.PlaceOf(failed.GetValueOrDefault(row.View, ""))))
+            Array.ConvertAll(rows, row => leaders.IndexOf(row.Leader)),
+            Array.ConvertAll(rows, row => stories.IndexOf(storyByFailedView.GetValueOrDefault(row.View, ""))))
         {
             IsCut = rows.Length < views.Rows.Count,
             Tcs = [.. rows.Where(row => row.EndedByTc is true).Select(row => row.View)],
@@ -123,5 +123,5 @@ internal sealed class TextTable
     public IReadOnlyList<string> All => [.. indexes.Keys];
 
     /// <summary>A text's index, after adding it if it is new.</summary>
-    public int PlaceOf(string text) => indexes.TryAdd(text, indexes.Count) ? indexes.Count - 1 : indexes[text];
+    public int IndexOf(string text) => indexes.TryAdd(text, indexes.Count) ? indexes.Count - 1 : indexes[text];
 }

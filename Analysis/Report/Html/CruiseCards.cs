@@ -29,20 +29,20 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
             .Where(estimate => (estimate.Metric, estimate.Set) == (ScheduleDrift.Drift.Name, set))
             .Where(estimate => RunsOf(estimate).Any(ScheduleDrift.IsStored)).MaxBy(Severity);
         if (worst is null) return null;
-        string text = KeyMetricText.Schedule(result, set, worst.Condition).Text;
+        string text = KeyMetricText.DescribeSchedule(result, set, worst.Condition).Text;
         bool isAlwaysOnTime =
             result.Conditions.All(
-                condition => KeyMetricText.Schedule(result, set, condition).Text is KeyMetricText.OnTime);
-        string? where = isAlwaysOnTime && result.Conditions.Count > 1 ? "under every condition" : Where(worst);
-        return Card(worst, text, where, Limit(worst.Metric)) with { Tone = ToneOf(text) };
+                condition => KeyMetricText.DescribeSchedule(result, set, condition).Text is KeyMetricText.OnTime);
+        string? whereText = isAlwaysOnTime && result.Conditions.Count > 1 ? "under every condition" : WhereText(worst);
+        return Card(worst, text, whereText, LimitNote(worst.Metric)) with { Tone = ToneOf(text) };
     }
 
     /// <summary>The sort key by which the worst condition is chosen; its elements count in their order.</summary>
     private (int Halts, double Drift, bool IsBad, bool IsInDoubt) Severity(MetricEstimate schedule)
     {
         Measurement[] runs = RunsOf(schedule);
-        Tone tone = ToneOf(KeyMetricText.Schedule(result, set, schedule.Condition).Text);
-        return (runs.Count(Harm.EndsHalted), Math.Abs(ScheduleDrift.Compute(runs) ?? 0), tone is Tone.Bad,
+        Tone tone = ToneOf(KeyMetricText.DescribeSchedule(result, set, schedule.Condition).Text);
+        return (runs.Count(Harm.EndsHalted), Math.Abs(ScheduleDrift.DriftOfSet(runs) ?? 0), tone is Tone.Bad,
             tone is Tone.Plain);
     }
 
@@ -56,9 +56,10 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     /// <summary>The latency in the base case. Its note has the latency under each condition.</summary>
     private KeyNumber? LatencyCard(string metric)
     {
-        if (Measured(result.RankedAs(metric)) is not [var first, .. var others]) return null;
-        IEnumerable<string> underConditions = others.Select(estimate => $"{estimate.Condition}: {WithCost(estimate)}");
-        return CardWithChange(first, [Versus(first), .. underConditions, Limit(metric)]);
+        if (EstimatesOf(result.RankedAs(metric)) is not [var first, .. var others]) return null;
+        IEnumerable<string> underConditions =
+            others.Select(estimate => $"{estimate.Condition}: {TextWithAnyLoss(estimate)}");
+        return CardWithChange(first, [VerdictNote(first), .. underConditions, LimitNote(metric)]);
     }
 
     /// <summary>The slowest recovery, and the largest overshoot.</summary>
@@ -66,26 +67,27 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     {
         if (Largest(Recovery.Time) is not { } time) return null;
         // Unless the scenario asks for the schedule's recovery, Results has that of the whole network.
-        string? schedule = null;
+        string? scheduleNote = null;
         if (!ReportedMetrics.ForQuestion(result).Contains(time.Metric)
-            && result.Find(RunPeriods.RecoveryLength, set, time.Condition) is { Estimate: not null } whole)
-            (schedule, time) = ($"on schedule after {Text(time)}", whole);
+            && result.Find(RunPeriods.RecoveryLength, set, time.Condition) is { Estimate: not null } networkRecovery)
+            (scheduleNote, time) = ($"on schedule after {ValueText(time)}", networkRecovery);
         Measurement[] runs = RunsOf(time);
         int unrecovered = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
-        string? overshoot = Largest(Recovery.Overshoot) is not { } lead ? null : $"overshoot {WithCost(lead)}"
-            + (lead.Condition == time.Condition ? "" : $" {Where(lead)}");
-        return CardWithChange(time, Versus(time), schedule, overshoot, Where(time),
+        string? overshoot = Largest(Recovery.Overshoot) is not { } largestOvershoot ? null
+            : $"overshoot {TextWithAnyLoss(largestOvershoot)}"
+            + (largestOvershoot.Condition == time.Condition ? "" : $" {WhereText(largestOvershoot)}");
+        return CardWithChange(time, VerdictNote(time), scheduleNote, overshoot, WhereText(time),
             unrecovered == 0 ? null
                 : Invariant($"{unrecovered} of {Strings.Count(runs.Length, "run")} did not recover"),
-            Limit(Recovery.Time.Name) ?? Limit(Recovery.Overshoot.Name));
+            LimitNote(Recovery.Time.Name) ?? LimitNote(Recovery.Overshoot.Name));
 
         MetricEstimate? Largest(MetricDefinition metric) =>
-            Measured(metric.Name).MaxBy(metricEstimate => metricEstimate.Estimate!.Value);
+            EstimatesOf(metric.Name).MaxBy(metricEstimate => metricEstimate.Estimate!.Value);
     }
 
     private KeyNumber CardWithChange(MetricEstimate estimate, params string?[] notes)
     {
-        KeyNumber card = Card(estimate, Text(estimate), notes);
+        KeyNumber card = Card(estimate, ValueText(estimate), notes);
         return estimate.VersusBaseline is not { } contrast ? card : card with
         {
             Contrast = contrast,
@@ -96,7 +98,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     }
 
     private KeyNumber Card(MetricEstimate estimate, string value, params string?[] notes) => new(
-        KeyMetricText.Heading(PeriodMetrics.Plain(estimate.Metric))
+        KeyMetricText.Heading(PeriodMetrics.WithoutPeriod(estimate.Metric))
             + (IsAfterDisturbance(estimate) ? " after recovery" : ""),
         result.Sets.Count == 1 ? null : set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo), value,
         string.Join('\n', notes.OfType<string>()))
@@ -105,22 +107,22 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     private bool IsAfterDisturbance(MetricEstimate estimate) =>
         PeriodMetrics.Find(estimate.Metric) is not null && RunsOf(estimate).Any(run => run.IsDisturbed);
 
-    private static string? Versus(MetricEstimate estimate) => estimate.VersusBaseline is not { } contrast ? null
+    private static string? VerdictNote(MetricEstimate estimate) => estimate.VersusBaseline is not { } contrast ? null
         : $"vs {contrast.Reference}: {ContrastText.Verdict(contrast)}";
 
-    private static string WithCost(MetricEstimate estimate) =>
-        Text(estimate) + (estimate.VersusBaseline is { IsCost: true } cost ? $" ({ContrastText.Word(cost)})" : "");
+    private static string TextWithAnyLoss(MetricEstimate estimate) =>
+        ValueText(estimate) + (estimate.VersusBaseline is { IsCost: true } cost ? $" ({ContrastText.Word(cost)})" : "");
 
-    private static string Text(MetricEstimate estimate) =>
+    private static string ValueText(MetricEstimate estimate) =>
         new MetricFormatter(estimate.Metric, [estimate.Estimate?.Value]).Cell(estimate.Estimate).Text;
 
-    private string? Where(MetricEstimate estimate)
+    private string? WhereText(MetricEstimate estimate)
     {
         if (result.Conditions.Count == 1) return null;
         return estimate.Condition is VariantComparison.BaseCase ? "in the base case" : $"under {estimate.Condition}";
     }
 
-    private string? Limit(string metric) =>
+    private string? LimitNote(string metric) =>
         result.Limits.Where(limit => (limit.Set, limit.Metric) == (set, metric))
             .Max(limit => (LimitState?)limit.State) switch
         {
@@ -130,7 +132,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
             _ => null,
         };
 
-    private MetricEstimate[] Measured(string metric) =>
+    private MetricEstimate[] EstimatesOf(string metric) =>
         [.. result.Estimates.Where(metricEstimate => (metricEstimate.Metric, metricEstimate.Set) == (metric, set)
             && metricEstimate.Estimate is not null)];
 

@@ -19,24 +19,24 @@ internal static class DifferenceChart
 
     private static IEnumerable<Facet> FacetsOf(ScenarioResult result, string metric)
     {
-        Contrast[] all = [.. result.Estimates.Where(estimate => estimate.Metric == metric)
+        Contrast[] contrasts = [.. result.Estimates.Where(estimate => estimate.Metric == metric)
             .Select(estimate => estimate.VersusBaseline).OfType<Contrast>()
             .Select(contrast => ExposureValues.ForDisplay(result, contrast))];
 
         // The axis names the statistic and confidence level of a difference, preferably of one with an interval.
         IEnumerable<IntervalEstimate> differences =
-            all.Select(contrast => contrast.Difference).OfType<IntervalEstimate>();
-        if (differences.MaxBy(estimate => estimate.Level ?? 0) is not { } sample) yield break;
-        MetricFormatter format = new(result.Labelled(all[0].Metric), []);
-        MetricMarks values = new(result, comparison: null, metric);
-        string axis = format.DifferenceAxis + PeriodText.Over(result, metric)
-            + (sample.Statistic is Statistic.Median ? ": median" : ": mean")
-            + (sample.Level is { } level ? Invariant($", {100 * level:0}% CI") : "");
-        foreach (string condition in values.Conditions)
+            contrasts.Select(contrast => contrast.Difference).OfType<IntervalEstimate>();
+        if (differences.MaxBy(estimate => estimate.Level ?? 0) is not { } representative) yield break;
+        MetricFormatter formatter = new(result.LabelledMetric(contrasts[0].Metric), []);
+        MetricMarks marks = new(result, comparison: null, metric);
+        string axis = formatter.DifferenceAxis + PeriodText.Over(result, metric)
+            + (representative.Statistic is Statistic.Median ? ": median" : ": mean")
+            + (representative.Level is { } level ? Invariant($", {100 * level:0}% CI") : "");
+        foreach (string condition in marks.Conditions)
         {
-            var bySet = all.Where(contrast => contrast.Condition == condition).ToLookup(contrast => contrast.Set);
-            double? margin = bySet.SelectMany(set => set).Min(contrast => contrast.Margin) * format.Scale;
-            yield return new Facet(values.FacetOf(condition, []).Title, axis, [.. result.Sets.SelectMany(RowsOf)])
+            var bySet = contrasts.Where(contrast => contrast.Condition == condition).ToLookup(contrast => contrast.Set);
+            double? margin = bySet.SelectMany(set => set).Min(contrast => contrast.Margin) * formatter.Scale;
+            yield return new Facet(marks.FacetOf(condition, []).Title, axis, [.. result.Sets.SelectMany(RowsOf)])
             {
                 IsDifference = true,
                 Band = margin is > 0 ? new Zone("equivalence margin", -margin, margin) : null,
@@ -45,29 +45,29 @@ internal static class DifferenceChart
             // The baseline has a row only if its own runs need a remark.
             ChartRow[] RowsOf(string set, int series)
             {
-                ChartRow row = values.RowOf(series, set, condition);
+                ChartRow row = marks.RowOf(series, set, condition);
                 bool isBaseline = series == 0;
                 if (isBaseline)
                     return row is { Badge: "", Problems: "" } ? [] : [row with { Text = "baseline", Marks = [] }];
-                bool isPaired = row.Marks is not [] && !result.IsCancelled(result.Sets[0], condition);
+                bool isPaired = row.Marks is not [] && !result.OverridesCondition(result.Sets[0], condition);
                 if (isPaired && bySet[set].FirstOrDefault() is { Difference: not null } change)
-                    return [RowOf(result, row, change, format)];
+                    return [RowOf(result, row, change, formatter)];
                 return [row.Marks is [] ? row : row with { Text = "not compared", Marks = [] }];
             }
         }
     }
 
     /// <summary>Turns the row of a set's own value into that of its difference from the baseline.</summary>
-    private static ChartRow RowOf(ScenarioResult result, ChartRow row, Contrast change, MetricFormatter format)
+    private static ChartRow RowOf(ScenarioResult result, ChartRow row, Contrast change, MetricFormatter formatter)
     {
-        FormattedValue value = format.IsWindowMetric
-            ? ArmTable.FigureOf(change)
+        FormattedValue value = formatter.IsWindowMetric
+            ? ArmTable.DifferenceOf(change)
             : new MetricFormatter(change).Format(change.Difference!, isSigned: true);
         string verdict = ContrastText.Verdict(change);
         string story =
             $"{row.Label} minus {Series.LabelOf(result, change.Reference)}{MetricFormatter.Under(change, result)}, "
-            + $"{format.Label}: {value.Wide.Text}; {verdict}.";
-        Mark mark = Mark.Of(row.Marks[0].Series, change.Difference!, format.Scale, story) with
+            + $"{formatter.Label}: {value.Wide.Text}; {verdict}.";
+        Mark mark = Mark.Of(row.Marks[0].Series, change.Difference!, formatter.Scale, story) with
         {
             Set = change.Set,
             Scenario = row.Marks[0].Scenario,
@@ -78,6 +78,6 @@ internal static class DifferenceChart
         {
             Badge = verdict,
             Tone = tone is Tone.Good && isFlawed ? Tone.Plain : tone,
-        }.With(row.Listed);
+        }.WithProblems(row.ProblemList);
     }
 }

@@ -23,7 +23,7 @@ internal sealed record CaseFilter(int Arm, string? Role, string? Kind, string? G
 internal sealed record DivergenceList(double From, double Until, IReadOnlyList<ListedArm> Arms)
 {
     /// <summary>The most divergences listed per arm, role and kind; divergence-cases.csv lists all.</summary>
-    private const int MaxOfKind = 200;
+    private const int MaxListedPerKind = 200;
 
     /// <summary>Whether stall lengths are withheld because time compression distorts them.</summary>
     public bool WithholdsStalls { get; private init; }
@@ -31,7 +31,8 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
     public static DivergenceList Of(DivergenceResult result)
     {
         DivergenceWindow window = result.Window;
-        return new(window.From.TotalSeconds / window.Factor, window.Until.TotalSeconds / window.Factor,
+        return new(window.From.TotalSeconds / window.CompressionFactor,
+            window.Until.TotalSeconds / window.CompressionFactor,
             [.. result.Arms.Select(ListArm)])
         { WithholdsStalls = result.Compression?.Withheld.Contains(TimedEstimate.Stalls) ?? false };
     }
@@ -40,10 +41,11 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
     {
         var kinds = arm.Cases.Where(windowed => windowed.DivergedInWindow)
             .GroupBy(windowed => (windowed.Case.Role, windowed.Case.Kind)).ToArray();
-        IEnumerable<ListedCase> cases = kinds.SelectMany(kind => kind.Take(MaxOfKind))
+        IEnumerable<ListedCase> cases = kinds.SelectMany(kind => kind.Take(MaxListedPerKind))
             .OrderBy(windowed => windowed.Run.Seed).ThenBy(windowed => windowed.Case.Divergence!.At)
             .Select(ListedCase.Of);
-        return new(arm.Name, arm.Scenario, arm.Set, IsCut: kinds.Any(kind => kind.Count() > MaxOfKind), [.. cases]);
+        return new(arm.Name, arm.Scenario, arm.Set, IsCut: kinds.Any(kind => kind.Count() > MaxListedPerKind),
+            [.. cases]);
     }
 }
 
@@ -60,7 +62,7 @@ internal sealed record ListedCase(ulong Seed, bool IsCounted, DrawnDivergence Di
     public static ListedCase Of(WindowedCase windowed) =>
         new(windowed.Run.Seed, windowed.IsCounted, DrawnDivergence.Of((windowed.Simulated ?? windowed).Case))
         {
-            RealAt = windowed.Simulated is null ? null : Short(windowed.Case.Divergence!.At),
+            RealAt = windowed.Simulated is null ? null : ToSeconds(windowed.Case.Divergence!.At),
         };
 }
 
@@ -80,10 +82,10 @@ internal sealed record DrawnDivergence(string Node, string Role, string Kind, do
     {
         NodeDivergence divergence = nodeCase.Divergence!;
         return new DrawnDivergence(nodeCase.Node, Strings.NameOf(nodeCase.Role), DivergenceTable.Label(nodeCase.Kind),
-            Short(nodeCase.BeganAt)!.Value, Short(divergence.At)!.Value, divergence.Height,
-            Short(divergence.DetectedAt),
+            ToSeconds(nodeCase.BeganAt)!.Value, ToSeconds(divergence.At)!.Value, divergence.Height,
+            ToSeconds(divergence.DetectedAt),
             divergence.DetectedAt is null ? null : DivergenceCsv.NameOf(divergence.DetectedBy),
-            Short(divergence.RepairedAt))
+            ToSeconds(divergence.RepairedAt))
         { Group = nodeCase.Group?.Label };
     }
 }
@@ -110,13 +112,13 @@ internal sealed record RunEvents(IReadOnlyList<DrawnPeriod> Phases, IReadOnlyLis
         (IReadOnlyList<EpochPeriod> epochs, DivergenceLog? log) = (run.Epochs(), run.Run.Divergence);
         return new RunEvents(
             [.. epochs.Select((period, i) => PhaseOf(period, i + 1 < epochs.Count ? epochs[i + 1].From : run.End))],
-            [.. run.Switchovers.Select(at => Short(at)!.Value)],
+            [.. run.Switchovers.Select(at => ToSeconds(at)!.Value)],
             log is null ? [] : [.. RolloutsOf(log, run.End)],
             [.. (log?.Cases ?? []).Where(nodeCase => nodeCase.Divergence is not null).Select(DrawnDivergence.Of)]);
     }
 
     private static DrawnPeriod PhaseOf(EpochPeriod period, SimTime until) =>
-        new(period.Label, period.Text, Short(period.From)!.Value, Short(until)!.Value)
+        new(period.Label, period.Text, ToSeconds(period.From)!.Value, ToSeconds(until)!.Value)
         {
             IsBad = period.Phase is EpochPhase.Fallback,
         };
@@ -138,16 +140,17 @@ internal sealed record RunEvents(IReadOnlyList<DrawnPeriod> Phases, IReadOnlyLis
         return drawn.OrderBy(waves => waves[0].From);
 
         static bool Covers(DrawnPeriod[] rollout, DrawnPeriod[] other) =>
-            other[^1].Until <= rollout[^1].Until + Slack(rollout[^1])
-            && other.All(wave => rollout.Any(period => Math.Abs(period.From - wave.From) <= Slack(period)));
+            other[^1].Until <= rollout[^1].Until + Tolerance(rollout[^1])
+            && other.All(wave => rollout.Any(period => Math.Abs(period.From - wave.From) <= Tolerance(period)));
 
-        static double Slack(DrawnPeriod wave) => (wave.Until - wave.From) / 10;
+        static double Tolerance(DrawnPeriod wave) => (wave.Until - wave.From) / 10;
     }
 
     private static DrawnPeriod WaveOf(WavePeriod wave, SimTime end)
     {
         string number = (wave.Wave + 1).ToString(CultureInfo.InvariantCulture), name = $"wave {number}";
-        return new DrawnPeriod(name, $"Rollout, {name}", Short(wave.From)!.Value, Short(wave.Until ?? end)!.Value)
+        return new DrawnPeriod(name, $"Rollout, {name}", ToSeconds(wave.From)!.Value,
+            ToSeconds(wave.Until ?? end)!.Value)
         { Narrow = number };
     }
 }

@@ -15,42 +15,43 @@ namespace FlowSim.Analysis.Report.Html;
 internal sealed class DivergenceOverview(ScenarioResult scenario)
 {
     /// <summary>With more arms than this, the rates are not split by cause.</summary>
-    private const int MaxColumns = 4;
+    private const int MaxArmsByCause = 4;
 
     /// <summary>The name of the chart by cause.</summary>
-    private const string Causes = "Divergence";
+    private const string ByCauseChartName = "Divergence";
 
-    private readonly DivergenceResult result = scenario.Divergence!;
+    private readonly DivergenceResult rates = scenario.Divergence!;
 
     /// <summary>Whether no node could diverge, in any arm.</summary>
     public bool IsZeroByConstruction => !MeasuredArms.Any();
 
-    private bool HasRates => DivergenceTable.HasRates(result);
+    private bool HasIntervals => DivergenceTable.HasRates(rates);
 
     private IEnumerable<DivergenceArm> MeasuredArms =>
-        result.Arms.Where(arm => arm.Runs > 0 && RoleOf(arm).ByConstruction is null);
+        rates.Arms.Where(arm => arm.Runs > 0 && LeadingRoleOf(arm).ByConstruction is null);
 
     /// <summary>The chart of divergence rates by arm and cause.</summary>
-    public Intervals Chart => field ??= result.Arms.Count > MaxColumns ? BySet() : ByCause();
+    public Intervals Chart => field ??= rates.Arms.Count > MaxArmsByCause ? ChartBySet() : ChartByCause();
 
     /// <summary>The chart of the value that the Answer gives. For a single arm's diverged nodes, it is split by
     /// cause.</summary>
-    public Intervals Headline => field ??= result.Arms.Count > MaxColumns || (result.Arms is [_] && NamedRates is [])
+    public Intervals Headline => field ??= rates.Arms.Count > MaxArmsByCause || (rates.Arms is [_] && NamedRates is [])
         ? Chart
-        : BySet();
+        : ChartBySet();
 
     /// <summary>The per-case rates under <c>decides</c>; empty if its first metric counts diverged nodes.</summary>
-    private RatePerCase[] NamedRates => scenario.Decides is [var first, ..] && CountsNodes(MetricCatalogue.Named(first))
+    private RatePerCase[] NamedRates => scenario.RankingMetricsAsWritten is [var first, ..]
+        && CountsNodes(MetricCatalogue.Named(first))
         ? []
-        : [.. scenario.Decides.Select(RateMetrics.Find).OfType<RatePerCase>()];
+        : [.. scenario.RankingMetricsAsWritten.Select(RateMetrics.Find).OfType<RatePerCase>()];
 
     private static bool CountsNodes(MetricDefinition metric) =>
-        metric == WindowMetrics.Diverged || metric == ExposureMetrics.Diverged;
+        metric == WindowMetrics.DivergedExecutionShare || metric == ExposureMetrics.DivergedPerUpgrade;
 
     /// <summary>Whether Results gives diverged nodes as their number per upgrade, and not as a share.</summary>
     private bool ShowsNodeCounts => ReportedMetrics.CountsExposure(scenario);
 
-    private string CiSuffix => HasRates ? " (95% CI)" : "";
+    private string CiSuffix => HasIntervals ? " (95% CI)" : "";
 
     /// <summary>
     /// The chart of performance changes after the rollout; null unless the release has its own processing times.
@@ -59,12 +60,12 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
 
     /// <summary>Whether a chart is the one of divergence by set, and the chart of values has all its metrics, so that
     /// it need not be shown.</summary>
-    public bool Repeats(Chart chart, Intervals values)
+    public bool IsRepeatedBy(Chart chart, Intervals values)
     {
-        if (!ReferenceEquals(chart, Headline) || Headline.Name is Causes) return false;
+        if (!ReferenceEquals(chart, Headline) || Headline.Name is ByCauseChartName) return false;
         MetricDefinition[] drawn = [.. values.Facets.Select(facet => MetricCatalogue.Named(facet.Metric!))];
         return NamedRates is []
-            ? result.MainRole is Role.Execution && drawn.Any(CountsNodes)
+            ? rates.MainRole is Role.Execution && drawn.Any(CountsNodes)
             : NamedRates.All(rate => drawn.Contains(rate.Metric));
     }
 
@@ -76,10 +77,10 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
             return row;
         RatePerCase? rate = RateMetrics.Find(metric);
         if (rate is null && !CountsNodes(MetricCatalogue.Named(metric))) return row;
-        int index = result.Arms.TakeWhile(other => !ReferenceEquals(other, arm)).Count();
-        ChartRow counted = rate is null ? Nodes(arm, index) : Cases(arm, index, rate);
+        int armIndex = rates.Arms.TakeWhile(other => !ReferenceEquals(other, arm)).Count();
+        ChartRow counted = rate is null ? DivergedNodesRow(arm, armIndex) : RatePerCaseRow(arm, armIndex, rate);
         if (counted.Marks is not [var cases]) return row;
-        return row.With(counted.Listed) with
+        return row.WithProblems(counted.ProblemList) with
         {
             Text = rate is null ? row.Text : counted.Text,
             IsZeroByConstruction = (rate is null ? row : counted).IsZeroByConstruction,
@@ -88,89 +89,94 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
         };
     }
 
-    private Intervals ByCause()
+    private Intervals ChartByCause()
     {
-        string axis = (ShowsNodeCounts ? $"diverged nodes per {result.CountedPer}" : "diverged nodes (%)")
-            + PeriodText.Over(result, result.Arms);
-        return OfRates(Causes, $"Nodes that diverged{CiSuffix}, by cause", result.Arms.Select(FacetOf));
+        string axis = (ShowsNodeCounts ? $"diverged nodes per {rates.CountedPer}" : "diverged nodes (%)")
+            + PeriodText.Over(rates, rates.Arms);
+        return RatesChart(ByCauseChartName, $"Nodes that diverged{CiSuffix}, by cause", rates.Arms.Select(FacetOf));
 
-        Facet FacetOf(DivergenceArm arm, int index)
+        Facet FacetOf(DivergenceArm arm, int armIndex)
         {
-            string title = result.Arms.Count > 1 ? ArmLabels.Qualified(arm) : "";
-            return OfNodes(title, Rows(arm, index).Select(row => IsTested(arm) ? row : Untested(row.Label)), axis);
+            string title = rates.Arms.Count > 1 ? ArmLabels.NameWithFlowGoMark(arm) : "";
+            return NodesFacet(title, RowsByCause(arm, armIndex)
+                .Select(row => IsTested(arm) ? row : UntestedRow(row.Label)), axis);
         }
     }
 
     /// <summary>The chart with a row per set. Each condition has its own facet, so that no row is read against one
     /// under other assumptions.</summary>
-    private Intervals BySet()
+    private Intervals ChartBySet()
     {
-        var conditions = result.Arms.Index().GroupBy(entry => ConditionOf(entry.Item)).ToArray();
+        var conditions = rates.Arms.Index().GroupBy(entry => ConditionOf(entry.Item)).ToArray();
         IEnumerable<Facet> facets = NamedRates is []
-            ? conditions.Select(arms => OfNodes(TitleOf(arms.Key), RowsOf(arms, Nodes), NodesAxis))
+            ? conditions.Select(arms => NodesFacet(TitleOf(arms.Key), RowsOf(arms, DivergedNodesRow), NodesAxis))
             : NamedRates.SelectMany(_ => conditions, (rate, arms) => new Facet(TitleOf(arms.Key),
                 new MetricMarks(scenario, comparison: null, rate.Metric.Name).Axis,
-                [.. RowsOf(arms, (arm, i) => Cases(arm, i, rate))])
-            { Spans = [HasRates ? 1 : 100] });
-        return OfRates(conditions.Length > 1 ? "By condition" : "By set", $"Divergence by set{CiSuffix}", facets);
+                [.. RowsOf(arms, (arm, i) => RatePerCaseRow(arm, i, rate))])
+            { Spans = [HasIntervals ? 1 : 100] });
+        return RatesChart(conditions.Length > 1 ? "By condition" : "By set", $"Divergence by set{CiSuffix}", facets);
 
         string TitleOf(string condition) => conditions.Length > 1 ? BugTable.Heading(scenario, condition) : "";
     }
 
     private string NodesAxis => ShowsNodeCounts ? new ExposureTable(scenario).DivergedHeading
-        : $"diverged {NodesOf(result.MainRole)} (%){PeriodText.Over(result, result.Arms)}";
+        : $"diverged {NodesOf(rates.MainRole)} (%){PeriodText.Over(rates, rates.Arms)}";
 
     /// <summary>A facet of diverged nodes. Without intervals its axis spans all nodes, so that one node of a hundred
     /// does not fill a bar.</summary>
-    private Facet OfNodes(string title, IEnumerable<ChartRow> rows, string axis)
+    private Facet NodesFacet(string title, IEnumerable<ChartRow> rows, string axis)
     {
-        double all = ShowsNodeCounts ? result.Arms.Max(arm => arm.Exposure?.Nodes ?? 0) : 100;
-        return new Facet(title, axis, [.. rows]) { Spans = [HasRates ? 1 : all] };
+        double allNodes = ShowsNodeCounts ? rates.Arms.Max(arm => arm.Exposure?.Nodes ?? 0) : 100;
+        return new Facet(title, axis, [.. rows]) { Spans = [HasIntervals ? 1 : allNodes] };
     }
 
     private string ConditionOf(DivergenceArm arm) =>
         arm.Scenario == scenario.Scenario ? scenario.Conditions[0] : arm.Condition ?? scenario.Conditions[0];
 
-    private bool IsTested(DivergenceArm arm) => !scenario.IsCancelled(arm.Set, ConditionOf(arm));
+    private bool IsTested(DivergenceArm arm) => !scenario.OverridesCondition(arm.Set, ConditionOf(arm));
 
-    private static ChartRow Untested(string label) => new(label, "", []) { Badge = ContrastText.NotTested };
+    private static ChartRow UntestedRow(string label) => new(label, "", []) { Badge = ContrastText.NotTested };
 
     private IEnumerable<ChartRow> RowsOf(
-        IEnumerable<(int Index, DivergenceArm Item)> arms, Func<DivergenceArm, int, ChartRow> row)
+        IEnumerable<(int Index, DivergenceArm Item)> arms, Func<DivergenceArm, int, ChartRow> buildRow)
     {
-        foreach ((int index, DivergenceArm arm) in arms)
+        foreach ((int armIndex, DivergenceArm arm) in arms)
         {
-            string label = scenario.Conditions.Count > 1 ? Series.LabelOf(scenario, arm.Set) : ArmLabels.Qualified(arm);
-            yield return IsTested(arm) ? row(arm, index).With(ProblemsOf(arm)) with { Label = label } : Untested(label);
+            string label =
+                scenario.Conditions.Count > 1 ? Series.LabelOf(scenario, arm.Set) : ArmLabels.NameWithFlowGoMark(arm);
+            yield return IsTested(arm) ? buildRow(arm, armIndex).WithProblems(ProblemsOf(arm)) with { Label = label }
+                : UntestedRow(label);
         }
     }
 
     /// <summary>An arm's symptoms, or only its halts if its runs are not known.</summary>
     private string ProblemsOf(DivergenceArm arm)
     {
-        if (scenario.SamplesOf(arm.Set).Any()) return SymptomLabel.In(scenario, arm.Set, ConditionOf(arm));
+        if (scenario.SamplesOf(arm.Set).Any())
+            return SymptomLabel.FormatForCondition(scenario, arm.Set, ConditionOf(arm));
         return arm.Halts is [] ? "" : Invariant($"halts {arm.Halts.Count}/{arm.Runs}");
     }
 
-    private Intervals OfRates(string name, string title, IEnumerable<Facet> facets) =>
-        new(name, title, [.. result.Arms.Select(arm => Series.OfSet(scenario, arm.Set, arm.Name))], [.. facets])
+    private Intervals RatesChart(string name, string title, IEnumerable<Facet> facets) =>
+        new(name, title, [.. rates.Arms.Select(arm => Series.OfSet(scenario, arm.Set, arm.Name))], [.. facets])
         { IsRates = true };
 
     /// <summary>The row of an arm's diverged nodes in the main role. If those are 0, it notes any divergence in other
     /// roles.</summary>
-    private ChartRow Nodes(DivergenceArm arm, int index)
+    private ChartRow DivergedNodesRow(DivergenceArm arm, int armIndex)
     {
-        RoleDivergence? mainRole = arm.Find(result.MainRole);
-        ChartRow row = WithStuck(Row(index, arm.Name, mainRole?.Nodes, NodesOf(result.MainRole), result.MainRole,
-            zero: mainRole?.ByConstruction), mainRole?.Stuck?.Events ?? 0);
-        if (arm.Exposure is { IsZero: false } exposure && ShowsNodeCounts && ExposureValues.CommonNodes(result) is null)
+        RoleDivergence? mainRole = arm.Find(rates.MainRole);
+        ChartRow row = WithStuck(Row(armIndex, arm.Name, mainRole?.Nodes, NodesOf(rates.MainRole), rates.MainRole,
+            whyZero: mainRole?.ByConstruction), mainRole?.Stuck?.Events ?? 0);
+        if (arm.Exposure is { IsZeroByConstruction: false } exposure && ShowsNodeCounts
+            && ExposureValues.CommonNodeCount(rates) is null)
             row = row with { Text = Invariant($"{row.Text} of {exposure.Nodes}") };
         if (mainRole?.Nodes.Events is not 0 || arm.RunsWithDivergence.Events == 0) return row;
-        return row.With($"divergence in other roles {DivergenceTable.Counts(arm.RunsWithDivergence)}");
+        return row.WithProblems($"divergence in other roles {DivergenceTable.Counts(arm.RunsWithDivergence)}");
     }
 
-    private ChartRow Cases(DivergenceArm arm, int index, RatePerCase rate) => Row(index, arm.Name,
-        PrintedRates.CountOf(arm, rate.Metric.Name), "cases", zero: arm.Find(rate)?.ByConstruction);
+    private ChartRow RatePerCaseRow(DivergenceArm arm, int armIndex, RatePerCase rate) => Row(armIndex, arm.Name,
+        PrintedRates.CountOf(arm, rate.Metric.Name), "cases", whyZero: arm.Find(rate)?.ByConstruction);
 
     private Intervals? BuildImpact()
     {
@@ -191,12 +197,12 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
             string change = $"paired {impact.Change.ToValueText(decimals, isDifference: true)} {impact.Change.Unit}";
             string values = $"{impact.Before.ToValueText(decimals)} to {impact.After.ToValueText(decimals)}";
             bool isExact = impact.Change.Censoring is CensoringKind.None;
-            return new ChartRow(ArmLabels.Qualified(arm), change,
+            return new ChartRow(ArmLabels.NameWithFlowGoMark(arm), change,
             [
                 new Mark(0, impact.Change.Value, $"{arm.Name}: {ImpactText.Label(impact)} from {values} ({change}).")
                 {
-                    Low = isExact ? IntervalEstimate.Finite(impact.Change.Low) : null,
-                    High = isExact ? IntervalEstimate.Finite(impact.Change.High) : null,
+                    Low = isExact ? IntervalEstimate.FiniteOrNull(impact.Change.Low) : null,
+                    High = isExact ? IntervalEstimate.FiniteOrNull(impact.Change.High) : null,
                     IsCensored = !isExact,
                     Set = arm.Set,
                     Scenario = arm.Scenario,
@@ -208,28 +214,29 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
 
     /// <summary>The main role's diverged nodes by the kind of case that came first, and then each role's total. Unlike
     /// a rate per case, such a share does not fall if the window has more harmless cases.</summary>
-    private IEnumerable<ChartRow> Rows(DivergenceArm arm, int index)
+    private IEnumerable<ChartRow> RowsByCause(DivergenceArm arm, int armIndex)
     {
-        foreach ((Role role, CaseRow[] rows) in DivergenceRows.List(result, result.Arms, isWhole: false))
+        foreach ((Role role, CaseRow[] rows) in DivergenceRows.List(rates, rates.Arms, isDetailed: false))
         {
-            bool isMain = role == result.MainRole;
-            foreach (CaseRow row in rows.Where(row => isMain && row.Groups.Length == 0)) yield return Row(index, row);
+            bool isMain = role == rates.MainRole;
+            foreach (CaseRow row in rows.Where(row => isMain && row.Groups.Length == 0))
+                yield return Row(armIndex, row);
             RoleDivergence nodes = arm.Find(role)!;
             yield return WithStuck(
-                Row(index, $"all {NodesOf(role)}", nodes.Nodes, NodesOf(role), role, zero: nodes.ByConstruction),
-                nodes.Stuck?.Events ?? 0).With(isMain ? ProblemsOf(arm) : "") with
+                Row(armIndex, $"all {NodesOf(role)}", nodes.Nodes, NodesOf(role), role, whyZero: nodes.ByConstruction),
+                nodes.Stuck?.Events ?? 0).WithProblems(isMain ? ProblemsOf(arm) : "") with
             { IsTotal = isMain };
         }
     }
 
-    private ChartRow Row(int index, CaseRow row)
+    private ChartRow Row(int armIndex, CaseRow row)
     {
         string label = row.Label.Text;
-        KindRate? rate = row.In(result.Arms[index]);
+        KindRate? rate = row.RateIn(rates.Arms[armIndex]);
         if (rate is { RepeatsUpgrades: true })
             return WithStuck(new ChartRow(label, "", []) { Badge = DivergenceRows.SeeUpgrade }, rate.Stuck);
-        Frequency? nodes = rate is { Diverged.Total: > 0 } ? row.NodesIn(result.Arms[index]) : null;
-        return WithStuck(Row(index, label, nodes, $"{NodesOf(row.Role)} (by {row.KindLabel})",
+        Frequency? nodes = rate is { Diverged.Total: > 0 } ? row.NodesIn(rates.Arms[armIndex]) : null;
+        return WithStuck(Row(armIndex, label, nodes, $"{NodesOf(row.Role)} (by {row.KindLabel})",
             row.Role, row, rate?.ByConstruction), rate?.Stuck ?? 0);
     }
 
@@ -240,7 +247,7 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
         return stuck == 0 ? row : row with
         {
             Badge = "",
-            Listed = [new RowProblem(count, CountsRuns: false)],
+            ProblemList = [new RowProblem(count, CountsRuns: false)],
             Marks = [.. row.Marks.Select(mark => mark with { Story = $"{mark.Story} Besides, {count}." })],
         };
     }
@@ -248,48 +255,51 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
     /// <summary>The row of a frequency of divergence, with its mark, the mark's sentence and its link to the
     /// cases.</summary>
     /// <param name="role">The role of the counted nodes; null for a rate per case.</param>
-    private ChartRow Row(int index, string label, Frequency? frequency, string what, Role? role = null,
-        CaseRow? cases = null, StructuralZero? zero = null)
+    private ChartRow Row(int armIndex, string label, Frequency? frequency, string countedThings, Role? role = null,
+        CaseRow? cases = null, StructuralZero? whyZero = null)
     {
         if (frequency?.ForDisplay is null) return new ChartRow(label, "", []) { Badge = "no cases" };
-        DivergenceArm arm = result.Arms[index];
-        bool isCensored = frequency.Censored > 0 && zero is null;
+        DivergenceArm arm = rates.Arms[armIndex];
+        bool isCensored = frequency.Censored > 0 && whyZero is null;
         bool isCount = ShowsNodeCounts && role is not null;
-        FormattedValue value = isCount ? PerUpgrade(arm, frequency) : FormattedValue.Of(frequency)!;
+        FormattedValue value = isCount ? NodesPerUpgrade(arm, frequency) : FormattedValue.Of(frequency)!;
         double scale = isCount ? 1 : 100;
-        string remark = Interval(frequency) is { } interval ? $" ({interval})" : "";
-        if (zero is { } why) remark = $". This holds {DivergenceRows.ByConstruction}: {DivergenceRows.Explained(why)}";
+        string remark = IntervalText(frequency) is { } interval ? $" ({interval})" : "";
+        if (whyZero is { } why) remark = $". This holds {DivergenceRows.ByConstruction}: {DivergenceRows.Explain(why)}";
         string ending =
             isCensored ? "; a lower bound, because a halt or the end of the window censored some cases." : ".";
         string? roleName = role is { } countedRole ? Strings.NameOf(countedRole) : null;
-        Mark mark = new(index, scale * value.Value, $"{arm.Name}: {Counts(frequency)} {what} diverged{remark}{ending}")
+        Mark mark = new(armIndex, scale * value.Value,
+            $"{arm.Name}: {CountsText(frequency)} {countedThings} diverged{remark}{ending}")
         {
-            Low = HasRates && zero is null ? scale * value.Low : null,
-            High = HasRates && zero is null ? scale * value.High : null,
+            Low = HasIntervals && whyZero is null ? scale * value.Low : null,
+            High = HasIntervals && whyZero is null ? scale * value.High : null,
             IsCensored = isCensored,
             Set = arm.Set,
             Scenario = arm.Scenario,
-            Opens = frequency.Events == 0 ? null : new CaseFilter(index, roleName, cases?.KindLabel, cases?.GroupLabel),
+            Opens =
+                frequency.Events == 0 ? null : new CaseFilter(armIndex, roleName, cases?.KindLabel, cases?.GroupLabel),
         };
-        if (zero is not null)
+        if (whyZero is not null)
             return new ChartRow(label, DivergenceRows.Zero, [mark]) { IsZeroByConstruction = true };
         if (isCount) return new ChartRow(label, value.Cell.Text, [mark]);
         string counts = DivergenceTable.Counts(frequency);
-        return new ChartRow(label, HasRates ? $"{value.Cell.Text} = {counts}" : value.Marked(counts).Text, [mark]);
+        return new ChartRow(label, HasIntervals ? $"{value.Cell.Text} = {counts}"
+            : value.MarkBound(counts).Text, [mark]);
     }
 
-    private static FormattedValue PerUpgrade(DivergenceArm arm, Frequency nodes) =>
+    private static FormattedValue NodesPerUpgrade(DivergenceArm arm, Frequency nodes) =>
         arm.Exposure is { } exposure && ReferenceEquals(nodes, arm.Find(Role.Execution)?.Nodes)
-            ? FormattedValue.Of(exposure.Diverged, Notation.MeanCount)
+            ? FormattedValue.Of(exposure.DivergedPerUpgrade, Notation.MeanCount)
             : FormattedValue.Of(nodes)!.Times((double)nodes.Total / arm.Runs, Notation.MeanCount);
 
     /// <summary>The role that the report's conclusion names for an arm.</summary>
-    private RoleDivergence RoleOf(DivergenceArm arm) =>
-        arm.RunsWithDivergence.Events == 0 && arm.Find(result.MainRole) is { } main ? main
-            : DivergenceValues.Leading(result, arm);
+    private RoleDivergence LeadingRoleOf(DivergenceArm arm) =>
+        arm.RunsWithDivergence.Events == 0 && arm.Find(rates.MainRole) is { } main ? main
+            : DivergenceValues.LeadingRole(rates, arm);
 
-    private string? Interval(Frequency frequency) =>
-        HasRates ? FormattedValue.Of(frequency)?.Interval(UnitAt.Last)?.Text : null;
+    private string? IntervalText(Frequency frequency) =>
+        HasIntervals ? FormattedValue.Of(frequency)?.Interval(UnitAt.Last)?.Text : null;
 
-    private static string Counts(Frequency frequency) => Invariant($"{frequency.Events} of {frequency.Total}");
+    private static string CountsText(Frequency frequency) => Invariant($"{frequency.Events} of {frequency.Total}");
 }

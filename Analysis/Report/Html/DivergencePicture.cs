@@ -17,7 +17,7 @@ internal sealed record DivergencePicture(
 
     /// <summary>The legend: the outcomes that occur.</summary>
     public IReadOnlyList<RunOutcome> Keys => [.. Groups.SelectMany(group => group.Rows).SelectMany(row => row.Parts)
-        .Select(part => part.Outcome).Distinct().OrderBy(outcome => outcome.Rank)];
+        .Select(part => part.Outcome).Distinct().OrderBy(outcome => outcome.SortKey)];
 
     /// <summary>The picture of a study of orderings, in which each square is an ordering.</summary>
     public static DivergencePicture Draw(string scenario, LimitationsResult orderings) =>
@@ -29,13 +29,14 @@ internal sealed record DivergencePicture(
     {
         DivergenceArm[] arms = [.. result.Divergence!.Arms.Where(arm => arm.Runs > 0)];
         if (arms is []) return null;
-        ulong[] seeds = [.. arms.SelectMany(arm => arm.Counted).Select(run => run.Key.Seed).Distinct().Order()];
-        ulong[] squares = seeds.Length > MaxSquares ? [] : seeds;
+        ulong[] seeds = [.. arms.SelectMany(arm => arm.CountedRuns).Select(run => run.Key.Seed).Distinct().Order()];
+        ulong[] seedsWithSquare = seeds.Length > MaxSquares ? [] : seeds;
         var byCondition = arms.ToLookup(arm => arm.Condition ?? result.Conditions[0]);
         SeedGroup[] groups = [.. byCondition.Select(same => new SeedGroup(
             byCondition.Count > 1 ? BugTable.Heading(result, same.Key) : "",
-            [.. same.Select(arm => SeedRow.Count(Series.LabelOf(result, arm.Set), arm, squares))]))];
-        return new DivergencePicture(squares is [] ? "Runs of each set, by outcome" : "Divergence by set and seed",
+            [.. same.Select(arm => SeedRow.Count(Series.LabelOf(result, arm.Set), arm, seedsWithSquare))]))];
+        return new DivergencePicture(seedsWithSquare is [] ? "Runs of each set, by outcome"
+            : "Divergence by set and seed",
             groups, NodeHeights.Compare(result, runs));
     }
 }
@@ -56,14 +57,14 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
     public static SeedRow Count(string label, DivergenceArm arm, ulong[] seeds)
     {
         // A set that cannot diverge has no unknown runs, even if they were cut short.
-        bool mayHide = CountedRate.DivergedRuns.In(arm)!.Censored > 0;
-        SeedSquare[] runs = [.. arm.Counted.Select(run =>
+        bool mayHideDivergence = CountedRate.DivergedRuns.CountIn(arm)!.Censored > 0;
+        SeedSquare[] runs = [.. arm.CountedRuns.Select(run =>
             new SeedSquare(Invariant($"seed {run.Key.Seed}"), arm.Set, run.Key.Seed, OutcomeOf(run)))];
-        return new SeedRow(label, arm.Scenario, arm.Set, Counts(arm, mayHide),
-            [.. seeds.Select(seed => Array.Find(runs, run => run.Seed == seed))], PartsOf(runs));
+        return new SeedRow(label, arm.Scenario, arm.Set, CountsText(arm, mayHideDivergence),
+            [.. seeds.Select(seed => Array.Find(runs, run => run.Seed == seed))], CountOutcomes(runs));
 
         RunOutcome OutcomeOf(CountedRun run) => new(run.HasDiverged, run.IsHalted, run.HasIncorrectSeal,
-            IsUnknown: mayHide && run.Divergence.Censored > 0 && !HasDivergedOutside(run))
+            IsUnknown: mayHideDivergence && run.DivergenceCount.Censored > 0 && !HasDivergedOutside(run))
         { HasDivergedOutside = HasDivergedOutside(run) };
     }
 
@@ -71,13 +72,15 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
     public static SeedRow Count(string scenario, MechanismResult mechanism)
     {
         SeedSquare?[] squares = [.. Ordering.All.Select(ordering =>
-            mechanism.Orderings.FirstOrDefault(result => result.Ordering == ordering) is { } known
-                ? SquareOf(known) : null)];
-        int stuck = mechanism.With(OrderingOutcome.Stuck).Length;
-        string counts = Invariant($"{mechanism.With(OrderingOutcome.Diverges).Length} of {mechanism.Orderings.Count} ")
+            mechanism.Orderings.FirstOrDefault(result => result.Ordering == ordering) is { } orderingResult
+                ? SquareOf(orderingResult) : null)];
+        int stuck = mechanism.OrderingsWith(OrderingOutcome.Stuck).Length;
+        string counts =
+            Invariant($"{mechanism.OrderingsWith(OrderingOutcome.Diverges).Length} of {mechanism.Orderings.Count} ")
             + (stuck == 0 ? "diverged" : Invariant($"diverged, {stuck} stuck"));
         string label = mechanism.Name + (mechanism.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");
-        return new SeedRow(label, scenario, mechanism.Name, counts, squares, PartsOf(squares.OfType<SeedSquare>()));
+        return new SeedRow(label, scenario, mechanism.Name, counts, squares,
+            CountOutcomes(squares.OfType<SeedSquare>()));
     }
 
     private static bool HasDivergedOutside(CountedRun run) =>
@@ -92,14 +95,14 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
             isStuck ? outcome with { Text = "stuck" } : outcome);
     }
 
-    private static OutcomeCount[] PartsOf(IEnumerable<SeedSquare> runs) => [.. runs.CountBy(run => run.Outcome)
-        .OrderByDescending(same => same.Key.Rank).Select(same => new OutcomeCount(same.Key, same.Value))];
+    private static OutcomeCount[] CountOutcomes(IEnumerable<SeedSquare> runs) => [.. runs.CountBy(run => run.Outcome)
+        .OrderByDescending(same => same.Key.SortKey).Select(same => new OutcomeCount(same.Key, same.Value))];
 
-    private static string Counts(DivergenceArm arm, bool isLowerBound)
+    private static string CountsText(DivergenceArm arm, bool isLowerBound)
     {
         List<string> counts =
             [Invariant($"{(isLowerBound ? "≥" : "")}{arm.RunsWithDivergence.Events} of {arm.Runs} diverged")];
-        int outside = arm.Counted.Count(HasDivergedOutside);
+        int outside = arm.CountedRuns.Count(HasDivergedOutside);
         if (outside > 0) counts.Add(Invariant($"{outside} more outside the window"));
         if (arm.RunsHalted.Events > 0) counts.Add(Invariant($"{arm.RunsHalted.Events} halted"));
         if (arm.RunsWithWrongSeal.Events > 0)
@@ -136,7 +139,7 @@ internal sealed record RunOutcome(bool HasDiverged, bool IsHalted, bool HasIncor
     }
 
     /// <summary>Sorts the harmless outcome first.</summary>
-    internal (bool, bool, bool, bool, bool) Rank =>
+    internal (bool, bool, bool, bool, bool) SortKey =>
         (HasDiverged, HasIncorrectSeal, IsHalted, HasDivergedOutside, IsUnknown);
 
     private string DivergenceText => this switch

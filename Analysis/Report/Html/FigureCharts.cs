@@ -33,7 +33,8 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
     public IEnumerable<Chart?> All => [.. Sweep, Values, .. DecidingTradeOffs, Rates?.Headline, Latency];
 
     /// <summary>The chart itself, or <see cref="Values"/> if that shows all of its metrics anyway.</summary>
-    public Chart PageOf(Chart chart) => Values is { } values && Rates?.Repeats(chart, values) is true ? values : chart;
+    public Chart ChartToShowFor(Chart chart) =>
+        Values is { } values && Rates?.IsRepeatedBy(chart, values) is true ? values : chart;
 
     /// <summary>Whether the result estimates plain parameter sets, and is no map or test of assumptions.</summary>
     private bool HasSets => result is { Estimates.Count: > 0, Map: null, Sensitivity: null, Robustness: null };
@@ -41,37 +42,41 @@ internal sealed class FigureCharts(ScenarioResult result, StudyComparison? compa
     /// <summary>The metrics of an upgrade study's Answer.</summary>
     private IEnumerable<string> StudyMetrics => result.Subject switch
     {
-        AnswerSubject.Price => ReportedMetrics.OfPrice(result),
-        AnswerSubject.Liveness => result.Decides.Prepend(WindowMetrics.FinalizationStall.Name)
-            .Except([WindowMetrics.Diverged.Name]),
-        _ => result.Decides,
+        AnswerSubject.Price => ReportedMetrics.OfUpgradeCosts(result),
+        AnswerSubject.Liveness => result.RankingMetricsAsWritten.Prepend(WindowMetrics.FinalizationStall.Name)
+            .Except([WindowMetrics.DivergedExecutionShare.Name]),
+        _ => result.RankingMetricsAsWritten,
     };
 
     private Intervals? ValuesOfResults()
     {
         if (!HasSets) return null;
         if (!result.IsArmStudy) return Sets.Values;
-        bool areDefaults = StudyMetrics.SequenceEqual(WindowMetrics.Primary) || !StudyMetrics.Any();
-        return areDefaults ? null : new ValueCharts(result, comparison).Values(StudyMetrics);
+        bool areOnlyDefaultRisks = StudyMetrics.SequenceEqual(WindowMetrics.Primary) || !StudyMetrics.Any();
+        return areOnlyDefaultRisks ? null : new ValueCharts(result, comparison).Values(StudyMetrics);
     }
 
     /// <summary>The metrics that get a chart in a sweep, the main one first.</summary>
     private IEnumerable<string> SweptMetrics()
     {
-        IEnumerable<string> limited = comparison?.Shortlist?.Limits.Where(setLimit => !setLimit.Limit.IsOnSymptoms())
+        IEnumerable<string> metricsWithLimits = comparison?.Shortlist?.Limits
+            .Where(setLimit => !setLimit.Limit.IsOnSymptoms())
             .Select(setLimit => setLimit.Limit.Metric.Name) ?? result.Limits.Select(limit => limit.Metric);
         if (result is { Curve: not null, IsArmStudy: false })
-            return SweepCurve.ByPeriod(result, SweepCurve.MetricsOf(result)).Concat(limited);
+            return SweepCurve.MetricsByPeriod(result, SweepCurve.MetricsOf(result)).Concat(metricsWithLimits);
         if (!result.IsArmStudy)
         {
-            return result.Decides.Concat(limited)
+            return result.RankingMetricsAsWritten.Concat(metricsWithLimits)
                 .DefaultIfEmpty(result.DifferingMetrics().FirstOrDefault(ArrivalObserver.FinalP50.Name))
-                .Concat(result.Lowest is { } lowest ? [lowest.Cell.Metric] : []);
+                .Concat(result.BestCell is { } lowest ? [lowest.Cell.Metric] : []);
         }
 
         // The sweep's tables have halts only if there are any.
-        IEnumerable<string> tabled = result.Decides is [] ? [] : SweepTable.Metrics(result);
-        IEnumerable<string> requested = result.Curve is null ? StudyMetrics : SweepCurve.ByPeriod(result, StudyMetrics);
-        return requested.Take(1).Concat(tabled).Concat(requested.Concat(limited).Except([WindowMetrics.Halted.Name]));
+        IEnumerable<string> metricsInTables =
+            result.RankingMetricsAsWritten is [] ? [] : SweepTable.ListMetrics(result);
+        IEnumerable<string> requested =
+            result.Curve is null ? StudyMetrics : SweepCurve.MetricsByPeriod(result, StudyMetrics);
+        return requested.Take(1).Concat(metricsInTables)
+            .Concat(requested.Concat(metricsWithLimits).Except([WindowMetrics.Halted.Name]));
     }
 }

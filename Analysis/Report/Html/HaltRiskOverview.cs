@@ -11,9 +11,9 @@ internal static class HaltRiskOverview
     /// about one arm's risk, the curves replace the overview's charts, which move to tabs.</summary>
     public static Overview WithHaltRisk(this Overview overview, ScenarioResult result)
     {
-        Curves[] curves = Charts(result);
+        Curves[] curves = BuildCharts(result);
         if (curves.Length == 0) return overview;
-        if (Only(result) is null)
+        if (FindOnlyArm(result) is null)
         {
             return overview with
             {
@@ -26,14 +26,14 @@ internal static class HaltRiskOverview
     }
 
     /// <summary>The chart of the risk, and that of any downtime; none without estimates from critical chunks.</summary>
-    public static Curves[] Charts(ScenarioResult result)
+    public static Curves[] BuildCharts(ScenarioResult result)
     {
-        ScenarioResult labelled = new ArmLabels(result, marks: true).Labelled();
+        ScenarioResult labelled = new ArmLabels(result, marksNotInFlowGo: true).Labelled();
         return [.. HaltRiskSweep.List(labelled).GroupBy(point => point.Metric)
-            .Select(all => Chart(labelled, [.. all]))];
+            .Select(points => BuildChart(labelled, [.. points]))];
     }
 
-    private static Curves Chart(ScenarioResult result, HaltRiskSweep.Point[] points)
+    private static Curves BuildChart(ScenarioResult result, HaltRiskSweep.Point[] points)
     {
         bool isRisk = points[0].Metric == WindowMetrics.HaltRisk;
         string quantity = isRisk ? "halt risk" : "downtime";
@@ -44,8 +44,8 @@ internal static class HaltRiskOverview
             HaltRiskSweep.Factor, [.. sets.Select(set => Series.OfSet(result, set, set))],
             [.. points.GroupBy(point => point.Arm.Condition).Select(FacetOf)])
         {
-            Levels = [.. points.Select(at =>
-                new FactorLevel(HaltRiskSweep.Factor, Notation.Risk.Text(at.Share).Text, at.Share)
+            Levels = [.. points.Select(point =>
+                new FactorLevel(HaltRiskSweep.Factor, Notation.Risk.Text(point.Share).Text, point.Share)
                 { IsPercent = true })],
         };
 
@@ -57,9 +57,9 @@ internal static class HaltRiskOverview
             return new Facet(title, format.Axis, [.. rows]);
         }
 
-        Mark MarkOf(HaltRiskSweep.Point at) => Mark.Of(Array.IndexOf(sets, at.Arm.Set), at.Mean, format.Scale,
-            $"{at.Arm.Set}, if {Notation.Risk.Text(at.Share)} of chunks change: estimated {quantity} "
-            + $"{FormattedValue.Of(at.Mean, notation)} "
-            + $"({FormattedValue.Of(at.Mean, notation).Interval(UnitAt.Both)}).");
+        Mark MarkOf(HaltRiskSweep.Point point) => Mark.Of(Array.IndexOf(sets, point.Arm.Set), point.Mean, format.Scale,
+            $"{point.Arm.Set}, if {Notation.Risk.Text(point.Share)} of chunks change: estimated {quantity} "
+            + $"{FormattedValue.Of(point.Mean, notation)} "
+            + $"({FormattedValue.Of(point.Mean, notation).Interval(UnitAt.Both)}).");
     }
 }

@@ -15,13 +15,13 @@ internal sealed record MetricHistory(
     string Title, string Axis, string Centre, IReadOnlyList<string> Sets, IReadOnlyList<HistoryPoint> Nights)
 {
     public static MetricHistory Of(
-        string scenario, MetricDefinition metric, IReadOnlyList<string> sets, IReadOnlyList<HistoryPoint> dates) =>
+        string scenario, MetricDefinition metric, IReadOnlyList<string> sets, IReadOnlyList<HistoryPoint> checks) =>
         new($"{scenario}: {metric.DisplayName}", new MetricFormatter(metric.Name, []).Axis,
-            CentreOf(metric), sets, dates);
+            CentreOf(metric), sets, checks);
 
     /// <summary>The statistic to plot. Failure counts use the mean, since their median is usually 0.</summary>
     internal static string CentreOf(MetricDefinition metric) =>
-        metric.IsWindowMetric || metric.CountsCases ? "mean" : "median";
+        metric.IsWindowMetric || metric.CountsFailures ? "mean" : "median";
 }
 
 /// <summary>One regression check in a history chart.</summary>
@@ -46,18 +46,18 @@ internal sealed record HistoryMark(
     public static HistoryMark Of(
         MetricDefinition metric, int set, CensoredValue centre, IReadOnlyList<CensoredValue> runs, string findings)
     {
-        CensoredValue[] ends = runs.Count == 0 ? [] : [runs.MinBy(run => run.Value), runs.MaxBy(run => run.Value)];
+        CensoredValue[] range = runs.Count == 0 ? [] : [runs.MinBy(run => run.Value), runs.MaxBy(run => run.Value)];
         string seeds = runs.Count switch
         {
             0 => "the file's seeds",
             1 => "1 new seed",
-            _ => FormattableString.Invariant($"{runs.Count} new seeds, range {Text(ends[0])} to {Text(ends[1])}"),
+            _ => FormattableString.Invariant($"{runs.Count} new seeds, range {Text(range[0])} to {Text(range[1])}"),
         };
         string story = $"{MetricHistory.CentreOf(metric)} {Text(centre)} with {seeds}";
         double scale = new MetricFormatter(metric.Name, []).Scale;
         bool hasFinding = findings.Length > 0;
         return new HistoryMark(set, centre.Value * scale,
-            Range: ends.Length == 0 ? null : [.. ends.Select(end => end.Value * scale)],
+            Range: range.Length == 0 ? null : [.. range.Select(end => end.Value * scale)],
             IsCensored: centre.Censoring is not CensoringKind.None, hasFinding,
             Story: hasFinding ? $"{story}; {findings}" : story);
 

@@ -20,10 +20,11 @@ internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series
 
     private static Facet[] WithProblemsOnce(IReadOnlyList<Facet> facets)
     {
-        HashSet<(string Condition, string Set, RowProblem Problem)> told = [];
-        return [.. facets.Select(facet => facet with { Rows = [.. facet.Rows.Select(row => Once(facet, row))] })];
+        HashSet<(string Condition, string Set, RowProblem Problem)> shown = [];
+        return [.. facets
+            .Select(facet => facet with { Rows = [.. facet.Rows.Select(row => WithNewProblemsOnly(facet, row))] })];
 
-        ChartRow Once(Facet facet, ChartRow row) =>
-            row with { Listed = Array.FindAll(row.Listed, problem => told.Add((facet.Title, row.Label, problem))) };
+        ChartRow WithNewProblemsOnly(Facet facet, ChartRow row) =>
+            row with { ProblemList = Array.FindAll(row.ProblemList, problem => shown.Add((facet.Title, row.Label, problem))) };
     }
 }

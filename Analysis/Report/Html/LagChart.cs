@@ -13,32 +13,34 @@ internal static class LagChart
     {
         TimeChart[] charts =
         [
-            .. from ofCondition in result.Samples.Where(sample => sample.Runs.Any(HasLags))
-                   .Where(sample => !result.IsCancelled(sample.Scope.Set!, sample.Scope.Condition ?? ""))
+            .. from runsOfCondition in result.Samples.Where(sample => sample.Runs.Any(HasLags))
+                   .Where(sample => !result.OverridesCondition(sample.Scope.Set!, sample.Scope.Condition ?? ""))
                    .GroupBy(sample => sample.Scope.Condition ?? result.Conditions[0], MedianRun)
-               from chart in TimeCharts.InGroups(result, ofCondition.Key, ofCondition, run => run.Key.Set, Chart)
+               from chart in TimeCharts.DrawInGroups(result, runsOfCondition.Key, runsOfCondition, run => run.Key.Set,
+                   ChartOf)
                select chart,
         ];
         return charts is [] ? null : new("Sealing lag", "Sealing lag over time (run with the median peak)", charts);
 
-        TimeChart Chart(Measurement[] runs)
+        TimeChart ChartOf(Measurement[] runs)
         {
             TimeBand[] steps = [.. Outage.Union(runs.SelectMany(run => run.Health!.Load!.Steps))
                 .Select(step => new TimeBand(step.From.TotalSeconds, step.Until!.Value.TotalSeconds, "load step"))];
-            double end = runs.Select(run => run.Health!.Load!).Max(load => load.Seconds * load.Lags.Count);
+            double end =
+                runs.Select(run => run.Health!.Load!).Max(load => load.IntervalSeconds * load.SealingLags.Count);
             return new("", "sealing lag (blocks)", 0, steps.Select(step => step.Until).Append(end).Max(),
                 [.. runs.Select(run => LineOf(result, run))])
             { Spans = [0, 1], Bands = steps, Notes = ["The lag omits transactions that wait for a collection."] };
         }
     }
 
-    private static bool HasLags(Measurement run) => run.Health?.Load?.Lags.Count > 0;
+    private static bool HasLags(Measurement run) => run.Health?.Load?.SealingLags.Count > 0;
 
     /// <summary>The run with the median peak lag. A mean over runs would smooth away the oscillation that a throttle
     /// causes.</summary>
     private static Measurement MedianRun(ScopedRuns sample)
     {
-        Measurement[] byPeak = [.. sample.Runs.Where(HasLags).OrderBy(run => run.Health!.Load!.Lags.Max())];
+        Measurement[] byPeak = [.. sample.Runs.Where(HasLags).OrderBy(run => run.Health!.Load!.SealingLags.Max())];
         return byPeak[byPeak.Length / 2];
     }
 
@@ -47,11 +49,11 @@ internal static class LagChart
     {
         LoadTimeline load = run.Health!.Load!;
         var series = Series.OfSet(result, run.Key.Set, Series.LabelOf(result, run.Key.Set));
-        string[] losses = run.Find(LossMetrics.Expired.Name) is { Value: > 0 } lost
+        string[] expiredLabel = run.Find(LossMetrics.Expired.Name) is { Value: > 0 } lost
             ? [$"{new FormattedValue(lost.Value / load.Transactions, Notation.Rate, lost.Censoring)} expired"]
             : [];
         return new(series.Name, Pen.OfSet(series),
-            [.. load.Lags.Select((lag, i) => (double[])[(i + 0.5) * load.Seconds, lag])])
-        { Label = [series.Name, .. losses] };
+            [.. load.SealingLags.Select((lag, i) => (double[])[(i + 0.5) * load.IntervalSeconds, lag])])
+        { Label = [series.Name, .. expiredLabel] };
     }
 }

@@ -14,18 +14,18 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
     public static LatencyTimeline Of(string latency)
     {
         PeriodMetric metric = PeriodMetrics.Find(PeriodMetrics.In(latency, Period.After).Name)!;
-        bool isTail = metric.Level > 0.5;
+        bool isHighQuantile = metric.Level > 0.5;
         string nameWithoutQuantile = metric.Latency.DisplayName.Split(' ', 2)[1];
-        return new($"{(isTail ? "peak" : "mean")} {nameWithoutQuantile} (s)", ReadRun);
+        return new($"{(isHighQuantile ? "peak" : "mean")} {nameWithoutQuantile} (s)", ReadRun);
 
         (int Seconds, TimelinePoint[] Points)? ReadRun(Measurement run)
         {
-            if (WaitCurve.Of(run.Periods!.Curves, metric.Kind) is not { } curve) return null;
-            return (curve.Seconds, [.. curve.Points.Select((point, i) =>
-                Point(isTail ? point.Longest : point.Mean, curve.Unfinished?.ElementAtOrDefault(i)))]);
+            if (WaitCurve.Of(run.Periods!.PackedCurves, metric.Kind) is not { } curve) return null;
+            return (curve.SecondsPerPoint, [.. curve.Points.Select((point, i) =>
+                ToPoint(isHighQuantile ? point.Longest : point.Mean, curve.UnfinishedShares?.ElementAtOrDefault(i)))]);
         }
 
-        static TimelinePoint Point(double seconds, double? unfinished)
+        static TimelinePoint ToPoint(double seconds, double? unfinished)
         {
             if (!double.IsNaN(seconds)) return new(seconds, unfinished);
             return new(Value: null, unfinished > 0 ? unfinished : null);
@@ -36,7 +36,7 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
     /// stored, as in shard files.</summary>
     public static LatencyTimeline Of(ChangeMeasure measure) => new(AxisOf(measure), run =>
         run.Change?.Curves.FirstOrDefault(measureCurve => measureCurve.Measure == measure) is { } curve
-            ? (run.Change.Seconds, [.. curve.Thousandths.Select(point => new TimelinePoint(point / 1e3, null))])
+            ? (run.Change.SecondsPerPoint, [.. curve.Thousandths.Select(point => new TimelinePoint(point / 1e3, null))])
             : null)
     { IsInSeconds = measure is not ChangeMeasure.SealingLag };
 
@@ -51,26 +51,28 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
                select (run, curve.Value.Seconds, curve.Value.Points),
         ];
         if (curves.All(curve => curve.Points.All(point => point == default))) return null;
-        int width = curves.Max(curve => curve.Seconds);
+        int secondsPerPoint = curves.Max(curve => curve.Seconds);
         (Measurement Run, TimelinePoint[] Points)[] widened = Array.ConvertAll(
-            curves, curve => (curve.Run, curve.Points.Chunk(width / curve.Seconds).Select(Mean).ToArray()));
-        return (width, [.. Enumerable.Range(0, widened.Max(curve => curve.Points.Length))
-            .Select(at => Mean([.. widened.Select(curve => PointOfRun(curve.Run, curve.Points, at, width))]))]);
+            curves, curve => (curve.Run, curve.Points.Chunk(secondsPerPoint / curve.Seconds).Select(Mean).ToArray()));
+        return (secondsPerPoint, [.. Enumerable.Range(0, widened.Max(curve => curve.Points.Length))
+            .Select(index =>
+                Mean([.. widened.Select(curve => PointOfRun(curve.Run, curve.Points, index, secondsPerPoint))]))]);
     }
 
     /// <summary>One run's point. It counts the run as dropped if that halted or ended, but not if it had nothing to
     /// measure.</summary>
-    private static TimelinePoint PointOfRun(Measurement run, TimelinePoint[] points, int at, int width)
+    private static TimelinePoint PointOfRun(Measurement run, TimelinePoint[] points, int index, int secondsPerPoint)
     {
-        TimelinePoint point = points.ElementAtOrDefault(at);
-        if (points.Skip(at).Any(later => later.Value is not null)) return point;
+        TimelinePoint point = points.ElementAtOrDefault(index);
+        if (points.Skip(index).Any(later => later.Value is not null)) return point;
 
         // A halted chain has no blocks to time, and its run may be given up early.
-        bool isStuck = points is [.., { Unfinished: > 0 }];
-        bool isHalted = (run.Halted?.Since ?? (isStuck ? run.UnsealedSince : null))?.TotalSeconds <= at * width;
-        if (isHalted && isStuck) point = point with { Unfinished = 1 };
-        bool hasEnded = run.Periods?.End.TotalSeconds <= at * width;
-        return point with { DroppedRuns = isHalted || isStuck || hasEnded ? 1 : 0 };
+        bool endsWithUnfinishedWaits = points is [.., { Unfinished: > 0 }];
+        bool isHalted = (run.Halted?.Since
+            ?? (endsWithUnfinishedWaits ? run.UnsealedSince : null))?.TotalSeconds <= index * secondsPerPoint;
+        if (isHalted && endsWithUnfinishedWaits) point = point with { Unfinished = 1 };
+        bool hasEnded = run.Periods?.End.TotalSeconds <= index * secondsPerPoint;
+        return point with { DroppedRuns = isHalted || endsWithUnfinishedWaits || hasEnded ? 1 : 0 };
     }
 
     private static TimelinePoint Mean(TimelinePoint[] points) => new(points.Average(point => point.Value),

@@ -7,10 +7,10 @@ namespace FlowSim.Analysis.Report.Html;
 internal sealed class LevelAxis
 {
     /// <summary>Roughly how many tick label characters fit across a row of panels.</summary>
-    private const double LettersAcross = 85;
+    private const double CharactersAcross = 85;
 
     /// <summary>Beyond this ratio of levels, a linear axis would crowd the small ones.</summary>
-    private const double WidestRatio = 30;
+    private const double MaxLinearRatio = 30;
 
     private static readonly (string Name, double Size)[] TimeUnits =
         [("d", 86_400), ("h", 3_600), ("min", 60), ("s", 1), ("ms", 0.001)];
@@ -22,7 +22,7 @@ internal sealed class LevelAxis
         double[] values = [.. Stops.Select(stop => stop.Value).OfType<double>()];
         (string Name, double Size)? unit = UnitOf(values);
         Ticks = [.. Stops.Select(stop => stop.Value / unit?.Size is { } value ? TextOf(value) : stop.Text)];
-        (Places, Spacing) = PlaceLevels(values, columns);
+        (Positions, Spacing) = PlaceLevels(values, columns);
         string[] remarks = [.. ((string[])[unit?.Name ?? "", Spacing]).Where(remark => remark.Length > 0)];
         Title = Stops[0].Label + (remarks.Length > 0 ? $" ({string.Join(", ", remarks)})" : "");
     }
@@ -34,7 +34,7 @@ internal sealed class LevelAxis
     public string[] Ticks { get; }
 
     /// <summary>The stops' positions, from 0 to their count minus one.</summary>
-    public double[] Places { get; }
+    public double[] Positions { get; }
 
     public string Title { get; }
 
@@ -60,23 +60,23 @@ internal sealed class LevelAxis
     /// reach from 0 over orders of magnitude.</summary>
     private (double[] Places, string Scale) PlaceLevels(double[] values, int columns)
     {
-        double[] even = [.. Enumerable.Range(0, Stops.Length).Select(level => (double)level)];
-        if (values.Length < 3 || values[0] == values[^1]) return (even, "");
+        double[] evenlySpaced = [.. Enumerable.Range(0, Stops.Length).Select(level => (double)level)];
+        if (values.Length < 3 || values[0] == values[^1]) return (evenlySpaced, "");
 
         // The distance between two stops that the longest label needs.
         double minGap =
-            Math.Min(0.999, columns * Stops.Length * (Ticks.Max(tick => tick.Length) + 0.5) / LettersAcross);
-        double[] linear = Positions(values);
-        if (AreApart(linear)) return (linear, "");
-        bool isNarrow = values[^1] <= WidestRatio * values.FirstOrDefault(value => value > 0);
-        if (values[0] <= 0) return isNarrow ? (linear, "") : (even, "not to scale");
-        double[] log = Positions([.. values.Select(Math.Log10)]);
-        return isNarrow && !AreApart(log) ? (linear, "") : (log, "log scale");
+            Math.Min(0.999, columns * Stops.Length * (Ticks.Max(tick => tick.Length) + 0.5) / CharactersAcross);
+        double[] linear = Rescale(values);
+        if (DoLabelsFit(linear)) return (linear, "");
+        bool hasNarrowRange = values[^1] <= MaxLinearRatio * values.FirstOrDefault(value => value > 0);
+        if (values[0] <= 0) return hasNarrowRange ? (linear, "") : (evenlySpaced, "not to scale");
+        double[] log = Rescale([.. values.Select(Math.Log10)]);
+        return hasNarrowRange && !DoLabelsFit(log) ? (linear, "") : (log, "log scale");
 
-        double[] Positions(double[] all) =>
-            [.. all.Select(value => (all.Length - 1) * (value - all[0]) / (all[^1] - all[0])),
-                .. even.Skip(all.Length)];
+        double[] Rescale(double[] numbers) =>
+            [.. numbers.Select(value => (numbers.Length - 1) * (value - numbers[0]) / (numbers[^1] - numbers[0])),
+                .. evenlySpaced.Skip(numbers.Length)];
 
-        bool AreApart(double[] places) => places.Zip(places.Skip(1)).All(pair => pair.Second - pair.First >= minGap);
+        bool DoLabelsFit(double[] places) => places.Zip(places.Skip(1)).All(pair => pair.Second - pair.First >= minGap);
     }
 }

@@ -15,11 +15,11 @@ internal static class LimitChart
     public static Intervals? Build(ScenarioResult result, StudyComparison? comparison, IReadOnlyList<string> sets)
     {
         if (comparison?.Shortlist is not { Limits.Count: > 0 } shortlist) return null;
-        SetLimit[] broken =
+        SetLimit[] brokenLimits =
             [.. shortlist.Sets.SelectMany(set => set.Breaches).Select(breach => breach.Limit).Distinct()];
-        return new Intervals("Limits", $"Limits: median{SetOverview.LevelOf(result)}",
+        return new Intervals("Limits", $"Limits: median{SetOverview.ConfidenceSuffixOf(result)}",
             [.. comparison.Variants.Select(condition => Series.OfCondition(result, condition.Name))],
-            [.. (broken.Length > 0 ? broken : shortlist.Limits).Take(MaxLimits).Select(FacetOf)]);
+            [.. (brokenLimits.Length > 0 ? brokenLimits : shortlist.Limits).Take(MaxLimits).Select(FacetOf)]);
 
         Facet FacetOf(SetLimit limit)
         {
@@ -27,32 +27,34 @@ internal static class LimitChart
                 [.. sets.Select(set => (set, ValuesOf(result, comparison, limit, set)))];
             MetricFormatter format = new(limit.Quantity,
                 rows.SelectMany(row => row.Values).Select(value => (double?)value.Estimate.Value));
-            return new Facet("", Named(limit, format.Axis),
+            return new Facet("", QuantityName(limit, format.Axis),
             [
                 .. from row in rows
                    let badge = SetBadge.Of(result, row.Set)
                    select new ChartRow(row.Set, row.Values is [var only] ? format.Cell(only.Estimate).Text : "",
                        [.. row.Values.Select(value => MarkOf(row.Set, value))])
-                   { Badge = badge.Rank, Tone = badge.Tone }.With(badge.Listed),
+                   { Badge = badge.Rank, Tone = badge.Tone }.WithProblems(badge.ProblemList),
             ])
             {
-                Band = new Zone("within the limit", (limit.Limit.IsDistance ? 0 : limit.Limit.Min) * format.Scale,
+                Band =
+                    new Zone("within the limit", (limit.Limit.IsOnAbsoluteValue ? 0 : limit.Limit.Min) * format.Scale,
                     limit.Limit.Max * format.Scale),
             };
 
-            Mark MarkOf(string set, LimitedValue value) => Mark.Of(value.Variant, value.Estimate, format.Scale,
-                $"{set}{MetricFormatter.Under(value.Condition, result)}, {Named(limit, format.Label)}: "
+            Mark MarkOf(string set, LimitedValue value) => Mark.Of(value.ConditionIndex, value.Estimate, format.Scale,
+                $"{set}{MetricFormatter.Under(value.Condition, result)}, {QuantityName(limit, format.Label)}: "
                 + $"{SetOverview.WithInterval(format, value.Estimate, isSigned: false)}.") with
             {
                 Set = set,
-                Scenario = value.Variant == 0 ? null : $"{result.Scenario}@{value.Condition}",
+                Scenario = value.ConditionIndex == 0 ? null : $"{result.Scenario}@{value.Condition}",
             };
         }
     }
 
     /// <summary>The card of a set's worst value of a metric across conditions; null if the metric has no
     /// limit.</summary>
-    public static KeyNumber? Number(ScenarioResult result, StudyComparison? comparison, string metric, string set)
+    public static KeyNumber? BuildKeyNumber(ScenarioResult result, StudyComparison? comparison, string metric,
+        string set)
     {
         if (comparison?.Shortlist?.Limits.FirstOrDefault(setLimit => setLimit.AppliesTo(set)
             && setLimit.Limit.Metric.Name == metric) is not { } limit) return null;
@@ -65,7 +67,8 @@ internal static class LimitChart
             .MaxBy(value => (value.Condition == breach?.Condition, limit.Limit.Excess(value.Estimate.Value)));
         if (worst is null) return null;
         RareBreach? rare =
-            standings.SelectMany(standing => standing.Rare).FirstOrDefault(rareBreach => rareBreach.Limit == limit);
+            standings.SelectMany(standing => standing.RareBreaches)
+                .FirstOrDefault(rareBreach => rareBreach.Limit == limit);
         (string verdict, Tone tone) = (breach, rare) switch
         {
             ({ IsSignificant: true }, _) => ("breaks limit", Tone.Bad),
@@ -74,10 +77,11 @@ internal static class LimitChart
             _ => ("within limit", Tone.Good),
         };
         MetricFormatter format = new(limit.Quantity, [worst.Estimate.Value]);
-        string note = $"limit {(limit with { In = [], Set = null }).Text}"
+        string note = $"limit {(limit with { Conditions = [], Set = null }).Text}"
             + (result.Conditions.Count > 1 ? $"; worst: {MetricFormatter.Heading(worst.Condition)}" : "");
         return new KeyNumber(
-            Named(limit, format.Label), result.Sets.Count > 1 ? set : null, format.Cell(worst.Estimate).Text, note)
+            QuantityName(limit, format.Label), result.Sets.Count > 1 ? set
+                : null, format.Cell(worst.Estimate).Text, note)
         { Change = verdict, Tone = tone };
     }
 
@@ -86,17 +90,18 @@ internal static class LimitChart
         SetLimit limit, string set) =>
     [
         .. from condition in comparison.Variants.Index()
-           where !result.IsCancelled(set, condition.Item.Condition)
-           where limit.HoldsIn(condition.Item.Condition) && limit.AppliesTo(set)
-           let estimate = IntervalEstimate.OfLimited(
+           where !result.OverridesCondition(set, condition.Item.Condition)
+           where limit.AppliesUnder(condition.Item.Condition) && limit.AppliesTo(set)
+           let estimate = IntervalEstimate.OfLimitCheck(
                limit.EstimateOf(set, new VariantRuns(condition.Item.Condition, condition.Item.Judged.Runs)),
                    limit.Limit.Metric)
            where estimate is not null
            select new LimitedValue(condition.Index, condition.Item.Condition, estimate),
     ];
 
-    private static string Named(SetLimit limit, string metric) => (limit.Limit.IsDistance ? "absolute " : "")
+    private static string QuantityName(SetLimit limit,
+        string metric) => (limit.Limit.IsOnAbsoluteValue ? "absolute " : "")
         + (limit.Than is null ? metric : $"difference from {limit.Than} in {metric}");
 
-    private sealed record LimitedValue(int Variant, string Condition, IntervalEstimate Estimate);
+    private sealed record LimitedValue(int ConditionIndex, string Condition, IntervalEstimate Estimate);
 }

@@ -15,13 +15,15 @@ internal static class MainPicture
     /// <param name="overview">The study's leading charts.</param>
     public static Chart? Choose(ScenarioResult result, Overview overview, RecordedRuns runs)
     {
-        if (result.IsStory && RunPicture.Draw(runs.Worst()) is { } run) return run;
-        if (overview.OfSweep is { } curve) return curve;
-        if (!result.AsksVerdict && OfFirstOutcome(result, runs) is { } outcome) return outcome;
+        if (result.IsSingleUpgradeRun && RunPicture.Draw(runs.Worst()) is { } run) return run;
+        if (overview.SweepPictureChart is { } curve) return curve;
+        if (!result.AsksVerdict && PictureOfWorstOutcome(result, runs) is { } outcome) return outcome;
         if (result.Limitations is { } orderings) return DivergencePicture.Draw(result.Scenario, orderings);
-        if (RankingLeaders.IsAboutDivergence(result) && DivergencePicture.Draw(result, runs) is { } seeds) return seeds;
-        if (overview.Charts.OfType<TimeCharts>().FirstOrDefault(chart => chart.Name is SchedulePicture.Tab) is { } both)
-            return SchedulePicture.Errors(both);
+        if (RankingLeaders.IsAboutDivergence(result) && DivergencePicture.Draw(result, runs) is { } divergencePicture)
+            return divergencePicture;
+        if (overview.Charts.OfType<TimeCharts>()
+            .FirstOrDefault(chart => chart.Name is SchedulePicture.Tab) is { } scheduleCharts)
+            return SchedulePicture.ErrorPanesOf(scheduleCharts);
         Chart? leading = overview.Charts.FirstOrDefault(chart =>
             chart is not (Settings or Curves { IsZeroByConstruction: true }));
         return (leading is Intervals ? StagesOfOneSet(result) : null) ?? KeepFirstMetric(leading);
@@ -34,7 +36,7 @@ internal static class MainPicture
 
     /// <summary>The <see cref="DivergencePicture"/> if it shows the most severe outcome, and otherwise latency over
     /// time. Null if the sets' metrics show their difference, or the runs have no such latency.</summary>
-    private static Chart? OfFirstOutcome(ScenarioResult result, RecordedRuns runs)
+    private static Chart? PictureOfWorstOutcome(ScenarioResult result, RecordedRuns runs)
     {
         ScenarioResult labelled = new ArmLabels(result).Labelled();
         Outcomes outcomes = new(labelled, FindingCatalogue.DetectAll(labelled, isShort: true));
@@ -47,8 +49,8 @@ internal static class MainPicture
         if (worstRank is OutcomeRank.Halt) return null;
         bool isHarmless = !new HarmFacts(outcomes).List().Any();
         if (isHarmless && result is { Sets.Count: > 1, Divergence: null }) return null;
-        if (!result.IsDisturbed || new ClientWaits(result).Tail is not { } tail) return null;
-        return ChangeChart.Build(result, tail.Name);
+        if (!result.IsDisturbed || new ClientWaits(result).Tail is not { } tailLatency) return null;
+        return ChangeChart.Build(result, tailLatency.Name);
     }
 
     /// <summary>A lone set's time to seal by stage, which says more than a latency with nothing to compare it with;
@@ -67,7 +69,7 @@ internal static class MainPicture
             facet => facet.Marks.SelectMany(mark => mark.Runs.Append(mark.Value)).Any(value => value != 0), first);
         return values with
         {
-            Title = shown.TitleAlone ?? values.Title,
+            Title = shown.TitleIfOnlyMetric ?? values.Title,
             Facets = [.. values.Facets.Where(facet => facet.Metric == shown.Metric)],
         };
     }

@@ -19,19 +19,20 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
 
     /// <summary>For the first ranking metric, its smallest significant difference from the baseline, which the values'
     /// digits must show.</summary>
-    private readonly double? step = requestedMetric != result.RankingMetrics.FirstOrDefault() ? null
+    private readonly double? smallestGap = requestedMetric != result.RankingMetrics.FirstOrDefault() ? null
         : ResultTables.SmallestGap(result.Estimates.Where(estimate => estimate.Metric == requestedMetric));
 
-    private readonly SamplePeriods[] disturbed = result.IsDisturbed ? SamplePeriods.All(result) : [];
+    private readonly SamplePeriods[] disturbedSamples = result.IsDisturbed ? SamplePeriods.FindAll(result) : [];
 
-    public string Label => (IsAbsolute ? Formatter.Absolute : "") + Formatter.DisplayName;
+    public string Label => (IsAbsolute ? Formatter.AbsolutePrefix : "") + Formatter.DisplayName;
 
     /// <summary>The statistic and its interval, such as <c>median, 90% CI</c>.</summary>
     public string Summary => StatisticName + (Estimates.Max(estimate => estimate.Level) is { } level && result.Seeds > 1
         ? Invariant($", {100 * level:0}% CI")
         : "");
 
-    public string Axis => Quantity + CompressionText.ClockOf(result, metric) + PeriodText.Over(result, metric);
+    public string Axis =>
+        QuantityWithUnit + CompressionText.SimulatedSuffix(result, metric) + PeriodText.Over(result, metric);
 
     public bool IsMeasured => Estimates.Length > 0;
 
@@ -41,12 +42,12 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     /// <summary>The conditions with values of their own. A weighted sum has only one, which covers them all.</summary>
     public IEnumerable<string> Conditions => result.Conditions.Take(IsWeighted ? 1 : int.MaxValue).Where(ExistsUnder);
 
-    public bool IsWeighted => MetricFormatter.IsWeighted(result, metric);
+    public bool IsWeighted => MetricFormatter.IsWeightedOverConditions(result, metric);
 
-    private MetricFormatter Formatter => field ??= new(result.Labelled(metric), []);
+    private MetricFormatter Formatter => field ??= new(result.LabelledMetric(metric), []);
 
     /// <summary>Whether absolute values are shown, as for a metric whose ideal is 0 when sets are compared.</summary>
-    private bool IsAbsolute => Formatter.Absolute.Length > 0 && ResultTables.IsCompared(result, metric);
+    private bool IsAbsolute => Formatter.AbsolutePrefix.Length > 0 && ResultTables.IsShownAsAbsolute(result, metric);
 
     private string StatisticName => Estimates.FirstOrDefault()?.Statistic switch
     {
@@ -68,21 +69,21 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     /// <summary>If the metric counts diverged nodes, the number of all nodes; null otherwise, or if the arms differ in
     /// it.</summary>
     private int? NodeCount =>
-        metric == ExposureMetrics.Diverged.Name ? ExposureValues.CommonNodes(result.Divergence) : null;
+        metric == ExposureMetrics.DivergedPerUpgrade.Name ? ExposureValues.CommonNodeCount(result.Divergence) : null;
 
-    private string Quantity
+    private string QuantityWithUnit
     {
         get
         {
             if (StallUnit is { } unit) return $"{Label} ({unit})";
             return NodeCount is { } nodes ? Invariant($"{Label} (of {nodes})")
-                : (IsAbsolute ? Formatter.Absolute : "") + Formatter.Axis;
+                : (IsAbsolute ? Formatter.AbsolutePrefix : "") + Formatter.Axis;
         }
     }
 
     /// <summary>Widens the axis to an equivalence margin on either side, so that negligible differences look small.
     /// </summary>
-    private double[] Spans
+    private double[] AxisSpans
     {
         get
         {
@@ -99,9 +100,9 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     /// <summary>The statistics of several metrics, naming the metrics only if they differ.</summary>
     public static string SummaryOf(IEnumerable<MetricMarks> metrics)
     {
-        var kinds = metrics.GroupBy(marks => marks.Summary, marks => marks.Label).ToArray();
-        return kinds is [var only] ? only.Key
-            : string.Join("; ", kinds.Select(kind => $"{kind.Key} for {Joined(kind.ToArray(), "and")}"));
+        var labelsBySummary = metrics.GroupBy(marks => marks.Summary, marks => marks.Label).ToArray();
+        return labelsBySummary is [var only] ? only.Key
+            : string.Join("; ", labelsBySummary.Select(kind => $"{kind.Key} for {Joined(kind.ToArray(), "and")}"));
     }
 
     /// <summary>Builds a panel of the rows, with the title, axis and limit of a condition.</summary>
@@ -111,7 +112,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
         return new Facet(result.Conditions is [VariantComparison.BaseCase] ? "" : title, Axis, [.. rows])
         {
             Band = LimitZone(condition) ?? ExpectedZone(condition),
-            Spans = Spans,
+            Spans = AxisSpans,
             Metric = metric,
         };
     }
@@ -120,18 +121,19 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     public ChartRow RowOf(int series, string set, string condition)
     {
         string label = Series.LabelOf(result, set);
-        if (result.IsCancelled(set, condition)) return new ChartRow(label, "", []) { Badge = ContrastText.NotTested };
-        string problems = SymptomLabel.Behind(result, metric, set, condition);
-        ChartRow row = new ChartRow(label, "not measured", []).With(problems);
+        if (result.OverridesCondition(set, condition))
+            return new ChartRow(label, "", []) { Badge = ContrastText.NotTested };
+        string problems = SymptomLabel.FormatForEstimate(result, metric, set, condition);
+        ChartRow row = new ChartRow(label, "not measured", []).WithProblems(problems);
         if (EstimateOf(set, condition) is not { } estimate) return row;
 
-        FormattedValue value = FigureOf(estimate).WithInterval(result.Seeds > 1);
-        if (value.Never is not null) return row with { Text = value.Cell.Text };
+        FormattedValue value = Format(estimate).WithInterval(result.Seeds > 1);
+        if (value.EndlessWaits is not null) return row with { Text = value.Cell.Text };
         row = row with { IsZeroByConstruction = IsZeroByConstruction(estimate) };
-        string text = row.IsZeroByConstruction ? DivergenceRows.Zero : value.Cell.Text;
+        string name = row.IsZeroByConstruction ? DivergenceRows.Zero : value.Cell.Text;
         string story =
             $"{SweepLabels.Find(result, set)?.Whole ?? label}{MetricFormatter.Under(condition, result)}, {Label}: "
-            + text + (value.Interval() is { } interval ? $" ({interval.Text})." : ".");
+            + name + (value.Interval() is { } interval ? $" ({interval.Text})." : ".");
         Mark mark = Mark.Of(series, estimate with { Low = value.Low, High = value.High }, Scale, story) with
         {
             Set = set,
@@ -139,11 +141,11 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
             Symptoms = problems,
         };
         bool lacksRuns = !Formatter.IsWindowMetric && estimate.Runs != result.Seeds;
-        return row with { Text = text + (lacksRuns ? Invariant($" (n={estimate.Runs})") : ""), Marks = [mark] };
+        return row with { Text = name + (lacksRuns ? Invariant($" (n={estimate.Runs})") : ""), Marks = [mark] };
     }
 
     /// <summary>The values of the single runs behind an estimate; none for a rate, or if there are too many.</summary>
-    public double[] RunsOf(string set, string condition)
+    public double[] RunValuesOf(string set, string condition)
     {
         if (Formatter.IsWindowMetric) return [];
         double[] values = [.. KeyMetricText.RunsOf(result, set, condition)
@@ -153,34 +155,37 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     }
 
     /// <summary>The axis of a panel of one condition. If that is undisturbed, it names no period.</summary>
-    public string AxisUnder(string condition) => PeriodMetrics.Find(metric) is { } part && !IsDisturbed(condition)
-        ? new MetricFormatter(part.Latency.Name, []).Axis
+    public string AxisUnder(string condition) => PeriodMetrics.Find(metric) is { } periodMetric
+        && !IsDisturbed(condition)
+        ? new MetricFormatter(periodMetric.Latency.Name, []).Axis
         : Axis;
 
     /// <summary>Whether the metric exists under a condition. An undisturbed condition has no recovery, and its single
     /// latency is shown as that of the period "after".</summary>
     private bool ExistsUnder(string condition)
     {
-        if (disturbed is [] || IsDisturbed(condition)) return true;
-        if (PeriodMetrics.Find(metric) is { Period: not Period.After } part)
-            return !result.Decides.Any(text => text == PeriodMetrics.In(part.Latency.Name, Period.After).Name);
-        bool isOfRecovery = metric is RunPeriods.RecoveryLength || Recovery.Has(metric);
-        return !isOfRecovery || result.Decides.Count < 2
+        if (disturbedSamples is [] || IsDisturbed(condition)) return true;
+        if (PeriodMetrics.Find(metric) is { Period: not Period.After } periodMetric)
+            return !result.RankingMetricsAsWritten
+                .Any(name => name == PeriodMetrics.In(periodMetric.Latency.Name, Period.After).Name);
+        bool isOfRecovery = metric is RunPeriods.RecoveryLength || Recovery.IsRecoveryMetric(metric);
+        return !isOfRecovery || result.RankingMetricsAsWritten.Count < 2
             || result.Sets.Any(set => EstimateOf(set, condition) is { Value: not 0 });
     }
 
-    private bool IsDisturbed(string condition) => Array.Exists(disturbed, sample => sample.Condition == condition);
+    private bool IsDisturbed(string condition) =>
+        Array.Exists(disturbedSamples, sample => sample.Condition == condition);
 
     private bool IsZeroByConstruction(IntervalEstimate estimate) =>
         estimate.High is 0 && (estimate.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric));
 
-    private FormattedValue FigureOf(IntervalEstimate estimate) => Formatter.IsWindowMetric
-        ? MetricFormatter.FigureOf(metric, estimate)
-        : new MetricFormatter(metric, [estimate.Value], step).Format(estimate);
+    private FormattedValue Format(IntervalEstimate estimate) => Formatter.IsWindowMetric
+        ? MetricFormatter.FormatForUpgradeStudy(metric, estimate)
+        : new MetricFormatter(metric, [estimate.Value], smallestGap).Format(estimate);
 
     private IntervalEstimate? EstimateOf(string set, string condition)
     {
-        if (result.IsCancelled(set, condition) || result.Find(metric, set, condition) is not { } metricEstimate)
+        if (result.OverridesCondition(set, condition) || result.Find(metric, set, condition) is not { } metricEstimate)
             return null;
         return LimitedCount(set, condition) ?? (IsAbsolute ? metricEstimate.Compared : metricEstimate.Estimate);
     }
@@ -188,19 +193,21 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     /// <summary>A mean count with the interval that its limit is checked against; null without a limit.</summary>
     private IntervalEstimate? LimitedCount(string set, string condition) => (
         from limit in LimitsIn(condition)
-        where limit.Limit is { IsDistance: false, Metric: { CountsCases: true, IsWindowMetric: false } }
-        from under in comparison!.Variants
-        where under.Name == condition
-        select IntervalEstimate.OfLimited(
-            limit.EstimateOf(set, new VariantRuns(condition, under.Judged.Runs)), limit.Limit.Metric)).FirstOrDefault();
+        where limit.Limit is { IsOnAbsoluteValue: false, Metric: { CountsFailures: true, IsWindowMetric: false } }
+        from variant in comparison!.Variants
+        where variant.Name == condition
+        select IntervalEstimate.OfLimitCheck(
+            limit.EstimateOf(set, new VariantRuns(condition, variant.Judged.Runs)), limit.Limit.Metric))
+                .FirstOrDefault();
 
     /// <summary>The limits on this metric's own value that apply to all sets under a condition.</summary>
     private IEnumerable<SetLimit> LimitsIn(string condition) => (comparison?.Shortlist?.Limits ?? []).Where(setLimit =>
-        setLimit.Than is null && (setLimit.Set is null || result.Sets.Count == 1) && setLimit.HoldsIn(condition)
+        setLimit.Than is null && (setLimit.Set is null || result.Sets.Count == 1) && setLimit.AppliesUnder(condition)
         && (setLimit.Limit.Metric.Name == metric || IsOnShare(setLimit.Limit)));
 
     /// <summary>Whether a limit is on the share of nodes that the axis gives as their number.</summary>
-    private bool IsOnShare(Limit limit) => NodeCount is not null && limit.Metric == WindowMetrics.Diverged;
+    private bool IsOnShare(Limit limit) =>
+        NodeCount is not null && limit.Metric == WindowMetrics.DivergedExecutionShare;
 
     private Zone? LimitZone(string condition) =>
         ZoneOf("within the limit", LimitsIn(condition).Select(setLimit => setLimit.Limit));
@@ -208,14 +215,14 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     private Zone? ExpectedZone(string condition) => ZoneOf("expected",
         from expectation in result.Expectations
         where expectation.Metric == metric && condition == result.Conditions[0]
-        where expectation.IsPlain && (expectation.Set is null || result.Sets.Count == 1)
+        where expectation.IsOnBaseCaseValue && (expectation.Set is null || result.Sets.Count == 1)
         select new Limit(MetricCatalogue.Named(metric), expectation.Min, expectation.Max));
 
     /// <summary>The range that meets all limits; null for none. An axis of absolute values cannot show a limit on the
     /// signed value.</summary>
     private Zone? ZoneOf(string label, IEnumerable<Limit> limits)
     {
-        Limit[] drawn = [.. limits.Where(limit => !IsAbsolute || limit.IsDistance)];
+        Limit[] drawn = [.. limits.Where(limit => !IsAbsolute || limit.IsOnAbsoluteValue)];
         if (drawn is []) return null;
         double? low = IsAbsolute ? null : drawn.Max(limit => limit.Min * ScaleOf(limit));
         double? high = drawn.Min(limit => limit.Max * ScaleOf(limit));

@@ -16,7 +16,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     private const int Time = 0, Height = 1;
 
     /// <summary>The minimum time shown before and after the events, in seconds.</summary>
-    private const double Margin = 20;
+    private const double MinPaddingSeconds = 20;
 
     /// <summary>The charts of a diverged node beside the same seed of a set in which it did not diverge.</summary>
     /// <remarks>It shows the first divergence of the commonest cause that has such a run, so that no example is picked
@@ -24,7 +24,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     public static TimeChart[] Compare(ScenarioResult result, RecordedRuns runs)
     {
         DivergenceResult rates = result.Divergence!;
-        WindowedCase[] cases = [.. CommonestCause.BySet(rates).SelectMany(cause => cause.Cases)
+        WindowedCase[] cases = [.. CommonestCause.FindBySet(rates).SelectMany(cause => cause.Cases)
             .Union(rates.Arms.SelectMany(arm => arm.Cases).Where(windowed => windowed.DivergedInWindow))
             .Where(windowed => windowed.Case.Role is Role.Execution)];
         WindowedCase? chosen = Array.Find(cases, windowed => UnaffectedRun(rates, windowed) is not null)
@@ -36,10 +36,11 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
             ? Read(runs.Play(key), chosen.Case.Node) : null;
 
         // If the node never reached the block in the other run, that run does not show that its set is safe.
-        if (unaffected?.ReachedAfter(seconds: 0, divergence.Height) is null) unaffected = null;
-        (double from, double until) = diverged.Window(divergence, unaffected);
-        List<TimeChart> charts = unaffected is null ? [] : [unaffected.Chart(result, from, until, divergence: null)];
-        charts.Add(diverged.Chart(result, from, until, divergence));
+        if (unaffected?.WhenReached(seconds: 0, divergence.Height) is null) unaffected = null;
+        (double from, double until) = diverged.TimeRangeOf(divergence, unaffected);
+        List<TimeChart> charts =
+            unaffected is null ? [] : [unaffected.BuildChart(result, from, until, divergence: null)];
+        charts.Add(diverged.BuildChart(result, from, until, divergence));
         double[] heights =
             [.. charts.SelectMany(chart => chart.Lines).SelectMany(line => line.Points, (_, point) => point[Height])];
         return [.. charts.Select(chart => chart with { Spans = [heights.Min(), heights.Max()] })];
@@ -48,7 +49,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     /// <summary>The first run of the same seed and condition in which a node never diverged and the chain went on,
     /// preferably one in which no node diverged; null for none.</summary>
     private static RunKey? UnaffectedRun(DivergenceResult rates, WindowedCase diverged) =>
-        rates.Arms.Where(arm => arm.Scenario == diverged.Run.Scenario).SelectMany(arm => arm.Counted)
+        rates.Arms.Where(arm => arm.Scenario == diverged.Run.Scenario).SelectMany(arm => arm.CountedRuns)
             .Where(run => run.Key.Seed == diverged.Run.Seed && !run.IsHalted)
             .Where(run => !run.Cases.Any(windowed => windowed.Case.Node == diverged.Case.Node
                 && windowed.Case.Divergence is not null))
@@ -57,7 +58,7 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     /// <summary>Reads a node's processes from a run; null if its record lacks the node's heights.</summary>
     private static NodeHeights? Read(PlayedRun? played, string node)
     {
-        if (played?.Course is not { } timeline) return null;
+        if (played?.Timeline is not { } timeline) return null;
         Process[] processes = [.. timeline.Executions.Where(heights => played.Nodes[heights.Node].Name == node)
             .Zip(played.Run.Starts.Where(start => start.Node == node))
             .Where(entry => entry.First.Points.Count > 0)
@@ -76,20 +77,21 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     }
 
     /// <summary>Splits a process's line into the parts with correct and with incorrect results.</summary>
-    private static IEnumerable<TimeLine?> Parts(Process process)
+    private static IEnumerable<TimeLine?> SplitByCorrectness(Process process)
     {
         double from = double.NegativeInfinity;
-        foreach (WrongBlocks wrong in process.Start.Wrong)
+        foreach (WrongBlocks wrong in process.Start.IncorrectBlocks)
         {
             // A process that inherits a diverged state has no correct part before it.
-            if (wrong.FromSeconds > process.First[Time]) yield return process.Line.Between(from, wrong.FromSeconds);
-            TimeLine incorrect = process.Line with { Name = $"{process.Line.Subject}, diverged", Pen = Pen.Diverged };
+            if (wrong.FromSeconds > process.FirstPoint[Time]) yield return process.Line.ClipTo(from, wrong.FromSeconds);
+            TimeLine incorrect =
+                process.Line with { Name = $"{process.Line.OriginalName}, diverged", Pen = Pen.Diverged };
             // The heights have their times rounded up to milliseconds.
             from = wrong.UntilSeconds + 0.001;
-            yield return incorrect.Between(wrong.FromSeconds, from);
+            yield return incorrect.ClipTo(wrong.FromSeconds, from);
         }
 
-        yield return process.Line.Between(from + 0.001, double.PositiveInfinity);
+        yield return process.Line.ClipTo(from + 0.001, double.PositiveInfinity);
     }
 
     private static double[] Midpoint(TimeLine line)
@@ -101,20 +103,20 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     /// <summary>The time range to draw: from the node's last stop before its divergence, until it has passed that block
     /// and the rule change in the unaffected run. A much later end is ignored, as the divergence would be too small to
     /// see.</summary>
-    private (double From, double Until) Window(NodeDivergence divergence, NodeHeights? unaffected)
+    private (double From, double Until) TimeRangeOf(NodeDivergence divergence, NodeHeights? unaffected)
     {
         double at = divergence.At.TotalSeconds;
-        double first = processes.LastOrDefault(process => process.Start.EndedAtSeconds < at)?.Last[Time] ?? at;
+        double first = processes.LastOrDefault(process => process.Start.EndedAtSeconds < at)?.LastPoint[Time] ?? at;
         ulong height = Math.Max(divergence.Height, unaffected?.NearestChange(divergence.Height)?.Height ?? 0);
-        double last = Math.Max(at, unaffected?.ReachedAfter(first, height) ?? at);
-        if (last - at > 2 * Math.Max(Margin, at - first)) last = at;
-        double margin = Math.Max(Margin, (last - first) / 4);
+        double last = Math.Max(at, unaffected?.WhenReached(first, height) ?? at);
+        if (last - at > 2 * Math.Max(MinPaddingSeconds, at - first)) last = at;
+        double padding = Math.Max(MinPaddingSeconds, (last - first) / 4);
         // The labels of the divergence need the room after it.
-        return (Math.Max(0, first - margin), Math.Min(played.End.TotalSeconds, last + 2 * margin));
+        return (Math.Max(0, first - padding), Math.Min(played.End.TotalSeconds, last + 2 * padding));
     }
 
     /// <summary>The first recorded time after another at which the node executed a height or a later one.</summary>
-    private double? ReachedAfter(double seconds, ulong height) => processes.SelectMany(process => process.Line.Points)
+    private double? WhenReached(double seconds, ulong height) => processes.SelectMany(process => process.Line.Points)
         .FirstOrDefault(point => point[Time] >= seconds && point[Height] >= height)?[Time];
 
     private RuleChange? NearestChange(double height) => played.Run.Upgrade!.Changes
@@ -122,16 +124,17 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
 
     /// <summary>The chart of this run: the finalized chain, the node's executions and its pauses.</summary>
     /// <param name="divergence">Null for the run in which the node did not diverge.</param>
-    private TimeChart Chart(ScenarioResult result, double from, double until, NodeDivergence? divergence)
+    private TimeChart BuildChart(ScenarioResult result, double from, double until, NodeDivergence? divergence)
     {
-        TimeLine chain = RunPicture.Heights("finalized chain", Pen.Chain, played.Course!.Finalized, from,
+        TimeLine chain = RunPicture.HeightLine("finalized chain", Pen.Chain, played.Timeline!.Finalized, from,
             Math.Min(until, played.End.TotalSeconds));
         TimeLine[] executed =
-            [.. processes.SelectMany(Parts).Select(part => part?.Between(from, until)).OfType<TimeLine>()];
-        TimeLine[] idle = [.. Pauses().Select(pause => pause.Between(from, until)).OfType<TimeLine>()];
+            [.. processes.SelectMany(SplitByCorrectness).Select(part => part?.ClipTo(from, until)).OfType<TimeLine>()];
+        TimeLine[] idle = [.. PauseLines().Select(pause => pause.ClipTo(from, until)).OfType<TimeLine>()];
         RunKey key = played.Run.Key;
         bool hasBothRules = result.Arms.Any(arm => arm.Set == key.Set && arm.Strategy is "protocol-version");
-        List<Callout> callouts = [.. ImageLabels(executed, chain, hasBothRules), .. Setbacks(from, until).Take(1)];
+        List<Callout> callouts =
+            [.. ImageLabels(executed, chain, hasBothRules), .. SetbackCallouts(from, until).Take(1)];
         if (divergence is not null)
         {
             callouts.Insert(0, new Callout(divergence.At.TotalSeconds, divergence.Height,
@@ -144,13 +147,13 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
         return new TimeChart(title, "executed height (blocks)", from, until, [chain, .. idle, .. executed])
         {
             TimeAxis = TimeChart.TimeAxisFor(isCompressed: played.Clock is not null),
-            Zone = OldRules(near: Midpoint(chain)[Height], highest: chain.Points[^1][Height]),
+            Zone = OldRulesZone(near: Midpoint(chain)[Height], highest: chain.Points[^1][Height]),
             Callouts = callouts,
         };
     }
 
     /// <summary>The blocks that belong to the old rules; null if the run plans no others.</summary>
-    private ValueZone? OldRules(double near, double highest)
+    private ValueZone? OldRulesZone(double near, double highest)
     {
         if (played.Run.Upgrade!.Changes is []) return null;
         ulong? height = NearestChange(near)?.Height;
@@ -165,15 +168,16 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
 
     /// <summary>Flat lines while the node executed nothing between two processes. The longest outage is labelled.
     /// </summary>
-    private IEnumerable<TimeLine> Pauses()
+    private IEnumerable<TimeLine> PauseLines()
     {
         (Process Before, Process After)[] pairs = [.. processes.Zip(processes.Skip(1))];
         double longest = pairs.Select(OfflineSeconds).DefaultIfEmpty().Max();
         foreach ((Process before, Process after) in pairs)
         {
-            double gap = after.First[Time] - before.Last[Time];
-            bool isLabelled = OfflineSeconds((before, after)) == longest && longest >= Margin;
-            yield return new TimeLine("", Pen.Idle, [before.Last, [after.First[Time], before.Last[Height]]])
+            double gap = after.FirstPoint[Time] - before.LastPoint[Time];
+            bool isLabelled = OfflineSeconds((before, after)) == longest && longest >= MinPaddingSeconds;
+            yield return new TimeLine("", Pen.Idle,
+                [before.LastPoint, [after.FirstPoint[Time], before.LastPoint[Height]]])
             {
                 Label = isLabelled ? [PauseText(longest, gap)] : [],
             };
@@ -194,14 +198,14 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     }
 
     /// <summary>Labels the starts from an earlier state, as after a restore, at which the line drops.</summary>
-    private IEnumerable<Callout> Setbacks(double from, double until) => processes.Zip(processes.Skip(1))
-        .Where(pair => pair.First.Last[Height] - pair.Second.First[Height] >= StartRecorder.Near)
-        .Select(pair => pair.Second).Where(later => later.First[Time] >= from && later.First[Time] <= until)
-        .Select(later => new Callout(later.First[Time], later.First[Height], SetbackText(later), Pen.Idle));
+    private IEnumerable<Callout> SetbackCallouts(double from, double until) => processes.Zip(processes.Skip(1))
+        .Where(pair => pair.First.LastPoint[Height] - pair.Second.FirstPoint[Height] >= StartRecorder.SyncTolerance)
+        .Select(pair => pair.Second).Where(later => later.FirstPoint[Time] >= from && later.FirstPoint[Time] <= until)
+        .Select(later => new Callout(later.FirstPoint[Time], later.FirstPoint[Height], SetbackText(later), Pen.Idle));
 
     private string[] SetbackText(Process process)
     {
-        string setback = Invariant($"goes back to block {process.First[Height]}");
+        string setback = Invariant($"goes back to block {process.FirstPoint[Height]}");
         return IsRestored(process) ? ["restores a backup,", setback] : [setback];
     }
 
@@ -213,11 +217,11 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
     private static IEnumerable<Callout> ImageLabels(TimeLine[] executed, TimeLine chain, bool hasBothRules)
     {
         bool hasCaughtUp = false;
-        foreach (IGrouping<string, TimeLine> image in executed.GroupBy(line => line.Subject))
+        foreach (IGrouping<string, TimeLine> image in executed.GroupBy(line => line.OriginalName))
         {
-            TimeLine line = image.MaxBy(timeLine => (timeLine.Pen != Pen.Diverged, Lag(timeLine)))!;
-            bool catchesUp = Lag(line) >= StartRecorder.Near;
-            double[] at = catchesUp ? CatchingUp(line) : Midpoint(line);
+            TimeLine line = image.MaxBy(timeLine => (timeLine.Pen != Pen.Diverged, BlocksBehind(timeLine)))!;
+            bool catchesUp = BlocksBehind(line) >= StartRecorder.SyncTolerance;
+            double[] at = catchesUp ? MidpointOfCatchUp(line) : Midpoint(line);
             string verb = catchesUp ? "catches up on" : "runs";
             if (hasCaughtUp) verb = "then switches to";
             string[] remark = hasBothRules && line.Pen == Pen.NewImage ? ["which has both rules"] : [];
@@ -225,22 +229,23 @@ internal sealed class NodeHeights(PlayedRun played, string node, NodeHeights.Pro
             hasCaughtUp |= catchesUp;
         }
 
-        double Lag(TimeLine line) => LagAt(line.Points[0]);
+        double BlocksBehind(TimeLine line) => LagAt(line.Points[0]);
 
         double LagAt(double[] point) => chain.ValueAt(point[Time]) - point[Height];
 
-        double[] CatchingUp(TimeLine line)
+        double[] MidpointOfCatchUp(TimeLine line)
         {
-            double end = line.Points.FirstOrDefault(point => LagAt(point) < StartRecorder.Near, line.Points[^1])[Time];
-            return Midpoint(line.Between(double.NegativeInfinity, end)!);
+            double end =
+                line.Points.FirstOrDefault(point => LagAt(point) < StartRecorder.SyncTolerance, line.Points[^1])[Time];
+            return Midpoint(line.ClipTo(double.NegativeInfinity, end)!);
         }
     }
 
     /// <summary>A process with the line of its executions.</summary>
     internal sealed record Process(ProcessStart Start, TimeLine Line)
     {
-        public double[] First => Line.Points[0];
+        public double[] FirstPoint => Line.Points[0];
 
-        public double[] Last => Line.Points[^1];
+        public double[] LastPoint => Line.Points[^1];
     }
 }

@@ -15,8 +15,9 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
     public Overview Build()
     {
         if (text.Strategies is not [var first, ..]) return Overview.From();
-        return Overview.From(Chart(first, RiskOutcome.Halt), text.Strategies.Length > 1 ? Totals() : null,
-            Chart(first, RiskOutcome.IncorrectSeal));
+        return Overview.From(ChartByStratum(first, RiskOutcome.Halt), text.Strategies.Length > 1 ? ChartOfTotals()
+            : null,
+            ChartByStratum(first, RiskOutcome.IncorrectSeal));
     }
 
     private static string NameOf(RiskOutcome outcome) => outcome == RiskOutcome.Halt ? "a halt" : "an incorrect seal";
@@ -24,12 +25,12 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
     /// <summary>
     /// Charts an outcome's risk by stratum. Small estimates get their own axis, as bounds may be far larger.
     /// </summary>
-    private Intervals Chart(string strategy, RiskOutcome outcome)
+    private Intervals ChartByStratum(string strategy, RiskOutcome outcome)
     {
         StratumRisk total = text.Total(strategy, outcome);
-        StratumRisk[] parts = result.Screening!.Strata.Count > 1 ? text.Parts(strategy, outcome) : [];
-        StratumRisk[] small = [.. parts.Where(part => part.Events > 0 && 10 * part.Risk.High < total.Risk.High)];
-        StratumRisk[][] facets = [small, [.. parts.Except(small), total]];
+        StratumRisk[] strata = result.Screening!.Strata.Count > 1 ? text.Parts(strategy, outcome) : [];
+        StratumRisk[] smallRisks = [.. strata.Where(part => part.Events > 0 && 10 * part.Risk.High < total.Risk.High)];
+        StratumRisk[][] facets = [smallRisks, [.. strata.Except(smallRisks), total]];
         string name = outcome == RiskOutcome.Halt ? "Halts" : "Incorrect seals";
         return new Intervals(name,
             $"{strategy}: {name.ToLowerInvariant()} by nodes predicted lost, 95% CI", [Series.OfBaseCase("risk")],
@@ -37,7 +38,7 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
                 risk => risk.LostNodes is { } lost ? $"{lost} ({Notation.Weight.Text(risk.Weight)})" : null))]);
     }
 
-    private Intervals Totals() => new("Totals", "Total risk by strategy, 95% CI", [Series.OfBaseCase("risk")],
+    private Intervals ChartOfTotals() => new("Totals", "Total risk by strategy, 95% CI", [Series.OfBaseCase("risk")],
     [
         .. ((RiskOutcome[])[RiskOutcome.Halt, RiskOutcome.IncorrectSeal]).Select(outcome =>
             FacetOf($"Risk of {NameOf(outcome)}",
@@ -45,36 +46,36 @@ internal sealed class OrderingRiskOverview(RareCauseResult result)
     ]);
 
     private Facet FacetOf(string title, StratumRisk[] risks, Func<StratumRisk, string?> label) =>
-        new(title, "% of upgrades", [.. risks.Select(risk => Row(risk, label(risk)))]) { IsDifference = true };
+        new(title, "% of upgrades", [.. risks.Select(risk => RowOf(risk, label(risk)))]) { IsDifference = true };
 
-    /// <param name="part">The row's label; null for the total.</param>
-    private ChartRow Row(StratumRisk risk, string? part)
+    /// <param name="stratumLabel">The row's label; null for the total.</param>
+    private ChartRow RowOf(StratumRisk risk, string? stratumLabel)
     {
-        string label = part ?? "total";
+        string label = stratumLabel ?? "total";
         string runs = Invariant($"{risk.Events}/{risk.Runs}");
         return new ChartRow(label, SizeText(risk),
         [
-            Mark.Of(series: 0, risk.Risk, scale: 100, $"{label}: 95% CI {Ends(risk)}.") with
+            Mark.Of(series: 0, risk.Risk, scale: 100, $"{label}: 95% CI {FormatInterval(risk)}.") with
             {
                 Set = risk.Set,
                 Opens = CasesOf(risk),
             },
         ])
-        { Badge = risk.LostNodes is null ? "" : $"({runs} runs)", IsTotal = part is null };
+        { Badge = risk.LostNodes is null ? "" : $"({runs} runs)", IsTotal = stratumLabel is null };
     }
 
     private string SizeText(StratumRisk risk)
     {
         if (risk.LostNodes is null) return text.SizeOf(risk).Text;
-        return risk.Events == 0 ? Below(risk).Text : FigureOf(risk).Amount.Text;
+        return risk.Events == 0 ? Below(risk).Text : ValueOf(risk).Amount.Text;
     }
 
     /// <summary>The divergences that a mark opens. Only the riskiest stratum's are listed; null for the
     /// others.</summary>
     private CaseFilter? CasesOf(StratumRisk risk)
     {
-        if (risk.LostNodes != result.Leading!.LostNodes || risk.Events == 0) return null;
-        int arm = result.Leading.Result.Arms.ToList().FindIndex(divergenceArm => divergenceArm.Set == risk.Set);
+        if (risk.LostNodes != result.RiskiestSample!.LostNodes || risk.Events == 0) return null;
+        int arm = result.RiskiestSample.Result.Arms.ToList().FindIndex(divergenceArm => divergenceArm.Set == risk.Set);
         return arm < 0 ? null : new CaseFilter(arm, Role: null, Kind: null);
     }
 }

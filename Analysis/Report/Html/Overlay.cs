@@ -22,7 +22,7 @@ internal sealed record OverlaidCondition(
     {
         (Measurement Run, RunSpec? Spec)[] withViews = [.. runs.Where(entry => entry.Run.Views.Rows.Count > 0)];
         if (withViews.Length == 0) return null;
-        double until = withViews.Max(entry => new ControllerRun(entry.Run, entry.Spec).Settled?.EnteredSeconds
+        double until = withViews.Max(entry => new ControllerRun(entry.Run, entry.Spec).SettledView?.EnteredSeconds
             ?? entry.Run.Views.Rows.Select(row => row.EnteredSeconds).LastOrDefault(double.IsFinite));
         if (until <= 0) return null;
         double[][] faults =
@@ -36,21 +36,22 @@ internal sealed record OverlaidCondition(
 
         // Start at 0 if another disturbance precedes the faults, such as a start off schedule: the longest recovery may
         // follow that.
-        bool hasOnlyFaults = withViews.All(entry => RecoveryTimes.HasOneStart(entry.Run.Periods?.Disturbances ?? []));
-        double first = hasOnlyFaults ? faults.Select(fault => fault[0]).DefaultIfEmpty().Min() : 0;
-        double from = Math.Max(0, first - (until - first) / 10);
+        bool hasOnlyFaults =
+            withViews.All(entry => RecoveryTimes.HasSingleStart(entry.Run.Periods?.Disturbances ?? []));
+        double firstDisturbance = hasOnlyFaults ? faults.Select(fault => fault[0]).DefaultIfEmpty().Min() : 0;
+        double from = Math.Max(0, firstDisturbance - (until - firstDisturbance) / 10);
         return new OverlaidCondition(name, from, until, faults,
         [
             .. SetSample.Group([.. withViews.Select(entry => entry.Run)])
                 .Select(set => OverlaidSet.Of(set, from, until) with
             {
-                RecoveryStart = RecoveryStart(withViews.Where(entry => entry.Run.Key.Set == set.Name)),
+                RecoveryStart = CommonRecoveryStart(withViews.Where(entry => entry.Run.Key.Set == set.Name)),
             }),
         ]);
     }
 
     /// <summary>The condition as a result names it.</summary>
-    public string In(ScenarioResult result) =>
+    public string NameIn(ScenarioResult result) =>
         result.Conditions.FirstOrDefault(condition => condition == Name, result.Conditions[0]);
 
     /// <summary>The seconds and values of one of a set's series, where it has values.</summary>
@@ -59,7 +60,7 @@ internal sealed record OverlaidCondition(
         where point.Item is not null
         select (double[])[From + point.Index * (Until - From) / (series.Count - 1), point.Item!.Value];
 
-    private static double? RecoveryStart(IEnumerable<(Measurement Run, RunSpec? Spec)> runs) =>
+    private static double? CommonRecoveryStart(IEnumerable<(Measurement Run, RunSpec? Spec)> runs) =>
         runs.Select(entry => new ControllerRun(entry.Run, entry.Spec).RecoveryStart)
             .Distinct().ToArray() is [var common]
             ? common
@@ -81,14 +82,14 @@ internal sealed record OverlaidSet(
     public static OverlaidSet Of(SetSample set, double from, double until)
     {
         double step = (until - from) / Steps;
-        double[] errors = Means(row => row.ScheduleErrorSeconds), views = Means(row => row.View);
+        double[] errors = MeansOverRuns(row => row.ScheduleErrorSeconds), views = MeansOverRuns(row => row.View);
         return new OverlaidSet(set.Name, set.Runs.Count, set.Runs[0].Views.Settings.FirstOrDefault()?.TargetSeconds,
             [.. errors.Select(Rounded)],
             [.. views.Select((_, i) => i is 0 or Steps ? null : Rounded(2 * step / (views[i + 1] - views[i - 1])))]);
 
-        double[] Means(Func<ViewRow, double> quantity)
+        double[] MeansOverRuns(Func<ViewRow, double> quantity)
         {
-            double[][] runs = [.. set.Runs.Select(run => Interpolated(run, quantity, from, step).ToArray())];
+            double[][] runs = [.. set.Runs.Select(run => Interpolate(run, quantity, from, step).ToArray())];
             return [.. Enumerable.Range(0, Steps + 1).Select(i => runs.Average(run => run[i]))];
         }
 
@@ -97,7 +98,7 @@ internal sealed record OverlaidSet(
 
     /// <summary>A quantity at each step, interpolated linearly between finalized blocks; NaN outside them. That is
     /// exact in a stall, where the error grows linearly.</summary>
-    private static IEnumerable<double> Interpolated(
+    private static IEnumerable<double> Interpolate(
         Measurement run, Func<ViewRow, double> quantity, double from, double step)
     {
         (double At, double Value)[] points = [.. run.Views.Rows.Where(row => row.Finalized)

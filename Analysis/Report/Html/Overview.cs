@@ -11,13 +11,14 @@ namespace FlowSim.Analysis.Report.Html;
 internal sealed record KeyNumber(string Label, string Value, string Note)
 {
     /// <summary>A number whose label has two parts, such as a metric and a set.</summary>
-    internal KeyNumber(string first, string? second, string value, string note, bool startsWithName = false)
-        : this((startsWithName ? first : MetricFormatter.Capitalized(first)) + (second is null ? "" : $": {second}"),
+    internal KeyNumber(string firstPart, string? secondPart, string value, string note, bool startsWithName = false)
+        : this((startsWithName ? firstPart : MetricFormatter.Capitalized(firstPart))
+            + (secondPart is null ? "" : $": {secondPart}"),
             value, note) =>
-        Parts = second is null ? [first] : [first, second];
+        LabelParts = secondPart is null ? [firstPart] : [firstPart, secondPart];
 
     /// <summary>The label's parts, uncapitalized for use in a sentence; null for none.</summary>
-    internal IReadOnlyList<string>? Parts { get; init; }
+    internal IReadOnlyList<string>? LabelParts { get; init; }
 
     /// <summary>The set that the number describes; null for none or several.</summary>
     internal string? Set { get; init; }
@@ -36,14 +37,14 @@ internal sealed record KeyNumber(string Label, string Value, string Note)
 /// <param name="Rank">Empty if a problem rules the set out.</param>
 internal sealed record SetBadge(string Set, string Rank, Tone Tone)
 {
-    public string Problems => ChartRow.Joined([.. Listed.Select(problem => problem.Text)]);
+    public string Problems => ChartRow.JoinRemarks([.. ProblemList.Select(problem => problem.Text)]);
 
     /// <summary>The problems that <see cref="Problems"/> joins.</summary>
-    internal RowProblem[] Listed { get; init; } = [];
+    internal RowProblem[] ProblemList { get; init; } = [];
 
-    public string Text => ChartRow.Joined(Rank, Problems);
+    public string Text => ChartRow.JoinRemarks(Rank, Problems);
 
-    public static IEnumerable<SetBadge> All(ScenarioResult result) =>
+    public static IEnumerable<SetBadge> ListAll(ScenarioResult result) =>
         (result.Decision?.Ranking.Select(placedSet => placedSet.Set)
             ?? result.Committees?.Select(committee => committee.Set) ?? [])
             .Select(set => Of(result, set)).Where(badge => badge.Text.Length > 0);
@@ -53,21 +54,21 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone)
         (string rank, Tone tone, _) = RankOf(result, set);
         RowProblem symptoms = new(SymptomLabel.Format(result.AvoidableSymptomsOf(set)), CountsRuns: true);
         return tone is Tone.Bad
-            ? new SetBadge(set, "", Tone.Plain) { Listed = [new(rank, CountsRuns: false), symptoms] }
-            : new SetBadge(set, rank, symptoms.Text is "" ? tone : Tone.Plain) { Listed = [symptoms] };
+            ? new SetBadge(set, "", Tone.Plain) { ProblemList = [new(rank, CountsRuns: false), symptoms] }
+            : new SetBadge(set, rank, symptoms.Text is "" ? tone : Tone.Plain) { ProblemList = [symptoms] };
     }
 
     /// <summary>Puts a set's rank before the problems in its row.</summary>
-    public static ChartRow Ranked(ScenarioResult result, string set, ChartRow row)
+    public static ChartRow WithRank(ScenarioResult result, string set, ChartRow row)
     {
         (string rank, Tone tone, bool isOpen) = RankOf(result, set);
         SetPlace? place = result.Decision?.PlaceOf(set).Place;
         if (place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed) rank = ResultTables.PlaceText(place.Value);
         else if (place is SetPlace.Halts or SetPlace.SealsIncorrectly) (rank, tone) = ("ruled out", Tone.Plain);
         else if (isOpen) return row;
-        if (result.Conditions.Count > 1 || result.Decides.Count > 1) rank += " overall";
-        if (tone is Tone.Bad) return row with { Listed = [new(rank, CountsRuns: false), .. row.Listed] };
-        return row with { Badge = ChartRow.Joined(rank, row.Badge), Tone = row.Problems is "" ? tone : Tone.Plain };
+        if (result.Conditions.Count > 1 || result.RankingMetricsAsWritten.Count > 1) rank += " overall";
+        if (tone is Tone.Bad) return row with { ProblemList = [new(rank, CountsRuns: false), .. row.ProblemList] };
+        return row with { Badge = ChartRow.JoinRemarks(rank, row.Badge), Tone = row.Problems is "" ? tone : Tone.Plain };
     }
 
     /// <summary>A set's rank in words, its colour, and whether the rank is still open. The text is empty if the set's
@@ -106,7 +107,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     public IReadOnlyList<Chart> More { get; init; } = [];
 
     /// <summary>The main picture of a sweep; null without one.</summary>
-    internal Chart? OfSweep { get; init; }
+    internal Chart? SweepPictureChart { get; init; }
 
     /// <summary>The symptoms of the sets on the cards, a line for each set that has any.</summary>
     public IReadOnlyList<string> Symptoms { get; init; } = [];
@@ -119,30 +120,31 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         if (result.Runs == 0) return From();
         FigureCharts figures = new(result, comparison);
         DivergenceOverview? rates = figures.Rates;
-        Heatmap? scores = Scores(result);
+        Heatmap? scores = ScoresHeatmap(result);
         Overview overview = result.Subject switch
         {
             AnswerSubject.RareCause => RiskOverview.Build(result.RareCause!),
             AnswerSubject.Orderings => Mechanisms.OverviewOf(result.Limitations!),
-            AnswerSubject.Map => From(pictures.OfType<Map>().FirstOrDefault()?.With(result)),
-            AnswerSubject.Tune => Search(result, result.Tune!, figures),
+            AnswerSubject.Map => From(pictures.OfType<Map>().FirstOrDefault()?.WithSymptoms(result)),
+            AnswerSubject.Tune => OverviewOfSearch(result, result.Tune!, figures),
             AnswerSubject.Sensitivity => VariantOverview.Build(result, result.Sensitivity!),
             AnswerSubject.Robustness => VariantOverview.Build(result, result.Robustness!),
             AnswerSubject.Scores => From(scores),
             AnswerSubject.Impact => From(rates!.Impact),
-            AnswerSubject.Price => new ArmOverview(result).OfPrice(figures),
-            AnswerSubject.Liveness when result.IsArmStudy => new ArmOverview(result).OfLiveness(figures),
-            AnswerSubject.Risk or AnswerSubject.Rules or AnswerSubject.Liveness => Risks(result, rates!, figures),
-            _ => Compared(result, figures, pictures),
+            AnswerSubject.Price => new ArmOverview(result).BuildForCosts(figures),
+            AnswerSubject.Liveness when result.IsArmStudy => new ArmOverview(result).BuildForLiveness(figures),
+            AnswerSubject.Risk or AnswerSubject.Rules or AnswerSubject.Liveness =>
+                OverviewOfRisks(result, rates!, figures),
+            _ => OverviewOfSets(result, figures, pictures),
         };
         // Each of these has a tab, unless the overview shows it already.
         Chart?[] others = [.. figures.All, rates?.Chart, rates?.Impact, result.IsOrderingStudy ? null : scores];
-        overview = ChangeChart.AddedTo(overview.WithRisk(result), result).WithLag(result);
-        Chart[] charts = [.. overview.Charts.Select(figures.PageOf).Distinct()];
-        IEnumerable<Chart> more = overview.More.Concat(others.OfType<Chart>()).Select(figures.PageOf);
+        overview = ChangeChart.AddTo(overview.WithRiskChart(result), result).WithSealingLagChart(result);
+        Chart[] charts = [.. overview.Charts.Select(figures.ChartToShowFor).Distinct()];
+        IEnumerable<Chart> more = overview.More.Concat(others.OfType<Chart>()).Select(figures.ChartToShowFor);
         overview = (overview with { Charts = charts, More = [.. more.Except(charts)] }).WithHaltRisk(result);
         Curves[] curves = [.. overview.Charts.Concat(overview.More).OfType<Curves>()];
-        return overview with { OfSweep = SweepPicture.Choose(result, comparison, curves) };
+        return overview with { SweepPictureChart = SweepPicture.Choose(result, comparison, curves) };
     }
 
     /// <summary>An overview of some charts; null ones are skipped.</summary>
@@ -150,7 +152,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         new([], [.. charts.OfType<Chart>().Take(MaxCharts)]) { More = [.. charts.OfType<Chart>().Skip(MaxCharts)] };
 
     /// <summary>Adds the cards of the set that <c>watch</c> edits. Stratified seeds and orderings get none.</summary>
-    public Overview About(string set, ScenarioResult result, StudyComparison comparison)
+    public Overview WithCardsOf(string set, ScenarioResult result, StudyComparison comparison)
     {
         if (result is not { Runs: > 0, RareCause: null, IsOrderingStudy: false, Map: null }) return this;
         return WithCards(result, result.IsArmStudy
@@ -161,26 +163,27 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
     /// <summary>Adds cards, with the symptoms of their sets. A set that has some is never green.</summary>
     public Overview WithCards(ScenarioResult result, IEnumerable<KeyNumber> cards)
     {
-        (KeyNumber Card, string Symptoms)[] all =
-            [.. cards.Select(card => (card, SymptomLabel.Format(result.SymptomsOf(card.Set!).Where(Counts))))];
+        (KeyNumber Card, string Symptoms)[] cardsWithSymptoms =
+            [.. cards
+                .Select(card => (card, SymptomLabel.Format(result.SymptomsOf(card.Set!).Where(CountsAgainstSet))))];
         return this with
         {
-            Numbers = [.. all.Select(entry => entry.Card.Tone is Tone.Good && entry.Symptoms is not ""
+            Numbers = [.. cardsWithSymptoms.Select(entry => entry.Card.Tone is Tone.Good && entry.Symptoms is not ""
                 ? entry.Card with { Tone = Tone.Plain }
                 : entry.Card)],
-            Symptoms = [.. all.Where(entry => entry.Symptoms.Length > 0)
+            Symptoms = [.. cardsWithSymptoms.Where(entry => entry.Symptoms.Length > 0)
                 .Select(entry => $"{NameOf(entry.Card.Set!)}: {entry.Symptoms}").Distinct()],
         };
 
         string NameOf(string set) => result.IsArmStudy ? ArmLabels.ArmOf(result, set).Label : set;
 
         // What a condition does to every set counts against none.
-        bool Counts(ScopedSymptom symptom) => symptom.Scope.Condition is null || !result.AllSetsHave(symptom);
+        bool CountsAgainstSet(ScopedSymptom symptom) => symptom.Scope.Condition is null || !result.AllSetsHave(symptom);
     }
 
     /// <summary>Adds the sealing lag under load steps: first unless another metric decides, and otherwise in a tab.
     /// </summary>
-    private Overview WithLag(ScenarioResult result)
+    private Overview WithSealingLagChart(ScenarioResult result)
     {
         if (LagChart.Build(result) is not { } lag) return this;
         bool isFirst = result.Subject is AnswerSubject.Metrics
@@ -192,44 +195,46 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
 
     /// <summary>Adds the chart of the risk per exposed start: beside the first chart if the answer is about divergence
     /// under one condition, and otherwise in a tab.</summary>
-    private Overview WithRisk(ScenarioResult result)
+    private Overview WithRiskChart(ScenarioResult result)
     {
         if (result.RareCause is not null || RiskChart.Of(result) is not { } risk) return this;
-        bool isShown = result.Subject.IsUpgrade() && ExposureText.IsRequested(result)
-            && result is { Runs: > 1, Conditions.Count: 1, Scoreboard.Count: 0, HasCells: false };
-        return isShown && Charts.Count > 0
+        bool isInOverview = result.Subject.IsUpgrade() && ExposureText.IsRequested(result)
+            && result is { Runs: > 1, Conditions.Count: 1, Scoreboard.Count: 0, IsMapOrGrid: false };
+        return isInOverview && Charts.Count > 0
             ? this with { Charts = [Charts[0], risk], More = [.. Charts.Skip(1), .. More] }
             : this with { More = [.. More, risk] };
     }
 
     /// <summary>The risks of an upgrade. Zeros by construction make no chart, so what was measured replaces them.
     /// </summary>
-    private static Overview Risks(ScenarioResult result, DivergenceOverview rates, FigureCharts figures)
+    private static Overview OverviewOfRisks(ScenarioResult result, DivergenceOverview rates, FigureCharts figures)
     {
-        if (ArmOverview.Applies(result)) return new ArmOverview(result).Build(figures);
+        if (ArmOverview.AppliesTo(result)) return new ArmOverview(result).Build(figures);
         if (!rates.IsZeroByConstruction) return From(result.IsArmStudy ? figures.Values : null, rates.Headline);
-        if (result.IsArmStudy) return new ArmOverview(result).OfPrice(figures);
-        return result.Estimates.Count > 0 ? figures.Sets.Whole(lanes: null, figures.Sweep) : From();
+        if (result.IsArmStudy) return new ArmOverview(result).BuildForCosts(figures);
+        return result.Estimates.Count > 0 ? figures.Sets.BuildOverview(viewsOverTime: null, figures.Sweep) : From();
     }
 
     /// <summary>The overview of parameter sets. It opens on any trade-off, and on the schedule if that decides.
     /// </summary>
-    private static Overview Compared(ScenarioResult result, FigureCharts figures, IReadOnlyList<Chart> pictures)
+    private static Overview OverviewOfSets(ScenarioResult result, FigureCharts figures, IReadOnlyList<Chart> pictures)
     {
-        Overview standard = figures.Sets.Whole(pictures.OfType<TimeSeriesChart>().FirstOrDefault(), figures.Sweep);
+        Overview standard =
+            figures.Sets.BuildOverview(pictures.OfType<TimeSeriesChart>().FirstOrDefault(), figures.Sweep);
         if (result.Curve is not null) return standard;
         IEnumerable<Chart> schedules = pictures.OfType<Overlay>()
-            .Where(_ => MainPicture.MayShow(result, CruiseMetrics.MovesOnlySchedule))
-            .Select(overlay => new SchedulePicture(result, overlay).Charts());
-        Chart[] first = [.. schedules, .. figures.Sweep is [] ? figures.DecidingTradeOffs : []];
-        return first is [] ? standard : standard with { Charts = first, More = [.. standard.Charts, .. standard.More] };
+            .Where(_ => MainPicture.MayShow(result, CruiseMetrics.IsScheduleMetric))
+            .Select(overlay => new SchedulePicture(result, overlay).BuildCharts());
+        Chart[] leadingCharts = [.. schedules, .. figures.Sweep is [] ? figures.DecidingTradeOffs : []];
+        return leadingCharts is [] ? standard
+            : standard with { Charts = leadingCharts, More = [.. standard.Charts, .. standard.More] };
     }
 
-    private static Overview Search(ScenarioResult result, TuneResult tune, FigureCharts figures)
+    private static Overview OverviewOfSearch(ScenarioResult result, TuneResult tune, FigureCharts figures)
     {
         TuneText text = new(result, tune);
         Settings? settings =
-            text.Values().FirstOrDefault() is { } table ? new Settings(table, Recommended: null) : null;
+            text.ParameterTables().FirstOrDefault() is { } table ? new Settings(table, Recommended: null) : null;
         if (settings is not null && RankingLeaders.RecommendedByTune(result) is { } recommended)
         {
             // After the parameters' names come the current set and the proposal.
@@ -240,7 +245,7 @@ internal sealed record Overview(IReadOnlyList<KeyNumber> Numbers, IReadOnlyList<
         return From([settings, .. figures.DecidingTradeOffs, figures.Values, figures.Sets.Differences]);
     }
 
-    private static Heatmap? Scores(ScenarioResult result) => result.Scoreboard.Count == 0 ? null : new Heatmap(
+    private static Heatmap? ScoresHeatmap(ScenarioResult result) => result.Scoreboard.Count == 0 ? null : new Heatmap(
         "Criteria", "Seeds that meet each criterion", "strategy", "criterion",
         [.. result.Scoreboard.Select(score => score.Strategy).Distinct()],
         [.. result.Scoreboard.Select(score => score.Criterion).Distinct()],

@@ -29,7 +29,7 @@ internal sealed record PageTable(string Caption, string Corner, IReadOnlyList<Pa
         if (table is null) return null;
         IEnumerable<PageColumn> columns = table.Columns
             .Select(column => new PageColumn(column.Heading, column.Group, column.IsLabel || column.IsText));
-        IEnumerable<PageRow> rows = table.Rows.Select((row, i) => new PageRow(row.Label, row.Group, row.IsPart,
+        IEnumerable<PageRow> rows = table.Rows.Select((row, i) => new PageRow(row.Label, row.Group, row.IsSubRow,
             [.. table.Columns.Select(column => PageCell.Of(column.Cells[i]))]));
         return new(table.Caption, table.Corner, [.. columns], [.. rows], table.Sentences, table.Notes, table.Blocks,
             table.Title);

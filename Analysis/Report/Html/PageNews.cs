@@ -15,7 +15,7 @@ internal sealed record PageNews(string Answer, bool IsBad)
     public IReadOnlyList<BeforeAfterChart> Pictures { get; init; } = [];
 
     /// <summary>The scenario that changed most, which the page lists first; null for none.</summary>
-    public string? Opens { get; init; }
+    public string? FirstScenario { get; init; }
 
     public IReadOnlyList<KeyNumber> Numbers { get; init; } = [];
 
@@ -36,9 +36,10 @@ internal sealed record PageNews(string Answer, bool IsBad)
             string answer = $"<p id=\"news\"{(IsBad ? " class=\"worse\"" : "")}>{Escape(Answer)}</p>";
             string items = string.Concat(Changes.Select(line => $"<li>{Escape(line)}</li>"));
             string changes =
-                Changes.Count == 0 ? "" : $"\n  <ul id=\"changes\" data-opens=\"{Escape(Opens ?? "")}\">{items}</ul>";
+                Changes.Count == 0 ? ""
+                    : $"\n  <ul id=\"changes\" data-opens=\"{Escape(FirstScenario ?? "")}\">{items}</ul>";
             return answer + changes + "\n  <script type=\"text/plain\" id=\"check\">"
-                + $"{PageJson.Packed(Overview, PageJson.Default.Overview)}</script>";
+                + $"{PageJson.Pack(Overview, PageJson.Default.Overview)}</script>";
         }
     }
 
@@ -47,24 +48,26 @@ internal sealed record PageNews(string Answer, bool IsBad)
     /// difference charts.
     /// </summary>
     internal Overview Overview =>
-        new(Numbers, Charts.Length > 0 && Sets.All(set => set.Changed == 0) ? Charts : Differences) { More = Charts };
+        new(Numbers, HistoryCharts.Length > 0 && Sets.All(set => set.Changed == 0) ? HistoryCharts
+            : DifferenceCharts) { More = HistoryCharts };
 
-    private Chart[] Charts => [.. ((Chart?[])[History, NewSeeds]).OfType<Chart>()];
+    private Chart[] HistoryCharts => [.. ((Chart?[])[History, NewSeeds]).OfType<Chart>()];
 
-    private Chart[] Differences
+    private Chart[] DifferenceCharts
     {
         get
         {
-            Chart?[] charts = [Pictures.Count > 0 ? ChangedMetrics : null, Sets.Count > 0 ? ChangedRuns : null];
+            Chart?[] charts = [Pictures.Count > 0 ? ChangedMetrics : null, Sets.Count > 0 ? ChangedRunsChart : null];
             return [.. charts.OfType<Chart>()];
         }
     }
 
     private Intervals ChangedMetrics => new("Changes", "Metrics that changed most: each run, and the "
-        + string.Join(" or ", Pictures.Select(chart => chart.Centre).Distinct()),
+        + string.Join(" or ", Pictures.Select(chart => chart.CentreName).Distinct()),
         [new Series("before", Colour: -2), Series.OfBaseCase("now")], [.. Pictures.Select(chart => chart.Facet)]);
 
-    private Intervals ChangedRuns => new("Runs", "Runs that differ from the baseline", [new Series("runs", Colour: 2)],
+    private Intervals ChangedRunsChart => new("Runs", "Runs that differ from the baseline",
+        [new Series("runs", Colour: 2)],
     [
         new Facet("", "share of runs (%)",
         [
@@ -76,16 +79,16 @@ internal sealed record PageNews(string Answer, bool IsBad)
     { IsRates = true };
 
     /// <summary>A metric's previous and current value, in one line.</summary>
-    public static string Moved(MetricDefinition metric, Estimate before, Estimate current) =>
-        $"{NameOf(metric)}: {MetricFormatter.Alone(before, metric)} before, "
-        + $"{MetricFormatter.Alone(current, metric)} now";
+    public static string DescribeBeforeAndNow(MetricDefinition metric, Estimate before, Estimate current) =>
+        $"{NameOf(metric)}: {MetricFormatter.FormatAlone(before, metric)} before, "
+        + $"{MetricFormatter.FormatAlone(current, metric)} now";
 
     /// <summary>A metric's change, such as <c>5.21 to 6.71 s</c>.</summary>
-    public static string Change(MetricDefinition metric, Estimate before, Estimate now)
+    public static string DescribeChange(MetricDefinition metric, Estimate before, Estimate now)
     {
         MetricFormatter format = new(metric.Name, [before.Value, now.Value], now.Value - before.Value);
-        return $"{format.Marked(before.Value, before.Censoring, hasUnit: false)} to "
-            + $"{format.Marked(now.Value, now.Censoring)}";
+        return $"{format.FormatBounded(before.Value, before.Censoring, hasUnit: false)} to "
+            + $"{format.FormatBounded(now.Value, now.Censoring)}";
     }
 
     public static string NameOf(MetricDefinition metric) => new MetricFormatter(metric.Name, []).LabelInText;
@@ -103,19 +106,19 @@ internal sealed record BeforeAfterChart(
     public (CensoringKind Before, CensoringKind Now) Censoring { get; init; }
 
     internal Facet Facet => new(Caption, Formatter.Axis,
-        [Row("before", series: 0, Before, Censoring.Before), Row("now", series: 1, Current, Censoring.Now)]);
+        [RowOf("before", series: 0, Before, Censoring.Before), RowOf("now", series: 1, Current, Censoring.Now)]);
 
-    internal string Centre => MetricHistory.CentreOf(Metric);
+    internal string CentreName => MetricHistory.CentreOf(Metric);
 
     private MetricFormatter Formatter => new(Metric.Name, [.. Before, .. Current]);
 
-    private ChartRow Row(string label, int series, IReadOnlyList<double> runs, CensoringKind censoring)
+    private ChartRow RowOf(string label, int series, IReadOnlyList<double> runs, CensoringKind censoring)
     {
-        double centre = Centre is "mean" ? runs.Average() : Median.Compute([.. runs], Metric.Unit)!.Value;
-        string text = Formatter.Marked(centre, censoring).Text;
+        double centre = CentreName is "mean" ? runs.Average() : Median.Compute([.. runs], Metric.Unit)!.Value;
+        string text = Formatter.FormatBounded(centre, censoring).Text;
         return new ChartRow(label, text,
         [
-            new Mark(series, centre * Formatter.Scale, $"{Caption}, {label}: {Centre} {text}")
+            new Mark(series, centre * Formatter.Scale, $"{Caption}, {label}: {CentreName} {text}")
             {
                 Runs = [.. runs.Select(run => run * Formatter.Scale)],
                 IsCensored = censoring is not CensoringKind.None,

@@ -5,7 +5,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report.Html;
 
 /// <summary>A scenario's data in the HTML report, as the script reads it. The constructor takes what is known before
-/// the evaluation, and <see cref="With"/> adds the answer, its charts and the details.</summary>
+/// the evaluation, and <see cref="WithResult"/> adds the answer, its charts and the details.</summary>
 /// <param name="Sets">The compared sets, baseline first; empty for a map or grid.</param>
 /// <param name="Repeat">The arguments shared by all replay commands.</param>
 /// <param name="Pictures">The selectable charts.</param>
@@ -45,7 +45,7 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
     /// <summary>The picture of the Answer tab and of the file's overview; null if nothing was measured.</summary>
     public Chart? Main { get; init; }
 
-    internal RecordedRuns Recorded { get; init; } = RecordedRuns.None;
+    internal RecordedRuns RecordedRuns { get; init; } = RecordedRuns.None;
 
     /// <summary>The divergences behind the rates; null without an upgrade.</summary>
     public DivergenceList? Divergences { get; init; }
@@ -70,7 +70,7 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
 
     /// <summary>Adds what a reader of an answer from <c>watch</c> cannot find in the scenario file: the edited sets'
     /// values, and the seeds of a confirmation.</summary>
-    private AnswerParts WithSession(AnswerParts parts, ScenarioResult result) => parts with
+    private AnswerParts WithWatchSession(AnswerParts parts, ScenarioResult result) => parts with
     {
         Sets =
         [
@@ -84,45 +84,45 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
         ],
     };
 
-    internal PageScenario With(ScenarioResult result, StudyComparison? comparison, AnswerContext context)
+    internal PageScenario WithResult(ScenarioResult result, StudyComparison? comparison, AnswerContext context)
     {
         ComposedAnswer answer = ResultText.Of(result, context);
         string[] recommended = [.. answer.Recommended.Select(new ArmLabels(result).SetOf).OfType<string>()];
         IReadOnlyList<string> leading = recommended.Length > 0 ? recommended : result.Sets;
         bool isBaseline = result.Sets.Take(1).Contains(Subject);
-        string? rival = isBaseline ? null : Subject;
+        string? setToCompare = isBaseline ? null : Subject;
         Overview charts = Overview.Of(result, comparison, Pictures);
-        Overview overview = Budget.AddedTo(charts, result, rival);
-        if (Subject is not null && comparison is not null) overview = overview.About(Subject, result, comparison);
-        SubjectText? text = Subject is null || comparison is null ? null
+        Overview overview = Budget.AddTo(charts, result, setToCompare);
+        if (Subject is not null && comparison is not null) overview = overview.WithCardsOf(Subject, result, comparison);
+        SubjectText? subjectText = Subject is null || comparison is null ? null
             : SubjectText.Of(result, comparison, overview, recommended.FirstOrDefault());
-        (AnswerParts parts, AnswerDetails details) = (answer.Parts, answer.Appendix);
+        (AnswerParts parts, AnswerDetails details) = (answer.Parts, answer.DetailParts);
         IEnumerable<SummaryTable> byRole = result.Divergence is { } rates ? DivergenceTable.Details(rates) : [];
         return this with
         {
-            OfSubject = text,
+            OfSubject = subjectText,
             Parts = PageAnswer.Of(parts),
-            Markdown = MarkdownAnswer.Write(Subject is null ? parts : WithSession(parts, result),
+            Markdown = MarkdownAnswer.FormatAnswer(Subject is null ? parts : WithWatchSession(parts, result),
                 WinnerFlags.List(answer)),
-            Codes = [.. ProblemRows.InOrder(answer.Diagnostics).Select(finding => finding.Code)],
-            Triage = Triage.Of(result, answer.Diagnostics, leading),
+            Codes = [.. ProblemRows.InOrder(answer.Findings).Select(finding => finding.Code)],
+            Triage = Triage.Of(result, answer.Findings, leading),
             Details = details with { Tables = [.. details.Tables, .. byRole] },
-            Main = MainPicture.Choose(result, charts, Recorded),
+            Main = MainPicture.Choose(result, charts, RecordedRuns),
             Overview = overview with { More = [] },
             Pictures =
             [
-                .. Pictures.Select(Complete).Where(picture => !IsInOverview(picture)),
+                .. Pictures.Select(WithResultData).Where(picture => !IsInOverview(picture)),
                 .. ChanceSliders.Of(result) is { } chances ? [chances] : (Chart[])[],
                 .. overview.More,
             ],
-            Divergences = (result.Divergence ?? RiskOverview.WithCause(result.RareCause)) is { } divergence
+            Divergences = (result.Divergence ?? RiskOverview.RiskiestStratumOf(result.RareCause)) is { } divergence
                 ? DivergenceList.Of(divergence)
                 : null,
             Descriptions = result.Descriptions is null ? null : new SetDescriptions(result).WithConditions(),
             Values = new SetDescriptions(result).Values,
             Colours = [.. Sets.Select(set => Series.OfSet(result, set, set).Colour)],
-            Labels = SweepLabels.All(result),
-            Places = Sets.Count == 0 ? [] : [.. SetBadge.All(result)],
+            Labels = SweepLabels.LabelAll(result),
+            Places = Sets.Count == 0 ? [] : [.. SetBadge.ListAll(result)],
         };
 
         bool IsInOverview(Chart picture) =>
@@ -135,10 +135,10 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
             _ => false,
         };
 
-        Chart Complete(Chart picture) => picture switch
+        Chart WithResultData(Chart picture) => picture switch
         {
-            Sliders sweep when comparison is not null => sweep.With(result, comparison),
-            Overlay schedules => new SchedulePicture(result, schedules).Charts(),
+            Sliders sweep when comparison is not null => sweep.WithResults(result, comparison),
+            Overlay schedules => new SchedulePicture(result, schedules).BuildCharts(),
             _ => picture,
         };
     }

@@ -18,33 +18,34 @@ internal sealed record Playback(string Headline, IReadOnlyList<DrawnEvent> Chapt
 
     public static Playback? Of(PlayedRun run)
     {
-        if (run is not { Course: { } timeline, Story: { } story }) return null;
-        StoryEvent key = story.KeyEvent;
-        Dictionary<string, StoryMoment> moments = new StoryMoments(run, timeline, story).List();
-        HashSet<StoryEvent?> linked = [key, .. moments.Values.Select(moment => moment.StoryEvent)];
+        if (run is not { Timeline: { } timeline, Story: { } story }) return null;
+        StoryEvent keyEvent = story.KeyEvent;
+        Dictionary<string, StoryMoment> moments = new StoryMoments(run, timeline, story).ListByEvent();
+        HashSet<StoryEvent?> linkedEvents = [keyEvent, .. moments.Values.Select(moment => moment.StoryEvent)];
 
         // A long story keeps the events that something links to, and then the most important kinds.
-        StoryEvent[] kept = [.. story.Events.Index()
-            .OrderByDescending(entry => linked.Contains(entry.Item)).ThenBy(entry => entry.Item.Kind).Take(MaxChapters)
+        StoryEvent[] chapters = [.. story.Events.Index()
+            .OrderByDescending(entry => linkedEvents.Contains(entry.Item)).ThenBy(entry => entry.Item.Kind)
+            .Take(MaxChapters)
             .OrderBy(entry => entry.Index).Select(entry => entry.Item)];
-        var indexes = run.Nodes.Index().ToDictionary(entry => entry.Item.Name, entry => entry.Index);
+        var nodeIndexByName = run.Nodes.Index().ToDictionary(entry => entry.Item.Name, entry => entry.Index);
 
         // The last two series are the executed and sealed heights, which a run without a pipeline lacks.
         const int PipelineSeries = 2;
-        return new Playback(story.Headline, [.. kept.Select(ChapterOf)],
-            Opens: Array.IndexOf(kept, key), Omitted: story.Events.Count - kept.Length,
+        return new Playback(story.Headline, [.. chapters.Select(ChapterOf)],
+            Opens: Array.IndexOf(chapters, keyEvent), Omitted: story.Events.Count - chapters.Length,
             timeline.Series.Max(series => series.Resolution),
             [.. timeline.Series.SkipLast(run.HasPipeline ? 0 : PipelineSeries).Select(DrawnSteps.Of)],
-            [.. run.Partitions.Select(period => new DrawnPartition(Short(period.During.From)!.Value,
-                period.During.Until <= run.End ? Short(period.During.Until) : null, period.Sides, period.Names))])
+            [.. run.Partitions.Select(period => new DrawnPartition(ToSeconds(period.During.From)!.Value,
+                period.During.Until <= run.End ? ToSeconds(period.During.Until) : null, period.Sides, period.Names))])
         {
             Moments = moments.ToDictionary(named => named.Key, named => new DrawnMoment(
-                Short(named.Value.At)!.Value, Array.IndexOf(kept, named.Value.StoryEvent), named.Value.Node)),
+                ToSeconds(named.Value.At)!.Value, Array.IndexOf(chapters, named.Value.StoryEvent), named.Value.Node)),
         };
 
-        DrawnEvent ChapterOf(StoryEvent storyEvent) => new(Short(storyEvent.ReportedAt)!.Value,
+        DrawnEvent ChapterOf(StoryEvent storyEvent) => new(ToSeconds(storyEvent.ReportedAt)!.Value,
             StoryWords.Time(storyEvent.At, run.Clock), storyEvent.Text, storyEvent.IsTrouble,
-            [.. storyEvent.Marked.Select(name => indexes[name])]);
+            [.. storyEvent.HighlightedNodes.Select(name => nodeIndexByName[name])]);
     }
 }
 
@@ -63,9 +64,10 @@ internal sealed record DrawnSteps(long[] Times, long[] Values)
     public static DrawnSteps Of(StepSeries series)
     {
         DrawnSteps drawn = new(new long[series.Steps.Count], new long[series.Steps.Count]);
-        StepSeries.Step last = default;
-        for (int i = 0; i < drawn.Times.Length; last = series.Steps[i++])
-            (drawn.Times[i], drawn.Values[i]) = (series.Steps[i].At - last.At, series.Steps[i].Value - last.Value);
+        StepSeries.Step previous = default;
+        for (int i = 0; i < drawn.Times.Length; previous = series.Steps[i++])
+            (drawn.Times[i], drawn.Values[i]) =
+                (series.Steps[i].At - previous.At, series.Steps[i].Value - previous.Value);
         return drawn;
     }
 }

@@ -19,7 +19,7 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
 
     /// <summary>The upgrade runs of the first seeds that fit the report. They can be drawn without a recorded
     /// timeline.</summary>
-    internal static List<Measurement> WithTimeline(IReadOnlyList<Measurement> runs)
+    internal static List<Measurement> SelectUpgradeRuns(IReadOnlyList<Measurement> runs)
     {
         List<Measurement> shown = [];
         int processes = 0;
@@ -35,11 +35,12 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
     }
 
     /// <summary>Builds the tab, which opens on the first run. Runs under a condition add a selector.</summary>
-    /// <param name="by">The names of the selectors that identify a set, such as a sweep's factors.</param>
-    /// <param name="valuesOf">Gives a set's value in each of those selectors.</param>
+    /// <param name="factorNames">The names of the selectors that identify a set, such as a sweep's factors.</param>
+    /// <param name="factorValuesOf">Gives a set's value in each of those selectors.</param>
     /// <param name="baseCase">The scenario without a condition; null for that of the first run.</param>
-    internal static ReplayChart Of(IReadOnlyList<PlayedRun> shown, IReadOnlyList<string> sets, IReadOnlyList<string> by,
-        Func<string, IReadOnlyList<string>> valuesOf, string? baseCase = null)
+    internal static ReplayChart Of(IReadOnlyList<PlayedRun> shown, IReadOnlyList<string> sets,
+        IReadOnlyList<string> factorNames,
+        Func<string, IReadOnlyList<string>> factorValuesOf, string? baseCase = null)
     {
         RunKey[] keys = [.. shown.Select(playedRun => playedRun.Run.Key)];
         string baseScenario = baseCase ?? keys[0].Scenario;
@@ -47,28 +48,28 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
         string[] present = [.. sets.Intersect(keys.Select(key => key.Set))];
         Choice[] choices =
         [
-            .. by.Select((name, i) => Choose(name, present.Select(set => valuesOf(set)[i]))),
-            .. hasConditions ? [Choose("condition", keys.Select(ConditionOf))] : (Choice[])[],
-            Choose("seed", keys.OrderBy(key => key.Seed).Select(SeedOf)),
+            .. factorNames.Select((name, i) => ChoiceOf(name, present.Select(set => factorValuesOf(set)[i]))),
+            .. hasConditions ? [ChoiceOf("condition", keys.Select(ConditionOf))] : (Choice[])[],
+            ChoiceOf("seed", keys.OrderBy(key => key.Seed).Select(SeedOf)),
         ];
         return new ReplayChart(choices, [.. shown.Select(ReplayOf)]);
 
-        RunReplay ReplayOf(PlayedRun played) => RunReplay.Of(played, PlaceOf(played.Run.Key)) with
+        RunReplay ReplayOf(PlayedRun played) => RunReplay.Of(played, ChoiceIndexesOf(played.Run.Key)) with
         { Scenario = IsBaseCase(played.Run.Key) ? null : played.Run.Key.Scenario };
 
         bool IsBaseCase(RunKey key) => key.Scenario == baseScenario;
 
         string ConditionOf(RunKey key) => IsBaseCase(key) ? "base case" : key.Origin.Variant ?? key.Scenario;
 
-        int[] PlaceOf(RunKey key) =>
+        int[] ChoiceIndexesOf(RunKey key) =>
         [
-            .. valuesOf(key.Set).Concat(hasConditions ? [ConditionOf(key)] : []).Append(SeedOf(key))
+            .. factorValuesOf(key.Set).Concat(hasConditions ? [ConditionOf(key)] : []).Append(SeedOf(key))
                 .Select((value, i) =>
                     choices[i].Values.TakeWhile(text => text != value).Count()),
         ];
     }
 
-    private static Choice Choose(string name, IEnumerable<string> values) => new(name, [.. values.Distinct()]);
+    private static Choice ChoiceOf(string name, IEnumerable<string> values) => new(name, [.. values.Distinct()]);
 
     private static string SeedOf(RunKey key) => key.Seed.ToString(CultureInfo.InvariantCulture);
 }
@@ -112,11 +113,11 @@ internal sealed record RunReplay(IReadOnlyList<int> Place, string Set, ulong See
         Measurement run = played.Run;
         ILookup<string, DrawnProcess> processes = run.Starts.ToLookup(start => start.Node,
             start => DrawnProcess.Of(start, Array.IndexOf(played.Images, start.Image)));
-        return new RunReplay(place, run.Key.Set, run.Key.Seed, Short(played.End)!.Value, played.Images,
+        return new RunReplay(place, run.Key.Set, run.Key.Seed, ToSeconds(played.End)!.Value, played.Images,
             [.. (run.Upgrade?.Changes ?? []).Select(DrawnChange.Of)], [.. played.Layers.Select(DrawnLayer.Of)],
             [
                 .. played.Nodes.Select(node => new NodeHistory(node.Name, node.Role.ToString().ToLowerInvariant(),
-                    [.. run.Upgrade is null ? DrawnProcess.List(node) : processes[node.Name]])
+                    [.. run.Upgrade is null ? DrawnProcess.ListOnlinePeriods(node) : processes[node.Name]])
                 {
                     States = [.. node.States.Select(moment => (long[])[moment.At, (long)moment.Flags, moment.Image])],
                 }),
@@ -131,18 +132,19 @@ internal sealed record RunReplay(IReadOnlyList<int> Place, string Set, ulong See
     }
 
     /// <summary>Seconds rounded up to milliseconds, as in a <see cref="StepSeries"/>; null for NaN.</summary>
-    internal static double? Short(double seconds) =>
-        double.IsNaN(seconds) ? null : Short(new SimTime((long)Math.Round(seconds * 1e9)));
+    internal static double? ToSeconds(double seconds) =>
+        double.IsNaN(seconds) ? null : ToSeconds(new SimTime((long)Math.Round(seconds * 1e9)));
 
-    internal static double? Short(SimTime? time) => time is { } known ? StepSeries.Milliseconds(known) / 1e3 : null;
+    internal static double? ToSeconds(SimTime? time) =>
+        time is { } known ? StepSeries.ToMilliseconds(known) / 1e3 : null;
 }
 
 /// <summary>A <see cref="RuleChange"/> on the node timeline, with times in seconds.</summary>
 internal sealed record DrawnChange(string Image, ulong? Height, double? Announced, double? Sealed, double? Passed)
 {
     public static DrawnChange Of(RuleChange change) => new(
-        change.Image, change.Height, RunReplay.Short(change.AnnouncedAt), RunReplay.Short(change.SealedAt),
-        RunReplay.Short(change.PassedAt));
+        change.Image, change.Height, RunReplay.ToSeconds(change.AnnouncedAt), RunReplay.ToSeconds(change.SealedAt),
+        RunReplay.ToSeconds(change.ActivatedAt));
 }
 
 /// <summary>
@@ -155,10 +157,10 @@ internal sealed record DrawnLayer(string Name, IReadOnlyList<double?[]> Still, I
 {
     /// <remarks>Adjacent stalls are merged, as in the divergence tables.</remarks>
     public static DrawnLayer Of(StageTimeline layer) =>
-        new(layer.Name, Times(Outage.Union(layer.Standstills)), Times(layer.Outages));
+        new(layer.Name, ToSecondRanges(Outage.Union(layer.Stalls)), ToSecondRanges(layer.DegradedPeriods));
 
-    private static double?[][] Times(IReadOnlyList<Outage> outages) =>
-        [.. outages.Select(outage => (double?[])[RunReplay.Short(outage.From), RunReplay.Short(outage.Until)])];
+    private static double?[][] ToSecondRanges(IReadOnlyList<Outage> outages) =>
+        [.. outages.Select(outage => (double?[])[RunReplay.ToSeconds(outage.From), RunReplay.ToSeconds(outage.Until)])];
 }
 
 /// <summary>A node with its processes.</summary>
@@ -181,12 +183,12 @@ internal sealed record DrawnProcess(int Image, double From, double? Until, strin
     IReadOnlyList<double[]> Wrong, IReadOnlyList<DrawnDetection> Found)
 {
     public static DrawnProcess Of(ProcessStart start, int image) => new(image,
-        RunReplay.Short(start.StartedAtSeconds)!.Value, RunReplay.Short(start.EndedAtSeconds),
+        RunReplay.ToSeconds(start.StartedAtSeconds)!.Value, RunReplay.ToSeconds(start.EndedAtSeconds),
         start.Class == RejoinClass.First ? "" : ClassMetrics.NameOf(start.Class).Replace('-', ' '),
         start.EndedBy?.ToString().ToLowerInvariant() ?? "",
-        start.Role == Role.Execution ? RunReplay.Short(start.WorksSinceSeconds) : null,
+        start.Role == Role.Execution ? RunReplay.ToSeconds(start.WorksSinceSeconds) : null,
         [
-            .. start.Wrong.Select(wrong => (double[])
+            .. start.IncorrectBlocks.Select(wrong => (double[])
                 [wrong.First, wrong.Last, Math.Round(wrong.FromSeconds, 1), Math.Round(wrong.UntilSeconds, 1)]),
         ],
         [
@@ -195,19 +197,20 @@ internal sealed record DrawnProcess(int Image, double From, double? Until, strin
         ]);
 
     /// <summary>The periods in which a node was online, in a run without an upgrade.</summary>
-    internal static List<DrawnProcess> List(NodeTrack node)
+    internal static List<DrawnProcess> ListOnlinePeriods(NodeTrack node)
     {
-        List<DrawnProcess> all = [];
+        List<DrawnProcess> periods = [];
         foreach (NodeMoment state in node.States)
         {
             (double at, bool isUp) = (state.At / 1e3, !state.Flags.HasFlag(NodeFlags.Offline));
-            bool wasUp = all is [.., { Until: null }];
+            bool wasUp = periods is [.., { Until: null }];
             if (isUp == wasUp) continue;
-            if (!isUp) all[^1] = all[^1] with { Until = at };
-            else all.Add(new(Image: 0, From: at, Until: null, Came: "", Ended: "", Works: at, Wrong: [], Found: []));
+            if (!isUp) periods[^1] = periods[^1] with { Until = at };
+            else periods
+                .Add(new(Image: 0, From: at, Until: null, Came: "", Ended: "", Works: at, Wrong: [], Found: []));
         }
 
-        return all;
+        return periods;
     }
 }
 

@@ -33,7 +33,7 @@ internal static class ResultPage
         Theme + Controls.Style + Template.Resource("page.css") + Template.Resource("player.css");
 
     /// <summary>The scenarios as the JSON that <c>FlowSim.show</c> draws in a page that is already open.</summary>
-    public static string Data(IEnumerable<PageBlock> blocks) =>
+    public static string ToJson(IEnumerable<PageBlock> blocks) =>
         JsonSerializer.Serialize([.. blocks], PageJson.Default.PageBlockArray);
 
     /// <summary>Writes the HTML report.</summary>
@@ -110,10 +110,10 @@ internal sealed partial record PageBlock(string Scenario, string Key, string Dat
         $"<script type=\"text/plain\" data-scenario=\"{Scenario}\" data-key=\"{Key}\">{Data}</script>";
 
     public static PageBlock Of(PageScenario scenario, string key) =>
-        new(scenario.Name, key, PageJson.Packed(scenario, PageJson.Default.PageScenario));
+        new(scenario.Name, key, PageJson.Pack(scenario, PageJson.Default.PageScenario));
 
     /// <summary>Extracts the blocks from an HTML report.</summary>
-    public static IEnumerable<PageBlock> In(string page) => Block().Matches(page)
+    public static IEnumerable<PageBlock> ExtractFrom(string page) => Block().Matches(page)
         .Select(found => new PageBlock(found.Groups[1].Value, found.Groups[2].Value, found.Groups[3].Value));
 
     /// <summary>Matches a <see cref="Markup"/>, and captures its scenario, key and data.</summary>
@@ -133,11 +133,11 @@ internal sealed partial class PageJson : JsonSerializerContext
     public static string Serialize(ShellQuoting quoting) => JsonSerializer.Serialize(quoting, Default.ShellQuoting);
 
     /// <summary>A value as JSON, deflated, in Base64.</summary>
-    public static string Packed<T>(T value, JsonTypeInfo<T> type)
+    public static string Pack<T>(T value, JsonTypeInfo<T> type)
     {
         using MemoryStream packed = new();
-        using (ZLibStream pack = new(packed, CompressionLevel.Optimal, leaveOpen: true))
-            JsonSerializer.Serialize(pack, value, type);
+        using (ZLibStream compressor = new(packed, CompressionLevel.Optimal, leaveOpen: true))
+            JsonSerializer.Serialize(compressor, value, type);
         return Convert.ToBase64String(packed.ToArray());
     }
 }

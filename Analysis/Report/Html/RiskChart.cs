@@ -12,7 +12,7 @@ internal sealed record RiskChart(
     public static RiskChart? Of(ScenarioResult result)
     {
         if (result.Divergence is not { } rates || RiskCurve.Compute(rates) is not [_, ..] curves) return null;
-        (double from, double until) = RiskCurve.Span(curves);
+        (double from, double until) = RiskCurve.AxisRange(curves);
         return new RiskChart($"{RiskText.Title} (95% CI)", RiskText.Axis,
             [.. RiskText.Ticks(from, until).Select(time => new RiskTick(time, ExposureValues.Time(time).Text))],
             [.. curves.Select(LineOf)]);
@@ -21,18 +21,18 @@ internal sealed record RiskChart(
             Series.OfOther(result, ExposureValues.NameOf(curve, curves), index + 1),
             [.. curve.Points(from, until).Select(at => (double[])[Round(at.SecondsBehind), Round(100 * at.Risk)])],
             [.. curve.Bins.Select(bin => MarkOf(curve, bin))],
-            Diverged: Times(curve, hasDiverged: true), Others: Times(curve, hasDiverged: false));
+            Diverged: SecondsBehindOf(curve, hasDiverged: true), Others: SecondsBehindOf(curve, hasDiverged: false));
     }
 
     private static RiskMark MarkOf(RiskCurve curve, RiskBin bin) => new(bin.SecondsBehind,
-        new Mark(0, 100 * bin.Diverged.Rate!.Value, RiskText.Story(curve, bin))
+        new Mark(0, 100 * bin.Diverged.Rate!.Value, RiskText.DescribeMark(curve, bin))
         {
             Low = 100 * bin.Diverged.ForDisplay!.Low,
             High = 100 * bin.Diverged.ForDisplay.High,
             IsCensored = bin.Censored > 0,
         });
 
-    private static double[] Times(RiskCurve curve, bool hasDiverged) =>
+    private static double[] SecondsBehindOf(RiskCurve curve, bool hasDiverged) =>
     [
         .. curve.Starts.Where(start => start.HasDiverged == hasDiverged)
             .Select(start => Round(start.SecondsBehind)).Distinct(),

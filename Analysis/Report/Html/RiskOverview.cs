@@ -15,41 +15,42 @@ internal static class RiskOverview
     /// The result of the stratum with the rare event, or with the most nodes predicted to diverge or get stuck; null
     /// for none.
     /// </summary>
-    public static DivergenceResult? WithCause(RareCauseResult? result) => result?.Leading?.Result;
+    public static DivergenceResult? RiskiestStratumOf(RareCauseResult? result) => result?.RiskiestSample?.Result;
 
     public static Overview Build(RareCauseResult result) => result.Screening is not null
         ? new OrderingRiskOverview(result).Build()
-        : Overview.From(Chart(result, Stratum.WithCause), Chart(result, Stratum.WithoutCause));
+        : Overview.From(ChartOf(result, Stratum.WithCause), ChartOf(result, Stratum.WithoutCause));
 
     private static StratumRisk[] RisksOf(RareCauseResult result, Stratum stratum) =>
         [.. result.Risks.Where(risk => risk.Stratum == stratum && risk.Outcome == RiskOutcome.Divergence)];
 
-    private static Intervals? Chart(RareCauseResult result, Stratum stratum)
+    private static Intervals? ChartOf(RareCauseResult result, Stratum stratum)
     {
         StratumRisk[] risks = RisksOf(result, stratum);
-        double per = RareCauseTopic.Per(result, stratum);
-        bool isWith = stratum == Stratum.WithCause;
-        string least = isWith && result.IsTruncated ? "≥ " : "", unit = Invariant($"per {per:N0} upgrades");
-        return risks.Length == 0 ? null : new Intervals(isWith ? "Risk" : "Other causes",
-            $"Divergence {Where(result, stratum)}: weighted risk, 95% CI", [Series.OfBaseCase("risk")],
-            [new Facet("", $"risk {unit}", [.. risks.Select(Row)]) { IsDifference = true }]);
+        double upgrades = RareCauseTopic.RiskDenominator(result, stratum);
+        bool hasCause = stratum == Stratum.WithCause;
+        string boundSign = hasCause && result.IsTruncated ? "≥ " : "", unit = Invariant($"per {upgrades:N0} upgrades");
+        return risks.Length == 0 ? null : new Intervals(hasCause ? "Risk" : "Other causes",
+            $"Divergence {NameStratum(result, stratum)}: weighted risk, 95% CI", [Series.OfBaseCase("risk")],
+            [new Facet("", $"risk {unit}", [.. risks.Select(RowOf)]) { IsDifference = true }]);
 
-        ChartRow Row(StratumRisk risk, int arm)
+        ChartRow RowOf(StratumRisk risk, int arm)
         {
-            string text = least + Notation.TwoDigits("", per).Number(risk.Risk.Value);
+            string text = boundSign + Notation.TwoDigits("", upgrades).Number(risk.Risk.Value);
             return new ChartRow(risk.Strategy, text,
             [
-                Mark.Of(series: 0, risk.Risk, per, $"{risk.Strategy}: {text} {unit}, from {Runs(result, risk)}.") with
+                Mark.Of(series: 0, risk.Risk, upgrades,
+                    $"{risk.Strategy}: {text} {unit}, from {DescribeRuns(result, risk)}.") with
                 {
-                    IsCensored = least.Length > 0,
+                    IsCensored = boundSign.Length > 0,
                     Set = risk.Set,
-                    Opens = isWith && risk.Events > 0 ? new CaseFilter(arm, Role: null, Kind: null) : null,
+                    Opens = hasCause && risk.Events > 0 ? new CaseFilter(arm, Role: null, Kind: null) : null,
                 },
             ])
             { Badge = Invariant($"({risk.Events}/{risk.Runs} screened runs)") };
         }
     }
 
-    private static string Runs(RareCauseResult result, StratumRisk risk) =>
-        Invariant($"{risk.Events} of {Strings.Count(risk.Runs, "run")} {Where(result, risk.Stratum)}");
+    private static string DescribeRuns(RareCauseResult result, StratumRisk risk) =>
+        Invariant($"{risk.Events} of {Strings.Count(risk.Runs, "run")} {NameStratum(result, risk.Stratum)}");
 }

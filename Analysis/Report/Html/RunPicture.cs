@@ -6,17 +6,17 @@ namespace FlowSim.Analysis.Report.Html;
 /// This record has only the chart, as the script takes the nodes from the replay's data.</summary>
 internal sealed record RunPicture(TimeChart Progress) : Chart
 {
-    private const int Samples = 200;
+    private const int SampleCount = 200;
 
     internal PlayedRun Played { get; private init; } = null!;
 
     /// <summary>Draws a run; null if its timeline was not recorded.</summary>
     public static RunPicture? Draw(PlayedRun? played)
     {
-        if (played is not { Course: { } timeline }) return null;
+        if (played is not { Timeline: { } timeline }) return null;
         double end = played.End.TotalSeconds;
-        List<TimeLine> lines = [Heights("finalized", Pen.NewImage, timeline.Finalized, 0, end)];
-        if (played.HasPipeline) lines.Add(Heights("sealed", Pen.Sealed, timeline.Sealed, 0, end));
+        List<TimeLine> lines = [HeightLine("finalized", Pen.NewImage, timeline.Finalized, 0, end)];
+        if (played.HasPipeline) lines.Add(HeightLine("sealed", Pen.Sealed, timeline.Sealed, 0, end));
         TimeChart progress = new(Name: "", "block height", From: 0, end, lines)
         {
             TimeAxis = TimeChart.TimeAxisFor(isCompressed: played.Clock is not null),
@@ -26,12 +26,12 @@ internal sealed record RunPicture(TimeChart Progress) : Chart
     }
 
     /// <summary>A labelled line of heights between two times, at evenly spaced samples.</summary>
-    public static TimeLine Heights(string name, Pen pen, StepSeries series, double from, double until)
+    public static TimeLine HeightLine(string name, Pen pen, StepSeries series, double from, double until)
     {
-        IEnumerable<double> times = Enumerable.Range(0, Samples + 1)
-            .Select(i => Math.Round(double.Lerp(from, until, (double)i / Samples), 2));
+        IEnumerable<double> times = Enumerable.Range(0, SampleCount + 1)
+            .Select(i => Math.Round(double.Lerp(from, until, (double)i / SampleCount), 2));
         return new TimeLine(name, pen,
-            [.. times.Select(at => (double[])[at, series.At(StepSeries.Time((long)Math.Round(1e3 * at)))])])
+            [.. times.Select(at => (double[])[at, series.At(StepSeries.FromMilliseconds((long)Math.Round(1e3 * at)))])])
         { Label = [name] };
     }
 
@@ -42,8 +42,8 @@ internal sealed record RunPicture(TimeChart Progress) : Chart
             new TimeStrip("waves", [.. rollout.Select(wave => new TimeBand(wave.From, wave.Until, wave.Narrow))]));
         // No height shows collection, so its stalls come from the story.
         StageTimeline[] stages = [new("collection", played.Story?.CollectionStalls ?? [], []), .. played.Layers];
-        IEnumerable<TimeStrip> stalls = stages.Where(layer => layer.Standstills.Count > 0).Select(layer =>
-            new TimeStrip($"{layer.Name} stalls", [.. Outage.Union(layer.Standstills).Select(BandOf)])
+        IEnumerable<TimeStrip> stalls = stages.Where(stage => stage.Stalls.Count > 0).Select(stage =>
+            new TimeStrip($"{stage.Name} stalls", [.. Outage.Union(stage.Stalls).Select(BandOf)])
             { IsOfStalls = true });
         return [.. waves, .. stalls];
 

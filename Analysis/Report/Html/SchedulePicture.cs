@@ -19,21 +19,22 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
     private readonly OvershootReason? reason = OvershootReason.Find(result);
 
     /// <summary>A chart per condition, beginning with the one that the Answer's reason is about.</summary>
-    public TimeCharts Charts() => new(Tab, "Schedule error and mean view time",
+    public TimeCharts BuildCharts() => new(Tab, "Schedule error and mean view time",
     [
-        .. from data in overlay.Conditions.OrderByDescending(data => data.In(result) == reason?.Condition)
-           from chart in TimeCharts.InGroups(result, data.In(result), data.Sets, set => set.Set,
-               sets => Chart(data, sets), overlay.Subject, reason?.First.Set, reason?.Later.Set)
+        .. from overlaid in overlay.Conditions
+            .OrderByDescending(overlaid => overlaid.NameIn(result) == reason?.Condition)
+           from chart in TimeCharts.DrawInGroups(result, overlaid.NameIn(result), overlaid.Sets, set => set.Set,
+               sets => ChartOf(overlaid, sets), overlay.Subject, reason?.First.Set, reason?.Later.Set)
            select chart,
     ]);
 
-    /// <summary>Only the upper panes of some <see cref="Charts"/>, with the schedule error.</summary>
-    public static TimeCharts Errors(TimeCharts both) =>
-        new(Tab, "Schedule error over time", [.. both.Conditions.Select(chart => chart with { Below = [] })]);
+    /// <summary>Only the upper panes of some <see cref="BuildCharts"/>, with the schedule error.</summary>
+    public static TimeCharts ErrorPanesOf(TimeCharts charts) =>
+        new(Tab, "Schedule error over time", [.. charts.Conditions.Select(chart => chart with { Below = [] })]);
 
     /// <summary>Only the lower panes, with the view time.</summary>
-    public static TimeCharts ViewTimes(TimeCharts both) => new(Tab, "Mean view time",
-        [.. both.Conditions.Select(chart => chart.Below[0] with { Name = chart.Name })]);
+    public static TimeCharts ViewTimePanesOf(TimeCharts charts) => new(Tab, "Mean view time",
+        [.. charts.Conditions.Select(chart => chart.Below[0] with { Name = chart.Name })]);
 
     private static string RecoveryText(IntervalEstimate time)
     {
@@ -41,38 +42,38 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         return time.Censoring is CensoringKind.None ? $"recovers after {seconds}" : $"recovery takes {seconds}";
     }
 
-    private TimeChart Chart(OverlaidCondition data, OverlaidSet[] sets)
+    private TimeChart ChartOf(OverlaidCondition overlaid, OverlaidSet[] sets)
     {
-        string condition = data.In(result);
+        string condition = overlaid.NameIn(result);
         DrawnSet[] drawn =
-            [.. sets.Select(set => Draw(set, data, condition)).Where(set => set.Line.Points is not [])];
-        Callout?[] callouts = [.. drawn.Select(set => set.Recovered), .. drawn.Select(set => set.Overshot)];
-        TimeChart errors = new("", "schedule error (s), late is positive", data.From,
-            data.Until, [.. drawn.Select(set => set.Line)])
+            [.. sets.Select(set => Draw(set, overlaid, condition)).Where(set => set.Line.Points is not [])];
+        Callout?[] callouts = [.. drawn.Select(set => set.RecoveryCallout), .. drawn.Select(set => set.Overshoot)];
+        TimeChart errors = new("", "schedule error (s), late is positive", overlaid.From,
+            overlaid.Until, [.. drawn.Select(set => set.Line)])
         {
             Unit = " s",
             Spans = [-Recovery.BandSeconds, Recovery.BandSeconds],
             Zone = new ValueZone(-Recovery.BandSeconds, Recovery.BandSeconds),
-            Bands = [.. data.Faults.Select(fault => new TimeBand(fault[0], fault[1], "fault"))],
+            Bands = [.. overlaid.Faults.Select(fault => new TimeBand(fault[0], fault[1], "fault"))],
             Callouts = [.. callouts.OfType<Callout>()],
-            Notes = [Note(sets, drawn.Any(set => set.Recovered is not null))
+            Notes = [NoteOnLines(sets, drawn.Any(set => set.RecoveryCallout is not null))
                 + Invariant($" Shaded: on schedule (±{Recovery.BandSeconds} s).")],
         };
-        return errors with { Below = [ViewTimePane(data, sets) with { Bands = errors.Bands }] };
+        return errors with { Below = [ViewTimePane(overlaid, sets) with { Bands = errors.Bands }] };
     }
 
-    private TimeChart ViewTimePane(OverlaidCondition data, OverlaidSet[] sets)
+    private TimeChart ViewTimePane(OverlaidCondition overlaid, OverlaidSet[] sets)
     {
         double[] targets = [.. sets.Select(set => set.Target).OfType<double>().Distinct()];
-        TimeLine[] lines = [.. sets.Select(set => LineOf(set, data.PointsOf(set.ViewTimes)))
+        TimeLine[] lines = [.. sets.Select(set => LineOf(set, overlaid.PointsOf(set.ViewTimes)))
             .Where(line => line.Points is not [])];
         // A stall's views would flatten the others.
         double ceiling = 1.5 * lines.Select(LowerQuartile).Concat(targets).DefaultIfEmpty().Max();
         double[]? peak = lines.SelectMany(line => line.Points).MaxBy(point => point[Value]);
         IEnumerable<TimeLine> targetLines = targets.Select((target, i) =>
-            new TimeLine("", Pen.Idle, [[data.From, target], [data.Until, target]])
+            new TimeLine("", Pen.Idle, [[overlaid.From, target], [overlaid.Until, target]])
             { Label = i == 0 ? ["target"] : [] });
-        return new TimeChart("", "mean view time (s)", data.From, data.Until,
+        return new TimeChart("", "mean view time (s)", overlaid.From, overlaid.Until,
             [.. lines.Select(line => line with { Label = [line.Name] }), .. targetLines])
         {
             Unit = " s",
@@ -81,7 +82,7 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
             Callouts = peak?[Value] > ceiling
                 ? [new(peak[Time], ceiling, [Invariant($"cut off: up to {peak[Value]:0.#} s")], Pen.Chain)]
                 : [],
-            Notes = [Note(sets, hasRecoveries: false)],
+            Notes = [NoteOnLines(sets, hasRecoveries: false)],
         };
 
         static double LowerQuartile(TimeLine line) =>
@@ -94,26 +95,27 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
         return new(name, Pen.OfSet(Series.OfSet(result, set.Set, name)), [.. points]);
     }
 
-    private DrawnSet Draw(OverlaidSet set, OverlaidCondition data, string condition)
+    private DrawnSet Draw(OverlaidSet set, OverlaidCondition overlaid, string condition)
     {
-        TimeLine line = LineOf(set, data.PointsOf(set.Errors));
-        if (line.Points is []) return new DrawnSet(line, Recovered: null, Overshot: null);
+        TimeLine line = LineOf(set, overlaid.PointsOf(set.Errors));
+        if (line.Points is []) return new DrawnSet(line, RecoveryCallout: null, Overshoot: null);
 
-        IntervalEstimate? time = result.IsCancelled(set.Set, condition) ? null
+        IntervalEstimate? time = result.OverridesCondition(set.Set, condition) ? null
             : result.Find(Recovery.Time.Name, set.Set, condition)?.Estimate
                 ?? SetRecovery.Measure(result, set.Set, condition)?.Time;
-        string[] rows = [line.Name, time is null ? "" : RecoveryText(time),
+        string[] labelLines = [line.Name, time is null ? "" : RecoveryText(time),
             SymptomLabel.InLegend(result, set.Set, condition)];
-        rows = Array.FindAll(rows, row => row is not "");
+        labelLines = Array.FindAll(labelLines, row => row is not "");
         Callout? overshot = OvershootCallout(line, set, condition);
 
         // A recovery whose start varies has no place on the time axis.
         if (set.RecoveryStart + time?.Value is not { } at)
-            return new DrawnSet(line with { Label = rows }, Recovered: null, overshot);
+            return new DrawnSet(line with { Label = labelLines }, RecoveryCallout: null, overshot);
 
         // A recovery that did not end is labelled at its bound, without a mark.
-        at = Math.Clamp(at, data.From, data.Until);
-        Callout recovered = new(at, line.ValueAt(at), rows, line.Pen, IsMarked: time!.Censoring is CensoringKind.None);
+        at = Math.Clamp(at, overlaid.From, overlaid.Until);
+        Callout recovered =
+            new(at, line.ValueAt(at), labelLines, line.Pen, IsMarked: time!.Censoring is CensoringKind.None);
         return new DrawnSet(line, recovered, overshot);
     }
 
@@ -121,28 +123,29 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
     private Callout? OvershootCallout(TimeLine line, OverlaidSet set, string condition)
     {
         if (reason?.Condition != condition) return null;
-        if (Array.Find([reason.First, reason.Later], setRecovery => setRecovery.Set == set.Set) is not { } named)
+        if (Array
+            .Find([reason.First, reason.Later], setRecovery => setRecovery.Set == set.Set) is not { } namedRecovery)
             return null;
-        if (named.Overshoot.Value <= Recovery.BandSeconds) return null;
+        if (namedRecovery.Overshoot.Value <= Recovery.BandSeconds) return null;
 
         // Earlier faults have overshoots of their own.
-        if (set.RecoveryStart is not { } start || line.Between(start, double.PositiveInfinity) is not { } recovery)
+        if (set.RecoveryStart is not { } start || line.ClipTo(start, double.PositiveInfinity) is not { } recovery)
             return null;
 
         // A fault leaves the epoch late. A start may leave it early, and then the overshoot is on the late side.
         double side = start > 0 ? 1 : Math.Sign(recovery.Points[0][Value]);
         double[] peak = recovery.Points.MinBy(point => side * point[Value])!;
         // Other sets peak nearby, so the label names its own.
-        string[] label = [line.Name, $"overshoots by {ReasonText.Overshoot(named)}"];
+        string[] label = [line.Name, $"overshoots by {ReasonText.Overshoot(namedRecovery)}"];
         return new Callout(peak[Time], peak[Value], label, line.Pen);
     }
 
-    private string Note(OverlaidSet[] sets, bool hasRecoveries)
+    private string NoteOnLines(OverlaidSet[] sets, bool hasRecoveries)
     {
         int runs = sets.Min(set => set.Runs);
         string lines = runs == 1 ? "Lines show one run" : Invariant($"Lines are means of {runs} runs");
         return hasRecoveries && result.Seeds > 1 ? $"{lines}, and labels give medians." : $"{lines}.";
     }
 
-    private sealed record DrawnSet(TimeLine Line, Callout? Recovered, Callout? Overshot);
+    private sealed record DrawnSet(TimeLine Line, Callout? RecoveryCallout, Callout? Overshoot);
 }

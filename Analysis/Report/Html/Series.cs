@@ -11,16 +11,16 @@ internal sealed record Series(string Name, int Colour)
     /// share its colour.</summary>
     public static Series OfSet(ScenarioResult result, string set, string name)
     {
-        if (!HasLines(result)) return new(name, SetOverview.IndexIn(result.Sets, set));
-        IEnumerable<string> lines = result.Sets.Select(other => LineOf(result, other)).Distinct();
-        return new(name, SetOverview.IndexIn(lines, LineOf(result, set)));
+        if (!HasSeveralSweepLines(result)) return new(name, SetOverview.IndexIn(result.Sets, set));
+        IEnumerable<string> lines = result.Sets.Select(other => SweepLineOf(result, other)).Distinct();
+        return new(name, SetOverview.IndexIn(lines, SweepLineOf(result, set)));
     }
 
     /// <summary>The line of a sweep that a set is on.</summary>
     /// <param name="index">Its place among the lines; null for the only one.</param>
     public static Series OfLine(ScenarioResult result, string set, string name, int? index)
     {
-        if (HasLines(result)) return OfSet(result, set, name);
+        if (HasSeveralSweepLines(result)) return OfSet(result, set, name);
         return index is { } line ? OfOther(result, name, line) : OfBaseCase(name);
     }
 
@@ -39,12 +39,12 @@ internal sealed record Series(string Name, int Colour)
         (result.Arms.FirstOrDefault(arm => arm.Set == set)?.Label ?? set)
         + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
 
-    private static bool HasLines(ScenarioResult result) => result.Arms.Any(arm => arm.Factors.Count > 0)
+    private static bool HasSeveralSweepLines(ScenarioResult result) => result.Arms.Any(arm => arm.Factors.Count > 0)
         ? result.Arms.Any(arm => arm.Series != result.Arms[0].Series)
         : result.Levels.Where(pair => pair.Level.Kind is FactorKind.Series).DistinctBy(pair => pair.Level.Text)
             .Skip(1).Any();
 
-    private static string LineOf(ScenarioResult result, string set) =>
+    private static string SweepLineOf(ScenarioResult result, string set) =>
         result.Arms.FirstOrDefault(arm => arm.Set == set)?.Series
         ?? result.LevelsOf(set).FirstOrDefault(level => level.Kind is FactorKind.Series)?.Text ?? set;
 }

@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Report.Html;
 internal sealed class SetOverview(ScenarioResult result, StudyComparison? comparison)
 {
     /// <summary>Further metrics are added to a chart up to this many rows.</summary>
-    private const int MaxRows = 6;
+    private const int MaxChartRows = 6;
 
     private const int MaxCurves = 4;
 
@@ -29,12 +29,12 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         {
             if (result.Committees?.MaxBy(size => (size.MeetsLimits, size.Size)) is { } largest) return largest.Set;
             if (result.Sets.Count <= 2) return result.Sets[^1];
-            return Improvement?.Set ?? result.Decision?.Leader ?? Ranked.First();
+            return Improvement?.Set ?? result.Decision?.Leader ?? SetsByRank.First();
         }
     }
 
     private Contrast? Improvement =>
-        result.Decision is { } decision ? RankingLeaders.Improvement(result, decision) : null;
+        result.Decision is { } decision ? RankingLeaders.FindLargestGain(result, decision) : null;
 
     private string Baseline => result.Sets[0];
 
@@ -76,30 +76,31 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         {
             if (result.Sets.Count > 1) return KeyContrasts is [var first, ..] ? result.RankedAs(first.Metric) : null;
             if (result is { RankingMetrics.Count: 0, Expectations: [var expected, ..] }) return expected.Metric;
-            return SingleSetText.MainOf(result)?.Metric;
+            return SingleSetText.FindMainEstimate(result)?.Metric;
         }
     }
 
-    private IEnumerable<string> Ranked => result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? result.Sets;
+    private IEnumerable<string> SetsByRank =>
+        result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? result.Sets;
 
     private IReadOnlyList<SetLimit> Limits => comparison?.Shortlist?.Limits ?? [];
 
     /// <summary>The overview of all sets.</summary>
-    /// <param name="lanes">
+    /// <param name="viewsOverTime">
     /// The chart of per-view values over time, shown first if the base case halts; null for none.
     /// </param>
     /// <param name="sweep">Its first chart leads if the sets are too many for a row or a curve each.</param>
-    public Overview Whole(TimeSeriesChart? lanes, Curves[] sweep)
+    public Overview BuildOverview(TimeSeriesChart? viewsOverTime, Curves[] sweep)
     {
         bool isAboutFinality = Metrics is [var first, ..]
             && (first == ArrivalObserver.FinalP50.Name || first == ArrivalObserver.FinalP99.Name);
         (Distribution? latency, Intervals? limits) = (Latency, LimitChart.Build(result, comparison, result.Sets));
-        bool hasHalt = lanes?.Sets.Any(lane => lane.Halt is not null) is true;
+        bool hasHalt = viewsOverTime?.Sets.Any(lane => lane.Halt is not null) is true;
         Chart?[] charts = result switch
         {
             _ when hasHalt =>
-                [lanes, Values, Differences, limits, latency],
-            { Sets.Count: 1 } => [Values, limits, Stages(), latency],
+                [viewsOverTime, Values, Differences, limits, latency],
+            { Sets.Count: 1 } => [Values, limits, StageChartIfRelevant(), latency],
             _ when result.VariesNodeCounts || result.Limits.Any(limit => limit.State is not LimitState.Met) =>
                 [Values, limits, Differences, latency],
             { Sets.Count: <= MaxCurves } when isAboutFinality && latency is not null =>
@@ -115,17 +116,17 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
 
     /// <summary>The cards beside a slider.</summary>
     public IEnumerable<KeyNumber> Cards(string set) =>
-        result.IsAboutCruiseControl ? new CruiseCards(result, set).All : Numbers(set).Take(Overview.MaxNumbers);
+        result.IsAboutCruiseControl ? new CruiseCards(result, set).All : KeyNumbersOf(set).Take(Overview.MaxNumbers);
 
     /// <summary>One key number per metric in the base case, compared with the baseline.</summary>
-    private IEnumerable<KeyNumber> Numbers(string set)
+    private IEnumerable<KeyNumber> KeyNumbersOf(string set)
     {
         foreach (string metric in Metrics)
         {
             if (!result.RankingMetrics.Contains(metric)
-                && LimitChart.Number(result, comparison, metric, set) is { } limits)
+                && LimitChart.BuildKeyNumber(result, comparison, metric, set) is { } limitCard)
             {
-                yield return limits with { Set = set };
+                yield return limitCard with { Set = set };
                 continue;
             }
 
@@ -136,12 +137,13 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
                     : new MetricFormatter(contrast);
             string label = (contrast is null ? format.Label : format.ComparedLabel)
                 + PeriodText.Over(result, metric, BaseCase) + MetricFormatter.Under(BaseCase, result);
-            string? name = result.Sets.Count == 1 ? null : Marked(set, SweepLabels.Find(result, set)?.Whole);
+            string? name = result.Sets.Count == 1 ? null : WithFlowGoMark(set, SweepLabels.Find(result, set)?.Whole);
             yield return contrast is null
                 ? new KeyNumber(label, name, format.Cell(metricEstimate.Estimate).Text,
-                    Uncertainty(metricEstimate, format))
+                    DescribeUncertainty(metricEstimate, format))
                 { Set = set }
-                : new KeyNumber(label, name, format.Cell(metricEstimate.Compared).Text, Versus(contrast, format))
+                : new KeyNumber(label, name, format.Cell(metricEstimate.Compared).Text,
+                    DescribeReference(contrast, format))
                 {
                     Set = set,
                     Contrast = contrast,
@@ -156,7 +158,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
     /// Formats the reference value and verdict. The change is the paired one, as in the conclusion, which is noted if
     /// it differs from the difference of the two values.
     /// </summary>
-    private static string Versus(Contrast contrast, MetricFormatter format)
+    private static string DescribeReference(Contrast contrast, MetricFormatter format)
     {
         bool differsFromValues =
             contrast.Difference is { Censoring: CensoringKind.None, Statistic: Statistic.Median } paired
@@ -174,44 +176,46 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
     public Intervals? Differences => field ??= DifferenceChart.Build(result, "Differences", ChartedMetrics);
 
     /// <summary>The latency distributions of the leading sets.</summary>
-    public Distribution? Latency => field ??= LatencyOf(only: null);
+    public Distribution? Latency => field ??= LatencyOf(onlySet: null);
 
     /// <summary>
     /// The chart of finality latency distributions. Several sets get a curve each, under the condition that the
     /// report's conclusion refers to. A single set gets a curve per condition.
     /// </summary>
-    /// <param name="only">The one set to draw beside the baseline, in the base case; null for the leading ones.</param>
-    public Distribution? LatencyOf(string? only)
+    /// <param name="onlySet">The one set to draw beside the baseline, in the base case; null for the leading
+    /// ones.</param>
+    public Distribution? LatencyOf(string? onlySet)
     {
-        string condition = (only is null ? KeyContrasts.FirstOrDefault()?.Condition : null) ?? BaseCase;
+        string condition = (onlySet is null ? KeyContrasts.FirstOrDefault()?.Condition : null) ?? BaseCase;
         LatencyCurve[] curves = result.Sets.Count == 1
-            ? [.. result.Conditions.Select(text => CurveOf(Series.OfCondition(result, text), Baseline, text))]
-            : [.. (only is null ? DrawnSets() : [Baseline, only]).Distinct()
-                .Select(set => CurveOf(Series.OfSet(result, set, Marked(set)), set, condition))];
+            ? [.. result.Conditions.Select(name => CurveOf(Series.OfCondition(result, name), Baseline, name))]
+            : [.. (onlySet is null ? DrawnSets() : [Baseline, onlySet]).Distinct()
+                .Select(set => CurveOf(Series.OfSet(result, set, WithFlowGoMark(set)), set, condition))];
         if (curves.All(curve => curve.Seconds.Count < 2)) return null;
         bool hasSeveralSets = result.Sets.Count > 1;
         string title = "Finality latency"
             + PeriodText.Over(result, ArrivalObserver.FinalP50.Name, hasSeveralSets ? condition : null);
         if (hasSeveralSets) title += MetricFormatter.Under(condition, result);
-        if (only is null && curves.Length < result.Sets.Count) title += Invariant($" of {curves.Length} of the sets");
-        if (only is null) title += ": distribution";
+        if (onlySet is null && curves.Length < result.Sets.Count)
+            title += Invariant($" of {curves.Length} of the sets");
+        if (onlySet is null) title += ": distribution";
         return new Distribution($"{title} (median of runs)", Measurement.LatencyShares, curves);
 
         IEnumerable<string> DrawnSets()
         {
             if (result.Sets.Count <= MaxSetsWithCurves) return result.Sets;
-            string[] order = [Baseline, Subject, .. Ranked];
-            string[] needed = [.. order.Take(2).Union(SweepLabels.Ends(result, order))];
+            string[] order = [Baseline, Subject, .. SetsByRank];
+            string[] needed = [.. order.Take(2).Union(SweepLabels.SelectExtremeSets(result, order))];
             return needed.Union(order).Take(Math.Max(MaxCurves, needed.Length));
         }
     }
 
     private LatencyCurve CurveOf(Series series, string set, string condition)
     {
-        bool isTested = !result.IsCancelled(set, condition);
-        ChartRow row = new ChartRow(series.Name, "", []).With(SymptomLabel.InLegend(result, set, condition));
-        row = SetBadge.Ranked(result, set, row);
-        string remark = isTested ? ChartRow.Joined(row.Badge, row.Problems) : ContrastText.NotTested;
+        bool isTested = !result.OverridesCondition(set, condition);
+        ChartRow row = new ChartRow(series.Name, "", []).WithProblems(SymptomLabel.InLegend(result, set, condition));
+        row = SetBadge.WithRank(result, set, row);
+        string remark = isTested ? ChartRow.JoinRemarks(row.Badge, row.Problems) : ContrastText.NotTested;
         return CurveOf(remark is "" ? series : series with { Name = $"{series.Name} ({remark})" },
             isTested ? RunsOf(set, condition) : null);
     }
@@ -222,14 +226,14 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         IReadOnlyList<int>[] runs = [.. (set?.Runs ?? []).Where(run => run[ArrivalObserver.FinalP50.Name] is not null)
             .Select(run => run.LatencyQuantiles)];
         return new LatencyCurve(series, runs.Length == 0 ? []
-            : [.. Measurement.LatencyShares.Select((_, at) => MedianAt(at)).TakeWhile(double.IsFinite)]);
+            : [.. Measurement.LatencyShares.Select((_, index) => MedianAt(index)).TakeWhile(double.IsFinite)]);
 
         // A censored quantile lies between the run's last known quantile and infinity. Report the median over runs only
         // if both extremes give the same value.
-        double MedianAt(int at)
+        double MedianAt(int index)
         {
-            double min = MedianOf(runs.Select(run => at < run.Count ? run[at] : run.LastOrDefault() * 1.0));
-            double max = MedianOf(runs.Select(run => at < run.Count ? run[at] : double.PositiveInfinity));
+            double min = MedianOf(runs.Select(run => index < run.Count ? run[index] : run.LastOrDefault() * 1.0));
+            double max = MedianOf(runs.Select(run => index < run.Count ? run[index] : double.PositiveInfinity));
             return min == max ? min / 1e3 : double.NaN;
         }
 
@@ -241,7 +245,7 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
     }
 
     /// <summary>The latency by stage, if the first metric is a transaction metric.</summary>
-    private StageLatencyChart? Stages() => comparison is not null && Metrics is [var first, ..]
+    private StageLatencyChart? StageChartIfRelevant() => comparison is not null && Metrics is [var first, ..]
         && first.StartsWith("tx-", StringComparison.Ordinal) ? StageLatencyChart.Of(comparison.Study) : null;
 
     /// <summary>The metric of the conclusion and the primary ones, and further ones if the rows are few.</summary>
@@ -250,30 +254,31 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         get
         {
             int rows = result.Sets.Count * result.Conditions.Count;
-            int fitting = Math.Clamp(MaxRows / rows - 1, 1, Overview.MaxNumbers);
-            return result.Decides.Union(Metrics.Take(fitting));
+            int fitting = Math.Clamp(MaxChartRows / rows - 1, 1, Overview.MaxNumbers);
+            return result.RankingMetricsAsWritten.Union(Metrics.Take(fitting));
         }
     }
 
-    internal static string LevelOf(ScenarioResult result) =>
-        result.Seeds < Median.Min ? "" : Invariant($", {100 * Median.Confidence:0}% CI");
+    internal static string ConfidenceSuffixOf(ScenarioResult result) =>
+        result.Seeds < Median.MinRuns ? "" : Invariant($", {100 * Median.Confidence:0}% CI");
 
-    private string Marked(string set, string? label = null) =>
+    private string WithFlowGoMark(string set, string? label = null) =>
         (label ?? set) + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
 
     private SetSample? RunsOf(string set, string condition)
     {
-        var variant = comparison?.Variants.FirstOrDefault(under => under.Name == condition)?.Judged;
+        var variant =
+            comparison?.Variants.FirstOrDefault(variantComparison => variantComparison.Name == condition)?.Judged;
         int index = variant?.IndexOf(set) ?? -1;
-        return index < 0 ? null : variant!.Groups[index];
+        return index < 0 ? null : variant!.Samples[index];
     }
 
-    private static string Uncertainty(MetricEstimate metricEstimate, MetricFormatter format)
+    private static string DescribeUncertainty(MetricEstimate metricEstimate, MetricFormatter format)
     {
         if (metricEstimate.RunsWithAny is { } any)
             return Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}");
         IntervalEstimate estimate = metricEstimate.Estimate!;
-        if (estimate.Never is not null) return BoundText.Endless;
+        if (estimate.Never is not null) return BoundText.EndlessReason;
         if (estimate.Censoring is not CensoringKind.None) return "censored: runs halted or ended first";
         return $"median of {Strings.Count(estimate.Runs, "run")}"
             + (format.Interval(estimate)?.Text is { } interval ? $" · {interval}" : "")

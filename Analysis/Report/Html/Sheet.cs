@@ -7,8 +7,9 @@ namespace FlowSim.Analysis.Report.Html;
 /// writes for operators.</summary>
 /// <param name="Lead">The opening. An empty line separates its paragraphs.</param>
 /// <param name="Parts">The questions, most urgent first.</param>
-/// <param name="Small">The small print: assumptions and sources.</param>
-internal sealed record Sheet(string Title, string Lead, IReadOnlyList<SheetPart> Parts, IReadOnlyList<string> Small)
+/// <param name="SmallPrint">The small print: assumptions and sources.</param>
+internal sealed record Sheet(string Title, string Lead, IReadOnlyList<SheetPart> Parts,
+    IReadOnlyList<string> SmallPrint)
 {
     internal const string ParagraphBreak = "\n\n";
 
@@ -49,7 +50,7 @@ internal sealed record SheetPart(string Question, string Answer)
     public IReadOnlyList<IReadOnlyList<string>> Table { get; init; } = [];
 
     /// <summary>The number of header rows.</summary>
-    public int Heads { get; init; } = 1;
+    public int HeaderRows { get; init; } = 1;
 
     /// <summary>Whether the answer comes from a simulation.</summary>
     public bool IsSimulated { get; init; }
@@ -64,55 +65,55 @@ internal static class SheetHtml
     private static readonly string Style = ResultPage.Theme + Template.Resource("sheet.css");
 
     public static void Write(Stream stream, Sheet sheet) =>
-        Template.Write(stream, "sheet.html", place => place switch
+        Template.Write(stream, "sheet.html", placeholder => placeholder switch
         {
-            "title" => Text(sheet.Title),
-            "caution" => sheet.Caution.Length == 0 ? "" : $"<p class=\"caution\">{Text(sheet.Caution)}</p>\n",
-            "lead" => string.Join("</p>\n<p>", sheet.LeadParagraphs.Select(Text)),
+            "title" => Escape(sheet.Title),
+            "caution" => sheet.Caution.Length == 0 ? "" : $"<p class=\"caution\">{Escape(sheet.Caution)}</p>\n",
+            "lead" => string.Join("</p>\n<p>", sheet.LeadParagraphs.Select(Escape)),
             "policy" => $"default-src 'none'; style-src {Template.Hash(Style)}; base-uri 'none'; form-action 'none'",
             "style" => Style,
             "summary" => string.Concat(sheet.Summary.Select(line =>
-                $"<p class=\"summary\"><b>{Text(line.Name)}:</b> {Text(line.Text)}</p>\n")),
+                $"<p class=\"summary\"><b>{Escape(line.Name)}:</b> {Escape(line.Text)}</p>\n")),
             "facts" => string.Concat(sheet.Facts.Select(fact =>
-                $"<div><dt>{Text(fact.Name)}</dt><dd>{Text(fact.Text)}</dd></div>\n")),
+                $"<div><dt>{Escape(fact.Name)}</dt><dd>{Escape(fact.Text)}</dd></div>\n")),
             "links" => string.Concat(sheet.Parts.Select((part, i) =>
-                Invariant($"<a href=\"#part-{i + 1}\">{Text(part.Question)}</a>\n"))),
-            "parts" => string.Concat(sheet.Parts.Select((part, i) => Part(part, i, sheet.FirstStepOf(i)))),
-            "small" => string.Concat(sheet.Small.Select(line => $"<li>{Text(line)}</li>\n")),
-            _ => throw new InvalidOperationException($"{place} has no text"),
+                Invariant($"<a href=\"#part-{i + 1}\">{Escape(part.Question)}</a>\n"))),
+            "parts" => string.Concat(sheet.Parts.Select((part, i) => PartHtml(part, i, sheet.FirstStepOf(i)))),
+            "small" => string.Concat(sheet.SmallPrint.Select(line => $"<li>{Escape(line)}</li>\n")),
+            _ => throw new InvalidOperationException($"{placeholder} has no text"),
         });
 
-    private static string Part(SheetPart part, int i, int firstStep) => $"""
+    private static string PartHtml(SheetPart part, int i, int firstStep) => $"""
         <section id="{Invariant($"part-{i + 1}")}"{(part.IsOnNewSheet ? " class=\"next\"" : "")}>
-        <h2>{Text(part.Question)}{(part.IsSimulated ? " <small>simulated</small>" : "")}</h2>
-        {(part.Answer.Length == 0 ? "" : $"<p>{Text(part.Answer)}</p>")}
-        {(part.Table.Count == 0 ? "" : Table(part))}
-        {(part.Points.Count == 0 ? "" : $"<ul>{string.Concat(part.Points.Select(Point))}</ul>")}
-        {(part.Steps.Count == 0 ? "" : Steps(part.Steps, firstStep))}
+        <h2>{Escape(part.Question)}{(part.IsSimulated ? " <small>simulated</small>" : "")}</h2>
+        {(part.Answer.Length == 0 ? "" : $"<p>{Escape(part.Answer)}</p>")}
+        {(part.Table.Count == 0 ? "" : TableHtml(part))}
+        {(part.Points.Count == 0 ? "" : $"<ul>{string.Concat(part.Points.Select(PointHtml))}</ul>")}
+        {(part.Steps.Count == 0 ? "" : StepsHtml(part.Steps, firstStep))}
         </section>
 
         """;
 
-    private static string Point((string Name, string Text) point) =>
-        $"<li><b>{Text(point.Name)}.</b> {Text(point.Text)}</li>";
+    private static string PointHtml((string Name, string Text) point) =>
+        $"<li><b>{Escape(point.Name)}.</b> {Escape(point.Text)}</li>";
 
-    private static string Steps(IEnumerable<SheetStep> steps, int first) =>
-        Invariant($"<ol start=\"{first}\">{string.Concat(steps.Select(Step))}</ol>");
+    private static string StepsHtml(IEnumerable<SheetStep> steps, int first) =>
+        Invariant($"<ol start=\"{first}\">{string.Concat(steps.Select(StepHtml))}</ol>");
 
-    private static string Step(SheetStep step) =>
-        $"<li><b>{Text(step.Name)}</b> ({Text(step.Who)}). {Text(step.Action)}"
-        + (step.Command is { } command ? $"<pre>{Text(command)}</pre>" : "")
-        + $"<div><i>Expect:</i> {Text(step.Expected)}</div><div><i>Otherwise:</i> {Text(step.Otherwise)}</div></li>";
+    private static string StepHtml(SheetStep step) =>
+        $"<li><b>{Escape(step.Name)}</b> ({Escape(step.Who)}). {Escape(step.Action)}"
+        + (step.Command is { } command ? $"<pre>{Escape(command)}</pre>" : "")
+        + $"<div><i>Expect:</i> {Escape(step.Expected)}</div><div><i>Otherwise:</i> {Escape(step.Otherwise)}</div></li>";
 
-    private static string Table(SheetPart part) =>
-        $"<table><thead>{string.Concat(part.Table.Take(part.Heads).Select(row => Row(row, "th scope=\"col\"", "th")))}"
-        + $"</thead><tbody>{string.Concat(part.Table.Skip(part.Heads).Select(row => Row(row, "td", "td")))}"
+    private static string TableHtml(SheetPart part) =>
+        $"<table><thead>{string.Concat(part.Table.Take(part.HeaderRows).Select(row => RowHtml(row, "th scope=\"col\"", "th")))}"
+        + $"</thead><tbody>{string.Concat(part.Table.Skip(part.HeaderRows).Select(row => RowHtml(row, "td", "td")))}"
         + "</tbody></table>";
 
-    private static string Row(IReadOnlyList<string> cells, string open, string close) =>
-        $"<tr>{string.Concat(cells.Select(cell => $"<{open}>{Text(cell)}</{close}>"))}</tr>";
+    private static string RowHtml(IReadOnlyList<string> cells, string openingTag, string closingTag) =>
+        $"<tr>{string.Concat(cells.Select(cell => $"<{openingTag}>{Escape(cell)}</{closingTag}>"))}</tr>";
 
-    private static string Text(string text) => WebUtility.HtmlEncode(text);
+    private static string Escape(string text) => WebUtility.HtmlEncode(text);
 
     private static string Invariant(FormattableString text) => FormattableString.Invariant(text);
 }
@@ -122,31 +123,31 @@ internal static class SheetText
 {
     public static void Write(TextWriter text, Sheet sheet)
     {
-        string caution = sheet.Caution.Length == 0 ? "" : $"**{Line(sheet.Caution)}**\n\n";
-        string lead = string.Join(Sheet.ParagraphBreak, sheet.LeadParagraphs.Select(Line));
-        text.Write($"# {Line(sheet.Title)}\n\n{caution}{lead}\n");
+        string caution = sheet.Caution.Length == 0 ? "" : $"**{Escape(sheet.Caution)}**\n\n";
+        string lead = string.Join(Sheet.ParagraphBreak, sheet.LeadParagraphs.Select(Escape));
+        text.Write($"# {Escape(sheet.Title)}\n\n{caution}{lead}\n");
         if (sheet.Summary.Count + sheet.Facts.Count > 0) text.Write("\n");
         foreach ((string name, string fact) in sheet.Summary.Concat(sheet.Facts))
-            text.Write($"- **{Line(name)}:** {Line(fact)}\n");
+            text.Write($"- **{Escape(name)}:** {Escape(fact)}\n");
         foreach ((int index, SheetPart part) in sheet.Parts.Index())
         {
-            string question = Line(part.Question) + (part.IsSimulated ? " (simulated)" : "");
-            text.Write($"\n{$"**{question}** {Line(part.Answer)}".TrimEnd()}\n");
+            string question = Escape(part.Question) + (part.IsSimulated ? " (simulated)" : "");
+            text.Write($"\n{$"**{question}** {Escape(part.Answer)}".TrimEnd()}\n");
             if (part.Table.Count > 0) text.Write("\n");
             for (int row = 0; row < part.Table.Count; row++)
             {
-                text.Write($"| {string.Join(" | ", part.Table[row].Select(Line))} |\n");
+                text.Write($"| {string.Join(" | ", part.Table[row].Select(Escape))} |\n");
                 if (row == 0) text.Write($"|{string.Concat(part.Table[row].Select(_ => "---|"))}\n");
             }
 
             if (part.Points.Count > 0) text.Write("\n");
-            foreach ((string name, string point) in part.Points) text.Write($"- **{Line(name)}.** {Line(point)}\n");
+            foreach ((string name, string point) in part.Points) text.Write($"- **{Escape(name)}.** {Escape(point)}\n");
             if (part.Steps.Count > 0) text.Write("\n");
             foreach ((int i, SheetStep step) in part.Steps.Index()) Write(text, step, sheet.FirstStepOf(index) + i);
         }
 
         text.Write("\n");
-        foreach (string line in sheet.Small) text.Write($"- {Line(line)}\n");
+        foreach (string line in sheet.SmallPrint) text.Write($"- {Escape(line)}\n");
     }
 
     /// <summary>Writes the lead, the summary and the caution as plain text, which is wrapped only in a terminal.
@@ -169,10 +170,10 @@ internal static class SheetText
     private static void Write(TextWriter text, SheetStep step, int number)
     {
         text.Write(FormattableString.Invariant(
-            $"{number}. **{Line(step.Name)}** ({Line(step.Who)}). {Line(step.Action)}\n"));
+            $"{number}. **{Escape(step.Name)}** ({Escape(step.Who)}). {Escape(step.Action)}\n"));
         if (step.Command is { } command) text.Write($"    - `{command}`\n");
-        text.Write($"    - Expect: {Line(step.Expected)}\n    - Otherwise: {Line(step.Otherwise)}\n");
+        text.Write($"    - Expect: {Escape(step.Expected)}\n    - Otherwise: {Escape(step.Otherwise)}\n");
     }
 
-    private static string Line(string text) => Quote.Markdown(text);
+    private static string Escape(string text) => Quote.Markdown(text);
 }

@@ -29,18 +29,19 @@ internal sealed record Sliders : Chart
         return new Sliders(factors,
         [
             .. from set in swept
-               let place = factors.Select((_, i) => PlaceOf(set.Levels, i)).ToArray()
+               let place = factors.Select((_, i) => StopIndexOf(set.Levels, i)).ToArray()
                let rank = place.Index().Aggregate(0L, (sum, at) => sum * factors[at.Index].Stops.Count + at.Item)
                group (set.Set, Place: place) by rank into same
                orderby same.Key
                select new SweepPoint([.. same.Select(entry => entry.Set)], same.First().Place),
         ]);
 
-        int PlaceOf(IReadOnlyList<FactorLevel> levels, int i) => SetOverview.IndexIn(factors[i].Texts, levels[i].Text);
+        int StopIndexOf(IReadOnlyList<FactorLevel> levels, int i) =>
+            SetOverview.IndexIn(factors[i].WrittenStops, levels[i].Text);
     }
 
     /// <summary>A copy with each point's results, starting at the set that the report's conclusion describes.</summary>
-    internal Sliders With(ScenarioResult result, StudyComparison comparison)
+    internal Sliders WithResults(ScenarioResult result, StudyComparison comparison)
     {
         SetOverview sets = new(result, comparison);
         HashSet<string> measured = new(result.Sets);
@@ -49,20 +50,21 @@ internal sealed record Sliders : Chart
         {
             Points = [.. Points.Select(point => point with
             {
-                Overview = point.Sets.Where(measured.Contains).ToArray() is [_, ..] pointSets ? At(pointSets) : null,
+                Overview =
+                    point.Sets.Where(measured.Contains).ToArray() is [_, ..] pointSets ? OverviewAt(pointSets) : null,
             })],
             Start = Math.Max(0, Points.ToList().FindIndex(point =>
                 point.Sets.Contains(subject))),
         };
 
-        Overview At(string[] pointSets)
+        Overview OverviewAt(string[] pointSets)
         {
-            if (result.IsArmStudy) return new ArmOverview(result).At(pointSets);
+            if (result.IsArmStudy) return new ArmOverview(result).BuildAtSweepPoint(pointSets);
 
             // Outside an upgrade study a point is one set. The sliders name it, so its cards name only their metrics.
             string set = pointSets[0];
             return Overview.From(sets.LatencyOf(set)).WithCards(result,
-                sets.Cards(set).Select(card => card with { Label = MetricFormatter.Capitalized(card.Parts![0]) }));
+                sets.Cards(set).Select(card => card with { Label = MetricFormatter.Capitalized(card.LabelParts![0]) }));
         }
     }
 }
@@ -72,15 +74,15 @@ internal sealed record Sliders : Chart
 internal sealed record Slider(string Label, IReadOnlyList<string> Stops)
 {
     /// <summary>The stops as written.</summary>
-    internal IReadOnlyList<string> Texts { get; private init; } = Stops;
+    internal IReadOnlyList<string> WrittenStops { get; private init; } = Stops;
 
     public static Slider Of(FactorLevel[] levels)
     {
         bool isNumeric = levels.All(level => level.ForDisplay.Value is not null);
         var stops = levels.OrderBy(level => isNumeric ? level.Value ?? level.ForDisplay.Value : 0)
             .GroupBy(level => level.Text).ToArray();
-        return new Slider(levels[0].ForDisplay.Label, [.. stops.Select(SweepLabels.Common)])
-        { Texts = [.. stops.Select(same => same.Key)] };
+        return new Slider(levels[0].ForDisplay.Label, [.. stops.Select(SweepLabels.FindCommonText)])
+        { WrittenStops = [.. stops.Select(same => same.Key)] };
     }
 }
 

@@ -18,27 +18,28 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
 
     /// <summary>The moment for each kind of cell, by its <see cref="KeyCell.Event"/>: a finding's code, or the name of
     /// a stall or a loss. Kinds that the run does not have are left out.</summary>
-    public Dictionary<string, StoryMoment> List() => ListStalls().Concat(ListLosses()).Concat(ListFindings())
+    public Dictionary<string, StoryMoment> ListByEvent() => ListStalls().Concat(ListLosses()).Concat(ListFindings())
         .Where(found => found.Moment is not null).DistinctBy(found => found.Event)
         .ToDictionary(found => found.Event, found => found.Moment!);
 
     private IEnumerable<(string Event, StoryMoment? Moment)> ListStalls() =>
-        StageStalls.List(run).OrderByDescending(stall => stall.Length.Seconds.Value)
+        StageStalls.ListReportable(run).OrderByDescending(stall => stall.Length.Seconds.Value)
             .Select(stall => (StageStalls.NameEvent(stall.Stage, stall.IsPlanned), Find(stall)));
 
     /// <summary>Transactions have no story events, so their cells open what disrupted the run in its worst two
     /// minutes.</summary>
     private IEnumerable<(string Event, StoryMoment? Moment)> ListLosses()
     {
-        StoryMoment? worst = Find(run.Health?.WorstLoss);
-        StoryMoment? refusal = FindLongest(disruption => disruption.Obstacle.Cause.Has(CauseTrait.TurnsClientsAway));
+        StoryMoment? worst = Find(run.Health?.WorstTransactionLoss);
+        StoryMoment? refusal =
+            FindLongestDisruption(disruption => disruption.Obstacle.Cause.HasTrait(CauseTrait.TurnsClientsAway));
         return
         [
             (MeasureRows.SlowEvent, worst), (MeasureRows.LostEvent, worst),
             (MeasureRows.RefusedEvent, refusal ?? worst),
-            (MeasureRows.OverdueEvent, FindLongest(disruption => disruption.During.Until is null) ?? worst),
+            (MeasureRows.OverdueEvent, FindLongestDisruption(disruption => disruption.During.Until is null) ?? worst),
             (LossFindings.Code, run.Health?.Fates is { Lost: 0 } ? refusal ?? worst : worst),
-            (DropFindings.Code, FindOverload() ?? worst), ("failed-scripts", Find(run.Health?.WorstScripts)),
+            (DropFindings.Code, FindOverload() ?? worst), ("failed-scripts", Find(run.Health?.WorstScriptLoss)),
         ];
     }
 
@@ -48,24 +49,24 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
         (Harm.Halt.Code, Find(RunStalls.HaltOf(run))),
         (Harm.IncorrectSeal.Code, FindFirst(IncorrectSeal) ?? Find(run.Divergence?.WrongSealAt)),
         (RunFindings.UnapprovedSeals, FindFirst(EmergencySeal, UnapprovedSeal)),
-        ("divergence", Find(Cases.Min(found => found.Divergence?.At)) ?? FindFirst(Diverged, ChunkFault)),
-        ("outside-window", Find(Cases.Max(found => found.Divergence?.At))),
-        ("wrong-rules", Find(Cases.Min(found => found.Exposure?.From))),
+        ("divergence", Find(Cases.Min(nodeCase => nodeCase.Divergence?.At)) ?? FindFirst(Diverged, ChunkFault)),
+        ("outside-window", Find(Cases.Max(nodeCase => nodeCase.Divergence?.At))),
+        ("wrong-rules", Find(Cases.Min(nodeCase => nodeCase.Exposure?.From))),
         ("unplanned-change", FindSeal(run.Divergence?.Heights?.UnplannedChange)),
-        ("epoch-fallback", FindLongest(disruption => disruption.Stage is StalledStage.Epochs)
+        ("epoch-fallback", FindLongestDisruption(disruption => disruption.Stage is StalledStage.Epochs)
             ?? Find(run.Divergence?.FallbackAt)),
         ("overload", FindOverload()),
         .. (run.Health?.Overloads ?? []).Select(overload => ($"overload:{overload.Stage}", Find(overload.During.From))),
         ("crash-loop", FindCrash()),
-        ("stuck-nodes", Find(Cases.Where(found => found.IsStuck).Min(found => found.Idle?.From))
-            ?? FindDropout(run.Health?.Stuck ?? [])),
-        ("nodes-behind", FindDropout((run.Health?.Behind ?? []).Select(node => node.Name))),
+        ("stuck-nodes", Find(Cases.Where(nodeCase => nodeCase.IsStuck).Min(nodeCase => nodeCase.Idle?.From))
+            ?? FindLastDropout(run.Health?.StuckNodes ?? [])),
+        ("nodes-behind", FindLastDropout((run.Health?.LaggingNodes ?? []).Select(node => node.Name))),
         (BeaconKeyFindings.Code, FindFirst(Keyless)),
         (Harm.CalledOff.Code, FindFirst(CalledOff)),
         ("spork", FindFirst(Sporked)),
         ("plan-deviation", FindFirst(Skipped, WaveReviewed)),
         ("partial-change", FindFirst(entry => entry.Kind is ConfigSet
-            && RecordedTimeline.ConfigOf(entry).Outcome is not ConfigOutcome.Applied)),
+            && RecordedTimeline.DecodeConfigChange(entry).Outcome is not ConfigOutcome.Applied)),
         ("procedure-overrun", FindFirst(entry => entry.Kind is ProcedureReached
             && (ProcedureStage)entry.Value is ProcedureStage.Overran)),
         ("message-too-large", Find(run.Oversized?.Since)),
@@ -90,19 +91,20 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
     {
         if (stall?.Simulated.From is not { } from) return null;
         StoryMoment? cause =
-            FindLongest(disruption => ReferenceEquals(disruption.Obstacle, stall.Disruption?.Obstacle));
+            FindLongestDisruption(disruption => ReferenceEquals(disruption.Obstacle, stall.Disruption?.Obstacle));
         if (stall.OwnDisruption is not null && cause is not null) return cause;
         StoryMoment start = Find(from)!;
         return start.StoryEvent is null && cause?.At >= from ? cause : start;
     }
 
     private StoryMoment? Find(LossWindow? worst) => worst is not { } window ? null
-        : FindLongest(disruption => disruption.Stage is not StalledStage.Epochs && window.Overlaps(disruption.During))
+        : FindLongestDisruption(disruption => disruption.Stage is not StalledStage.Epochs
+            && window.Overlaps(disruption.During))
             ?? FindOverload() ?? Find(window.During?.From);
 
     /// <summary>The moment of the longest matching disruption. Of its events, it prefers the one that tells its
     /// cause.</summary>
-    private StoryMoment? FindLongest(Predicate<Disruption> matches) => MomentOf((
+    private StoryMoment? FindLongestDisruption(Predicate<Disruption> matches) => MomentOf((
         from storyEvent in story.Events
         let disruption = storyEvent.Episode as Disruption
         where disruption is not null && matches(disruption)
@@ -115,28 +117,28 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
     /// <summary>The moment at which a height was sealed.</summary>
     private StoryMoment? FindSeal(ulong? block) =>
         Find(timeline.Sealed.Steps.Where(step => step.Value >= (long?)block)
-            .Select(step => (SimTime?)StepSeries.Time(step.At)).FirstOrDefault());
+            .Select(step => (SimTime?)StepSeries.FromMilliseconds(step.At)).FirstOrDefault());
 
     /// <summary>The first error of a node that crashed repeatedly.</summary>
     private StoryMoment? FindCrash() => FindAtNode(timeline.Events.Where(entry =>
         entry.Kind is Diverged or ChunkCrashed or ExecutionFork or BeaconKeyMissing or NotInSnapshot
             or UnsupportedVersion or OutsideVersionRange or RefusedToStart
-        && run.Health?.Crashes.Any(crashes => crashes.Count > 1 && crashes.Node == NameNode(entry)) is true));
+        && run.Health?.Crashes.Any(crashes => crashes.Count > 1 && crashes.Node == NodeNameOf(entry)) is true));
 
     /// <summary>When the first of some nodes stopped or fell behind for the last time.</summary>
-    private StoryMoment? FindDropout(IEnumerable<string> nodes) => FindAtNode(timeline.Events
-        .Where(entry => entry.Kind is Stopped or FellBehind && nodes.Contains(NameNode(entry)))
+    private StoryMoment? FindLastDropout(IEnumerable<string> nodes) => FindAtNode(timeline.Events
+        .Where(entry => entry.Kind is Stopped or FellBehind && nodes.Contains(NodeNameOf(entry)))
         .GroupBy(entry => entry.Node, (_, entries) => entries.Last()).OrderBy(entry => entry.At));
 
     private StoryMoment? FindAtNode(IEnumerable<TimelineEvent> entries) =>
-        entries.Select(entry => Find(entry.At)! with { Node = NameNode(entry) }).FirstOrDefault();
+        entries.Select(entry => Find(entry.At)! with { Node = NodeNameOf(entry) }).FirstOrDefault();
 
     private StoryMoment? FindFirst(params TimelineEventKind[] kinds) => FindFirst(entry => kinds.Contains(entry.Kind));
 
     private StoryMoment? FindFirst(Func<TimelineEvent, bool> matches) =>
         Find(timeline.Events.Where(matches).Min(entry => (SimTime?)entry.At));
 
-    private string NameNode(TimelineEvent entry) => played.Nodes[entry.Node].Name;
+    private string NodeNameOf(TimelineEvent entry) => played.Nodes[entry.Node].Name;
 
     private static StoryMoment? MomentOf(StoryEvent? storyEvent) =>
         storyEvent is null ? null : new(storyEvent.ReportedAt, storyEvent);

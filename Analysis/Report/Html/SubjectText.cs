@@ -13,12 +13,12 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
     /// <param name="leader">The set that the conclusion favours; null for none.</param>
     public static SubjectText? Of(ScenarioResult result, StudyComparison comparison, Overview overview, string? leader)
     {
-        Contrast[] shown = [.. overview.Numbers.Select(number => number.Contrast).OfType<Contrast>()
+        Contrast[] cardContrasts = [.. overview.Numbers.Select(number => number.Contrast).OfType<Contrast>()
             .OrderByDescending(contrast => result.RankingMetrics.Contains(contrast.Metric))];
-        if (result.Sets.Count <= 2 || shown is not [var first, ..] || first.Set == leader) return null;
+        if (result.Sets.Count <= 2 || cardContrasts is not [var first, ..] || first.Set == leader) return null;
         ArmLabels labels = new(result);
         ScenarioResult labelled = labels.Labelled();
-        Contrast[] contrasts = [.. shown
+        Contrast[] contrasts = [.. cardContrasts
             .Where(contrast => (contrast.Set, contrast.Reference) == (first.Set, first.Reference))
             .Select(labels.Relabel)];
         string name = contrasts[0].Set + (result.IsInFlowGo(first.Set) ? "" : ArmLabels.NotInFlowGo)
@@ -27,27 +27,28 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
             .Where(drawback => DrawbackText.IsReported(drawback)
                 && drawback.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm or DrawbackKind.MoreBlocks)
             .Select(drawback => drawback with { Contrast = labels.Relabel(drawback.Contrast) })];
-        RichText? against = new DrawbackSummary(labelled).Lists(drawbacks);
+        RichText? drawbackText = new DrawbackSummary(labelled).ListBySet(drawbacks);
         return new SubjectText(HeadlineOf(labelled, name, contrasts),
-            against is null ? [] : AnswerLines.Split(against.Text));
+            drawbackText is null ? [] : AnswerLines.Split(drawbackText.Text));
     }
 
     /// <summary>The first gain and the first loss, or else the verdict on the first metric.</summary>
-    private static string HeadlineOf(ScenarioResult result, string name, Contrast[] shown)
+    private static string HeadlineOf(ScenarioResult result, string name, Contrast[] cardContrasts)
     {
         Contrast[] changes =
-            [.. shown.Where(contrast => contrast.IsGain || contrast.IsCost).DistinctBy(contrast => contrast.IsGain)];
+            [.. cardContrasts.Where(contrast => contrast.IsGain || contrast.IsCost)
+                .DistinctBy(contrast => contrast.IsGain)];
         if (changes.Length > 0)
         {
-            string typically = Array.Exists(changes, contrast => contrast.IsOfMostRuns) ? " typically" : "";
-            return $"Vs {changes[0].Reference}, {name}{typically} "
+            string typicallyWord = Array.Exists(changes, contrast => contrast.IsOfMostRuns) ? " typically" : "";
+            return $"Vs {changes[0].Reference}, {name}{typicallyWord} "
                 + string.Join(", but ",
                     changes.Select(contrast => Effect(contrast).Text + MetricFormatter.Under(contrast, result)))
                 + ".";
         }
 
-        Contrast first = shown[0];
-        string metric = result.Labelled(first.Metric).DisplayName + MetricFormatter.Under(first, result);
+        Contrast first = cardContrasts[0];
+        string metric = result.LabelledMetric(first.Metric).DisplayName + MetricFormatter.Under(first, result);
         return first.IsEqual
             ? $"{name} is {Word(first)} to {first.Reference} in {metric}."
             : $"{name} vs {first.Reference} in {metric}: {Word(first)}.";

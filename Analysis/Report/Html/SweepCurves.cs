@@ -14,7 +14,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     /// <summary>The names of the lines.</summary>
     private readonly string[] series = [.. arms.Select(arm => arm.Series).Distinct()];
 
-    private readonly ILookup<(string, string), BoundResult> limits = result.Bounds
+    private readonly ILookup<(string, string), BoundResult> limitsBySetAndCondition = result.Bounds
         .Where(bound => bound.Key is BoundKey.Limits).ToLookup(bound => (bound.Set, bound.Condition));
 
     /// <summary>A chart for each of some metrics; none without a sweep.</summary>
@@ -31,12 +31,12 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     /// </param>
     public static Curves? Build(ScenarioResult result, string title, string axis, Func<ScopedRuns, Mark?> markOf)
     {
-        return FromSweep(result)?.Chart(title, summary: "", result.Conditions, RowOf, (condition, rows) =>
+        return FromSweep(result)?.BuildChart(title, summary: "", result.Conditions, RowOf, (condition, rows) =>
             new Facet(result.Conditions is [_] ? "" : BugTable.Heading(result, condition), axis, [.. rows]));
 
         ChartRow RowOf(int series, string set, string condition)
         {
-            if (result.IsCancelled(set, condition)) return new ChartRow(set, ContrastText.NotTested, []);
+            if (result.OverridesCondition(set, condition)) return new ChartRow(set, ContrastText.NotTested, []);
             ScopedRuns? sample = result.SamplesOf(set)
                 .FirstOrDefault(entry => (entry.Scope.Condition ?? result.Conditions[0]) == condition);
             if (sample is null || markOf(sample) is not { } mark) return new ChartRow(set, "unknown", []);
@@ -54,41 +54,42 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     {
         StudyArm[] arms = !result.IsArmStudy ? SweepLabels.Arms(result)
             : [.. result.Arms.Where(arm => arm.Factors.Count > 0 && result.Sets.Any(set => set == arm.Set))
-                .Select(AxisFirst)];
+                .Select(WithAxisFactorFirst)];
         if (arms.Length < (result.IsArmStudy ? 1 : 2)) return null;
         return new(result, [.. arms.OrderBy(arm => arm.Factors[0].Value ?? double.PositiveInfinity)]);
 
-        StudyArm AxisFirst(StudyArm arm)
+        StudyArm WithAxisFactorFirst(StudyArm arm)
         {
             if (result.Curve is not { } curve) return arm;
-            FactorLevel[] all = [.. result.LevelsOf(arm.Set).OrderBy(level => level.Factor != curve.Axis)];
+            FactorLevel[] levels = [.. result.LevelsOf(arm.Set).OrderBy(level => level.Factor != curve.Axis)];
             return arm with
-            { Factors = [all[0].ForDisplay, .. all.Skip(1).Select(level => SweepLabels.Across(result, level))] };
+            { Factors = [levels[0].ForDisplay, .. levels.Skip(1).Select(level => SweepLabels.ForAllSets(result, level))] };
         }
     }
 
     private Curves Build(MetricMarks metric) =>
-        Chart(MetricFormatter.Capitalized(metric.Label), metric.Summary, metric.Conditions, metric.RowOf,
+        BuildChart(MetricFormatter.Capitalized(metric.Label), metric.Summary, metric.Conditions, metric.RowOf,
             metric.FacetOf) with
         { IsZeroByConstruction = metric.IsAlwaysZero };
 
     /// <summary>Assembles a chart from two functions, so that it serves both metrics and other quantities.</summary>
     /// <param name="rowOf">Gives a point's value, from its line's index, its set and the condition.</param>
     /// <param name="facetOf">Makes a panel, with its axis, of a condition's rows.</param>
-    private Curves Chart(string name, string summary, IEnumerable<string> conditions,
+    private Curves BuildChart(string name, string summary, IEnumerable<string> conditions,
         Func<int, string, string, ChartRow> rowOf, Func<string, IEnumerable<ChartRow>, Facet> facetOf)
     {
         string factor = MetricFormatter.InLowerCase(arms[0].Factors[0].Label);
         var panels = arms.GroupBy(arm => arm.Panel).ToArray();
-        var bestFirst = panels.OrderByDescending(panel => panel.Any(arm => arm.Set == result.Lowest?.Cell.Set));
-        var drawn = panels.Intersect(bestFirst.Take(result.IsArmStudy ? panels.Length : MaxPanels)).ToArray();
-        string part = drawn.Length < panels.Length
-            ? FormattableString.Invariant($"; {drawn.Length} of {panels.Length} panels")
+        var bestFirst = panels.OrderByDescending(panel => panel.Any(arm => arm.Set == result.BestCell?.Cell.Set));
+        var drawnPanels = panels.Intersect(bestFirst.Take(result.IsArmStudy ? panels.Length : MaxPanels)).ToArray();
+        string omittedNote = drawnPanels.Length < panels.Length
+            ? FormattableString.Invariant($"; {drawnPanels.Length} of {panels.Length} panels")
             : "";
         IEnumerable<Facet> facets = from condition in conditions
-                                    from panel in drawn
+                                    from panel in drawnPanels
                                     select FacetOf([.. panel], condition, rowOf, facetOf);
-        string title = summary is "" ? $"{name}, by {factor}{part}" : $"{name} by {factor} ({summary}{part})";
+        string title =
+            summary is "" ? $"{name}, by {factor}{omittedNote}" : $"{name} by {factor} ({summary}{omittedNote})";
         return new Curves(name, title, factor, [.. series.Select(SeriesOf)], [.. facets])
         { Levels = [.. arms.Select(arm => arm.Factors[0])] };
     }
@@ -109,7 +110,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
             [.. panel.Select(arm => (arm, rowOf(Array.IndexOf(series, arm.Series), arm.Set, condition)))];
         Facet facet = facetOf(condition, points.GroupBy(point => point.Arm.Factors[0].Text)
             .Select(level => new ChartRow(level.Key, "", [.. level.SelectMany(entry => entry.Row.Marks)])));
-        string[] names = [facet.Title, SweepLabels.Named(panel[0].Factors.Skip(1))];
+        string[] names = [facet.Title, SweepLabels.NameLevels(panel[0].Factors.Skip(1))];
         IEnumerable<string> notes =
             from point in points
             from remark in Remarks(point.Arm, point.Row).Concat(LimitVerdicts(point.Arm.Set, condition, facet))
@@ -121,16 +122,16 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     /// <summary>The remarks on a point that its mark cannot show, such as why it has none.</summary>
     private IEnumerable<string> Remarks(StudyArm arm, ChartRow row)
     {
-        if (row.Marks is []) yield return ChartRow.Joined(row.Caption, row.Problems);
+        if (row.Marks is []) yield return ChartRow.JoinRemarks(row.Caption, row.Problems);
         if (row.IsZeroByConstruction) yield return $"0 {DivergenceRows.ByConstruction}";
         if (!arm.IsInFlowGo && IsInFlowGo(arm.Series)) yield return "not in flow-go";
     }
 
     /// <summary>The limits on other metrics that a point does not meet. Without them, it might look best.</summary>
     private IEnumerable<string> LimitVerdicts(string set, string condition, Facet facet) =>
-        from bound in limits[(set, condition)]
+        from bound in limitsBySetAndCondition[(set, condition)]
         where bound.Verdict is not BoundVerdict.Met && bound.Metric != facet.Metric
-        group bound.Verdict by result.Labelled(bound.Metric).DisplayName into verdicts
+        group bound.Verdict by result.LabelledMetric(bound.Metric).DisplayName into verdicts
         let words = verdicts.Contains(BoundVerdict.Missed) ? BlockRows.LimitBroken : BlockRows.LimitOpen
         select $"{words} on {verdicts.Key}";
 
@@ -139,8 +140,8 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
     {
         foreach (var line in arms.GroupBy(arm => arm.Series, arm => arm.Factors[0].Text))
         {
-            bool isWhole = line.Key.Length > 0 && line.Count() == panel.Count(arm => arm.Series == line.Key);
-            yield return isWhole ? line.Key : $"{line.Key} at {string.Join(", ", line)}".TrimStart();
+            bool isWholeLine = line.Key.Length > 0 && line.Count() == panel.Count(arm => arm.Series == line.Key);
+            yield return isWholeLine ? line.Key : $"{line.Key} at {string.Join(", ", line)}".TrimStart();
         }
     }
 }

@@ -20,7 +20,7 @@ internal static class SweepPicture
         // Limits decide unless they leave several sets for a named metric to rank.
         bool isRanked = result is { NamesMetric: true, HasDefaultMetric: false, Curve: null, Decision: { } decision }
             && decision.Ranking.Count(set => set.IsEligible) > 1;
-        if (!isRanked && new LimitRange(result) is { Applies: true, Binding: var limit })
+        if (!isRanked && new LimitRange(result) is { Applies: true, BindingLimit: var limit })
         {
             // A limit on a difference is no range of the values themselves.
             if (limit.Than is not null && LimitChart.Build(result, comparison, result.Sets) is { } differences)
@@ -28,22 +28,22 @@ internal static class SweepPicture
             curves = [.. SweepCurves.Build(result, comparison, [limit.Metric]), .. curves];
         }
 
-        Curves? ofMetric = Array.Find(curves, chart => !chart.IsZeroByConstruction);
-        if (result.NamesMetric && ofMetric is not null) return ofMetric;
-        return OfOutcomes(result, ofMetric) ?? ofMetric;
+        Curves? metricChart = Array.Find(curves, chart => !chart.IsZeroByConstruction);
+        if (result.NamesMetric && metricChart is not null) return metricChart;
+        return ChartOfOutcomes(result, metricChart) ?? metricChart;
     }
 
     /// <summary>Charts the facts that the Answer opens with: their share of runs for a finding, and otherwise their
     /// size. If no fact differs between the sets, it charts a common latency, whose flat curve shows that.</summary>
-    private static Curves? OfOutcomes(ScenarioResult result, Curves? ofMetric)
+    private static Curves? ChartOfOutcomes(ScenarioResult result, Curves? metricChart)
     {
-        if (CurveLine.NumericFactor(result) is null || result.AsksVerdict) return null;
+        if (CurveLine.FindNumericFactor(result) is null || result.AsksVerdict) return null;
         OutcomeComparison comparison = new(new Outcomes(result, FindingCatalogue.DetectAll(result, isShort: true)));
         Fact[]? facts = comparison.Leading is [_, ..] leading ? leading
             : Array.Find(comparison.Common, alike => alike[0] is { Rank: null, Size: not null });
         if (facts is not [var first, ..]) return null;
-        if (first.Finding?.Rule.Rate == CountedRate.DivergedRuns && ofMetric is not null) return ofMetric;
-        if (first.Finding is not null || first.Size is null) return DrawRuns(result, facts);
+        if (first.Finding?.Rule.Rate == CountedRate.DivergedRuns && metricChart is not null) return metricChart;
+        if (first.Finding is not null || first.Size is null) return ChartShareOfRuns(result, facts);
         bool isOfStalls = first.Rank is OutcomeRank.Stall;
         string title = isOfStalls ? "Longest stall or pause over 10 s, in the worst run" : Capitalized(first.Topic);
         bool isPercent = first.Size.Notation.Unit is "%";
@@ -54,23 +54,24 @@ internal static class SweepPicture
         {
             if (facts.Where(fact => fact.Scope == sample.Scope).MaxBy(fact => fact.Size!.Value)?.Size is { } size)
                 return MarkOf(size) with { Value = (isPercent ? 100 : 1) * size.Value };
-            bool hadNoStall = isOfStalls && IsKnown(sample, StageStalls.CanShow);
+            bool hadNoStall = isOfStalls && WouldAllRunsShow(sample, StageStalls.CanShow);
             return hadNoStall ? new Mark(Series: 0, Value: 0, SymptomText.None) : null;
         }
     }
 
-    private static Curves? DrawRuns(ScenarioResult result, Fact[] facts) =>
+    private static Curves? ChartShareOfRuns(ScenarioResult result, Fact[] facts) =>
         SweepCurves.Build(result, $"{Capitalized(facts[0].Topic)}, share of runs", "runs (%)", sample =>
         {
             RunCount? count = Array.Find(facts, fact => fact.Scope == sample.Scope)?.Count;
-            if (count is null && !IsKnown(sample, run => facts[0].Finding?.Rule.CanShow(run) is true)) return null;
+            if (count is null && !WouldAllRunsShow(sample, run => facts[0].Finding?.Rule.CanRecordShow(run) is true))
+                return null;
             count ??= new(Runs: 0, sample.Runs.Count, Example: null);
             return new Mark(0, 100 * count.Share, Invariant($"{count.Runs} of {count.OfRuns} runs"));
         });
 
     /// <summary>Whether every run would have shown an outcome. A halted run or an incomplete record would
     /// not.</summary>
-    private static bool IsKnown(ScopedRuns sample, Func<Measurement, bool> canShow) =>
+    private static bool WouldAllRunsShow(ScopedRuns sample, Func<Measurement, bool> canShow) =>
         sample.Runs.All(run => canShow(run) && !RunStalls.HasHalt(run));
 
     private static Mark MarkOf(FormattedValue size) => new(0, size.Value, size.Words.Text)

@@ -12,23 +12,23 @@ internal sealed record TimeCharts(string Name, string Title, IReadOnlyList<TimeC
 
     /// <summary>Draws one condition's sets in charts of at most <see cref="MaxSets"/> lines each. The first chart has
     /// the baseline, the required sets and the best of the others.</summary>
-    public static IEnumerable<TimeChart> InGroups<T>(ScenarioResult result, string condition, IEnumerable<T> sets,
-        Func<T, string> nameOf, Func<T[], TimeChart> draw, params string?[] first)
+    public static IEnumerable<TimeChart> DrawInGroups<T>(ScenarioResult result, string condition, IEnumerable<T> sets,
+        Func<T, string> nameOf, Func<T[], TimeChart> draw, params string?[] requiredSets)
     {
         IEnumerable<string> ranked = result.Decision?.Ranking.Select(placedSet => placedSet.Set) ?? [];
-        List<string?> byPriority = [.. result.Sets.Take(1).Union(first).Union(ranked).Union(result.Sets)];
-        T[] all = [.. sets];
-        T[][] groups = [.. all.OrderBy(set => byPriority.IndexOf(nameOf(set))).Chunk(MaxSets)];
+        List<string?> byPriority = [.. result.Sets.Take(1).Union(requiredSets).Union(ranked).Union(result.Sets)];
+        T[] allSets = [.. sets];
+        T[][] groups = [.. allSets.OrderBy(set => byPriority.IndexOf(nameOf(set))).Chunk(MaxSets)];
         string name = result.Conditions.Count > 1 ? MetricFormatter.Heading(condition) : "";
         return groups.Select((group, i) =>
         {
-            TimeChart chart = draw([.. all.Intersect(group)]);
+            TimeChart chart = draw([.. allSets.Intersect(group)]);
             if (groups.Length == 1) return chart with { Name = name };
-            return chart with { Name = $"{name}, {Part(i, group.Length)}".TrimStart(',', ' ') };
+            return chart with { Name = $"{name}, {DescribePart(i, group.Length)}".TrimStart(',', ' ') };
         });
 
-        string Part(int index, int count) =>
-            FormattableString.Invariant($"{count} of {all.Length} sets (part {index + 1})");
+        string DescribePart(int index, int count) =>
+            FormattableString.Invariant($"{count} of {allSets.Length} sets (part {index + 1})");
     }
 }
 
@@ -88,7 +88,7 @@ internal sealed record Pen(string Look, int? Colour = null)
 internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Points)
 {
     /// <summary>The name that the line was created with. A copy keeps it, even if it gets another name.</summary>
-    internal string Subject { get; } = Name;
+    internal string OriginalName { get; } = Name;
 
     /// <summary>The rows of text in the line's label, which is placed where there is most room. Empty if a callout
     /// names the line.</summary>
@@ -105,12 +105,12 @@ internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Po
 
     /// <summary>Returns copies of this line through a time series with one value per interval. A null leaves a gap
     /// between two copies. Only the longest copy keeps the label.</summary>
-    public IEnumerable<TimeLine> Through(IEnumerable<double?> values, int seconds)
+    public IEnumerable<TimeLine> PlotSeries(IEnumerable<double?> values, int intervalSeconds)
     {
         List<List<double[]>> parts = [[]];
         foreach ((int i, double? value) in values.Index())
         {
-            if (value is { } known) parts[^1].Add([(i + 0.5) * seconds, Math.Round(known, 3)]);
+            if (value is { } known) parts[^1].Add([(i + 0.5) * intervalSeconds, Math.Round(known, 3)]);
             else parts.Add([]);
         }
 
@@ -119,11 +119,12 @@ internal sealed record TimeLine(string Name, Pen Pen, IReadOnlyList<double[]> Po
 
         // A lone point would be invisible, so it becomes a line across its interval.
         List<double[]> Widen(List<double[]> part) =>
-            part is [[var time, var value]] ? [[time - seconds / 2.0, value], [time + seconds / 2.0, value]] : part;
+            part is [[var time, var value]]
+                ? [[time - intervalSeconds / 2.0, value], [time + intervalSeconds / 2.0, value]] : part;
     }
 
     /// <summary>The part between two times; null if the line does not reach into them.</summary>
-    public TimeLine? Between(double from, double until)
+    public TimeLine? ClipTo(double from, double until)
     {
         if (Points is []) return null;
         (from, until) = (Math.Max(from, Points[0][0]), Math.Min(until, Points[^1][0]));

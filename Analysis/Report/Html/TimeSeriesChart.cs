@@ -11,8 +11,8 @@ namespace FlowSim.Analysis.Report.Html;
 internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, double Seconds, IReadOnlyList<Lane> Sets)
     : Chart
 {
-    private const int ViewsInColumn = 20;
-    private const int MinInColumn = 10;
+    private const int CoarseViewsInColumn = 20;
+    private const int MinViewsInColumn = 10;
 
     /// <summary>
     /// The most time bins at the finest zoom level, over all lanes. This bounds the report's size. More sets get fewer
@@ -24,7 +24,7 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
     /// longer in a punctual network.</summary>
     internal static readonly Func<ViewRow, double> ViewTime = row => row.ViewTimeSeconds;
 
-    private static readonly (ViewQuantity Name, Func<ViewRow, double> Value)[] All =
+    private static readonly (ViewQuantity Name, Func<ViewRow, double> Value)[] PlottedQuantities =
     [
         (new ViewQuantity("View time", "s") { IsMean = true }, ViewTime),
         (new ViewQuantity("Block finality", "s"), row => row.FinalitySeconds),
@@ -37,20 +37,22 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
         SetSample[] sets = SetSample.Group(runs);
         SeenView[][] views = [.. sets.Select(SeenView.List)];
         if (views.All(set => set.Length == 0)) return null;
-        Func<ViewRow, double>[] values = [.. All.Select(entry => entry.Value)];
-        double[][] ends = [.. views.Select(EndsOf)];
-        SeenView[][] typical =
-            [.. views.Select((set, i) => set.Where(view => view.Row.EnteredSeconds <= MedianEnd(ends[i])).ToArray())];
-        double seconds = typical.SelectMany(set => set).Max(view => view.Row.EnteredSeconds + view.Length);
+        Func<ViewRow, double>[] values = [.. PlottedQuantities.Select(entry => entry.Value)];
+        double[][] runEnds = [.. views.Select(ListRunEnds)];
+        SeenView[][] viewsInBand =
+            [.. views.Select((set, i) => set.Where(view => view.Row.EnteredSeconds <= MedianEnd(runEnds[i]))
+                .ToArray())];
+        double seconds = viewsInBand.SelectMany(set => set).Max(view => view.Row.EnteredSeconds + view.Length);
         // A halted chain has no more views, so extend the axis to show the halt.
-        seconds = Math.Max(seconds, 1.2 * (runs.Max(run => ControllerRun.SinceOf(run)?.Seconds) ?? 0));
+        seconds = Math.Max(seconds, 1.2 * (runs.Max(run => ControllerRun.FindStop(run)?.Seconds) ?? 0));
         // No view ends if there is no quorum from the start.
         if (seconds == 0) seconds = runs.Max(run => RunStalls.HaltOf(run)?.Simulated.Length.TotalSeconds) ?? 1;
-        int max = views.Max(set => set.Length);
-        int coarsest = Math.Clamp(max / ViewsInColumn, 20, 160);
-        int finest = Math.Max(coarsest, Math.Min(max / MinInColumn, MaxColumns / sets.Length));
-        int levels = (int)Math.Log2((double)finest / coarsest) + 1;
-        return new TimeSeriesChart([.. All.Select(entry => entry.Name)], seconds, [.. sets.Select(MakeLane)]);
+        int mostViews = views.Max(set => set.Length);
+        int fewestColumns = Math.Clamp(mostViews / CoarseViewsInColumn, 20, 160);
+        int mostColumns = Math.Max(fewestColumns, Math.Min(mostViews / MinViewsInColumn, MaxColumns / sets.Length));
+        int levels = (int)Math.Log2((double)mostColumns / fewestColumns) + 1;
+        return new TimeSeriesChart([.. PlottedQuantities.Select(entry => entry.Name)], seconds,
+            [.. sets.Select(MakeLane)]);
 
         Lane MakeLane(SetSample set, int i)
         {
@@ -58,32 +60,32 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
 
             // Each zoom level has twice the columns of the one before.
             Columns[] zoomLevels = [.. Enumerable.Range(0, levels)
-                .Select(level => Columns.Of(typical[i], values, seconds, coarsest << level))];
+                .Select(level => Columns.Of(viewsInBand[i], values, seconds, fewestColumns << level))];
             return new Lane(set.Name, LostShare(views[i]), spreads, zoomLevels)
             {
                 Halt = LaneHalt.Of(set),
                 Target = set.Runs[0].Views.Settings is [var first, ..] ? first.TargetSeconds : null,
-                Later = EndNote(ends[i]),
+                Later = EndNote(runEnds[i]),
             };
         }
     }
 
     /// <summary>When each run's last view ended, ascending.</summary>
-    private static double[] EndsOf(SeenView[] views) => [.. views.GroupBy(view => view.Seed)
+    private static double[] ListRunEnds(SeenView[] views) => [.. views.GroupBy(view => view.Seed)
         .Select(run => run.Max(view => view.Row.EnteredSeconds + view.Length)).Order()];
 
     /// <summary>
     /// The runs' median end time, where the percentile band stops: later it would describe only the longest runs.
     /// </summary>
-    private static double MedianEnd(double[] ends) => ends[ends.Length / 2];
+    private static double MedianEnd(double[] runEnds) => runEnds[runEnds.Length / 2];
 
     /// <summary>Counts the runs that lasted over 2% longer than the band; empty if none did.</summary>
-    private static string EndNote(double[] ends)
+    private static string EndNote(double[] runEnds)
     {
-        int late = ends.Count(end => end > 1.02 * MedianEnd(ends));
+        int late = runEnds.Count(end => end > 1.02 * MedianEnd(runEnds));
         if (late == 0) return "";
         return FormattableString.Invariant(
-            $"band ends with most runs; {late} of {ends.Length} ran on, up to {ends[^1]:0} s");
+            $"band ends with most runs; {late} of {runEnds.Length} ran on, up to {runEnds[^1]:0} s");
     }
 
     private static double LostShare(SeenView[] views) =>
@@ -92,7 +94,7 @@ internal sealed record TimeSeriesChart(IReadOnlyList<ViewQuantity> Quantities, d
     private static double[] SpreadOf(SeenView[] views, Func<ViewRow, double> quantity)
     {
         double[] values = [.. views.Select(view => quantity(view.Row)).Where(double.IsFinite).Order()];
-        return values.Length == 0 ? [] : [Columns.Share(values, 0.05), Columns.Share(values, 0.95)];
+        return values.Length == 0 ? [] : [Columns.QuantileOf(values, 0.05), Columns.QuantileOf(values, 0.95)];
     }
 }
 
@@ -128,7 +130,7 @@ internal sealed record LaneHalt(double From, string Text)
     public static LaneHalt? Of(SetSample set)
     {
         (double Seconds, string What)[] halts =
-            [.. set.Runs.Select(ControllerRun.SinceOf).OfType<(double, string)>()];
+            [.. set.Runs.Select(ControllerRun.FindStop).OfType<(double, string)>()];
         return halts.Length == 0 ? null : new LaneHalt(halts.Min(halt => halt.Seconds),
             string.Join(", ", halts.CountBy(halt => halt.What).Select(kind =>
                 FormattableString.Invariant($"{kind.Key} in {kind.Value} of ")
@@ -141,7 +143,7 @@ internal sealed record LaneHalt(double From, string Text)
 /// <param name="Story">Why the view failed or was slow; otherwise empty.</param>
 internal readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, string Story)
 {
-    private const double LateFactor = 1.5;
+    private const double SlowViewFactor = 1.5;
 
     /// <summary>The view's duration in seconds; 0 if unknown.</summary>
     public double Length => double.IsNaN(Row.ViewTimeSeconds) ? 0 : Row.ViewTimeSeconds;
@@ -162,28 +164,28 @@ internal readonly record struct SeenView(ulong Seed, ViewRow Row, bool IsLost, s
             if (double.IsNaN(rows[i].EnteredSeconds)) continue;
             ViewRow? next = i + 1 < rows.Count && rows[i + 1].View == rows[i].View + 1 ? rows[i + 1] : null;
             bool isLost = i < lastFinalized && !rows[i].Finalized;
-            yield return new SeenView(run.Key.Seed, rows[i], isLost, StoryOf(rows[i], next, isLost));
+            yield return new SeenView(run.Key.Seed, rows[i], isLost, ExplainView(rows[i], next, isLost));
         }
     }
 
     /// <summary>Explains a failed or slow view. Votes go to the next leader, which can also make a view fail.</summary>
-    private static string StoryOf(ViewRow row, ViewRow? next, bool isLost)
+    private static string ExplainView(ViewRow row, ViewRow? next, bool isLost)
     {
         if (isLost)
         {
             if (double.IsNaN(row.PublishedSeconds)) return $"Failed: the leader {row.Leader} published no block.";
             if (next is { } after && double.IsNaN(after.PublishedSeconds))
                 return $"Failed: the votes went to the next leader, {after.Leader}, which published no block.";
-            return $"Failed: {Published(row)}, but the block was orphaned.";
+            return $"Failed: {DescribePublication(row)}, but the block was orphaned.";
         }
 
-        return row.ViewTimeSeconds > LateFactor * row.TargetSeconds
+        return row.ViewTimeSeconds > SlowViewFactor * row.TargetSeconds
             ? FormattableString.Invariant($"Slow: the target view duration was {row.TargetSeconds:0.00} s; ")
-                + $"{Published(row)}."
+                + $"{DescribePublication(row)}."
             : "";
     }
 
-    private static string Published(ViewRow row) => double.IsNaN(row.PublishedSeconds)
+    private static string DescribePublication(ViewRow row) => double.IsNaN(row.PublishedSeconds)
         ? $"the leader {row.Leader} published no block"
         : FormattableString.Invariant(
             $"{row.Leader} published its block after {Math.Max(0, row.PublishedSeconds - row.EnteredSeconds):0.00} s");

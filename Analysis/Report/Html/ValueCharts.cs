@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report.Html;
 internal sealed class ValueCharts(ScenarioResult result, StudyComparison? comparison)
 {
     /// <summary>A trade-off's axis is logarithmic if its largest value is this many times its smallest.</summary>
-    private const double LogRatio = 30;
+    private const double MinRatioForLogAxis = 30;
 
     private Series[] AllSeries =>
         [.. result.Sets.Select(set => Series.OfSet(result, set, Series.LabelOf(result, set)))];
@@ -18,20 +18,20 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
     /// <summary>A facet for each metric and condition, with a row for each set.</summary>
     public Intervals Values(IEnumerable<string> metrics)
     {
-        MetricMarks[] all = MarksOf(metrics);
+        MetricMarks[] allMetrics = MarksOf(metrics);
         string subject = result.Sets.Count == 1 ? "Results" : "Each set";
         DivergenceOverview? rates = result.Divergence is null ? null : new(result);
-        return new Intervals("Values", $"{subject}: {MetricMarks.SummaryOf(all)}", AllSeries,
-            [.. all.SelectMany(metric => metric.Conditions, FacetOf)]);
+        return new Intervals("Values", $"{subject}: {MetricMarks.SummaryOf(allMetrics)}", AllSeries,
+            [.. allMetrics.SelectMany(metric => metric.Conditions, FacetOf)]);
 
         Facet FacetOf(MetricMarks metric, string condition)
         {
             bool isRanked = condition == result.Conditions[0];
             IEnumerable<ChartRow> rows = RowsOf(metric, condition, isRanked).Select(row => row with
             {
-                Marks = [.. row.Marks.Select(mark => mark with { Runs = metric.RunsOf(mark.Set!, condition) })],
+                Marks = [.. row.Marks.Select(mark => mark with { Runs = metric.RunValuesOf(mark.Set!, condition) })],
             });
-            Facet facet = metric.FacetOf(condition, rows) with { TitleAlone = $"{subject}: {metric.Summary}" };
+            Facet facet = metric.FacetOf(condition, rows) with { TitleIfOnlyMetric = $"{subject}: {metric.Summary}" };
             return rates is null ? facet
                 : facet with { Rows = [.. facet.Rows.Select(row => rates.WithCases(row, facet.Metric!, condition))] };
         }
@@ -40,20 +40,24 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
     /// <summary>The first primary metric against each other one; none for a single set.</summary>
     public TradeOff[] TradeOffs()
     {
-        MetricMarks[] all = [.. MarksOf(result.Decides).Where(metric => metric.IsMeasured)];
-        if (result.Sets.Count < 2 || all.Length < 2) return [];
-        string[] drawn = [.. result.Conditions.Where(condition => all.Skip(1).Any(other => HasBoth(other, condition)))];
-        return [.. all.Skip(1).Select(ChartAgainst)];
+        MetricMarks[] allMetrics = [.. MarksOf(result.RankingMetricsAsWritten).Where(metric => metric.IsMeasured)];
+        if (result.Sets.Count < 2 || allMetrics.Length < 2) return [];
+        string[] drawnConditions =
+            [.. result.Conditions.Where(condition => allMetrics.Skip(1).Any(other => HasBoth(other, condition)))];
+        return [.. allMetrics.Skip(1).Select(ChartAgainst)];
 
-        TradeOff ChartAgainst(MetricMarks other) => new("Trade-off", $"Trade-off: {MetricMarks.SummaryOf(all)}",
-            AllSeries, [.. drawn.Where(condition => HasBoth(other, condition)).Select(name => ViewOf(other, name))]);
+        TradeOff ChartAgainst(MetricMarks other) => new("Trade-off", $"Trade-off: {MetricMarks.SummaryOf(allMetrics)}",
+            AllSeries,
+            [.. drawnConditions.Where(condition => HasBoth(other, condition)).Select(name => ViewOf(other, name))]);
 
-        bool HasBoth(MetricMarks other, string condition) => Covers(all[0], condition) && Covers(other, condition);
+        bool HasBoth(MetricMarks other, string condition) =>
+            Covers(allMetrics[0], condition) && Covers(other, condition);
 
         TradeView ViewOf(MetricMarks other, string condition)
         {
-            MetricMarks[] marks = [.. all.Where(metric => Covers(metric, condition))];
-            return ViewsOf(marks, condition, isRanked: condition == drawn[0])[Array.IndexOf(marks, other) - 1];
+            MetricMarks[] marks = [.. allMetrics.Where(metric => Covers(metric, condition))];
+            return ViewsOf(marks, condition,
+                isRanked: condition == drawnConditions[0])[Array.IndexOf(marks, other) - 1];
         }
     }
 
@@ -72,11 +76,11 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
 
         // The title and labels must be those of the condition, which a weighted sum does not have.
         Facet facet = axes[metrics[0].IsWeighted ? 1 : 0];
-        ChartRow[] points = [.. facet.Rows.Select((row, set) => row with { Text = Caveats(set), Marks = [] })];
-        return [.. axes.Skip(1).Select(up => new TradeView(facet.Title, axes[0], up, points))];
+        ChartRow[] points = [.. facet.Rows.Select((row, set) => row with { Text = DescribeCaveats(set), Marks = [] })];
+        return [.. axes.Skip(1).Select(verticalAxis => new TradeView(facet.Title, axes[0], verticalAxis, points))];
 
         // A set's values that have no mark, or whose text has a term of the legend.
-        string Caveats(int set) => string.Join(", ",
+        string DescribeCaveats(int set) => string.Join(", ",
             from entry in metrics.Zip(axes, (metric, axis) => (metric.Label, Row: axis.Rows[set]))
             where entry.Row is { Marks: [], Text: not "" } || KeyLegend.Describe(entry.Row.Text).Any()
             select $"{entry.Label} {entry.Row.Text}");
@@ -91,14 +95,15 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
         if (metric.IsWeighted) facet = facet with { Axis = $"{facet.Axis}, {facet.Title}" };
         Facet logFacet = facet with { IsLog = true, Spans = [], Axis = $"{facet.Axis}, log scale" };
         double[] values = [.. facet.Marks.Select(mark => mark.Value)];
-        bool isWide = values.Length > 2 && values.Max() > LogRatio * values.Min() && values.Max() >= facet.Spans.Max();
+        bool isWide =
+            values.Length > 2 && values.Max() > MinRatioForLogAxis * values.Min() && values.Max() >= facet.Spans.Max();
         return isWide && logFacet.Extent.Min() > 0 ? logFacet : facet;
     }
 
     private IEnumerable<ChartRow> RowsOf(MetricMarks metric, string condition, bool isRanked) =>
         from set in result.Sets.Index()
         let row = metric.RowOf(set.Index, set.Item, condition)
-        select isRanked ? SetBadge.Ranked(result, set.Item, row) : row;
+        select isRanked ? SetBadge.WithRank(result, set.Item, row) : row;
 }
 
 /// <summary>A labelled point for each set by two metrics, with both confidence intervals.</summary>

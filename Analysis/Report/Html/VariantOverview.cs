@@ -12,14 +12,14 @@ internal static class VariantOverview
     /// <summary>Charts the leading estimate under each model variant, those that reverse the verdict first.</summary>
     public static Overview Build(ScenarioResult result, SensitivityResult sensitivity)
     {
-        if (SensitivityTopic.InOrder(sensitivity.Without(result.Unchanged)) is not [var answer, ..])
+        if (SensitivityTopic.InOrder(sensitivity.WithoutUnchanged(result.Unchanged)) is not [var answer, ..])
             return new Overview([], []);
-        MetricFormatter format = SensitivityText.AmountsOf(answer);
+        MetricFormatter format = SensitivityText.FormatterOf(answer);
         bool isDifference = answer.Reference is not null;
-        string what = isDifference ? $"{answer.Set} minus {answer.Reference}" : answer.Set;
+        string subject = isDifference ? $"{answer.Set} minus {answer.Reference}" : answer.Set;
         VariantEffect[] variants =
             [.. answer.Variants.OrderByDescending(effect => (effect.Reverses, effect.MayReverse))];
-        string title = $"{what} under each model variant: {format.Summary}";
+        string title = $"{subject} under each model variant: {format.Summary}";
         Series[] series = [Series.OfBaseCase("assumed model"), Series.OfOther(result, "model variant", 0)];
         ChartRow[] rows =
         [
@@ -43,7 +43,7 @@ internal static class VariantOverview
             // After a halt, a difference may be anything.
             if (effect.Estimate is not { } estimate || (isDifference && estimate.Censoring is CensoringKind.InPart))
                 return [];
-            string text = $"{what}, {effect.Name}: {SetOverview.WithInterval(format, estimate, isDifference)}.";
+            string text = $"{subject}, {effect.Name}: {SetOverview.WithInterval(format, estimate, isDifference)}.";
             return [Mark.Of(seriesIndex, estimate, format.Scale, text)];
         }
 
@@ -59,18 +59,19 @@ internal static class VariantOverview
     /// loses.</summary>
     public static Overview Build(ScenarioResult result, RobustnessResult robustness)
     {
-        if (robustness.WorstCases is not [var first, ..]) return new Overview([], []);
+        if (robustness.WorstCases is not [var firstWorstCase, ..]) return new Overview([], []);
         MetricFormatter format =
-            new(first.Metric,
+            new(firstWorstCase.Metric,
                 robustness.Cases.SelectMany(EstimatesIn).Select(metricEstimate => metricEstimate.Estimate?.Value));
-        ChartRow[] rows = [.. robustness.Counted.OrderByDescending(variant => Losers(variant).Any()).Select(Row)];
+        ChartRow[] rows =
+            [.. robustness.InformativeCases.OrderByDescending(variant => Losers(variant).Any()).Select(Row)];
         return Overview.From(new Intervals("Cases",
             $"Each condition and model variant: {format.Summary} (lost cases first)",
             [.. result.Sets.Select(set => Series.OfSet(result, set, set))],
             [new Facet("", format.Axis, rows)]));
 
         IEnumerable<MetricEstimate> EstimatesIn(RobustnessCase variant) =>
-            variant.Estimates.Where(estimate => estimate.Metric == first.Metric);
+            variant.Estimates.Where(estimate => estimate.Metric == firstWorstCase.Metric);
 
         IEnumerable<string> Losers(RobustnessCase variant) =>
             variant.Losses.Select(loss => loss.Set).Intersect(robustness.Tested);
@@ -83,9 +84,9 @@ internal static class VariantOverview
                    $"{estimate.Set}, {MetricFormatter.Heading(variant.Name)}: "
                    + $"{SetOverview.WithInterval(format, estimate.Estimate!, isSigned: false)}."),
         ])
-        { Badge = Standing(variant).Text, Tone = Standing(variant).Tone };
+        { Badge = DescribeStanding(variant).Text, Tone = DescribeStanding(variant).Tone };
 
-        (string Text, Tone Tone) Standing(RobustnessCase variant)
+        (string Text, Tone Tone) DescribeStanding(RobustnessCase variant)
         {
             string winners = string.Join(", ", variant.Winners);
             string symptoms = SymptomLabel.Format(variant.Winners.SelectMany(set => result.AvoidableSymptomsOf(set)));

@@ -13,13 +13,13 @@ internal sealed class ArmLabels
     public const string NotInFlowGo = " (not in flow-go)";
 
     private readonly ScenarioResult result;
-    private readonly Dictionary<string, string> labels;
-    private readonly bool marks;
+    private readonly Dictionary<string, string> labelsBySet;
+    private readonly bool marksNotInFlowGo;
 
-    public ArmLabels(ScenarioResult result, bool marks = false)
+    public ArmLabels(ScenarioResult result, bool marksNotInFlowGo = false)
     {
-        (this.result, this.marks) = (result, marks);
-        labels = result.Sets.Union(result.Arms.Select(arm => arm.Set))
+        (this.result, this.marksNotInFlowGo) = (result, marksNotInFlowGo);
+        labelsBySet = result.Sets.Union(result.Arms.Select(arm => arm.Set))
             .Select(set => (Set: set, Label: WithMark(set,
                 result.Arms.FirstOrDefault(arm => arm.Set == set)?.Label ?? set)))
             .Where(entry => entry.Set != entry.Label)
@@ -28,7 +28,7 @@ internal sealed class ArmLabels
 
     /// <summary>Gives a result's only set another name.</summary>
     public ArmLabels(ScenarioResult result, string name) =>
-        (this.result, labels) = (result, new() { [result.Sets.Single()] = name });
+        (this.result, labelsBySet) = (result, new() { [result.Sets.Single()] = name });
 
     /// <summary>The labelled result with <see cref="NotInFlowGo"/> after each set that needs a change to flow-go. Null
     /// if there is no such set, or the report's conclusion compares no sets.</summary>
@@ -36,19 +36,19 @@ internal sealed class ArmLabels
     {
         bool comparesSets = result is { Sets.Count: > 1, Estimates.Count: > 0, Tune: null, VariesNodeCounts: false };
         return comparesSets && !result.Sets.All(result.IsInFlowGo)
-            ? new ArmLabels(result, marks: true).Labelled()
+            ? new ArmLabels(result, marksNotInFlowGo: true).Labelled()
             : null;
     }
 
     /// <summary>The set that a label stands for.</summary>
-    public string? SetOf(string? label) => labels.FirstOrDefault(pair => pair.Value == label).Key ?? label;
+    public string? SetOf(string? label) => labelsBySet.FirstOrDefault(pair => pair.Value == label).Key ?? label;
 
     /// <summary>A copy of the result in which every field that names a set has its label instead.</summary>
-    public ScenarioResult Labelled() => labels.Count == 0 ? result : result with
+    public ScenarioResult Labelled() => labelsBySet.Count == 0 ? result : result with
     {
         Sets = Relabel(result.Sets),
         Levels = [.. result.Levels.Select(entry => (Relabel(entry.Set), entry.Level))],
-        SetsWithRules = Relabel(result.SetsWithRules),
+        SetsWithCustomRules = Relabel(result.SetsWithCustomRules),
         SetsWithLeaderOnlyFinality = Relabel(result.SetsWithLeaderOnlyFinality),
         RuleRollouts = result.RuleRollouts?.Select(rollout => rollout with { Set = Relabel(rollout.Set) }).ToArray(),
         Arms = [.. result.Arms.Select(arm =>
@@ -58,10 +58,10 @@ internal sealed class ArmLabels
         Problems = [.. result.Problems.Select(problem => problem with
         {
             Set = RelabelOrNull(problem.Set),
-            Challenged = problem.Challenged is { } answer ? Relabel(answer) : null,
-            Bound = problem.Bound?.Labelled(Relabel),
+            ReversedVerdict = problem.ReversedVerdict is { } answer ? Relabel(answer) : null,
+            Bound = problem.Bound?.WithSetLabels(Relabel),
         })],
-        Bounds = [.. result.Bounds.Select(bound => bound.Labelled(Relabel))],
+        Bounds = [.. result.Bounds.Select(bound => bound.WithSetLabels(Relabel))],
         Expectations =
             [.. result.Expectations.Select(expectation => expectation with { Set = RelabelOrNull(expectation.Set) })],
         OverriddenConditions =
@@ -73,10 +73,10 @@ internal sealed class ArmLabels
         },
         Decision = Relabel(result.Decision),
         BestInFlowGo = Relabel(result.BestInFlowGo),
-        Downtime = result.Downtime is not { } terms ? null : terms with
+        Downtime = result.Downtime is not { } downtime ? null : downtime with
         {
-            Arms = [.. terms.Arms.Select(arm => arm with { Set = Relabel(arm.Set) })],
-            BreakEvens = [.. terms.BreakEvens.Select(
+            Arms = [.. downtime.Arms.Select(arm => arm with { Set = Relabel(arm.Set) })],
+            BreakEvens = [.. downtime.BreakEvens.Select(
                 breakEven => breakEven with { Below = Relabel(breakEven.Below), Above = Relabel(breakEven.Above) })],
         },
         HaltRisk = result.HaltRisk is not { } risk ? null : new HaltRiskResult(
@@ -84,12 +84,12 @@ internal sealed class ArmLabels
             [.. risk.BreakEvens.Select(
                 breakEven => breakEven with { Below = Relabel(breakEven.Below), Above = Relabel(breakEven.Above) })]),
         Contrasts = Relabel(result.Contrasts),
-        DivergedRuns = result.DivergedRuns.Labelled(Relabel, label => SetOf(label)!),
+        DivergedRuns = result.DivergedRuns.WithSetLabels(Relabel, label => SetOf(label)!),
         Drawbacks = [.. result.Drawbacks.Select(drawback => drawback with { Contrast = Relabel(drawback.Contrast) })],
         Limits = [.. result.Limits.Select(Relabel)],
         Estimates = Relabel(result.Estimates),
         ClientFinality = Relabel(result.ClientFinality),
-        Causes = Relabel(result.Causes),
+        LatencyCauses = Relabel(result.LatencyCauses),
         ScheduleEstimates = result.ScheduleEstimates?.Select(estimate => estimate with { Set = Relabel(estimate.Set) })
             .ToArray(),
         Divergence = result.Divergence is { } rates ? Relabel(rates) : null,
@@ -97,15 +97,16 @@ internal sealed class ArmLabels
         {
             Samples = [.. cause.Samples.Select(sample => sample with { Result = Relabel(sample.Result) })],
         },
-        Sensitivity = result.Sensitivity is not { } varied ? null : varied with
+        Sensitivity = result.Sensitivity is not { } sensitivity ? null : sensitivity with
         {
-            Answers = [.. varied.Answers.Select(Relabel)],
-            Inputs = varied.Inputs is not { } inputs ? null : inputs with
+            Answers = [.. sensitivity.Answers.Select(Relabel)],
+            Inputs = sensitivity.Inputs is not { } inputs ? null : inputs with
             {
                 Reversals = [.. inputs.Reversals.Select(reversal =>
                     reversal with { Set = Relabel(reversal.Set), Reference = Relabel(reversal.Reference) })],
             },
-            Decisions = [.. varied.Decisions.Select(decision => decision with { Winners = Relabel(decision.Winners) })],
+            Decisions =
+                [.. sensitivity.Decisions.Select(decision => decision with { Winners = Relabel(decision.Winners) })],
         },
         Robustness = result.Robustness is not { } tested ? null : tested with
         {
@@ -115,9 +116,10 @@ internal sealed class ArmLabels
         },
     };
 
-    private string WithMark(string set, string name) => marks && !result.IsInFlowGo(set) ? name + NotInFlowGo : name;
+    private string WithMark(string set, string name) =>
+        marksNotInFlowGo && !result.IsInFlowGo(set) ? name + NotInFlowGo : name;
 
-    private string Relabel(string set) => labels.GetValueOrDefault(set, set);
+    private string Relabel(string set) => labelsBySet.GetValueOrDefault(set, set);
 
     private string? RelabelOrNull(string? set) => set is null ? null : Relabel(set);
 
@@ -154,25 +156,25 @@ internal sealed class ArmLabels
         Ranking = [.. decision.Ranking.Select(
             placedSet => placedSet with { Set = Relabel(placedSet.Set), Beats = Relabel(placedSet.Beats) })],
         Contenders = Relabel(decision.Contenders),
-        FailsMore = [.. decision.FailsMore.Select(entry => (Relabel(entry.Set), entry.Harm))],
+        SetsThatFailMore = [.. decision.SetsThatFailMore.Select(entry => (Relabel(entry.Set), entry.Harm))],
         Best = Relabel(decision.Best),
         NotRuledOut = Relabel(decision.NotRuledOut),
         Leader = RelabelOrNull(decision.Leader),
         Reference = RelabelOrNull(decision.Reference),
         Gains = Relabel(decision.Gains),
         Costs = Relabel(decision.Costs),
-        FalseGains = Relabel(decision.FalseGains),
+        GainsFromSlowness = Relabel(decision.GainsFromSlowness),
         Open = Relabel(decision.Open),
         Forecast = new([.. decision.Forecast.Rivals.Select(open => Relabel(open))]),
         Standing = new(Relabel(decision.Standing.Baseline))
         {
             Improvers = Relabel(decision.Standing.Improvers),
-            Ahead = Relabel(decision.Standing.Ahead),
+            AheadOfBaseline = Relabel(decision.Standing.AheadOfBaseline),
             Contrasts = Relabel(decision.Standing.Contrasts),
-            Equivalent = Relabel(decision.Standing.Equivalent),
+            EquivalentToCandidate = Relabel(decision.Standing.EquivalentToCandidate),
             Trailing = Relabel(decision.Standing.Trailing),
         },
-        Leads = new(() => [.. decision.Leads.Value.Select(lead =>
+        MetricLeads = new(() => [.. decision.MetricLeads.Value.Select(lead =>
             lead with { Set = Relabel(lead.Set), Rivals = Relabel(lead.Rivals), RuledOut = Relabel(lead.RuledOut) })]),
     };
 
@@ -187,6 +189,6 @@ internal sealed class ArmLabels
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => arm.Set == set);
 
     /// <summary>An arm's name, marked if flow-go lacks its strategy or safeguard.</summary>
-    public static string Qualified(DivergenceArm arm) =>
+    public static string NameWithFlowGoMark(DivergenceArm arm) =>
         arm.Name + (arm.Drawback is null ? "" : NotInFlowGo);
 }

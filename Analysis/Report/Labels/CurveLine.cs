@@ -20,13 +20,13 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     {
         if (!LatencySubject.DescribesSets(result)) return [];
         bool sweepsEnvironmentOrSize = result.Curve is not null || result.VariesNodeCounts;
-        if (sweepsEnvironmentOrSize) return All(result);
-        if (NumericFactor(result) is not { } axis) return [];
-        return result.IsArmStudy ? All(result) : Along(result, axis);
+        if (sweepsEnvironmentOrSize) return ListAll(result);
+        if (FindNumericFactor(result) is not { } axis) return [];
+        return result.IsArmStudy ? ListAll(result) : ListAlong(result, axis);
     }
 
     /// <summary>The only factor that varies, if at least two of its levels are numbers; otherwise null.</summary>
-    public static string? NumericFactor(ScenarioResult result)
+    public static string? FindNumericFactor(ScenarioResult result)
     {
         IEnumerable<FactorLevel> sweptLevels = result.Sets.SelectMany(result.LevelsOf)
             .Where(level => level.Kind is not FactorKind.Series).DistinctBy(level => (level.Factor, level.Text));
@@ -35,15 +35,17 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
         return factors is [var only] && only.Count(level => level.IsNumber) > 1 ? only[0].Factor : null;
     }
 
-    public static string Names(IEnumerable<CurveLine> lines) => Strings.Capped(lines.Select(line => line.Name), "and");
+    public static string JoinNames(IEnumerable<CurveLine> lines) =>
+        Strings.Capped(lines.Select(line => line.Name), "and");
 
     /// <summary>The lines of the sets that were run: along the environment, a node count, or a study's first factor.
     /// </summary>
-    public static CurveLine[] All(ScenarioResult result)
+    public static CurveLine[] ListAll(ScenarioResult result)
     {
-        if (result.Curve is { } curve) return Along(result, curve.Axis);
-        if (result.Committees is { } committees) return OfSizes(result, committees);
-        return [.. StudyArm.Lines(result.Arms.Where(arm => result.Sets.Contains(arm.Set))).Select(OfArms)];
+        if (result.Curve is { } curve) return ListAlong(result, curve.Axis);
+        if (result.Committees is { } committees) return ListBySize(result, committees);
+        return [.. StudyArm.GroupIntoSweepLines(result.Arms.Where(arm => result.Sets.Contains(arm.Set)))
+            .Select(OfArms)];
 
         CurveLine OfArms(StudyArm[] arms)
         {
@@ -63,14 +65,15 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
         if (!result.LevelsOf(set).Any()) return set;
         IEnumerable<string> series = result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series);
         IEnumerable<string> levels =
-            result.LevelsOf(set).Where(isNamed).Select(level => SweepLabels.InWords(SweepLabels.Across(result, level)));
+            result.LevelsOf(set).Where(isNamed)
+                .Select(level => SweepLabels.InWords(SweepLabels.ForAllSets(result, level)));
         return string.Join(" + ", series.Concat(levels));
     }
 
     private static string MarkIfNotInFlowGo(ScenarioResult result, string set, string name) =>
         name is "" || result.IsInFlowGo(set) ? name : name + ArmLabels.NotInFlowGo;
 
-    private static CurveLine[] Along(ScenarioResult result, string axis)
+    private static CurveLine[] ListAlong(ScenarioResult result, string axis)
     {
         // A set whose runs all violated an invariant has only a problem.
         HashSet<string?> simulated = [.. result.Sets, .. result.Problems.Select(problem => problem.Set)];
@@ -83,7 +86,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     }
 
     /// <summary>A line over the node counts for each group of sets whose other settings are equal.</summary>
-    private static CurveLine[] OfSizes(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
+    private static CurveLine[] ListBySize(ScenarioResult result, IReadOnlyList<CommitteeResult> committees)
     {
         CommitteeResult[][] lines =
             [.. committees.GroupBy(committee => committee.Settings)
@@ -103,7 +106,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     }
 
     private static FactorLevel SizeOf(CommitteeResult set) =>
-        new(Strings.NodesOf(set.Varied), Invariant($"{set.Size}"), set.Size) { Kind = FactorKind.Size };
+        new(Strings.NodesOf(set.VariedRole), Invariant($"{set.Size}"), set.Size) { Kind = FactorKind.Size };
 
     /// <summary>A sort key that grows as a level gets harder on the network. Null for a word such as <c>none</c> or
     /// <c>unlimited</c>, which so comes first.</summary>

@@ -15,7 +15,7 @@ internal sealed class LevelNames(ScenarioResult result)
     public FactorLevel? LevelOf(string set)
     {
         if (lines is not [var only]) return null;
-        bool hasAxis = result.Curve is not null || CurveLine.NumericFactor(result) is not null;
+        bool hasAxis = result.Curve is not null || CurveLine.FindNumericFactor(result) is not null;
         return hasAxis ? only.Points.FirstOrDefault(point => point.Set == set).Level : null;
     }
 
@@ -30,32 +30,32 @@ internal sealed class LevelNames(ScenarioResult result)
 
     /// <summary>For instance <c> at 10% and above with hcu</c>. Null if a set is on no line, or the lines differ
     /// too much for one sentence.</summary>
-    public string? Where(IReadOnlyCollection<string> sets, bool namesKey)
+    public string? NameLevels(IReadOnlyCollection<string> sets, bool mustNameFactor)
     {
         if (sets.Except(lines.SelectMany(line => line.Points, (_, point) => point.Set)).Any()) return null;
-        IGrouping<string, CurveLine>[] alike = [.. lines
+        IGrouping<string, CurveLine>[] linesByRange = [.. lines
             .Where(line => line.Points.Any(point => sets.Contains(point.Set)))
-            .GroupBy(line => SweepLabels.Ranges(FlagLevels(line)))];
-        if (alike.Length > Strings.MaxNamedSets || lines.Any(line => line.Points.Count == 1)) return null;
-        const string All = " at every level";
-        return string.Join(", and", alike.Select((same, i) => Phrase([.. same], namesKey && i == 0)));
+            .GroupBy(line => SweepLabels.Ranges(FlagNamedLevels(line)))];
+        if (linesByRange.Length > Strings.MaxNamedSets || lines.Any(line => line.Points.Count == 1)) return null;
+        const string AtEveryLevel = " at every level";
+        return string.Join(", and", linesByRange.Select((same, i) => Phrase([.. same], mustNameFactor && i == 0)));
 
-        string Phrase(CurveLine[] same, bool hasKey)
+        string Phrase(CurveLine[] same, bool namesFactor)
         {
-            string with = same.Length == lines.Length ? "" : $" with {CurveLine.Names(same)}";
-            if (!IsWhole(same[0])) return $" {NameRange([.. FlagLevels(same[0])], hasKey)}{with}";
-            if (hasKey) return $"{All} of {NameFactor(same[0].Points[0].Level)}{with}";
-            return with is "" ? All : with;
+            string lineNames = same.Length == lines.Length ? "" : $" with {CurveLine.JoinNames(same)}";
+            if (!IsWhollyNamed(same[0])) return $" {NameRange([.. FlagNamedLevels(same[0])], namesFactor)}{lineNames}";
+            if (namesFactor) return $"{AtEveryLevel} of {NameFactor(same[0].Points[0].Level)}{lineNames}";
+            return lineNames is "" ? AtEveryLevel : lineNames;
         }
 
-        bool IsWhole(CurveLine line) => line.Points.All(point => sets.Contains(point.Set));
+        bool IsWhollyNamed(CurveLine line) => line.Points.All(point => sets.Contains(point.Set));
 
-        IEnumerable<(FactorLevel, bool)> FlagLevels(CurveLine line) =>
+        IEnumerable<(FactorLevel, bool)> FlagNamedLevels(CurveLine line) =>
             line.Ascending.Select(point => (point.Level, sets.Contains(point.Set)));
     }
 
     /// <summary>Whether some sets are the same levels of every line.</summary>
-    public bool AreAllAlike(IReadOnlyCollection<string> sets) =>
+    public bool AreSameOnEveryLine(IReadOnlyCollection<string> sets) =>
         lines.DistinctBy(line => string.Concat(line.Ascending.Select(point => sets.Contains(point.Set)))).Count() == 1;
 
     /// <summary>A factor's name inside a sentence. Without a label of its own, it is the last step of its key. If that
@@ -70,14 +70,14 @@ internal sealed class LevelNames(ScenarioResult result)
     }
 
     /// <summary>A level with its factor.</summary>
-    public string WithKey(FactorLevel level) =>
+    public string NameWithFactor(FactorLevel level) =>
         result.Sweep is null ? SweepLabels.InWords(level) : $"{Key}={SweepLabels.Brief(level)}";
 
     /// <summary>Names the flagged levels of a line. If they reach one of its ends, that reads <c>at 10% and above</c>
     /// or <c>at 5% and below</c>.</summary>
-    private static string NameRange((FactorLevel Level, bool IsNamed)[] line, bool hasKey)
+    private static string NameRange((FactorLevel Level, bool IsNamed)[] line, bool namesFactor)
     {
-        Func<FactorLevel, string> name = hasKey ? InWords : SweepLabels.Brief;
+        Func<FactorLevel, string> name = namesFactor ? InWords : SweepLabels.Brief;
         FactorLevel[] named = [.. line.Where(point => point.IsNamed).Select(point => point.Level)];
         if (named.Length < 2 || !named.All(level => level.IsNumber)) return SweepLabels.Ranges(line, name);
         if (line[^named.Length..].All(point => point.IsNamed)) return $"at {name(named[0])} and above";
@@ -88,7 +88,7 @@ internal sealed class LevelNames(ScenarioResult result)
     /// <summary>A level with its factor, such as <c>3 offline nodes</c> or <c>backup age 2m</c>.</summary>
     private static string InWords(FactorLevel level) => level.ForDisplay switch
     {
-        { Nodes: { } nodes, Label: FactorLevel.OfflineShare } => nodes.Text("offline nodes"),
+        { Nodes: { } nodes, Label: FactorLevel.OfflineShareLabel } => nodes.Text("offline nodes"),
         { Nodes: null, Label: "Offline nodes" } => $"{level.Text} offline {(level.Text is "1" ? "node" : "nodes")}",
         _ => SweepLabels.InWords(level.ForDisplay with { Label = NameFactor(level) }),
     };

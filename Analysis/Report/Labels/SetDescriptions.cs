@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report;
 /// charts give it.</summary>
 internal sealed class SetDescriptions(ScenarioResult result)
 {
-    private const string Release = "needs a flow-go release";
+    private const string NeedsReleaseText = "needs a flow-go release";
 
     /// <summary>A legend has room for this many letters of a description.</summary>
     private const int MaxInLegend = 40;
@@ -26,14 +26,14 @@ internal sealed class SetDescriptions(ScenarioResult result)
     public IReadOnlyDictionary<string, string>? Values => field ??= result.SetValues?
         .Where(set => SweptLabel(set.Key) is null)
         .Where(set => !set.Value.Values.All(value => value.Trim('[', ']') == set.Key))
-        .ToDictionary(set => set.Key, set => Changes(set.Value));
+        .ToDictionary(set => set.Key, set => DescribeChanges(set.Value));
 
     /// <summary>The descriptions, also by the names that charts give an arm under a condition.</summary>
     public Dictionary<string, string> WithConditions()
     {
         Dictionary<string, string> all = new(ByName);
         foreach (DivergenceArm arm in result.Divergence?.Arms ?? [])
-            if (ByName.TryGetValue(arm.OwnName, out string? text)) all[arm.Name] = text;
+            if (ByName.TryGetValue(arm.NameWithoutCondition, out string? text)) all[arm.Name] = text;
         return all;
     }
 
@@ -41,17 +41,17 @@ internal sealed class SetDescriptions(ScenarioResult result)
     public IEnumerable<SummaryTable> Differences() => Differences(result.Sets, result.SetValues);
 
     /// <summary>The same table for any sets. Many sets become its rows, and a few its columns.</summary>
-    /// <param name="all">The values by set and key.</param>
+    /// <param name="valuesBySet">The values by set and key.</param>
     public static IEnumerable<SummaryTable> Differences(
-        IEnumerable<string> names, IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? all)
+        IEnumerable<string> names, IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>>? valuesBySet)
     {
         const string Title = "Values in which the sets differ";
-        if (all is null) yield break;
-        string[] sets = [.. names.Where(all.ContainsKey)], keys = [.. all.Values.First().Keys];
+        if (valuesBySet is null) yield break;
+        string[] sets = [.. names.Where(valuesBySet.ContainsKey)], keys = [.. valuesBySet.Values.First().Keys];
         if (sets.Length == 0) yield break;
         yield return sets.Length > MaxColumns && sets.Length > keys.Length
-            ? Table(sets, keys, (set, key) => all[set][key])
-            : Table(keys, sets, (key, set) => all[set][key]);
+            ? Table(sets, keys, (set, key) => valuesBySet[set][key])
+            : Table(keys, sets, (key, set) => valuesBySet[set][key]);
 
         static SummaryTable Table(string[] rows, string[] columns, Func<string, string, string> cell) => new(Title,
             ["", .. columns], [.. rows.Select(row => (string[])[row, .. columns.Select(column => cell(row, column))])],
@@ -59,35 +59,36 @@ internal sealed class SetDescriptions(ScenarioResult result)
     }
 
     /// <summary>The description of the set whose name begins a label; null for none.</summary>
-    public string? Find(string label) => ByName.GetValueOrDefault(NameIn(label));
+    public string? Find(string label) => ByName.GetValueOrDefault(SetNameIn(label));
 
     /// <summary>A label with a short description after the set's name: <c>low: gain 0.06 (2 halts)</c>.</summary>
     /// <remarks>A swept set is named by its factors instead.</remarks>
     public string InLegend(string label) => Find(label) is { Length: <= MaxInLegend } text && SweptLabel(label) is null
-        ? label.Insert(NameIn(label).Length, $": {text}")
+        ? label.Insert(SetNameIn(label).Length, $": {text}")
         : ByFactors(label);
 
     /// <summary>A label with the factors of a swept set instead of its name.</summary>
     public string ByFactors(string label) =>
-        SweptLabel(label) is { } sweepLabel ? sweepLabel.Whole + label[NameIn(label).Length..] : label;
+        SweptLabel(label) is { } sweepLabel ? sweepLabel.Whole + label[SetNameIn(label).Length..] : label;
 
-    private SweepLabel? SweptLabel(string label) => SweepLabels.Find(result, NameIn(label));
+    private SweepLabel? SweptLabel(string label) => SweepLabels.Find(result, SetNameIn(label));
 
     /// <summary>Lines such as <c>a, b: gain 0.06</c> for the sets that a plot's labels name but do not describe. A set
     /// without a description gets its values instead. A series stands for all its arms.</summary>
-    public IEnumerable<string> Caption(string labels)
+    public IEnumerable<string> ListCaptionLines(string labels)
     {
-        var undescribed = Values?.Concat(OfSeries()).Where(set => !ByName.ContainsKey(set.Key)) ?? [];
+        var undescribed = Values?.Concat(DescribeSeries()).Where(set => !ByName.ContainsKey(set.Key)) ?? [];
         var namesByText =
-            ByName.Concat(undescribed).Where(set => HasName(labels, set.Key)).GroupBy(set => set.Value, set => set.Key);
+            ByName.Concat(undescribed).Where(set => ContainsName(labels, set.Key))
+                .GroupBy(set => set.Value, set => set.Key);
         foreach (IGrouping<string, string> same in namesByText)
         {
             string[] names = [.. same.Where(name => !IsDescribedInLabels(name) && !ContainsAnotherName(name))];
             if (names is not []) yield return $"{string.Join(", ", names)}: {same.Key}";
 
-            bool IsDescribedInLabels(string name) => HasName(labels, $"{name}: {same.Key}");
+            bool IsDescribedInLabels(string name) => ContainsName(labels, $"{name}: {same.Key}");
 
-            bool ContainsAnotherName(string name) => same.Count(other => HasName(name, other)) != 1;
+            bool ContainsAnotherName(string name) => same.Count(other => ContainsName(name, other)) != 1;
         }
     }
 
@@ -105,18 +106,18 @@ internal sealed class SetDescriptions(ScenarioResult result)
         result.LevelsOf(set).Where(level => level.Kind is FactorKind.Series).Select(level => level.Text);
 
     /// <summary>The values in which the listed sets of a sweep differ at its first level.</summary>
-    private IEnumerable<KeyValuePair<string, string>> OfSeries()
+    private IEnumerable<KeyValuePair<string, string>> DescribeSeries()
     {
         var lines = result.SetValues!.SelectMany(set => SeriesOf(result, set.Key), (set, name) => (name, set.Value))
             .DistinctBy(line => line.name).ToArray();
         return from line in lines
                let differing = line.Value.Where(key => lines.Any(other => other.Value[key.Key] != key.Value))
                where differing.Any()
-               select KeyValuePair.Create(line.name, Changes(differing.ToDictionary()));
+               select KeyValuePair.Create(line.name, DescribeChanges(differing.ToDictionary()));
     }
 
     /// <summary>Lists the values that differ from the baseline's, or all values if none does.</summary>
-    private string Changes(IReadOnlyDictionary<string, string> values)
+    private string DescribeChanges(IReadOnlyDictionary<string, string> values)
     {
         IReadOnlyDictionary<string, string> baseline = result.SetValues!.GetValueOrDefault(
             result.Sets.FirstOrDefault(""), values);
@@ -138,23 +139,23 @@ internal sealed class SetDescriptions(ScenarioResult result)
     /// <summary>The described sets that some tables name.</summary>
     public IEnumerable<LabelledLine> NamedIn(IEnumerable<SummaryTable> tables) => tables
         .SelectMany(table => table.Header.Concat(table.Rows.Select(row => row[0])))
-        .SelectMany(label => label.Split(PlainTable.GroupMark.Text)).Select(NameIn)
+        .SelectMany(label => label.Split(PlainTable.GroupMark.Text)).Select(SetNameIn)
         .Intersect(ByName.Keys).Select(name => new LabelledLine(name, ByName[name]));
 
     /// <summary>Adds a note to the first table for each described set that the tables name.</summary>
-    public IReadOnlyList<SummaryTable> Noted(IReadOnlyList<SummaryTable> tables)
+    public IReadOnlyList<SummaryTable> AddNotes(IReadOnlyList<SummaryTable> tables)
     {
         if (tables is not [var first, ..]) return [];
         string[] notes = [.. NamedIn(tables).Select(set => set.InOneText)];
-        return [first with { Notes = [.. notes, .. first.Notes], SetNotes = notes.Length }, .. tables.Skip(1)];
+        return [first with { Notes = [.. notes, .. first.Notes], SetNoteCount = notes.Length }, .. tables.Skip(1)];
     }
 
     /// <summary>Whether a text has a name as a whole, and not as part of a longer name or number.</summary>
-    private static bool HasName(string text, string name) =>
+    private static bool ContainsName(string text, string name) =>
         name.Length > 0 && Regex.IsMatch(text, $@"(?<![\w.-]){Regex.Escape(name)}(?!\.?[\w-])");
 
     /// <summary>The start of a label: <c>hcu (2 halts)</c> and <c>hcu, 2m</c> both give <c>hcu</c>.</summary>
-    private static string NameIn(string label) => label.Split([" (", ", "], StringSplitOptions.None)[0];
+    private static string SetNameIn(string label) => label.Split([" (", ", "], StringSplitOptions.None)[0];
 
     /// <summary>Lists the changed parameters: <c>KI 0.06 (now 0.6; needs a flow-go release)</c>.</summary>
     public static string ListChanges(ProposedSet set)
@@ -162,11 +163,11 @@ internal sealed class SetDescriptions(ScenarioResult result)
         if (set.Changes.Count == 0 || set.HasOtherChanges) return NameProposal(set);
         return string.Join(", ", set.Changes.Select((parameter, i) =>
         {
-            string release = set.NeedsRelease && i == set.Changes.Count - 1 ? $"; {Release}" : "";
+            string release = set.NeedsRelease && i == set.Changes.Count - 1 ? $"; {NeedsReleaseText}" : "";
             return $"{parameter.Name} {parameter.Value} (now {parameter.Today}{release})";
         }));
     }
 
     private static string NameProposal(ProposedSet set) =>
-        $"the set {set.Set}{(set.NeedsRelease ? $" ({Release})" : "")}";
+        $"the set {set.Set}{(set.NeedsRelease ? $" ({NeedsReleaseText})" : "")}";
 }

@@ -47,15 +47,15 @@ internal static class SweepLabels
                result.Curve is { } curve ? level.Factor == curve.Axis : level.Kind is not FactorKind.Series)
            // The user's choices and series come before the environment and node counts.
            let others = levels.Where(level => level != axis).OrderBy(level => level.Kind >= FactorKind.Environment)
-           select new StudyArm(set, Named(others.Take(1).Select(level => Across(result, level))), "")
+           select new StudyArm(set, NameLevels(others.Take(1).Select(level => ForAllSets(result, level))), "")
            {
-               Factors = [axis.ForDisplay, .. others.Skip(1).Select(level => Across(result, level))],
+               Factors = [axis.ForDisplay, .. others.Skip(1).Select(level => ForAllSets(result, level))],
                IsInFlowGo = result.IsInFlowGo(set),
            },
     ];
 
     /// <summary>For instance <c>Backup age 2m, Rollout time 6m</c>.</summary>
-    public static string Named(IEnumerable<FactorLevel> levels) => string.Join(", ",
+    public static string NameLevels(IEnumerable<FactorLevel> levels) => string.Join(", ",
         levels.Select(level => level.Kind is FactorKind.Series ? level.Text : $"{level.Label} {level.Text}"));
 
     /// <summary>A level inside a sentence, such as <c>backup age 2m</c>.</summary>
@@ -63,7 +63,7 @@ internal static class SweepLabels
     {
         { Kind: FactorKind.Series } => level.Text,
         { Kind: FactorKind.Size } => $"{level.Text} {Axis(level)}",
-        { Nodes: { } nodes, Label: FactorLevel.OfflineShare } => $"{nodes.Text()} offline",
+        { Nodes: { } nodes, Label: FactorLevel.OfflineShareLabel } => $"{nodes.Text()} offline",
         _ => $"{Axis(level)} {Brief(level)}",
     };
 
@@ -75,21 +75,21 @@ internal static class SweepLabels
         MetricFormatter.InLowerCase(level.ForDisplay.Label).Replace(":", "");
 
     /// <summary>Some levels of one factor, such as <c>backup age 1m and 2m</c>.</summary>
-    public static string Listed(FactorLevel[] levels) =>
+    public static string ListLevels(FactorLevel[] levels) =>
         WithFactor(levels[0], Strings.Capped(levels.Select(level => level.ForDisplay.Text).Distinct(), "and"));
 
     /// <summary>For instance <c>from 7 to 16 consensus nodes</c>.</summary>
     public static string Span(FactorLevel start, FactorLevel end)
     {
-        if (end.ForDisplay is { Nodes: not null, Label: FactorLevel.OfflineShare })
+        if (end.ForDisplay is { Nodes: not null, Label: FactorLevel.OfflineShareLabel })
             return FormattableString.Invariant($"from {start.ForDisplay.Nodes?.Count ?? 0} to {InWords(end)}");
         return $"from {WithFactor(start, $"{start.ForDisplay.Text} to {Brief(end)}")}";
     }
 
     /// <summary>Some levels of a line, with neighbouring numbers as a range: <c>from 1 up to 3 and at 5</c>.</summary>
-    /// <param name="opening">Names the first of them; null for its value alone.</param>
+    /// <param name="nameFirstLevel">Names the first of them; null for its value alone.</param>
     public static string Ranges(
-        IEnumerable<(FactorLevel Level, bool IsNamed)> line, Func<FactorLevel, string>? opening = null)
+        IEnumerable<(FactorLevel Level, bool IsNamed)> line, Func<FactorLevel, string>? nameFirstLevel = null)
     {
         List<List<FactorLevel>> ranges = [[]];
         foreach ((FactorLevel level, bool isNamed) in line)
@@ -112,42 +112,44 @@ internal static class SweepLabels
             return $"from {Name(first)} {(last.Position < first.Position ? "down" : "up")} to {Brief(last)}";
         }
 
-        string Name(FactorLevel level) => opening is not null && level == ranges[0][0] ? opening(level) : Brief(level);
+        string Name(FactorLevel level) =>
+            nameFirstLevel is not null && level == ranges[0][0] ? nameFirstLevel(level) : Brief(level);
     }
 
     /// <summary>The value that was simulated for one written level. If it differs between sets, returns <c>up to</c>
     /// the written share.</summary>
-    public static string Common(IEnumerable<FactorLevel> same) =>
-        same.Select(level => level.ForDisplay.Text).Distinct().ToArray() is [var only]
-            ? only : $"up to {same.First().Text}";
+    public static string FindCommonText(IEnumerable<FactorLevel> equalLevels) =>
+        equalLevels.Select(level => level.ForDisplay.Text).Distinct().ToArray() is [var only]
+            ? only : $"up to {equalLevels.First().Text}";
 
     /// <summary>A level with a text that holds for all its sets, to name a line or panel. If another level was
     /// simulated with the same value, the written one follows in parentheses.</summary>
-    public static FactorLevel Across(ScenarioResult result, FactorLevel level)
+    public static FactorLevel ForAllSets(ScenarioResult result, FactorLevel level)
     {
-        if (level.Simulated is not { } shown) return level;
+        if (level.Simulated is not { } simulated) return level;
         ILookup<bool, FactorLevel> byIsSameLevel = result.Levels.Select(entry => entry.Level)
             .Where(factorLevel => factorLevel.Factor == level.Factor)
             .ToLookup(factorLevel => factorLevel.Text == level.Text);
-        string text = Common(byIsSameLevel[true]);
+        string text = FindCommonText(byIsSameLevel[true]);
         if (byIsSameLevel[false].Any(other => other.ForDisplay.Text == text)) text += $" (written {level.Text})";
-        return shown with { Text = text, Nodes = null };
+        return simulated with { Text = text, Nodes = null };
     }
 
     private static string WithFactor(FactorLevel level, string text) =>
         InWords(level.ForDisplay with { Text = text, Nodes = null });
 
     /// <summary>The labels by set, and by arm under a condition; null without a sweep.</summary>
-    public static Dictionary<string, SweepLabel>? All(ScenarioResult result)
+    public static Dictionary<string, SweepLabel>? LabelAll(ScenarioResult result)
     {
         if (result.Levels.Count == 0) return null;
         var all = result.Levels.Select(level => level.Set).Distinct()
             .ToDictionary(set => set, set => Find(result, set)!);
         foreach (DivergenceArm arm in result.Divergence?.Arms ?? [])
         {
-            if (!all.TryGetValue(arm.OwnName, out SweepLabel? label)) continue;
-            string under = $"@{arm.Condition}";
-            all.TryAdd(arm.Name, label with { Whole = label.Whole + under, Values = label.Values + under });
+            if (!all.TryGetValue(arm.NameWithoutCondition, out SweepLabel? label)) continue;
+            string conditionSuffix = $"@{arm.Condition}";
+            all.TryAdd(arm.Name,
+                label with { Whole = label.Whole + conditionSuffix, Values = label.Values + conditionSuffix });
         }
 
         return all;
@@ -155,7 +157,7 @@ internal static class SweepLabels
 
     /// <summary>A few sets among which each factor has its smallest and its largest value. Earlier sets are preferred.
     /// </summary>
-    public static string[] Ends(ScenarioResult result, IEnumerable<string> sets)
+    public static string[] SelectExtremeSets(ScenarioResult result, IEnumerable<string> sets)
     {
         var byFactor = sets.SelectMany(set => result.LevelsOf(set), (set, level) => (set, level))
             .Where(entry => entry.level.Value is not null).GroupBy(entry => entry.level.Factor);

@@ -22,7 +22,8 @@ internal static partial class CopiedText
         + @"[^,;()]*?[/\\][^,;()]*?(?= \(|$)";
 
     /// <summary>The line with an underscore for each space at which it must not break.</summary>
-    public static string Glued(string line) => Copied().Replace(line, found => found.Value.Replace(' ', '_'));
+    public static string MaskProtectedSpaces(string line) =>
+        Copied().Replace(line, found => found.Value.Replace(' ', '_'));
 
     [GeneratedRegex($"{Command}|{QuotedCommand}|{Flags}|{BoundEntry}|{Path}")]
     private static partial Regex Copied();

@@ -57,7 +57,7 @@ internal sealed record KeyRow(string Label)
     public string Group { get; init; } = "";
 
     /// <summary>Whether it is a part of a row above, such as a problem's cause.</summary>
-    public bool IsPart { get; init; }
+    public bool IsSubRow { get; init; }
 }
 
 /// <summary>The main table of a report's section (Results, or "What happened"), independent of any output

@@ -14,38 +14,39 @@ internal static class PlainTable
     public static readonly RichText RateMark = " = ";
 
     private const int Gap = 3;
-    private const int MinLabel = 16;
+    private const int MinLabelWidth = 16;
 
     /// <summary>Writes the title and the rows, each block followed by an empty line.</summary>
     public static void Write(TextWriter text, SummaryTable table, int width)
     {
-        List<(string[] Cells, Tone Tone)> lines = Lines(table);
+        List<(string[] Cells, Tone Tone)> lines = LayOutRows(table);
         int[] widths = [.. table.Header.Select((_, column) => lines.Max(line => line.Cells[column].Length))];
         // Narrow the gap and wrap the labels before splitting the table into blocks.
-        int room = width - widths.Skip(1).Sum(columnWidth => columnWidth + Gap - 1);
-        bool fitsWithFullGap = room - (widths.Length - 1) >= widths[0];
-        bool mustSplit = room < Math.Min(widths[0], MinLabel);
+        int roomForLabels = width - widths.Skip(1).Sum(columnWidth => columnWidth + Gap - 1);
+        bool fitsWithFullGap = roomForLabels - (widths.Length - 1) >= widths[0];
+        bool mustSplit = roomForLabels < Math.Min(widths[0], MinLabelWidth);
         int gap = fitsWithFullGap || mustSplit ? Gap : Gap - 1;
-        if (gap < Gap && room < widths[0])
+        if (gap < Gap && roomForLabels < widths[0])
         {
             lines = [.. lines.SelectMany(
-                line => WithWrappedLabel(line.Cells, room), (line, cells) => (cells, line.Tone))];
+                line => WithWrappedLabel(line.Cells, roomForLabels), (line, cells) => (cells, line.Tone))];
             widths[0] = lines.Max(line => line.Cells[0].Length);
         }
 
         if (table.Title.Length > 0)
             text.Write(string.Join('\n', TerminalLines.Wrapped(table.Title, width, "  ")) + "\n");
-        for (int first = 1, count; first < widths.Length; first += count)
+        for (int firstColumn = 1, count; firstColumn < widths.Length; firstColumn += count)
         {
             count = 1;
-            while (first + count < widths.Length && Fits(widths[first..(first + count + 1)])) count++;
-            int last = first + count - 1;
-            int[] before = [0, .. Enumerable.Range(first, count - 1)];
+            while (firstColumn + count < widths.Length && Fits(widths[firstColumn..(firstColumn + count + 1)])) count++;
+            int lastColumn = firstColumn + count - 1;
+            int[] leadingColumns = [0, .. Enumerable.Range(firstColumn, count - 1)];
             foreach ((string[] cells, Tone tone) in lines)
             {
-                string start = string.Concat(before.Select(column => cells[column].PadRight(widths[column] + gap)));
-                text.Write(cells[last].Length == 0 ? start.TrimEnd() : start);
-                TerminalLines.Write(text, cells[last], last == widths.Length - 1 ? tone : Tone.Plain);
+                string start =
+                    string.Concat(leadingColumns.Select(column => cells[column].PadRight(widths[column] + gap)));
+                text.Write(cells[lastColumn].Length == 0 ? start.TrimEnd() : start);
+                TerminalLines.Write(text, cells[lastColumn], lastColumn == widths.Length - 1 ? tone : Tone.Plain);
                 text.Write("\n");
             }
 
@@ -65,14 +66,15 @@ internal static class PlainTable
 
     /// <summary>The header and the rows. A row labelled <c>group: label</c> is indented below a line for its
     /// group.</summary>
-    private static List<(string[], Tone)> Lines(SummaryTable table)
+    private static List<(string[], Tone)> LayOutRows(SummaryTable table)
     {
         List<(string[], Tone)> lines = [([.. table.Header], Tone.Plain)];
         string? group = null;
         string[] parentPrefix = [];
         IReadOnlyList<IReadOnlyList<RichText>> rows = table.Cells;
         int[] rateEnds =
-            [.. table.Header.Select((_, column) => rows.Select(row => RateEnd(row[column])).DefaultIfEmpty().Max())];
+            [.. table.Header.Select((_, column) => rows.Select(row => WidthWithRate(row[column])).DefaultIfEmpty()
+                .Max())];
         foreach ((int i, IReadOnlyList<RichText> row) in rows.Index())
         {
             string[] path = row[0].SplitAt(GroupMark), cells = [.. row.Zip(rateEnds, AlignRate).Skip(1)];
@@ -88,18 +90,18 @@ internal static class PlainTable
             }
 
             // The lines above already show the first steps of the label.
-            (string indent, int implied) = path.Length > 1 ? ("  ", 1) : ("", 0);
-            if (isPart) (indent, implied) = ("    ", parentPrefix.Length);
-            lines.Add(([indent + string.Join(GroupMark.Text, path[implied..]), .. cells], table.ToneOf(i)));
+            (string indent, int omittedSteps) = path.Length > 1 ? ("  ", 1) : ("", 0);
+            if (isPart) (indent, omittedSteps) = ("    ", parentPrefix.Length);
+            lines.Add(([indent + string.Join(GroupMark.Text, path[omittedSteps..]), .. cells], table.ToneOf(i)));
         }
 
         return lines;
     }
 
     /// <summary>The width of a cell's counts and rate together; 0 without a rate.</summary>
-    private static int RateEnd(RichText cell) =>
-        cell.SplitAt(RateMark) is [var counts, _] ? counts.Length + cell.Figures.First().Amount.Text.Length : 0;
+    private static int WidthWithRate(RichText cell) =>
+        cell.SplitAt(RateMark) is [var counts, _] ? counts.Length + cell.Values.First().Amount.Text.Length : 0;
 
-    private static string AlignRate(RichText cell, int end) =>
-        string.Join(new string(' ', 1 + end - RateEnd(cell)), cell.SplitAt(RateMark));
+    private static string AlignRate(RichText cell, int columnRateEnd) =>
+        string.Join(new string(' ', 1 + columnRateEnd - WidthWithRate(cell)), cell.SplitAt(RateMark));
 }

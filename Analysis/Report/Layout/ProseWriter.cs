@@ -10,7 +10,7 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
 {
     private readonly TextWriter terminal = terminal;
     private readonly int columns = columns;
-    private readonly StringBuilder pending = new();
+    private readonly StringBuilder pendingLine = new();
     private readonly Lock gate = new();
 
     /// <summary>Whether a part of the current line is already printed.</summary>
@@ -45,7 +45,7 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
             foreach ((int index, string part) in value.Split('\n').Index())
             {
                 if (index > 0) EndLine();
-                pending.Append(part);
+                pendingLine.Append(part);
             }
         }
     }
@@ -65,26 +65,26 @@ internal sealed partial class ProseWriter(TextWriter terminal, int columns) : Te
     {
         lock (gate)
         {
-            isLineBegun |= pending.Length > 0;
-            terminal.Write(pending.ToString());
-            pending.Clear();
+            isLineBegun |= pendingLine.Length > 0;
+            terminal.Write(pendingLine.ToString());
+            pendingLine.Clear();
             terminal.Flush();
         }
     }
 
     private void EndLine()
     {
-        string line = pending.ToString();
+        string line = pendingLine.ToString();
         bool staysWhole = isLineBegun || line.Length <= columns || TableRow().IsMatch(line);
-        pending.Clear();
+        pendingLine.Clear();
         isLineBegun = false;
-        if (!staysWhole) line = string.Join('\n', TerminalLines.Wrapped(line, columns, Indent(line)));
+        if (!staysWhole) line = string.Join('\n', TerminalLines.Wrapped(line, columns, ContinuationIndent(line)));
         terminal.Write(line + "\n");
     }
 
     /// <summary>The indent of a wrapped line's further rows: up to the end of its label, or else two more
     /// spaces.</summary>
-    private string Indent(string line)
+    private string ContinuationIndent(string line)
     {
         Match label = Label().Match(line);
         bool hasLabel = label.Success && label.Length <= columns / 2;

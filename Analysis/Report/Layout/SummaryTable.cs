@@ -43,7 +43,7 @@ internal sealed record SummaryTable(
     internal IReadOnlyList<string> Groups { get; init; } = [];
 
     /// <summary>How many of the first <see cref="Notes"/> describe sets.</summary>
-    internal int SetNotes { get; init; }
+    internal int SetNoteCount { get; init; }
 
     /// <summary>The estimate that each cell shows, if any; empty unless it is a sweep's grid in Results.</summary>
     internal IReadOnlyList<EstimateKey?[]> Keys { get; init; } = [];
@@ -136,26 +136,26 @@ internal sealed record SummaryTable(
     private static List<string> RowOf(MetricComparison comparison)
     {
         MetricDefinition metric = comparison.Metric;
-        return [metric.Name, metric.Unit, .. comparison.Sets.Select(estimate => FigureText(estimate, metric))];
+        return [metric.Name, metric.Unit, .. comparison.Sets.Select(estimate => FormatEstimate(estimate, metric))];
     }
 
     /// <summary>A set's estimate, plus what its confidence interval hides: unmeasured runs, runs with a failure, and an
     /// outlying worst run.</summary>
-    public static string FigureText(SetEstimate figure, MetricDefinition metric)
+    public static string FormatEstimate(SetEstimate setEstimate, MetricDefinition metric)
     {
-        if (figure.Estimate is not { } estimate) return NotMeasured;
+        if (setEstimate.Estimate is not { } estimate) return NotMeasured;
 
         // A metric that counts failures shows in how many runs any occurred.
-        if (figure.Any is { } any)
+        if (setEstimate.RunsWithFailure is { } runsWithEvent)
         {
-            int unmeasured = figure.Runs - any.Runs;
-            return CountText.Long(figure, any, metric) + CountText.Censoring(figure, metric)
+            int unmeasured = setEstimate.Runs - runsWithEvent.Runs;
+            return CountText.FormatLong(setEstimate, runsWithEvent, metric) + CountText.Censoring(setEstimate, metric)
                 + (unmeasured == 0 ? "" : FormattableString.Invariant($"; not measured in {unmeasured}"));
         }
 
-        string text = estimate.ToText(metric.Decimals) + Estimate.MeanText(figure.MeanBeside, metric.Decimals);
-        if (estimate.N != figure.Runs) text += FormattableString.Invariant($" of {figure.Runs} runs");
-        if (FarOff(figure, metric) is not { } worst) return text;
+        string text = estimate.ToText(metric.Decimals) + Estimate.MeanText(setEstimate.MeanIfSkewed, metric.Decimals);
+        if (estimate.N != setEstimate.Runs) text += FormattableString.Invariant($" of {setEstimate.Runs} runs");
+        if (FindOutlier(setEstimate, metric) is not { } worst) return text;
         return $"{text}, worst {CensoredValue.Sign(worst.Censoring)}{CensoredValue.Text(worst.Value, metric.Decimals)}";
     }
 
@@ -163,33 +163,33 @@ internal sealed record SummaryTable(
     /// The worst run's value if it is an outlier, else null. An outlier lies further from the CI than both the CI's
     /// width and the equivalence margin.
     /// </summary>
-    internal static CensoredValue? FarOff(SetEstimate figure, MetricDefinition metric)
+    internal static CensoredValue? FindOutlier(SetEstimate setEstimate, MetricDefinition metric)
     {
-        if (figure.Estimate is not { HasInterval: true, IsRange: true, Unfinished: 0 } estimate
-            || figure.Worst is not { } worst) return null;
+        if (setEstimate.Estimate is not { HasInterval: true, IsAsymmetric: true, CensoredRuns: 0 } estimate
+            || setEstimate.Worst is not { } worst) return null;
         double distance = Math.Max(worst.Value - estimate.High, estimate.Low - worst.Value);
         double tolerance = Math.Max(estimate.High - estimate.Low, metric.Criterion.Margin.InUnit(estimate.Value) ?? 0);
         return distance > tolerance ? worst : null;
     }
 
     private static List<string> NotesOf(Study study) =>
-        [.. FigureNotes(study), .. LoadNotes(study), .. MagnitudeNotes(study)];
+        [.. ValueNotes(study), .. LoadNotes(study), .. MagnitudeNotes(study)];
 
-    public static IEnumerable<string> FigureNotes(Study study)
+    public static IEnumerable<string> ValueNotes(Study study)
     {
         yield return "values: the median over n runs [distribution-free CI with at least 90% coverage]; "
             + "\"-\" is not measured";
-        if (study.Metrics.Any(metric => metric.Sets.Any(estimate => estimate.Any is not null)))
+        if (study.Metrics.Any(metric => metric.Sets.Any(estimate => estimate.RunsWithFailure is not null)))
             yield return CountText.Note;
         string[] means =
             [.. study.Metrics.Where(metric => metric.Metric.IsWindowMetric).Select(metric => metric.Metric.Name)];
         if (means is not [])
             yield return $"means with 95% CIs, whose verdicts are about means at any n: {string.Join(", ", means)}";
-        foreach (string note in AlikeNotes(study)) yield return note;
+        foreach (string note in IdenticalRunsNotes(study)) yield return note;
     }
 
     /// <summary>The note for metrics that are identical in all runs.</summary>
-    public static IEnumerable<string> AlikeNotes(Study study)
+    public static IEnumerable<string> IdenticalRunsNotes(Study study)
     {
         if (!study.Metrics.Any(metric => metric.Sets.Any(IsSameInAllRuns))) yield break;
         yield return $"identical in all runs: there is no CI; {ZeroEventBound.Text(study.Seeds)}";
@@ -207,16 +207,17 @@ internal sealed record SummaryTable(
             + "with the length of the run and are marked ≥";
 
     private static bool IsSameInAllRuns(SetEstimate estimate) =>
-        estimate is { Any: null, Estimate: { HasInterval: true, HasSpread: false } };
+        estimate is { RunsWithFailure: null, Estimate: { HasInterval: true, HasSpread: false } };
 
     /// <summary>Notes with tail quantiles of a metric's magnitude, which the mean hides.</summary>
     public static IEnumerable<string> MagnitudeNotes(Study study)
     {
         foreach ((MetricDefinition metric, SetEstimate estimate) in study.Metrics.SelectMany(
-            comparison => comparison.Sets.Select(figure => (comparison.Metric, figure))))
+            comparison => comparison.Sets.Select(setEstimate => (comparison.Metric, setEstimate))))
         {
             if (estimate.Magnitudes.Count == 0) continue;
-            string quantiles = string.Join(", ", estimate.Magnitudes.Select(q => q.ToText(metric.Decimals)));
+            string quantiles =
+                string.Join(", ", estimate.Magnitudes.Select(quantile => quantile.ToText(metric.Decimals)));
             string runs = estimate.Magnitudes[0].N.ToString(CultureInfo.InvariantCulture);
             yield return $"|{metric.Name}| over {runs} runs of {estimate.Set}: {quantiles} {metric.Unit}";
         }
@@ -237,13 +238,13 @@ internal sealed record SummaryTable(
         return widths;
     }
 
-    private static void WriteLine(TextWriter text, IReadOnlyList<string> cells, int[] widths, Tone last)
+    private static void WriteLine(TextWriter text, IReadOnlyList<string> cells, int[] widths, Tone lastCellTone)
     {
         for (int i = 0; i < widths.Length; i++)
         {
             string cell = Escaped(cells[i]);
             text.Write("| ");
-            TerminalLines.Write(text, cell, i == widths.Length - 1 ? last : Tone.Plain);
+            TerminalLines.Write(text, cell, i == widths.Length - 1 ? lastCellTone : Tone.Plain);
             text.Write(new string(' ', widths[i] - cell.Length + 1));
         }
 

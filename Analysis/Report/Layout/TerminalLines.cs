@@ -29,19 +29,19 @@ internal static class TerminalLines
     public static IEnumerable<string> Wrapped(string line, int width, string indent)
     {
         // This copy stays aligned with the line, but has spaces only where the line may break.
-        string breaks = line.Length > width ? CopiedText.Glued(line) : line;
+        string maskedLine = line.Length > width ? CopiedText.MaskProtectedSpaces(line) : line;
         while (line.Length > width)
         {
             // A word that is wider than the line stays whole, so that it can be copied.
-            int end = breaks.LastIndexOf(' ', width);
-            if (end <= indent.Length) end = breaks.IndexOf(' ', Math.Max(width, indent.Length));
+            int end = maskedLine.LastIndexOf(' ', width);
+            if (end <= indent.Length) end = maskedLine.IndexOf(' ', Math.Max(width, indent.Length));
             if (end < 0) break;
             // The unit "s" stays with its number.
             bool unitFollows = line.AsSpan(end) is [' ', 's', ' ' or '.' or ',' or ';' or ')', ..] or [' ', 's'];
-            if (unitFollows) end = Math.Max(indent.Length + 1, breaks.LastIndexOf(' ', end - 1));
+            if (unitFollows) end = Math.Max(indent.Length + 1, maskedLine.LastIndexOf(' ', end - 1));
             yield return line[..end].TrimEnd();
             line = indent + line[end..].TrimStart(' ');
-            breaks = breaks[^(line.Length - indent.Length)..].PadLeft(line.Length);
+            maskedLine = maskedLine[^(line.Length - indent.Length)..].PadLeft(line.Length);
         }
 
         yield return line;

@@ -12,13 +12,14 @@ internal sealed class AbsentHarms(Outcomes outcomes)
 
     /// <summary>The denials that hold for all runs; none if the result has an error.</summary>
     /// <param name="reportsStall">Whether the Answer has a stall, of which a reader would ask whether it ended.</param>
-    public IEnumerable<string> List(bool reportsStall)
+    public IEnumerable<string> ListDenials(bool reportsStall)
     {
         if (outcomes.All.Any(finding => finding.Severity is FindingSeverity.Error) || result.Samples is []) return [];
         string?[] clauses =
         [
-            .. DenyStalls(reportsStall), .. outcomes.Escalations().Select(rule => rule.Absence), DenyDivergence(),
-            result.Samples.All(sample => HasNoLoss(sample) && !sample.Runs.Any(HasOverdue))
+            .. DenyStalls(reportsStall), .. outcomes.ListNearMisses().Select(rule => rule.AbsenceClause),
+            DenyDivergence(),
+            result.Samples.All(sample => HasNoLoss(sample) && !sample.Runs.Any(HasOverdueTransactions))
                 ? "no transaction was lost"
                 : null,
         ];
@@ -34,7 +35,7 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         if (sample is null || !sample.Runs.All(Symptoms.AreStored)) return "no problem was recorded";
         if (DenyDivergence(scope, mostSevere) is { } denial) return denial;
         if (!sharesHarm) return HasNoStall(sample) ? "no problem" : "no halt";
-        return mostSevere.Finding?.Rule is { Absence: { } absence } rule && outcomes.IsUnaffected(sample, [rule])
+        return mostSevere.Finding?.Rule is { AbsenceClause: { } absence } rule && outcomes.IsUnaffected(sample, [rule])
             ? absence
             : "only what all have";
     }
@@ -46,10 +47,10 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         ScopedRuns? sample = result.Samples.FirstOrDefault(other => other.Scope == scope);
         if (mostSevere is not { IsFatal: true, Finding.Rule: var rule } || sample is null) return null;
         bool isAffected = outcomes.All.Where(finding => finding.Code == rule.Code)
-            .SelectMany(finding => finding.Occurrences).Any(found => result.AsSampled(found.Scope) == scope);
+            .SelectMany(finding => finding.Occurrences).Any(found => result.ScopeInSamples(found.Scope) == scope);
         if (isAffected || !sample.Runs.All(Symptoms.AreStored)) return null;
         if (rule.Rate == CountedRate.Halts) return sample.Runs.Any(RunStalls.HasHalt) ? null : "no halt";
-        return DenyDivergence(scope, mostSevere) ?? (outcomes.IsUnaffected(sample, [rule]) ? rule.Absence : null);
+        return DenyDivergence(scope, mostSevere) ?? (outcomes.IsUnaffected(sample, [rule]) ? rule.AbsenceClause : null);
     }
 
     private string? DenyDivergence(FindingScope scope, Fact mostSevere)
@@ -65,15 +66,16 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         if (outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Halt)) return [];
 
         // An open stall lasted until the end of its run.
-        StageStalls[] all = [.. result.Samples.SelectMany(StageStalls.Find)];
-        if (all.Any(stage => stage.IsOpen)) return [];
-        if (all is [] || !result.Samples.All(sample => sample.Runs.All(StageStalls.CanShow))) return ["no run halted"];
-        string[] ended = !reportsStall || all.All(stage => stage.IsPlanned) ? [] : ["every stall ended"];
-        bool stopsFinalization = all.Any(stage => stage.Stage is StalledStage.Finalization);
-        return stopsFinalization ? ended : [.. ended, "finalization continued"];
+        StageStalls[] stalls = [.. result.Samples.SelectMany(StageStalls.Find)];
+        if (stalls.Any(stage => stage.IsOpen)) return [];
+        if (stalls is [] || !result.Samples.All(sample => sample.Runs.All(StageStalls.CanShow)))
+            return ["no run halted"];
+        string[] endedClause = !reportsStall || stalls.All(stage => stage.IsPlanned) ? [] : ["every stall ended"];
+        bool stopsFinalization = stalls.Any(stage => stage.Stage is StalledStage.Finalization);
+        return stopsFinalization ? endedClause : [.. endedClause, "finalization continued"];
     }
 
-    private static bool HasOverdue(Measurement run) => run.Health?.LongestWaits?.Overdue > 0;
+    private static bool HasOverdueTransactions(Measurement run) => run.Health?.LongestWaits?.Overdue > 0;
 
     private static bool HasNoStall(ScopedRuns sample) => !StageStalls.Find(sample).Any()
         && sample.Runs.All(run => StageStalls.CanShow(run) && !RunStalls.HasHalt(run));
@@ -88,14 +90,16 @@ internal sealed class AbsentHarms(Outcomes outcomes)
     {
         if (result.Divergence?.Arms is not { } arms || arms.Any(arm => arm.ForkedRuns > 0)) return null;
         if (arms.Any(arm => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow > 0)) return null;
-        if (arms.Any(arm => arm.Unobserved > 0)) return "it is unknown whether nodes diverge, as some had not returned";
+        if (arms.Any(arm => arm.UnobservedNodes > 0))
+            return "it is unknown whether nodes diverge, as some had not returned";
         if (arms.Any(arm => arm.HasOlderBackups))
             return "it is unknown whether nodes diverge, as the backups are older than the runs";
 
         // A stall that outlasts the observed period cuts it short even if it is no halt. A repaired halt does not.
-        RunHalt[] cuts = [.. arms.SelectMany(arm => arm.Halts).Where(halt => halt.Kind is not HaltKind.Recovered)];
-        if (cuts.Any(cut => cut.Stall is { IsHalt: true })) return "no node diverged before the halt";
-        if (cuts is not []) return "no node diverged before a stall cut the observation short";
+        RunHalt[] interruptions =
+            [.. arms.SelectMany(arm => arm.Halts).Where(halt => halt.Kind is not HaltKind.Recovered)];
+        if (interruptions.Any(cut => cut.Stall is { IsHalt: true })) return "no node diverged before the halt";
+        if (interruptions is not []) return "no node diverged before a stall cut the observation short";
         return result.Samples.Any(sample => sample.Runs.Any(PlanProgress.EndsInRollout))
             ? "no node had diverged yet"
             : "no node diverged";

@@ -31,22 +31,22 @@ internal sealed class ClientWaits(ScenarioResult result)
     /// <summary>The median of a latency over the runs. Null after a fork or halt, as it would cover only the healthy
     /// time.</summary>
     public static TypicalTime? ReadTypical(ScopedRuns sample, MetricDefinition? latency) =>
-        latency is null || sample.Runs.Any(HasStopped) ? null : TypicalTime.Read(sample, latency.Name);
+        latency is null || sample.Runs.Any(HasForkedOrHalted) ? null : TypicalTime.Read(sample, latency.Name);
 
     /// <summary>Whether the runs have the longest time to seal. Without clients, and in the records of earlier
     /// releases, the p99 stands in for it.</summary>
-    public bool HasLongest { get; } =
+    public bool HasLongestWait { get; } =
         result.Samples.Any(sample => sample.Runs.Any(run => run.Health?.LongestWaits is not null));
 
     /// <summary>The display name of the value that <see cref="ReadTail"/> returns.</summary>
-    public string TailName => HasLongest ? "time to seal" : Tail!.DisplayName;
+    public string TailName => HasLongestWait ? "time to seal" : Tail!.DisplayName;
 
     /// <summary>The longest wait of the worst run.</summary>
     public FormattedValue? ReadTail(ScopedRuns sample)
     {
-        if (!HasLongest || latencyName is null) return ReadQuantile(sample);
-        FormattedValue[] each = [.. sample.Runs.Select(RunDelays.ReadLongest).OfType<FormattedValue>()];
-        return each is [] || sample.Runs.Any(HasStopped) ? null : FormattedValue.Largest(each);
+        if (!HasLongestWait || latencyName is null) return ReadWorstP99(sample);
+        FormattedValue[] waitsByRun = [.. sample.Runs.Select(RunDelays.ReadLongest).OfType<FormattedValue>()];
+        return waitsByRun is [] || sample.Runs.Any(HasForkedOrHalted) ? null : FormattedValue.Largest(waitsByRun);
     }
 
     /// <summary>What kept some clients of the worst run waiting while no stage stalled; null unless it accounts for
@@ -60,37 +60,39 @@ internal sealed class ClientWaits(ScenarioResult result)
     }
 
     /// <summary>The most transactions of a run that took over 30 s to seal; null if that was not measured.</summary>
-    public static FormattedValue? ReadSlow(ScopedRuns sample) =>
-        sample.Runs.Select(run => run.Find(TransactionHarm.Slow.Name)).MaxBy(count => count?.Value) is { } most
-            ? new FormattedValue(most.Value, Notation.Count, most.Censoring)
+    public static FormattedValue? ReadSlowCount(ScopedRuns sample) =>
+        sample.Runs.Select(run => run.Find(TransactionHarm.Slow.Name)).MaxBy(count => count?.Value) is { } largestCount
+            ? new FormattedValue(largestCount.Value, Notation.Count, largestCount.Censoring)
             : null;
 
     /// <summary>The p99 in the worst period, so that healthy time does not dilute it.</summary>
-    private FormattedValue? ReadQuantile(ScopedRuns sample)
+    private FormattedValue? ReadWorstP99(ScopedRuns sample)
     {
-        if (Tail is not { Name: var latency } || sample.Runs.Any(HasStopped)) return null;
-        string[] metrics = [latency, .. RunPeriods.Parts.Select(period => PeriodMetrics.In(latency, period).Name)];
+        if (Tail is not { Name: var latency } || sample.Runs.Any(HasForkedOrHalted)) return null;
+        string[] metrics =
+            [latency, .. RunPeriods.ConsecutivePeriods.Select(period => PeriodMetrics.In(latency, period).Name)];
 
         // The p99 may fall on transactions that are never sealed, and then has no value.
         if (sample.Runs.Any(run => metrics.Any(name => EndlessQuantiles.InRun(run, name) is not null))) return null;
-        CensoredValue?[] each = [.. sample.Runs.Select(run =>
+        CensoredValue?[] waitsByRun = [.. sample.Runs.Select(run =>
             metrics.Select(name => CensoredValues.Find(run, name)).MaxBy(wait => wait?.Value))];
-        return each.Contains(null)
-            ? null : FormattedValue.Largest(each.Select(wait => RunDelays.ToFigure(wait!.Value)));
+        return waitsByRun.Contains(null)
+            ? null : FormattedValue.Largest(waitsByRun.Select(wait => RunDelays.FormatWait(wait!.Value)));
     }
 
     /// <summary>The medians before the first disturbance and after the last; null unless they clearly differ.
     /// </summary>
     public (TypicalTime Before, TypicalTime After)? ReadLastingChange(ScopedRuns sample)
     {
-        if (Median is not { Name: var latency } || sample.Runs.Any(run => HasStopped(run) || !run.IsDisturbed))
+        if (Median is not { Name: var latency } || sample.Runs.Any(run => HasForkedOrHalted(run) || !run.IsDisturbed))
             return null;
-        if (Read(Period.Before) is not { Median.Never: null } before) return null;
-        if (Read(Period.After) is not { Median.Never: null } after) return null;
+        if (Read(Period.Before) is not { Median.EndlessWaits: null } before) return null;
+        if (Read(Period.After) is not { Median.EndlessWaits: null } after) return null;
         return after.Exceeds(before) || before.Exceeds(after) ? (before, after) : null;
 
         TypicalTime? Read(Period period) => TypicalTime.Read(sample, PeriodMetrics.In(latency, period).Name);
     }
 
-    public static bool HasStopped(Measurement run) => run.ForkedSince is not null || CensoredValues.EndsHalted(run);
+    public static bool HasForkedOrHalted(Measurement run) =>
+        run.ForkedSince is not null || CensoredValues.EndsHalted(run);
 }

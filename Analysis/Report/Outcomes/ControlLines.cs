@@ -24,7 +24,7 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     ];
 
     /// <summary>The word "without", which on its first use is followed by the names of the mishaps.</summary>
-    private string Without => hasNamedMishaps ? "without" : $"without {NameMishaps()}";
+    private string WithoutMishaps => hasNamedMishaps ? "without" : $"without {NameMishaps()}";
 
     /// <summary>The sentences of the Answer. The shared harms come first if one is fatal, and otherwise last.</summary>
     public IEnumerable<RichText?> Write()
@@ -32,26 +32,27 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         // A long stall that both have must not hide a shorter one that only the set has.
         Fact[] effects = ListHarms(areShared: false), shared = ListHarms(areShared: true);
         MeasureFacts measures = new(outcomes.Result, effects);
-        Fact[] values = [.. measures.ListMeasures()], steps = [.. measures.ListSteps()];
-        Fact[] changes = [.. values.Concat(steps).Where(fact => HasChanged(fact, [.. values, .. steps]))];
+        Fact[] measureFacts = [.. measures.ListMeasures()], steps = [.. measures.ListSteps()];
+        Fact[] changes = [.. measureFacts.Concat(steps).Where(fact => HasChanged(fact, [.. measureFacts, .. steps]))];
 
         // Beside an effect, a reader wonders whether the plan still went through.
-        Fact[] kept = [.. steps.Except(changes)
+        Fact[] keptSteps = [.. steps.Except(changes)
             .Where(step => step.Scope == set.Scope && (step.Size is null || effects is not []))];
         Fact[] fates = [.. FateFacts.List(outcomes.Result).Where(fate => fate.Scope == set.Scope)];
         if (effects.Concat(shared).Any(fact => fact.IsFatal))
         {
             (effects, shared, fates) = (DropSlight(effects), DropSlight(shared), DropSlight(fates));
-            (changes, kept) = ([], []);
+            (changes, keptSteps) = ([], []);
         }
 
         bool failsAnyway = shared.Any(fact => fact.IsFatal);
         if (failsAnyway) yield return DescribeShared(shared);
-        else if (effects is [] && !changes.Intersect(values).Any()) yield return DescribeNoEffect();
+        else if (effects is [] && !changes.Intersect(measureFacts).Any()) yield return DescribeNoEffect();
         foreach (Fact effect in effects) yield return Describe(effect, FindCounterpart(effect, ControlHarms));
-        foreach (Fact change in changes) yield return Describe(change, FindCounterpart(change, [.. values, .. steps]));
+        foreach (Fact change in changes)
+            yield return Describe(change, FindCounterpart(change, [.. measureFacts, .. steps]));
         foreach (Fact fate in fates) yield return Describe(fate, null);
-        foreach (Fact step in kept) yield return Describe(step, null);
+        foreach (Fact step in keptSteps) yield return Describe(step, null);
         foreach (Fact avoided in ControlHarms.Where(fact => fact.IsFatal
             && !effects.Concat(shared).Any(effect => effect.Topic == fact.Topic)))
             yield return $"Only without {NameMishaps()}, {lines.DescribeFacts([avoided])}.";
@@ -62,13 +63,14 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
 
     private Fact[] ListHarms(bool areShared) =>
     [
-        .. new HarmFacts(outcomes) { Includes = stalls => IsShared(harms.Describe(stalls)) == areShared }.List()
+        .. new HarmFacts(outcomes) { IncludesStalls = stalls => IsShared(harms.Describe(stalls)) == areShared }.List()
             .Where(fact => fact.Scope == set.Scope && IsShared(fact) == areShared),
     ];
 
     /// <summary>The control's fact on the same thing; null for none. Unless fatal, facts match by label, as the stalls
     /// of all stages have one topic.</summary>
-    private Fact? FindCounterpart(Fact fact, Fact[] among) => Array.Find(among, other => other.Scope == control.Scope
+    private Fact? FindCounterpart(Fact fact,
+        Fact[] candidates) => Array.Find(candidates, other => other.Scope == control.Scope
         && (fact.IsFatal ? other.Topic == fact.Topic : other.Label == fact.Label));
 
     /// <summary>Whether the control has a harm too. A lesser harm may differ in half of the runs, as that is largely
@@ -82,29 +84,30 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     }
 
     private static bool HaveSimilarSize(Fact harm, Fact other) =>
-        Fact.Graded([harm, other], HarmFacts.FactorOf(harm.Rank)).All(fact => fact.Grade == 0);
+        Fact.AssignGrades([harm, other], HarmFacts.SizeFactorOf(harm.Rank)).All(fact => fact.Grade == 0);
 
     private bool HasChanged(Fact measure, Fact[] all) => measure.Scope == set.Scope && !measure.IsMinor
-        && FindCounterpart(measure, all)?.Likeness != measure.Likeness;
+        && FindCounterpart(measure, all)?.LikenessKey != measure.LikenessKey;
 
     /// <summary>A sentence on a fact, with the control's value in parentheses if there is one.</summary>
     /// <param name="other">The control's counterpart; null for none.</param>
     private RichText Describe(Fact fact, Fact? other)
     {
-        RichText? value = other switch
+        RichText? controlValue = other switch
         {
             // A fatal harm of the control may have hidden another.
             null => fact.IsFatal && !hasNamedMishaps && !ControlHarms.Any(harm => harm.IsFatal) ? "none" : null,
             { Count: { } count } when HaveSimilarSize(fact, other) => RichText.Say($"{count.Runs} of {count.OfRuns}"),
-            { Size: { } size } => size.Alone().Words,
+            { Size: { } size } => size.WithoutUpTo().Words,
             _ => null,
         };
-        if (value is null) return Capitalized(lines.DescribeFacts([fact])) + ".";
+        if (controlValue is null) return Capitalized(lines.DescribeFacts([fact])) + ".";
 
         // The fact may have its own parenthesis.
         string detail = fact.Sequel is { Kind: SequelKind.Aside } aside ? $"{aside.Words}; " : "";
         if (detail is not "") fact = fact with { Sequel = null };
-        return Capitalized(lines.DescribeFacts([fact], RichText.Say($" ({detail}{value} {Without})"))) + ".";
+        return Capitalized(lines.DescribeFacts([fact], RichText.Say($" ({detail}{controlValue} {WithoutMishaps})")))
+            + ".";
     }
 
     private RichText DescribeNoEffect()
@@ -123,11 +126,11 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         IEnumerable<RichText> clauses =
             from fact in shared
             let other = FindCounterpart(fact, ControlHarms)!
-            let runs = fact.Count!.Share < 1 && fact.Runs == other.Runs ? fact.Runs : ""
+            let runs = fact.Count!.Share < 1 && fact.RunsPhrase == other.RunsPhrase ? fact.RunsPhrase : ""
             let sequel = fact.Sequel is { IsInline: true } ? null : fact.Sequel
-            let brief = fact with { Cause = "", Runs = runs, Sequel = sequel }
+            let brief = fact with { Cause = "", RunsPhrase = runs, Sequel = sequel }
             select lines.DescribeFacts([fact.IsFatal ? fact : brief, other]);
-        return $"{(hasNamedMishaps ? "Either way" : $"With or {Without}")}, {RichText.Join("; ", clauses)}.";
+        return $"{(hasNamedMishaps ? "Either way" : $"With or {WithoutMishaps}")}, {RichText.Join("; ", clauses)}.";
     }
 
     private string NameMishaps()

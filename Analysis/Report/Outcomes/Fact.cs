@@ -4,7 +4,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>One thing that happened in the runs of one set and condition, such as a stall, with the pieces of text that
-/// report it. Facts of different sets are alike if their <see cref="Likeness"/> is equal, and then share a
+/// report it. Facts of different sets are alike if their <see cref="LikenessKey"/> is equal, and then share a
 /// clause.</summary>
 /// <param name="Topic">What it is about, as a clause without values, such as <c>the chain stalled</c>.</param>
 /// <param name="Say">Words some alike facts as one clause, which holds for each of them.</param>
@@ -22,7 +22,7 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
 
     /// <summary>What follows the label to say where it is largest, such as <c> was longest</c>; null if it has no
     /// superlative of its own.</summary>
-    public string? Most { get; init; }
+    public string? Superlative { get; init; }
 
     /// <summary>How large it was, such as a stall's length; null if it has no size.</summary>
     public FormattedValue? Size { get; init; }
@@ -35,7 +35,7 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     public RunCount? Count { get; init; }
 
     /// <summary>The count as text, such as <c> in 3 of 10 runs</c>; empty if it is left out.</summary>
-    public string Runs { get; init; } = "";
+    public string RunsPhrase { get; init; } = "";
 
     /// <summary>Why it happened, after a comma; empty if that is not known.</summary>
     public string Cause { get; init; } = "";
@@ -79,14 +79,15 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     public bool IsMeasure => Rank is null && !IsStep && !IsRequested;
 
     /// <summary>Equal for the facts that one clause can tell.</summary>
-    public string Likeness => string.Join('|', Topic, Label, Grade, Runs, Cause, Sequel?.Text);
+    public string LikenessKey => string.Join('|', Topic, Label, Grade, RunsPhrase, Cause, Sequel?.Text);
 
     /// <summary>Sorts facts by size and sets their <see cref="Grade"/>. A new grade starts where a fact is smaller than
     /// the largest of the current grade by over a factor, or is censored differently.</summary>
     /// <param name="slack">A further difference that chance alone may cause, in the unit of the sizes.</param>
-    public static IEnumerable<Fact> Graded(IEnumerable<Fact> facts, double factor, double slack = 0)
+    public static IEnumerable<Fact> AssignGrades(IEnumerable<Fact> facts, double factor, double slack = 0)
     {
-        List<List<Fact>> grades = Outcomes.Grouped(facts.OrderByDescending(fact => fact.Size?.Value), StartsNewGrade);
+        List<List<Fact>> grades =
+            Outcomes.GroupNeighbours(facts.OrderByDescending(fact => fact.Size?.Value), StartsNewGrade);
         return grades.SelectMany((alike, grade) => alike.Select(fact => fact with { Grade = grade }));
 
         bool StartsNewGrade(Fact top, Fact fact) =>
@@ -94,15 +95,16 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     }
 
     /// <summary>The size of the worst run among alike facts.</summary>
-    public static RichText Largest(Fact[] alike) => FormattedValue.Largest(alike.Select(fact => fact.Size!)).Plainly;
+    public static RichText SayLargest(Fact[] alike) =>
+        FormattedValue.Largest(alike.Select(fact => fact.Size!)).WordsWithoutIdleUpTo;
 
-    /// <summary>Like <see cref="Largest"/>, for a clause such as "reached …" that already implies a maximum. It has "up
-    /// to" only if the sets differ.</summary>
-    public static RichText Peak(Fact[] alike) =>
-        FormattedValue.Largest(alike.Select(fact => fact.Size!.Alone())).Plainly;
+    /// <summary>Like <see cref="SayLargest"/>, for a clause such as "reached …" that already implies a maximum. It has
+    /// "up to" only if the sets differ.</summary>
+    public static RichText SayPeak(Fact[] alike) =>
+        FormattedValue.Largest(alike.Select(fact => fact.Size!.WithoutUpTo())).WordsWithoutIdleUpTo;
 
     /// <summary>The typical size of alike facts: one value, or the ends of their narrow range.</summary>
-    public static RichText Typical(Fact[] alike)
+    public static RichText SayTypical(Fact[] alike)
     {
         FormattedValue low = alike.MinBy(fact => fact.Size!.Value)!.Size!,
             high = alike.MaxBy(fact => fact.Size!.Value)!.Size!;

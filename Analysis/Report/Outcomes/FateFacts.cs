@@ -24,27 +24,28 @@ internal static class FateFacts
         from nodes in SelectFates(sample)
         group (sample, nodes) by nodes.Key into same
         orderby same.Key descending
-        let groups = same.ToDictionary(entry => entry.sample.Scope, entry => entry.nodes)
-        from fact in Fact.Graded(same.Select(entry => Describe(entry.sample, groups)), CatchUpFactor)
-        let catchUp = groups[fact.Scope].LongestCatchUp
+        let fatesByScope = same.ToDictionary(entry => entry.sample.Scope, entry => entry.nodes)
+        from fact in Fact.AssignGrades(same.Select(entry => Describe(entry.sample, fatesByScope)), CatchUpFactor)
+        let catchUp = fatesByScope[fact.Scope].LongestCatchUp
         select fact with { Size = catchUp is { } seconds ? FormattedValue.Duration(seconds) : null };
 
     /// <summary>The longest time to catch up in a set's runs; null if none measured one.</summary>
     public static FormattedValue? ReadCatchUp(ScopedRuns sample)
     {
-        FormattedValue[] each = [.. sample.Runs.Where(run => run.ForkedSince is null)
+        FormattedValue[] timesByRun = [.. sample.Runs.Where(run => run.ForkedSince is null)
             .Select(run => run.Find(FateObserver.CatchUpTime.Name)).Where(time => time is not null)
             .Select(time => FormattedValue.Duration(time!.Value))];
-        return each is [] ? null : FormattedValue.Largest(each);
+        return timesByRun is [] ? null : FormattedValue.Largest(timesByRun);
     }
 
     /// <summary>The groups of nodes to report for one set and condition.</summary>
     private static IEnumerable<FateText> SelectFates(ScopedRuns sample)
     {
-        FateText[] all = FateText.Find(sample.Runs);
-        foreach (FateText nodes in all.Where(fate => IsReported(fate, all) && !WouldMislead(fate, all)))
+        FateText[] allFates = FateText.Find(sample.Runs);
+        foreach (FateText nodes in allFates.Where(fate => IsReported(fate, allFates) && !WouldMislead(fate, allFates)))
         {
-            FateText[] ofKind = Array.FindAll(all, other => other.Key.Kind == nodes.Key.Kind && IsReported(other, all));
+            FateText[] ofKind =
+                Array.FindAll(allFates, other => other.Key.Kind == nodes.Key.Kind && IsReported(other, allFates));
             if (ofKind.Length <= MaxEndings) yield return nodes;
             else if (nodes == ofKind[0]) yield return nodes.WithoutTimes();
         }
@@ -53,38 +54,41 @@ internal static class FateFacts
     /// <summary>Whether a group is reported. Findings already cover stuck nodes, and those that diverged after random
     /// events. Nodes that a fault keeps offline are reported only beside some that returned, or it would seem that all
     /// did.</summary>
-    private static bool IsReported(FateText nodes, FateText[] all) => nodes.Key switch
+    private static bool IsReported(FateText nodes, FateText[] allFates) => nodes.Key switch
     {
         { Ending: FateEnding.Stuck } or { IsRandom: true, Ending: >= FateEnding.Repaired } => false,
         { Kind: FateKind.Offline, Ending: FateEnding.Offline, IsBack: false } =>
-            !nodes.Key.IsRandom && all.Any(other => other.Key is { Kind: FateKind.Offline, IsBack: true }),
+            !nodes.Key.IsRandom && allFates.Any(other => other.Key is { Kind: FateKind.Offline, IsBack: true }),
         _ => true,
     };
 
     /// <summary>Whether a group of random nodes that caught up would mislead, because others that fared worse are not
     /// reported.</summary>
-    private static bool WouldMislead(FateText nodes, FateText[] all) =>
+    private static bool WouldMislead(FateText nodes, FateText[] allFates) =>
         nodes.Key is { IsRandom: true, Ending: FateEnding.CaughtUp }
-        && all.Any(other => other.Key.Kind == nodes.Key.Kind && other.Key.IsRandom && !IsReported(other, all));
+        && allFates.Any(other => other.Key.Kind == nodes.Key.Kind && other.Key.IsRandom
+            && !IsReported(other, allFates));
 
-    private static Fact Describe(ScopedRuns sample, Dictionary<FindingScope, FateText> groups)
+    private static Fact Describe(ScopedRuns sample, Dictionary<FindingScope, FateText> fatesByScope)
     {
-        FateText text = groups[sample.Scope];
+        FateText text = fatesByScope[sample.Scope];
         bool hasCaughtUp = text.Key.Ending is FateEnding.CaughtUp;
-        return new(sample.Scope, text.Topic, alike => FateText.Merge(alike.Select(fact => groups[fact.Scope])).Clause())
+        return new(sample.Scope, text.Topic, alike => FateText.Merge(alike.Select(fact => fatesByScope[fact.Scope]))
+            .Clause())
         {
-            Most = " last",
+            Superlative = " last",
 
             // This size serves only for grading. It has a floor, as shorter times do not differ in any way that
             // matters.
             Size = text.LongestCatchUp is { } seconds
                 ? FormattedValue.Duration(Math.Max(seconds, Stall.ShortestReported.TotalSeconds / CatchUpFactor))
                 : null,
-            Runs = text.Runs == sample.Runs.Count ? "" : Invariant($" in {text.Runs} of {sample.Runs.Count} runs"),
+            RunsPhrase =
+                text.RunCount == sample.Runs.Count ? "" : Invariant($" in {text.RunCount} of {sample.Runs.Count} runs"),
             Metric = hasCaughtUp && text.LongestCatchUp is not null ? FateObserver.CatchUpTime.Name : null,
             IsRequested = !text.Key.IsRandom,
             IsQuickReturn = hasCaughtUp && text.Key.Kind is FateKind.Offline or FateKind.CutOff
-                && text.LongestCatchUp < RunStall.Minute && text.Runs == sample.Runs.Count,
+                && text.LongestCatchUp < RunStall.OutageSeconds && text.RunCount == sample.Runs.Count,
         };
     }
 }

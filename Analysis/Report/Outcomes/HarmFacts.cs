@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report;
 /// stalls.</summary>
 internal sealed class HarmFacts(Outcomes outcomes)
 {
-    private const string Stalled = "the chain was interrupted";
+    private const string StallTopic = "the chain was interrupted";
 
     /// <summary>Losses are alike within this factor, as they are often few, and vary much by chance.</summary>
     private const double LossFactor = 2;
@@ -19,53 +19,53 @@ internal sealed class HarmFacts(Outcomes outcomes)
     private readonly ScenarioResult result = outcomes.Result;
 
     /// <summary>Selects the stalls that may be reported.</summary>
-    public Predicate<StageStalls> Includes { get; init; } = _ => true;
+    public Predicate<StageStalls> IncludesStalls { get; init; } = _ => true;
 
     /// <summary>The factor within which the sizes of a kind of harm are alike.</summary>
-    public static double FactorOf(OutcomeRank? rank) =>
-        rank is OutcomeRank.Losses ? LossFactor : HarmFindings.SizeFactor;
+    public static double SizeFactorOf(OutcomeRank? rank) =>
+        rank is OutcomeRank.Losses ? LossFactor : HarmFindings.DistinctSizeRatio;
 
     /// <summary>All harms, the most severe first.</summary>
     public IEnumerable<Fact> List() => outcomes.Reported.SelectMany(ListFacts).Concat(ListUnsealed())
-        .Concat(Fact.Graded(ListStalls().Select(Describe), HarmFindings.SizeFactor))
+        .Concat(Fact.AssignGrades(ListStalls().Select(Describe), HarmFindings.DistinctSizeRatio))
         .OrderBy(fact => fact.Rank);
 
     /// <summary>Counts the transactions that stayed unsealed, where no finding does. That on a halt or an overload
     /// explains them, but does not say how many there are.</summary>
-    private IEnumerable<Fact> ListUnsealed() => Fact.Graded(
+    private IEnumerable<Fact> ListUnsealed() => Fact.AssignGrades(
         from sample in result.Samples
         let runs = sample.Runs.Where(run => run.Health?.LongestWaits?.Overdue > 0).ToArray()
         where runs is not [] && !result.AsksVerdict && !HasFindingOnUnsealed(sample.Scope)
         let counts = runs.Select(run => new FormattedValue(run.Health!.LongestWaits!.Value.Overdue, Notation.Count))
         let count = new RunCount(runs.Length, sample.Runs.Count, null)
         select new Fact(sample.Scope, "transactions stayed unsealed",
-            alike => Say($"{Fact.Largest(alike)} transactions stayed unsealed"))
+            alike => Say($"{Fact.SayLargest(alike)} transactions stayed unsealed"))
         {
             Rank = OutcomeRank.Losses,
             Size = FormattedValue.Largest(counts),
             Count = count,
-            Runs = NameRuns(count, countsAll: false),
+            RunsPhrase = NameRuns(count, countsEvenIfAll: false),
             Metric = TransactionHarm.Slow.Name,
         },
         LossFactor);
 
     private bool HasFindingOnUnsealed(FindingScope scope) => outcomes.Reported.Any(finding =>
         finding.Rule.Symptom is SymptomKind.UnsealedTransactions
-        && finding.Occurrences.Any(found => result.AsSampled(found.Scope) == scope));
+        && finding.Occurrences.Any(occurrence => result.ScopeInSamples(occurrence.Scope) == scope));
 
-    private IEnumerable<Fact> ListFacts(FindingGroup finding) => Fact.Graded(
-        finding.Occurrences.GroupBy(found => result.AsSampled(found.Scope))
+    private IEnumerable<Fact> ListFacts(FindingGroup finding) => Fact.AssignGrades(
+        finding.Occurrences.GroupBy(occurrence => result.ScopeInSamples(occurrence.Scope))
             .Select(group => Describe(finding, group.Key, [.. group])),
-        FactorOf(finding.Rule.Rank));
+        SizeFactorOf(finding.Rule.Rank));
 
     private Fact Describe(FindingGroup finding, FindingScope scope, Occurrence[] occurrences)
     {
         FindingRule rule = finding.Rule;
-        RunCount count = ProblemRows.Counts(result, occurrences)[scope];
+        RunCount count = ProblemRows.CountByScope(result, occurrences)[scope];
 
         // A lone occurrence's detail follows in parentheses, unless the rule words its own clause.
         bool hasDetail = occurrences is [{ Detail: not null, Label: null, IsTrendOnly: false }]
-            && rule.Clause?.Invoke(occurrences) is null && rule.Severity is not FindingSeverity.Error;
+            && rule.ClauseWithSize?.Invoke(occurrences) is null && rule.Severity is not FindingSeverity.Error;
 
         // A verdict, or an outcome that stops the plan, needs its evidence. Otherwise no count means all runs.
         bool needsCount =
@@ -74,12 +74,14 @@ internal sealed class HarmFacts(Outcomes outcomes)
         {
             Rank = rule.Rank,
             Finding = finding,
-            Label = MarkIfLate(ProblemLabels.Name(finding, occurrences)),
-            Size = occurrences.Select(found => rule.Size?.Read(found) ?? found.Size).MaxBy(size => size?.Value),
+            Label = MarkIfLate(ProblemLabels.NameWithoutSize(finding, occurrences)),
+            Size = occurrences.Select(occurrence => rule.Size?.Read(occurrence) ?? occurrence.Size)
+                .MaxBy(size => size?.Value),
             Count = count,
-            AccompaniesHalt = occurrences.All(found => found.Runs is [_, ..] runs && runs.All(RunStalls.HasHalt)),
-            Runs = NameRuns(count, countsAll: needsCount),
-            Cause = rule.Reason?.Invoke(occurrences) ?? AffectedRuns.Because(rule, occurrences) ?? "",
+            AccompaniesHalt =
+                occurrences.All(occurrence => occurrence.Runs is [_, ..] runs && runs.All(RunStalls.HasHalt)),
+            RunsPhrase = NameRuns(count, countsEvenIfAll: needsCount),
+            Cause = rule.Reason?.Invoke(occurrences) ?? AffectedRuns.CauseClause(rule, occurrences) ?? "",
             Sequel = hasDetail ? Sequel.Aside(occurrences[0].Detail!.Text) : rule.Sequel?.Invoke(occurrences),
             Metric = result.Divergence is null ? null : rule.Rate?.Metric,
         };
@@ -91,9 +93,9 @@ internal sealed class HarmFacts(Outcomes outcomes)
         RichText SayAlike(Fact[] alike)
         {
             Occurrence[] all = [.. finding.Occurrences
-                .Where(found => alike.Any(other => other.Scope == result.AsSampled(found.Scope)))];
+                .Where(occurrence => alike.Any(other => other.Scope == result.ScopeInSamples(occurrence.Scope)))];
             RichText what = ProblemLabels.Describe(finding, all).WithOpening(MarkIfLate);
-            return ProblemLabels.IsAboutOneRun(result) ? what + ProblemLabels.Onset(rule, all) : what;
+            return ProblemLabels.IsAboutOneRun(result) ? what + ProblemLabels.DescribeOnset(rule, all) : what;
         }
     }
 
@@ -101,15 +103,15 @@ internal sealed class HarmFacts(Outcomes outcomes)
     private Fact WithDivergedNodes(Fact fact)
     {
         if (Outcomes.FindArm(result, fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm) return fact;
-        RoleDivergence role = DivergenceValues.Leading(result.Divergence!, arm);
+        RoleDivergence role = DivergenceValues.LeadingRole(result.Divergence!, arm);
         FormattedValue nodes = DivergenceValues.PerUpgrade(arm, role);
-        string mean = arm.Runs > 1 ? " on average" : "";
+        string averageNote = arm.Runs > 1 ? " on average" : "";
 
         // Where nodes keep diverging or rejoining, the counts depend on how long they were observed.
-        mean += FindRejoins(result, arm) is { } rejoins
+        averageNote += FindRejoins(result, arm) is { } rejoins
             ? $", and {rejoins.Words(arm)}, over {PeriodText.Length(result.Divergence!)}"
             : PeriodText.Over(result.Divergence!, [arm]);
-        return fact with { Size = nodes, Sequel = Sequel.Aside($"{nodes} {Strings.NodesOf(role.Role)}{mean}") };
+        return fact with { Size = nodes, Sequel = Sequel.Aside($"{nodes} {Strings.NodesOf(role.Role)}{averageNote}") };
     }
 
     /// <summary>The rate of diverged rejoins, if it is worth reporting: some diverged, and there are more rejoins than
@@ -118,7 +120,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
     public static CountedRate? FindRejoins(ScenarioResult result, DivergenceArm arm)
     {
         CountedRate rejoins = CountedRate.Of(RateMetrics.Rejoin.Metric.Name)!;
-        if (rejoins.In(arm) is not { Events: > 0 } count || count.Total <= arm.Runs) return null;
+        if (rejoins.CountIn(arm) is not { Events: > 0 } count || count.Total <= arm.Runs) return null;
         return ReportedMetrics.OfUpgrade(result).Contains(rejoins.Metric) ? rejoins : null;
     }
 
@@ -127,25 +129,25 @@ internal sealed class HarmFacts(Outcomes outcomes)
     /// all sets have is left to the table.</summary>
     private IEnumerable<StageStalls> ListStalls()
     {
-        StageStalls[][] chosen = [.. result.Samples.Select(sample => ChooseStalls(sample).ToArray())];
-        if (chosen.Length < 2 || result.AsksVerdict || result.Control is not null)
-            return chosen.SelectMany(stalls => stalls);
+        StageStalls[][] chosenBySample = [.. result.Samples.Select(sample => ChooseStalls(sample).ToArray())];
+        if (chosenBySample.Length < 2 || result.AsksVerdict || result.Control is not null)
+            return chosenBySample.SelectMany(stalls => stalls);
         StageStalls[] all = [.. result.Samples.SelectMany(StageStalls.Find).Where(stalls => !stalls.Longest.IsHalt)];
-        StageStalls[] longest = [.. chosen.SelectMany(stalls => stalls.Take(1))];
-        IEnumerable<StageStalls> asLong = all.Where(stalls => (stalls.HasOwnCause || IsInAll(stalls))
+        StageStalls[] longest = [.. chosenBySample.SelectMany(stalls => stalls.Take(1))];
+        IEnumerable<StageStalls> equallyLong = all.Where(stalls => (stalls.HasOwnCause || IsInAllSamples(stalls))
             && longest.Any(other => IsAsLong(stalls, other)));
-        IEnumerable<StageStalls> lesser = chosen.SelectMany(stalls => stalls.Skip(1))
-            .Where(stalls => stalls.Size.Value >= RunStall.Minute || !IsInAll(stalls));
-        return longest.Concat(lesser).Concat(asLong)
+        IEnumerable<StageStalls> lesser = chosenBySample.SelectMany(stalls => stalls.Skip(1))
+            .Where(stalls => stalls.Size.Value >= RunStall.OutageSeconds || !IsInAllSamples(stalls));
+        return longest.Concat(lesser).Concat(equallyLong)
             .DistinctBy(stalls => (stalls.Sample.Scope, stalls.Stage, stalls.IsPlanned));
 
-        bool IsInAll(StageStalls stalls) =>
-            all.Count(other => IsAsLong(stalls, other) && IsAsLong(other, stalls)) == chosen.Length;
+        bool IsInAllSamples(StageStalls stalls) =>
+            all.Count(other => IsAsLong(stalls, other) && IsAsLong(other, stalls)) == chosenBySample.Length;
     }
 
     private static bool IsAsLong(StageStalls stalls, StageStalls other) =>
         (stalls.Stage, stalls.IsPlanned) == (other.Stage, other.IsPlanned)
-        && HarmFindings.SizeFactor * stalls.Size.Value >= other.Size.Value;
+        && HarmFindings.DistinctSizeRatio * stalls.Size.Value >= other.Size.Value;
 
     /// <summary>A sample's stalls to report, the longest first: its longest stall, its longest planned pause, and
     /// stalls of half a minute or more that have another cause. Those under half as long as the longest are left
@@ -153,11 +155,11 @@ internal sealed class HarmFacts(Outcomes outcomes)
     private IEnumerable<StageStalls> ChooseStalls(ScopedRuns sample)
     {
         StageStalls[] all = [.. StageStalls.Find(sample)];
-        StageStalls[] candidates = [.. all.Where(stage => stage.HasOwnCause).Select(stage => Downstream(stage, all))
-            .Distinct().Where(stage => Includes(stage)).OrderByDescending(stage => stage.Size.Value)];
+        StageStalls[] candidates = [.. all.Where(stage => stage.HasOwnCause).Select(stage => PreferSealing(stage, all))
+            .Distinct().Where(stage => IncludesStalls(stage)).OrderByDescending(stage => stage.Size.Value)];
         StageStalls[] longest = [.. candidates.DistinctBy(stage => stage.IsPlanned)];
         return candidates.Where(stage => 2 * stage.Size.Value >= candidates[0].Size.Value)
-            .Where(stage => longest.Contains(stage) || stage.Size.Value >= RunStall.Minute / 2)
+            .Where(stage => longest.Contains(stage) || stage.Size.Value >= RunStall.OutageSeconds / 2)
             .DistinctBy(CauseUnlessPlanned);
 
         static StallCause? CauseUnlessPlanned(StageStalls stage) =>
@@ -166,7 +168,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
 
     /// <summary>Replaces a stall of execution with the stall of sealing that has the same cause, if any, as that is
     /// what clients notice. Runs list it under either stage, depending on whether it lasts a minute.</summary>
-    private static StageStalls Downstream(StageStalls stalls, StageStalls[] all) =>
+    private static StageStalls PreferSealing(StageStalls stalls, StageStalls[] all) =>
         stalls.Stage is not StalledStage.Execution ? stalls : all.FirstOrDefault(other =>
             other is { Stage: StalledStage.Sealing, Longest.IsHalt: false } && other.IsPlanned == stalls.IsPlanned
             && other.Longest.Cause?.Cause == stalls.Longest.Cause?.Cause, stalls);
@@ -174,16 +176,16 @@ internal sealed class HarmFacts(Outcomes outcomes)
     public Fact Describe(StageStalls stalls)
     {
         string label = StageStalls.Label([stalls]);
-        return new(stalls.Sample.Scope, Stalled, alike => Say($"{label} for {Fact.Largest(alike)}"))
+        return new(stalls.Sample.Scope, StallTopic, alike => Say($"{label} for {Fact.SayLargest(alike)}"))
         {
             Rank = OutcomeRank.Stall,
             Label = label,
             Stalls = stalls,
-            Most = " longest",
+            Superlative = " longest",
             Size = stalls.Size,
             Count = stalls.Count,
-            Runs = NameRuns(stalls.Count, countsAll: result.AsksVerdict),
-            Cause = stalls.IsPlanned ? "" : CauseText.InGeneral(stalls.Longest) ?? "",
+            RunsPhrase = NameRuns(stalls.Count, countsEvenIfAll: result.AsksVerdict),
+            Cause = stalls.IsPlanned ? "" : CauseText.BecauseInGeneral(stalls.Longest) ?? "",
             Sequel = stalls switch
             {
                 { IsPlanned: true } => new Sequel(SequelKind.Remark, "as planned"),
@@ -201,9 +203,9 @@ internal sealed class HarmFacts(Outcomes outcomes)
     }
 
     /// <summary>For instance <c> in 3 of 10 runs</c>; empty where the count says nothing.</summary>
-    private string NameRuns(RunCount count, bool countsAll)
+    private string NameRuns(RunCount count, bool countsEvenIfAll)
     {
-        bool isImplied = count.OfRuns == 1 || (!countsAll && count.Runs == count.OfRuns);
+        bool isImplied = count.OfRuns == 1 || (!countsEvenIfAll && count.Runs == count.OfRuns);
         if (result.RareCause is null && isImplied) return "";
         return Say($" in {(count.IsLowerBound ? "at least " : "")}{count.Runs} of {Strings.Count(count.OfRuns, "run")}")
             .Text;

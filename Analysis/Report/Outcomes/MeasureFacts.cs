@@ -15,17 +15,17 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     private const double CountFactor = 1.5;
 
     /// <summary>Small healthy networks time out in about such a share of their views.</summary>
-    private const double TypicalTimeouts = 0.2;
+    private const double TypicalTimeoutShare = 0.2;
 
     /// <summary>The seconds that one unlucky view adds to a run's longest wait.</summary>
-    private const double OneTimeout = 2;
+    private const double OneTimeoutSeconds = 2;
 
     /// <summary>An epoch that ends within so many seconds of its target is on time.</summary>
-    private const double OnTime = 5;
+    private const double OnTimeSeconds = 5;
 
-    private const string MissedEnd = "the epoch missed its target end";
+    private const string MissedEndClause = "the epoch missed its target end";
 
-    public const string Timeouts = "local-timeouts";
+    public const string TimeoutsMetric = "local-timeouts";
 
     private readonly ClientWaits waits = new(result);
     private readonly PlanProgress progress = new(result);
@@ -73,15 +73,16 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     private IEnumerable<Fact> ListWaits()
     {
         if (waits.Median is not { DisplayName: var latencyName } median) return [];
-        Fact[] medians = ListMedians(median), tails = ListTails(), changes = [.. ListLastingChanges(latencyName)];
+        Fact[] medians = ListMedians(median), tails = ListTails(), lastingChanges =
+            [.. ListLastingChanges(latencyName)];
         Fact[] finality = HasStalls ? [] : ListMedians(waits.Finality);
         if (!DifferInSize(finality)) finality = [];
         bool isTailShared = !DifferInSize(tails) && tails.Length == result.Samples.Count;
 
         // A set's own stall already says how long its clients waited, but not how long they would have without it.
         if (!isTailShared && result.Control is null) tails = Array.FindAll(tails, tail => !HasStall(tail.Scope));
-        changes = Array.FindAll(changes, change => result.Samples.Count == 1 || !HasStall(change.Scope));
-        if (changes is not []) return [.. changes, .. tails];
+        lastingChanges = Array.FindAll(lastingChanges, change => result.Samples.Count == 1 || !HasStall(change.Scope));
+        if (lastingChanges is not []) return [.. lastingChanges, .. tails];
         if (DifferInSize(medians) && !result.IsDisturbed)
             return [.. medians.Select(fact => fact with { IsSteady = true }), .. finality];
 
@@ -93,8 +94,8 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         if (DifferInSize(medians) || medians is []) return tails;
 
         // All sets are alike in both the median and the tail.
-        return [.. finality, .. ListSlow(), .. tails.Select(tail =>
-            tail with { Say = alike => Say($"{tail.Say(alike)} (median: {Fact.Typical(medians)})") })];
+        return [.. finality, .. ListSlowCounts(), .. tails.Select(tail =>
+            tail with { Say = alike => Say($"{tail.Say(alike)} (median: {Fact.SayTypical(medians)})") })];
     }
 
     private bool HasStalls => harms.Any(harm => harm.Rank is OutcomeRank.Stall or OutcomeRank.Halt);
@@ -108,50 +109,51 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         result.Samples.Select(sample => ClientWaits.ReadTypical(sample, latency)).OfType<TypicalTime>(),
         latency?.DisplayName ?? "", " was longest", time => Say($"{latency!.DisplayName} was {time}"));
 
-    private Fact[] ListTails() => [.. Fact.Graded(
+    private Fact[] ListTails() => [.. Fact.AssignGrades(
         from sample in result.Samples
         let size = waits.ReadTail(sample)
         where size is not null
         let topic = waits.TailName
         let isTypical = IsTypical(sample, size)
         select new Fact(sample.Scope, topic, alike => isTypical
-            ? Say($"{topic} stayed within {alike.MaxBy(fact => fact.Size!.Value)!.Size!.Alone()}")
-            : Say($"{topic} reached {Fact.Peak(alike)}"))
+            ? Say($"{topic} stayed within {alike.MaxBy(fact => fact.Size!.Value)!.Size!.WithoutUpTo()}")
+            : Say($"{topic} reached {Fact.SayPeak(alike)}"))
         {
-            Most = " was longest",
+            Superlative = " was longest",
             Size = size,
             Metric = NameMetric(size),
             IsTypical = isTypical,
             Cause = isTypical ? "" : ExplainTail(sample),
         },
-        HarmFindings.SizeFactor, slack: waits.HasLongest ? OneTimeout : 0)];
+        HarmFindings.DistinctSizeRatio, slack: waits.HasLongestWait ? OneTimeoutSeconds : 0)];
 
     /// <summary>Why a long wait occurred; empty if a stall already explains it, or the cause is unknown.</summary>
     private string ExplainTail(ScopedRuns sample) =>
-        HasStall(sample.Scope) || !waits.HasLongest ? "" : CauseText.InGeneral(waits.FindBlocker(sample)) ?? "";
+        HasStall(sample.Scope) || !waits.HasLongestWait ? "" : CauseText.BecauseInGeneral(waits.FindBlocker(sample))
+            ?? "";
 
     /// <summary>A tail that is close to a short median is healthy, and must not sound like a harm.</summary>
     private bool IsTypical(ScopedRuns sample, FormattedValue tail) =>
         tail.Censoring is Statistics.CensoringKind.None && tail.Value < TransactionTimes.Horizon.TotalSeconds
-        && tail.Value < RunDelays.TypicalTail * ClientWaits.ReadTypical(sample, waits.Median)?.Median.Value;
+        && tail.Value < RunDelays.TypicalTailFactor * ClientWaits.ReadTypical(sample, waits.Median)?.Median.Value;
 
     /// <summary>The metric that would judge a tail: the count of slow transactions if there are any, else the
     /// p99.</summary>
     private string NameMetric(FormattedValue tail) =>
-        waits.HasLongest && tail.Value > TransactionTimes.Horizon.TotalSeconds
+        waits.HasLongestWait && tail.Value > TransactionTimes.Horizon.TotalSeconds
             ? TransactionHarm.Slow.Name
             : waits.Tail!.Name;
 
     /// <summary>The counts of slow transactions, if they differ. They may, even if the longest waits are
     /// alike.</summary>
-    private Fact[] ListSlow()
+    private Fact[] ListSlowCounts()
     {
-        Fact[] slow = [.. Fact.Graded(
+        Fact[] slow = [.. Fact.AssignGrades(
             from sample in result.Samples
-            let count = ClientWaits.ReadSlow(sample)
+            let count = ClientWaits.ReadSlowCount(sample)
             where count is not null
             select new Fact(sample.Scope, "transactions were slow",
-                alike => Say($"{Fact.Largest(alike)} transactions took over 30 s to seal"))
+                alike => Say($"{Fact.SayLargest(alike)} transactions took over 30 s to seal"))
             { Size = count, Metric = TransactionHarm.Slow.Name },
             CountFactor, slack: TransactionHarm.Slow.Criterion.Margin.Width)];
         return DifferInSize(slow) ? slow : [];
@@ -162,15 +164,15 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         var changes = result.Samples.Select(waits.ReadLastingChange).OfType<(TypicalTime Before, TypicalTime After)>()
             .ToDictionary(change => change.After.Sample.Scope);
         return TypicalTime.ToFacts(changes.Values.Select(change => change.After), $"{latencyName} changed for good",
-                most: null, time => Say($"{latencyName} became {time}"))
+                superlative: null, time => Say($"{latencyName} became {time}"))
             .Select(fact => fact with { Sequel = Sequel.Aside($"before: {changes[fact.Scope].Before.Median}") });
     }
 
-    private IEnumerable<Fact> ListLostViews() => Fact.Graded(
+    private IEnumerable<Fact> ListLostViews() => Fact.AssignGrades(
         from sample in result.Samples
         let share = ReadShareOfViews(sample, FinalizedChain.LostViews.Name)
-        where share?.Value >= RunDelays.MinLostViews
-        select new Fact(sample.Scope, "views were lost", alike => Say($"{Fact.Typical(alike)} of views were lost"))
+        where share?.Value >= RunDelays.MinLostViewShare
+        select new Fact(sample.Scope, "views were lost", alike => Say($"{Fact.SayTypical(alike)} of views were lost"))
         { Size = share, Metric = FinalizedChain.LostViews.Name },
         CountFactor);
 
@@ -178,21 +180,21 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     /// how little slack is left.</summary>
     private Fact[] ListTimeouts()
     {
-        Fact[] timeouts = [.. Fact.Graded(
+        Fact[] timeouts = [.. Fact.AssignGrades(
             from sample in result.Samples
-            let share = ReadShareOfViews(sample, Timeouts)
+            let share = ReadShareOfViews(sample, TimeoutsMetric)
             where share is not null
             select new Fact(sample.Scope, "nodes timed out",
-                alike => Say($"nodes timed out in {Fact.Typical(alike)} of views"))
-            { Size = share, Metric = Timeouts, IsMinor = true },
-            factor: 2, slack: TypicalTimeouts)];
+                alike => Say($"nodes timed out in {Fact.SayTypical(alike)} of views"))
+            { Size = share, Metric = TimeoutsMetric, IsMinor = true },
+            factor: 2, slack: TypicalTimeoutShare)];
         return DifferInSize(timeouts) ? timeouts : [];
     }
 
     /// <summary>Converts the median of a metric per 1000 views to a share. Null under time compression, which makes
     /// restarts more frequent, and after a halt, which leaves only the time before it.</summary>
     public static FormattedValue? ReadShareOfViews(ScopedRuns sample, string metric) =>
-        !sample.Runs.Any(run => run.Clock is not null || ClientWaits.HasStopped(run))
+        !sample.Runs.Any(run => run.Clock is not null || ClientWaits.HasForkedOrHalted(run))
         && TypicalTime.Read(sample, metric) is { Median: var perThousand }
             ? new FormattedValue(perThousand.Value / 1000, Notation.WholePercent, perThousand.Censoring)
             : null;
@@ -204,27 +206,30 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         TypicalTime[] ends = progress.EpochEnds;
         foreach (ScopedRuns sample in result.Samples)
         {
-            int[] counts = [.. sample.Runs.Select(PlanProgress.CountSwitchovers).Where(count => count > 0)];
-            double error = Array.Find(ends, end => end.Sample == sample)?.Median.Value ?? 0;
+            int[] switchoverCounts = [.. sample.Runs.Select(PlanProgress.CountSwitchovers).Where(count => count > 0)];
+            double endErrorSeconds = Array.Find(ends, end => end.Sample == sample)?.Median.Value ?? 0;
 
             // The finding on the schedule has the size of a larger error.
-            bool isReported = Math.Abs(error) > OnTime && !harms.Any(harm =>
+            bool reportsError = Math.Abs(endErrorSeconds) > OnTimeSeconds && !harms.Any(harm =>
                 harm.Scope == sample.Scope && harm.Finding?.Rule.Symptom is Comparison.SymptomKind.OffSchedule);
-            string offset = $"{FormattedValue.Duration(Math.Abs(error))} {(error > 0 ? "late" : "early")}";
-            if (counts is [])
+            string offset =
+                $"{FormattedValue.Duration(Math.Abs(endErrorSeconds))} {(endErrorSeconds > 0 ? "late" : "early")}";
+            if (switchoverCounts is [])
             {
-                if (isReported)
-                    yield return new Fact(sample.Scope, MissedEnd, _ => MissedEnd) { Sequel = Sequel.Aside(offset) };
+                if (reportsError)
+                    yield return new Fact(sample.Scope, MissedEndClause,
+                        _ => MissedEndClause) { Sequel = Sequel.Aside(offset) };
                 continue;
             }
 
-            string label = $"the next {(counts.Min() > 1 ? Strings.Count(counts.Min(), "epoch") : "epoch")} started";
+            string label =
+                $"the next {(switchoverCounts.Min() > 1 ? Strings.Count(switchoverCounts.Min(), "epoch") : "epoch")} started";
             yield return new Fact(sample.Scope, "the next epoch started", _ => label)
             {
                 Label = label,
-                Runs = counts.Length == sample.Runs.Count ? ""
-                    : Say($" in {counts.Length} of {sample.Runs.Count} runs").Text,
-                Sequel = isReported ? new Sequel(SequelKind.Adverb, offset) : null,
+                RunsPhrase = switchoverCounts.Length == sample.Runs.Count ? ""
+                    : Say($" in {switchoverCounts.Length} of {sample.Runs.Count} runs").Text,
+                Sequel = reportsError ? new Sequel(SequelKind.Adverb, offset) : null,
             };
         }
     }

@@ -15,7 +15,7 @@ internal sealed class MeasureRows(ScenarioResult result)
     public const string SlowEvent = "unsealed-transactions", OverdueEvent = "overdue", RefusedEvent = "refused",
         LostEvent = "lost";
 
-    private const string Unmeasured = "-", Slow = "Slow transactions";
+    private const string Unmeasured = "-", SlowLabel = "Slow transactions";
 
     private readonly ILookup<(StalledStage, bool IsPlanned), StageStalls> stalls =
         result.Samples.SelectMany(StageStalls.Find).ToLookup(stage => (stage.Stage, stage.IsPlanned));
@@ -26,10 +26,10 @@ internal sealed class MeasureRows(ScenarioResult result)
     /// happened is left out.</summary>
     public IEnumerable<OutcomeRow> List()
     {
-        bool keepsEmpty = !result.AsksVerdict && result.Samples.Count <= OutcomeTable.MaxColumns;
+        bool keepsEmptyRows = !result.AsksVerdict && result.Samples.Count <= OutcomeTable.MaxColumns;
         OutcomeRow[] harms = [.. ListStalls(), .. ListTransactions()];
         if (result.AsksVerdict) return harms.Where(row => row.Cells.Count > 0);
-        return harms.Where(row => keepsEmpty || row.Cells.Count > 0)
+        return harms.Where(row => keepsEmptyRows || row.Cells.Count > 0)
             .Concat(ListTimes().Where(row => row.Cells.Count > 0));
     }
 
@@ -37,7 +37,7 @@ internal sealed class MeasureRows(ScenarioResult result)
     public string? Explain()
     {
         OutcomeRow[] rows = [.. List()];
-        string slow = rows.Any(row => row.Label is Slow) ? "Slow means over 30 s to seal. " : "";
+        string slow = rows.Any(row => row.Label is SlowLabel) ? "Slow means over 30 s to seal. " : "";
         if (rows is []) return null;
         if (result.Seeds == 1) return $"{slow}Stalls count from 10 s.";
         return $"{slow}Stalls count from 10 s. " + (result.AsksVerdict ? "Values are those of the worst run."
@@ -58,20 +58,22 @@ internal sealed class MeasureRows(ScenarioResult result)
     }
 
     private OutcomeRow MakeRow(string label, StalledStage stage, bool isPlanned) => new(label,
-        stalls[(stage, isPlanned)].ToDictionary(each => each.Sample.Scope, MakeStallCell),
+        stalls[(stage, isPlanned)].ToDictionary(stageStalls => stageStalls.Sample.Scope, MakeStallCell),
         scope => DescribeAbsence(scope, stage, isPlanned));
 
-    private static OutcomeCell MakeStallCell(StageStalls each)
+    private static OutcomeCell MakeStallCell(StageStalls stageStalls)
     {
-        string runs = each.Count.Share < 1 ? Invariant($" ({each.Count.Runs} of {each.Count.OfRuns})") : "";
-        return OutcomeCell.Of(each.Size, each.Longest.Run.Key, StageStalls.NameEvent(each.Stage, each.IsPlanned), runs);
+        string runs =
+            stageStalls.Count.Share < 1 ? Invariant($" ({stageStalls.Count.Runs} of {stageStalls.Count.OfRuns})") : "";
+        return OutcomeCell.Of(stageStalls.Size, stageStalls.Longest.Run.Key,
+            StageStalls.NameEvent(stageStalls.Stage, stageStalls.IsPlanned), runs);
     }
 
     /// <summary>The cell of a stage without a recorded stall. A short stall is recorded under only one stage, although
     /// it may have stopped others.</summary>
     private string DescribeAbsence(FindingScope scope, StalledStage stage, bool isPlanned)
     {
-        if (!HoldsInAll(scope, StageStalls.CanShow)) return OutcomeRows.Unknown;
+        if (!HoldsInAllRuns(scope, StageStalls.CanShow)) return OutcomeRows.Unknown;
         return stage switch
         {
             // Only a finalized block seals another.
@@ -79,11 +81,13 @@ internal sealed class MeasureRows(ScenarioResult result)
 
             // One diverged node may execute through a pause. Runs without fates store no short stall of execution.
             StalledStage.Execution when (HasStall(StalledStage.Sealing) || HasStall(StalledStage.Finalization))
-                && (isPlanned || !HoldsInAll(scope, run => run.Health?.Nodes is not null)) => OutcomeRows.Unknown,
+                && (isPlanned || !HoldsInAllRuns(scope, run => run.Health?.NodeFates is not null)) =>
+                    OutcomeRows.Unknown,
             _ => SymptomText.None,
         };
 
-        bool HasStall(StalledStage other) => stalls[(other, isPlanned)].Any(each => each.Sample.Scope == scope);
+        bool HasStall(StalledStage other) =>
+            stalls[(other, isPlanned)].Any(stageStalls => stageStalls.Sample.Scope == scope);
     }
 
     private IEnumerable<OutcomeRow> ListTransactions()
@@ -91,10 +95,10 @@ internal sealed class MeasureRows(ScenarioResult result)
         if (!Runs.Any(run => run.Health?.Fates is { Submitted: > 0 })) yield break;
         if (Runs.Any(run => run[TransactionHarm.Slow.Name] is not null))
         {
-            yield return CountRow(Slow, SlowEvent, run => run[TransactionHarm.Slow.Name]);
+            yield return CountRow(SlowLabel, SlowEvent, run => run[TransactionHarm.Slow.Name]);
             yield return CountRow("still unsealed at the end", OverdueEvent,
                 run => run.Health!.LongestWaits?.Overdue ?? 0) with
-            { IsPart = true };
+            { IsSubRow = true };
         }
 
         yield return CountRow("Refused transactions", RefusedEvent, run => run.Health!.Fates!.Refused);
@@ -107,17 +111,19 @@ internal sealed class MeasureRows(ScenarioResult result)
     {
         var cells =
             from sample in result.Samples
-            let worst = sample.Runs.Where(HasFates).MaxBy(count)
+            let worst = sample.Runs.Where(HasTransactionCounts).MaxBy(count)
             where worst is not null && count(worst) > 0
             let censoring = worst.Clock is null ? CensoringKind.None : CensoringKind.AtLeast
             let size = new FormattedValue(count(worst)!.Value, Notation.Count, censoring)
             select (sample.Scope, OutcomeCell.Of(size, worst.Key, eventName));
-        return new(label, cells.ToDictionary(), scope => HoldsInAll(scope, HasExactCount) ? "0" : OutcomeRows.Unknown);
+        return new(label, cells.ToDictionary(), scope => HoldsInAllRuns(scope, HasExactCount) ? "0"
+            : OutcomeRows.Unknown);
 
-        bool HasExactCount(Measurement run) => HasFates(run) && run.Clock is null && count(run) is not null;
+        bool HasExactCount(Measurement run) => HasTransactionCounts(run) && run.Clock is null && count(run) is not null;
     }
 
-    private static bool HasFates(Measurement run) => run is { Health.Fates.Submitted: > 0, ForkedSince: null };
+    private static bool HasTransactionCounts(Measurement run) =>
+        run is { Health.Fates.Submitted: > 0, ForkedSince: null };
 
     private IEnumerable<OutcomeRow> ListTimes()
     {
@@ -126,8 +132,8 @@ internal sealed class MeasureRows(ScenarioResult result)
         {
             yield return MakeRow(median);
             yield return MakeRow("after the disturbance", sample => waits.ReadLastingChange(sample)?.After.Median) with
-            { IsPart = true };
-            yield return MakeRow($"{(waits.HasLongest ? "Longest" : "Highest")} {waits.TailName}", waits.ReadTail);
+            { IsSubRow = true };
+            yield return MakeRow($"{(waits.HasLongestWait ? "Longest" : "Highest")} {waits.TailName}", waits.ReadTail);
         }
 
         if (waits.Finality is { } finality)
@@ -135,7 +141,7 @@ internal sealed class MeasureRows(ScenarioResult result)
         yield return MakeRow("Lost views",
             sample => MeasureFacts.ReadShareOfViews(sample, FinalizedChain.LostViews.Name));
         yield return MakeRow("Views with a local timeout",
-            sample => MeasureFacts.ReadShareOfViews(sample, MeasureFacts.Timeouts));
+            sample => MeasureFacts.ReadShareOfViews(sample, MeasureFacts.TimeoutsMetric));
         yield return MakeRow("Largest sealing lag, in blocks", ReadLag);
         yield return MakeRow("Longest time to catch up", FateFacts.ReadCatchUp);
         yield return MakeRow("Length of the rollout", plan.RolloutLengths);
@@ -167,6 +173,6 @@ internal sealed class MeasureRows(ScenarioResult result)
          select (sample.Scope, OutcomeCell.Of(size))).ToDictionary(),
         _ => Unmeasured);
 
-    private bool HoldsInAll(FindingScope scope, Func<Measurement, bool> holds) =>
+    private bool HoldsInAllRuns(FindingScope scope, Func<Measurement, bool> holds) =>
         result.SamplesOf(scope.Set!).FirstOrDefault(sample => sample.Scope == scope)?.Runs.All(holds) is true;
 }

@@ -17,17 +17,17 @@ internal sealed class OutcomeComparison
     public OutcomeComparison(Outcomes outcomes, Fact[] facts)
     {
         Scopes = [.. outcomes.Scopes.Union(facts.Select(fact => fact.Scope))];
-        ILookup<bool, Fact[]> byIsCommon = facts.GroupBy(fact => fact.Likeness, (_, alike) => alike.ToArray())
+        ILookup<bool, Fact[]> byIsCommon = facts.GroupBy(fact => fact.LikenessKey, (_, alike) => alike.ToArray())
             .ToLookup(alike => alike.Length == Scopes.Length);
         Fact[] differing = [.. facts.Intersect(byIsCommon[false].SelectMany(alike => alike))];
 
         // If every set halts or diverges, its short stalls and its waits would only distract.
-        bool areAllSevere = Scopes.All(scope => facts.Any(fact => fact.Scope == scope && fact.IsFatal));
+        bool areAllFatal = Scopes.All(scope => facts.Any(fact => fact.Scope == scope && fact.IsFatal));
 
         // A harm that differs is the answer. The table has the values of what all sets share.
         bool startsWithHarm = differing is [{ Rank: not null }, ..];
-        Fact? harm = startsWithHarm && !outcomes.Result.AsksVerdict ? differing[0] : null;
-        bool hidesSlight = areAllSevere || harm is { IsFatal: true };
+        Fact? differingHarm = startsWithHarm && !outcomes.Result.AsksVerdict ? differing[0] : null;
+        bool hidesSlight = areAllFatal || differingHarm is { IsFatal: true };
 
         bool somethingGraverDiffers = differing is [{ IsQuickReturn: false }, ..];
         bool setsReturnsAside = somethingGraverDiffers
@@ -40,9 +40,10 @@ internal sealed class OutcomeComparison
                let isPlainValue = alike[0] is { Rank: null, IsRequested: false, Size: not null }
                where !alike[0].IsMinor && !QuickReturns.Contains(alike[0])
                where !(hidesSlight && IsSlight(alike))
-               where harm is null || !isPlainValue
+               where differingHarm is null || !isPlainValue
                orderby alike[0].IsTypical
-               select harm is null || !IsSlight(alike) ? alike : [.. alike.Select(fact => fact with { Cause = "" })],
+               select differingHarm is null || !IsSlight(alike) ? alike
+                   : [.. alike.Select(fact => fact with { Cause = "" })],
         ];
         Differing =
             [.. differing.Except(QuickReturns).Where(fact => !fact.IsMinor || fact.Topic == differing[0].Topic)];
@@ -72,7 +73,7 @@ internal sealed class OutcomeComparison
     /// <summary>Whether alike facts would only distract from a fatal one: they are no harm and were not asked for, or
     /// are stalls of under a minute.</summary>
     public static bool IsSlight(params Fact[] alike) => alike[0] is { Rank: null, IsRequested: false }
-        || (alike[0].Rank is OutcomeRank.Stall && alike.All(stall => stall.Size!.Value < RunStall.Minute));
+        || (alike[0].Rank is OutcomeRank.Stall && alike.All(stall => stall.Size!.Value < RunStall.OutageSeconds));
 
     private static Fact[] ListFacts(Outcomes outcomes)
     {
@@ -80,7 +81,7 @@ internal sealed class OutcomeComparison
         MeasureFacts measures = new(outcomes.Result, harms);
 
         // A step that only some sets have just repeats the scenario. Beside harms, it matters only if a plan failed.
-        bool reportsAllSteps = harms is [] || harms.Any(harm => harm.Rank is OutcomeRank.FailedPlan);
+        bool reportsAllSteps = harms is [] || harms.Any(differingHarm => differingHarm.Rank is OutcomeRank.FailedPlan);
         IEnumerable<Fact> steps = measures.ListSteps().GroupBy(fact => fact.Topic)
             .Where(same => reportsAllSteps || same.Count() == outcomes.Scopes.Length).SelectMany(same => same);
         Fact[] all =

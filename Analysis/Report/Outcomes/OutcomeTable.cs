@@ -15,35 +15,37 @@ internal sealed class OutcomeTable(Outcomes outcomes)
     public const int MaxColumns = 8;
 
     private readonly ScenarioResult result = outcomes.Result;
-    private readonly OutcomeRow[] rows = new OutcomeRows(outcomes).All();
-    private readonly BlockSets levels = new(outcomes.Result);
+    private readonly OutcomeRow[] rows = new OutcomeRows(outcomes).ListAll();
+    private readonly BlockSets setNames = new(outcomes.Result);
 
     private FindingScope[] Scopes => field ??= ReportedScopes();
 
-    private IGrouping<string?, FindingScope>[] Sets => field ??= [.. Scopes.GroupBy(scope => scope.Set)];
+    private IGrouping<string?, FindingScope>[] ScopesBySet => field ??= [.. Scopes.GroupBy(scope => scope.Set)];
 
-    private bool AreStored => result.Samples.SelectMany(sample => sample.Runs).All(Symptoms.AreStored);
+    private bool AreSymptomsStored => result.Samples.SelectMany(sample => sample.Runs).All(Symptoms.AreStored);
 
     private bool ShowsWorstConditions =>
-        Scopes.Length > MaxColumns && Sets.Length is > 2 and <= MaxColumns && result.RareCause is null;
+        Scopes.Length > MaxColumns && ScopesBySet.Length is > 2 and <= MaxColumns && result.RareCause is null;
 
     /// <summary>The table; null if there are neither findings nor runs.</summary>
-    public KeyTable? Table()
+    public KeyTable? Build()
     {
         // A finding without a row of counts gets a sentence below the table.
-        IEnumerable<FindingGroup> uncounted = outcomes.All.Where(found => !found.CountsRuns && found.Code.Length > 0);
-        IEnumerable<FindingGroup> stalls = outcomes.All.Where(found => found.CountsRuns && !OutcomeRows.HasRow(found));
+        IEnumerable<FindingGroup> uncounted = outcomes.All.Where(found => !found.HasRunCounts && found.Code.Length > 0);
+        IEnumerable<FindingGroup> stalls =
+            outcomes.All.Where(found => found.HasRunCounts && !OutcomeRows.HasRow(found));
         string[] sentences =
         [
             .. uncounted.Select(finding => $"{finding.Text} [{finding.Code}]"),
             .. stalls.Select(stall => $"{stall.Rule.Label} for a minute or more, which is a symptom. [{stall.Code}]"),
         ];
         if (rows.Length + sentences.Length + result.Samples.Count == 0) return null;
-        KeyTable table = Cells() with { Title = Name, Sentences = sentences, Notes = [.. Notes().Distinct()] };
+        KeyTable table = BuildGrid() with { Title = Name, Sentences = sentences, Notes = [.. ListNotes().Distinct()] };
         bool isHealthy = rows is [] && result.Runs > 0
             && outcomes.All.All(finding => finding.Severity is FindingSeverity.Note);
-        string none = $"no problem {(AreStored ? "" : "was recorded ")}in {Count(result.Runs, "run")}";
-        return isHealthy ? table with { Caption = none } : table;
+        string healthyCaption =
+            $"no problem {(AreSymptomsStored ? "" : "was recorded ")}in {Count(result.Runs, "run")}";
+        return isHealthy ? table with { Caption = healthyCaption } : table;
     }
 
     private FindingScope[] ReportedScopes()
@@ -53,42 +55,43 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         return all.Length <= MaxColumns ? all : [.. all.Intersect(affected)];
     }
 
-    private KeyTable Cells()
+    private KeyTable BuildGrid()
     {
-        KeyRow[] labels = [.. rows.Select(row => new KeyRow(row.Label) { IsPart = row.IsPart })];
+        KeyRow[] labels = [.. rows.Select(row => new KeyRow(row.Label) { IsSubRow = row.IsSubRow })];
 
         if (rows is []) return new("", [], [], []);
         string caption = DescribeRunCount();
         if (FindLevel(result.Sets[0]) is { } level) caption += $", by {LevelNames.NameFactor(level)}";
-        else if (result.Curve is not null) caption += levels.Axis;
+        else if (result.Curve is not null) caption += setNames.AxisSuffix;
         if (ShowsWorstConditions)
         {
             return new KeyTable($"{caption}, under the set's worst condition for each outcome", labels,
-                [.. Sets.Select(set => Column(NameOf(set.Key), [.. set]))], []);
+                [.. ScopesBySet.Select(set => MakeColumn(NameOf(set.Key), [.. set]))], []);
         }
 
-        FindingScope[] scopes = [.. Sets.SelectMany(set => set)];
-        bool isBySet = result.Sets.Count > 1 && !scopes.Any(IsUntested)
+        FindingScope[] scopes = [.. ScopesBySet.SelectMany(set => set)];
+        bool hasOneCondition = result.Sets.Count > 1 && !scopes.Any(IsUntested)
             && scopes.DistinctBy(scope => scope with { Set = null }).Count() == 1;
-        if (isBySet) caption += Places.Under(result, scopes[0]);
-        KeyColumn[] columns = [.. scopes.Select(scope => isBySet ? Column(NameOf(scope.Set), scope)
-            : Column(Heading(scope), scope) with { Group = NameOf(scope.Set) })];
+        if (hasOneCondition) caption += Places.NameCondition(result, scopes[0]);
+        KeyColumn[] columns = [.. scopes.Select(scope => hasOneCondition ? MakeColumn(NameOf(scope.Set), scope)
+            : MakeColumn(Heading(scope), scope) with { Group = NameOf(scope.Set) })];
         KeyTable table = new(caption, labels, columns, []);
         return columns.Length > MaxColumns ? Transpose(table, scopes) : table;
     }
 
     private string DescribeRunCount()
     {
-        if (result.Samples.Select(sample => sample.Runs.Count).Distinct().ToArray() is not [var size]) return "by set";
-        if (result.Control is not null) return Count(size, "run") + " each";
-        return Count(size, "run") + (result.Sets.Count > 1 ? " per set" : "");
+        if (result.Samples.Select(sample => sample.Runs.Count).Distinct().ToArray() is not [var runsPerSample])
+            return "by set";
+        if (result.Control is not null) return Count(runsPerSample, "run") + " each";
+        return Count(runsPerSample, "run") + (result.Sets.Count > 1 ? " per set" : "");
     }
 
     private KeyTable Transpose(KeyTable table, FindingScope[] scopes) => table with
     {
         Rows = [.. table.Columns.Zip(scopes, RowOf)],
         Columns = [.. table.Rows.Select((row, i) => new KeyColumn(
-            (row.IsPart ? "… " : "") + row.Label, [.. table.Columns.Select(column => column.Cells[i])]))],
+            (row.IsSubRow ? "… " : "") + row.Label, [.. table.Columns.Select(column => column.Cells[i])]))],
     };
 
     /// <summary>A column's heading as a row's label. Sets with over two factors are grouped by the first, which keeps
@@ -101,14 +104,14 @@ internal sealed class OutcomeTable(Outcomes outcomes)
 
     /// <summary>A column for one or more scopes. Each outcome and its sub-rows show the scope where it is most
     /// severe.</summary>
-    private KeyColumn Column(string heading, params FindingScope[] scopes)
+    private KeyColumn MakeColumn(string heading, params FindingScope[] scopes)
     {
         List<KeyCell> cells = [];
         FindingScope worst = scopes[0];
         foreach (OutcomeRow row in rows)
         {
-            if (!row.IsPart) worst = scopes.MaxBy(scope => row.Cells.GetValueOrDefault(scope)?.Severity ?? 0)!;
-            cells.Add(row.Cells.GetValueOrDefault(worst)?.Cell ?? new KeyCell(row.Otherwise(worst)));
+            if (!row.IsSubRow) worst = scopes.MaxBy(scope => row.Cells.GetValueOrDefault(scope)?.Severity ?? 0)!;
+            cells.Add(row.Cells.GetValueOrDefault(worst)?.Cell ?? new KeyCell(row.TextWithoutCell(worst)));
         }
 
         // No command opens a control's run, which has the key of the set's.
@@ -121,7 +124,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         if (result.Sets.Count == 1) return "";
         if (result.Control is { } control) return ControlText.Heading(control, set);
         if (FindLevel(set!) is { } level) return SweepLabels.Brief(level);
-        return result.Curve is null ? SweepLabels.InFull(result, set!) : levels.Name(set!);
+        return result.Curve is null ? SweepLabels.InFull(result, set!) : setNames.Name(set!);
     }
 
     /// <summary>The level that names a set of a sweep, as in the Answer. Null for other sets, and with a verdict, which
@@ -130,11 +133,11 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         result.AsksVerdict || result.Sets.Count == 1 ? null : new LevelNames(result).LevelOf(set);
 
     /// <summary>Whether the set overrides the condition, so that its runs do not test it.</summary>
-    private bool IsUntested(FindingScope scope) => result.IsCancelled(scope.Set!, scope.Condition ?? "");
+    private bool IsUntested(FindingScope scope) => result.OverridesCondition(scope.Set!, scope.Condition ?? "");
 
     private string Heading(FindingScope scope)
     {
-        if (result.RareCause is not null) return Places.Under(result, scope).Trim();
+        if (result.RareCause is not null) return Places.NameCondition(result, scope).Trim();
         if (IsUntested(scope)) return $"{scope.Condition} ({ContrastText.NotTested})";
         if (Scopes.Length == 1 && result.Samples.Count <= 1 && scope.Condition is null) return "";
         string name = BugTable.Heading(result, scope.Condition ?? result.Conditions[0]);
@@ -144,18 +147,19 @@ internal sealed class OutcomeTable(Outcomes outcomes)
             ?? name.Replace(",", " with ");
     }
 
-    private IEnumerable<string> Notes()
+    private IEnumerable<string> ListNotes()
     {
         if (result.Control is { Without: [_, _, ..] removed })
             yield return $"The control has the same seeds, {ControlText.Without(removed)}.";
         if (new MeasureRows(result).Explain() is { } values) yield return values;
         if (UnaffectedNote() is { } others) yield return others;
-        if (!AreStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
+        if (!AreSymptomsStored) yield return $"The signs of some problems are {SymptomText.NotStored} in these runs.";
         if (rows.Any(row => row.IsLowerBound))
             yield return "≥ Lower bound: the run, a halt or time compression hides the rest, or kinds may overlap.";
-        foreach (string remark in outcomes.All.Where(finding => finding.CountsRuns).SelectMany(Remarks))
+        foreach (string remark in outcomes.All.Where(finding => finding.HasRunCounts).SelectMany(Remarks))
             yield return remark;
-        string[] codes = [.. outcomes.All.Where(finding => finding.Fails).Select(finding => finding.Code).Distinct()];
+        string[] codes =
+            [.. outcomes.All.Where(finding => finding.FailsCheck).Select(finding => finding.Code).Distinct()];
         if (codes is not []) yield return $"The scenario fails because of: {string.Join(", ", codes)}.";
         if (result.Status > result.SelectedStatus)
             yield return "The exit code ignores the cached runs that this command did not select.";
@@ -169,18 +173,18 @@ internal sealed class OutcomeTable(Outcomes outcomes)
     {
         FindingScope[] omitted =
             [.. result.Samples.Select(sample => sample.Scope).Except(Scopes).Where(scope => !IsUntested(scope))];
-        if (ShowsWorstConditions) omitted = [.. omitted.Where(scope => !Sets.Any(set => set.Key == scope.Set))];
+        if (ShowsWorstConditions) omitted = [.. omitted.Where(scope => !ScopesBySet.Any(set => set.Key == scope.Set))];
         if (rows is [] || omitted is []) return null;
         HashSet<string?> affected =
-            [.. Sets.Select(set => set.Key), .. result.OverriddenConditions.Select(cancelled => cancelled.Set)];
+            [.. ScopesBySet.Select(set => set.Key), .. result.OverriddenConditions.Select(cancelled => cancelled.Set)];
 
         // A set is clean if it has no column under any condition. Only such sets are named.
-        ILookup<bool, string> isClean = omitted.GroupBy(scope => scope.Set!)
+        ILookup<bool, string> namesByIsClean = omitted.GroupBy(scope => scope.Set!)
             .ToLookup(set => !affected.Contains(set.Key), set => NameOf(set.Key));
-        List<string> names = [.. isClean[true]];
+        List<string> names = [.. namesByIsClean[true]];
         if (names.Count > Strings.MaxNamedSets) names = [$"The other {Count(names.Count, "set")}"];
-        if (isClean[false].Any()) names.Add($"{(names is [] ? "The" : "the")} cases that are not listed");
-        string among = result.Runs < result.PlannedRuns ? " in the runs that have a result" : "";
-        return $"{Joined(names, "and")} showed none of these{among}.";
+        if (namesByIsClean[false].Any()) names.Add($"{(names is [] ? "The" : "the")} cases that are not listed");
+        string runsCaveat = result.Runs < result.PlannedRuns ? " in the runs that have a result" : "";
+        return $"{Joined(names, "and")} showed none of these{runsCaveat}.";
     }
 }

@@ -13,24 +13,25 @@ internal sealed class Outcomes
     {
         IEnumerable<FindingGroup> all =
             findings.Concat(FindingCatalogue.Detect(OtherOutcomes.All, result, isShort: false));
-        (Result, FindingGroup[] scoped) = ProblemScopes.Group(result, all);
+        (Result, FindingGroup[] scoped) = ProblemScopes.RegroupBySet(result, all);
         All = Sort(scoped);
     }
 
     /// <summary>Merges a set's outcomes with those of its control.</summary>
     private Outcomes(Outcomes withFaults, Outcomes control)
     {
-        (ScenarioResult set, ScenarioResult other) = (withFaults.Result, control.Result);
-        Result = set with
+        (ScenarioResult setResult, ScenarioResult controlResult) = (withFaults.Result, control.Result);
+        Result = setResult with
         {
-            Sets = [.. set.Sets, .. other.Sets],
-            Samples = [.. set.Samples, .. other.Samples],
-            Problems = [.. set.Problems, .. other.Problems],
-            Divergence = set.Divergence is not { } rates ? null
-                : rates with { Arms = [.. rates.Arms, .. other.Divergence?.Arms ?? []] },
+            Sets = [.. setResult.Sets, .. controlResult.Sets],
+            Samples = [.. setResult.Samples, .. controlResult.Samples],
+            Problems = [.. setResult.Problems, .. controlResult.Problems],
+            Divergence = setResult.Divergence is not { } rates ? null
+                : rates with { Arms = [.. rates.Arms, .. controlResult.Divergence?.Arms ?? []] },
         };
-        ILookup<bool, FindingGroup> byCountsRuns = withFaults.All.ToLookup(finding => finding.CountsRuns);
-        IEnumerable<FindingGroup> counted = byCountsRuns[true].Concat(control.All.Where(finding => finding.CountsRuns))
+        ILookup<bool, FindingGroup> byCountsRuns = withFaults.All.ToLookup(finding => finding.HasRunCounts);
+        IEnumerable<FindingGroup> counted = byCountsRuns[true]
+            .Concat(control.All.Where(finding => finding.HasRunCounts))
             .GroupBy(finding => (finding.Rule.Label, finding.IsLate))
             .Select(same => same.First() with { Occurrences = [.. same.SelectMany(finding => finding.Occurrences)] });
         All = Sort([.. byCountsRuns[false], .. counted]);
@@ -42,10 +43,10 @@ internal sealed class Outcomes
     /// <summary>The sets and conditions in the file's order, whichever is the baseline.</summary>
     public FindingScope[] Scopes => field ??=
     [
-        .. Result.Sets.Except(Swept).Concat(Swept).SelectMany(Result.SamplesOf).Select(sample => sample.Scope),
+        .. Result.Sets.Except(SweptSets).Concat(SweptSets).SelectMany(Result.SamplesOf).Select(sample => sample.Scope),
     ];
 
-    private IEnumerable<string> Swept => Result.Levels.Select(level => level.Set).Intersect(Result.Sets);
+    private IEnumerable<string> SweptSets => Result.Levels.Select(level => level.Set).Intersect(Result.Sets);
 
     /// <summary>Errors, then outcomes from the gravest, and then the other findings.</summary>
     public IReadOnlyList<FindingGroup> All { get; }
@@ -54,7 +55,7 @@ internal sealed class Outcomes
     public IReadOnlyList<FindingGroup> Reported => field ??=
     [
         .. from outcome in All
-           where outcome is { CountsRuns: true, Rule.Rank: not null }
+           where outcome is { HasRunCounts: true, Rule.Rank: not null }
            let occurrences = outcome.Occurrences.Where(occurrence => !IsExplained(outcome.Rule, occurrence)).ToArray()
            where occurrences.Length > 0
            select outcome with { Occurrences = occurrences },
@@ -71,12 +72,12 @@ internal sealed class Outcomes
     }
 
     /// <summary>Splits a sorted list wherever an item differs from the first of its group.</summary>
-    public static List<List<T>> Grouped<T>(IEnumerable<T> sorted, Func<T, T, bool> differ)
+    public static List<List<T>> GroupNeighbours<T>(IEnumerable<T> sorted, Func<T, T, bool> startsNewGroup)
     {
         List<List<T>> groups = [];
         foreach (T item in sorted)
         {
-            if (groups is [] || differ(groups[^1][0], item)) groups.Add([]);
+            if (groups is [] || startsNewGroup(groups[^1][0], item)) groups.Add([]);
             groups[^1].Add(item);
         }
 
@@ -88,7 +89,8 @@ internal sealed class Outcomes
     {
         // A halt or an error ends the observation, and so hides whatever might have followed.
         bool isAffected = All.Where(outcome => rules.Contains(outcome.Rule) || outcome.Rule.Rank <= OutcomeRank.Halt)
-            .SelectMany(outcome => outcome.Occurrences).Any(found => Result.AsSampled(found.Scope) == sample.Scope);
+            .SelectMany(outcome => outcome.Occurrences)
+            .Any(found => Result.ScopeInSamples(found.Scope) == sample.Scope);
         return !isAffected && rules.All(rule => sample.Runs.All(run => IsKnownAbsent(run, rule)));
     }
 
@@ -99,10 +101,11 @@ internal sealed class Outcomes
         ?? result.Divergence?.Arms.FirstOrDefault(arm => arm.Name == scope.Set);
 
     /// <summary>The outcomes that some run came close to, and that none had.</summary>
-    public IEnumerable<FindingRule> Escalations() =>
+    public IEnumerable<FindingRule> ListNearMisses() =>
         from rule in FindingCatalogue.All
         where IsAtStake(rule)
-        where All.All(finding => finding.Rule != rule) && Result.Samples.All(sample => sample.Runs.All(rule.CanShow))
+        where All.All(finding => finding.Rule != rule)
+            && Result.Samples.All(sample => sample.Runs.All(rule.CanRecordShow))
         select rule;
 
     /// <summary>Whether some run came close to an outcome. With Byzantine nodes, that always holds for a
@@ -123,8 +126,10 @@ internal sealed class Outcomes
     /// <summary>Whether a run is known not to have an outcome. Its story may show a symptom that its set does not
     /// count, because other runs make up for it.</summary>
     private static bool IsKnownAbsent(Measurement run, FindingRule rule) =>
-        rule.CanShow(run) && (rule.Symptom is null || Symptoms.Alone(run).All(symptom => symptom.Kind != rule.Symptom));
+        rule.CanRecordShow(run)
+            && (rule.Symptom is null || Symptoms.Alone(run).All(symptom => symptom.Kind != rule.Symptom));
 
     private static bool IsExplained(FindingRule rule, Occurrence occurrence) =>
-        occurrence.IsConsequence || occurrence.IsExplained || occurrence.FollowsDivergence || rule.IsRetold(occurrence);
+        occurrence.IsConsequence || occurrence.IsExplained || occurrence.FollowsDivergence
+            || rule.IsCoveredByOtherOutcome(occurrence);
 }

@@ -11,20 +11,20 @@ namespace FlowSim.Analysis.Report;
 internal sealed class PlanProgress(ScenarioResult result)
 {
     /// <summary>A shorter recovery does not differ from none.</summary>
-    private static readonly double MinRecovery = Recovery.Time.Criterion.Margin.Width;
+    private static readonly double MinRecoverySeconds = Recovery.Time.Criterion.Margin.Width;
 
     /// <summary>When the upgrade activated, where it did in all runs.</summary>
-    public TypicalTime[] Activations => Read(Activates, metric: "", run =>
-        RunClock.RealTime(run, run.Upgrade!.Changes[^1].PassedAt!.Value).TotalSeconds);
+    public TypicalTime[] Activations => ReadMedians(Activates, metric: "", run =>
+        RunClock.RealTime(run, run.Upgrade!.Changes[^1].ActivatedAt!.Value).TotalSeconds);
 
     /// <summary>From the start of the first rollout to the end of the last, where all finished.</summary>
-    public TypicalTime[] RolloutLengths => Read(FinishesRollouts, metric: "", run =>
+    public TypicalTime[] RolloutLengths => ReadMedians(FinishesRollouts, metric: "", run =>
         (RunClock.RealTime(run, ListRollouts(run).Max(rollout => rollout.Until))
             - RunClock.RealTime(run, ListRollouts(run).Min(rollout => rollout.From))).TotalSeconds);
 
     /// <summary>How late the epochs ended, where all runs saw one end.</summary>
     public TypicalTime[] EpochEnds =>
-        Read((_, run) => HasRealTimes(run) && EndsEpoch(run), Metrics.EpochEnds.Error.Name);
+        ReadMedians((_, run) => HasRealTimes(run) && EndsEpoch(run), Metrics.EpochEnds.Error.Name);
 
     /// <summary>How long it took to return to the epoch's schedule; empty unless some set clearly had to, and
     /// did.</summary>
@@ -32,14 +32,15 @@ internal sealed class PlanProgress(ScenarioResult result)
     {
         get
         {
-            TypicalTime[] times = Read((_, run) => HasRealTimes(run), Recovery.Time.Name);
-            return times.Any(time => time.Median.Censoring is CensoringKind.None && time.Median.Value > MinRecovery)
+            TypicalTime[] times = ReadMedians((_, run) => HasRealTimes(run), Recovery.Time.Name);
+            return times.Any(time => time.Median.Censoring is CensoringKind.None
+                && time.Median.Value > MinRecoverySeconds)
                 ? times : [];
         }
     }
 
     /// <summary>How long the backlog of a burst outlasted it.</summary>
-    public TypicalTime[] BurstRecoveries => Read((_, run) => HasRealTimes(run), LoadObserver.RecoveryTime.Name);
+    public TypicalTime[] BurstRecoveries => ReadMedians((_, run) => HasRealTimes(run), LoadObserver.RecoveryTime.Name);
 
     /// <summary>Counts a run's epoch switchovers. Those before a rollout are left out: they do not test the new
     /// software.</summary>
@@ -53,11 +54,11 @@ internal sealed class PlanProgress(ScenarioResult result)
         && ListRollouts(run).Any(rollout => rollout.Until > run.Periods!.End) && !IsHeldUp(run);
 
     /// <summary>The median of a metric, or of a computed value, for each sample whose runs are all eligible.</summary>
-    private TypicalTime[] Read(
-        Func<ScopedRuns, Measurement, bool> applies, string metric,
+    private TypicalTime[] ReadMedians(
+        Func<ScopedRuns, Measurement, bool> isEligible, string metric,
         Func<Measurement, CensoredValue?>? valueOf = null) =>
     [
-        .. result.Samples.Where(sample => sample.Runs.All(run => applies(sample, run)))
+        .. result.Samples.Where(sample => sample.Runs.All(run => isEligible(sample, run)))
             .Select(sample => TypicalTime.Read(sample, metric, valueOf)).OfType<TypicalTime>(),
     ];
 
@@ -67,7 +68,7 @@ internal sealed class PlanProgress(ScenarioResult result)
             || run.Find(Metrics.EpochEnds.Error.Name) is { Censoring: CensoringKind.None };
 
     /// <summary>Whether a run has no time compression, fork or halt.</summary>
-    private static bool HasRealTimes(Measurement run) => run.Clock is null && !ClientWaits.HasStopped(run);
+    private static bool HasRealTimes(Measurement run) => run.Clock is null && !ClientWaits.HasForkedOrHalted(run);
 
     private static IEnumerable<Disturbance> ListRollouts(Measurement run) =>
         (run.Periods?.Disturbances ?? []).Where(disturbance => disturbance.Kind is DisturbanceKind.Rollout);
@@ -83,6 +84,6 @@ internal sealed class PlanProgress(ScenarioResult result)
     /// <summary>Whether all changes of a run's upgrade passed an agreed height. If nodes switch at their own times, the
     /// network's majority is the reference, and there is no activation.</summary>
     private bool Activates(ScopedRuns sample, Measurement run) =>
-        run.Upgrade?.Changes is [_, ..] changes && changes.All(change => change.PassedAt is not null)
+        run.Upgrade?.Changes is [_, ..] changes && changes.All(change => change.ActivatedAt is not null)
         && Outcomes.FindArm(result, sample.Scope) is { HasNetworkReference: false };
 }

@@ -15,7 +15,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     private const int MaxDetails = 2;
 
     /// <summary>The cause last written for each label, which is not repeated.</summary>
-    private readonly Dictionary<string, string> causes = [];
+    private readonly Dictionary<string, string> causesByLabel = [];
 
     /// <summary>The cause last written for any label. It stays empty after a verdict, where each label gets its
     /// cause.</summary>
@@ -47,15 +47,15 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         RichText what = fact.Say(alike);
         HasReportedStall |= fact.Rank is OutcomeRank.Stall;
         if (openingCoversAll && fact.Rank is OutcomeRank.Stall && fact.Label == openingLabel)
-            what = RichText.Say($"for {Fact.Largest(alike)}");
-        bool isSaid = what.Text == openingLabel && fact.Runs is not "";
+            what = RichText.Say($"for {Fact.SayLargest(alike)}");
+        bool openingSaidIt = what.Text == openingLabel && fact.RunsPhrase is not "";
 
         // Without the label, an ending needs a subject of its own.
-        string? ending = isSaid && fact.Sequel is { Kind: SequelKind.Ending } ? $"it {fact.Sequel.Words}" : null;
-        if (ending is not null && fact.Runs == openingRuns) return ending;
-        RichText counted = isSaid ? fact.Runs.TrimStart() : what + fact.Runs;
-        if (fact.Sequel is { IsInline: true }) return counted + fact.Sequel.Text + where + NameCause(fact);
-        return counted + where + NameCause(fact) + (ending is null ? fact.Sequel?.Text : $"; {ending}");
+        string? ending = openingSaidIt && fact.Sequel is { Kind: SequelKind.Ending } ? $"it {fact.Sequel.Words}" : null;
+        if (ending is not null && fact.RunsPhrase == openingRuns) return ending;
+        RichText counted = openingSaidIt ? fact.RunsPhrase.TrimStart() : what + fact.RunsPhrase;
+        if (fact.Sequel is { IsInline: true }) return counted + fact.Sequel.Text + where + NameCauseOnce(fact);
+        return counted + where + NameCauseOnce(fact) + (ending is null ? fact.Sequel?.Text : $"; {ending}");
     }
 
     /// <summary>The opening and the lines; null if nothing differs.</summary>
@@ -64,21 +64,21 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         if (comparison.Leading is not [_, ..] leading) return null;
 
         // If all sets that have it are alike, the opening says all about it.
-        bool isComplete = leading.DistinctBy(fact => fact.Likeness).Count() == 1
-            || leading.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause, fact.Sequel)).Count() == 1;
+        bool isComplete = leading.DistinctBy(fact => fact.LikenessKey).Count() == 1
+            || leading.DistinctBy(fact => (fact.Say([fact]), fact.RunsPhrase, fact.Cause, fact.Sequel)).Count() == 1;
         RichText opening = isComplete ? DescribeFacts(leading, Locate(leading)) : WriteOpening(leading);
 
         // Within each scope, the facts keep the order of their topics.
-        Fact[] main = [.. comparison.Differing.GroupBy(fact => fact.Topic).SelectMany(same => same)
+        Fact[] selectedFacts = [.. comparison.Differing.GroupBy(fact => fact.Topic).SelectMany(same => same)
             .GroupBy(fact => fact.Scope).SelectMany(SelectFacts)];
-        ILookup<FindingScope, Fact> facts = main.Where(fact => !SeemsWorst(fact, main))
+        ILookup<FindingScope, Fact> facts = selectedFacts.Where(fact => !SeemsWorst(fact, selectedFacts))
             .Where(fact => !isComplete || fact.Topic != leading[0].Topic)
             .ToLookup(fact => fact.Scope);
-        List<FindingScope>[] all =
-            [.. Group(facts).Where(line => facts.Contains(line[0]) || Denial(line[0]) is not null)];
-        List<FindingScope>[] chosen = [.. all.Intersect(Choose(all, facts))];
+        List<FindingScope>[] allLines =
+            [.. GroupIntoLines(facts).Where(line => facts.Contains(line[0]) || DenyHarm(line[0]) is not null)];
+        List<FindingScope>[] chosen = [.. allLines.Intersect(ChooseLines(allLines, facts))];
         List<RichText> lines = [Capitalized(opening) + ".", .. chosen.Select(line => WriteLine(line, facts))];
-        int others = all.Except(chosen).Sum(line => line.Count);
+        int others = allLines.Except(chosen).Sum(line => line.Count);
         if (others > 0) lines.Add($"and {Strings.Count(others, "more case")}, under {OutcomeTable.Name}");
         return RichText.Join($"\n{AnswerLines.Indent}", lines);
     }
@@ -97,21 +97,22 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         bool isOutweighed = comparison.Leading[0].IsFatal;
 
         // A stall in every run implies the waits and the lost views.
-        bool areImplied = facts.Any(fact => fact is { Rank: OutcomeRank.Stall, Count.Share: 1 });
-        int room = areImplied ? 0 : MaxDetails - facts.Count(fact => fact.Rank >= OutcomeRank.Stall);
-        Fact[] measures = [.. facts.Where(fact => fact.IsMeasure).Where((fact, i) => i < room || fact.IsSteady)];
-        Fact? explained = facts.FirstOrDefault(fact => fact is { Rank: OutcomeRank.Stall, Cause: not "" });
+        bool areMeasuresImplied = facts.Any(fact => fact is { Rank: OutcomeRank.Stall, Count.Share: 1 });
+        int measureCount = areMeasuresImplied ? 0 : MaxDetails - facts.Count(fact => fact.Rank >= OutcomeRank.Stall);
+        Fact[] measures =
+            [.. facts.Where(fact => fact.IsMeasure).Where((fact, i) => i < measureCount || fact.IsSteady)];
+        Fact? stallWithCause = facts.FirstOrDefault(fact => fact is { Rank: OutcomeRank.Stall, Cause: not "" });
         var kept = facts.Where(fact => fact.IsMeasure ? measures.Contains(fact) : !(fact.IsStep && isOutweighed));
 
         // Only one stall keeps its cause.
         return kept.Select(fact =>
-            fact.Rank is OutcomeRank.Stall && fact != explained ? fact with { Cause = "" } : fact);
+            fact.Rank is OutcomeRank.Stall && fact != stallWithCause ? fact with { Cause = "" } : fact);
     }
 
     /// <summary>Whether a measure beside a stall would seem the worst, only because a larger one is left out.</summary>
-    private bool SeemsWorst(Fact fact, Fact[] main) => fact is { IsMeasure: true, IsSteady: false }
-        && main.Any(other => other.Scope == fact.Scope && other.Rank is OutcomeRank.Stall)
-        && comparison.Differing.Except(main)
+    private bool SeemsWorst(Fact fact, Fact[] selectedFacts) => fact is { IsMeasure: true, IsSteady: false }
+        && selectedFacts.Any(other => other.Scope == fact.Scope && other.Rank is OutcomeRank.Stall)
+        && comparison.Differing.Except(selectedFacts)
             .Any(other => other.Topic == fact.Topic && other.Size?.Value > fact.Size?.Value);
 
     private static bool MattersBesideFatal(Fact fact) => fact.Rank switch
@@ -129,38 +130,43 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     private string WriteOpening(Fact[] leading)
     {
         // Timeouts that lose no view are no harm, and an opening on them would sound like one.
-        if (leading[0].Metric is MeasureFacts.Timeouts) return "only the local timeouts differ clearly";
+        if (leading[0].Metric is MeasureFacts.TimeoutsMetric) return "only the local timeouts differ clearly";
 
         // The longest stall of each set stands for it.
-        Fact[] each = [.. leading.GroupBy(fact => fact.Scope, (_, facts) => facts.MinBy(fact => fact.Grade)!)];
-        string label = NameAll(each);
-        if (each.All(fact => fact.Label == label)) openingLabel = label;
-        string cause = each.DistinctBy(fact => (fact.Label, fact.Cause)).Count() == 1 ? NameCause(each[0]) : "";
-        double? top = each.Max(fact => fact.Size?.Value);
+        Fact[] worstPerScope = [.. leading.GroupBy(fact => fact.Scope, (_, facts) => facts.MinBy(fact => fact.Grade)!)];
+        string label = FindCommonLabel(worstPerScope);
+        if (worstPerScope.All(fact => fact.Label == label)) openingLabel = label;
+        string cause = worstPerScope.DistinctBy(fact => (fact.Label, fact.Cause)).Count() == 1
+            ? NameCauseOnce(worstPerScope[0]) : "";
+        double? largestSize = worstPerScope.Max(fact => fact.Size?.Value);
 
         // Any lower bound may be the largest.
-        Fact[] largest = Array.FindAll(each, fact =>
-            fact.Grade == each.Min(other => other.Grade) || fact.Size?.Censoring is Statistics.CensoringKind.AtLeast);
-        bool isEverywhere = each.Length == comparison.Scopes.Length;
-        openingCoversAll = isEverywhere && leading.Length == each.Length;
-        bool differOnlyInEnding = each.DistinctBy(fact => (fact.Say([fact]), fact.Runs, fact.Cause)).Count() == 1
-            && each.All(fact => fact.Sequel?.Kind is SequelKind.Ending);
-        if (differOnlyInEnding && each[0].Say([each[0]]).Text == openingLabel)
+        Fact[] largest = Array.FindAll(worstPerScope, fact =>
+            fact.Grade == worstPerScope.Min(other => other.Grade)
+                || fact.Size?.Censoring is Statistics.CensoringKind.AtLeast);
+        bool isEverywhere = worstPerScope.Length == comparison.Scopes.Length;
+        openingCoversAll = isEverywhere && leading.Length == worstPerScope.Length;
+        bool differOnlyInEnding = worstPerScope.DistinctBy(fact => (fact.Say([fact]), fact.RunsPhrase, fact.Cause))
+            .Count() == 1
+            && worstPerScope.All(fact => fact.Sequel?.Kind is SequelKind.Ending);
+        if (differOnlyInEnding && worstPerScope[0].Say([worstPerScope[0]]).Text == openingLabel)
         {
-            openingRuns = each[0].Runs;
+            openingRuns = worstPerScope[0].RunsPhrase;
             label += openingRuns;
         }
 
-        bool isMeasure = each[0] is { Rank: null, Size: not null } && (isEverywhere || each[0].Most is not null);
+        bool isMeasure = worstPerScope[0] is { Rank: null, Size: not null }
+            && (isEverywhere || worstPerScope[0].Superlative is not null);
 
         // The worst runs of alike sets may be that far apart by chance.
-        bool standsOut = isEverywhere && largest.Length < each.Length && top > 1.5 * each.Min(fact => fact.Size?.Value);
-        if (isMeasure || standsOut) return label + (each[0].Most ?? " most") + Locate(largest) + cause;
-        return label + Locate(each) + cause;
+        bool standsOut = isEverywhere && largest.Length < worstPerScope.Length
+            && largestSize > 1.5 * worstPerScope.Min(fact => fact.Size?.Value);
+        if (isMeasure || standsOut) return label + (worstPerScope[0].Superlative ?? " most") + Locate(largest) + cause;
+        return label + Locate(worstPerScope) + cause;
     }
 
     /// <summary>The most exact label that holds for all facts of a topic.</summary>
-    private static string NameAll(Fact[] facts)
+    private static string FindCommonLabel(Fact[] facts)
     {
         if (facts.All(fact => fact.Label == facts[0].Label)) return facts[0].Label;
         StageStalls[] stalls = [.. facts.Select(fact => fact.Stalls).OfType<StageStalls>()];
@@ -169,7 +175,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
 
     /// <summary>Neighbours with alike facts share a line. They are the sets under one condition, or the conditions of
     /// one set, whichever takes fewer lines.</summary>
-    private List<List<FindingScope>> Group(ILookup<FindingScope, Fact> facts)
+    private List<List<FindingScope>> GroupIntoLines(ILookup<FindingScope, Fact> facts)
     {
         FindingScope[] bySet = comparison.Scopes;
         IEnumerable<FindingScope> byCondition = bySet.GroupBy(scope => scope.Condition).SelectMany(same => same);
@@ -177,16 +183,16 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         // Without the healthy sets between them, any alike sets are neighbours.
         if (absences is null) return [.. bySet.GroupBy(Describe, (_, same) => same.ToList())];
         return new[] { bySet, byCondition }
-            .Select(order => Outcomes.Grouped(order, (first, next) => Describe(first) != Describe(next)))
+            .Select(order => Outcomes.GroupNeighbours(order, (first, next) => Describe(first) != Describe(next)))
             .MinBy(lines => lines.Count)!;
 
         string Describe(FindingScope scope) =>
-            Denial(scope) + string.Join('\n', facts[scope].Select(fact => fact.Likeness));
+            DenyHarm(scope) + string.Join('\n', facts[scope].Select(fact => fact.LikenessKey));
     }
 
     /// <summary>Of too many lines, keeps the most severe, one for each kind of fork or halt, and those of the
     /// recommended sets.</summary>
-    private IEnumerable<List<FindingScope>> Choose(List<FindingScope>[] lines, ILookup<FindingScope, Fact> facts)
+    private IEnumerable<List<FindingScope>> ChooseLines(List<FindingScope>[] lines, ILookup<FindingScope, Fact> facts)
     {
         if (lines.Length <= MaxLines + 1) return lines;
 
@@ -199,43 +205,44 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
                orderby first?.Rank is null, first?.Rank, -share, first?.Grade ?? int.MaxValue
                select line,
         ];
-        IEnumerable<List<FindingScope>> ofEachHarm =
+        IEnumerable<List<FindingScope>> worstOfEachHarm =
             from line in bySeverity
             from fact in facts[line[0]]
             where fact.Rank <= OutcomeRank.Halt
             group line by fact.Topic into same
             select same.First();
-        IEnumerable<List<FindingScope>> ofFavoured = Recommended.Take(Strings.MaxNamedSets)
+        IEnumerable<List<FindingScope>> recommendedLines = Recommended.Take(Strings.MaxNamedSets)
             .SelectMany(set => bySeverity.Where(line => line.Any(scope => scope.Set == set)).Take(1));
-        return [.. bySeverity.Take(MaxLines), .. ofEachHarm, .. ofFavoured];
+        return [.. bySeverity.Take(MaxLines), .. worstOfEachHarm, .. recommendedLines];
     }
 
     private RichText WriteLine(List<FindingScope> scopes, ILookup<FindingScope, Fact> facts)
     {
         string name = places.Name(scopes) + places.MarkIfNotInFlowGo(scopes);
         IEnumerable<RichText?> clauses = facts[scopes[0]].Select(fact =>
-            DescribeFacts([.. scopes.Select(scope => facts[scope].First(other => other.Likeness == fact.Likeness))]));
-        return $"{name}: {RichText.Join("; ", clauses.Prepend(Denial(scopes[0])).OfType<RichText>())}";
+            DescribeFacts(
+                [.. scopes.Select(scope => facts[scope].First(other => other.LikenessKey == fact.LikenessKey))]));
+        return $"{name}: {RichText.Join("; ", clauses.Prepend(DenyHarm(scopes[0])).OfType<RichText>())}";
     }
 
     /// <summary>Says that a set lacks a harm of other sets, as in <c>no halt</c>. Null unless that harm is fatal, or
     /// the set has no facts of its own.</summary>
-    private string? Denial(FindingScope scope)
+    private string? DenyHarm(FindingScope scope)
     {
         if (absences is null || comparison.Leading[0].Rank is null) return null;
-        string[] fatal = [.. comparison.Differing.DistinctBy(fact => fact.Topic)
+        string[] fatalDenials = [.. comparison.Differing.DistinctBy(fact => fact.Topic)
             .Select(fact => absences.DenyFatal(scope, fact)).OfType<string>().Distinct()];
         bool sharesHarm = comparison.Common.Any(alike => alike[0].Rank is not null);
         bool hasFacts = comparison.Differing.Any(fact => fact.Scope == scope);
-        if (fatal is not [] && (hasFacts || sharesHarm)) return Strings.Listed(fatal);
+        if (fatalDenials is not [] && (hasFacts || sharesHarm)) return Strings.Listed(fatalDenials);
         return hasFacts ? null : absences.Deny(scope, comparison.Leading[0], sharesHarm);
     }
 
     /// <summary>A fact's cause; empty if it would repeat the one that was last written.</summary>
-    private string NameCause(Fact fact)
+    private string NameCauseOnce(Fact fact)
     {
-        bool isSaid = causes.GetValueOrDefault(fact.Label, lastCause) == fact.Cause;
-        causes[fact.Label] = fact.Cause;
+        bool isSaid = causesByLabel.GetValueOrDefault(fact.Label, lastCause) == fact.Cause;
+        causesByLabel[fact.Label] = fact.Cause;
         if (absences is not null && fact.Cause is not "") lastCause = fact.Cause;
         return isSaid ? "" : fact.Cause;
     }

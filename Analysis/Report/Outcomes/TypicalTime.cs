@@ -26,12 +26,12 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric,
             .DistinctBy(run => run.Key.Seed).ToDictionary(run => run.Key.Seed, run => valueOf(run)!.Value);
         if (2 * values.Count < sample.Runs.DistinctBy(run => run.Key.Seed).Count()) return null;
         Estimate median =
-            EndlessQuantiles.Marked(Statistics.Median.Compute([.. values.Values], "s"), sample.Runs, metric)!;
-        double size = Math.Abs(median.Value);
-        int decimals = size < 5 ? 2 : 1;
-        Notation notation = size < 9.95 ? Notation.WithDecimals(decimals, " s") : Notation.ForDuration(size);
+            EndlessQuantiles.MarkIfEndless(Statistics.Median.Compute([.. values.Values], "s"), sample.Runs, metric)!;
+        double magnitude = Math.Abs(median.Value);
+        int decimals = magnitude < 5 ? 2 : 1;
+        Notation notation = magnitude < 9.95 ? Notation.WithDecimals(decimals, " s") : Notation.ForDuration(magnitude);
         return new(sample, metric,
-            new FormattedValue(median.Value, notation, median.Censoring) { Never = median.Never },
+            new FormattedValue(median.Value, notation, median.Censoring) { EndlessWaits = median.EndlessWaits },
             values.ToDictionary(value => value.Key, value => value.Value.Value));
     }
 
@@ -40,30 +40,31 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric,
     public bool Exceeds(TypicalTime other)
     {
         if (Median.Value <= other.Median.Value || Median.Words.Equals(other.Median.Words)) return false;
-        double size = Math.Abs(other.Median.Value);
-        bool isFar = Median.Value - other.Median.Value > MinChange * size;
+        double magnitude = Math.Abs(other.Median.Value);
+        bool isFar = Median.Value - other.Median.Value > MinChange * magnitude;
         if (isFar && BySeed.Values.Min() > other.BySeed.Values.Max()) return true;
         double[] changes =
             [.. BySeed.Keys.Intersect(other.BySeed.Keys).Select(seed => BySeed[seed] - other.BySeed[seed])];
-        return Statistics.Median.Compute(changes, "s") is { HasInterval: true, Low: var min }
-            && min > MinPairedChange * size;
+        return Statistics.Median.Compute(changes, "s") is { HasInterval: true, Low: var lowestChange }
+            && lowestChange > MinPairedChange * magnitude;
     }
 
     /// <summary>A fact for each time. Those that are not clearly apart share a grade, but a bound joins no exact value.
     /// </summary>
     /// <param name="say">Words the typical time of alike facts.</param>
     public static Fact[] ToFacts(IEnumerable<TypicalTime> times, string topic,
-        string? most, Func<RichText, RichText> say)
+        string? superlative, Func<RichText, RichText> say)
     {
-        var longestFirst = times.Where(time => time.Median.Never is null).OrderByDescending(time => time.Median.Value);
-        List<List<TypicalTime>> grades = Outcomes.Grouped(longestFirst, StartsNewGrade);
+        var longestFirst =
+            times.Where(time => time.Median.EndlessWaits is null).OrderByDescending(time => time.Median.Value);
+        List<List<TypicalTime>> grades = Outcomes.GroupNeighbours(longestFirst, StartsNewGrade);
         return [.. grades.SelectMany((same, grade) => same.Select(time => ToFact(time, grade)))];
 
         static bool StartsNewGrade(TypicalTime top, TypicalTime time) =>
             top.Exceeds(time) || top.Median.Censoring != time.Median.Censoring
-            || top.Median.Value > HarmFindings.SizeFactor * Math.Abs(time.Median.Value) + 1;
+            || top.Median.Value > HarmFindings.DistinctSizeRatio * Math.Abs(time.Median.Value) + 1;
 
-        Fact ToFact(TypicalTime time, int grade) => new(time.Sample.Scope, topic, alike => say(Fact.Typical(alike)))
-        { Most = most, Size = time.Median, Grade = grade, Metric = time.Metric is "" ? null : time.Metric };
+        Fact ToFact(TypicalTime time, int grade) => new(time.Sample.Scope, topic, alike => say(Fact.SayTypical(alike)))
+        { Superlative = superlative, Size = time.Median, Grade = grade, Metric = time.Metric is "" ? null : time.Metric };
     }
 }

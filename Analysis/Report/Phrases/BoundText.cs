@@ -12,7 +12,7 @@ namespace FlowSim.Analysis.Report;
 /// verdict has a reason and a remedy.</summary>
 internal static class BoundText
 {
-    public const string Endless = "the percentile falls on refused or lost transactions";
+    public const string EndlessReason = "the percentile falls on refused or lost transactions";
 
     public const string NeverSettles = "the network never settles", NoSchedule = "the profile has no epoch schedule";
 
@@ -21,24 +21,24 @@ internal static class BoundText
 
     /// <summary>For instance <c>expect halted ≤ 0%</c>.</summary>
     public static string Name(BoundResult bound) =>
-        (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound + When(bound);
+        (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound + NamePeriod(bound);
 
     /// <summary>The period in which disturbed runs were judged, as in <c> in the worst two minutes</c>; empty for
     /// undisturbed runs.</summary>
-    public static string When(BoundResult bound)
+    public static string NamePeriod(BoundResult bound)
     {
         Measurement[] runs = [.. bound.Check.Runs.Select(check => check.Run).OfType<Measurement>()];
         if (!Array.Exists(runs, run => run.IsDisturbed)) return "";
-        if (bound.Period is { } period) return When(period, runs);
+        if (bound.Period is { } period) return NamePeriod(period, runs);
         return PeriodMetrics.HasPeriods(bound.Metric) && bound.Value is not null ? " over the whole run" : "";
     }
 
     /// <summary>Names a period. A run that never settles has no time after the recovery, so its last two minutes are
     /// used.</summary>
-    public static string When(Period period, Measurement[] runs)
+    public static string NamePeriod(Period period, Measurement[] runs)
     {
         int unsettled = runs.Count(run => run.Periods?.Settling is not Settling.Settled);
-        if (period is not Period.After || unsettled == 0) return $" {PeriodMetrics.When(period)}";
+        if (period is not Period.After || unsettled == 0) return $" {PeriodMetrics.PeriodPhrase(period)}";
         return unsettled == runs.Length ? " in the last two minutes" : " at the end of the runs";
     }
 
@@ -54,15 +54,15 @@ internal static class BoundText
     {
         // A verdict without a value is on a relative change from 0.
         if (bound is { Value: null, Verdict: not BoundVerdict.Unknown })
-            return bound.Check.Runs.All(run => run.Found.Value == 0) ? "0 in both sets" : "a rise from 0";
+            return bound.Check.Runs.All(run => run.Observed.Value == 0) ? "0 in both sets" : "a rise from 0";
         if (bound.Value is not { } value) return null;
 
         // A difference has no meaningful value after a halt, or if it falls on lost transactions.
         if (bound is { Than: not null } and ({ Censoring: CensoringKind.InPart } or
             { Cause: UnknownCause.LostTransactions })) return null;
         string text = bound.AppliesToEachRun
-            ? OfWorstRun(bound, new CensoredValue(value, bound.Censoring))
-            : OfStatistic(bound);
+            ? DescribeWorstRun(bound, new CensoredValue(value, bound.Censoring))
+            : DescribeStatistic(bound);
         return text + HiddenSymptoms(bound);
     }
 
@@ -70,14 +70,15 @@ internal static class BoundText
     public static string? Reason(BoundResult bound)
     {
         if (bound.Cause is not { } cause) return null;
-        if (bound.Warnings is [_, ..] warnings) return string.Join(", and ", warnings.Select(flaw => flaw.Reason));
+        if (bound.Warnings is [_, ..] warnings)
+            return string.Join(", and ", warnings.Select(warning => warning.Reason));
         if (bound.Check.IsCancelled)
         {
             string what = bound.Condition is VariantComparison.BaseCase ? "variant" : "condition";
             return $"not tested, as the set{(bound.Than is null ? "" : " or its reference")} overrides the {what}";
         }
 
-        int runs = bound.Check.Runs.Count(run => run.Verdict is BoundVerdict.Unknown && run.Found.Cause == cause);
+        int runs = bound.Check.Runs.Count(run => run.Verdict is BoundVerdict.Unknown && run.Observed.Cause == cause);
         return Reason(cause) + (runs == 0 || bound.Runs == 1 ? "" : Invariant($" in {runs} of {RunsText(bound)}"));
     }
 
@@ -99,7 +100,7 @@ internal static class BoundText
         UnknownCause.NotMeasured => "not measured",
         UnknownCause.ZeroReference => "the reference's value is 0",
         UnknownCause.NeverSettles => NeverSettles,
-        UnknownCause.LostTransactions => Endless,
+        UnknownCause.LostTransactions => EndlessReason,
         UnknownCause.Censored => "censored by the end of the run",
         UnknownCause.NoCase => "no case to count",
         UnknownCause.ShortTail => "the runs are too short for this quantile",
@@ -112,7 +113,8 @@ internal static class BoundText
     public static string Remedy(BoundResult bound) => bound switch
     {
         { Warnings: [var first, ..] } => first.Remedy,
-        { Requires: { } need } => $"the metric requires {need}, so add that, or give the bound a 'set' that has it",
+        { MissingRequirement: { } requirement } =>
+            $"the metric requires {requirement}, so add that, or give the bound a 'set' that has it",
         { Check.IsCancelled: true } => "remove the set's own value, or narrow the bound with 'set' or 'in'",
         { Cause: UnknownCause.UnfinishedRollout } when bound.Check.Runs.Any(run => run.AwaitsLaggingNode) =>
             LaggingNodeRemedy,
@@ -121,7 +123,7 @@ internal static class BoundText
 
     /// <summary>How to get the unknown value of one run.</summary>
     public static string Remedy(RunCheck run) =>
-        run.AwaitsLaggingNode ? LaggingNodeRemedy : Remedy(run.Found.Cause!.Value);
+        run.AwaitsLaggingNode ? LaggingNodeRemedy : Remedy(run.Observed.Cause!.Value);
 
     public static string Remedy(UnknownCause cause) => cause switch
     {
@@ -144,7 +146,7 @@ internal static class BoundText
         UnknownCause.LostTransactions => "bound tx-lost, or a lower percentile",
         UnknownCause.Censored or UnknownCause.ShortTail => "lengthen the runs",
         UnknownCause.NoCase => "add such cases to the scenario, or bound diverged-run",
-        UnknownCause.FewSeeds => Invariant($"use at least {Median.Min} seeds"),
+        UnknownCause.FewSeeds => Invariant($"use at least {Median.MinRuns} seeds"),
         UnknownCause.WideInterval => "add seeds",
         _ => throw new ArgumentOutOfRangeException(nameof(cause)),
     };
@@ -152,10 +154,10 @@ internal static class BoundText
     /// <summary>The decimals that a value needs, so that rounding does not move it to the other side of a bound.
     /// </summary>
     /// <param name="scale">The factor from the metric's unit to the printed one.</param>
-    public static int Decimals(Limit limit, double value, int min, double scale = 1)
+    public static int DecimalsNeeded(Limit limit, double value, int minDecimals, double scale = 1)
     {
         const int MaxDecimals = 15;
-        int decimals = min;
+        int decimals = minDecimals;
         while (decimals < MaxDecimals && limit.IsMet(Math.Round(scale * value, decimals) / scale) != limit.IsMet(value))
             decimals++;
         return decimals;
@@ -167,42 +169,43 @@ internal static class BoundText
             ? "; time compression hides late, refused and lost transactions"
             : "";
 
-    private static string OfWorstRun(BoundResult bound, CensoredValue worst)
+    private static string DescribeWorstRun(BoundResult bound, CensoredValue worst)
     {
         IReadOnlyList<RunCheck> runs = bound.Check.Runs;
         Measurement[] measured = [.. runs.Select(run => run.Run).OfType<Measurement>()];
 
         // A percentile may fall on transactions that are never sealed. The text then gives their share instead.
         EndlessWaits?[] endless = [.. runs
-            .Where(check => check.Run is not null && (bound.Max is not null || check.Found.Value == worst))
+            .Where(check => check.Run is not null && (bound.Max is not null || check.Observed.Value == worst))
             .Select(check => EndlessQuantiles.InRun(check.Run!, PeriodMetrics.NameIn(bound.Metric, check.Period)))];
         EndlessWaits? worstEndless = endless.MaxBy(waits => waits?.Share);
         string text = new FormattedValue(worst.Value, NotationOf(bound, worst.Value), worst.Censoring)
-        { Never = worstEndless }.Words.Text;
-        int valueCount = runs.Count(run => run.Found.Value is not null);
+        { EndlessWaits = worstEndless }.Words.Text;
+        int valueCount = runs.Count(run => run.Observed.Value is not null);
         if (runs.Count > 1)
         {
-            string among = valueCount == runs.Count ? RunsText(bound) : Strings.Count(valueCount, "measured run");
-            bool areAlike = runs.All(run => (run.Found.Value ?? worst) == worst)
+            string countedRuns = valueCount == runs.Count ? RunsText(bound) : Strings.Count(valueCount, "measured run");
+            bool areAlike = runs.All(run => (run.Observed.Value ?? worst) == worst)
                 && endless.All(waits => waits?.Share == worstEndless?.Share);
             if (valueCount == 1) text += " in the one measured run";
-            else text += areAlike ? $" in each of {among}" : $" in the worst of {among}";
+            else text += areAlike ? $" in each of {countedRuns}" : $" in the worst of {countedRuns}";
         }
 
         if (bound.Verdict is BoundVerdict.Missed && bound.Check.Bound.Limit.SymptomsIn(measured) is [_, ..] symptoms)
             return $"{text} ({SymptomText.Clauses(symptoms).Text})";
 
         // In these runs, the symptoms were counted as observed, as the schedule could not be judged.
-        int unjudged = runs.Count(run => run.Found.IsAsObserved);
+        int unjudged = runs.Count(run => run.Observed.IsUnjudgedZero);
         if (unjudged == 0) return text;
         if (worst.Value == 0) text = $"none observed in {RunsText(bound)}";
         if (measured.All(run => run.HasNoSchedule)) return $"{text}; {NoSchedule}";
         return $"{text}; the schedule could not be judged in {Strings.Count(unjudged, "run")}";
     }
 
-    private static string OfStatistic(BoundResult bound)
+    private static string DescribeStatistic(BoundResult bound)
     {
-        IntervalEstimate estimate = IntervalEstimate.OfLimited(bound.Check.Estimate, bound.Check.Bound.Limit.Metric)!;
+        IntervalEstimate estimate =
+            IntervalEstimate.OfLimitCheck(bound.Check.Estimate, bound.Check.Bound.Limit.Metric)!;
         bool isLimit = bound.Key is BoundKey.Limits;
         FormattedValue value = FormattedValue.Of(estimate, NotationOf(bound, estimate.Value)) with
         {
@@ -235,7 +238,7 @@ internal static class BoundText
             >= 1 or 0 => 2,
             _ => scale > 1 ? 2 : 3,
         };
-        return Notation.WithDecimals(Decimals(bound.Check.Bound.Limit, value, decimals, scale), unit, scale);
+        return Notation.WithDecimals(DecimalsNeeded(bound.Check.Bound.Limit, value, decimals, scale), unit, scale);
     }
 
     private static string RunsText(BoundResult bound) => Strings.Count(bound.Runs, bound.Than is null ? "run" : "pair");

@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Report;
 internal static class ContrastText
 {
     /// <summary>The label of the row on seeds in Assumptions.</summary>
-    public const string Seeds = "seeds";
+    public const string SeedsLabel = "seeds";
 
     public const string NotTested = "not tested", Unpaired = "unpaired";
 
@@ -22,7 +22,7 @@ internal static class ContrastText
     {
         Contrast change = AsReported(contrast);
         if (TermOf(change) is { } term)
-            return term == BlockTerm.Likely ? $"{term.Word} {LikelySide(change)}" : term.Word;
+            return term == BlockTerm.Likely ? $"{term.Word} {LikelyDirection(change)}" : term.Word;
         return change.Verdict switch
         {
             VerdictKind.Differs => change.MeanDifference > 0 ? "higher" : "lower",
@@ -76,7 +76,7 @@ internal static class ContrastText
     /// <summary>A difference as a verb phrase, such as <c>raises median finality latency by 0.36 s (12%)</c>.</summary>
     public static RichText Effect(Contrast contrast, bool hasAmount = true) =>
         $"{(IsHigher(contrast) ? "raises" : "lowers")} {LabelOf(contrast)}"
-        + (hasAmount && !contrast.IsEndless ? Say($" by {Amount(contrast)}{OnAverage(contrast)}") : "");
+        + (hasAmount && !contrast.InvolvesEndlessWait ? Say($" by {Amount(contrast)}{OnAverage(contrast)}") : "");
 
     /// <summary>
     /// The suffix <c> in typical runs</c> if the verdict is not about means; otherwise empty.
@@ -89,16 +89,16 @@ internal static class ContrastText
         if (contrast.Compared is not ({ } set, { } reference)) return "not measured";
         MetricFormatter format = new(contrast);
         return Say($"{FormattedValue.Of(set, format.Notation)} vs {FormattedValue.Of(reference, format.Notation)}")
-            + (format.Absolute.Length > 0 ? " in absolute value" : "");
+            + (format.AbsolutePrefix.Length > 0 ? " in absolute value" : "");
     }
 
     /// <summary>The paired difference, for instance <c>paired +1.20 s, 90% CI 1.10 to 1.31</c>.</summary>
-    public static RichText Gap(Contrast contrast)
+    public static RichText DescribeDifference(Contrast contrast)
     {
         MetricFormatter format = new(contrast);
         IntervalEstimate difference = contrast.Difference!;
         RichText? interval = format.Interval(difference);
-        if (difference.Censoring is CensoringKind.InPart || contrast.IsEndless) return "censored";
+        if (difference.Censoring is CensoringKind.InPart || contrast.InvolvesEndlessWait) return "censored";
         return $"paired {format.Cell(difference, isSigned: true)}{(interval is null ? "" : Say($", {interval}"))}";
     }
 
@@ -111,26 +111,26 @@ internal static class ContrastText
     /// do, says how common an outcome can be and still be missed with this many seeds.
     /// </summary>
     /// <param name="contrast">The comparison behind the report's conclusion; null for none.</param>
-    public static (string Label, RichText Text) Evidence(Contrast? contrast, int seeds)
+    public static (string Label, RichText Text) DescribeSeedEvidence(Contrast? contrast, int seeds)
     {
-        if (seeds == 1) return (Seeds, "One seed shows what can happen, but not how often.");
+        if (seeds == 1) return (SeedsLabel, "One seed shows what can happen, but not how often.");
         if (contrast is { IsOfMostRuns: true, IsMeanUnknown: true })
         {
-            int against = contrast.Pairs - (IsHigher(contrast) ? contrast.Higher : contrast.Lower);
-            return (Seeds, Invariant($"{against} of {contrast.Pairs} seeds did not confirm the verdict ")
-                + Say($"{UpperBound(against, contrast.Pairs)}. A run that ended before its value was known ")
+            int unconfirmingPairs = contrast.Pairs - (IsHigher(contrast) ? contrast.Higher : contrast.Lower);
+            return (SeedsLabel, Invariant($"{unconfirmingPairs} of {contrast.Pairs} seeds did not confirm the verdict ")
+                + Say($"{UpperBound(unconfirmingPairs, contrast.Pairs)}. A run that ended before its value was known ")
                 + "counts against it, and leaves no verdict on means.");
         }
 
-        string means = contrast is { IsOfMostRuns: true }
-            ? Invariant($" A verdict on means, and not only on typical runs, takes {SequentialTest.MinForMean}.")
+        string noteOnMeans = contrast is { IsOfMostRuns: true }
+            ? Invariant($" A verdict on means, and not only on typical runs, takes {SequentialTest.MinPairsForMean}.")
             : "";
-        int contrary = 0;
-        if (contrast is not null) contrary = IsHigher(contrast) ? contrast.Lower : contrast.Higher;
-        if (contrary == 0 || contrary == contrast!.Pairs)
-            return (Seeds, $"{MetricFormatter.Capitalized(ZeroEventBound.Text(seeds))}.{means}");
-        return (Seeds, Invariant($"{contrary} of {contrast.Pairs} seeds went the other way ")
-            + Say($"{UpperBound(contrary, contrast.Pairs)}.{means}"));
+        int contraryPairs = 0;
+        if (contrast is not null) contraryPairs = IsHigher(contrast) ? contrast.Lower : contrast.Higher;
+        if (contraryPairs == 0 || contraryPairs == contrast!.Pairs)
+            return (SeedsLabel, $"{MetricFormatter.Capitalized(ZeroEventBound.Text(seeds))}.{noteOnMeans}");
+        return (SeedsLabel, Invariant($"{contraryPairs} of {contrast.Pairs} seeds went the other way ")
+            + Say($"{UpperBound(contraryPairs, contrast.Pairs)}.{noteOnMeans}"));
     }
 
     /// <summary>The one-sided Clopper-Pearson limit on a share of pairs, in parentheses.</summary>
@@ -154,22 +154,23 @@ internal static class ContrastText
         double value = ValueOf(contrast);
         MetricDefinition metric = MetricCatalogue.Named(contrast.Metric);
         CensoringKind censoring = contrast.Difference?.Censoring ?? CensoringKind.None;
-        RichText step = new MetricFormatter(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], value)
-            .Step(value);
-        if (censoring is CensoringKind.InPart) return $"{step} until the halts";
+        RichText size = new MetricFormatter(contrast.Metric, [contrast.SetValue, contrast.ReferenceValue], value)
+            .FormatDifferenceSize(value);
+        if (censoring is CensoringKind.InPart) return $"{size} until the halts";
         if (censoring is CensoringKind.AtLeast or CensoringKind.AtMost)
         {
             // The size of a negative difference is bounded from the other side.
             bool isLowerBound = (censoring is CensoringKind.AtLeast) == (value > 0);
-            return $"{(isLowerBound ? "at least" : "at most")} {step}";
+            return $"{(isLowerBound ? "at least" : "at most")} {size}";
         }
 
         // A percentage would mislead for shares, counts, an ideal of 0, and a reference that is tiny beside the change.
-        bool hasShare = metric is
-        { Criterion.Preferred: not PreferredDirection.Zero, Unit: not "share", CountsCases: false }
+        bool showsPercent = metric is
+        { Criterion.Preferred: not PreferredDirection.Zero, Unit: not "share", CountsFailures: false }
             && contrast.ReferenceValue > Math.Abs(value) / 10;
-        return hasShare ? Say($"{step} ({MetricFormatter.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})")
-            : step;
+        return showsPercent
+            ? Say($"{size} ({MetricFormatter.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})")
+            : size;
     }
 
     /// <summary>Drops "better" and "worse" from the block rate, which has no good direction unless the scenario asks
@@ -184,14 +185,14 @@ internal static class ContrastText
     /// <summary>What the runs show of a comparison that has no verdict yet; null for nothing.</summary>
     private static BlockTerm? UndecidedTerm(Contrast change) => change switch
     {
-        { IsLikely: true } => BlockTerm.Likely,
-        { IsSmall: true } => BlockTerm.Small,
+        { IsLikelyBeyondMargin: true } => BlockTerm.Likely,
+        { IsLikelyWithinMargin: true } => BlockTerm.Small,
         { IsAhead: true } => BlockTerm.Ahead,
         { IsBehind: true } => BlockTerm.Behind,
         _ => null,
     };
 
-    private static string LikelySide(Contrast change) => change switch
+    private static string LikelyDirection(Contrast change) => change switch
     {
         { HidesHarm: false, MedianGain: > 0 } => "better",
         { HidesHarm: false, MedianGain: < 0 } => "worse",
@@ -202,7 +203,7 @@ internal static class ContrastText
     /// <summary>The set that has none of the starts which a metric counts; null if both sets have some.</summary>
     public static string? SetWithoutCases(Contrast change)
     {
-        if (RateMetrics.Find(change.Metric) is null && change.Metric != ExposureMetrics.Starts.Name) return null;
+        if (RateMetrics.Find(change.Metric) is null && change.Metric != ExposureMetrics.ExposedStarts.Name) return null;
         return SetWithoutValue(change);
     }
 

@@ -22,7 +22,7 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
     public static readonly CountedRate Fallbacks =
         new(RateMetrics.FallbackRun.Name, "the network entered epoch fallback mode", "run") { Code = "epoch-fallback" };
 
-    private static readonly CountedRate[] OfRuns = [DivergedRuns, Halts, IncorrectSeals, Fallbacks];
+    private static readonly CountedRate[] SharesOfRuns = [DivergedRuns, Halts, IncorrectSeals, Fallbacks];
 
     /// <summary>The code of the finding that counts the same runs; null for divergence.</summary>
     public string? Code { get; private init; }
@@ -34,14 +34,14 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
     public static CountedRate? Of(string metric)
     {
         if (RateMetrics.Find(metric) is not { } rate)
-            return Array.Find(OfRuns, candidate => candidate.Metric == metric);
-        string among = rate.Group is { } group ? $" ({group.Label})" : "";
-        return new CountedRate(metric, $"{NodesOf(rate.Role)}{among} diverged", rate.Noun);
+            return Array.Find(SharesOfRuns, candidate => candidate.Metric == metric);
+        string groupSuffix = rate.Group is { } group ? $" ({group.Label})" : "";
+        return new CountedRate(metric, $"{NodesOf(rate.Role)}{groupSuffix} diverged", rate.Noun);
     }
 
     /// <summary>An arm's events and total; null if the total is 0. If the arm cannot diverge, nothing counts as
     /// censored.</summary>
-    public Frequency? In(DivergenceArm arm)
+    public Frequency? CountIn(DivergenceArm arm)
     {
         if (PrintedRates.CountOf(arm, Metric) is not { Total: > 0 } count) return null;
         return IsZeroByConstruction(arm) ? count with { Censored = 0 } : count;
@@ -52,13 +52,13 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
 
     /// <summary>Whether an arm may have had events that were not counted.</summary>
     public bool MayHideEvents(DivergenceArm arm) =>
-        In(arm)?.Censored > 0 || (this == DivergedRuns && arm.Unobserved + arm.NodesOutsideWindow > 0);
+        CountIn(arm)?.Censored > 0 || (this == DivergedRuns && arm.UnobservedNodes + arm.NodesOutsideWindow > 0);
 
     /// <summary>For instance <c>at least 20 of 92 node upgrades</c>.</summary>
-    public string Words(DivergenceArm arm) => $"{Fraction(arm)} {Cases(In(arm)!.Total)}";
+    public string Words(DivergenceArm arm) => $"{Fraction(arm)} {NameCases(CountIn(arm)!.Total)}";
 
     /// <summary>For instance <c>at least 20 of 92</c> or <c>none of 16</c>.</summary>
-    public string Fraction(DivergenceArm arm) => In(arm)! switch
+    public string Fraction(DivergenceArm arm) => CountIn(arm)! switch
     {
         { Events: 0 } count when MayHideEvents(arm) => Invariant($"an unknown number of {count.Total}"),
         { Events: 0 } count => Invariant($"none of {count.Total}"),
@@ -67,7 +67,7 @@ internal sealed record CountedRate(string Metric, string Event, string Noun)
     };
 
     /// <summary>The noun with its role and group, unless it covers all such starts of execution nodes.</summary>
-    public string Cases(int total) => NounFor(total) + Rate?.Qualifier;
+    public string NameCases(int total) => NounFor(total) + Rate?.Qualifier;
 
     /// <summary>The noun that follows a total.</summary>
     public string NounFor(int total) => (total, Noun) switch

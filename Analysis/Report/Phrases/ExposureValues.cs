@@ -17,7 +17,7 @@ internal static class ExposureValues
     public static RichText Time(double seconds) => Notation.ForAge(seconds).Text(seconds);
 
     /// <summary>The number of execution nodes if all arms have equally many; otherwise null.</summary>
-    public static int? CommonNodes(DivergenceResult? result)
+    public static int? CommonNodeCount(DivergenceResult? result)
     {
         if (result is not { MainRole: Role.Execution }) return null;
         int?[] counts = [.. result.Arms.Where(arm => arm.Runs > 0).Select(arm => arm.Exposure?.Nodes).Distinct()];
@@ -27,22 +27,23 @@ internal static class ExposureValues
     /// <summary>The metric that answers print for a given one: the number of diverged execution nodes instead of their
     /// share, if all arms have equally many. Any other metric stays.</summary>
     public static string ForDisplay(ScenarioResult result, string metric) =>
-        IsShare(metric) && CommonNodes(result.Divergence) is not null ? ExposureMetrics.Diverged.Name : metric;
+        IsDivergedShare(metric) && CommonNodeCount(result.Divergence) is not null
+            ? ExposureMetrics.DivergedPerUpgrade.Name : metric;
 
     /// <summary>Converts a comparison of those shares to numbers of nodes, in the same case.</summary>
     public static Contrast ForDisplay(ScenarioResult result, Contrast contrast) =>
-        IsShare(contrast.Metric) && CommonNodes(result.Divergence) is { } nodes
-            ? contrast.Times(nodes, ExposureMetrics.Diverged)
+        IsDivergedShare(contrast.Metric) && CommonNodeCount(result.Divergence) is { } nodes
+            ? contrast.ScaledTo(nodes, ExposureMetrics.DivergedPerUpgrade)
             : contrast;
 
     /// <summary>Names a curve by its share of changed chunks, and by its chunk rate if that is not unique.</summary>
     public static string NameOf(RiskCurve curve, IEnumerable<RiskCurve> all)
     {
-        bool hasTwin = all.Count(other => other.Change.Share == curve.Change.Share) > 1;
+        bool isShareAmbiguous = all.Count(other => other.Change.Share == curve.Change.Share) > 1;
         string system = curve.Change.SystemShare > curve.Change.Share ? " and every system chunk" : "";
-        string rate = hasTwin ? $", {Notation.ChunkRate.Text(curve.ChunksPerSecond)}" : "";
+        string rate = isShareAmbiguous ? $", {Notation.ChunkRate.Text(curve.ChunksPerSecond)}" : "";
         return $"{Notation.Written.Text(curve.Change.Share)} of chunks{system} change{rate}";
     }
 
-    private static bool IsShare(string metric) => metric == WindowMetrics.Diverged.Name;
+    private static bool IsDivergedShare(string metric) => metric == WindowMetrics.DivergedExecutionShare.Name;
 }

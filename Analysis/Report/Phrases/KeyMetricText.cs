@@ -25,40 +25,41 @@ internal static class KeyMetricText
 
     /// <summary>A cell on whether a set keeps the epoch's schedule, such as <c>on time</c>, <c>12% late (mean)</c> or
     /// <c>halts in 2 of 10</c>.</summary>
-    public static RichText Schedule(ScenarioResult result, string set, string condition)
+    public static RichText DescribeSchedule(ScenarioResult result, string set, string condition)
     {
         Measurement[] runs = RunsOf(result, set, condition);
         if (runs is [{ HasNoSchedule: true }, ..]) return "no schedule";
 
         // The drift over all runs together; null if there is none to warn of.
-        double? pooled = ScheduleDrift.Compute(runs);
+        double? pooledDrift = ScheduleDrift.DriftOfSet(runs);
         IntervalEstimate? median = result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate;
-        string side = Side(pooled ?? runs.Sum(run => run[ScheduleDrift.Drift.Name]));
-        RichText? drift = pooled is { } mean && IsTypical(mean, runs)
+        string side = EarlyOrLate(pooledDrift ?? runs.Sum(run => run[ScheduleDrift.Drift.Name]));
+        RichText? driftText = pooledDrift is { } mean && IsTypical(mean, runs)
             ? Say($"{MetricFormatter.Percent(Math.Abs(mean))} {side} (mean)")
             : null;
         int halted = runs.Count(Harm.EndsHalted);
         if (halted > 0)
-            return (drift is null ? "" : Say($"{drift}, ")) + Invariant($"halts in {halted} of {runs.Length}");
-        if (drift is not null) return drift;
+            return (driftText is null ? "" : Say($"{driftText}, ")) + Invariant($"halts in {halted} of {runs.Length}");
+        if (driftText is not null) return driftText;
 
         // A run can end off schedule without a drift, which needs a saturated controller.
-        string? error = SamplesOf(result, set, condition).SelectMany(scope => scope.Symptoms)
+        string? offScheduleText = SamplesOf(result, set, condition).SelectMany(scope => scope.Symptoms)
             .Where(symptom => symptom.Kind is SymptomKind.OffSchedule)
-            .Select(symptom => Invariant($"{Side(symptom.Worst.Size?.Value)} in {symptom.Each.Count} of {runs.Length}"))
+            .Select(symptom =>
+                Invariant($"{EarlyOrLate(symptom.Worst.Size?.Value)} in {symptom.ByRun.Count} of {runs.Length}"))
             .FirstOrDefault();
-        if (pooled is null && runs.Any(run => ScheduleDrift.IsStored(run) && !ScheduleDrift.IsKnown(run)))
-            return error ?? TooShort;
+        if (pooledDrift is null && runs.Any(run => ScheduleDrift.IsStored(run) && !ScheduleDrift.IsKnown(run)))
+            return offScheduleText ?? TooShort;
         if (median is null) return "-";
-        bool hasNoDrift = pooled is null && median is { Value: 0, Low: null or 0, High: null or 0 };
+        bool hasNoDrift = pooledDrift is null && median is { Value: 0, Low: null or 0, High: null or 0 };
         if (!hasNoDrift)
             return Invariant($"{side} in {runs.Count(Harm.OffSchedule.IsIn)} of {runs.Length}");
 
-        if (error is not null) return error;
+        if (offScheduleText is not null) return offScheduleText;
         int unrecovered = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
         return unrecovered == 0 ? OnTime : Invariant($"unrecovered in {unrecovered} of {runs.Length}");
 
-        static string Side(double? lateness) => lateness < 0 ? "early" : "late";
+        static string EarlyOrLate(double? lateness) => lateness < 0 ? "early" : "late";
     }
 
     public static Measurement[] RunsOf(ScenarioResult result, string set, string condition) =>

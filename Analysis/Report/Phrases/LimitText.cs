@@ -15,7 +15,7 @@ internal static class LimitText
     public static string Rule(ScenarioResult result)
     {
         bool usesMeans = result.Limits.Select(limit => MetricCatalogue.Named(limit.Metric))
-            .Any(metric => metric.CountsCases || metric.IsWindowMetric);
+            .Any(metric => metric.CountsFailures || metric.IsWindowMetric);
         return "A limit is met if the median's 90% CI is within it, and broken if the CI is beyond it."
             + (usesMeans ? " Failure counts and upgrade metrics use the mean's 95% CI." : "");
     }
@@ -27,13 +27,14 @@ internal static class LimitText
         if (met.Length == 0) return null;
         string limits = met.Any(set => RarelyBroken(result, set).Any()) ? "the limits in typical runs" : "the limits";
         string start = $"{Strings.Capped(met, "and")} {(met.Length == 1 ? "meets" : "meet")} {limits}";
-        return start + Others(SetPlace.BreaksLimit, "breaks one", "break one")
-                + Others(SetPlace.LimitUnconfirmed, "may break one", "may break one")
-                + Others(SetPlace.Halts, "halts", "halt")
-                + Others(SetPlace.SealsIncorrectly, "seals incorrect results", "seal incorrect results")
-                + Others(SetPlace.MissingRuns, "lacks runs", "lack runs") + ".";
+        return start + ListOthers(SetPlace.BreaksLimit, "breaks one", "break one")
+                + ListOthers(SetPlace.LimitUnconfirmed, "may break one", "may break one")
+                + ListOthers(SetPlace.Halts, "halts", "halt")
+                + ListOthers(SetPlace.SealsIncorrectly, "seals incorrect results", "seal incorrect results")
+                + ListOthers(SetPlace.MissingRuns, "lacks runs", "lack runs") + ".";
 
-        string Others(SetPlace place, string singular, string plural) => decision.At(place) is { Count: > 0 } sets
+        string ListOthers(SetPlace place, string singular,
+            string plural) => decision.SetsAt(place) is { Count: > 0 } sets
             ? $"; {Strings.Capped(sets, "and")} {(sets.Count == 1 ? singular : plural)}"
             : "";
     }
@@ -50,17 +51,17 @@ internal static class LimitText
             yield return $"Ruled out: {Sentence(result, limit)}";
 
         IEnumerable<LimitResult> WorstLimits(SetPlace place) => sets.Where(set => set.Place == place)
-            .Select(set => Select(result, set.Set).FirstOrDefault()).OfType<LimitResult>();
+            .Select(set => LimitsOf(result, set.Set).FirstOrDefault()).OfType<LimitResult>();
     }
 
     /// <summary>
     /// The limits that a set meets in the median although single runs break them, the most often broken first.
     /// </summary>
-    public static IEnumerable<LimitResult> RarelyBroken(ScenarioResult result, string set) => Select(result, set)
+    public static IEnumerable<LimitResult> RarelyBroken(ScenarioResult result, string set) => LimitsOf(result, set)
         .Where(limit => limit.State is LimitState.Met).OrderByDescending(limit => (double)limit.Runs / limit.OfRuns);
 
     /// <summary>A metric's bounds as a clause, such as <c>epoch end error is within 1 s</c>.</summary>
-    public static string Outcome(string name, double? minimum, double? maximum)
+    public static string DescribeBounds(string name, double? minimum, double? maximum)
     {
         MetricDefinition metric = MetricCatalogue.Named(name);
         string unit = metric.Unit is "share" ? "" : $" {metric.Unit}";
@@ -85,7 +86,7 @@ internal static class LimitText
     }
 
     /// <summary>A set's limit results, most severe first.</summary>
-    public static IEnumerable<LimitResult> Select(ScenarioResult result, string set) =>
+    public static IEnumerable<LimitResult> LimitsOf(ScenarioResult result, string set) =>
         result.Limits.Where(limit => limit.Set == set);
 
     /// <summary>
@@ -94,8 +95,8 @@ internal static class LimitText
     public static RichText Sentence(ScenarioResult result, LimitResult limit)
     {
         MetricFormatter format =
-            new(limit.Quantity, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
-        return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.InPercent}"
+            new(limit.MetricInUnitOfLimit, [limit.Estimate is { Value: 0 } zero ? zero.High : limit.Estimate?.Value]);
+        return $"{limit.Set} {(limit.State is LimitState.Broken ? "breaks" : "may break")} {limit.TextInPercent}"
             + $"{PeriodAndCondition(result, limit)}: " + DescribeEvidence() + ".";
 
         RichText DescribeEvidence()
@@ -103,7 +104,7 @@ internal static class LimitText
             if (limit.Symptoms.Count > 0) return SymptomText.Clauses(limit.Symptoms);
             if (limit is { State: LimitState.Broken, Estimate: null })
                 return BoundText.Reason(UnknownCause.ZeroReference);
-            if (limit.Source?.Warnings is [var flaw, ..]) return flaw.Reason;
+            if (limit.Source?.Warnings is [var warning, ..]) return warning.Reason;
             if (limit.Estimate is not { } value) return "not measured";
             if (format.Interval(value) is { } interval) return format.Text(value) + Say($" ({interval})");
             return format.Text(value) + (value.Censoring is CensoringKind.None ? "" : " (runs halted or ended first)");
@@ -117,7 +118,7 @@ internal static class LimitText
             bound is { Key: BoundKey.Limits, Period: not null } && bound.Check.Bound.Limit == limit.Source?.Limit
             && (bound.Set, bound.Condition) == (limit.Set, limit.Condition));
         return byPeriod is null ? MetricFormatter.Under(limit.Condition, result, limit.Metric)
-            : BoundText.When(byPeriod) + MetricFormatter.Under(limit.Condition, result);
+            : BoundText.NamePeriod(byPeriod) + MetricFormatter.Under(limit.Condition, result);
     }
 
     /// <summary>Whether a set meets the limits, as cell text.</summary>
@@ -128,13 +129,15 @@ internal static class LimitText
         if (limits is not [var first, ..]) return "met";
         if (first.State is LimitState.Met)
         {
-            LimitResult most = limits.MaxBy(limit => (double)limit.Runs / limit.OfRuns)!;
-            return Invariant($"met in {most.OfRuns - most.Runs} of {Strings.Count(most.OfRuns, "run")}")
-                + (isShort ? "" : $": {most.InPercent}{Where(most)}");
+            LimitResult mostBroken = limits.MaxBy(limit => (double)limit.Runs / limit.OfRuns)!;
+            return Invariant(
+                $"met in {mostBroken.OfRuns - mostBroken.Runs} of {Strings.Count(mostBroken.OfRuns, "run")}")
+                + (isShort ? "" : $": {mostBroken.TextInPercent}{NameCondition(mostBroken)}");
         }
 
         RichText[] reported =
-            [.. limits.Where(limit => limit.State == first.State).Select(limit => NameBreach(limit) + Where(limit))];
+            [.. limits.Where(limit => limit.State == first.State)
+                .Select(limit => NameBreach(limit) + NameCondition(limit))];
         string list = isShort && reported.Length > 1
             ? Invariant($"{reported[0]}, and {reported.Length - 1} more")
             : string.Join(", ", reported);
@@ -143,11 +146,11 @@ internal static class LimitText
         static RichText NameBreach(LimitResult limit)
         {
             if (limit.Symptoms is [var mostSevere, ..]) return mostSevere.Kind.Row().Noun;
-            MetricFormatter format = new(limit.Quantity, [limit.Estimate?.Value]);
+            MetricFormatter format = new(limit.MetricInUnitOfLimit, [limit.Estimate?.Value]);
             return $"{limit.Metric} {format.Cell(limit.Estimate)}";
         }
 
-        static string Where(LimitResult limit) =>
+        static string NameCondition(LimitResult limit) =>
             limit.Condition is VariantComparison.BaseCase ? "" : $" under {limit.Condition}";
     }
 
@@ -165,6 +168,6 @@ internal static class LimitText
             && decision.Ranking.Any(rival => rival.Set == limit.Set));
         if (inapplicable is null) return null;
         return ownEntries is [] ? "remains, but no limit applies to it"
-            : $"remains, but the limit on {result.Labelled(inapplicable.Metric).DisplayName} does not apply to it";
+            : $"remains, but the limit on {result.LabelledMetric(inapplicable.Metric).DisplayName} does not apply to it";
     }
 }

@@ -10,28 +10,28 @@ internal static class LossText
 {
     public const string WhyScriptsFailed = ", as no node that clients reached could execute them";
 
-    private const string Reference = "(assumption reference-block, by default the latest sealed block)";
+    private const string ReferenceBlockHint = "(assumption reference-block, by default the latest sealed block)";
 
     public static bool HasLoss(Measurement run) => run is { Health.Fates.Failed: > 0, ForkedSince: null };
 
     /// <summary>For instance <c>5 of 900 transactions were lost, as consensus nodes went offline</c>: the worst run's
     /// count and the commonest reason. At least one run must have a loss.</summary>
-    public static string Clause(IEnumerable<Measurement> runs) => Amount(runs) + Reason(runs);
+    public static string Clause(IEnumerable<Measurement> runs) => DescribeWorstRun(runs) + DescribeMainReason(runs);
 
-    public static string Amount(IEnumerable<Measurement> runs)
+    public static string DescribeWorstRun(IEnumerable<Measurement> runs)
     {
-        TransactionFates[] all = FatesOf(runs);
-        TransactionFates worst = all.MaxBy(fates => (fates.Failed, fates.FailedShare))!;
+        TransactionFates[] fatesByRun = FatesOf(runs);
+        TransactionFates worst = fatesByRun.MaxBy(fates => (fates.Failed, fates.FailedShare))!;
         string count = Invariant($"{worst.Failed:N0} of {worst.Submitted:N0} transactions");
-        if (all.Length > 1) count = $"up to {count} per run";
-        string verb = Strings.LossVerb(all.Sum(fates => fates.Refused), all.Sum(fates => fates.Lost));
-        return $"{count} {Were(worst.Failed)} {verb}";
+        if (fatesByRun.Length > 1) count = $"up to {count} per run";
+        string verb = Strings.LossVerb(fatesByRun.Sum(fates => fates.Refused), fatesByRun.Sum(fates => fates.Lost));
+        return $"{count} {WasOrWere(worst.Failed)} {verb}";
     }
 
-    public static string Reason(IEnumerable<Measurement> runs)
+    public static string DescribeMainReason(IEnumerable<Measurement> runs)
     {
-        LossReason[] reasons = Reasons(FatesOf(runs));
-        return $", {(reasons.Length > 1 ? "mainly " : "")}as {Why(reasons[0])}";
+        LossReason[] reasons = RankReasons(FatesOf(runs));
+        return $", {(reasons.Length > 1 ? "mainly " : "")}as {ExplainReason(reasons[0])}";
     }
 
     /// <summary>A run's loss, and the count for each reason if it has several.</summary>
@@ -40,7 +40,7 @@ internal static class LossText
         if (!HasLoss(run)) yield break;
         yield return $"{Clause([run])}.";
         string[] others = [.. run.Health!.Fates!.Losses.Skip(1).Select(loss =>
-            Invariant($"{loss.Count:N0} {Were(loss.Count)} {Strings.NameOf(loss.Fate)} as {Why(loss.Reason)}"))];
+            Invariant($"{loss.Count:N0} {WasOrWere(loss.Count)} {Strings.NameOf(loss.Fate)} as {ExplainReason(loss.Reason)}"))];
         if (others is not []) yield return $"Of these, {Strings.Joined(others, "and")}.";
     }
 
@@ -54,10 +54,10 @@ internal static class LossText
         run.Clock is null ? CensoringKind.None : CensoringKind.AtLeast);
 
     public static RichText SayScripts(FormattedValue count) =>
-        count.Plainly + (count.Value == 1 ? " script" : " scripts");
+        count.WordsWithoutIdleUpTo + (count.Value == 1 ? " script" : " scripts");
 
     /// <summary>The reasons for losses, the commonest first.</summary>
-    public static LossReason[] Reasons(IEnumerable<TransactionFates> runs) =>
+    public static LossReason[] RankReasons(IEnumerable<TransactionFates> runs) =>
     [
         .. runs.SelectMany(fates => fates.Losses).GroupBy(loss => loss.Reason, loss => loss.Count)
             .OrderByDescending(same => same.Sum()).Select(same => same.Key),
@@ -66,12 +66,12 @@ internal static class LossText
     private static TransactionFates[] FatesOf(IEnumerable<Measurement> runs) =>
         [.. runs.Where(HasLoss).Select(run => run.Health!.Fates!)];
 
-    private static string Were(long count) => count == 1 ? "was" : "were";
+    private static string WasOrWere(long count) => count == 1 ? "was" : "were";
 
-    private static string Why(LossReason reason) => reason switch
+    private static string ExplainReason(LossReason reason) => reason switch
     {
         LossReason.NotAccepted => "no collection node accepted the call",
-        LossReason.OldReference => $"the reference block was too old {Reference}",
+        LossReason.OldReference => $"the reference block was too old {ReferenceBlockHint}",
         LossReason.OverLimit => "a size or gas limit was exceeded",
         LossReason.ClientGaveUp => "clients gave up on an offline access node",
         LossReason.FullTransactionPool => "transaction pools were full (tx-limit)",
@@ -81,7 +81,7 @@ internal static class LossText
         LossReason.ConsensusNodesStopped => "consensus nodes went offline",
         LossReason.TransactionNotReceived => "the responsible cluster got no copy",
         LossReason.GuaranteeNotReceived => "no consensus node took the guarantee",
-        LossReason.Expired => $"the reference block expired {Reference}",
+        LossReason.Expired => $"the reference block expired {ReferenceBlockHint}",
         LossReason.LostClusterQuorum => "their cluster lost its quorum until they expired",
         _ => throw new ArgumentOutOfRangeException(nameof(reason)),
     };

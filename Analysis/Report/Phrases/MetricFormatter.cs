@@ -26,12 +26,12 @@ internal sealed class MetricFormatter
     public MetricFormatter(MetricDefinition metric, IEnumerable<double?> values, double? difference = null)
     {
         this.metric = metric;
-        int max = Math.Max(0, this.metric.Decimals - (IsShare ? 2 : 0));
+        int maxDecimals = Math.Max(0, this.metric.Decimals - (IsShare ? 2 : 0));
         double largest = values.Select(value => Math.Abs(value ?? 0)).DefaultIfEmpty().Max();
-        int needed = Math.Max(Decimals(largest, digits: 3), Decimals(Math.Abs(difference ?? 0), digits: 2));
-        decimals = Math.Min(max, needed);
+        int needed = Math.Max(DecimalsFor(largest, digits: 3), DecimalsFor(Math.Abs(difference ?? 0), digits: 2));
+        decimals = Math.Min(maxDecimals, needed);
 
-        int Decimals(double size, int digits) =>
+        int DecimalsFor(double size, int digits) =>
             size == 0 ? 0 : Math.Max(0, digits - 1 - (int)Math.Floor(Math.Log10(size * Scale)));
     }
 
@@ -53,10 +53,10 @@ internal sealed class MetricFormatter
     public string LabelInText => CellUnit.Length > 0 || IsUnitInName ? DisplayName : $"{DisplayName}, {metric.Unit}";
 
     /// <summary>The row label where sets are compared.</summary>
-    public string ComparedLabel => Absolute + Label;
+    public string ComparedLabel => AbsolutePrefix + Label;
 
     /// <summary>The prefix <c>absolute</c> if sets are compared by absolute value; otherwise empty.</summary>
-    public string Absolute => metric.Criterion.Preferred is PreferredDirection.Zero ? "absolute " : "";
+    public string AbsolutePrefix => metric.Criterion.Preferred is PreferredDirection.Zero ? "absolute " : "";
 
     /// <summary>The axis label, always with the unit.</summary>
     public string Axis => (IsShare, IsUnitInName) switch
@@ -66,7 +66,7 @@ internal sealed class MetricFormatter
         _ => $"{DisplayName} ({DisplayUnit})",
     };
 
-    public string DifferenceAxis => $"difference in {Absolute}{(IsShare ? $"{DisplayName} (pp)" : Axis)}";
+    public string DifferenceAxis => $"difference in {AbsolutePrefix}{(IsShare ? $"{DisplayName} (pp)" : Axis)}";
 
     /// <summary>Whether it is measured over an upgrade study's window, and so reported as a mean.</summary>
     public bool IsWindowMetric => metric.IsWindowMetric;
@@ -89,22 +89,22 @@ internal sealed class MetricFormatter
     /// <summary>Cells show only percent signs and units of time. The row's label has any other unit.</summary>
     private string CellUnit => metric.Unit switch { "share" => "%", "s" => $" {DisplayUnit}", _ => "" };
 
-    private string Unit => metric.Unit switch
+    private string UnitInSentence => metric.Unit switch
     {
         _ when CellUnit.Length > 0 || IsUnitInName => CellUnit,
         "1/s" => " per second",
         _ => $" {metric.Unit}",
     };
 
-    public Notation Notation => Notation.WithDecimals(decimals, CellUnit, Scale) with { UnitInWords = Unit };
+    public Notation Notation => Notation.WithDecimals(decimals, CellUnit, Scale) with { UnitInWords = UnitInSentence };
 
     /// <summary>The notation of differences. Those of shares are in percentage points.</summary>
-    public Notation OfSteps => IsShare ? Notation.WithDecimals(decimals, " pp", Scale) : Notation;
+    public Notation DifferenceNotation => IsShare ? Notation.WithDecimals(decimals, " pp", Scale) : Notation;
 
     /// <summary>Formats an estimate. A mean is marked as such, and a censored estimate gets no interval.</summary>
     /// <param name="isSigned">Whether it is a difference.</param>
     public FormattedValue Format(IntervalEstimate estimate, bool isSigned = false) =>
-        FormattedValue.Of(estimate, isSigned ? OfSteps : Notation)
+        FormattedValue.Of(estimate, isSigned ? DifferenceNotation : Notation)
             .WithInterval(estimate.Censoring is CensoringKind.None) with
         {
             IsDifference = isSigned,
@@ -118,24 +118,24 @@ internal sealed class MetricFormatter
     public RichText Text(double value) => Notation.Text(value);
 
     /// <summary>A value with its unit and the sign of its bound.</summary>
-    public RichText Marked(double value, CensoringKind censoring, bool hasUnit = true)
+    public RichText FormatBounded(double value, CensoringKind censoring, bool hasUnit = true)
     {
         FormattedValue formatted = new(value, Notation, censoring);
-        return formatted.Marked(formatted.Number + (hasUnit ? Unit : ""));
+        return formatted.MarkBound(formatted.Number + (hasUnit ? UnitInSentence : ""));
     }
 
     /// <summary>A possibly censored estimate, for a sentence.</summary>
     public RichText Text(IntervalEstimate estimate) => Format(estimate).Words;
 
     /// <summary>The size of a difference, for a sentence.</summary>
-    public RichText Step(double difference) => OfSteps.Text(Math.Abs(difference));
+    public RichText FormatDifferenceSize(double difference) => DifferenceNotation.Text(Math.Abs(difference));
 
     /// <summary>Formats an estimate as a cell, such as <c>≥ 2.88 s</c> or <c>mean 0.25</c>.</summary>
     public RichText Cell(IntervalEstimate? estimate, bool isSigned = false) =>
         estimate is null ? "-" : Format(estimate, isSigned).Cell;
 
     /// <summary>Formats one estimate with the decimals that suit it alone, for the label of a chart.</summary>
-    public static string Alone(Estimate? estimate, MetricDefinition metric, bool isSigned = false)
+    public static string FormatAlone(Estimate? estimate, MetricDefinition metric, bool isSigned = false)
     {
         if (IntervalEstimate.Of(estimate, metric) is not { } known) return "-";
         MetricFormatter format = isSigned ? new(metric.Name, [], known.Value) : new(metric.Name, [known.Value]);
@@ -163,7 +163,7 @@ internal sealed class MetricFormatter
     public static string Under(string? condition, ScenarioResult result, string metric)
     {
         // Expected downtime averages over the conditions.
-        if (IsWeighted(result, metric) && condition is VariantComparison.BaseCase) return "";
+        if (IsWeightedOverConditions(result, metric) && condition is VariantComparison.BaseCase) return "";
 
         // The downtime under a condition that is run alone is not that of every upgrade, so the condition is named.
         if (metric == WindowMetrics.Downtime.Name && result.Conditions is [var only]
@@ -176,7 +176,7 @@ internal sealed class MetricFormatter
         Under(contrast.Condition, result, contrast.Metric);
 
     /// <summary>Whether the metric is the expected downtime, which is a weighted sum over the conditions.</summary>
-    public static bool IsWeighted(ScenarioResult result, string metric) =>
+    public static bool IsWeightedOverConditions(ScenarioResult result, string metric) =>
         result.Downtime is not null && metric == WindowMetrics.Downtime.Name;
 
     /// <summary>The metric's name, followed by "is" or "are".</summary>
@@ -212,7 +212,7 @@ internal sealed class MetricFormatter
     public static RichText Percent(double share) => Notation.Share.Text(share);
 
     /// <summary>An estimate of an upgrade study.</summary>
-    public static FormattedValue FigureOf(string metric, IntervalEstimate estimate) =>
+    public static FormattedValue FormatForUpgradeStudy(string metric, IntervalEstimate estimate) =>
         FormattedValue.Of(estimate, NotationFor(metric, estimate.Value));
 
     /// <summary>The notation that suits a value in an upgrade study. Its cells have their unit.</summary>

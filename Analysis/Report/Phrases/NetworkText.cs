@@ -15,7 +15,7 @@ internal static class NetworkText
         + "their blocks later, and the way from and to the client is not counted.";
 
     /// <summary>If more roles vary, a heading has room only for the total.</summary>
-    private const int MaxRoles = 2;
+    private const int MaxNamedRoles = 2;
 
     /// <summary>For instance <c>22 nodes</c> or <c>20 to 36 nodes (3 to 19 verification)</c>.</summary>
     public static string Size(ScenarioResult result) => Size(result.Nodes, result.Networks);
@@ -25,12 +25,12 @@ internal static class NetworkText
 
     private static string Size(int nodes, IReadOnlyList<NetworkSize> networks)
     {
-        Role[] varied = NetworkSize.VariedIn(networks);
+        Role[] varied = NetworkSize.RolesThatVaryIn(networks);
         if (varied is []) return Count(nodes, "node");
 
         string total = Range(size => size.Total());
         if (networks.All(size => size.Consensus == size.Total())) return $"{total} consensus nodes";
-        if (varied.Length > MaxRoles) return $"{total} nodes";
+        if (varied.Length > MaxNamedRoles) return $"{total} nodes";
         IEnumerable<string> roles = varied.Select(role => $"{Range(size => size.Get(role))} {NameOf(role)}");
         return $"{total} nodes ({string.Join(", ", roles)})";
 

@@ -11,24 +11,26 @@ internal static class OperatorText
     /// <summary>Names the operators, and says how often they are late in some sets.</summary>
     public static string Sentences(IReadOnlyList<LargeOperators> sets)
     {
-        (string Name, double Share)[] all = [.. sets.SelectMany(set => set.All).DistinctBy(entry => entry.Name)];
+        (string Name, double Share)[] operators = [.. sets.SelectMany(set => set.All).DistinctBy(entry => entry.Name)];
         string names =
-            Joined(all.Select(entry => $"'{entry.Name}' ({Percent(entry.Share)} of the consensus weight)"), "and");
-        string first = all[0].Name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-')
-            ? all[0].Name
-            : Quote.Yaml(all[0].Name);
-        string who = all.Length == 1 ? "it" : "one of them";
+            Joined(operators.Select(entry => $"'{entry.Name}' ({Percent(entry.Share)} of the consensus weight)"),
+                "and");
+        string firstNameInYaml = operators[0].Name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-')
+            ? operators[0].Name
+            : Quote.Yaml(operators[0].Name);
+        string who = operators.Length == 1 ? "it" : "one of them";
         double[] chances = [.. sets.Select(set => set.Chance).OfType<double>().Distinct().Order()];
         (int runs, int ofRuns) = sets.Max(set => (set.Runs, set.OfRuns));
-        string seen = (sets.Any(set => set.Runs < runs) ? "up to " : "")
+        string lateRuns = (sets.Any(set => set.Runs < runs) ? "up to " : "")
             + Invariant($"{runs} of {Count(ofRuns, "run")}");
         bool isLeftToChance = chances is not ([] or [0] or [1]);
-        string draw = isLeftToChance
-            ? $"The draw makes {who} late with a chance of {Range(chances)}, and does so in {seen}"
-            : $"{MetricFormatter.Capitalized(who)} is late in {seen}";
-        string subject = all.Length == 1 ? $"Operator {names}" : $"Each of the operators {names}";
-        string ending = runs == ofRuns ? "." : $"; to test that, write 'of: {{ operator: {first} }}' under 'late'.";
-        return $"{subject} alone can cost the quorum. {draw}{ending}";
+        string latenessSentence = isLeftToChance
+            ? $"The draw makes {who} late with a chance of {Range(chances)}, and does so in {lateRuns}"
+            : $"{MetricFormatter.Capitalized(who)} is late in {lateRuns}";
+        string subject = operators.Length == 1 ? $"Operator {names}" : $"Each of the operators {names}";
+        string ending =
+            runs == ofRuns ? "." : $"; to test that, write 'of: {{ operator: {firstNameInYaml} }}' under 'late'.";
+        return $"{subject} alone can cost the quorum. {latenessSentence}{ending}";
     }
 
     private static string Range(double[] chances) =>

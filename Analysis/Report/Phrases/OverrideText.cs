@@ -18,19 +18,19 @@ internal static class OverrideText
         IEnumerable<string> sentences =
             from cancelled in all
             group cancelled.Set by (cancelled.Variant, cancelled.Keys) into sets
-            group $"'{sets.Key.Variant}'" by (Sets: Named(sets), sets.Key.Keys) into variants
+            group $"'{sets.Key.Variant}'" by (Sets: JoinAtMostFour(sets), sets.Key.Keys) into variants
             let verb = variants.Count() == 1 ? "is" : "are"
-            select $"{Named(variants)} {verb} {ContrastText.NotTested} for "
+            select $"{JoinAtMostFour(variants)} {verb} {ContrastText.NotTested} for "
                 + $"{variants.Key.Sets}, whose own {variants.Key.Keys} takes precedence. ";
         return string.Concat(sentences)
             + "Write 'overrides-sets: true' in the condition or assumption, or remove the key from the set.";
     }
 
-    public static string Named(IEnumerable<string> names) => Named(names, name => name);
+    public static string JoinAtMostFour(IEnumerable<string> names) => JoinAtMostFour(names, name => name);
 
     /// <summary>For instance <c>a, b, c and 5 others</c>.</summary>
     /// <param name="nameOf">It is called once for each name that is printed.</param>
-    public static string Named<T>(IEnumerable<T> items, Func<T, string> nameOf)
+    public static string JoinAtMostFour<T>(IEnumerable<T> items, Func<T, string> nameOf)
     {
         T[] all = [.. items];
         if (all.Length <= MaxNamed) return Joined(all.Select(nameOf), "and");

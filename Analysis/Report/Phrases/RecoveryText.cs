@@ -12,8 +12,8 @@ internal static class RecoveryText
     /// <summary>The table rows on recoveries; none if the study has no recovery runbook.</summary>
     public static IEnumerable<(string Label, Func<DivergenceArm, RichText> Cell)> Rows(
         IEnumerable<DivergenceArm> arms) =>
-        Figures(arms).Select(figure => (figure.Heading,
-            new Func<DivergenceArm, RichText>(arm => arm.Recovery is { } recovery ? figure.Cell(recovery) : "-")));
+        ListColumns(arms).Select(column => (column.Heading,
+            new Func<DivergenceArm, RichText>(arm => arm.Recovery is { } recovery ? column.Cell(recovery) : "-")));
 
     /// <summary>The sentence on the downtime of a single-arm study; null without a recovery runbook.</summary>
     public static RichText? Answer(DivergenceResult result)
@@ -21,7 +21,7 @@ internal static class RecoveryText
         if (result.Arms is not [{ Recovery: { } only } arm]) return null;
         string average = arm.Runs > 1 ? $" per {result.CountedPer} on average" : "";
         string condition = arm.Condition is { } variant ? $" under '{variant}'" : "";
-        return Say($"Sealing was down for {MeanDowntime(only)}{average}{condition}.") + Repairs(arm);
+        return Say($"Sealing was down for {MeanDowntime(only)}{average}{condition}.") + RemarkOnRepairs(arm);
     }
 
     /// <summary>The mean downtime as a line of Results, unless it has a column there.</summary>
@@ -35,7 +35,7 @@ internal static class RecoveryText
     private static FormattedValue MeanDowntime(ArmRecovery arm) =>
         FormattedValue.Duration(arm.MeanDowntime) with { Notation = Notation.Downtime };
 
-    private static string Repairs(DivergenceArm arm)
+    private static string RemarkOnRepairs(DivergenceArm arm)
     {
         if (arm.Halts.Any(halt => halt.CutsWindowShort)) return " Operators did not repair every halt.";
         return arm.Recovery!.Outages.Count == 0 ? " No outage needed a recovery." : "";
@@ -58,7 +58,7 @@ internal static class RecoveryText
     }
 
     /// <summary>The values on recoveries that some arm has, each with a function that formats an arm's cell.</summary>
-    public static IEnumerable<(string Heading, Func<ArmRecovery, RichText> Cell)> Figures(
+    public static IEnumerable<(string Heading, Func<ArmRecovery, RichText> Cell)> ListColumns(
         IEnumerable<DivergenceArm> arms)
     {
         ArmRecovery[] all = [.. arms.Select(arm => arm.Recovery).OfType<ArmRecovery>()];
@@ -70,10 +70,10 @@ internal static class RecoveryText
         if (all.Any(recovery => recovery.RepairedNodes > 0))
             yield return ("nodes repaired", recovery => Invariant($"{recovery.RepairedNodes}"));
         if (all.Any(recovery => recovery.Outages.Count > 0))
-            yield return ("sporked", recovery => TextOf(recovery.Sporks, recovery));
+            yield return ("sporked", recovery => OutOfAllRuns(recovery.Sporks, recovery));
         if (all.Any(recovery => recovery.CalledOff > 0))
-            yield return ("called off", recovery => TextOf(recovery.CalledOff, recovery));
+            yield return ("called off", recovery => OutOfAllRuns(recovery.CalledOff, recovery));
 
-        static string TextOf(int runs, ArmRecovery recovery) => Invariant($"{runs}/{recovery.Downtime.Count}");
+        static string OutOfAllRuns(int runs, ArmRecovery recovery) => Invariant($"{runs}/{recovery.Downtime.Count}");
     }
 }

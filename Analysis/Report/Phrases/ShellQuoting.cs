@@ -10,19 +10,19 @@ namespace FlowSim.Analysis.Report;
 internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
 {
     /// <summary>The environment variable that overrides shell detection.</summary>
-    public const string Setting = "FLOWSIM_SHELL";
+    public const string OverrideVariable = "FLOWSIM_SHELL";
 
     /// <summary>A pattern for the end of a word; <c>$</c> would also match before a final line break in .NET.</summary>
-    private const string End = @"(?![\s\S])";
+    private const string EndOfWord = @"(?![\s\S])";
 
     /// <summary>A percent sign that cmd may take for the start of a variable.</summary>
-    private const string Variable = "%(?=[A-Za-z_=][^%]*%)";
+    private const string CmdVariableStart = "%(?=[A-Za-z_=][^%]*%)";
 
     /// <summary>The characters that PowerShell treats as single quotes.</summary>
     private const string Apostrophes = @"'\u2018-\u201b";
 
     /// <summary>Unquoted words in POSIX shells. Excludes a leading <c>=</c>, which zsh expands.</summary>
-    private static readonly WordForm PosixBare = new($"^{End}|^=|[^A-Za-z0-9/._+,=:@-]", "");
+    private static readonly WordForm PosixBare = new($"^{EndOfWord}|^=|[^A-Za-z0-9/._+,=:@-]", "");
 
     /// <summary>
     /// Unquoted words that also suit PowerShell, which interprets commas, a leading <c>@</c>, <c>--</c>, <c>-x.y</c>,
@@ -58,8 +58,8 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     public static ShellQuoting WindowsPowerShell { get; } = new(
     [
         Bare,
-        PowerShellQuoted with { Unfit = $@"^{End}|""|\\{End}" },
-        new(Unfit: null, "'", DoubledBackslashes($"\"|{End}"), DoubledQuotes, InnerQuotes, DoubledApostrophes),
+        PowerShellQuoted with { Unfit = $@"^{EndOfWord}|""|\\{EndOfWord}" },
+        new(Unfit: null, "'", DoubledBackslashes($"\"|{EndOfWord}"), DoubledQuotes, InnerQuotes, DoubledApostrophes),
     ]);
 
     /// <summary>cmd.exe, which has no way to write a line break.</summary>
@@ -68,7 +68,8 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
     public static ShellQuoting Cmd { get; } = new(
     [
         Bare,
-        new(Unfit: null, "\"", LineBreaksAsSpaces, DoubledBackslashes($"\"|{Variable}|{End}"), DoubledQuotes,
+        new(Unfit: null, "\"", LineBreaksAsSpaces, DoubledBackslashes($"\"|{CmdVariableStart}|{EndOfWord}"),
+            DoubledQuotes,
             QuotedPercentSigns),
     ]);
 
@@ -87,17 +88,18 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
 
     private static WordEscape LineBreaksAsSpaces => new(@"[\r\n]", " ");
 
-    private static WordEscape QuotedPercentSigns => new(Variable, "\"%\"");
+    private static WordEscape QuotedPercentSigns => new(CmdVariableStart, "\"%\"");
 
     /// <summary>Doubles the backslashes that precede a pattern, where they would escape a quote.</summary>
     private static WordEscape DoubledBackslashes(string nextPattern) => new($@"\\+(?={nextPattern})", "$&$&");
 
-    /// <summary>The shell that <see cref="Setting"/> names, or else the one inferred from other environment variables.
+    /// <summary>The shell that <see cref="OverrideVariable"/> names, or else the one inferred from other environment
+    /// variables.
     /// </summary>
-    public static ShellQuoting Of(bool isWindows, Func<string, string?> variable)
+    public static ShellQuoting Of(bool isWindows, Func<string, string?> readVariable)
     {
-        bool Has(string name) => !string.IsNullOrEmpty(variable(name));
-        switch (variable(Setting)?.ToLowerInvariant())
+        bool IsSet(string name) => !string.IsNullOrEmpty(readVariable(name));
+        switch (readVariable(OverrideVariable)?.ToLowerInvariant())
         {
             case "sh" or "bash" or "zsh": return Posix;
             case "pwsh": return isWindows ? PowerShell : UnixPowerShell;
@@ -105,17 +107,17 @@ internal sealed record ShellQuoting(IReadOnlyList<WordForm> Forms)
             case "cmd": return Cmd;
         }
 
-        if (!isWindows) return Has("PSModulePath") ? UnixPowerShell : Posix;
-        if (Has("MSYSTEM")) return GitBash;
+        if (!isWindows) return IsSet("PSModulePath") ? UnixPowerShell : Posix;
+        if (IsSet("MSYSTEM")) return GitBash;
 
         // Every Windows process has PSModulePath; PowerShell adds the user's folder, named after its edition. Check
         // this before cmd's PROMPT, which batch files started from PowerShell also set.
-        string[] modules = (variable("PSModulePath") ?? "").Split(';');
+        string[] modules = (readVariable("PSModulePath") ?? "").Split(';');
         if (modules.Any(path => path.EndsWith(@"\PowerShell\Modules", StringComparison.OrdinalIgnoreCase)))
             return PowerShell;
-        bool hasOwnModules = variable("USERPROFILE") is { Length: > 0 } home
+        bool hasOwnModules = readVariable("USERPROFILE") is { Length: > 0 } home
             && modules.Any(path => path.StartsWith(home, StringComparison.OrdinalIgnoreCase));
-        return Has("PROMPT") && !hasOwnModules ? Cmd : WindowsPowerShell;
+        return IsSet("PROMPT") && !hasOwnModules ? Cmd : WindowsPowerShell;
     }
 
     /// <summary>Quotes a word in the simplest form that fits.</summary>

@@ -57,7 +57,7 @@ internal sealed record StageText(LatencyStage Stage, StageKind Kind, string Labe
 
     public int Index => (int)Stage;
 
-    public string Name => SampleBudget.Names[Index];
+    public string Name => SampleBudget.StageNames[Index];
 
     public string KindName { get; } = Strings.NameOf(Kind);
 }

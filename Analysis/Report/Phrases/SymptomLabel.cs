@@ -12,34 +12,34 @@ internal static class SymptomLabel
     public static string Format(IEnumerable<ScopedSymptom> symptoms) => string.Join(", ", Labels(symptoms));
 
     private static IEnumerable<string> Labels(IEnumerable<ScopedSymptom> symptoms) =>
-        from scoped in symptoms.Where(IsNamed).DistinctBy(scoped => scoped.Symptom.Kind)
+        from scoped in symptoms.Where(GetsLabel).DistinctBy(scoped => scoped.Symptom.Kind)
         let under = scoped.Scope.Condition is { } condition ? $" under {condition}" : ""
-        select Invariant($"{NounOf(scoped.Symptom)} {scoped.Symptom.Each.Count}/{scoped.Symptom.OfRuns}{under}");
+        select Invariant($"{NounOf(scoped.Symptom)} {scoped.Symptom.ByRun.Count}/{scoped.Symptom.SampleSize}{under}");
 
-    public static IEnumerable<ScopedSymptom> Primary(IEnumerable<ScopedSymptom> symptoms) =>
+    public static IEnumerable<ScopedSymptom> WithoutConsequences(IEnumerable<ScopedSymptom> symptoms) =>
         symptoms.Where(scopedSymptom => !scopedSymptom.Symptom.IsImplied);
 
     /// <summary>The symptoms of the runs behind an estimate. A weighted sum has those of several conditions.</summary>
-    public static string Behind(ScenarioResult result, string metric, string set, string condition)
+    public static string FormatForEstimate(ScenarioResult result, string metric, string set, string condition)
     {
-        if (condition is not VariantComparison.BaseCase || !MetricFormatter.IsWeighted(result, metric))
-            return In(result, set, condition);
+        if (condition is not VariantComparison.BaseCase || !MetricFormatter.IsWeightedOverConditions(result, metric))
+            return FormatForCondition(result, set, condition);
         return Format(result.SymptomsOf(set)
-            .Where(symptom => result.Downtime!.Chances.Any(chance => IsIn(result, symptom, chance.Condition))));
+            .Where(symptom => result.Downtime!.Chances.Any(chance => OccursUnder(result, symptom, chance.Condition))));
     }
 
     /// <summary>A set's symptoms under one condition, which the label does not name.</summary>
-    public static string In(ScenarioResult result, string set, string condition) =>
-        Format(Under(result, set, condition));
+    public static string FormatForCondition(ScenarioResult result, string set, string condition) =>
+        Format(SelectUnder(result, set, condition));
 
-    private static IEnumerable<ScopedSymptom> Under(ScenarioResult result, string set, string condition) =>
-        result.SymptomsOf(set).Where(symptom => IsIn(result, symptom, condition))
+    private static IEnumerable<ScopedSymptom> SelectUnder(ScenarioResult result, string set, string condition) =>
+        result.SymptomsOf(set).Where(symptom => OccursUnder(result, symptom, condition))
             .Select(symptom => symptom with { Scope = symptom.Scope with { Condition = null } });
 
     /// <summary>A chart's remark on a set: <c>not tested</c> if the set overrides the condition, or else its
     /// symptoms.</summary>
     public static string Remark(ScenarioResult result, string set, string condition) =>
-        result.IsCancelled(set, condition) ? ContrastText.NotTested : In(result, set, condition);
+        result.OverridesCondition(set, condition) ? ContrastText.NotTested : FormatForCondition(result, set, condition);
 
     /// <summary>A set's <see cref="Remark"/> without what all sets share, which tells none of them apart.</summary>
     public static string InLegend(ScenarioResult result, string set, string condition)
@@ -50,13 +50,14 @@ internal static class SymptomLabel
         return string.Join(", ", parts);
 
         IEnumerable<string> PartsOf(string name) =>
-            result.IsCancelled(name, condition) ? [ContrastText.NotTested] : Labels(Under(result, name, condition));
+            result.OverridesCondition(name, condition) ? [ContrastText.NotTested]
+                : Labels(SelectUnder(result, name, condition));
     }
 
-    public static bool IsNamed(ScopedSymptom scopedSymptom) =>
+    public static bool GetsLabel(ScopedSymptom scopedSymptom) =>
         !scopedSymptom.Symptom.IsImplied || scopedSymptom.Symptom.Kind is SymptomKind.CrashLoop;
 
-    private static bool IsIn(ScenarioResult result, ScopedSymptom symptom, string condition) =>
+    private static bool OccursUnder(ScenarioResult result, ScopedSymptom symptom, string condition) =>
         (symptom.Scope.Condition ?? result.Conditions[0]) == condition;
 
     public static string NounOf(SharedSymptom symptom) =>

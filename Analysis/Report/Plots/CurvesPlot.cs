@@ -13,13 +13,13 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
 
     private IEnumerable<Facet> Facets => Charts.SelectMany(chart => chart.Facets);
 
-    internal override IEnumerable<string> Footnotes => KeysOf(Facets)
+    internal override IEnumerable<string> Footnotes => ListLegendNotes(Facets)
         .Concat(KeyLegend.Describe(string.Concat(Facets.SelectMany(facet => facet.Marks).Select(mark => mark.Sign))));
 
     /// <summary>A single panel has room to label its lines directly. Several share a legend.</summary>
     private bool HasOnePanel => Facets.Count() == 1;
 
-    private int Columns => Charts.Max(chart => chart.Facets.Count) switch
+    private int ColumnCount => Charts.Max(chart => chart.Facets.Count) switch
     {
         1 => Math.Min(Charts.Count, 2),
         2 or 4 => 2,
@@ -28,32 +28,34 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
 
     private protected override double Paint(PlotCanvas canvas)
     {
-        double y = DrawLegend(canvas, HasOnePanel ? [] : Charts[0].Series, 8), width = (Across + Gap) / Columns - Gap;
+        double y = DrawLegend(canvas, HasOnePanel ? [] : Charts[0].Series, 8), width =
+            (ContentWidth + Gap) / ColumnCount - Gap;
         if (Charts.All(chart => chart.Facets.Count == 1))
         {
-            foreach (Curves[] row in Charts.Chunk(Columns))
-                y = DrawRow(canvas, [.. row.Select(chart => (chart, Titled(chart)))], y, width);
+            foreach (Curves[] row in Charts.Chunk(ColumnCount))
+                y = DrawRow(canvas, [.. row.Select(chart => (chart, WithChartTitle(chart)))], y, width);
         }
         else
         {
             foreach (Curves chart in Charts)
             {
-                y = canvas.Paragraph(chart.Title, Edge, y, Across) + 8;
-                foreach (Facet[] row in chart.Facets.Chunk(Columns))
+                y = canvas.Paragraph(chart.Title, PageMargin, y, ContentWidth) + 8;
+                foreach (Facet[] row in chart.Facets.Chunk(ColumnCount))
                     y = DrawRow(canvas, [.. row.Select(facet => (chart, facet))], y, width);
             }
         }
 
         if (problems is []) return y;
-        string key = string.Join("  ", problems.Select((text, i) => $"[{Letters(i)}] {text}."));
-        return canvas.Paragraph($"Runs with problems:  {key}", Edge, y, Across, NodeGlyphs.Bad) + 8;
+        string key = string.Join("  ", problems.Select((text, i) => $"[{FootnoteLetters(i)}] {text}."));
+        return canvas.Paragraph($"Runs with problems:  {key}", PageMargin, y, ContentWidth, NodeGlyphs.BadColor) + 8;
 
-        static Facet Titled(Curves chart) =>
+        static Facet WithChartTitle(Curves chart) =>
             chart.Facets[0] with { Title = $"{chart.Title}, {chart.Facets[0].Title}".TrimEnd(',', ' ') };
     }
 
     /// <summary>A footnote's mark: a to z, then aa. Beside a point, a number would read as its value.</summary>
-    private static string Letters(int index) => (index < 26 ? "" : Letters(index / 26 - 1)) + (char)('a' + index % 26);
+    private static string FootnoteLetters(int index) =>
+        (index < 26 ? "" : FootnoteLetters(index / 26 - 1)) + (char)('a' + index % 26);
 
     /// <summary>Draws panels side by side, and returns where they end.</summary>
     private double DrawRow(PlotCanvas canvas, (Curves Chart, Facet Facet)[] row, double y, double width)
@@ -61,39 +63,41 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
         double top = 10 + row.Select((entry, i) => canvas.Paragraph(entry.Facet.Title, Left(i), y, width)).Max();
         return row.Select((entry, i) => DrawPanel(canvas, entry.Chart, entry.Facet, Left(i), top, width)).Max() + 16;
 
-        double Left(int column) => Edge + column * (width + Gap);
+        double Left(int column) => PageMargin + column * (width + Gap);
     }
 
-    private double DrawPanel(PlotCanvas canvas, Curves chart, Facet facet, double edge, double top, double width)
+    private double DrawPanel(PlotCanvas canvas, Curves chart, Facet facet, double panelLeft, double top, double width)
     {
-        Scale y = new([0, .. chart.Facets.SelectMany(candidate => candidate.Extent)], top + (Columns == 1 ? 560 : 400),
+        Scale y = new([0, .. chart.Facets.SelectMany(candidate => candidate.Extent)], top
+            + (ColumnCount == 1 ? 560 : 400),
             top, room: 0.08);
-        double left = edge + y.MarginFor(facet.Axis), right = edge + width;
-        LevelAxis levels = new(Charts.SelectMany(curves => curves.Levels), Columns);
+        double left = panelLeft + y.MarginFor(facet.Axis), right = panelLeft + width;
+        LevelAxis levels = new(Charts.SelectMany(curves => curves.Levels), ColumnCount);
         Scale x = new([-0.5, levels.Stops.Length - 0.5], left, right, room: 0);
-        y.DrawUp(canvas, facet.Axis, left, right);
+        y.DrawVertical(canvas, facet.Axis, left, right);
         if (facet.Band is { } band && y.Between(band.Low, band.High) is var (from, to))
-            canvas.Box(left, right, to, from, Shade);
+            canvas.Box(left, right, to, from, BandColor);
         DrawMarks(canvas, chart, facet, levels, x, y);
         double end = DrawLevels(canvas, levels, x, y.From);
-        return facet.Notes.Aggregate(end, (at, note) => canvas.Paragraph(note, edge, at, width, NodeGlyphs.Soft));
+        return facet.Notes
+            .Aggregate(end, (at, note) => canvas.Paragraph(note, panelLeft, at, width, NodeGlyphs.SoftInk));
     }
 
     /// <summary>Draws the horizontal axis, and returns where its title ends. A level is a number or a name. Names wrap,
     /// and a number that would overlap its neighbour is left out.</summary>
     private static double DrawLevels(PlotCanvas canvas, LevelAxis levels, Scale x, double bottom)
     {
-        double free = 0, end = bottom, width = x.To - x.From;
+        double firstFreeX = 0, end = bottom, width = x.To - x.From;
         canvas.Line(x.From, bottom, x.To, bottom, Colors.Black, 1.5f);
         foreach ((int i, string tick) in levels.Ticks.Index())
         {
-            double at = x.At(levels.Places[i]);
+            double at = x.At(levels.Positions[i]);
             canvas.Line(at, bottom, at, bottom + 7, Colors.Black, 1.5f);
             bool isName = levels.Stops[i].Value is null;
             string[] lines = isName ? PlotCanvas.Wrap(tick, width / levels.Stops.Length - 8) : [tick];
-            double half = lines.Select(PlotCanvas.WidthOf).DefaultIfEmpty().Max() / 2;
-            if (!isName && at - half < free) continue;
-            free = at + half + 6;
+            double halfLabelWidth = lines.Select(PlotCanvas.WidthOf).DefaultIfEmpty().Max() / 2;
+            if (!isName && at - halfLabelWidth < firstFreeX) continue;
+            firstFreeX = at + halfLabelWidth + 6;
             end = Math.Max(end, canvas.Write(lines, at, bottom + 10, Alignment.UpperCenter));
         }
 
@@ -104,12 +108,12 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
     {
         // At a named level, the series stand side by side. At a number they do not, as they would seem to have other
         // values.
-        double room = Math.Min(30, 0.6 * (x.To - x.From) / levels.Stops.Length / chart.Series.Count);
+        double seriesSpacing = Math.Min(30, 0.6 * (x.To - x.From) / levels.Stops.Length / chart.Series.Count);
         var points = (from row in facet.Rows
                       let level = levels.IndexOf(row.Label)
-                      let aside = levels.Stops[level].Value is null ? room : 0
+                      let spacing = levels.Stops[level].Value is null ? seriesSpacing : 0
                       from mark in row.Marks
-                      let at = x.At(levels.Places[level]) + aside * (mark.Series - (chart.Series.Count - 1) / 2.0)
+                      let at = x.At(levels.Positions[level]) + spacing * (mark.Series - (chart.Series.Count - 1) / 2.0)
                       select (Mark: mark, Level: level, X: at, Y: y.At(mark.Value))).ToArray();
         foreach (var point in points)
         {
@@ -123,21 +127,21 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
         }
 
         PointLabels labels = new(canvas, x, y, [.. points.Select(point => (point.X, point.Y))]);
-        foreach ((Mark mark, _, double across, double up) in points)
+        foreach ((Mark mark, _, double markX, double markY) in points)
         {
             // A mark grows with those that cover it, so that equal values stay visible.
             int covering = points.Count(point =>
-                point.Mark.Series > mark.Series && point.X == across && Math.Abs(point.Y - up) < 3);
+                point.Mark.Series > mark.Series && point.X == markX && Math.Abs(point.Y - markY) < 3);
             double size = 1 + 0.35 * Math.Min(covering, 3);
-            canvas.Mark(across, up, chart.Series[mark.Series].Colour, mark.IsCensored, size);
-            string footnote = mark.Symptoms is "" ? "" : $"[{Letters(Array.IndexOf(problems, mark.Symptoms))}]";
-            labels.Write(mark.Sign + footnote, across, up, footnote is "" ? Colors.Black : NodeGlyphs.Bad);
+            canvas.Mark(markX, markY, chart.Series[mark.Series].Colour, mark.IsCensored, size);
+            string footnote = mark.Symptoms is "" ? "" : $"[{FootnoteLetters(Array.IndexOf(problems, mark.Symptoms))}]";
+            labels.Write(mark.Sign + footnote, markX, markY, footnote is "" ? Colors.Black : NodeGlyphs.BadColor);
         }
 
         if (!HasOnePanel) return;
         for (int series = 0; series < chart.Series.Count; series++)
             labels.Avoid([.. points.Where(point => point.Mark.Series == series).Select(point => (point.X, point.Y))]);
         labels.WriteOnLines([.. chart.Series.Select(series =>
-            ((string[])[Described(series.Name)], PlotCanvas.ColorOf(series.Colour)))]);
+            ((string[])[WithDescription(series.Name)], PlotCanvas.ColorOf(series.Colour)))]);
     }
 }

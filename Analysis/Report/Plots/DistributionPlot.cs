@@ -20,26 +20,27 @@ internal sealed record DistributionPlot(Distribution Chart) : ChartImage
 
     private protected override double Paint(PlotCanvas canvas)
     {
-        double top = canvas.Paragraph(Chart.Title, Edge, 8, Across) + 8;
+        double top = canvas.Paragraph(Chart.Title, PageMargin, 8, ContentWidth) + 8;
 
         // The lines are labelled directly, so the legend has only the sets without a line.
         top = DrawLegend(canvas, Chart.Curves.Where(curve => curve.Seconds is []).Select(curve => curve.Series), top);
         Scale y = new([0, 100], top + 520, top, room: 0.03);
         Scale x = new(Chart.Curves.SelectMany(curve => curve.Seconds), 130, Width - 50);
-        y.DrawUp(canvas, "percentile", x.From, x.To);
-        double end = x.DrawAcross(canvas, "finality latency (s)", top, y.From, Across);
+        y.DrawVertical(canvas, "percentile", x.From, x.To);
+        double end = x.DrawHorizontal(canvas, "finality latency (s)", top, y.From, ContentWidth);
         PointLabels labels = new(canvas, x, y, []);
         foreach ((Series series, IReadOnlyList<double> seconds) in Chart.Curves)
         {
-            (double X, double Y)[] points = [.. seconds.Zip(Chart.Shares, (time, p) => (x.At(time), y.At(100 * p)))];
+            (double X, double Y)[] points =
+                [.. seconds.Zip(Chart.Shares, (time, share) => (x.At(time), y.At(100 * share)))];
             canvas.Curve(points, series.Colour);
             labels.Avoid(points);
-            foreach (var at in points.Where((_, i) => MarkedPerMille.Contains(Math.Round(1000 * Chart.Shares[i]))))
-                canvas.Mark(at.X, at.Y, series.Colour);
+            foreach (var point in points.Where((_, i) => MarkedPerMille.Contains(Math.Round(1000 * Chart.Shares[i]))))
+                canvas.Mark(point.X, point.Y, series.Colour);
         }
 
         labels.WriteOnLines([.. Chart.Curves.Select(curve =>
-            ((string[])[Described(curve.Series.Name)], PlotCanvas.ColorOf(curve.Series.Colour)))]);
+            ((string[])[WithDescription(curve.Series.Name)], PlotCanvas.ColorOf(curve.Series.Colour)))]);
         return end + 8;
     }
 }

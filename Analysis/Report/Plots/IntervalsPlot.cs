@@ -8,17 +8,18 @@ namespace FlowSim.Analysis.Report.Plots;
 internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
 {
     private const int MaxColumns = 3;
-    private const double MaxLabel = 400, MaxBadge = 440, MostText = 230, MinRow = 46;
+    private const double MaxLabelWidth = 400, MaxBadgeWidth = 440, MaxValueWidth = 230, MinRowHeight = 46;
 
-    internal override IEnumerable<string> Footnotes => KeysOf(Chart.Facets).Concat(Chart.Notes);
+    internal override IEnumerable<string> Footnotes => ListLegendNotes(Chart.Facets).Concat(Chart.Notes);
 
     private protected override double Paint(PlotCanvas canvas)
     {
-        double y = canvas.Paragraph(Chart.Title, Edge, 8, Across) + 12;
+        double y = canvas.Paragraph(Chart.Title, PageMargin, 8, ContentWidth) + 12;
         var axes = Chart.Facets.GroupBy(facet => facet.Axis).Select(axis => axis.ToArray());
-        foreach (var alike in axes.GroupBy(LabelsOf))
+        foreach (var axesWithSameRows in axes.GroupBy(LabelsOf))
         {
-            foreach (Facet[][] columns in alike.Chunk(alike.Count() == MaxColumns ? MaxColumns : 2))
+            foreach (Facet[][] columns in axesWithSameRows.Chunk(axesWithSameRows.Count() == MaxColumns ? MaxColumns
+                : 2))
                 y = DrawBlock(canvas, columns, y) + 16;
         }
 
@@ -30,49 +31,55 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
 
     private static string BadgeOf(ChartRow row) => row.Badge is "" ? "" : $"({row.Badge})";
 
-    private static string ProblemsOf(ChartRow row) => SignOf(row) + row.Problems;
+    private static string ProblemsOf(ChartRow row) => WarningSignOf(row) + row.Problems;
 
     private static double WidthOf(IEnumerable<string> texts, double max) =>
         Math.Min(max, 1 + texts.Select(PlotCanvas.WidthOf).DefaultIfEmpty().Max());
 
     /// <summary>Values wrap sooner where they would leave their axes too little room.</summary>
-    private static double TextRoom(int columns) => columns < MaxColumns ? MostText : 0.55 * MostText;
+    private static double MaxValueWidthFor(int columns) => columns < MaxColumns ? MaxValueWidth : 0.55 * MaxValueWidth;
 
-    private static double HeightOf(string text, double width) => Line * PlotCanvas.Wrap(text, width).Length;
+    private static double HeightOf(string text, double width) => LineHeight * PlotCanvas.Wrap(text, width).Length;
 
     /// <summary>Draws some axes beside their common labels, and returns where they end.</summary>
     private double DrawBlock(PlotCanvas canvas, Facet[][] columns, double top)
     {
-        ChartRow[] all = [.. Chart.Facets.SelectMany(facet => facet.Rows)];
-        double labels = WidthOf(all.Select(row => Described(row.Label)), MaxLabel);
-        double badges = WidthOf(all.Select(BadgeOf).Concat(all.Select(ProblemsOf)), MaxBadge);
+        ChartRow[] allRows = [.. Chart.Facets.SelectMany(facet => facet.Rows)];
+        double labelWidth = WidthOf(allRows.Select(row => WithDescription(row.Label)), MaxLabelWidth);
+        double badgeWidth = WidthOf(allRows.Select(BadgeOf).Concat(allRows.Select(ProblemsOf)), MaxBadgeWidth);
         // Several axes leave no room for a column of badges, so each badge goes below its label.
-        bool isBeside = columns.Length == 1;
-        if (!isBeside) labels = badges = Math.Max(labels, badges);
-        double left = Edge + labels + Gap, right = Width - Edge - (isBeside ? badges : 0), y = top;
+        bool areBadgesBeside = columns.Length == 1;
+        if (!areBadgesBeside) labelWidth = badgeWidth = Math.Max(labelWidth, badgeWidth);
+        double left = PageMargin + labelWidth + Gap, right =
+            Width - PageMargin - (areBadgesBeside ? badgeWidth : 0), y = top;
 
         List<RowBox> boxes = [];
         List<(string Text, double Top)> titles = [];
-        foreach ((int f, Facet facet) in columns[0].Index())
+        foreach ((int facetIndex, Facet facet) in columns[0].Index())
         {
             titles.Add((facet.Title, y));
-            if (facet.Title.Length > 0) y += HeightOf(facet.Title, Across) + 6;
-            foreach ((int r, ChartRow row) in facet.Rows.Index())
+            if (facet.Title.Length > 0) y += HeightOf(facet.Title, ContentWidth) + 6;
+            foreach ((int rowIndex, ChartRow row) in facet.Rows.Index())
             {
-                double label = HeightOf(Described(row.Label), labels);
-                string problems = ChartRow.Joined([.. columns.Select(axis => ProblemsOf(axis[f].Rows[r]))]);
-                double badge = HeightOf(BadgeOf(row), badges) + HeightOf(problems, badges);
-                double texts = Math.Max(isBeside ? Math.Max(label, badge) : label + badge,
-                    columns.Max(axis => HeightOf(axis[f].Rows[r].Text, TextRoom(columns.Length))));
-                double height = Math.Max(texts + 14, all.Length > 12 ? MinRow : 1.5 * MinRow);
-                RowBox box = new(f, r, Top: y, Bottom: y + height);
+                double labelHeight = HeightOf(WithDescription(row.Label), labelWidth);
+                string problems =
+                    ChartRow.JoinRemarks([.. columns.Select(axis => ProblemsOf(axis[facetIndex].Rows[rowIndex]))]);
+                double badgeHeight = HeightOf(BadgeOf(row), badgeWidth) + HeightOf(problems, badgeWidth);
+                double textHeight = Math.Max(areBadgesBeside ? Math.Max(labelHeight, badgeHeight) : labelHeight
+                    + badgeHeight,
+                    columns
+                        .Max(axis => HeightOf(axis[facetIndex].Rows[rowIndex].Text, MaxValueWidthFor(columns.Length))));
+                double height = Math.Max(textHeight + 14, allRows.Length > 12 ? MinRowHeight : 1.5 * MinRowHeight);
+                RowBox box = new(facetIndex, rowIndex, Top: y, Bottom: y + height);
                 y = box.Bottom;
-                double end = canvas.Paragraph(Described(row.Label), Edge,
-                    box.Middle - (isBeside ? label : label + badge) / 2, labels);
-                double x = isBeside ? right : Edge;
-                end = canvas.Paragraph(BadgeOf(row), x, isBeside ? box.Middle - badge / 2 : end, badges);
-                canvas.Paragraph(problems, x, end, badges, NodeGlyphs.Bad);
-                canvas.Line(Edge, box.Top, Width - Edge, box.Top, row.IsTotal ? Colors.Gray : Colors.Gainsboro, 1);
+                double end = canvas.Paragraph(WithDescription(row.Label), PageMargin,
+                    box.Middle - (areBadgesBeside ? labelHeight : labelHeight + badgeHeight) / 2, labelWidth);
+                double x = areBadgesBeside ? right : PageMargin;
+                end =
+                    canvas.Paragraph(BadgeOf(row), x, areBadgesBeside ? box.Middle - badgeHeight / 2 : end, badgeWidth);
+                canvas.Paragraph(problems, x, end, badgeWidth, NodeGlyphs.BadColor);
+                canvas.Line(PageMargin, box.Top, Width - PageMargin, box.Top, row.IsTotal ? Colors.Gray
+                    : Colors.Gainsboro, 1);
                 boxes.Add(box);
             }
         }
@@ -82,8 +89,9 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
             .Select((axis, i) => DrawAxis(canvas, axis, boxes, left + i * width, width, columns.Length)).Max();
         foreach ((string text, double at) in titles.Where(title => title.Text.Length > 0))
         {
-            canvas.Box(Edge - 8, Width - Edge, at, at + HeightOf(text, Across) + 6, Color.FromHex("#e6e9ee"));
-            canvas.Paragraph(text, Edge, at + 2, Across);
+            canvas.Box(PageMargin - 8, Width - PageMargin, at, at + HeightOf(text, ContentWidth)
+                + 6, Color.FromHex("#e6e9ee"));
+            canvas.Paragraph(text, PageMargin, at + 2, ContentWidth);
         }
 
         return Math.Max(y, bottom);
@@ -91,25 +99,27 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
 
     /// <summary>Draws one axis with the marks and values of its rows, and returns where its label ends.</summary>
     private double DrawAxis(
-        PlotCanvas canvas, Facet[] facets, List<RowBox> boxes, double left, double width, int count)
+        PlotCanvas canvas, Facet[] facets, List<RowBox> boxes, double left, double width, int columnCount)
     {
         if (boxes is []) return 0;
-        double texts = WidthOf(facets.SelectMany(facet => facet.Rows).Select(row => row.Text), TextRoom(count));
+        double valueWidth =
+            WidthOf(facets.SelectMany(facet => facet.Rows).Select(row => row.Text), MaxValueWidthFor(columnCount));
         IEnumerable<double> extent = facets.SelectMany(facet => facet.Extent).Concat(Chart.IsRates ? [0] : []);
-        Scale x = new(extent, left, left + width - texts - Gap - 12);
+        Scale x = new(extent, left, left + width - valueWidth - Gap - 12);
 
         // The label is centred on the axis, and must reach neither the page's edges nor the next axis.
-        double room = Math.Min(count == 1 ? 2 * (Width - Edge) - x.From - x.To : width - Gap, x.From + x.To - 2 * Edge);
-        double end = x.DrawAcross(canvas, facets[0].Axis, boxes[0].Top, boxes[^1].Bottom, room);
+        double axisLabelWidth = Math.Min(columnCount == 1 ? 2 * (Width - PageMargin) - x.From - x.To
+            : width - Gap, x.From + x.To - 2 * PageMargin);
+        double end = x.DrawHorizontal(canvas, facets[0].Axis, boxes[0].Top, boxes[^1].Bottom, axisLabelWidth);
         foreach (RowBox box in boxes)
         {
             Facet facet = facets[box.Facet];
             ChartRow row = facet.Rows[box.Row];
             if (facet.Band is { } band && x.Between(band.Low, band.High) is var (from, to))
-                canvas.Box(from, to, box.Top, box.Bottom, Shade);
+                canvas.Box(from, to, box.Top, box.Bottom, BandColor);
             if (facet.IsDifference) canvas.Line(x.At(0), box.Top, x.At(0), box.Bottom, Colors.Black, 1.5f);
             foreach (Mark mark in row.Marks) DrawMark(canvas, mark, x, box.Middle);
-            canvas.Paragraph(row.Text, x.To + 12, box.Middle - HeightOf(row.Text, texts) / 2, texts);
+            canvas.Paragraph(row.Text, x.To + 12, box.Middle - HeightOf(row.Text, valueWidth) / 2, valueWidth);
         }
 
         return end;

@@ -11,7 +11,7 @@ internal sealed class PlotCanvas(Plot plot)
     public const double LineHeight = 31;
 
     /// <summary>ScottPlot sets this font higher than its alignment says.</summary>
-    private const double Drop = 5;
+    private const double TextDropPixels = 5;
 
     /// <summary>No other line has these widths, so that tests can tell marks and whiskers by them.</summary>
     public const float MarkOutline = 2.25f, WhiskerWidth = 2.75f;
@@ -40,8 +40,8 @@ internal sealed class PlotCanvas(Plot plot)
         text = string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter));
         while (text.Length > 1 && WidthOf(text) > width)
         {
-            int fits = Math.Clamp(EmbeddedFont.Fitting(text, TextSize, width), 1, text.Length - 1);
-            int end = text.LastIndexOf(' ', fits);
+            int fittingLength = Math.Clamp(EmbeddedFont.CountFittingLetters(text, TextSize, width), 1, text.Length - 1);
+            int end = text.LastIndexOf(' ', fittingLength);
             // A number keeps its unit.
             if (end > 0 && char.IsDigit(text[end - 1]) && Regex.IsMatch(text.AsSpan(end), @"^ (m?s|min|h)\b"))
             {
@@ -49,8 +49,8 @@ internal sealed class PlotCanvas(Plot plot)
                 if (earlier > 0) end = earlier;
             }
 
-            if (end < 1) end = text.LastIndexOfAny(['-', '.', '+'], fits - 1) + 1;
-            if (end < 1) end = fits;
+            if (end < 1) end = text.LastIndexOfAny(['-', '.', '+'], fittingLength - 1) + 1;
+            if (end < 1) end = fittingLength;
             lines.Add(text[..end]);
             text = text[end..].TrimStart();
         }
@@ -74,33 +74,34 @@ internal sealed class PlotCanvas(Plot plot)
     /// <summary>Draws a line in the pattern of its series. ScottPlot's own patterns are missing from an SVG.</summary>
     public void Curve((double X, double Y)[] points, int series)
     {
-        float[] lengths = SetStyle.Of(StyleOf(series)).Pattern.Intervals is [_, ..] intervals
+        float[] patternLengths = SetStyle.Of(StyleOf(series)).Pattern.Intervals is [_, ..] intervals
             ? intervals : [float.MaxValue];
-        List<(double X, double Y)> piece = [.. points.Take(1)];
+        List<(double X, double Y)> currentDash = [.. points.Take(1)];
 
         // The pattern alternates dashes and gaps. Walk along the line, and cut it wherever one of them ends.
-        (int index, double left) = (0, lengths[0]);
+        (int index, double remaining) = (0, patternLengths[0]);
         foreach ((double x, double y) in points.Skip(1))
         {
-            double distance = double.Hypot(x - piece[^1].X, y - piece[^1].Y);
-            while (distance > left)
+            double distance = double.Hypot(x - currentDash[^1].X, y - currentDash[^1].Y);
+            while (distance > remaining)
             {
-                piece.Add((double.Lerp(piece[^1].X, x, left / distance), double.Lerp(piece[^1].Y, y, left / distance)));
+                currentDash.Add((double.Lerp(currentDash[^1].X, x, remaining / distance),
+                    double.Lerp(currentDash[^1].Y, y, remaining / distance)));
                 DrawIfDash();
-                (piece, distance) = ([piece[^1]], distance - left);
+                (currentDash, distance) = ([currentDash[^1]], distance - remaining);
                 index++;
-                left = lengths[index % lengths.Length];
+                remaining = patternLengths[index % patternLengths.Length];
             }
 
-            left -= distance;
-            piece.Add((x, y));
+            remaining -= distance;
+            currentDash.Add((x, y));
         }
 
         DrawIfDash();
 
         void DrawIfDash()
         {
-            if (index % 2 == 0) Path([.. piece], ColorOf(series), 3);
+            if (index % 2 == 0) Path([.. currentDash], ColorOf(series), 3);
         }
     }
 
@@ -139,10 +140,10 @@ internal sealed class PlotCanvas(Plot plot)
     public void Whisker(double x, double y, double toX, double toY, Color color)
     {
         if ((x, y) == (toX, toY)) return;
-        (double wide, double high) = y == toY ? (0, 7) : (7, 0);
+        (double capX, double capY) = y == toY ? (0, 7) : (7, 0);
         Line(x, y, toX, toY, color, WhiskerWidth);
-        Line(x - wide, y - high, x + wide, y + high, color, 2);
-        Line(toX - wide, toY - high, toX + wide, toY + high, color, 2);
+        Line(x - capX, y - capY, x + capX, y + capY, color, 2);
+        Line(toX - capX, toY - capY, toX + capX, toY + capY, color, 2);
     }
 
     /// <summary>Writes a text from its top left corner, and returns where it ends.</summary>
@@ -151,7 +152,7 @@ internal sealed class PlotCanvas(Plot plot)
 
     public Text Write(
         string text, double x, double y, Alignment alignment, float size = TextSize, Color? color = null) =>
-        plot.Write(text, x, -y - Drop * size / TextSize, size, alignment, color);
+        plot.Write(text, x, -y - TextDropPixels * size / TextSize, size, alignment, color);
 
     /// <summary>Writes lines from <paramref name="y"/> down, and returns where they end.</summary>
     public double Write(string[] lines, double x, double y, Alignment alignment, Color? color = null)

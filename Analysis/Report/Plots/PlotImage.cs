@@ -35,14 +35,14 @@ internal abstract record PlotImage
         // after a hyphen.
         string labels = string.Concat(lines.Select(line => line.EndsWith('-') ? line : $"{line} "));
         string notes = string.Join(' ', Footnotes.Union(Notes));
-        return new CaptionedPlot(plot, height, Heading, [.. Descriptions?.Caption(labels) ?? [], notes]);
+        return new CaptionedPlot(plot, height, Heading, [.. Descriptions?.ListCaptionLines(labels) ?? [], notes]);
     }
 
     /// <summary>Draws from top to bottom, and returns the height in pixels.</summary>
     private protected abstract double Paint(PlotCanvas canvas);
 
     /// <summary>A set's label for a legend, with its description if that is short.</summary>
-    private protected string Described(string label) => Descriptions?.InLegend(label) ?? label;
+    private protected string WithDescription(string label) => Descriptions?.InLegend(label) ?? label;
 }
 
 /// <summary>Renumbers SVG ids, whose counter the drawing library shares across plots.</summary>
@@ -52,12 +52,12 @@ internal static partial class SvgIds
     /// <summary>Numbers ids and their references in order of appearance.</summary>
     public static string Renumber(string svg)
     {
-        var names = new Dictionary<string, string>();
+        var newIds = new Dictionary<string, string>();
         return Id().Replace(svg, id =>
         {
-            (string before, string name) = (id.Groups[1].Value, id.Groups[2].Value);
-            if (before is not "#") names.TryAdd(name, FormattableString.Invariant($"id_{names.Count + 1}"));
-            return before + names.GetValueOrDefault(name, name);
+            (string prefix, string name) = (id.Groups[1].Value, id.Groups[2].Value);
+            if (prefix is not "#") newIds.TryAdd(name, FormattableString.Invariant($"id_{newIds.Count + 1}"));
+            return prefix + newIds.GetValueOrDefault(name, name);
         });
     }
 
@@ -75,8 +75,8 @@ internal sealed class EmbeddedFont : IFontResolver
     public const string Family = "DejaVu Sans";
 
     private static readonly Lock Gate = new();
-    private static readonly SKData File = Load();
-    private static readonly SKTypeface Measured = SKTypeface.FromData(File);
+    private static readonly SKData FontData = Load();
+    private static readonly SKTypeface SharedTypeface = SKTypeface.FromData(FontData);
     private static bool isRegistered;
 
     private EmbeddedFont()
@@ -103,20 +103,20 @@ internal sealed class EmbeddedFont : IFontResolver
     /// <summary>The width of a line of text, in pixels.</summary>
     internal static double WidthOf(string text, float size)
     {
-        using SKFont font = At(size);
+        using SKFont font = OfSize(size);
         return font.MeasureText(text);
     }
 
     /// <summary>How many letters of a text fit into a width.</summary>
-    internal static int Fitting(string text, float size, double width)
+    internal static int CountFittingLetters(string text, float size, double width)
     {
-        using SKFont font = At(size);
+        using SKFont font = OfSize(size);
         return font.BreakText(text, (float)width);
     }
 
-    internal static SKFont At(float size) => new(Measured, size);
+    internal static SKFont OfSize(float size) => new(SharedTypeface, size);
 
-    private static SKTypeface? Resolve(string name) => name == Family ? SKTypeface.FromData(File) : null;
+    private static SKTypeface? Resolve(string name) => name == Family ? SKTypeface.FromData(FontData) : null;
 
     private static SKData Load()
     {

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report.Plots;
 /// against how far it is behind: the formula as a line, and the simulated starts as marks.</summary>
 internal sealed record RiskPlot(RiskChart Chart) : ChartImage
 {
-    private const double Rug = 18;
+    private const double StrokeLength = 18;
 
     internal override IEnumerable<string> Footnotes
     {
@@ -22,11 +22,11 @@ internal sealed record RiskPlot(RiskChart Chart) : ChartImage
 
     private protected override double Paint(PlotCanvas canvas)
     {
-        double top = canvas.Paragraph(Chart.Title, Edge, 8, Across) + 8;
+        double top = canvas.Paragraph(Chart.Title, PageMargin, 8, ContentWidth) + 8;
         top = DrawLegend(canvas, Chart.Lines.Select(line => line.Series), top, hasLines: true);
         Scale y = new([0, 100], top + 540, top, room: 0.07);
         Scale x = new(Chart.Ticks.Select(tick => tick.Seconds), 130, Width - 70, room: 0, isLog: true);
-        y.DrawUp(canvas, "risk per start (%)", x.From, x.To);
+        y.DrawVertical(canvas, "risk per start (%)", x.From, x.To);
         foreach ((double time, string label) in Chart.Ticks)
         {
             canvas.Line(x.At(time), y.At(0), x.At(time), y.At(100), Colors.Gainsboro, 1);
@@ -43,8 +43,8 @@ internal sealed record RiskPlot(RiskChart Chart) : ChartImage
 
         // Each point of the formula is [seconds behind, risk in percent].
         canvas.Curve([.. line.Formula.Select(point => (x.At(point[0]), y.At(point[1])))], line.Series.Colour);
-        foreach (double at in line.Diverged.Select(x.At)) canvas.Line(at, y.To, at, y.To + Rug, color, 1);
-        foreach (double at in line.Others.Select(x.At)) canvas.Line(at, y.From - Rug, at, y.From, color, 1);
+        foreach (double at in line.Diverged.Select(x.At)) canvas.Line(at, y.To, at, y.To + StrokeLength, color, 1);
+        foreach (double at in line.Others.Select(x.At)) canvas.Line(at, y.From - StrokeLength, at, y.From, color, 1);
         foreach ((double time, Mark risk) in line.Marks)
         {
             if (y.IntervalOf(risk) is var (low, high)) canvas.Whisker(x.At(time), low, x.At(time), high, color);

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report.Plots;
 /// <summary>An axis of a figure, which maps values to the pixels between two ends.</summary>
 internal sealed class Scale
 {
-    private static readonly Color Grid = Color.FromHex("#dde1e7");
+    private static readonly Color GridColor = Color.FromHex("#dde1e7");
 
     /// <summary>The values at the two ends; their logarithms on a logarithmic axis.</summary>
     private readonly double low, high;
@@ -17,7 +17,7 @@ internal sealed class Scale
     public Scale(IEnumerable<double> values, double from, double to, double room = 0.05, bool isLog = false)
     {
         (From, To, this.isLog) = (from, to, isLog);
-        double[] all = [.. values.Select(Bent).DefaultIfEmpty()];
+        double[] all = [.. values.Select(Transform).DefaultIfEmpty()];
         (double min, double max) = (all.Min(), all.Max());
 
         // If all values are equal, the axis reaches from 0 to them, or to 1.
@@ -37,7 +37,7 @@ internal sealed class Scale
     public static string TextOf(double value) => Html.LevelAxis.TextOf(value);
 
     /// <summary>The pixel of a value, clamped to the axis.</summary>
-    public double At(double value) => From + (To - From) * Math.Clamp((Bent(value) - low) / (high - low), 0, 1);
+    public double At(double value) => From + (To - From) * Math.Clamp((Transform(value) - low) / (high - low), 0, 1);
 
     /// <summary>The pixels of a range. An open end reaches the end of the axis.</summary>
     public (double From, double To) Between(double? min, double? max) =>
@@ -49,25 +49,25 @@ internal sealed class Scale
 
     /// <summary>Round values that are about some pixels apart. On a linear axis they move closer until there are
     /// two.</summary>
-    public double[] Ticks(double apart)
+    public double[] Ticks(double minSpacing)
     {
-        for (double count = Math.Abs(To - From) / apart; ; count++)
+        for (double count = Math.Abs(To - From) / minSpacing; ; count++)
         {
-            if (isLog) return Powers(count);
-            double[] ticks = [.. ValueAxis.Round(IsSigned ? low : Math.Max(0, low), high, count)];
+            if (isLog) return LogTicks(count);
+            double[] ticks = [.. ValueAxis.RoundTicks(IsSigned ? low : Math.Max(0, low), high, count)];
             if (ticks.Length > 1) return ticks;
         }
     }
 
     /// <summary>Draws it as a horizontal axis with grid lines, and returns where its label ends.</summary>
     /// <param name="width">The room for the label, around the middle of the axis.</param>
-    public double DrawAcross(PlotCanvas canvas, string label, double top, double bottom, double width)
+    public double DrawHorizontal(PlotCanvas canvas, string label, double top, double bottom, double width)
     {
         const double MinSpacing = 70;
         double widestLabel = Ticks(MinSpacing).Max(tick => PlotCanvas.WidthOf(TextOf(tick)));
         foreach (double tick in Ticks(Math.Max(MinSpacing, 24 + widestLabel)))
         {
-            canvas.Line(At(tick), top, At(tick), bottom + 6, Grid, 1.5f);
+            canvas.Line(At(tick), top, At(tick), bottom + 6, GridColor, 1.5f);
             canvas.Write(TextOf(tick), At(tick), bottom + 8, Alignment.UpperCenter);
         }
 
@@ -80,11 +80,11 @@ internal sealed class Scale
         + Ticks(50).Max(tick => PlotCanvas.WidthOf(TextOf(tick))) + 26;
 
     /// <summary>Draws it as a vertical axis with grid lines.</summary>
-    public void DrawUp(PlotCanvas canvas, string label, double left, double right)
+    public void DrawVertical(PlotCanvas canvas, string label, double left, double right)
     {
         foreach (double tick in Ticks(50))
         {
-            canvas.Line(left - 6, At(tick), right, At(tick), Grid, 1.5f);
+            canvas.Line(left - 6, At(tick), right, At(tick), GridColor, 1.5f);
             canvas.Write(TextOf(tick), left - 12, At(tick), Alignment.MiddleRight);
         }
 
@@ -96,14 +96,14 @@ internal sealed class Scale
         }
     }
 
-    private double[] Powers(double count)
+    private double[] LogTicks(double count)
     {
         int[] decades = [.. Enumerable.Range((int)Math.Floor(low), 2 + (int)(high - low))];
         double[] factors = high - low < 3 ? [1, 3] : [1];
         return [.. decades.Where(decade => decade % Math.Ceiling((high - low) / count) == 0)
             .SelectMany(_ => factors, (decade, factor) => factor * Math.Pow(10, decade))
-            .Where(tick => Bent(tick) >= low && Bent(tick) <= high)];
+            .Where(tick => Transform(tick) >= low && Transform(tick) <= high)];
     }
 
-    private double Bent(double value) => isLog ? Math.Log10(value) : value;
+    private double Transform(double value) => isLog ? Math.Log10(value) : value;
 }

@@ -10,23 +10,24 @@ namespace FlowSim.Analysis.Report.Plots;
 internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
 {
     /// <summary>Longer names would hide the points, which then get numbers instead.</summary>
-    private const int MaxLetters = 130;
+    private const int MaxTotalNameLength = 130;
 
     private TradeView[] Views => [.. ByCondition.SelectMany(views => views)];
 
     private TradeView[][] ByCondition => [.. Charts.SelectMany(chart => chart.Views)
         .GroupBy(view => view.Title).Select(views => views.ToArray())];
 
-    private bool IsNumbered => Charts[0].Series.Sum(set => InFull(set.Name).Length) > MaxLetters;
+    private bool IsNumbered => Charts[0].Series.Sum(set => NameByFactors(set.Name).Length) > MaxTotalNameLength;
 
-    internal override IEnumerable<string> Footnotes => KeysOf(Views.SelectMany(view => (Facet[])[view.Across, view.Up]))
+    internal override IEnumerable<string> Footnotes =>
+        ListLegendNotes(Views.SelectMany(view => (Facet[])[view.Across, view.Up]))
         .Concat(
             KeyLegend.Describe(string.Join('\n', Views.SelectMany(view => view.Points).Select(point => point.Text))));
 
     private protected override double Paint(PlotCanvas canvas)
     {
-        double width = Views.Length == 1 ? Across : (Across - Gap) / 2;
-        double y = canvas.Paragraph(Charts[0].Title, Edge, 8, Across);
+        double width = Views.Length == 1 ? ContentWidth : (ContentWidth - Gap) / 2;
+        double y = canvas.Paragraph(Charts[0].Title, PageMargin, 8, ContentWidth);
         // Two conditions stand side by side, unless each has several panels.
         foreach (TradeView[] group in Charts.Count > 1 ? ByCondition : Views.Chunk(2))
         {
@@ -36,43 +37,45 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
                 y = 8 + row.Select((view, i) => DrawView(canvas, view, Left(i), top, width)).Max();
             }
 
-            y = Charts.Count > 1 ? WriteNotes(canvas, group[0], Edge, y, Across)
+            y = Charts.Count > 1 ? WriteNotes(canvas, group[0], PageMargin, y, ContentWidth)
                 : group.Select((view, i) => WriteNotes(canvas, view, Left(i), y, width)).Max();
         }
 
         if (!IsNumbered) return y;
         IEnumerable<string> names =
-            Views[0].Points.Select((point, set) => $"{NameOf(point, set)} {Described(point.Label)}");
-        return canvas.Paragraph(string.Join("   ", names), Edge, y, Across) + 8;
+            Views[0].Points.Select((point, set) => $"{NameOf(point, set)} {WithDescription(point.Label)}");
+        return canvas.Paragraph(string.Join("   ", names), PageMargin, y, ContentWidth) + 8;
 
-        double Left(int column) => Edge + column * (width + Gap);
+        double Left(int column) => PageMargin + column * (width + Gap);
     }
 
     private string NameOf(ChartRow point, int set) =>
-        IsNumbered ? Invariant($"[{set + 1}]") : InFull(point.Label);
+        IsNumbered ? Invariant($"[{set + 1}]") : NameByFactors(point.Label);
 
-    private string InFull(string label) => Descriptions?.ByFactors(label) ?? label;
+    private string NameByFactors(string label) => Descriptions?.ByFactors(label) ?? label;
 
-    private double DrawView(PlotCanvas canvas, TradeView view, double edge, double top, double width)
+    private double DrawView(PlotCanvas canvas, TradeView view, double panelLeft, double top, double width)
     {
         Scale y = new(view.Up.Extent, top + 480, top, room: 0.1, view.Up.IsLog);
-        Scale x = new(view.Across.Extent, edge + y.MarginFor(view.Up.Axis), edge + width - 20, 0.1, view.Across.IsLog);
-        y.DrawUp(canvas, view.Up.Axis, x.From, x.To);
-        double end = x.DrawAcross(canvas, view.Across.Axis, top, y.From, x.To - x.From);
+        Scale x = new(view.Across.Extent, panelLeft + y.MarginFor(view.Up.Axis), panelLeft
+            + width - 20, 0.1, view.Across.IsLog);
+        y.DrawVertical(canvas, view.Up.Axis, x.From, x.To);
+        double end = x.DrawHorizontal(canvas, view.Across.Axis, top, y.From, x.To - x.From);
         DrawLimits(canvas, view.Across.Band, view.Up.Band, x, y);
         DrawPoints(canvas, view, x, y);
         return end;
     }
 
-    private double WriteNotes(PlotCanvas canvas, TradeView view, double edge, double top, double width)
+    private double WriteNotes(PlotCanvas canvas, TradeView view, double panelLeft, double top, double width)
     {
         double end = top + 4;
-        foreach (string note in Describe(point => point.Caption)) end = canvas.Paragraph(note, edge, end, width);
-        foreach (string note in Describe(point => point.Problems))
-            end = canvas.Paragraph($"⚠ {note}", edge, end, width, NodeGlyphs.Bad);
+        foreach (string note in GroupRemarks(point => point.Caption))
+            end = canvas.Paragraph(note, panelLeft, end, width);
+        foreach (string note in GroupRemarks(point => point.Problems))
+            end = canvas.Paragraph($"⚠ {note}", panelLeft, end, width, NodeGlyphs.BadColor);
         return end + 4;
 
-        IEnumerable<string> Describe(Func<ChartRow, string> remark) => view.Points.Index()
+        IEnumerable<string> GroupRemarks(Func<ChartRow, string> remark) => view.Points.Index()
             .GroupBy(entry => remark(entry.Item), entry => NameOf(entry.Item, entry.Index))
             .Where(same => same.Key.Length > 0).Select(same => $"{Strings.Joined(same.ToArray(), "and")}: {same.Key}");
     }
@@ -82,7 +85,7 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
         if (across is null && up is null) return;
         (double left, double right) = x.Between(across?.Low, across?.High);
         (double bottom, double top) = y.Between(up?.Low, up?.High);
-        canvas.Shape([(left, top), (right, top), (right, bottom), (left, bottom)], Shade, Colors.Gray, 1.5f);
+        canvas.Shape([(left, top), (right, top), (right, bottom), (left, bottom)], BandColor, Colors.Gray, 1.5f);
     }
 
     private void DrawPoints(PlotCanvas canvas, TradeView view, Scale x, Scale y)
@@ -95,14 +98,15 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
         foreach (var point in points)
         {
             Color color = PlotCanvas.ColorOf(Charts[0].Series[point.Set].Colour);
-            if (x.IntervalOf(point.Across) is var (left, right)) labels.Whisker(left, point.Y, right, point.Y, color);
-            if (y.IntervalOf(point.Up) is var (low, high)) labels.Whisker(point.X, low, point.X, high, color);
+            if (x.IntervalOf(point.Across) is var (left, right))
+                labels.DrawWhisker(left, point.Y, right, point.Y, color);
+            if (y.IntervalOf(point.Up) is var (low, high)) labels.DrawWhisker(point.X, low, point.X, high, color);
         }
 
         foreach (var point in points)
         {
             ChartRow row = view.Points[point.Set];
-            labels.Write(SignOf(row) + NameOf(row, point.Set), point.X, point.Y, Colors.Black);
+            labels.Write(WarningSignOf(row) + NameOf(row, point.Set), point.X, point.Y, Colors.Black);
             bool isCensored = point.Across.IsCensored || point.Up.IsCensored;
             canvas.Mark(point.X, point.Y, Charts[0].Series[point.Set].Colour, isCensored);
         }

@@ -7,21 +7,22 @@ namespace FlowSim.Analysis.Report;
 internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline timeline, Disruption pause)
 {
     /// <summary>The verification nodes for which execution nodes wait; none without a drain.</summary>
-    public int[] Awaited => VerifiersLead ? [.. Switches(Role.Verification).Select(entry => entry.Node)] : [];
+    public int[] AwaitedVerifiers =>
+        VerifiersSwitchFirst ? [.. ListImageSwitches(Role.Verification).Select(entry => entry.Node)] : [];
 
     /// <summary>The end of a sentence that begins "Sealing stops, as planned".</summary>
     public string Reason
     {
         get
         {
-            bool switches = Switches(Role.Execution).Any();
-            if (VerifiersLead)
+            bool executionNodesSwitch = ListImageSwitches(Role.Execution).Any();
+            if (VerifiersSwitchFirst)
             {
                 return ": execution nodes wait while verification nodes switch images"
-                    + (switches ? ", and then switch too." : ".");
+                    + (executionNodesSwitch ? ", and then switch too." : ".");
             }
 
-            return IsDrained && !switches
+            return IsDrained && !executionNodesSwitch
                 ? ", while execution nodes wait at their manual stop."
                 : ", while execution nodes switch images.";
         }
@@ -31,13 +32,13 @@ internal sealed class BoundaryPause(RunSpec spec, RecordedTimeline timeline, Dis
     private bool IsDrained => timeline.Events.Any(entry => entry.Kind is TimelineEventKind.Draining
         && entry.At <= pause.During.Until && (DrainStep)entry.Value is DrainStep.Stopped or DrainStep.Paused);
 
-    private bool VerifiersLead => IsDrained && FirstSwitch(Role.Verification) is { } first
+    private bool VerifiersSwitchFirst => IsDrained && FirstSwitch(Role.Verification) is { } first
         && !(FirstSwitch(Role.Execution) <= first);
 
-    private SimTime? FirstSwitch(Role role) => Switches(role).Min(entry => (SimTime?)entry.At);
+    private SimTime? FirstSwitch(Role role) => ListImageSwitches(role).Min(entry => (SimTime?)entry.At);
 
     /// <summary>The starts within the pause at which a role's nodes have another image than before.</summary>
-    private IEnumerable<TimelineEvent> Switches(Role role) =>
+    private IEnumerable<TimelineEvent> ListImageSwitches(Role role) =>
         from start in timeline.Events
         // The value of such an event is the image that the node runs.
         where start.Kind is TimelineEventKind.Runs && spec.Nodes[start.Node].Role == role

@@ -12,7 +12,7 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
 {
     /// <summary>How many blocks after their start a cold-start bug struck some nodes, as in <c>3 to 5 blocks </c>;
     /// otherwise empty.</summary>
-    public static string Age(IEnumerable<DivergenceCase> cases)
+    public static string DescribeBlocksSinceStart(IEnumerable<DivergenceCase> cases)
     {
         var blockCounts = cases.Select(nodeCase => nodeCase.Divergence!.Trigger)
             .Where(bug => bug?.When is ProcessAge.Cold).Select(bug => bug!.Blocks).Distinct().Order().ToArray();
@@ -36,34 +36,35 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
         if (bug?.When is ProcessAge.Cold)
         {
             CaseKind start = nodeCase.Kind.Traits().IsRejoin ? nodeCase.Kind : CaseKind.Restart;
-            return string.Join(", ", [$"{start.Traits().OfOne} image {nodeCase.Image}", .. conditions]);
+            return string.Join(", ", [$"{start.Traits().PhraseForOne} image {nodeCase.Image}", .. conditions]);
         }
 
         string image = ImageAtDivergence(nodeCase);
         bool isLatent = image != nodeCase.Image && nodeCase.Exposure is null;
         if (isLatent) conditions.Add($"on image {image}, whose bug image {nodeCase.Image} had too");
-        else if (bug is null) conditions.Add($"{nodeCase.Kind.Traits().OfOne} image {nodeCase.Image}{Rules(nodeCase)}");
-        else conditions.Add($"{nodeCase.Kind.Traits().OfOne} image {nodeCase.Image}");
+        else if (bug is null)
+            conditions.Add($"{nodeCase.Kind.Traits().PhraseForOne} image {nodeCase.Image}{ExplainRules(nodeCase)}");
+        else conditions.Add($"{nodeCase.Kind.Traits().PhraseForOne} image {nodeCase.Image}");
         return string.Join(", ", conditions);
     }
 
     /// <summary>The circumstances of a node's last start, if that was refused; otherwise null. Such a start is in no
     /// case.</summary>
-    public string? RefusedStart(string node, RecordedTimeline timeline)
+    public string? DescribeRefusedStart(string node, RecordedTimeline timeline)
     {
         TimelineEvent last = timeline.Events.LastOrDefault(entry =>
             entry.Kind is TimelineEventKind.Started or TimelineEventKind.RefusedToStart
                 && spec.Nodes[entry.Node].Name == node);
         if (last.Kind is not TimelineEventKind.RefusedToStart) return null;
         DivergenceCase? refused = run.Divergence!.NextStarts.FirstOrDefault(nodeCase => nodeCase.Node == node);
-        return refused is null ? null : $"{refused.Kind.Traits().OfOne} image {refused.Image}";
+        return refused is null ? null : $"{refused.Kind.Traits().PhraseForOne} image {refused.Image}";
     }
 
     private string ImageAtDivergence(DivergenceCase nodeCase) => run.Divergence!.Cases.LastOrDefault(other =>
         other.Node == nodeCase.Node && other.BeganAt <= nodeCase.Divergence?.At, nodeCase).Image;
 
     /// <summary>Why a new image gave another result; empty if the occasion says it all.</summary>
-    private string Rules(DivergenceCase nodeCase) => nodeCase switch
+    private string ExplainRules(DivergenceCase nodeCase) => nodeCase switch
     {
         _ when DivergenceReasons.Identify(nodeCase, run, spec.Upgrade) is DivergenceReason.Bug => ", which has a bug",
         not { Group: { IsImageNew: true, IsStateOld: true } } => "",

@@ -17,21 +17,21 @@ internal static class CauseText
 
     /// <summary>Like <see cref="Because"/>, without a run's block, chunk or timeout; null if no cause is
     /// known.</summary>
-    public static string? InGeneral(Blocker? blocker) =>
-        blocker?.Row(isGeneral: true).Reason is { } reason ? $", because {reason}" : null;
+    public static string? BecauseInGeneral(Blocker? blocker) =>
+        blocker?.Row(omitsDetails: true).Reason is { } reason ? $", because {reason}" : null;
 
     /// <summary>The general cause of a stall. If several clusters lost their quorum at once, it counts them.</summary>
-    public static string? InGeneral(RunStall stall)
+    public static string? BecauseInGeneral(RunStall stall)
     {
-        if (stall.Cause?.Cause is not StallCause.LostClusterQuorum) return InGeneral(stall.Cause);
+        if (stall.Cause?.Cause is not StallCause.LostClusterQuorum) return BecauseInGeneral(stall.Cause);
         int clusters = stall.Run.Disruptions!.Where(other => other.Obstacle.Cause is StallCause.LostClusterQuorum
             && stall.Simulated.Overlaps(other.During)).DistinctBy(other => other.Obstacle.Index).Count();
         return clusters > 1 ? $", because {Strings.Count(clusters, "cluster")} lost their quorum"
-            : InGeneral(stall.Cause);
+            : BecauseInGeneral(stall.Cause);
     }
 
     /// <summary>A sentence on what each node did, after a space; empty without nodes.</summary>
-    public static string Nodes(Blocker blocker, StoryWords words)
+    public static string DescribeNodes(Blocker blocker, StoryWords words)
     {
         if (blocker.Nodes.Count == 0) return "";
         IEnumerable<string> clauses =
@@ -53,12 +53,12 @@ internal static class CauseText
     private static string TimePrefix(Blocker blocker) =>
         blocker.Cause is StallCause.UnavailableLeaders or StallCause.TimeoutBackOff ? "When due to lead, " : "";
 
-    private static bool DependsOnImage(NodeStallState how) =>
-        how is NodeStallState.Outdated or NodeStallState.CrashedOnChunk
+    private static bool DependsOnImage(NodeStallState state) =>
+        state is NodeStallState.Outdated or NodeStallState.CrashedOnChunk
             or NodeStallState.CannotDecode or NodeStallState.RejectsProposals or NodeStallState.RefusedChunk
             or NodeStallState.Result or NodeStallState.OtherResult or NodeStallState.OwnResult;
 
-    private static string Predicate(NodeStallState how) => how switch
+    private static string Predicate(NodeStallState state) => state switch
     {
         NodeStallState.Offline => "are offline",
         NodeStallState.StoppedByOperator => "are stopped by operators",
@@ -92,6 +92,6 @@ internal static class CauseText
         NodeStallState.VerifiesChunk => "are still verifying",
         NodeStallState.WithholdsApproval => "withhold the approval until the previous result is trusted",
         NodeStallState.LacksApprovals => "have to request them again after a restart or partition",
-        _ => throw new ArgumentOutOfRangeException(nameof(how)),
+        _ => throw new ArgumentOutOfRangeException(nameof(state)),
     };
 }

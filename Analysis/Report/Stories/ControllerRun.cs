@@ -13,28 +13,28 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
 {
     public Measurement Run => run;
 
-    public ulong First => Rows[0].View;
+    public ulong FirstView => Rows[0].View;
 
-    public ulong Last => Rows[^1].View;
+    public ulong LastView => Rows[^1].View;
 
     /// <summary>Where the run stopped making progress; null if it stayed live.</summary>
-    public HaltMark? Halt => SinceOf(run) is var (seconds, what)
+    public HaltMark? Halt => FindStop(run) is var (seconds, what)
         ? new HaltMark(ViewAt(seconds), Invariant($"{what} after {seconds:0} s"))
         : null;
 
     /// <summary>The second from which the recovery time counts; null unless there is exactly one.</summary>
-    public double? RecoveryStart => spec is not null && RecoveryTimes.HasOneStart(run.Periods?.Disturbances ?? [])
+    public double? RecoveryStart => spec is not null && RecoveryTimes.HasSingleStart(run.Periods?.Disturbances ?? [])
         ? Recovery.StartOf(spec)?.TotalSeconds
         : null;
 
     /// <summary>The view that completes the recovery, or the last one; null with nothing to recover from.</summary>
-    public ViewRow? Settled
+    public ViewRow? SettledView
     {
         get
         {
             // The recovery is complete once the schedule has held for some views.
-            if (RecoveryStart + run[Recovery.Time.Name] is not { } at) return null;
-            ulong view = ViewAt(at) + Recovery.HoldViews;
+            if (RecoveryStart + run[Recovery.Time.Name] is not { } recoveredAtSeconds) return null;
+            ulong view = ViewAt(recoveredAtSeconds) + Recovery.HoldViews;
             return Rows.LastOrDefault(row => row.View <= view && double.IsFinite(row.EnteredSeconds));
         }
     }
@@ -53,7 +53,7 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     private IReadOnlyList<ViewRow> Rows => run.Views.Rows;
 
     /// <summary>When a run forked, halted or stopped sealing; null if it did none of these.</summary>
-    public static (double Seconds, string What)? SinceOf(Measurement run)
+    public static (double Seconds, string What)? FindStop(Measurement run)
     {
         if (run.ForkedSince is { } fork) return (fork.TotalSeconds, "forked");
         if (RunStalls.HaltOf(run) is not { IsOpen: true, Simulated.From: { } since } halt) return null;
@@ -95,7 +95,7 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
             if (during.Until != SimTime.Never)
                 return new(ViewAt(start), ViewAt(stop), Invariant($"{text}, {start:0.#} to {stop:0.#} s"));
             string since = during == always ? "" : Invariant($" from {start:0.#} s");
-            return new(ViewAt(start), Last + int.MaxValue, text + since);
+            return new(ViewAt(start), LastView + int.MaxValue, text + since);
         }
 
         static string Nodes(NodeSet nodes) => Strings.Count(nodes.Members.Length, "node");
@@ -106,13 +106,13 @@ internal sealed class ControllerRun(Measurement run, RunSpec? spec)
     {
         if (spec is { Outages: null, Upgrade: null }) yield break;
         FaultSpan? span = null;
-        int count = 0;
+        int offlineCount = 0;
         foreach (ViewRow row in Rows)
         {
-            if (row.Offline is { } offline && offline != count)
+            if (row.Offline is { } offline && offline != offlineCount)
             {
                 if (span is not null) yield return span;
-                count = offline;
+                offlineCount = offline;
                 span = offline == 0 ? null : new FaultSpan(row.View, row.View, Invariant($"{offline} offline"));
             }
 

@@ -11,11 +11,11 @@ namespace FlowSim.Analysis.Report;
 /// events and the terms "disruption" and "main disruption" are in DisruptionEvents.cs.</remarks>
 internal sealed partial class DisruptionEvents
 {
-    public string Headline => string.Join(' ', Outcomes()
+    public string Headline => string.Join(' ', ListOutcomeSentences()
         .DefaultIfEmpty(HealthyHeadline)
         .Concat(SizedOutcome.Shortfalls(run).Select(outcome => $"{MetricFormatter.Capitalized(outcome.Clause)}."))
         .Concat(LoadEvents.Outcome(run))
-        .Concat(PlannedPause())
+        .Concat(DescribePlannedPause())
         .Concat(LossText.Sentences(run))
         .Concat(DescribeFailedScripts()));
 
@@ -26,10 +26,10 @@ internal sealed partial class DisruptionEvents
         get
         {
             if (run.Upgrade is not { End: var end }) return "The run did not halt.";
-            int open = UnobservedNode.FindAll(run, spec, end, new DivergenceWindow(SimTime.Zero, end))
+            int unobservedCount = UnobservedNode.FindAll(run, spec, end, new DivergenceWindow(SimTime.Zero, end))
                 .Count(node => node.MayDiverge);
-            return open == 0 ? "The run did not halt, and no node diverged."
-                : $"The run did not halt, but ended before the return of {Count(open, "node")} that could diverge.";
+            return unobservedCount == 0 ? "The run did not halt, and no node diverged."
+                : $"The run did not halt, but ended before the return of {Count(unobservedCount, "node")} that could diverge.";
         }
     }
 
@@ -51,7 +51,7 @@ internal sealed partial class DisruptionEvents
         !IsHalted && (disruption == Main || disruption == Array.Find(Disruptions, IsPlanned));
 
     /// <summary>What happened: every symptom, the gravest first, and then what else a reader must know.</summary>
-    private IEnumerable<string> Outcomes()
+    private IEnumerable<string> ListOutcomeSentences()
     {
         HashSet<StallCause> namedCauses = [];
         foreach (RunSymptom symptom in
@@ -68,7 +68,7 @@ internal sealed partial class DisruptionEvents
 
         string[] consequences = [.. ListConsequences()];
         if (consequences is not []) yield return $"As a result, {Joined(consequences, "and")}.";
-        if (Divergence() is { } divergence) yield return divergence;
+        if (DescribeDivergence() is { } divergence) yield return divergence;
         if (IsHalted) yield break;
         if (HealthIndicators.StaysInFallback(run)) yield return "Epoch fallback mode did not end.";
         if (Main is { } longest && IsReportedAsStall(longest) && !IsSevere(longest) && !IsPlanned(longest))
@@ -91,16 +91,16 @@ internal sealed partial class DisruptionEvents
 
     /// <summary>The first planned pause. If such a pause is the main disruption, the longest other stall follows.
     /// </summary>
-    private IEnumerable<string> PlannedPause()
+    private IEnumerable<string> DescribePlannedPause()
     {
         if (IsHalted || Array.FindAll(Disruptions, IsPlanned) is not [var first, ..] pauses) yield break;
         bool isMainPlanned = pauses.Contains(Main);
         Disruption? followUp = FollowUpOf(first);
-        string more = followUp is not null && (followUp != Main || isMainPlanned)
+        string followUpNote = followUp is not null && (followUp != Main || isMainPlanned)
             ? $", and then for another {Length(followUp)}"
             : "";
         string why = IsAtBoundary(first) ? " at the activation" : ", as planned";
-        yield return $"{first.Stage} paused for {Length(first)}{why}{more}.";
+        yield return $"{first.Stage} paused for {Length(first)}{why}{followUpNote}.";
 
         if (isMainPlanned
             && Disruptions.Where(IsOtherStall).MaxBy(disruption => Seconds(disruption).Value) is { } other)
@@ -118,7 +118,7 @@ internal sealed partial class DisruptionEvents
     }
 
     /// <summary>The sentence on diverged nodes; null for none. After a halt, only their crash loop needs one.</summary>
-    private string? Divergence()
+    private string? DescribeDivergence()
     {
         string[] nodes = [.. diverged.Select(nodeCase => nodeCase.Node)];
         if (symptoms.FirstOrDefault(symptom => symptom.FollowsDivergence) is { Nodes: var crashed })
@@ -154,7 +154,7 @@ internal sealed partial class DisruptionEvents
             (SymptomKind.Overload, _) when run.Health!.Overloads[0] is var largest =>
                 $"{OverloadText.Clause([largest])} ({OverloadText.Rates(largest)})",
             (SymptomKind.CrashLoop, _) =>
-                $"{clause} ({CrashText.Crashes(symptom, words.Nodes(symptom.Nodes, Naming.Short))})",
+                $"{clause} ({CrashText.CountCrashes(symptom, words.Nodes(symptom.Nodes, Naming.Short))})",
             (SymptomKind.NodesBehind or SymptomKind.StuckNodes, _) =>
                 $"{clause} ({words.Nodes(symptom.Nodes, Naming.Short)})",
             (SymptomKind.OffSchedule, _) => clause + DescribeScheduleError(symptom),
@@ -167,7 +167,7 @@ internal sealed partial class DisruptionEvents
     {
         if (ScheduleSymptom.FindEpochError(run) is { } missed)
             return $": it ended {FormattedValue.Duration(missed.Magnitude)} {Side(missed.Value)}, {CruiseControl()}";
-        if (ScheduleDrift.Compute([run]) is { } drift)
+        if (ScheduleDrift.DriftOfSet([run]) is { } drift)
         {
             string direction = drift > 0 ? "long" : "short";
             return $": views were {MetricFormatter.Percent(Math.Abs(drift))} too {direction}, {CruiseControl()}";

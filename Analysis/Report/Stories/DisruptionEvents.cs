@@ -21,8 +21,9 @@ internal sealed partial class DisruptionEvents(
         .Where(nodeCase => nodeCase.Divergence is not null).OrderBy(nodeCase => nodeCase.Divergence!.At)];
 
     /// <summary>The view in which the main problem began; null without one.</summary>
-    public ulong? View => Main?.View ?? diverged.Min(nodeCase => (ulong?)timeline.Views.After(nodeCase.Divergence!.At))
-        ?? run.Health?.Overloads.Min(overload => (ulong?)timeline.Views.After(overload.During.From));
+    public ulong? View => Main?.View
+        ?? diverged.Min(nodeCase => (ulong?)timeline.Views.NextValueAfter(nodeCase.Divergence!.At))
+        ?? run.Health?.Overloads.Min(overload => (ulong?)timeline.Views.NextValueAfter(overload.During.From));
 
     /// <summary>The periods that the story reports as stalls of collection.</summary>
     public Outage[] CollectionStalls => [.. Disruptions
@@ -62,7 +63,7 @@ internal sealed partial class DisruptionEvents(
         .. Disruptions.Except(ForkStalls.Skip(1)).Where(disruption => !IsReportedAsOverload(disruption))
             .SelectMany(Describe,
                 (disruption, storyEvent) => storyEvent with { Series = SeriesOf(disruption), Episode = disruption }),
-        .. OtherEvents().Append(End()).Select(storyEvent => storyEvent with { Series = EventSeries.Unique }),
+        .. OtherEvents().Append(EndEvent()).Select(storyEvent => storyEvent with { Series = EventSeries.Unique }),
     ];
 
     private EventSeries? SeriesOf(Disruption disruption)
@@ -72,7 +73,7 @@ internal sealed partial class DisruptionEvents(
         if (IsPlanned(disruption)) return new EventSeries("planned pauses", IsPartial: true);
         string what =
             $"{(IsReportedAsStall(disruption) ? "stalls" : "disruptions")} of {Strings.NameOf(disruption.Stage)}";
-        return new EventSeries($"{what} ({CauseText.Name(disruption.Obstacle.Cause)})", Max: 2, IsPartial: true);
+        return new EventSeries($"{what} ({CauseText.Name(disruption.Obstacle.Cause)})", MaxListed: 2, IsPartial: true);
     }
 
     /// <summary>A long disruption of collection is a stall only if transactions waited, as in the symptoms.</summary>
@@ -88,7 +89,7 @@ internal sealed partial class DisruptionEvents(
     private IEnumerable<StoryEvent> UnreportedStalls() =>
         from stall in RunStalls.Outages(run).Except(AllDisruptions.Select(StallOf).OfType<RunStall>())
             .Union(QuotedStalls.Except(Disruptions.Select(StallOf).OfType<RunStall>()))
-        where stall is { Follows: null, Simulated.From: not null }
+        where stall is { ExplainedBy: null, Simulated.From: not null }
         let why = stall.IsPlanned ? ", as planned"
             : CauseText.Because(stall.Cause ?? new Blocker(StallCause.NotIdentified, 0, []))
         let kind = stall.IsPlanned ? StoryEventKind.Outcome : StoryEventKind.Trouble
@@ -164,7 +165,8 @@ internal sealed partial class DisruptionEvents(
         if (IsFurtherCause(disruption))
         {
             SimTime at = disruption.IsStall ? disruption.During.From : disruption.SeenAt;
-            string why = $"{CauseText.Because(disruption.Obstacle)}.{CauseText.Nodes(disruption.Obstacle, words)}";
+            string why =
+                $"{CauseText.Because(disruption.Obstacle)}.{CauseText.DescribeNodes(disruption.Obstacle, words)}";
             yield return new StoryEvent(at, StoryEventKind.Detail, $"{disruption.Stage} is also held up{why}")
             {
                 Nodes = [.. disruption.Obstacle.Nodes.Select(node => node.Name)],
@@ -176,36 +178,36 @@ internal sealed partial class DisruptionEvents(
         StoryEventKind kind = KindOf(disruption, isMain);
 
         // If the end gets no event of its own, the start gives the length.
-        bool hasEnd = disruption == Main || IsSevere(disruption) || !disruption.HasLength;
+        bool tellsEnd = disruption == Main || IsSevere(disruption) || !disruption.HasLength;
         (string begins, string ends) =
-            Effect(disruption, hasLength: !isMain && !hasEnd && disruption.During.Until is not null);
+            DescribeEffect(disruption, hasLength: !isMain && !tellsEnd && disruption.During.Until is not null);
 
         // A cause that was first seen well into the stall did not begin it, so it gets an event of its own.
         bool isSeenLater = disruption.SeenAt > disruption.During.From + Causes.StallTracker.Onset.Times(3, 2);
-        string planned = disruption.Obstacle.Cause is StallCause.LateVerifiers
+        string drainNote = disruption.Obstacle.Cause is StallCause.LateVerifiers
             ? ", as planned, for the drain's window" : "";
-        bool beginsAsPlanned = planned is not "" || IsPlanned(disruption);
+        bool beginsAsPlanned = drainNote is not "" || IsPlanned(disruption);
         string? outcome = IsInHeadline(disruption) ? null : OutcomeOf(StallOf(disruption));
         if (isSeenLater)
         {
-            yield return new(disruption.During.From, kind, $"{begins}{planned}.")
+            yield return new(disruption.During.From, kind, $"{begins}{drainNote}.")
             { IsPlanned = beginsAsPlanned, Outcome = outcome };
         }
 
         string text = (isSeenLater ? $"{disruption.Stage} stays stopped" : begins) + Reason(disruption);
-        string nodes = IsPlanned(disruption) ? "" : CauseText.Nodes(disruption.Obstacle, words);
+        string nodes = IsPlanned(disruption) ? "" : CauseText.DescribeNodes(disruption.Obstacle, words);
         yield return new StoryEvent(isSeenLater ? disruption.SeenAt : disruption.During.From, kind, text + nodes)
         {
             Gist = text,
             Nodes = [.. disruption.Obstacle.Nodes.Select(node => node.Name)],
             Block = disruption.Obstacle.Height,
-            Marked = InvolvedNodes(disruption),
+            HighlightedNodes = InvolvedNodes(disruption),
             IsPlanned = IsPlanned(disruption),
             ReportedAt = disruption.SeenAt,
-            IsKey = isMain && !LeadsWithDivergence,
+            IsMainCause = isMain && !LeadsWithDivergence,
             Outcome = isSeenLater ? null : outcome,
         };
-        if (disruption.During.Until is not { } until || !hasEnd) yield break;
+        if (disruption.During.Until is not { } until || !tellsEnd) yield break;
         string ending = $"{ends}{FinalResumption(disruption)}.";
         yield return new StoryEvent(until, kind is StoryEventKind.Detail ? kind : StoryEventKind.Outcome, ending)
         {
@@ -234,7 +236,7 @@ internal sealed partial class DisruptionEvents(
 
     private string[] InvolvedNodes(Disruption disruption)
     {
-        if (IsPlanned(disruption) && new BoundaryPause(spec, timeline, disruption).Awaited is [_, ..] nodes)
+        if (IsPlanned(disruption) && new BoundaryPause(spec, timeline, disruption).AwaitedVerifiers is [_, ..] nodes)
             return words.Names(nodes);
         // If verifiers refuse a chunk, the nodes that computed its result are not highlighted.
         return [.. disruption.Obstacle.Nodes.Where(node => node.How is not NodeStallState.Result
@@ -261,7 +263,7 @@ internal sealed partial class DisruptionEvents(
     }
 
     /// <summary>How a disruption begins and ends.</summary>
-    private (string Begins, string Ends) Effect(Disruption disruption, bool hasLength)
+    private (string Begins, string Ends) DescribeEffect(Disruption disruption, bool hasLength)
     {
         string length = hasLength ? $" for {Length(disruption)}" : "", stops = $"{disruption.Stage} stops{length}";
         long next = timeline.Finalized.At(disruption.During.From) + 1;
@@ -276,7 +278,7 @@ internal sealed partial class DisruptionEvents(
             StalledStage.Collection when IsReportedAsStall(disruption) && AffectsOneCluster(disruption) =>
                 ($"Collection stops in a cluster{length}", "That cluster can resume"),
             StalledStage.Collection when IsReportedAsStall(disruption) => (stops, "Collection can resume"),
-            StalledStage.Collection when disruption.Obstacle.Cause.Has(CauseTrait.TurnsClientsAway) =>
+            StalledStage.Collection when disruption.Obstacle.Cause.HasTrait(CauseTrait.TurnsClientsAway) =>
                 ($"Clients cannot submit transactions{length}", "Clients can submit transactions again"),
             StalledStage.Collection => ($"A cluster is unavailable{length}", "The cluster is available again"),
             StalledStage.Sealing when disruption.Obstacle.Cause is not StallCause.NotIdentified => (stops, resumes),
@@ -290,22 +292,22 @@ internal sealed partial class DisruptionEvents(
     {
         NodeDivergence first = same.First().Divergence!;
         string[] all = [.. same.Select(nodeCase => nodeCase.Node).Distinct()];
-        (DivergenceCase[] together, string later) = words.Split(
+        (DivergenceCase[] together, string later) = words.SplitByTime(
             same, found => (found.Node, found.Divergence!.At), found => found.Divergence!.Height == first.Height);
         string[] firstNodes = [.. together.Select(nodeCase => nodeCase.Node)];
-        string occasion = CaseText.Age(together) + same.Key.Occasion;
+        string occasion = CaseText.DescribeBlocksSinceStart(together) + same.Key.Occasion;
         string text =
             Sentence(words.Clause(firstNodes, Invariant($"diverge at block {first.Height}, {occasion}")) + later);
         string detection = first.DetectedAt - first.At is not { TotalSeconds: var after } ? " Never detected."
-            : $" Detected after {FormattedValue.Duration(after)} by {Detectors([same.First()])}.";
+            : $" Detected after {FormattedValue.Duration(after)} by {NameDetectors([same.First()])}.";
         if (same.Key.Role is Role.Verification) detection = "";
         return new StoryEvent(first.At, i == 0 ? StoryEventKind.Cause : StoryEventKind.Trouble, text + detection)
         {
             Series = new EventSeries($"occasions on which {NodesOf(same.Key.Role)} diverge"),
             Nodes = all,
-            Marked = firstNodes,
+            HighlightedNodes = firstNodes,
             ReportedAt = together[^1].Divergence!.At,
-            IsKey = i == 0 && LeadsWithDivergence,
+            IsMainCause = i == 0 && LeadsWithDivergence,
             Block = first.Height,
         };
     });
@@ -321,9 +323,10 @@ internal sealed partial class DisruptionEvents(
 
     private IEnumerable<StoryEvent> StuckNodes() =>
         from same in (run.Divergence?.Cases ?? []).Where(nodeCase => nodeCase.IsStuck)
-            .GroupBy(nodeCase => new CaseText(spec, run).RefusedStart(nodeCase.Node, timeline) ?? Occasion(nodeCase))
+            .GroupBy(nodeCase => new CaseText(spec, run).DescribeRefusedStart(nodeCase.Node, timeline)
+                ?? Occasion(nodeCase))
         let nodes = same.Select(nodeCase => nodeCase.Node).Distinct().ToArray()
-        let times = words.Split(same, found => (found.Node, found.Idle!.Value.From), _ => true)
+        let times = words.SplitByTime(same, found => (found.Node, found.Idle!.Value.From), _ => true)
         let first = times.First.Select(found => found.Node).ToArray()
         let text = Sentence(words.Clause(first, $"get stuck {same.Key}") + times.Later)
         select new StoryEvent(same.Min(nodeCase => nodeCase.Idle!.Value.From), StoryEventKind.Trouble, text)
@@ -338,38 +341,39 @@ internal sealed partial class DisruptionEvents(
                 $"The gossip mesh of {mesh.Topic} stays split.");
         if (run.Oversized is { } message)
             yield return new StoryEvent(message.Since, StoryEventKind.Trouble,
-                $"A node cannot publish {GossipText.Oversized(message.Kind, message.Bytes)}.");
+                $"A node cannot publish {GossipText.DescribeOversized(message.Kind, message.Bytes)}.");
         ChainHeights? heights = run.Divergence?.Heights;
         if (FirstIncorrectSeal is var (at, wrong))
-            yield return Sealed(at, wrong, "with an incorrect result");
-        if (heights?.UnplannedChange is { } changed && (long)changed <= timeline.Sealed.Last)
-            yield return Sealed(StepSeries.Time(timeline.Sealed.Steps.First(step => step.Value >= (long)changed).At),
+            yield return SealEvent(at, wrong, "with an incorrect result");
+        if (heights?.UnplannedChange is { } changed && (long)changed <= timeline.Sealed.LastValue)
+            yield return SealEvent(StepSeries
+                .FromMilliseconds(timeline.Sealed.Steps.First(step => step.Value >= (long)changed).At),
                 changed, "under the new rules, by chance");
         foreach (TimelineEvent entry in
             timeline.Events.Where(candidate => candidate.Kind is TimelineEventKind.EmergencySeal))
-            yield return Sealed(entry.At, entry.Block, "without approvals, by emergency sealing");
+            yield return SealEvent(entry.At, entry.Block, "without approvals, by emergency sealing");
         foreach (TimelineEvent entry in
             timeline.Events.Where(candidate => candidate.Kind is TimelineEventKind.UnapprovedSeal))
-            yield return Sealed(entry.At, entry.Block, "without approvals, by a leader that requires none");
+            yield return SealEvent(entry.At, entry.Block, "without approvals, by a leader that requires none");
     }
 
-    private static StoryEvent Sealed(SimTime at, ulong block, string how) =>
+    private static StoryEvent SealEvent(SimTime at, ulong block, string how) =>
         new(at, StoryEventKind.Outcome, Invariant($"Block {block} is the first to be sealed {how}.")) { Block = block };
 
-    private StoryEvent End()
+    private StoryEvent EndEvent()
     {
-        if (timeline.Finalized.Last == 0)
+        if (timeline.Finalized.LastValue == 0)
             return new StoryEvent(timeline.EndedAt, StoryEventKind.Outcome, "The run ends without a finalized block.");
-        string text = Invariant($"The run ends with block {timeline.Finalized.Last} finalized")
-            + (run.FinalizedBlocks is null ? Invariant($" and block {timeline.Sealed.Last} sealed.") : ".");
+        string text = Invariant($"The run ends with block {timeline.Finalized.LastValue} finalized")
+            + (run.FinalizedBlocks is null ? Invariant($" and block {timeline.Sealed.LastValue} sealed.") : ".");
         string[] clauses = [.. RunDelays.Find(run).Select(delay => delay.Clause)];
         string? delays = clauses is [] ? null : Strings.Listed(clauses);
         return new StoryEvent(timeline.EndedAt, StoryEventKind.Progress,
             delays is null ? text : $"{text} In all, {delays}.")
-        { Block = (ulong)timeline.Finalized.Last, Gist = text, Outcome = delays };
+        { Block = (ulong)timeline.Finalized.LastValue, Gist = text, Outcome = delays };
     }
 
-    public static string Detectors(DivergenceCase[] cases) =>
+    public static string NameDetectors(DivergenceCase[] cases) =>
         Joined(cases.Select(nodeCase => nodeCase.Divergence!.DetectedBy)
             .Where(by => by is not Detector.Nobody).Distinct().Order().Select(by => by switch
             {

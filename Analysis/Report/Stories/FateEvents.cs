@@ -9,20 +9,21 @@ namespace FlowSim.Analysis.Report;
 internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, StoryWords words)
 {
     /// <summary>A group of fates at more distinct times, or at random ones, gets only one event.</summary>
-    private const int MaxTimes = 4;
+    private const int MaxEventsPerGroup = 4;
 
     public IEnumerable<StoryEvent> All() =>
     [
-        .. (run.Health?.Nodes ?? []).Where(fate => TimeOf(fate) > SimTime.Zero).OrderBy(TimeOf)
-            .GroupBy(fate => (fate.Kind, fate.Ending, fate.IsRandom, fate.BackAt is null)).SelectMany(OfGroup),
-        .. Keyless(),
+        .. (run.Health?.NodeFates ?? []).Where(fate => TimeOf(fate) > SimTime.Zero).OrderBy(TimeOf)
+            .GroupBy(fate => (fate.Kind, fate.Ending, fate.IsRandom, fate.BackAt is null)).SelectMany(DescribeGroup),
+        .. DescribeMissingKeys(),
     ];
 
-    private IEnumerable<StoryEvent> OfGroup(IEnumerable<NodeFate> fates)
+    private IEnumerable<StoryEvent> DescribeGroup(IEnumerable<NodeFate> fates)
     {
-        NodeFate[][] alike = [.. fates
-            .GroupBy(fate => (words.Time(TimeOf(fate)!.Value), CatchUp([fate])), (_, same) => same.ToArray())];
-        return alike.Length <= MaxTimes && !alike[0][0].IsRandom ? alike.Select(Describe) : [Describe([.. fates])];
+        NodeFate[][] fatesByTime = [.. fates
+            .GroupBy(fate => (words.Time(TimeOf(fate)!.Value), DescribeCatchUp([fate])), (_, same) => same.ToArray())];
+        return fatesByTime.Length <= MaxEventsPerGroup && !fatesByTime[0][0].IsRandom ? fatesByTime.Select(Describe)
+            : [Describe([.. fates])];
     }
 
     /// <summary>When the story reports a node's fate; null if other events already cover it.</summary>
@@ -44,7 +45,7 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
 
         // Each node has its own time, unless some had the event more than once.
         (NodeFate[] firstFates, string later) = nodes.Length < same.Length ? (same, until)
-            : words.Split(same, fate => (fate.Node, TimeOf(fate)!.Value), _ => true);
+            : words.SplitByTime(same, fate => (fate.Node, TimeOf(fate)!.Value), _ => true);
         string text = words.Clause([.. firstFates.Select(fate => fate.Node).Distinct()], Predicate(same[0])) + later;
         if (EndingOf(same) is { } ending)
         {
@@ -58,8 +59,9 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
             StoryWords.Sentence(text))
         {
             Nodes = nodes,
-            Outcome = same[0].CatchUp is null ? null : $"{words.Nodes(nodes, Naming.Short)} caught up{CatchUp(same)}",
-            Series = new EventSeries("fates of nodes", MaxTimes),
+            Outcome =
+                same[0].CatchUp is null ? null : $"{words.Nodes(nodes, Naming.Short)} caught up{DescribeCatchUp(same)}",
+            Series = new EventSeries("fates of nodes", MaxEventsPerGroup),
         };
     }
 
@@ -79,7 +81,7 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
     private string? EndingOf(NodeFate[] same) => same[0] switch
     {
         { BackAt: null } => null,
-        { Ending: FateEnding.CaughtUp } => $"catch up{CatchUp(same)}",
+        { Ending: FateEnding.CaughtUp } => $"catch up{DescribeCatchUp(same)}",
         { Ending: FateEnding.Behind } => "have not caught up by the end",
         { Ending: FateEnding.Idle } => "have no new block to process",
         { Ending: FateEnding.Offline } => "are offline again at the end",
@@ -87,12 +89,12 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
     };
 
     /// <summary>For instance <c> in 12 s</c>; empty under time compression, which distorts that time.</summary>
-    private string CatchUp(NodeFate[] same) => run.Clock is not null ? ""
-        : FateText.CatchUp([.. same.Select(fate => fate.CatchUp?.TotalSeconds).OfType<double>()]).Text;
+    private string DescribeCatchUp(NodeFate[] same) => run.Clock is not null ? ""
+        : FateText.DescribeCatchUp([.. same.Select(fate => fate.CatchUp?.TotalSeconds).OfType<double>()]).Text;
 
     /// <summary>Events on missing beacon keys. A node that lacks those of several epochs for one reason has one event.
     /// The timeline stores the epoch as the value, and the reason as the block.</summary>
-    private IEnumerable<StoryEvent> Keyless() =>
+    private IEnumerable<StoryEvent> DescribeMissingKeys() =>
         from ofNode in timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Keyless)
             .GroupBy(entry => (entry.Node, Why: (KeyLack)entry.Block))
         group ofNode.First() by (ofNode.Key.Why, Epochs: NameEpochs([.. ofNode.Select(entry => entry.Value)]),
@@ -101,7 +103,7 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
         let predicate = $"have no beacon key for {same.Key.Epochs}, {CauseText.WhyKeyless(same.Key.Why)}"
         select new StoryEvent(same.First().At, StoryEventKind.Outcome,
             StoryWords.Sentence(words.Clause(nodes, predicate)))
-        { Nodes = nodes, Marked = nodes, Series = new EventSeries("occasions on which nodes lack a beacon key") };
+        { Nodes = nodes, HighlightedNodes = nodes, Series = new EventSeries("occasions on which nodes lack a beacon key") };
 
     private static string NameEpochs(long[] epochs) => epochs switch
     {

@@ -11,23 +11,23 @@ internal sealed class FateText
     /// <summary>More nodes than this are counted instead of named.</summary>
     private const int MaxNamed = 2;
 
-    private readonly (Measurement Run, NodeFate Fate)[] all;
+    private readonly (Measurement Run, NodeFate Fate)[] fates;
 
-    private FateText((Measurement Run, NodeFate Fate)[] all) => this.all = all;
+    private FateText((Measurement Run, NodeFate Fate)[] fates) => this.fates = fates;
 
     /// <summary>What the group's nodes have in common. More severe fates sort higher.</summary>
-    public (FateEnding Ending, FateKind Kind, bool IsRandom, bool IsBack, bool HasSwitched) Key => KeyOf(First);
+    public (FateEnding Ending, FateKind Kind, bool IsRandom, bool IsBack, bool HasSwitched) Key => KeyOf(FirstFate);
 
     /// <summary>The number of runs that have such a node.</summary>
-    public int Runs => NodesByRun.Length;
+    public int RunCount => NodesByRun.Length;
 
     /// <summary>In seconds; null if they did not catch up, or if time compression hides how long that takes.</summary>
     public double? LongestCatchUp => CatchUpTimes.Max(seconds => (double?)seconds);
 
     /// <summary>The clause without names, numbers or times.</summary>
-    public string Topic => $"{Adjective(First)}nodes {WithoutTimes().Predicate.Text}";
+    public string Topic => $"{Adjective(FirstFate)}nodes {WithoutTimes().Predicate.Text}";
 
-    private double[] CatchUpTimes => [.. all.Where(entry => entry.Run.Clock is null)
+    private double[] CatchUpTimes => [.. fates.Where(entry => entry.Run.Clock is null)
         .Select(entry => entry.Fate.CatchUp?.TotalSeconds).OfType<double>()];
 
     /// <summary>Whether it leaves out the times, and speaks of nodes in the plural.</summary>
@@ -42,24 +42,24 @@ internal sealed class FateText
         }
     }
 
-    private string Were => MaxNodes == 1 && !IsGeneral ? "was" : "were";
+    private string WasOrWere => MaxNodesPerRun == 1 && !IsGeneral ? "was" : "were";
 
-    private NodeFate First => all[0].Fate;
+    private NodeFate FirstFate => fates[0].Fate;
 
     private string[][] NodesByRun => field ??=
-        [.. all.GroupBy(entry => entry.Run.Key,
+        [.. fates.GroupBy(entry => entry.Run.Key,
             (_, same) => same.Select(entry => entry.Fate.Node).Distinct().ToArray())];
 
-    private int MaxNodes => NodesByRun.Max(nodes => nodes.Length);
+    private int MaxNodesPerRun => NodesByRun.Max(nodes => nodes.Length);
 
     /// <summary>The groups in one set's runs, the gravest first; none if a run did not store its fates.</summary>
     public static FateText[] Find(IReadOnlyList<Measurement> runs)
     {
-        if (runs.Any(run => run.Health?.Nodes is null)) return [];
+        if (runs.Any(run => run.Health?.NodeFates is null)) return [];
         return
         [
             .. runs.Where(run => run.ForkedSince is null)
-                .SelectMany(run => run.Health!.Nodes!, (run, fate) => (run, fate))
+                .SelectMany(run => run.Health!.NodeFates!, (run, fate) => (run, fate))
                 .GroupBy(entry => KeyOf(entry.fate))
                 .OrderByDescending(same => same.Key).Select(same => new FateText([.. same])),
         ];
@@ -67,12 +67,12 @@ internal sealed class FateText
 
     /// <summary>The same group in the runs of several sets.</summary>
     public static FateText Merge(IEnumerable<FateText> groups) =>
-        new([.. groups.SelectMany(nodes => nodes.all)]) { IsGeneral = groups.Any(nodes => nodes.IsGeneral) };
+        new([.. groups.SelectMany(nodes => nodes.fates)]) { IsGeneral = groups.Any(nodes => nodes.IsGeneral) };
 
-    public FateText WithoutTimes() => new(all) { IsGeneral = true };
+    public FateText WithoutTimes() => new(fates) { IsGeneral = true };
 
     /// <summary>How long some nodes took to catch up, after a space; empty without a time.</summary>
-    public static RichText CatchUp(double[] seconds)
+    public static RichText DescribeCatchUp(double[] seconds)
     {
         if (seconds is []) return "";
         if (seconds.Max() < 1) return " at once";
@@ -101,71 +101,72 @@ internal sealed class FateText
     /// capitalized.</summary>
     private string Subject()
     {
-        string[] names = [.. all.Select(entry => entry.Fate.Node).Distinct()];
-        bool hasSameCount = NodesByRun.All(nodes => nodes.Length == MaxNodes);
-        string kind = First.IsRandom || IsGeneral || First.Kind is FateKind.Late ? Adjective(First) : "";
-        bool areSameNodesInAllRuns = hasSameCount && names.Length == MaxNodes;
-        if (areSameNodesInAllRuns && MaxNodes <= MaxNamed && !First.IsRandom && !IsGeneral)
-            return $"{kind}{(MaxNodes == 1 ? "node" : "nodes")} {Joined(names, "and")}";
-        Role[] roles = [.. all.Select(node => node.Fate.Role).Distinct().Order()];
+        string[] names = [.. fates.Select(entry => entry.Fate.Node).Distinct()];
+        bool hasSameCount = NodesByRun.All(nodes => nodes.Length == MaxNodesPerRun);
+        string adjectives =
+            FirstFate.IsRandom || IsGeneral || FirstFate.Kind is FateKind.Late ? Adjective(FirstFate) : "";
+        bool areSameNodesInAllRuns = hasSameCount && names.Length == MaxNodesPerRun;
+        if (areSameNodesInAllRuns && MaxNodesPerRun <= MaxNamed && !FirstFate.IsRandom && !IsGeneral)
+            return $"{adjectives}{(MaxNodesPerRun == 1 ? "node" : "nodes")} {Joined(names, "and")}";
+        Role[] roles = [.. fates.Select(node => node.Fate.Role).Distinct().Order()];
         if (roles.Length <= MaxNamed)
-            kind += $"{Joined(roles.Select(role => NameOf(role)), MaxNodes == 1 ? "or" : "and")} ";
-        if (IsGeneral) return $"{kind}nodes";
-        if (MaxNodes == 1) return $"one {kind}node";
-        return (hasSameCount ? "" : "up to ") + Count(MaxNodes, $"{kind}node");
+            adjectives += $"{Joined(roles.Select(role => NameOf(role)), MaxNodesPerRun == 1 ? "or" : "and")} ";
+        if (IsGeneral) return $"{adjectives}nodes";
+        if (MaxNodesPerRun == 1) return $"one {adjectives}node";
+        return (hasSameCount ? "" : "up to ") + Count(MaxNodesPerRun, $"{adjectives}node");
     }
 
     /// <summary>The clause on the nodes' return. Null for random events, for nodes that ran from the start, and if a
     /// node diverged before it returned.</summary>
     private RichText? ReturnClause()
     {
-        bool hasReturned = First.BackAt > SimTime.Zero;
-        if (First.IsRandom || !hasReturned) return null;
-        if (all.Any(entry => entry.Fate.EndedAt < entry.Fate.BackAt)) return null;
-        string verb = First.Kind switch
+        bool hasReturned = FirstFate.BackAt > SimTime.Zero;
+        if (FirstFate.IsRandom || !hasReturned) return null;
+        if (fates.Any(entry => entry.Fate.EndedAt < entry.Fate.BackAt)) return null;
+        string verb = FirstFate.Kind switch
         {
             FateKind.Joining => "bootstrapped",
-            FateKind.Restored => $"{Were} restored",
+            FateKind.Restored => $"{WasOrWere} restored",
             FateKind.CutOff => "reconnected",
-            _ => $"{Were} back",
+            _ => $"{WasOrWere} back",
         };
-        return verb + When(fate => fate.BackAt);
+        return verb + DescribeTime(fate => fate.BackAt);
     }
 
-    private RichText? EndingClause() => First switch
+    private RichText? EndingClause() => FirstFate switch
     {
-        { Ending: FateEnding.CaughtUp, Kind: FateKind.Joining } when First.BackAt == SimTime.Zero => null,
-        { Ending: FateEnding.CaughtUp } => "caught up" + CatchUp(IsGeneral ? [] : CatchUpTimes),
+        { Ending: FateEnding.CaughtUp, Kind: FateKind.Joining } when FirstFate.BackAt == SimTime.Zero => null,
+        { Ending: FateEnding.CaughtUp } => "caught up" + DescribeCatchUp(IsGeneral ? [] : CatchUpTimes),
         { Ending: FateEnding.Pending, Kind: FateKind.Leaving } => "had not left by the end",
         { Ending: FateEnding.Pending, Kind: FateKind.Late } => "had not been upgraded by the end",
         { Ending: FateEnding.Pending } => "got no snapshot",
         { Ending: FateEnding.Idle } => "had no new block to process",
         { Ending: FateEnding.Offline, BackAt: null } => "stayed offline",
-        { Ending: FateEnding.Offline } => $"{Were} offline again at the end",
+        { Ending: FateEnding.Offline } => $"{WasOrWere} offline again at the end",
         { Ending: FateEnding.Behind } => "had not caught up by the end",
         { Ending: FateEnding.Stuck } => "got stuck",
-        { Ending: FateEnding.Repaired } => $"diverged{When(fate => fate.EndedAt)} until a repair",
-        { Ending: FateEnding.Diverged } => $"diverged{When(fate => fate.EndedAt)}",
+        { Ending: FateEnding.Repaired } => $"diverged{DescribeTime(fate => fate.EndedAt)} until a repair",
+        { Ending: FateEnding.Diverged } => $"diverged{DescribeTime(fate => fate.EndedAt)}",
         _ => null,
     };
 
     /// <summary>The clause on joining or leaving the network. <c>SwitchedAt</c> is when the membership
     /// changed.</summary>
-    private RichText? MembershipClause() => First switch
+    private RichText? MembershipClause() => FirstFate switch
     {
         { Kind: FateKind.Joining, SwitchedAt: null } => "did not join",
         { SwitchedAt: null } => null,
-        { Kind: FateKind.Joining, Ending: FateEnding.CaughtUp } => $"joined{When(fate => fate.SwitchedAt)}",
-        { Kind: FateKind.Joining } => $"still joined{When(fate => fate.SwitchedAt)}",
-        { Kind: FateKind.Ejected } => $"{Were} ejected{When(fate => fate.SwitchedAt)}",
-        _ => $"left{When(fate => fate.SwitchedAt)}",
+        { Kind: FateKind.Joining, Ending: FateEnding.CaughtUp } => $"joined{DescribeTime(fate => fate.SwitchedAt)}",
+        { Kind: FateKind.Joining } => $"still joined{DescribeTime(fate => fate.SwitchedAt)}",
+        { Kind: FateKind.Ejected } => $"{WasOrWere} ejected{DescribeTime(fate => fate.SwitchedAt)}",
+        _ => $"left{DescribeTime(fate => fate.SwitchedAt)}",
     };
 
     /// <summary>The time that all share, or else the latest.</summary>
-    private string When(Func<NodeFate, SimTime?> timeOf)
+    private string DescribeTime(Func<NodeFate, SimTime?> timeOf)
     {
-        if (First.IsRandom || IsGeneral) return "";
-        string[] times = [.. all.OrderBy(entry => RunClock.RealTime(entry.Run, timeOf(entry.Fate)!.Value))
+        if (FirstFate.IsRandom || IsGeneral) return "";
+        string[] times = [.. fates.OrderBy(entry => RunClock.RealTime(entry.Run, timeOf(entry.Fate)!.Value))
             .Select(entry => StoryWords.Time(timeOf(entry.Fate)!.Value, RunClock.Of(entry.Run)))];
         return $" {(times[0] == times[^1] ? "at" : "by")} {times[^1]}";
     }

@@ -11,33 +11,34 @@ internal static class InjectedOutages
 {
     /// <summary>The stop events with which these outages begin, in order of time.</summary>
     public static TimelineEvent[] FindAll(RunSpec spec, RecordedTimeline timeline,
-        NodeSet nodes, SimDuration lasting) =>
+        NodeSet nodes, SimDuration plannedLength) =>
     [
         .. timeline.Events.Where(entry => nodes.Contains(entry.Node)).GroupBy(entry => entry.Node)
-            .SelectMany(group => Unexplained(group, lasting))
+            .SelectMany(group => FindUnexplainedStops(group, plannedLength))
             .Where(stop => !spec.NodeFaults.Any(fault =>
                 fault.Effect.IsDown && fault.Nodes.Contains(stop.Node) && fault.During.Contains(stop.At)))
             .OrderBy(stop => stop.At),
     ];
 
-    private static IEnumerable<TimelineEvent> Unexplained(IEnumerable<TimelineEvent> ofNode, SimDuration lasting)
+    private static IEnumerable<TimelineEvent> FindUnexplainedStops(IEnumerable<TimelineEvent> eventsOfNode,
+        SimDuration plannedLength)
     {
         TimelineEvent? stop = null;
         bool isExplained = false;
-        foreach (TimelineEvent entry in ofNode)
+        foreach (TimelineEvent entry in eventsOfNode)
         {
             isExplained |= EndsProcess(entry.Kind);
             if (entry.Kind is TimelineEventKind.Stopped && !isExplained) stop = entry;
             if (entry.Kind is TimelineEventKind.Restored && entry.At == stop?.At) stop = null;
             if (entry.Kind is not TimelineEventKind.Started) continue;
-            if (stop is { } ended && entry.At + Rounding >= ended.At + lasting) yield return ended;
+            if (stop is { } ended && entry.At + RoundingTolerance >= ended.At + plannedLength) yield return ended;
             (stop, isExplained) = (null, false);
         }
 
-        if (stop is { } open) yield return open;
+        if (stop is { } stopWithoutRestart) yield return stopWithoutRestart;
     }
 
-    private static SimDuration Rounding => SimDuration.FromMilliseconds(1);
+    private static SimDuration RoundingTolerance => SimDuration.FromMilliseconds(1);
 
     private static bool EndsProcess(TimelineEventKind kind) => kind is TimelineEventKind.Ending
         or TimelineEventKind.StoppedAtBoundary

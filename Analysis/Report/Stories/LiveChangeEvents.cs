@@ -12,7 +12,7 @@ internal static class LiveChangeEvents
         from entry in timeline.Events
         where entry.Kind is TimelineEventKind.ConfigSet
         let changeIndex = (int)entry.Block
-        group entry by (Change: changeIndex, RecordedTimeline.ConfigOf(entry).Outcome) into same
+        group entry by (Change: changeIndex, RecordedTimeline.DecodeConfigChange(entry).Outcome) into same
         select Describe(spec.LiveChanges[same.Key.Change], same.Key.Outcome, [.. same], words);
 
     /// <summary>What to say of cruise control in a run that is off schedule.</summary>
@@ -25,7 +25,7 @@ internal static class LiveChangeEvents
     private static StoryEvent Describe(LiveChange change, ConfigOutcome outcome,
         TimelineEvent[] entries, StoryWords words)
     {
-        var settings = entries.Select(entry => RecordedTimeline.ConfigOf(entry).Setting);
+        var settings = entries.Select(entry => RecordedTimeline.DecodeConfigChange(entry).Setting);
         string values = LiveText.Format(change.Values.IntersectBy(settings, value => value.Setting));
         string[] nodes = words.Names(entries.Select(entry => entry.Node));
         string clause = words.Clause(nodes, outcome switch
@@ -35,10 +35,11 @@ internal static class LiveChangeEvents
             ConfigOutcome.Refused => $"refuse {values}, as the minimum lag would exceed the maximum",
             _ => $"lose {values} in a restart",
         });
-        string last = entries[^1].At > entries[0].At ? $", the last at {words.Time(entries[^1].At)}" : "";
+        string lastTimeNote = entries[^1].At > entries[0].At ? $", the last at {words.Time(entries[^1].At)}" : "";
         bool isApplied = outcome is ConfigOutcome.Applied;
         return new StoryEvent(
-            entries[0].At, isApplied ? StoryEventKind.Plan : StoryEventKind.Trouble, StoryWords.Sentence(clause + last))
+            entries[0].At, isApplied ? StoryEventKind.Plan
+                : StoryEventKind.Trouble, StoryWords.Sentence(clause + lastTimeNote))
         {
             Nodes = nodes,
             Series = new EventSeries(isApplied ? "live changes" : "missed or lost live changes"),

@@ -15,17 +15,17 @@ internal static class LoadEvents
             from overload in health.Overloads
             from storyEvent in Describe(overload)
             select storyEvent with { Series = series, Episode = overload };
-        return [.. Steps(spec, health), .. overloads];
+        return [.. DescribeLoadSteps(spec, health), .. overloads];
     }
 
     /// <summary>A sentence on the peak lag, the recovery and the losses; none without load steps.</summary>
     public static IEnumerable<string> Outcome(Measurement run)
     {
         if (run.Health?.Load is null) yield break;
-        if (LoadText.Outcome(metric => run.Find(metric.Name)) is { } sentence) yield return sentence.Text;
+        if (LoadText.DescribeBurst(metric => run.Find(metric.Name)) is { } sentence) yield return sentence.Text;
     }
 
-    private static IEnumerable<StoryEvent> Steps(RunSpec spec, Health health) =>
+    private static IEnumerable<StoryEvent> DescribeLoadSteps(RunSpec spec, Health health) =>
         from period in spec.Pipeline?.Workload.Periods().Skip(1) ?? []
         where period.During.From < health.End
         select new StoryEvent(period.During.From, StoryEventKind.Progress,
@@ -34,11 +34,11 @@ internal static class LoadEvents
 
     private static IEnumerable<StoryEvent> Describe(Overload overload)
     {
-        string stage = OverloadText.Stage(overload.Stage);
+        string stage = OverloadText.NameStage(overload.Stage);
         yield return new StoryEvent(overload.During.From, StoryEventKind.Cause,
             $"{MetricFormatter.Capitalized(stage)} falls behind "
             + $"({OverloadText.Rates(overload)}){CauseText.Because(overload.Obstacle)}"
-            + $".{OverloadText.Workers(overload)}");
+            + $".{OverloadText.DescribeWorkers(overload)}");
         if (overload.During.Until is not { } until) yield break;
         yield return new StoryEvent(until, StoryEventKind.Outcome,
             $"The backlog of {stage} peaks at {FormattedValue.Duration(overload.BacklogSeconds)} of work.");

@@ -14,9 +14,10 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     /// <summary>If a rollout has more waves than this, the full story groups its restarts by role instead.</summary>
     private const int MaxWaves = 3;
 
-    private const string Repair = "Repair: ";
+    private const string RepairPrefix = "Repair: ";
 
-    private static readonly EventSeries Waves = new("waves", Max: 6), Restarts = new("groups of restarts", Max: 4);
+    private static readonly EventSeries Waves = new("waves", MaxListed: 6), Restarts =
+        new("groups of restarts", MaxListed: 4);
 
     /// <summary>When operators responded before the end of the halt. Their last response is the one that worked.
     /// </summary>
@@ -30,12 +31,12 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     public IEnumerable<StoryEvent> All(bool byWave) =>
     [
         .. DescribeDecisions(),
-        .. Steps(byWave).GroupBy(entry => entry.Step with { Block = null }).Select(same => Describe([.. same])),
+        .. ListSteps(byWave).GroupBy(entry => entry.Step with { Block = null }).Select(same => Describe([.. same])),
     ];
 
     /// <summary>The operators' decisions. The response that worked ranks highest, and a repeat is a detail.</summary>
     private IEnumerable<StoryEvent> DescribeDecisions() =>
-        from same in timeline.Events.GroupBy(Decision)
+        from same in timeline.Events.GroupBy(DescribeDecision)
         where same.Key is not null
         from entry in same.Index()
         let kind = entry.Item.At == ResponseTimes.LastOrDefault() ? StoryEventKind.Outcome : StoryEventKind.Response
@@ -56,13 +57,13 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     {
         { IsWave: true } => Waves,
         { Kind: StoryEventKind.Detail } => null,
-        { Lead: Repair } => new EventSeries("repairs"),
+        { Prefix: RepairPrefix } => new EventSeries("repairs"),
         _ when kind is TimelineEventKind.Runs or TimelineEventKind.Ending => Restarts,
         { Kind: StoryEventKind.Plan or StoryEventKind.Progress } => null,
         _ => EventSeries.Unique,
     };
 
-    private static string? Decision(TimelineEvent entry) => entry.Kind switch
+    private static string? DescribeDecision(TimelineEvent entry) => entry.Kind switch
     {
         TimelineEventKind.IncidentNoticed => "An alert reaches the operators.",
         TimelineEventKind.Diagnosed => $"Operators' diagnosis: {ProcessNotices.Describe((IncidentCause)entry.Value)}.",
@@ -117,36 +118,37 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         SimTime last = same.DistinctBy(pair => pair.Entry.Node).Last().Entry.At;
         string comma = step.EndsInAside ? "," : "";
         string separator = same.All(entry => entry.Step.Block == step.Block) ? comma : ", first";
-        string where = step.Block is { } block ? Invariant($"{separator} at block {block}") : comma;
+        string atBlock = step.Block is { } block ? Invariant($"{separator} at block {block}") : comma;
         if (first.Kind is TimelineEventKind.ExecutionFork)
         {
             return new StoryEvent(first.At,
                 StoryEventKind.Cause, "From now on, each leader exits when it builds a block, on "
-                + $"conflicting seals{where}: {words.Nodes(nodes, Naming.Short)} by {words.Time(last)}.")
+                + $"conflicting seals{atBlock}: {words.Nodes(nodes, Naming.Short)} by {words.Time(last)}.")
             { Nodes = nodes, Block = step.Block, Series = EventSeries.Unique };
         }
 
-        string until = last - first.At < Divergence.StageProgress.Tolerance ? "" : $" (the last at {words.Time(last)})";
+        string lastTimeNote =
+            last - first.At < Divergence.StageProgress.Tolerance ? "" : $" (the last at {words.Time(last)})";
         // Restarts matter most at the nodes that execute or verify.
         bool isMinor = step.Kind is StoryEventKind.Plan && spec.Pipeline is not null
             && !same.Any(pair => spec.Nodes[pair.Entry.Node].Role is Role.Execution or Role.Verification);
-        StoryEventKind kind = step is { Kind: StoryEventKind.Response, Lead: Repair }
+        StoryEventKind kind = step is { Kind: StoryEventKind.Response, Prefix: RepairPrefix }
             ? StoryEventKind.Outcome : step.Kind;
-        return new StoryEvent(first.At, isMinor ? StoryEventKind.Progress : kind, Text(Naming.Examples, until))
+        return new StoryEvent(first.At, isMinor ? StoryEventKind.Progress : kind, Text(Naming.Examples, lastTimeNote))
         {
-            Gist = Text(Naming.Short, until),
+            Gist = Text(Naming.Short, lastTimeNote),
             Series = SeriesOf(step, first.Kind),
             Nodes = nodes,
             Block = step.Block,
         };
 
         string Text(Naming naming, string end) =>
-            StoryWords.Sentence(step.Lead + words.Clause(nodes, step.Predicate, naming) + where + end);
+            StoryWords.Sentence(step.Prefix + words.Clause(nodes, step.Predicate, naming) + atBlock + end);
     }
 
-    private IEnumerable<(TimelineEvent Entry, Step Step)> Steps(bool byWave)
+    private IEnumerable<(TimelineEvent Entry, Step Step)> ListSteps(bool byWave)
     {
-        int?[] images = new int?[spec.Nodes.Count];
+        int?[] imageByNode = new int?[spec.Nodes.Count];
         (int incident, bool isSporked) = (0, false);
         ILookup<int, SimTime> starts =
             timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Runs)
@@ -159,41 +161,42 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
             isSporked |= entry.Kind is TimelineEventKind.Sporked;
 
             // Only the repairs of the last incident worked, so only they are prominent.
-            StoryEventKind repair = Math.Max(1, incident) == lastIncident
+            StoryEventKind repairKind = Math.Max(1, incident) == lastIncident
                 ? StoryEventKind.Response : StoryEventKind.Progress;
             Step? step = entry.Kind switch
             {
-                TimelineEventKind.Runs when images[node] is null || images[node] == value => null,
+                TimelineEventKind.Runs when imageByNode[node] is null || imageByNode[node] == value => null,
                 TimelineEventKind.Runs when incident == 0 => PlannedRestart(node, value, entry.At, byWave),
-                TimelineEventKind.Runs => new Step(repair, Restart(value))
+                TimelineEventKind.Runs => new Step(repairKind, RestartPredicate(value))
                 {
                     // A switch to an earlier image is a rollback.
-                    Lead = value < images[node] ? Repair : "",
+                    Prefix = value < imageByNode[node] ? RepairPrefix : "",
                     Incident = incident,
                     Role = spec.Nodes[node].Role,
                 },
                 TimelineEventKind.Mended => new Step(
-                    (Remedy)value is Remedy.MoreChunkWorkers ? StoryEventKind.Detail : repair, Describe((Remedy)value))
+                    (Remedy)value is Remedy.MoreChunkWorkers ? StoryEventKind.Detail
+                        : repairKind, Describe((Remedy)value))
                 {
-                    Lead = incident == 0 && HasProcedure ? "" : Repair,
+                    Prefix = incident == 0 && HasProcedure ? "" : RepairPrefix,
                     Incident = incident,
                 },
                 TimelineEventKind.Ending when incident == 0 && BeginsOutage(entry, starts[entry.Node]) =>
                     new Step(StoryEventKind.Progress, "are stopped by operators") { Role = spec.Nodes[node].Role },
                 TimelineEventKind.Restored => new Step(StoryEventKind.Detail, "are restored from a backup"),
-                TimelineEventKind.Bootstrapped when !isSporked && run.Health?.Nodes is null =>
+                TimelineEventKind.Bootstrapped when !isSporked && run.Health?.NodeFates is null =>
                     new Step(StoryEventKind.Detail, "join from a snapshot"),
                 TimelineEventKind.Draining when Describe((DrainStep)value, entry.Block) is { } taken =>
-                    taken with { Lead = spec.Upgrade?.Drain is null ? "" : "Drain: " },
-                _ => Failure(entry),
+                    taken with { Prefix = spec.Upgrade?.Drain is null ? "" : "Drain: " },
+                _ => FailureStep(entry),
             };
-            if (entry.Kind is TimelineEventKind.Runs) images[node] = value;
-            if (step is not null) yield return (entry, step with { IsAfterReturn = HasReturned(entry) });
+            if (entry.Kind is TimelineEventKind.Runs) imageByNode[node] = value;
+            if (step is not null) yield return (entry, step with { IsAfterReturn = IsLateOrRestoredAndBack(entry) });
         }
     }
 
     /// <summary>A late or restored node repeats the others' steps, but at its own time.</summary>
-    private bool HasReturned(TimelineEvent entry) => (run.Health?.Nodes ?? []).Any(fate =>
+    private bool IsLateOrRestoredAndBack(TimelineEvent entry) => (run.Health?.NodeFates ?? []).Any(fate =>
         fate is { Kind: FateKind.Late or FateKind.Restored, IsRandom: false }
         && fate.Node == spec.Nodes[entry.Node].Name && fate.BackAt <= entry.At);
 
@@ -209,7 +212,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
             disruption.During.From < back && stop.At < disruption.During.From + EndedOutages.Shortest);
     }
 
-    private Step? Failure(TimelineEvent entry) => entry.Kind switch
+    private Step? FailureStep(TimelineEvent entry) => entry.Kind switch
     {
         TimelineEventKind.StoppedAtBoundary =>
             new Step(StoryEventKind.Progress, "stop for a version boundary", entry.Block),
@@ -239,31 +242,31 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     /// <summary>A switch of images before any incident: by wave if the rollout has waves, and else by role.</summary>
     private Step PlannedRestart(int node, int image, SimTime at, bool byWave)
     {
-        Step step = new(StoryEventKind.Plan, Restart(image));
+        Step step = new(StoryEventKind.Plan, RestartPredicate(image));
         var wave = WaveNumbers.NumberOf(spec.Upgrade!.Rollouts, run.Divergence?.Waves ?? [], node, image, at);
-        if (wave is (Number: 0, _, _)) return step with { Lead = "Canaries: ", IsWave = true };
-        if (byWave && wave is (_, Of: 1, IsApart: false)) return step with { Lead = "Rollout: ", IsWave = true };
+        if (wave is (Number: 0, _, _)) return step with { Prefix = "Canaries: ", IsWave = true };
+        if (byWave && wave is (_, Of: 1, IsApart: false)) return step with { Prefix = "Rollout: ", IsWave = true };
         if (wave is var (number, count, isPerRole) && count > 1 && (count <= MaxWaves || (byWave && !isPerRole)))
         {
             string name = isPerRole ? $"{spec.Nodes[node].Role} wave" : "Wave";
-            return step with { Lead = Invariant($"{name} {number}: "), IsWave = true };
+            return step with { Prefix = Invariant($"{name} {number}: "), IsWave = true };
         }
 
         if (HasProcedure)
-            return step with { Role = spec.Nodes[node].Role, Part = ProcedureEvents.PartAt(timeline, at) };
+            return step with { Role = spec.Nodes[node].Role, Part = ProcedureEvents.CountNotesBefore(timeline, at) };
         if (spec.Nodes[node].Role is not (Role.Execution or Role.Verification)) return step;
-        int activations = run.Upgrade?.Changes.Count(change => change.PassedAt <= at) ?? 0;
+        int activations = run.Upgrade?.Changes.Count(change => change.ActivatedAt <= at) ?? 0;
         return step with { Role = spec.Nodes[node].Role, Part = activations };
     }
 
-    private string Restart(int image) => $"restart on image {spec.Upgrade!.Images[image].Name}";
+    private string RestartPredicate(int image) => $"restart on image {spec.Upgrade!.Images[image].Name}";
 
     /// <summary>What a node does. Steps that differ only in their block are merged into one story event, so most
     /// properties only serve to keep steps apart.</summary>
     private sealed record Step(StoryEventKind Kind, string Predicate, ulong? Block = null)
     {
         /// <summary>The start of the sentence, such as <c>Wave 2: </c>.</summary>
-        public string Lead { get; init; } = "";
+        public string Prefix { get; init; } = "";
 
         /// <summary>Whether a comma must close the predicate before its block.</summary>
         public bool EndsInAside { get; init; }

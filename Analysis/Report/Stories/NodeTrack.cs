@@ -26,12 +26,13 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
         IEnumerable<(string Name, Role Role)> nodes = timeline is null
             ? run.Starts.Select(start => (start.Node, start.Role)).Distinct()
             : spec!.Nodes.Select(node => (node.Name, node.Role));
-        IEnumerable<Change> events = timeline is null ? Processes(run, images) : Events(run, spec!, timeline, images);
-        ILookup<string, Change> changes = events.Concat(Divergences(run)).ToLookup(change => change.Node);
+        IEnumerable<Change> events = timeline is null ? ChangesFromProcessStarts(run, images)
+            : ChangesFromTimeline(run, spec!, timeline, images);
+        ILookup<string, Change> changes = events.Concat(ChangesFromDivergences(run)).ToLookup(change => change.Node);
         return [.. nodes.Select(node => new NodeTrack(node.Name, node.Role, ApplyChanges(changes[node.Name])))];
     }
 
-    public NodeMoment At(SimTime at) => States.Last(moment => moment.At <= StepSeries.Milliseconds(at));
+    public NodeMoment At(SimTime at) => States.Last(moment => moment.At <= StepSeries.ToMilliseconds(at));
 
     private static List<NodeMoment> ApplyChanges(IEnumerable<Change> changes)
     {
@@ -44,7 +45,7 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
             NodeFlags hidden = NodeFlags.None;
             if ((flags & (NotMember | NodeFlags.Paused)) is not NodeFlags.None) hidden = NodeFlags.CatchingUp;
             if (flags.HasFlag(NodeFlags.Offline)) hidden = NodeFlags.CatchingUp | NodeFlags.Paused;
-            NodeMoment next = new(StepSeries.Milliseconds(change.At), flags & ~hidden, image);
+            NodeMoment next = new(StepSeries.ToMilliseconds(change.At), flags & ~hidden, image);
 
             // Keep one state per millisecond, and only if it differs from the one before.
             if (states[^1].At == next.At) states.RemoveAt(states.Count - 1);
@@ -54,11 +55,11 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
         return states;
     }
 
-    private static IEnumerable<Change> Events(Measurement run, RunSpec spec, RecordedTimeline timeline,
+    private static IEnumerable<Change> ChangesFromTimeline(Measurement run, RunSpec spec, RecordedTimeline timeline,
         string[] images)
     {
         IEnumerable<(string, Outage)> pauses = DrainPauses(spec, timeline).Concat(InjectedPauses(spec, timeline));
-        return timeline.Events.Select(ChangeOf).OfType<Change>().Concat(Periods(NodeFlags.Paused, pauses));
+        return timeline.Events.Select(ChangeOf).OfType<Change>().Concat(ChangesForPeriods(NodeFlags.Paused, pauses));
 
         Change? ChangeOf(TimelineEvent entry)
         {
@@ -95,7 +96,7 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
             .Where(entry => entry.Kind is TimelineEventKind.Stopped && entry.Node == stop.Node && entry.At > stop.At)
             .Min(entry => (SimTime?)entry.At)));
 
-    private static IEnumerable<Change> Processes(Measurement run, string[] images)
+    private static IEnumerable<Change> ChangesFromProcessStarts(Measurement run, string[] images)
     {
         foreach (ProcessStart start in run.Starts)
         {
@@ -108,12 +109,13 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
         static SimTime Time(double seconds) => new((long)Math.Round(seconds * 1e9));
     }
 
-    private static IEnumerable<Change> Divergences(Measurement run) => Periods(NodeFlags.Diverged,
+    private static IEnumerable<Change> ChangesFromDivergences(Measurement run) => ChangesForPeriods(NodeFlags.Diverged,
         from nodeCase in run.Divergence?.Cases ?? []
         where nodeCase.Divergence is not null
         select (nodeCase.Node, new Outage(nodeCase.Divergence!.At, nodeCase.Divergence.RepairedAt)));
 
-    private static IEnumerable<Change> Periods(NodeFlags flag, IEnumerable<(string Node, Outage During)> periods)
+    private static IEnumerable<Change> ChangesForPeriods(NodeFlags flag,
+        IEnumerable<(string Node, Outage During)> periods)
     {
         foreach (var node in periods.GroupBy(period => period.Node, period => period.During))
         {

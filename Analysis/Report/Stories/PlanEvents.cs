@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
     /// <summary>Faults after the first <c>MainFaults</c> are details, which a shortened story drops first.</summary>
-    private const int MainFaults = 3, MaxLinks = 2;
+    private const int MainFaults = 3, MaxNamedLinks = 2;
 
     private static readonly Window Always = new(SimTime.Zero, SimTime.Never);
 
@@ -18,7 +18,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
 
     public IEnumerable<StoryEvent> All() =>
     [
-        Start(), .. LateOperators(),
+        StartEvent(), .. LateOperators(),
         .. Faults().OfType<StoryEvent>().Where(storyEvent => storyEvent.At < timeline.EndedAt)
             .OrderBy(storyEvent => storyEvent.At)
             .Select((storyEvent, i) => i < MainFaults ? storyEvent : storyEvent with { Kind = StoryEventKind.Detail }),
@@ -36,7 +36,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
     /// change.</summary>
     private IEnumerable<StoryEvent> ListChainEvents() =>
         from entry in timeline.Events
-        let text = OfChain(entry)
+        let text = DescribeChainEvent(entry)
         where text is not null
         let isActivation = entry.Kind is TimelineEventKind.ProtocolVersion && run.Upgrade?.Changes is not [_, ..]
         select new StoryEvent(entry.At, StoryEventKind.Detail, text)
@@ -49,13 +49,13 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
                 $"Image {change.Image} is announced on chain.");
 
         // If nodes switch at their own times, only a seal shows which rules the network follows.
-        if (change.PassedAt is not { } at || spec.Upgrade!.HasNetworkReference) yield break;
+        if (change.ActivatedAt is not { } at || spec.Upgrade!.HasNetworkReference) yield break;
         string text = Invariant($"Activation: block {change.Height} is finalized under the rules of image ");
         yield return new StoryEvent(at, StoryEventKind.Plan, $"{text}{change.Image}.")
         { Block = change.Height, Series = Activations };
     }
 
-    private StoryEvent Start()
+    private StoryEvent StartEvent()
     {
         string[] plans = [.. ListPlans()];
         return new StoryEvent(SimTime.Zero, StoryEventKind.Plan,
@@ -93,33 +93,33 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
     private IEnumerable<StoryEvent?> Faults() =>
     [
         .. spec.Liars.Select(behaviour =>
-            OfNodes(Always, behaviour.Nodes.Members.ToArray(),
-                $"are Byzantine ({NoticeText.Words(behaviour.GetType().Name)})")),
+            DescribeNodeFault(Always, behaviour.Nodes.Members.ToArray(),
+                $"are Byzantine ({NoticeText.SplitIntoWords(behaviour.GetType().Name)})")),
         // A twin is a second node with the identity of another.
-        OfNodes(Always,
+        DescribeNodeFault(Always,
             [.. NodeSpec.Identities(spec.Nodes).Select(node => node.Index).Where((index, node) => index != node)],
             "are Byzantine (twins)"),
-        spec.Outages is { } outages ? OfOutages(outages.Nodes, outages.Lasting, isRandom: true) : null,
+        spec.Outages is { } outages ? DescribeOutages(outages.Nodes, outages.Lasting, isRandom: true) : null,
         spec.Upgrade?.Operators.Restarts is { Lasting: { } lasting } restarts
-            ? OfOutages(restarts.Nodes, lasting, isRandom: restarts.MeanUptime is not null)
+            ? DescribeOutages(restarts.Nodes, lasting, isRandom: restarts.MeanUptime is not null)
             : null,
         .. spec.NodeFaults.Select(fault =>
-            OfNodes(fault.During, fault.Nodes.Members.ToArray(), fault.Effect.Wording.Description)),
+            DescribeNodeFault(fault.During, fault.Nodes.Members.ToArray(), fault.Effect.Wording.Description)),
         .. spec.LinkFaults.Where(fault => fault.Senders.Members.Length > 0 && fault.Receivers.Members.Length > 0)
             .GroupBy(fault => (fault.During, Effect: NetworkText.EffectOf(fault)))
-            .Select(same => OfLinks([.. same], same.Key.Effect)),
+            .Select(same => DescribeLinkFaults([.. same], same.Key.Effect)),
     ];
 
     /// <summary>One event for outages without a fixed time, dated when the first begins; null if none did.</summary>
-    private StoryEvent? OfOutages(NodeSet nodes, SimDuration lasting, bool isRandom)
+    private StoryEvent? DescribeOutages(NodeSet nodes, SimDuration lasting, bool isRandom)
     {
         if (InjectedOutages.FindAll(spec, timeline, nodes, lasting) is not [var first, ..] stops) return null;
-        return OfNodes(new Window(first.At, SimTime.Never), [.. stops.Select(stop => stop.Node)],
+        return DescribeNodeFault(new Window(first.At, SimTime.Never), [.. stops.Select(stop => stop.Node)],
             isRandom ? "go offline at random from now on" : "go offline until about the activation");
     }
 
     /// <summary>Names the links of faults with one effect. A link and its reverse are told together.</summary>
-    private StoryEvent OfLinks(LinkFault[] same, string effect)
+    private StoryEvent DescribeLinkFaults(LinkFault[] same, string effect)
     {
         var routes = same.Select(fault => (From: fault.Senders, To: fault.Receivers)).Distinct().ToList();
         string[] links =
@@ -128,14 +128,15 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
                let reverse = routes.IndexOf((link.To, link.From))
                where reverse < 0 || reverse >= routes.IndexOf(link)
                let back = reverse < 0 ? "" : " and back"
-               select link.From.Equals(link.To) ? $"among {Side(link.From)}"
-                   : $"from {Side(link.From)} to {Side(link.To, link.From)}{back}",
+               select link.From.Equals(link.To) ? $"among {NameEnd(link.From)}"
+                   : $"from {NameEnd(link.From)} to {NameEnd(link.To, link.From)}{back}",
         ];
-        string more = links.Length > MaxLinks ? Invariant($", and on {links.Length - MaxLinks} more routes") : "";
-        return Injected(same[0].During, $"messages {string.Join(", and ", links.Take(MaxLinks))}{more} {effect}",
+        string more =
+            links.Length > MaxNamedLinks ? Invariant($", and on {links.Length - MaxNamedLinks} more routes") : "";
+        return FaultEvent(same[0].During, $"messages {string.Join(", and ", links.Take(MaxNamedLinks))}{more} {effect}",
             words.Names(same.SelectMany(fault => fault.Senders.Members.ToArray())));
 
-        string Side(NodeSet nodes, NodeSet? others = null)
+        string NameEnd(NodeSet nodes, NodeSet? others = null)
         {
             bool isComplement = nodes.Members.Length > 1 && others is not null
                 && Enumerable.Range(0, spec.Nodes.Count).All(node => nodes.Contains(node) != others.Contains(node));
@@ -143,10 +144,10 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
         }
     }
 
-    private StoryEvent? OfNodes(Window during, int[] nodes, string predicate) => nodes is [] ? null
-        : Injected(during, words.Clause(words.Names(nodes), predicate, Naming.Regions), words.Names(nodes));
+    private StoryEvent? DescribeNodeFault(Window during, int[] nodes, string predicate) => nodes is [] ? null
+        : FaultEvent(during, words.Clause(words.Names(nodes), predicate, Naming.Regions), words.Names(nodes));
 
-    private StoryEvent Injected(Window during, string what, string[] nodes) => new(during.From, StoryEventKind.Plan,
+    private StoryEvent FaultEvent(Window during, string what, string[] nodes) => new(during.From, StoryEventKind.Plan,
         $"Injected fault{(during.Until < timeline.EndedAt ? $", until {words.Time(during.Until)}" : "")}: {what}.")
     { Nodes = nodes, Series = new EventSeries("injected faults", MainFaults + 1) };
 
@@ -160,8 +161,8 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
             + (left is [] ? "." : $"; {words.Clause(left, "leave")}."))
         {
             Block = entry.Block,
-            Marked = [.. joined, .. left],
-            Series = new EventSeries("switchovers", Max: 2),
+            HighlightedNodes = [.. joined, .. left],
+            Series = new EventSeries("switchovers", MaxListed: 2),
         };
 
         string[] NodesWith(TimelineEventKind kind) =>
@@ -169,7 +170,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
                 .Select(other => other.Node));
     }
 
-    private static string? OfChain(TimelineEvent entry) => entry.Kind switch
+    private static string? DescribeChainEvent(TimelineEvent entry) => entry.Kind switch
     {
         TimelineEventKind.EpochSetUp => Invariant($"Epoch {entry.Value} is set up; its DKG begins."),
         TimelineEventKind.EpochCommitted => Invariant($"Epoch {entry.Value} is committed."),

@@ -14,14 +14,14 @@ internal sealed class PlayedRun
     /// <param name="spec">The run's inputs; null to leave out its timeline and story.</param>
     public PlayedRun(Measurement run, RunSpec? spec = null)
     {
-        (Run, Course) = (run, spec is null ? null : RecordedTimeline.Of(run.Course));
+        (Run, Timeline) = (run, spec is null ? null : RecordedTimeline.Of(run.PackedTimeline));
         Clock = RunClock.Of(run);
-        IEnumerable<string> started = (Course?.Events ?? []).Where(entry => entry.Kind is TimelineEventKind.Runs)
+        IEnumerable<string> started = (Timeline?.Events ?? []).Where(entry => entry.Kind is TimelineEventKind.Runs)
             .Select(entry => spec!.Upgrade!.Images[(int)entry.Value].Name);
         Images = [.. run.Starts.Select(start => start.Image).Union(started)];
-        Nodes = NodeTrack.List(run, spec, Course, Images);
-        if (spec is null || Course is null) return;
-        Story = RunStory.Of(spec, run, Course);
+        Nodes = NodeTrack.List(run, spec, Timeline, Images);
+        if (spec is null || Timeline is null) return;
+        Story = RunStory.Of(spec, run, Timeline);
         (HasPipeline, Partitions) = (spec.Pipeline is not null, [.. PartitionPeriod.FindAll(spec, End)]);
     }
 
@@ -40,7 +40,7 @@ internal sealed class PlayedRun
     public RunClock? Clock { get; }
 
     /// <summary>The run's recorded timeline; null if the record has none, or the report has no room for it.</summary>
-    public RecordedTimeline? Course { get; }
+    public RecordedTimeline? Timeline { get; }
 
     /// <summary>Null without a recorded timeline.</summary>
     public RunStory? Story { get; }
@@ -54,45 +54,45 @@ internal sealed class PlayedRun
 
     public bool HasPipeline { get; }
 
-    public SimTime End => Course?.EndedAt ?? Run.Upgrade?.End ?? SimTime.Zero;
+    public SimTime End => Timeline?.EndedAt ?? Run.Upgrade?.End ?? SimTime.Zero;
 
     /// <summary>The stalls of each stage. Only an upgrade's record also has the periods of recovery.</summary>
     public IReadOnlyList<StageTimeline> Layers
     {
         get
         {
-            if (Run.Upgrade?.Layers is { } recorded) return recorded;
-            if (Course is null) return [];
-            StageTimeline finality = StallsOf("finality", Course.Finalized);
+            if (Run.Upgrade?.Stages is { } recorded) return recorded;
+            if (Timeline is null) return [];
+            StageTimeline finality = StallsOf("finality", Timeline.Finalized);
             if (!HasPipeline) return [finality];
-            return [finality, StallsOf("execution", Course.Executed), StallsOf("sealing", Course.Sealed)];
+            return [finality, StallsOf("execution", Timeline.Executed), StallsOf("sealing", Timeline.Sealed)];
 
             StageTimeline StallsOf(string stage, StepSeries heights) => new(stage, [.. heights.Stalls(End)], []);
         }
     }
 
     public IEnumerable<SimTime> Switchovers =>
-        Course?.Events.Where(entry => entry.Kind is TimelineEventKind.Switchover).Select(entry => entry.At)
+        Timeline?.Events.Where(entry => entry.Kind is TimelineEventKind.Switchover).Select(entry => entry.At)
             ?? Run.Divergence?.Switchovers ?? [];
 
     /// <summary>The epochs and their phases, in order.</summary>
     public IReadOnlyList<EpochPeriod> Epochs()
     {
-        if (Course is null)
+        if (Timeline is null)
             return [.. (Run.Divergence?.Phases ?? []).Select(
                 start => new EpochPeriod(start.At, start.Epoch, start.Phase))];
-        List<EpochPeriod> all = [new(SimTime.Zero, 0, null)];
-        foreach (TimelineEvent entry in Course.Events)
+        List<EpochPeriod> periods = [new(SimTime.Zero, 0, null)];
+        foreach (TimelineEvent entry in Timeline.Events)
         {
-            if (entry.Kind is TimelineEventKind.Epoch) all.Add(new EpochPeriod(entry.At, (ulong)entry.Value, null));
+            if (entry.Kind is TimelineEventKind.Epoch) periods.Add(new EpochPeriod(entry.At, (ulong)entry.Value, null));
             if (entry.Kind is not TimelineEventKind.Phase) continue;
 
             // An epoch's first phase completes its period, and each further phase starts a new one.
-            if (all[^1].Phase is not null) all.Add(all[^1] with { From = entry.At });
-            all[^1] = all[^1] with { Phase = (EpochPhase)entry.Value };
+            if (periods[^1].Phase is not null) periods.Add(periods[^1] with { From = entry.At });
+            periods[^1] = periods[^1] with { Phase = (EpochPhase)entry.Value };
         }
 
-        return all;
+        return periods;
     }
 }
 
@@ -127,8 +127,9 @@ internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Name
     {
         LinkFault[] cuts = [.. spec.LinkFaults.Where(fault =>
             fault.LosesAll && fault.Senders.Members.Length > 0 && fault.Receivers.Members.Length > 0)];
-        SimTime[] edges = [.. cuts.SelectMany(cut => new[] { cut.During.From, cut.During.Until }).Distinct().Order()];
-        foreach ((SimTime from, SimTime until) in edges.Zip(edges.Skip(1)).Where(edge => edge.First < end))
+        SimTime[] changeTimes =
+            [.. cuts.SelectMany(cut => new[] { cut.During.From, cut.During.Until }).Distinct().Order()];
+        foreach ((SimTime from, SimTime until) in changeTimes.Zip(changeTimes.Skip(1)).Where(edge => edge.First < end))
         {
             LinkFault[] active = [.. cuts.Where(cut => cut.During.Contains(from))];
             if (active.Length == 0) continue;
@@ -145,10 +146,11 @@ internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Name
             }
 
             // Unless every side is cut from every other, a label lists the sides that are out of reach.
-            int[][] cutOff = [.. groups.Take(MaxSides).Select(group => groups.Where(other => active.Any(cut =>
+            int[][] unreachableSides = [.. groups.Take(MaxSides).Select(group => groups.Where(other => active.Any(cut =>
                     cut.Senders.Contains(group[0]) && cut.Receivers.Contains(other[0])))
                 .Select(other => sides[other[0]]).Distinct().ToArray())];
-            bool isPlain = groups.Length <= 2 || cutOff.All(numbers => numbers.Length >= cutOff.Length - 1);
+            bool isPlain =
+                groups.Length <= 2 || unreachableSides.All(numbers => numbers.Length >= unreachableSides.Length - 1);
             string[] names = [.. groups.Take(MaxSides).Select(NameSide)];
             yield return new PartitionPeriod(new Window(from, until), sides, names);
 
@@ -156,8 +158,8 @@ internal sealed record PartitionPeriod(Window During, int[] Sides, string[] Name
             {
                 if (side == MaxSides - 1 && groups.Length > MaxSides) return $"{Letter(side)}: others";
                 if (isPlain) return Name(active, members[0], side);
-                if (cutOff[side] is []) return $"{Letter(side)}";
-                return $"{Letter(side)} × {string.Concat(cutOff[side].Select(Letter))}";
+                if (unreachableSides[side] is []) return $"{Letter(side)}";
+                return $"{Letter(side)} × {string.Concat(unreachableSides[side].Select(Letter))}";
             }
         }
     }

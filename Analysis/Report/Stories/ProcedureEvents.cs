@@ -9,11 +9,11 @@ namespace FlowSim.Analysis.Report;
 internal static class ProcedureEvents
 {
     /// <summary>Later notes are the first to be left out of a short story.</summary>
-    private const int MostProminent = 6;
+    private const int MaxProminentNotes = 6;
 
     public static IEnumerable<StoryEvent> Describe(RunSpec spec, RecordedTimeline timeline)
     {
-        int notes = 0;
+        int noteCount = 0;
         foreach (TimelineEvent entry in timeline.Events)
         {
             // The timeline stores the rollout's index in the entry's block.
@@ -23,15 +23,15 @@ internal static class ProcedureEvents
                     new Notice.ProcedureReached((int)entry.Block, (ProcedureStage)entry.Value),
                 TimelineEventKind.ProcedureNote =>
                     new Notice.ProcedureNote((int)entry.Block, timeline.Texts[(int)entry.Value]),
-                TimelineEventKind.PausePlanned => RecordedTimeline.PauseOf(entry),
+                TimelineEventKind.PausePlanned => RecordedTimeline.DecodePause(entry),
                 _ => null,
             };
             if (notice is null) continue;
-            if (notice is Notice.ProcedureNote) notes++;
+            if (notice is Notice.ProcedureNote) noteCount++;
             StoryEventKind kind = notice switch
             {
                 Notice.ProcedureReached(_, ProcedureStage.Overran) => StoryEventKind.Trouble,
-                Notice.ProcedureNote when notes > MostProminent => StoryEventKind.Detail,
+                Notice.ProcedureNote when noteCount > MaxProminentNotes => StoryEventKind.Detail,
                 _ => StoryEventKind.Plan,
             };
             string series = notice is Notice.ProcedureNote ? "notes" : "steps";
@@ -44,8 +44,8 @@ internal static class ProcedureEvents
     }
 
     /// <summary>How many prominent notes precede a time. They divide a procedure's restarts into events.</summary>
-    public static int PartAt(RecordedTimeline timeline, SimTime at) =>
-        timeline.Events.Where(entry => entry.Kind is TimelineEventKind.ProcedureNote).Take(MostProminent)
+    public static int CountNotesBefore(RecordedTimeline timeline, SimTime at) =>
+        timeline.Events.Where(entry => entry.Kind is TimelineEventKind.ProcedureNote).Take(MaxProminentNotes)
             .Count(entry => entry.At < at);
 
     private static string Sentence(string clause) =>

@@ -9,10 +9,10 @@ namespace FlowSim.Analysis.Report;
 internal static class RunDelays
 {
     /// <summary>A smaller share of lost views is not reported, as any restart loses a few.</summary>
-    public const double MinLostViews = 0.03;
+    public const double MinLostViewShare = 0.03;
 
     /// <summary>The longest wait of a healthy network is below this multiple of its median.</summary>
-    public const double TypicalTail = 1.5;
+    public const double TypicalTailFactor = 1.5;
 
     /// <summary>A run's unusual delays: a long time to seal, slow transactions and lost views. None under time
     /// compression, which distorts them, or after a fork or halt.</summary>
@@ -20,7 +20,8 @@ internal static class RunDelays
     {
         if (run.Clock is not null || run.ForkedSince is not null || CensoredValues.EndsHalted(run)) yield break;
         if (ReadLongest(run) is { } wait
-            && (wait.Value >= TransactionTimes.Horizon.TotalSeconds || wait.Value >= TypicalTail * run["tx-seal-p50"]))
+            && (wait.Value >= TransactionTimes.Horizon.TotalSeconds
+                || wait.Value >= TypicalTailFactor * run["tx-seal-p50"]))
             yield return new(nameof(LongestWaits), wait.Value, $"time to seal reached {wait}");
         double slow = run[TransactionHarm.Slow.Name] ?? 0;
         if (slow > 0)
@@ -28,7 +29,7 @@ internal static class RunDelays
 
         // The metric counts per 1000 views.
         FormattedValue lost = new((run[FinalizedChain.LostViews.Name] ?? 0) / 1000, Notation.WholePercent);
-        if (lost.Value >= MinLostViews)
+        if (lost.Value >= MinLostViewShare)
             yield return new(FinalizedChain.LostViews, lost.Value, $"{lost} of views were lost");
     }
 
@@ -37,15 +38,16 @@ internal static class RunDelays
     public static FormattedValue? ReadLongest(Measurement run)
     {
         if (run.Health?.LongestWaits is not { } waits) return null;
-        double reported = run.Find("tx-seal-p99") is { Censoring: CensoringKind.None } tail ? tail.Value : 0;
+        double p99Seconds = run.Find("tx-seal-p99") is { Censoring: CensoringKind.None } tail ? tail.Value : 0;
 
         // Transactions wait longer still behind a stall that outlasts the run.
         bool isOpen = waits.Overdue > 0 || RunStalls.SelectReported(run, isPlanned: false).Any(stall => stall.IsOpen);
-        return ToFigure(
-            new CensoredValue(Math.Max(waits.Seconds, reported), isOpen ? CensoringKind.AtLeast : CensoringKind.None));
+        return FormatWait(
+            new CensoredValue(Math.Max(waits.Seconds, p99Seconds), isOpen ? CensoringKind.AtLeast
+                : CensoringKind.None));
     }
 
-    public static FormattedValue ToFigure(CensoredValue seconds) => seconds.Value < 9.95
+    public static FormattedValue FormatWait(CensoredValue seconds) => seconds.Value < 9.95
         ? FormattedValue.Duration(seconds) with { Notation = Notation.FineSeconds }
         : FormattedValue.Duration(seconds);
 }

@@ -15,7 +15,7 @@ internal enum StoryEventKind : byte { Cause, Outcome, Plan, Response, Trouble, P
 /// <param name="View">The view in which the main problem began; null without one.</param>
 internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Events, ulong? View)
 {
-    private const int Width = 120;
+    private const int MaxLineWidth = 120;
 
     /// <summary>Converts simulated times to real ones; null if they are the same.</summary>
     public RunClock? Clock { get; private init; }
@@ -35,7 +35,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
 
     /// <summary>The event to show first: the main cause, or else the last of the most important events.</summary>
     /// <remarks>The run's start and end, which are the first and the last event, are not candidates.</remarks>
-    public StoryEvent KeyEvent => Events.FirstOrDefault(storyEvent => storyEvent.IsKey)
+    public StoryEvent KeyEvent => Events.FirstOrDefault(storyEvent => storyEvent.IsMainCause)
         ?? Events.SkipLast(1).Skip(1).Reverse().MinBy(storyEvent => storyEvent.Kind) ?? Events[0];
 
     /// <summary>Tells the story of a run.</summary>
@@ -56,7 +56,7 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
         {
             Clock = clock,
             CollectionStalls = disruptions.CollectionStalls,
-            MainEvents = InOrder(EventSeries.Merged(All(byWave: true), words), words),
+            MainEvents = InOrder(EventSeries.MergeRepeats(All(byWave: true), words), words),
         };
     }
 
@@ -67,45 +67,46 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
     /// <summary>The story as at most so many lines. It omits the least important events, and says so.</summary>
     /// <param name="columns">The terminal's width; null for none. A narrow one gets the same events in more lines.
     /// </param>
-    public IReadOnlyList<string> Lines(int max, int? columns = null)
+    public IReadOnlyList<string> Lines(int maxLines, int? columns = null)
     {
-        int margin = Events.Max(storyEvent => StoryWords.Time(storyEvent.At, Clock).Length) + 2;
-        int[] lengths = [.. Events.Select(storyEvent => Wrapped(storyEvent, margin, Width).Length)];
-        int room = max - Opening(Width).Count(), reserved = 0;
+        int timeWidth = Events.Max(storyEvent => StoryWords.Time(storyEvent.At, Clock).Length) + 2;
+        int[] lineCounts = [.. Events.Select(storyEvent => WrapEvent(storyEvent, timeWidth, MaxLineWidth).Length)];
+        int freeLines = maxLines - Opening(MaxLineWidth).Count(), linesForNote = 0;
 
         // The note on omitted events needs lines too, and freeing those can lengthen it.
-        SortedSet<int> shown = SelectEvents(lengths, room);
-        while (OmissionNote(shown, margin, Width).Count() > reserved)
+        SortedSet<int> shown = SelectEvents(lineCounts, freeLines);
+        while (OmissionNote(shown, timeWidth, MaxLineWidth).Count() > linesForNote)
         {
-            reserved++;
-            shown = SelectEvents(lengths, room - reserved);
+            linesForNote++;
+            shown = SelectEvents(lineCounts, freeLines - linesForNote);
         }
 
-        int width = Math.Min(Width, columns ?? Width);
-        return [.. Opening(width), .. shown.SelectMany(i => Wrapped(Events[i], margin, width)),
-            .. OmissionNote(shown, margin, width)];
+        int width = Math.Min(MaxLineWidth, columns ?? MaxLineWidth);
+        return [.. Opening(width), .. shown.SelectMany(i => WrapEvent(Events[i], timeWidth, width)),
+            .. OmissionNote(shown, timeWidth, width)];
     }
 
     /// <summary>The indexes of the most important events that fit into so many lines.</summary>
-    private SortedSet<int> SelectEvents(int[] lengths, int room)
+    private SortedSet<int> SelectEvents(int[] lineCounts, int freeLines)
     {
         SortedSet<int> shown = [];
-        foreach (int i in Enumerable.Range(0, lengths.Length).OrderBy(i => Events[i].Kind))
+        foreach (int i in Enumerable.Range(0, lineCounts.Length).OrderBy(i => Events[i].Kind))
         {
-            if (lengths[i] <= room && shown.Add(i)) room -= lengths[i];
+            if (lineCounts[i] <= freeLines && shown.Add(i)) freeLines -= lineCounts[i];
         }
 
         return shown;
     }
 
-    private IEnumerable<string> OmissionNote(SortedSet<int> shown, int margin, int width)
+    private IEnumerable<string> OmissionNote(SortedSet<int> shown, int timeWidth, int width)
     {
         StoryEvent[] omitted = [.. Events.Where((_, i) => !shown.Contains(i))];
         if (omitted is []) return [];
         string[] outcomes = [.. omitted.Select(storyEvent => storyEvent.Outcome).OfType<string>().Distinct()];
-        string indent = new(' ', margin + 2), among = outcomes is [] ? "" : $", in which {Strings.Listed(outcomes)}";
+        string indent = new(' ', timeWidth + 2), outcomeNote =
+            outcomes is [] ? "" : $", in which {Strings.Listed(outcomes)}";
         return TerminalLines.Wrapped(
-            $"{indent}({Strings.Count(omitted.Length, "more event")} omitted{among})", width, indent);
+            $"{indent}({Strings.Count(omitted.Length, "more event")} omitted{outcomeNote})", width, indent);
     }
 
     /// <summary>Sorts events by time. A stall is dated from the last progress, so among events with the same printed
@@ -117,9 +118,9 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
     private IEnumerable<string> Opening(int width) =>
         ((string?[])[Headline, TimeNote]).OfType<string>().SelectMany(text => TerminalLines.Wrapped(text, width, ""));
 
-    private string[] Wrapped(StoryEvent storyEvent, int margin, int width) => [.. TerminalLines.Wrapped(
-        $"{StoryWords.Time(storyEvent.At, Clock).PadLeft(margin)}  {storyEvent.Text}",
-        width, new string(' ', margin + 2))];
+    private string[] WrapEvent(StoryEvent storyEvent, int timeWidth, int width) => [.. TerminalLines.Wrapped(
+        $"{StoryWords.Time(storyEvent.At, Clock).PadLeft(timeWidth)}  {storyEvent.Text}",
+        width, new string(' ', timeWidth + 2))];
 }
 
 /// <summary>What follows a count of nodes: nothing, example names, or regions. Regions are named only for faults, as
@@ -131,7 +132,7 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
 {
     private const int MaxNamed = 5, MaxRegions = 2, MaxTimes = 4;
 
-    private readonly Dictionary<string, int> indexes =
+    private readonly Dictionary<string, int> indexByName =
         spec.Nodes.Index().ToDictionary(node => node.Item.Name, node => node.Index);
 
     /// <summary>The real time of an event. Hours keep their seconds, so that close events stay distinct.</summary>
@@ -155,38 +156,39 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
     /// <summary>A few nodes by name; more by their number and role, with their regions or the first names.</summary>
     public string Nodes(IEnumerable<string> names, Naming naming = Naming.Examples)
     {
-        NodeSpec[] nodes = [.. names.Select(name => indexes[name]).Distinct().Order().Select(node => spec.Nodes[node])];
+        NodeSpec[] nodes =
+            [.. names.Select(name => indexByName[name]).Distinct().Order().Select(node => spec.Nodes[node])];
         bool isOneRole = nodes.All(node => node.Role == nodes[0].Role);
-        NodeSpec[] all = [.. spec.Nodes.Where(node => !isOneRole || node.Role == nodes[0].Role)];
+        NodeSpec[] peers = [.. spec.Nodes.Where(node => !isOneRole || node.Role == nodes[0].Role)];
         string kind = isOneRole ? Strings.NodesOf(nodes[0].Role) : "nodes";
-        if (nodes.Length == all.Length && all.Length > 2) return Invariant($"all {all.Length} {kind}");
+        if (nodes.Length == peers.Length && peers.Length > 2) return Invariant($"all {peers.Length} {kind}");
         string[] listed = [.. nodes.Select((node, i) => i > 0 ? Short(node.Name, nodes[i - 1].Name) : node.Name)];
         int[] regions = [.. nodes.Select(node => node.Region).Distinct().Order()];
         string place = Strings.Joined(regions.Select(region => spec.Network.Regions[region]), "and");
 
         // Regions are named only if these are all such nodes in them, and that is shorter than naming the nodes.
         bool fillsRegions = naming is Naming.Regions && regions.Length <= Math.Min(MaxRegions, nodes.Length - 1)
-            && nodes.Length < all.Length && all.Count(node => regions.Contains(node.Region)) == nodes.Length;
+            && nodes.Length < peers.Length && peers.Count(node => regions.Contains(node.Region)) == nodes.Length;
         if (nodes.Length <= MaxNamed)
             return Strings.Joined(listed, "and") + (fillsRegions && regions is [_] ? $" (in {place})" : "");
         if (fillsRegions) return Invariant($"all {nodes.Length} {kind} in {place}");
-        return Invariant($"{nodes.Length} of {all.Length} {kind}")
+        return Invariant($"{nodes.Length} of {peers.Length} {kind}")
             + (isOneRole && naming is not Naming.Short ? $" ({listed[0]}, {listed[1]}, …)" : "");
     }
 
     /// <summary>Splits events of one kind into those at the first time, and an aside on the other nodes, such as <c>
     /// (then execution-002 at 95 s)</c>.</summary>
-    /// <param name="isLike">Whether an event may share the clause of the first.</param>
-    public (T[] First, string Later) Split<T>(
-        IEnumerable<T> events, Func<T, (string Node, SimTime At)> read, Predicate<T> isLike)
+    /// <param name="mayShareClause">Whether an event may share the clause of the first.</param>
+    public (T[] First, string Later) SplitByTime<T>(
+        IEnumerable<T> events, Func<T, (string Node, SimTime At)> read, Predicate<T> mayShareClause)
     {
         T[] all = [.. events.OrderBy(entry => read(entry).At).DistinctBy(entry => read(entry).Node)];
-        T[] first = [.. all.Where(entry => isLike(entry) && IsAtOnce(read(all[0]).At, read(entry).At))];
+        T[] first = [.. all.Where(entry => mayShareClause(entry) && IsAtOnce(read(all[0]).At, read(entry).At))];
         var later = all.Except(first).Select(read).GroupBy(entry => Time(entry.At), entry => entry.Node).ToArray();
         if (later is []) return (first, "");
-        IEnumerable<string> each = later.Select(same => $"{Nodes(same, Naming.Short)} at {same.Key}");
+        IEnumerable<string> laterClauses = later.Select(same => $"{Nodes(same, Naming.Short)} at {same.Key}");
         return (first, later.Length > MaxTimes ? Invariant($" ({all.Length - first.Length} more by {later[^1].Key})")
-            : $" (then {string.Join(", ", each)})");
+            : $" (then {string.Join(", ", laterClauses)})");
 
         bool IsAtOnce(SimTime from, SimTime at) => Time(from) == Time(at) || (at - from).TotalSeconds < 0.5;
     }

@@ -14,8 +14,9 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
 {
     /// <summary>A run's outcomes, the gravest first.</summary>
     public static SizedOutcome[] Find(Measurement run) =>
-        run.ForkedSince is not null ? [.. Harms(run).Take(1)]
-        : [.. Harms(run), .. Shortfalls(run), .. RunStalls.LongestByStage(run).Select(Of), .. Costs(run),
+        run.ForkedSince is not null ? [.. ListHarms(run).Take(1)]
+        : [.. ListHarms(run), .. Shortfalls(run), .. RunStalls.LongestByStage(run).Select(Of),
+            .. ListLossesAndCatchUps(run),
             .. RunDelays.Find(run)];
 
     public static SizedOutcome Of(RunStall stall) => new((stall.Stage, stall.IsPlanned), stall.Length.Seconds.Value,
@@ -24,11 +25,11 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
 
     /// <summary>The outcomes that other runs had worse than the explained run, each with its worst run.</summary>
     public static IEnumerable<(TRun Run, SizedOutcome Outcome)> FindWorse<TRun>(
-        IEnumerable<(TRun Run, SizedOutcome[] Outcomes)> runs, SizedOutcome[] explained) =>
+        IEnumerable<(TRun Run, SizedOutcome[] Outcomes)> runs, SizedOutcome[] explainedOutcomes) =>
         from same in runs.SelectMany(run => run.Outcomes, (run, outcome) => (run.Run, Outcome: outcome))
             .GroupBy(found => found.Outcome.Kind)
         let worst = same.MaxBy(found => found.Outcome.Size)
-        where !explained.Any(outcome =>
+        where !explainedOutcomes.Any(outcome =>
             outcome.Kind.Equals(same.Key)
                 && (outcome.Size >= worst.Outcome.Size || outcome.Clause == worst.Outcome.Clause))
         select worst;
@@ -46,7 +47,7 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
                 Invariant($"the rollout of {held.Image} stopped at {held.Restarted} of {Count(held.Planned, "node")}"));
         }
 
-        if (run[WindowMetrics.MissedEpoch.Name] > 0 && run.Health?.Fallback is null)
+        if (run[WindowMetrics.MissedEpoch.Name] > 0 && run.Health?.FallbackSeconds is null)
             yield return new(WindowMetrics.MissedEpoch, 0, "the next epoch did not start");
     }
 
@@ -56,7 +57,7 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
             .DistinctBy(found => found.Node)]
         : [];
 
-    private static IEnumerable<SizedOutcome> Harms(Measurement run)
+    private static IEnumerable<SizedOutcome> ListHarms(Measurement run)
     {
         // Stalls are left out: Find lists them, whether or not they are symptoms.
         foreach (RunSymptom symptom in Symptoms.Alone(run).Where(found => !found.IsConsequence && found.Kind is
@@ -79,20 +80,21 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
             yield return new(nameof(KeylessNodes), keyless.Share, $"{Count(keyless.Nodes, "node")} had no beacon key");
     }
 
-    private static IEnumerable<SizedOutcome> Costs(Measurement run)
+    private static IEnumerable<SizedOutcome> ListLossesAndCatchUps(Measurement run)
     {
         // The share is added to the count to break ties, as an Answer quotes the larger share.
         if (LossText.HasLoss(run) && run.Health!.Fates is { } fates)
-            yield return new(nameof(Loss), fates.Failed + fates.FailedShare, LossText.Amount([run]));
+            yield return new(nameof(Loss), fates.Failed + fates.FailedShare, LossText.DescribeWorstRun([run]));
         if (LossText.HasFailedScripts(run) && LossText.CountFailedScripts(run) is var scripts)
             yield return new(nameof(scripts), scripts.Value, $"{LossText.SayScripts(scripts)} failed");
-        foreach (var same in (run.Health?.Nodes ?? []).GroupBy(fate => (fate.Kind, fate.Ending)))
+        foreach (var same in (run.Health?.NodeFates ?? []).GroupBy(fate => (fate.Kind, fate.Ending)))
         {
             double[] seconds = [.. same.Select(fate => fate.CatchUp?.TotalSeconds).OfType<double>()];
             if (same.Key.Ending is FateEnding.Behind)
                 yield return new(same.Key, 0, $"{same.First().Node} had not caught up by the end");
             else if (seconds is not [] && run.Clock is null)
-                yield return new(same.Key, seconds.Max(), $"a node caught up{FateText.CatchUp([seconds.Max()])}");
+                yield return new(same.Key, seconds.Max(),
+                    $"a node caught up{FateText.DescribeCatchUp([seconds.Max()])}");
         }
     }
 }

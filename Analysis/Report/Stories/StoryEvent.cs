@@ -16,7 +16,7 @@ internal sealed record StoryEvent(SimTime At, StoryEventKind Kind, string Text)
     public SimTime ReportedAt { get; init; } = At;
 
     /// <summary>Whether it tells the cause of the outcome with which the headline begins.</summary>
-    public bool IsKey { get; init; }
+    public bool IsMainCause { get; init; }
 
     /// <summary>The text without its asides.</summary>
     public string Gist { get; init; } = Text;
@@ -37,7 +37,7 @@ internal sealed record StoryEvent(SimTime At, StoryEventKind Kind, string Text)
     public bool IsTrouble => !IsPlanned && Kind is StoryEventKind.Cause or StoryEventKind.Trouble;
 
     /// <summary>The nodes that a picture of this event highlights.</summary>
-    public IReadOnlyList<string> Marked
+    public IReadOnlyList<string> HighlightedNodes
     {
         get => field ?? (IsTrouble ? Nodes : []);
         init;

@@ -13,36 +13,36 @@ internal static class WaveNumbers
     /// numbered waves, and whether its rollout counts them separately from the other rollouts.</summary>
     /// <returns>Null outside a rollout.</returns>
     public static (int Number, int Of, bool IsApart)? NumberOf(
-        IReadOnlyList<Rollout> all, IEnumerable<WavePeriod> periods, int node, int image, SimTime at)
+        IReadOnlyList<Rollout> rollouts, IEnumerable<WavePeriod> periods, int node, int image, SimTime at)
     {
         bool IsRunning(WavePeriod wave) => wave.From < at && (wave.Until is null || wave.Until >= at);
         bool RestartsNode(Rollout rollout) =>
             rollout.Restarts && rollout.Image == image && rollout.Nodes.Contains(node);
-        if (periods.LastOrDefault(wave => IsRunning(wave) && RestartsNode(all[wave.Rollout])) is not { } period)
+        if (periods.LastOrDefault(wave => IsRunning(wave) && RestartsNode(rollouts[wave.Rollout])) is not { } period)
             return null;
-        (Rollout rollout, int wave) = (all[period.Rollout], period.Wave);
+        (Rollout rollout, int wave) = (rollouts[period.Rollout], period.Wave);
         if (rollout.Procedure is not null) return null;
-        int canaries = rollout.Waves.TakeWhile(candidate => candidate is Wave.Canaries).Count();
-        if (IsApart(all, period.Rollout)) return (Number: wave + 1, Of: rollout.Waves.Count, IsApart: true);
-        Rollout[] peers = [.. all.Where((candidate, index) =>
+        int canaryWaves = rollout.Waves.TakeWhile(candidate => candidate is Wave.Canaries).Count();
+        if (CountsOwnWaves(rollouts, period.Rollout)) return (Number: wave + 1, Of: rollout.Waves.Count, IsApart: true);
+        Rollout[] peers = [.. rollouts.Where((candidate, index) =>
             candidate is { Restarts: true, Procedure: null } && candidate.Image == rollout.Image
-                && !IsApart(all, index))];
-        if (wave < canaries) return (Number: 0, Of: 0, IsApart: false);
+                && !CountsOwnWaves(rollouts, index))];
+        if (wave < canaryWaves) return (Number: 0, Of: 0, IsApart: false);
 
         // Without a timetable, the waves are numbered by their position.
         if (!peers.Any(IsTimed) || (rollout.Waves.Count > 1 && !IsTimed(rollout)))
-            return (Number: wave - canaries + 1, Of: rollout.Waves.Count - canaries, IsApart: false);
+            return (Number: wave - canaryWaves + 1, Of: rollout.Waves.Count - canaryWaves, IsApart: false);
         if (IsAtHeight(rollout)) return null;
-        SimTime[] starts = [.. peers.Where(peer => !IsAtHeight(peer)).SelectMany(Starts).Distinct().Order()];
-        int rank = Array.IndexOf(starts, Starts(rollout).ElementAt(wave - canaries));
+        SimTime[] starts = [.. peers.Where(peer => !IsAtHeight(peer)).SelectMany(ListPlannedStarts).Distinct().Order()];
+        int rank = Array.IndexOf(starts, ListPlannedStarts(rollout).ElementAt(wave - canaryWaves));
         return (Number: rank + 1, Of: starts.Length, IsApart: false);
     }
 
     /// <summary>Whether a rollout is outside the shared timetable: it waits for the previous one, the next one waits
     /// for it, or its nodes go one by one.</summary>
-    private static bool IsApart(IReadOnlyList<Rollout> all, int index) => all[index].AwaitsPrevious
-        || all.ElementAtOrDefault(index + 1) is { AwaitsPrevious: true }
-        || (all[index].Waves.Count > 1 && all[index].Waves.All(wave => wave is Wave.Canaries));
+    private static bool CountsOwnWaves(IReadOnlyList<Rollout> rollouts, int index) => rollouts[index].AwaitsPrevious
+        || rollouts.ElementAtOrDefault(index + 1) is { AwaitsPrevious: true }
+        || (rollouts[index].Waves.Count > 1 && rollouts[index].Waves.All(wave => wave is Wave.Canaries));
 
     /// <summary>Restarts around an upgrade height, such as the verifiers', are no wave of the timetable.</summary>
     private static bool IsAtHeight(Rollout rollout) => rollout.NotBefore is not null && !IsTimed(rollout);
@@ -50,7 +50,7 @@ internal static class WaveNumbers
     private static bool IsTimed(Rollout rollout) => rollout.WaveTime > SimDuration.Zero;
 
     /// <summary>When the waves after the canaries are planned to begin.</summary>
-    private static IEnumerable<SimTime> Starts(Rollout rollout)
+    private static IEnumerable<SimTime> ListPlannedStarts(Rollout rollout)
     {
         SimTime at = rollout.From;
         if (rollout.Waves.Count == 0) yield return at;

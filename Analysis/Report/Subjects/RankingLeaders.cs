@@ -9,45 +9,46 @@ namespace FlowSim.Analysis.Report;
 internal static class RankingLeaders
 {
     /// <summary>Whether the answer begins with the runs in which nodes diverged.</summary>
-    public static bool CountsRuns(ScenarioResult result) => result.Subject is AnswerSubject.Risk
-        && (result.RankingMetrics is [] || result.RankingMetrics.Any(IsDivergenceLead));
+    public static bool OpensWithDivergedRuns(ScenarioResult result) => result.Subject is AnswerSubject.Risk
+        && (result.RankingMetrics is [] || result.RankingMetrics.Any(IsDivergenceMetric));
 
     /// <summary>Whether divergence decides an upgrade's answer, or the halts and incorrect seals that it causes.
     /// </summary>
     public static bool IsAboutDivergence(ScenarioResult result)
     {
         if (result is not { Divergence: not null, Subject: AnswerSubject.Risk or AnswerSubject.Metrics }) return false;
-        return CountsRuns(result) || result.Decides.Take(1).Any(metric => IsDivergenceLead(metric)
+        return OpensWithDivergedRuns(result)
+            || result.RankingMetricsAsWritten.Take(1).Any(metric => IsDivergenceMetric(metric)
             || metric.Split('-').Contains("diverged")
             || metric is "halted" or "incorrect-seal" or "halt-or-incorrect-seal");
     }
 
     /// <summary>Whether the answer begins with how the leaders stand against the baseline, as none wins alone.
     /// </summary>
-    public static bool StartsFromBaseline(ScenarioResult result, Decision decision) => !CountsRuns(result)
+    public static bool StartsFromBaseline(ScenarioResult result, Decision decision) => !OpensWithDivergedRuns(result)
         && decision is { Outcome: DecisionOutcome.Inconclusive, Leader: not null } or { Winners.Count: > 1 };
 
     /// <summary>The leaders, beginning with the set that the answer opens with.</summary>
-    public static string[] Named(ScenarioResult result, Decision decision) =>
+    public static string[] InAnswerOrder(ScenarioResult result, Decision decision) =>
         StartsFromBaseline(result, decision) && decision.Standing.Candidate is { } candidate
             ? [.. Leaders(result, decision).Prepend(candidate).Distinct()]
             : Leaders(result, decision);
 
     /// <summary>Whether a metric counts diverged nodes, starts or runs. Only such rates have no finding's
     /// code.</summary>
-    public static bool IsDivergenceLead(string metric) =>
+    public static bool IsDivergenceMetric(string metric) =>
         CountsDivergence(metric) || CountedRate.Of(metric) is { Code: null };
 
     /// <summary>The leads in the number of diverged runs, and then the decision's in the order of
     /// <c>decides</c>.</summary>
-    public static IEnumerable<MetricLead> Select(ScenarioResult result, Decision? decision)
+    public static IEnumerable<MetricLead> SelectLeads(ScenarioResult result, Decision? decision)
     {
         if (decision is null) return [];
-        string[] order = ReportedMetrics.Deciding(result);
+        string[] decidingMetrics = ReportedMetrics.Deciding(result);
 
         // Within a metric, the whole run and the period after the recovery come first.
-        IEnumerable<MetricLead> deciding = decision.Leads.Value.Where(lead => IsReported(result, lead))
-            .OrderBy(lead => Array.IndexOf(order, PeriodMetrics.Plain(lead.Metric)))
+        IEnumerable<MetricLead> deciding = decision.MetricLeads.Value.Where(lead => IsReported(result, lead))
+            .OrderBy(lead => Array.IndexOf(decidingMetrics, PeriodMetrics.WithoutPeriod(lead.Metric)))
             .ThenByDescending(lead => PeriodMetrics.Find(lead.Metric)?.Period is null or Period.After);
         return deciding.Concat(DivergedRunLeads(result, decision)).DistinctBy(lead => (lead.Metric, lead.Condition))
             .OrderBy(lead => lead.Metric != CountedRate.DivergedRuns.Metric);
@@ -59,7 +60,7 @@ internal static class RankingLeaders
     {
         string[] unbeaten =
             [.. decision.Ranking.Where(set => set.Place <= SetPlace.Unbeaten).Select(placedSet => placedSet.Set)];
-        if (!CountsRuns(result) || decision.Outcome is DecisionOutcome.TradeOff) return unbeaten;
+        if (!OpensWithDivergedRuns(result) || decision.Outcome is DecisionOutcome.TradeOff) return unbeaten;
         string[] safest = Array.FindAll(unbeaten, set => !unbeaten.Any(other => DivergesMore(set, other)));
         return safest is [] ? unbeaten : safest;
 
@@ -71,25 +72,26 @@ internal static class RankingLeaders
     /// it.</summary>
     private static bool IsReported(ScenarioResult result, MetricLead lead)
     {
-        if (MetricFormatter.IsWeighted(result, lead.Metric)) return lead.Condition == result.Conditions[0];
+        if (MetricFormatter.IsWeightedOverConditions(result, lead.Metric))
+            return lead.Condition == result.Conditions[0];
         return PeriodMetrics.Find(lead.Metric)?.Period is not Period.After
-            || SamplePeriods.Of(result, lead.Set, lead.Condition) is not { LacksAfter: true };
+            || SamplePeriods.Of(result, lead.Set, lead.Condition) is not { LacksPeriodAfterRecovery: true };
     }
 
     private static IEnumerable<MetricLead> DivergedRunLeads(ScenarioResult result, Decision decision)
     {
-        if (!CountsRuns(result)) return [];
+        if (!OpensWithDivergedRuns(result)) return [];
 
         // If no set is eligible, all compete.
         bool hasEligible = decision.Ranking.Any(set => set.IsEligible);
-        ILookup<bool, string> byEligibility =
+        ILookup<bool, string> setsByEligibility =
             decision.Ranking.ToLookup(set => set.IsEligible || !hasEligible, placedSet => placedSet.Set);
         return result.Conditions.Select(FindLead).OfType<MetricLead>();
 
         MetricLead? FindLead(string condition)
         {
-            string[] safestFirst = [.. byEligibility[true].OrderBy(set => MaxDivergedRuns(set, condition))];
-            return MetricLead.Of([.. safestFirst], [.. byEligibility[false]], result.Sets[0],
+            string[] safestFirst = [.. setsByEligibility[true].OrderBy(set => MaxDivergedRuns(set, condition))];
+            return MetricLead.Of([.. safestFirst], [.. setsByEligibility[false]], result.Sets[0],
                 (set, other) => result.DivergedRuns.Between(set, other, condition));
         }
 
@@ -101,18 +103,19 @@ internal static class RankingLeaders
     /// <summary>The sets that the report's conclusion names as better or best.</summary>
     public static string[] Recommended(ScenarioResult result, Decision decision) =>
     [
-        .. (Improvement(result, decision) is { } gain ? decision.Winners.Prepend(gain.Set) : decision.Winners)
+        .. (FindLargestGain(result, decision) is { } gain ? decision.Winners.Prepend(gain.Set) : decision.Winners)
             .Distinct(),
     ];
 
     /// <summary>
     /// Finds the best eligible set that beats the baseline, and returns its largest gain; null without such a set.
     /// </summary>
-    public static Contrast? Improvement(ScenarioResult result, Decision decision) =>
+    public static Contrast? FindLargestGain(ScenarioResult result, Decision decision) =>
         Improvers(result, decision) is [var best, ..]
-            ? result.Verdicts
+            ? result.RankingContrasts
                 .Where(contrast => (contrast.Set, contrast.Reference) == (best, result.Sets[0]) && contrast.IsGain)
-                .MaxBy(contrast => (result.IsAboutCruiseControl && CruiseMetrics.Leads(contrast), contrast.Size))
+                .MaxBy(contrast =>
+                    (result.IsAboutCruiseControl && CruiseMetrics.IsCitedFirst(contrast), contrast.SizeInMargins))
             : null;
 
     /// <summary>The best-ranked eligible sets that beat the baseline.</summary>
@@ -122,18 +125,20 @@ internal static class RankingLeaders
             .GroupBy(set => set.Place, set => set.Set).Take(1).SelectMany(sets => sets),
     ];
 
-    public static bool CountsDivergence(string metric) => MetricCatalogue.Named(metric) == WindowMetrics.Diverged
+    public static bool CountsDivergence(string metric) => MetricCatalogue
+        .Named(metric) == WindowMetrics.DivergedExecutionShare
         || ExposureMetrics.IsCount(metric) || RateMetrics.Find(metric) is { Role: Role.Execution };
 
     /// <summary>The set that a search recommends, possibly the baseline; null for none.</summary>
     public static string? RecommendedByTune(ScenarioResult result) => result.Tune?.Overall switch
     {
         { Advice: TuneAdvice.Keep } => result.Tune.Today,
-        { Advice: TuneAdvice.Change, Set: { } set } when MissOf(result, set) is null && result.MayBeBest(set) => set,
+        { Advice: TuneAdvice.Change, Set: { } set } when FindMissedExpectation(result, set) is null
+            && result.MayBeBest(set) => set,
         _ => null,
     };
 
     /// <summary>The first expectation that a set misses; null for none.</summary>
-    public static ResultProblem? MissOf(ScenarioResult result, string set) =>
+    public static ResultProblem? FindMissedExpectation(ScenarioResult result, string set) =>
         result.Problems.FirstOrDefault(problem => problem.Kind is ProblemKind.ExpectationMissed && problem.Set == set);
 }

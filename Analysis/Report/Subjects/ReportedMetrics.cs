@@ -11,18 +11,20 @@ internal static class ReportedMetrics
     private const int MinMetrics = 2;
 
     private static readonly string[] DefaultInUpgrades =
-        [WindowMetrics.Diverged.Name, WindowMetrics.Halted.Name, WindowMetrics.Paused.Name, WindowMetrics.Actions.Name];
+        [WindowMetrics.DivergedExecutionShare.Name, WindowMetrics.Halted.Name, WindowMetrics.ExecutionPause.Name,
+            WindowMetrics.OperatorActions.Name];
 
     /// <summary>The metrics under <c>decides</c>, in the written order.</summary>
     public static string[] Deciding(ScenarioResult result) =>
-        [.. result.Decides.Concat(result.PrimaryMetrics).Select(PeriodMetrics.Plain).Distinct()];
+        [.. result.RankingMetricsAsWritten.Concat(result.PrimaryMetrics).Select(PeriodMetrics.WithoutPeriod)
+            .Distinct()];
 
     /// <summary>The metrics that answer the scenario's question.</summary>
     public static string[] ForQuestion(ScenarioResult result) => result.Subject switch
     {
         // Clients' waits show the cost of a restart, which a block's finality may miss.
-        AnswerSubject.Price => [.. OfPrice(result).Except(LatencySubject.BlockFinality)],
-        AnswerSubject.Impact when result.IsDisturbed => LatencySubject.OfImpact(result),
+        AnswerSubject.Price => [.. OfUpgradeCosts(result).Except(LatencySubject.BlockFinality)],
+        AnswerSubject.Impact when result.IsDisturbed => LatencySubject.ImpactLatencies(result),
         var subject when subject.IsUpgrade() => OfUpgrade(result),
         _ => OfSets(result),
     };
@@ -30,57 +32,57 @@ internal static class ReportedMetrics
     /// <summary>The metrics that the details add under every condition.</summary>
     public static string[] Related(ScenarioResult result, string[] requested)
     {
-        IEnumerable<string> key = result.KeyMetrics.Select(PeriodMetrics.Plain);
-        if (result.IsArmStudy) return [.. key.Union(DefaultInUpgrades)];
-        return [.. key.Union(LatenciesBeside(requested).Intersect(EstimatedMetrics(result)))];
+        IEnumerable<string> keyMetrics = result.KeyMetrics.Select(PeriodMetrics.WithoutPeriod);
+        if (result.IsArmStudy) return [.. keyMetrics.Union(DefaultInUpgrades)];
+        return [.. keyMetrics.Union(LatenciesBeside(requested).Intersect(EstimatedMetrics(result)))];
     }
 
     /// <summary>The metrics that explain a shown finality latency, if the network's speed varies.</summary>
-    public static string[] Causes(ScenarioResult result, string[] shown)
+    public static string[] ExplainingFinality(ScenarioResult result, string[] shown)
     {
         bool hasFinality = shown.Any(metric => metric.Contains("finality-p"));
         bool sweepsEnvironment = result is { Curve: not null, IsArmStudy: false };
         if (!hasFinality && !sweepsEnvironment) return [];
-        IEnumerable<string> measured = result.Causes.Where(metricEstimate => metricEstimate.Estimate is not null)
+        IEnumerable<string> measured = result.LatencyCauses.Where(metricEstimate => metricEstimate.Estimate is not null)
             .Select(estimate => estimate.Metric);
-        return [.. ClientLatencies.BesideFinality.Select(metric => metric.Name).Intersect(measured).Except(shown)];
+        return [.. ClientLatencies.SlownessIndicators.Select(metric => metric.Name).Intersect(measured).Except(shown)];
     }
 
     /// <summary>An upgrade study's metrics: the counts of diverged runs and starts, the deciding metrics, and the
     /// exposed starts and their risk, which explain diverged nodes.</summary>
     public static string[] OfUpgrade(ScenarioResult result)
     {
-        string[] deciding = [.. Deciding(result).DefaultIfEmpty(ExposureMetrics.Diverged.Name)];
-        List<string> metrics = [.. Counts(result), .. deciding];
-        if (HasExposure(deciding[0])) metrics.Add(ExposureMetrics.Diverged.Name);
-        bool isExplained = HasExposure(deciding[0]) || deciding[0] == CountedRate.DivergedRuns.Metric;
+        string[] deciding = [.. Deciding(result).DefaultIfEmpty(ExposureMetrics.DivergedPerUpgrade.Name)];
+        List<string> metrics = [.. ListDivergenceCounts(result), .. deciding];
+        if (IsAboutExposure(deciding[0])) metrics.Add(ExposureMetrics.DivergedPerUpgrade.Name);
+        bool isExplained = IsAboutExposure(deciding[0]) || deciding[0] == CountedRate.DivergedRuns.Metric;
         if (isExplained && ShowsExposure(result))
-            metrics.AddRange([ExposureMetrics.Starts.Name, ExposureMetrics.Risk.Metric.Name]);
+            metrics.AddRange([ExposureMetrics.ExposedStarts.Name, ExposureMetrics.Risk.Metric.Name]);
         return [.. metrics.DistinctBy(metric => ExposureValues.ForDisplay(result, metric))];
     }
 
     /// <summary>The measured costs, such as the pause of execution, of an upgrade in which no node can
     /// diverge.</summary>
-    public static string[] OfPrice(ScenarioResult result) =>
+    public static string[] OfUpgradeCosts(ScenarioResult result) =>
     [
-        .. LatencySubject.BlockFinality.Concat([WindowMetrics.Paused.Name, WindowMetrics.Actions.Name])
+        .. LatencySubject.BlockFinality.Concat([WindowMetrics.ExecutionPause.Name, WindowMetrics.OperatorActions.Name])
             .Where(metric => result.Sets.Any(set => result.Find(metric, set)?.Estimate is not null)),
     ];
 
     public static bool IsAboutNodes(string metric) =>
-        metric == WindowMetrics.Diverged.Name || metric == ExposureMetrics.Diverged.Name;
+        metric == WindowMetrics.DivergedExecutionShare.Name || metric == ExposureMetrics.DivergedPerUpgrade.Name;
 
-    private static bool HasExposure(string metric) =>
+    private static bool IsAboutExposure(string metric) =>
         IsAboutNodes(metric) || ExposureMetrics.All.Contains(MetricCatalogue.Named(metric));
 
     /// <summary>The diverged runs, if the answer opens with them. A comparison that shows no other rate of starts adds
     /// the rejoins and node upgrades, if any diverged.</summary>
-    private static IEnumerable<string> Counts(ScenarioResult result)
+    private static IEnumerable<string> ListDivergenceCounts(ScenarioResult result)
     {
-        if (!RankingLeaders.CountsRuns(result)) yield break;
+        if (!RankingLeaders.OpensWithDivergedRuns(result)) yield break;
         yield return CountedRate.DivergedRuns.Metric;
         if (result.Decision is null || ShowsExposure(result)) yield break;
-        if (result.Decides.Any(metric => RateMetrics.Find(metric) is not null)) yield break;
+        if (result.RankingMetricsAsWritten.Any(metric => RateMetrics.Find(metric) is not null)) yield break;
         foreach (RatePerCase rate in (RatePerCase[])[RateMetrics.Rejoin, RateMetrics.Upgrade])
         {
             if (result.Divergence!.Arms.Any(arm => arm.Find(rate)?.Diverged.Events > 0)) yield return rate.Metric.Name;
@@ -90,25 +92,26 @@ internal static class ReportedMetrics
     /// <summary>The deciding metrics or, without any, the key and expected ones, filled up with latencies.</summary>
     private static string[] OfSets(ScenarioResult result)
     {
-        string[] deciding = Deciding(result), key = [.. result.KeyMetrics.Select(PeriodMetrics.Plain)];
-        if (result.HasDefaultMetric || LoadText.IsRequested(result)) return [.. deciding.Union(key)];
+        string[] deciding = Deciding(result), keyMetrics = [.. result.KeyMetrics.Select(PeriodMetrics.WithoutPeriod)];
+        if (result.HasDefaultMetric || LoadText.IsRequested(result)) return [.. deciding.Union(keyMetrics)];
         if (deciding is not []) return deciding;
 
         IEnumerable<string> expected =
-            result.Expectations.Select(expectation => PeriodMetrics.Plain(expectation.Metric));
-        List<string> named = [.. key.Concat(expected).Except([HealthObserver.Symptoms.Name])];
-        int count = Math.Max(MinMetrics, named.Count);
+            result.Expectations.Select(expectation => PeriodMetrics.WithoutPeriod(expectation.Metric));
+        List<string> metrics = [.. keyMetrics.Concat(expected).Except([HealthObserver.Symptoms.Name])];
+        int count = Math.Max(MinMetrics, metrics.Count);
         // The conclusion then names the metric that differs most.
-        string[] differing = key is [] ? [.. result.DifferingMetrics().Take(1)] : [];
-        named.AddRange(differing);
-        return [.. named.Union(LatenciesBeside(named)).Intersect(EstimatedMetrics(result))
+        string[] differing = keyMetrics is [] ? [.. result.DifferingMetrics().Take(1)] : [];
+        metrics.AddRange(differing);
+        return [.. metrics.Union(LatenciesBeside(metrics)).Intersect(EstimatedMetrics(result))
             .Take(count + differing.Length)];
     }
 
     /// <summary>The p99 of each median, and the finality on the same clock.</summary>
     private static IEnumerable<string> LatenciesBeside(IReadOnlyList<string> metrics) => metrics
         .Select(name => name.Replace("-p50", "-p99"))
-        .Concat(metrics.Any(ClientLatencies.Has) ? [ClientLatencies.Finality.Name] : LatencySubject.BlockFinality);
+        .Concat(metrics.Any(ClientLatencies.IsClientLatency) ? [ClientLatencies.MedianTxFinality.Name]
+            : LatencySubject.BlockFinality);
 
     private static IEnumerable<string> EstimatedMetrics(ScenarioResult result) =>
         result.Estimates.Concat(result.ClientFinality).Select(estimate => estimate.Metric);
@@ -120,9 +123,10 @@ internal static class ReportedMetrics
     /// <summary>Whether Results has exposed starts and their risk: if the scenario names them, or exposure ends by
     /// itself in all sets.</summary>
     public static bool ShowsExposure(ScenarioResult result) => CountsExposure(result)
-        && (result.Divergence!.Arms.All(arm => arm.Exposure is null or { IsZero: true } or { IsSplit: true })
+        && (result.Divergence!.Arms.All(arm => arm.Exposure is null or { IsZeroByConstruction: true }
+            or { IsExposureTimesRisk: true })
             || result.PrimaryMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Select(MetricCatalogue.Named)
-                .Any(metric => metric == ExposureMetrics.Starts || metric == ExposureMetrics.Risk.Metric));
+                .Any(metric => metric == ExposureMetrics.ExposedStarts || metric == ExposureMetrics.Risk.Metric));
 
     public static string MainMetric(ScenarioResult result) => result.RankingMetrics[0];
 
@@ -131,11 +135,11 @@ internal static class ReportedMetrics
     public static IEnumerable<string> OfCurve(ScenarioResult result)
     {
         if (result is { Curve: null, IsArmStudy: false })
-            return result.Decides.DefaultIfEmpty(ArrivalObserver.FinalP50.Name);
+            return result.RankingMetricsAsWritten.DefaultIfEmpty(ArrivalObserver.FinalP50.Name);
         if (!result.IsArmStudy) return SweepCurve.MetricsOf(result);
-        if (AnswerSubjects.HasNoRisk(result)) return OfPrice(result).Take(1);
-        if (!RankingLeaders.CountsRuns(result)) return result.Decides;
-        return result.Decides.Prepend(CountedRate.DivergedRuns.Metric).Distinct();
+        if (AnswerSubjects.HasNoRisk(result)) return OfUpgradeCosts(result).Take(1);
+        if (!RankingLeaders.OpensWithDivergedRuns(result)) return result.RankingMetricsAsWritten;
+        return result.RankingMetricsAsWritten.Prepend(CountedRate.DivergedRuns.Metric).Distinct();
     }
 
     /// <summary>Whether a verdict is on a latency that a slower network lowers, which would mislead.</summary>

@@ -6,18 +6,18 @@ namespace FlowSim.Analysis.Report;
 /// differ only in the level of the swept factor.</summary>
 internal sealed class SweepTrend(ScenarioResult result, string metric)
 {
-    private readonly CurveLine[] lines = CurveLine.All(result);
+    private readonly CurveLine[] lines = CurveLine.ListAll(result);
 
     private readonly Contrast[] contrasts =
-        [.. result.Verdicts.Concat(result.DivergedRuns.Listed).Where(contrast => contrast.Metric == metric)];
+        [.. result.RankingContrasts.Concat(result.DivergedRuns.Listed).Where(contrast => contrast.Metric == metric)];
 
     /// <summary>The largest change from a line's first level to its last; null if none has paired runs.</summary>
-    public Contrast? Steepest => lines.Select(Clearest).OfType<Contrast>()
+    public Contrast? Steepest => lines.Select(ClearestChange).OfType<Contrast>()
         .Where(contrast => contrast.Difference is not null).MaxBy(contrast => (SizeOf(contrast), !contrast.IsEqual));
 
     /// <summary>Whether a study is reported as a trend. It is compared set by set instead if its levels are not
     /// numbers, are unpaired, or only partly need a change to flow-go.</summary>
-    public static bool HasLines(ScenarioResult result)
+    public static bool IsReportedAsTrend(ScenarioResult result)
     {
         if (result.Curve is not null) return true;
         SweepTrend trend = new(result, ReportedMetrics.MainMetric(result));
@@ -31,21 +31,21 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
     public static string[] Recommended(ScenarioResult result)
     {
         SweepTrend trend = new(result, ReportedMetrics.MainMetric(result));
-        if (trend.BetweenSets() is { } gap) return [gap.Set, gap.Reference];
-        if (trend.Steepest is not { Difference.Value: not 0 } ends)
+        if (trend.FindLargerGapBetweenSets() is { } gap) return [gap.Set, gap.Reference];
+        if (trend.Steepest is not { Difference.Value: not 0 } trendChange)
             return [.. trend.lines.SelectMany(line => new[] { line.Points[0].Set, line.Points[^1].Set })];
-        if (!ends.IsSignificant || ends.FavoursSlower) return [ends.Set, ends.Reference];
-        return [ends.MeanGain > 0 ? ends.Set : ends.Reference];
+        if (!trendChange.IsSignificant || trendChange.FavoursSlower) return [trendChange.Set, trendChange.Reference];
+        return [trendChange.MeanGain > 0 ? trendChange.Set : trendChange.Reference];
     }
 
     /// <summary>A line's change from its first level to its last, under each condition.</summary>
-    public IEnumerable<Contrast> Along(CurveLine line) => contrasts
+    public IEnumerable<Contrast> ChangesAlong(CurveLine line) => contrasts
         .Where(contrast => (contrast.Set, contrast.Reference) == (line.Points[^1].Set, line.Points[0].Set))
         // A sum over the conditions has only one change.
-        .Take(MetricFormatter.IsWeighted(result, metric) ? 1 : int.MaxValue);
+        .Take(MetricFormatter.IsWeightedOverConditions(result, metric) ? 1 : int.MaxValue);
 
     /// <summary>The largest difference between sets at one level, if it exceeds an insignificant trend.</summary>
-    public Contrast? BetweenSets()
+    public Contrast? FindLargerGapBetweenSets()
     {
         if (Steepest is not { IsSignificant: false } trend) return null;
         return contrasts.Where(gap => gap.Condition == trend.Condition && SizeOf(gap) > SizeOf(trend))
@@ -60,6 +60,6 @@ internal sealed class SweepTrend(ScenarioResult result, string metric)
         return arm.Strategy == rival.Strategy && arm.Factors.SequenceEqual(rival.Factors);
     }
 
-    private Contrast? Clearest(CurveLine line) =>
-        Along(line).MaxBy(contrast => (contrast.IsSignificant, SizeOf(contrast), !contrast.IsEqual));
+    private Contrast? ClearestChange(CurveLine line) =>
+        ChangesAlong(line).MaxBy(contrast => (contrast.IsSignificant, SizeOf(contrast), !contrast.IsEqual));
 }

@@ -7,13 +7,13 @@ namespace FlowSim.Analysis.Report;
 internal static class BugTable
 {
     /// <summary>The conditions under which the release has a bug, if it has none in the base case.</summary>
-    public static string[] Bugs(ScenarioResult result) => HasBug(result, result.Conditions[0]) ? []
+    public static string[] ListBugConditions(ScenarioResult result) => HasBug(result, result.Conditions[0]) ? []
         : [.. result.Conditions.Where(condition => HasBug(result, condition))];
 
     /// <summary>Whether the study has no sweep, and its conditions are two or more bugs without chances.
     /// </summary>
     public static bool Applies(ScenarioResult result) => result.Conditions.Count > 2
-        && Bugs(result).Length == result.Conditions.Count - 1
+        && ListBugConditions(result).Length == result.Conditions.Count - 1
         && result.Downtime?.Chances.Count is not > 1 && result.Arms.All(arm => arm.Factors.Count == 0);
 
     public static string[] Headings(ScenarioResult result) =>
@@ -22,7 +22,7 @@ internal static class BugTable
     /// <summary>A condition's heading. The base case is "no bug" if every other condition is a bug.</summary>
     public static string Heading(ScenarioResult result, string condition) =>
         condition == result.Conditions[0] && result.Conditions.Count > 1
-        && Bugs(result).Length == result.Conditions.Count - 1
+        && ListBugConditions(result).Length == result.Conditions.Count - 1
             ? "no bug"
             : MetricFormatter.Heading(condition);
 

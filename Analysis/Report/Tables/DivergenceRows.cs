@@ -34,7 +34,7 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     ];
 
     /// <summary>This row's rate in an arm; null without cases.</summary>
-    public KindRate? In(DivergenceArm arm) => KindRate.Sum(
+    public KindRate? RateIn(DivergenceArm arm) => KindRate.Sum(
         PartsIn(arm), arm.Cases.Where(windowed => windowed.Case.Role == Role
         && Kinds.Contains(windowed.Case.Kind) && (Groups.Length == 0 || Groups.Contains(windowed.Case.Group!.Value))));
 
@@ -43,15 +43,16 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     public Frequency NodesIn(DivergenceArm arm)
     {
         int nodes = arm.Find(Role)!.Nodes.Total / arm.Runs;
-        Frequency frequency = Frequency.Of([.. arm.Counted.Select(run => (Diverged(run), nodes))]);
+        Frequency frequency = Frequency.Of([.. arm.CountedRuns.Select(run => (CountDiverged(run), nodes))]);
         // A censored node might still have diverged, in a case of any kind.
-        (int, int)[] atWorst = [.. arm.Counted.Select(run => (Diverged(run) + Undecided(run), nodes))];
-        return frequency.AtWorst(atWorst) with { Censored = arm.Counted.Sum(Undecided) };
+        (int, int)[] atWorst = [.. arm.CountedRuns.Select(run => (CountDiverged(run) + CountCensored(run), nodes))];
+        return frequency.WithWorstCase(atWorst) with { Censored = arm.CountedRuns.Sum(CountCensored) };
 
-        int Diverged(CountedRun run) =>
+        int CountDiverged(CountedRun run) =>
             run.FirstDivergences(Role).Count(windowed => Kinds.Contains(windowed.Case.Kind));
 
-        int Undecided(CountedRun run) => run.OfNodes(Role, nodes, windowed => windowed.DivergedInWindow).Censored;
+        int CountCensored(CountedRun run) =>
+            run.CountNodes(Role, nodes, windowed => windowed.DivergedInWindow).Censored;
     }
 }
 
@@ -73,42 +74,42 @@ internal static class DivergenceRows
     public static KeyCell ZeroCell(FormattedValue value) => new(Zero) { Value = value, IsZeroByConstruction = true };
 
     /// <summary>
-    /// The table's rows by role, the main role first. Unless <paramref name="isWhole"/>, another role appears only if
-    /// one of its nodes diverged or is stuck.
+    /// The table's rows by role, the main role first. Unless <paramref name="isDetailed"/>, another role appears only
+    /// if one of its nodes diverged or is stuck.
     /// </summary>
     public static IEnumerable<(Role Role, CaseRow[] Rows)> List(
-        DivergenceResult result, IReadOnlyList<DivergenceArm> arms, bool isWhole) =>
+        DivergenceResult result, IReadOnlyList<DivergenceArm> arms, bool isDetailed) =>
         from role in arms[0].Roles.Select(divergence => divergence.Role).OrderBy(role => role != result.MainRole)
-        where isWhole || role == result.MainRole
+        where isDetailed || role == result.MainRole
             || arms.Any(arm => arm.Find(role) is { Nodes.Events: > 0 } or { Stuck.Events: > 0 })
-        select (role, ListRows(role, arms, isWhole, isMainRole: role == result.MainRole));
+        select (role, ListRows(role, arms, isDetailed, isMainRole: role == result.MainRole));
 
-    private static CaseRow[] ListRows(Role role, IReadOnlyList<DivergenceArm> arms, bool isWhole, bool isMainRole)
+    private static CaseRow[] ListRows(Role role, IReadOnlyList<DivergenceArm> arms, bool isDetailed, bool isMainRole)
     {
         // A rate that only repeats that of the upgrades gets a row only for its stuck nodes.
         CaseRow[] kinds = [.. Enum.GetValues<CaseKind>().Select(kind => new CaseRow(role, [kind], []))
-            .Where(row => arms.Any(arm => row.In(arm) is { RepeatsUpgrades: false } or { Stuck: > 0 }))];
-        if (isWhole) return [.. kinds.SelectMany(row => Split(row, arms, isWhole))];
-        if (isMainRole) return [.. Merge(kinds, arms).SelectMany(row => Split(row, arms, isWhole))];
-        return [.. kinds.Where(row => arms.Any(arm => row.In(arm)?.Diverged.Events > 0))];
+            .Where(row => arms.Any(arm => row.RateIn(arm) is { RepeatsUpgrades: false } or { Stuck: > 0 }))];
+        if (isDetailed) return [.. kinds.SelectMany(row => SplitByGroup(row, arms, isDetailed))];
+        if (isMainRole) return [.. MergeUneventful(kinds, arms).SelectMany(row => SplitByGroup(row, arms, isDetailed))];
+        return [.. kinds.Where(row => arms.Any(arm => row.RateIn(arm)?.Diverged.Events > 0))];
     }
 
     /// <summary>
     /// Explains the rates that are zero by construction (no node could diverge), one sentence per reason.
     /// </summary>
-    public static IEnumerable<string> Reasons(
+    public static IEnumerable<string> ExplainZeros(
         IReadOnlyList<CaseRow> rows, IReadOnlyList<DivergenceArm> arms, bool namesArms) =>
         from arm in arms
         from row in rows
-        where row.In(arm) is { ByConstruction: not null, RepeatsUpgrades: false, Diverged.Total: > 0 }
+        where row.RateIn(arm) is { ByConstruction: not null, RepeatsUpgrades: false, Diverged.Total: > 0 }
         from part in row.PartsIn(arm)
         group arm.Name by part.ByConstruction!.Value into names
         orderby names.Key
         select namesArms
-            ? $"Under {Strings.Joined(names.Distinct(), "and")}, {Explained(names.Key)}."
-            : $"{MetricFormatter.Capitalized(Explained(names.Key))}.";
+            ? $"Under {Strings.Joined(names.Distinct(), "and")}, {Explain(names.Key)}."
+            : $"{MetricFormatter.Capitalized(Explain(names.Key))}.";
 
-    public static string Explained(StructuralZero reason) => reason switch
+    public static string Explain(StructuralZero reason) => reason switch
     {
         StructuralZero.SameRules => "the release changes no result",
         StructuralZero.RulesFollowVersion => "each block's version decides its rules, and the old image stops in time",
@@ -122,12 +123,12 @@ internal static class DivergenceRows
 
     /// <summary>Whether a row has a divergence or a stuck node in any arm.</summary>
     public static bool IsNotable(CaseRow row, IReadOnlyList<DivergenceArm> arms) =>
-        arms.Any(arm => row.In(arm) is { Diverged.Events: > 0 } or { Stuck: > 0 });
+        arms.Any(arm => row.RateIn(arm) is { Diverged.Events: > 0 } or { Stuck: > 0 });
 
     /// <summary>
     /// Merges rows without diverged or stuck nodes, but never a measured zero with a zero by construction.
     /// </summary>
-    private static IEnumerable<CaseRow> Merge(CaseRow[] rows, IReadOnlyList<DivergenceArm> arms)
+    private static IEnumerable<CaseRow> MergeUneventful(CaseRow[] rows, IReadOnlyList<DivergenceArm> arms)
     {
         return rows.GroupBy(MergeKey)
             .Select(same => same.First() with { Kinds = [.. same.SelectMany(row => row.Kinds)] });
@@ -136,20 +137,20 @@ internal static class DivergenceRows
         string MergeKey(CaseRow row)
         {
             if (IsNotable(row, arms) || row.Kinds is [CaseKind.OldVersion]) return row.KindLabel;
-            return string.Concat(arms.Select(arm => row.In(arm)?.ByConstruction is null ? '0' : '1'));
+            return string.Concat(arms.Select(arm => row.RateIn(arm)?.ByConstruction is null ? '0' : '1'));
         }
     }
 
     /// <summary>A row, followed by any rows for its groups. The summary pools the uneventful groups as
     /// "others".</summary>
-    private static CaseRow[] Split(CaseRow row, IReadOnlyList<DivergenceArm> arms, bool isWhole)
+    private static CaseRow[] SplitByGroup(CaseRow row, IReadOnlyList<DivergenceArm> arms, bool isDetailed)
     {
-        bool isSplit = IsNotable(row, arms) || (isWhole && row.Role is not (Role.Consensus or Role.Collection));
+        bool isSplit = IsNotable(row, arms) || (isDetailed && row.Role is not (Role.Consensus or Role.Collection));
         if (!isSplit) return [row with { IsSplit = false }];
-        CaseRow[] groups = [.. arms.SelectMany(arm => row.In(arm)?.Groups ?? [])
+        CaseRow[] groups = [.. arms.SelectMany(arm => row.RateIn(arm)?.Groups ?? [])
             .Where(rate => rate.Diverged.Total + rate.Stuck > 0).Select(rate => rate.Group!.Value).Distinct()
             .OrderBy(KindRate.Rank).Select(group => row with { Groups = [group] })];
-        CaseRow[] listed = [.. groups.Where(group => isWhole || IsNotable(group, arms))];
+        CaseRow[] listed = [.. groups.Where(group => isDetailed || IsNotable(group, arms))];
         CaseGroup[] others = [.. groups.Except(listed).SelectMany(group => group.Groups)];
         CaseRow[] rows = [row with { IsSplit = groups.Length > 0 }, .. listed];
         return others is [] ? rows : [.. rows, row with { Groups = others }];

@@ -23,8 +23,8 @@ internal static class DowntimeTable
 
         foreach (ConditionChance chance in chances)
         {
-            columns.Add(($"halts {Where(chance)} ({Notation.Written.Text(chance.Chance)})",
-                set => IsOverridden(set, chance) ? ContrastText.NotTested : Outages(ArmOf(set, chance))));
+            columns.Add(($"halts {NameCondition(chance)} ({Notation.Written.Text(chance.Chance)})",
+                set => IsOverridden(set, chance) ? ContrastText.NotTested : OutageCell(ArmOf(set, chance))));
         }
 
         AddRunCounts("sporked", arm => arm.Recovery?.Sporks ?? 0);
@@ -34,7 +34,7 @@ internal static class DowntimeTable
         bool hasLowerBound = result.Sets.Any(set => ArmTable.IsLowerBound(result.Find(metric, set)));
         return new SummaryTable("Expected downtime per upgrade (95% CI); runs that halted, and their mean outage",
             ["", .. columns.Select(column => column.Heading)], [.. result.Sets.Select(RowOf)],
-            hasLowerBound ? [DivergenceTable.Censored] : []);
+            hasLowerBound ? [DivergenceTable.CensoredNote] : []);
 
         RichText[] RowOf(string set) =>
         [
@@ -53,7 +53,7 @@ internal static class DowntimeTable
             foreach (ConditionChance chance in chances)
             {
                 if (!result.Sets.Any(set => ArmOf(set, chance) is { } arm && countRuns(arm) > 0)) continue;
-                columns.Add(($"{what} {Where(chance)}",
+                columns.Add(($"{what} {NameCondition(chance)}",
                     set => ArmOf(set, chance) is { } arm ? Invariant($"{countRuns(arm)}/{arm.Runs}") : "-"));
             }
         }
@@ -62,18 +62,18 @@ internal static class DowntimeTable
     /// <summary>The outages and repairs, with a row for each arm; no table without a recovery runbook.</summary>
     public static SummaryTable[] Recoveries(DivergenceResult result)
     {
-        if (RecoveryText.Figures(result.Arms).ToArray() is not [_, ..] columns) return [];
+        if (RecoveryText.ListColumns(result.Arms).ToArray() is not [_, ..] columns) return [];
         IEnumerable<RichText[]> rows = result.Arms.Where(arm => arm.Recovery is not null).Select(arm =>
             columns.Select(column => column.Cell(arm.Recovery!)).Prepend(arm.Name).ToArray());
         string[] header = ["", .. columns.Select(column => column.Heading)];
         return [new SummaryTable("Outages and recoveries", header, [.. rows], RecoveryText.Legend(result.Arms))];
     }
 
-    private static string Where(ConditionChance chance) =>
+    private static string NameCondition(ConditionChance chance) =>
         chance.Condition is VariantComparison.BaseCase ? "as planned" : $"if {chance.Condition}";
 
     /// <summary>The cell with an arm's halted runs and mean outage. Halts that never ended count too.</summary>
-    private static RichText Outages(DivergenceArm? arm)
+    private static RichText OutageCell(DivergenceArm? arm)
     {
         if (arm is null) return "-";
         RichText halted = $"{Math.Max(arm.Halts.Count, arm.Recovery?.Outages.Count ?? 0)}/{arm.Runs}";

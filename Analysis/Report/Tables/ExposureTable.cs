@@ -26,14 +26,14 @@ internal sealed class ExposureTable(ScenarioResult result)
 
     private readonly DivergenceResult rates = result.Divergence!;
 
-    public string StartsHeading => result.Labelled(ExposureMetrics.Starts.Name).DisplayName;
+    public string StartsHeading => result.LabelledMetric(ExposureMetrics.ExposedStarts.Name).DisplayName;
 
     public static string RiskHeading => ExposureMetrics.Risk.Metric.DisplayName;
 
     public string DivergedHeading =>
-        result.Labelled(ExposureMetrics.Diverged.Name).DisplayName
-        + (CommonNodes(rates) is { } nodes ? Invariant($" (of {nodes})") : "")
-        + PeriodText.Over(result, ExposureMetrics.Diverged.Name);
+        result.LabelledMetric(ExposureMetrics.DivergedPerUpgrade.Name).DisplayName
+        + (CommonNodeCount(rates) is { } nodes ? Invariant($" (of {nodes})") : "")
+        + PeriodText.Over(result, ExposureMetrics.DivergedPerUpgrade.Name);
 
     /// <summary>For instance <c>≥0.73 (0.40-2.0)</c>; empty for none.</summary>
     public static KeyCell Cell(DivergenceResult result, Estimate? mean) => mean switch
@@ -50,63 +50,64 @@ internal sealed class ExposureTable(ScenarioResult result)
         if (FormattedValue.Of(count with { Censored = censored }) is not { } rate) return new KeyCell("");
         FormattedValue narrow = rate with { IsNarrow = true };
         if (DivergenceTable.HasRates(result)) return new KeyCell(narrow);
-        return new KeyCell(narrow.Marked(DivergenceTable.Counts(count))) { Value = narrow };
+        return new KeyCell(narrow.MarkBound(DivergenceTable.Counts(count))) { Value = narrow };
     }
 
     /// <summary>An arm's totals.</summary>
-    public ExposureRow Total(DivergenceArm arm)
+    public ExposureRow TotalRow(DivergenceArm arm)
     {
         if (arm.Exposure is not { } exposure) return new ExposureRow(arm.Name, new KeyCell("-"));
-        KeyCell diverged = Cell(rates, exposure.Diverged);
-        if (CommonNodes(rates) is null && !exposure.IsZero)
+        KeyCell diverged = Cell(rates, exposure.DivergedPerUpgrade);
+        if (CommonNodeCount(rates) is null && !exposure.IsZeroByConstruction)
             diverged = diverged.FollowedBy(Invariant($" of {exposure.Nodes}"));
-        if (exposure.IsZero || !exposure.HasRisk) return new ExposureRow(arm.Name, diverged);
+        if (exposure.IsZeroByConstruction || !exposure.HasRisk) return new ExposureRow(arm.Name, diverged);
         return new ExposureRow(arm.Name, diverged)
         {
-            Starts = exposure.IsSplit ? Cell(rates, exposure.Starts) : new KeyCell(EveryStart),
+            Starts = exposure.IsExposureTimesRisk ? Cell(rates, exposure.StartsPerUpgrade) : new KeyCell(EveryStart),
             Risk = exposure.Risk is { } risk ? Cell(rates, risk.Diverged, risk.Censored) : new KeyCell(""),
         };
     }
 
     /// <summary>An arm's kinds of exposed start, and then all other starts. Their diverged nodes add up to the total.
     /// </summary>
-    public IEnumerable<ExposureRow> ByKind(DivergenceArm arm)
+    public IEnumerable<ExposureRow> RowsByKind(DivergenceArm arm)
     {
         if (arm.Exposure is not { HasRisk: true, Kinds.Count: > 0 } exposure) yield break;
-        FormattedValue total = Format(exposure.Diverged).WithInterval(isShown: false);
+        FormattedValue total = Format(exposure.DivergedPerUpgrade).WithInterval(isShown: false);
         foreach ((CaseKind kind, KindRate risk, int nodes, int starts) in exposure.Kinds)
         {
             FormattedValue share = FormattedValue.Of(risk)!.WithInterval(isShown: false) with { IsNarrow = true };
             yield return new ExposureRow($"{kind.Traits().Noun}s", PerUpgrade(nodes))
             {
-                Starts = exposure.IsSplit ? PerUpgrade(starts) : new KeyCell(""),
-                Risk = new KeyCell(share.Marked($"{risk.Diverged.Events} of {risk.Diverged.Total}")) { Value = share },
+                Starts = exposure.IsExposureTimesRisk ? PerUpgrade(starts) : new KeyCell(""),
+                Risk =
+                    new KeyCell(share.MarkBound($"{risk.Diverged.Events} of {risk.Diverged.Total}")) { Value = share },
             };
         }
 
-        yield return new ExposureRow("other starts", PerUpgrade(OtherNodes(arm)));
+        yield return new ExposureRow("other starts", PerUpgrade(CountOtherNodes(arm)));
 
         KeyCell PerUpgrade(int count) => new(total with { Value = (double)count / arm.Runs });
     }
 
     /// <summary>The execution nodes that diverged without an exposed start, over all runs.</summary>
-    public static int OtherNodes(DivergenceArm arm) =>
+    public static int CountOtherNodes(DivergenceArm arm) =>
         arm.Find(Role.Execution)!.Nodes.Events - arm.Exposure!.Kinds.Sum(kind => kind.DivergedNodes);
 
     /// <summary>The table of all arms with their kinds of start.</summary>
-    public SummaryTable Whole()
+    public SummaryTable BuildTable()
     {
         List<IReadOnlyList<RichText>> rows = [];
         foreach (DivergenceArm arm in rates.Arms)
         {
-            string name = ArmLabels.Qualified(arm);
-            rows.Add(Cells(Total(arm) with { Label = name }));
-            foreach (ExposureRow kind in ByKind(arm)) rows.Add(Cells(kind with { Label = $"  {kind.Label}" }));
+            string name = ArmLabels.NameWithFlowGoMark(arm);
+            rows.Add(Cells(TotalRow(arm) with { Label = name }));
+            foreach (ExposureRow kind in RowsByKind(arm)) rows.Add(Cells(kind with { Label = $"  {kind.Label}" }));
         }
 
         return new SummaryTable($"Exposure and risk{(DivergenceTable.HasRates(rates) ? " (95% CI)" : "")}",
             ["", DivergedHeading, StartsHeading, RiskHeading], rows,
-            rates.Arms.Any(arm => arm.Exposure is { IsZero: true }) ? [DivergenceRows.ZeroNote] : []);
+            rates.Arms.Any(arm => arm.Exposure is { IsZeroByConstruction: true }) ? [DivergenceRows.ZeroNote] : []);
 
         static RichText[] Cells(ExposureRow row) =>
             [row.Label, row.Diverged.Content, row.Starts.Content, row.Risk.Content];
@@ -117,7 +118,7 @@ internal sealed class ExposureTable(ScenarioResult result)
     public IEnumerable<SummaryTable> ByTimeBehind()
     {
         if (RiskCurve.Compute(rates) is not [_, ..] curves) yield break;
-        IEnumerable<string> times = RiskCurveSummary.Times.Select(time => Time(time).Text);
+        IEnumerable<string> times = RiskCurveSummary.SecondsBehind.Select(time => Time(time).Text);
         string note = $"The formula is 1 − (1 − p)^chunks, with {Notation.ChunkRate.Text(curves[0].ChunksPerSecond)}"
             + (curves.Length > 1 ? " in the first row." : ".");
         yield return new SummaryTable("Risk of an exposed start by its time behind, from the formula",

@@ -78,7 +78,7 @@ internal static class LimitationsTables
                (Mechanism: mechanism, Result: mechanism.Orderings.FirstOrDefault(
                    orderingResult => orderingResult.Ordering == ordering))).ToArray()
            where cells.Any(cell => cell.Result is { } known && isWanted(known.Outcome))
-           let label = Ordering.NameOf(ordering.Role) + PlainTable.GroupMark + Described(ordering)
+           let label = Ordering.NameOf(ordering.Role) + PlainTable.GroupMark + Describe(ordering)
            select new MechanismRow(label.Text, "", [.. cells.Select(cell => OrderingCell(cell.Mechanism, cell.Result))])
            { GroupedLabel = label },
     ];
@@ -92,7 +92,7 @@ internal static class LimitationsTables
     /// <summary>
     /// Describes an order of events: <c>restore after activation, state from before activation, new image</c>.
     /// </summary>
-    public static string Described(Ordering ordering)
+    public static string Describe(Ordering ordering)
     {
         if (ordering.Event == OrderingEvent.None)
             return ordering.IsImageNew ? "no event, new image staged" : "no event, old image";
@@ -101,10 +101,10 @@ internal static class LimitationsTables
     }
 
     /// <summary>An ordering with its role, in one line.</summary>
-    public static string Label(Ordering ordering) => $"{Ordering.NameOf(ordering.Role)}, {Described(ordering)}";
+    public static string Label(Ordering ordering) => $"{Ordering.NameOf(ordering.Role)}, {Describe(ordering)}";
 
     private static string Story(MechanismResult mechanism, OrderingResult result) =>
-        $"{mechanism.Name}, {result.Run.Node}: {Described(result.Ordering)}. " + result.Outcome switch
+        $"{mechanism.Name}, {result.Run.Node}: {Describe(result.Ordering)}. " + result.Outcome switch
         {
             OrderingOutcome.Correct => "It stays correct.",
             OrderingOutcome.Stops => "It stops until its operator changes the image.",
@@ -129,7 +129,7 @@ internal static class LimitationsTables
             false => ("no", Tone.Bad),
             null => ("?", Tone.Plain),
         };
-        return new(text, tone, criterion.Run, StoryOf(mechanism, criterion.Run) ?? DescribeTest());
+        return new(text, tone, criterion.Run, FindRunDescription(mechanism, criterion.Run) ?? DescribeTest());
 
         string DescribeTest()
         {
@@ -143,26 +143,27 @@ internal static class LimitationsTables
     {
         string[] met = [.. mechanism.Goals.Where(goal => goal.IsMet is not false)
             .Select(goal => Goals[goal.Number - 1].Number + (goal.IsMet is null ? "?" : ""))];
-        CriterionResult shown = mechanism.Goals.LastOrDefault(goal => goal.IsMet is false, mechanism.Goals[^1]);
-        return new MechanismCell(met.Length == 0 ? "none" : string.Join(", ", met), Tone.Plain, shown.Run,
-            $"This run {(shown.IsMet is false ? "misses" : "tests")} goal {Goals[shown.Number - 1].Number}. "
-            + StoryOf(mechanism, shown.Run));
+        CriterionResult example = mechanism.Goals.LastOrDefault(goal => goal.IsMet is false, mechanism.Goals[^1]);
+        return new MechanismCell(met.Length == 0 ? "none" : string.Join(", ", met), Tone.Plain, example.Run,
+            $"This run {(example.IsMet is false ? "misses" : "tests")} goal {Goals[example.Number - 1].Number}. "
+            + FindRunDescription(mechanism, example.Run));
     }
 
     /// <summary>A cell such as <c>3 of 40</c>: the orderings with an outcome, linked to an example run.</summary>
     public static MechanismCell CountCell(
         MechanismResult mechanism, OrderingOutcome outcome, IReadOnlyList<OrderingResult> all)
     {
-        OrderingResult[] found = [.. all.Where(ordering => ordering.Outcome == outcome)];
+        OrderingResult[] matching = [.. all.Where(ordering => ordering.Outcome == outcome)];
 
         // If no ordering has the outcome, the example is a restore onto the new image after the activation.
-        OrderingResult? shown = found.FirstOrDefault() ?? all.FirstOrDefault(result => result.Ordering.IsImageNew
+        OrderingResult? example = matching.FirstOrDefault() ?? all.FirstOrDefault(result => result.Ordering.IsImageNew
             && result.Ordering is { Event: OrderingEvent.Restore, Time: UpgradePeriod.AfterActivation });
-        return new MechanismCell(Invariant($"{found.Length} of {all.Count}"), found.Length > 0 ? Tone.Bad : Tone.Plain,
-            shown?.Run, shown is null ? "" : Story(mechanism, shown));
+        return new MechanismCell(Invariant($"{matching.Length} of {all.Count}"), matching.Length > 0 ? Tone.Bad
+            : Tone.Plain,
+            example?.Run, example is null ? "" : Story(mechanism, example));
     }
 
-    private static string? StoryOf(MechanismResult mechanism, RunExample? run) =>
+    private static string? FindRunDescription(MechanismResult mechanism, RunExample? run) =>
         mechanism.Orderings.FirstOrDefault(result => result.Run == run) is { } ordering
             ? Story(mechanism, ordering) : null;
 }

@@ -11,11 +11,11 @@ internal static class PeriodTable
 {
     public static SummaryTable[] Build(ScenarioResult result, SamplePeriods[] samples)
     {
-        if (LatencySubject.OfImpact(result) is not [_, ..] latencies) return [];
+        if (LatencySubject.ImpactLatencies(result) is not [_, ..] latencies) return [];
         return
         [
             new SummaryTable("Latency by period, median over runs",
-                ["", .. RunPeriods.Parts.Select(PeriodMetrics.NameOf)],
+                ["", .. RunPeriods.ConsecutivePeriods.Select(PeriodMetrics.NameOf)],
                 [.. latencies.SelectMany(_ => samples, (latency, sample) => Row(result, latency, sample))], []),
         ];
     }
@@ -33,7 +33,7 @@ internal static class PeriodTable
         return
         [
             Label(result, latency, sample),
-            .. RunPeriods.Parts.Select(period => Cell(sample.In(latency, period))),
+            .. RunPeriods.ConsecutivePeriods.Select(period => Cell(sample.MedianIn(latency, period))),
         ];
 
         RichText Cell(IntervalEstimate? median) => new MetricFormatter(latency, [median?.Value]).Cell(median)

@@ -21,7 +21,7 @@ internal sealed class ResultCells(ScenarioResult result)
     public MetricEstimate? Find(string metric, string set, string condition)
     {
         MetricEstimate? estimate = result.Find(metric, set, condition);
-        return ResultTables.IsCompared(result, metric) ? ResultTables.AsCompared(estimate) : estimate;
+        return ResultTables.IsShownAsAbsolute(result, metric) ? ResultTables.AsCompared(estimate) : estimate;
     }
 
     /// <summary>A value for a sentence.</summary>
@@ -33,11 +33,12 @@ internal sealed class ResultCells(ScenarioResult result)
     public KeyCell? Format(string metric, string set, string condition)
     {
         MetricDefinition definition = MetricCatalogue.Named(metric);
-        if (definition == ScheduleDrift.Drift) return new(KeyMetricText.Schedule(result, set, condition));
-        if (definition.IsWindowMetric && result.Divergence is not null) return OfUpgrade(definition, set, condition);
+        if (definition == ScheduleDrift.Drift) return new(KeyMetricText.DescribeSchedule(result, set, condition));
+        if (definition.IsWindowMetric && result.Divergence is not null)
+            return FormatUpgradeMetric(definition, set, condition);
         MetricEstimate? metricEstimate = Find(metric, set, condition);
         if (metricEstimate?.Estimate is not { } value) return null;
-        bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.Plain(metric));
+        bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.WithoutPeriod(metric));
         // A rare harm to a deciding metric shows in its mean.
         MetricEstimate shown = isDeciding ? metricEstimate : metricEstimate with { SkewedMean = null };
         MetricFormatter format = new(metric, [value.Value], isDeciding ? SmallestGap(metric) : null);
@@ -63,38 +64,40 @@ internal sealed class ResultCells(ScenarioResult result)
         RichText interval = share.Ends(UnitAt.Last, "-") is { } ends ? Say($" ({ends})") : "";
         RichText words = (count.Censored > 0 ? "at least " : "") + counts;
         if (count is { Events: 0, Censored: > 0 }) words = $"an unknown number of {count.Total}";
-        return new KeyCell(isZeroByConstruction ? counts + DivergenceRows.ZeroMark : share.Marked(counts) + interval)
+        return new KeyCell(isZeroByConstruction ? counts + DivergenceRows.ZeroMark : share.MarkBound(counts) + interval)
         {
             Value = share,
             IsZeroByConstruction = isZeroByConstruction,
-            Amount = isZeroByConstruction ? counts : share.Marked(counts),
+            Amount = isZeroByConstruction ? counts : share.MarkBound(counts),
             Words = words,
         };
     }
 
-    private KeyCell? OfUpgrade(MetricDefinition metric, string set, string condition)
+    private KeyCell? FormatUpgradeMetric(MetricDefinition metric, string set, string condition)
     {
-        if (PrintedRates.ArmOf(result, set, condition) is not { } arm) return Mean(metric, set, condition);
+        if (PrintedRates.ArmOf(result, set, condition) is not { } arm) return FormatMean(metric, set, condition);
         if (CountedRate.Of(metric.Name) is { } rate)
         {
-            if (rate.In(arm) is not { } count) return null;
+            if (rate.CountIn(arm) is not { } count) return null;
 
             // A rate with a code is one that a finding warns of, such as halts.
             Tone tone = rate.Code is not null && count.Events > 0 ? Tone.Bad : Tone.Plain;
             return Format(result.Divergence!, count, rate.IsZeroByConstruction(arm))! with { Tone = tone };
         }
 
-        bool isOfNodes = ExposureValues.ForDisplay(result, metric.Name) == ExposureMetrics.Diverged.Name;
-        KeyCell? cell = isOfNodes && arm.Exposure is not null ? new ExposureTable(result).Total(arm).Diverged
-            : Mean(metric, set, condition);
+        bool countsDivergedNodes =
+            ExposureValues.ForDisplay(result, metric.Name) == ExposureMetrics.DivergedPerUpgrade.Name;
+        KeyCell? cell = countsDivergedNodes && arm.Exposure is not null
+            ? new ExposureTable(result).TotalRow(arm).Diverged
+            : FormatMean(metric, set, condition);
         bool isUnknown = cell?.Value is { Value: 0, Censoring: CensoringKind.AtLeast };
         return isUnknown ? cell! with { Words = "unknown" } : cell;
     }
 
-    private KeyCell? Mean(MetricDefinition metric, string set, string condition)
+    private KeyCell? FormatMean(MetricDefinition metric, string set, string condition)
     {
         if (result.Find(metric.Name, set, condition)?.Estimate is not { } mean) return null;
-        FormattedValue value = MetricFormatter.FigureOf(metric.Name, mean).WithInterval(result.Seeds > 1);
+        FormattedValue value = MetricFormatter.FormatForUpgradeStudy(metric.Name, mean).WithInterval(result.Seeds > 1);
         bool isRate = mean.Statistic is Statistic.Share || ExposureMetrics.IsCount(metric.Name);
         return isRate && mean.High == 0 ? DivergenceRows.ZeroCell(value) : new KeyCell(value);
     }
@@ -103,10 +106,10 @@ internal sealed class ResultCells(ScenarioResult result)
     /// differently.</summary>
     private double? SmallestGap(string metric)
     {
-        string plain = PeriodMetrics.Plain(metric);
-        if (smallestGaps.TryGetValue(plain, out double? definition)) return definition;
+        string metricWithoutPeriod = PeriodMetrics.WithoutPeriod(metric);
+        if (smallestGaps.TryGetValue(metricWithoutPeriod, out double? cached)) return cached;
         // The formatter gives a difference two digits, of which one suffices here.
-        return smallestGaps[plain] = 10 * ResultTables.SmallestGap(
-            result.Estimates.Where(estimate => PeriodMetrics.Plain(estimate.Metric) == plain));
+        return smallestGaps[metricWithoutPeriod] = 10 * ResultTables.SmallestGap(
+            result.Estimates.Where(estimate => PeriodMetrics.WithoutPeriod(estimate.Metric) == metricWithoutPeriod));
     }
 }

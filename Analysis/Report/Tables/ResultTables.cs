@@ -10,16 +10,18 @@ namespace FlowSim.Analysis.Report;
 internal static class ResultTables
 {
     /// <summary>The most metrics that a table shows without the scenario asking for them.</summary>
-    public const int MaxRows = 9;
+    public const int MaxExtraMetrics = 9;
 
     /// <summary>The heading of an effect, which every table gives as the paired difference alone.</summary>
-    public const string Change = "paired change";
+    public const string ChangeHeading = "paired change";
 
     /// <summary>Explains why a stage's 'time to' and 'latency' metrics differ.</summary>
-    public const string TwoClocks = "A 'time to' a stage runs from a transaction's submission. A 'latency' is shorter: "
+    public const string TimeVersusLatencyNote =
+        "A 'time to' a stage runs from a transaction's submission. A 'latency' is shorter: "
         + "it starts once the transaction's collection is ready for inclusion in a block.";
 
-    public static bool IsAboutTransactions(ScenarioResult result) => result.RankingMetrics.Any(ClientLatencies.Has);
+    public static bool IsAboutTransactions(ScenarioResult result) =>
+        result.RankingMetrics.Any(ClientLatencies.IsClientLatency);
 
     /// <summary>
     /// Replaces a signed estimate with the estimate of its absolute value, if sets are compared by absolute value.
@@ -40,7 +42,7 @@ internal static class ResultTables
         {
             _ when set == RankingLeaders.RecommendedByTune(result) => ("recommended", false),
             _ when result.Decision.NotRuledOut.Contains(set) => ("not yet ruled out", true),
-            _ when result.OverriddenConditions.Any(cancelled => cancelled.IsRanked && cancelled.Set == set) =>
+            _ when result.OverriddenConditions.Any(cancelled => cancelled.AffectsRanking && cancelled.Set == set) =>
                 (ContrastText.NotTested, true),
             { Place: <= SetPlace.Unbeaten } when result.Decision.NotRuledOut.Count > 0 => ("not yet ruled out", true),
             { Place: SetPlace.Winner } when !result.MayBeBest(set) => ("leads", false),
@@ -87,11 +89,11 @@ internal static class ResultTables
         return text + (estimate.Runs == result.Seeds ? "" : Invariant($" (n={estimate.Runs})"));
     }
 
-    public static string Interval(ScenarioResult result) => result.Seeds < Median.Min ? "" : " (90% CI)";
+    public static string IntervalSuffix(ScenarioResult result) => result.Seeds < Median.MinRuns ? "" : " (90% CI)";
 
     /// <summary>Whether a signed metric is shown by absolute value. Errors of opposite signs cancel in a median, so
     /// only a single set's primary metric keeps its sign.</summary>
-    public static bool IsCompared(ScenarioResult result, string metric) =>
+    public static bool IsShownAsAbsolute(ScenarioResult result, string metric) =>
         result.Sets.Count > 1 || !result.RankingMetrics.Contains(metric);
 
     /// <summary>The smallest significant difference from the baseline, which the values' digits must show.</summary>

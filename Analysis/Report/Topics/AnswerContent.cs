@@ -34,12 +34,12 @@ internal sealed record AnswerContent
 
     /// <summary>The codes of the findings whose runs the verdict counts. The outcomes do not count them again.
     /// </summary>
-    public IReadOnlyList<string> Counted { get; init; } = [];
+    public IReadOnlyList<string> CountedProblems { get; init; } = [];
 
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
     /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>
-    public SummaryTable? Key { get; init; }
+    public SummaryTable? KeyTableSource { get; init; }
 
     /// <summary>Extra lines for Results with values that the sentences quote, if its table is about something
     /// else.</summary>
@@ -61,23 +61,25 @@ internal sealed record AnswerContent
         Drawbacks = [.. first.Drawbacks, .. second.Drawbacks],
         Notes = [.. first.Notes, .. second.Notes],
         Recommended = first.Recommended is [] ? second.Recommended : first.Recommended,
-        Counted = [.. first.Counted, .. second.Counted],
+        CountedProblems = [.. first.CountedProblems, .. second.CountedProblems],
         Tables = [.. first.Tables, .. second.Tables],
-        Key = first.Key ?? second.Key,
+        KeyTableSource = first.KeyTableSource ?? second.KeyTableSource,
         Values = [.. first.Values, .. second.Values],
         Size = first.Size ?? second.Size,
     };
 
     /// <summary>Every sentence, in the order of the sections.</summary>
-    public IEnumerable<AnswerClaim> List() =>
+    public IEnumerable<AnswerClaim> ListClaims() =>
     [
-        .. In(Section.Verdict, Verdict), .. In(Section.Evidence, Evidence), .. In(Section.Outcomes, Outcomes),
-        .. In(Section.Reasons, Reasons),
-        .. Assumptions.SelectMany(row => In(Section.Assumptions, [row.Text], row.Label)),
-        .. In(Section.Details, Details), .. In(Section.Drawbacks, Drawbacks), .. In(Section.Notes, Notes),
+        .. ClaimsIn(Section.Verdict, Verdict), .. ClaimsIn(Section.Evidence, Evidence),
+        .. ClaimsIn(Section.Outcomes, Outcomes),
+        .. ClaimsIn(Section.Reasons, Reasons),
+        .. Assumptions.SelectMany(row => ClaimsIn(Section.Assumptions, [row.Text], row.Label)),
+        .. ClaimsIn(Section.Details, Details), .. ClaimsIn(Section.Drawbacks, Drawbacks),
+        .. ClaimsIn(Section.Notes, Notes),
     ];
 
-    private static IEnumerable<AnswerClaim> In(Section section,
+    private static IEnumerable<AnswerClaim> ClaimsIn(Section section,
         IEnumerable<RichText?> sentences, string? label = null) =>
         sentences.Where(sentence => sentence?.Text is [_, ..]).Select(text => new AnswerClaim(section, text!, label));
 }

@@ -19,11 +19,12 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
 
     /// <summary>The sentences on a set that beats the baseline, or is ahead of it.</summary>
     /// <param name="explained">The sets to leave out, as the next sentence compares them with the candidate.</param>
-    public string About(string candidate, string[] explained)
+    public string DescribeCandidate(string candidate, string[] explained)
     {
         bool beats = standing.Improvers.Contains(candidate);
         string first = beats ? DescribeWin(candidate, explained) : DescribeLead(candidate);
-        string[] others = [.. (beats ? standing.Improvers.Intersect(leaders) : standing.Ahead).Except([candidate])];
+        string[] others =
+            [.. (beats ? standing.Improvers.Intersect(leaders) : standing.AheadOfBaseline).Except([candidate])];
         if (others is []) return first;
         string verb = (beats, isOne: others.Length == 1) switch
         {
@@ -32,22 +33,23 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
             (false, true) => "is also ahead of",
             (false, false) => "are also ahead of",
         };
-        return $"{first} {NameOthers(others)} {verb} {Baseline}{Flaws(others)}.";
+        return $"{first} {NameOthers(others)} {verb} {Baseline}{DescribeFlaws(others)}.";
     }
 
     /// <summary>What the runs suggest if no set is ahead of the baseline; null for nothing.</summary>
-    public string? Tendency()
+    public string? DescribeTendency()
     {
         string[] rivals = [.. leaders.Except([standing.Baseline])];
-        if (rivals.Select(GainAndLoss).FirstOrDefault(text => text is not null) is { } mixed) return mixed;
+        if (rivals.Select(DescribeGainAndLoss).FirstOrDefault(text => text is not null) is { } mixed) return mixed;
         if (Array.FindAll(rivals, IsLikelyBetter) is [_, ..] likely)
         {
             // Prefer a comparison that more seeds can decide: only then does the text ask for them, as the section Next
             // does.
-            Contrast nearest = likely.SelectMany(standing.ContrastsOf).Where(contrast => contrast.IsLikely)
+            Contrast mostDecidable = likely.SelectMany(standing.ContrastsOf)
+                .Where(contrast => contrast.IsLikelyBeyondMargin)
                 .MaxBy(contrast => contrast.SeedsToDecide is not null)!;
             return $"{names.Sets(likely)} {(likely is [_] ? "is" : "are")} likely better than {Baseline}, but "
-                + $"{Objection(new(OpenReason.OnlyLikely, nearest))}.";
+                + $"{Objection(new(OpenReason.OnlyLikely, mostDecidable))}.";
         }
 
         return standing.Trailing is [] ? null : $"{Baseline} is ahead of {names.Sets(standing.Trailing)}.";
@@ -57,13 +59,13 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     {
         string statement = $"{names.Set(set)} beats {Baseline}"
             + (IsBaselineRuledOut ? ", which is ruled out" : DecisionLine.Qualify(result, standing.ContrastsOf(set)));
-        string? flaw = Flaw(set), rivals = Rivals(set, explained);
+        string? flaw = Flaw(set), rivals = DescribeStandingAmongLeaders(set, explained);
         if (rivals is null) return flaw is null ? $"{statement}." : $"{statement}, but {flaw}.";
         return flaw is null ? $"{statement}; it {rivals}." : $"{statement}, but {flaw}. It {rivals}.";
     }
 
     /// <summary>How a set stands against the other leaders, as a predicate; null without any.</summary>
-    private string? Rivals(string set, string[] explained)
+    private string? DescribeStandingAmongLeaders(string set, string[] explained)
     {
         // Verdicts need not be transitive, so a set that does not beat the baseline may beat this one.
         if (Array.FindAll(leaders, other => decision.Beats(other, set)) is [_, ..] better)
@@ -71,8 +73,9 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
         (string Relation, IEnumerable<string> Sets)[] groups =
         [
             ("ahead of", standing.Trailing),
-            ("equivalent to", standing.Equivalent),
-            ("not separated from", leaders.Except([set, .. standing.Trailing, .. standing.Equivalent, .. explained])),
+            ("equivalent to", standing.EquivalentToCandidate),
+            ("not separated from",
+                leaders.Except([set, .. standing.Trailing, .. standing.EquivalentToCandidate, .. explained])),
         ];
         string[] clauses =
             [.. groups.Where(group => group.Sets.Any())
@@ -90,26 +93,26 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     private string Objection(NoVerdict why) => new NoVerdictText(result, why, names.Set).Objection;
 
     /// <summary>What would keep a winner from being called best, as a predicate; null for nothing.</summary>
-    private string? Flaw(string set) => NoVerdict.Flaw(result, decision, set) is { } flaw ? Objection(flaw) : null;
+    private string? Flaw(string set) => NoVerdict.FindFlaw(result, decision, set) is { } flaw ? Objection(flaw) : null;
 
-    private string Flaws(string[] sets)
+    private string DescribeFlaws(string[] sets)
     {
         if (sets is [var only]) return Flaw(only) is { } flaw ? $", but {flaw}" : "";
         string? flawed = Array.Find(sets, set => Flaw(set) is not null);
         return flawed is null ? "" : $", but {names.Set(flawed)} {Flaw(flawed)}";
     }
 
-    private string? GainAndLoss(string set)
+    private string? DescribeGainAndLoss(string set)
     {
-        Contrast[] versus = standing.ContrastsOf(set);
-        Contrast? gain = Array.Find(versus, contrast => contrast.IsAhead),
-            loss = Array.Find(versus, contrast => contrast.IsBehind);
+        Contrast[] contrasts = standing.ContrastsOf(set);
+        Contrast? gain = Array.Find(contrasts, contrast => contrast.IsAhead),
+            loss = Array.Find(contrasts, contrast => contrast.IsBehind);
         if (gain is null || loss is null) return null;
         return $"{names.Set(set)} is ahead in {BlockTitle.Format(result, gain.Metric, gain.Condition)}, but behind in "
             + $"{BlockTitle.Format(result, loss.Metric, loss.Condition)}.";
     }
 
-    private bool IsLikelyBetter(string set) => result.MayBeBest(set) && standing.ContrastsOf(set) is var versus
-        && versus.Any(contrast => contrast is { IsLikely: true, HidesHarm: false, MedianGain: > 0 })
-        && !versus.Any(contrast => contrast.IsSuspect || contrast.IsCost || contrast.IsBehind);
+    private bool IsLikelyBetter(string set) => result.MayBeBest(set) && standing.ContrastsOf(set) is var contrasts
+        && contrasts.Any(contrast => contrast is { IsLikelyBeyondMargin: true, HidesHarm: false, MedianGain: > 0 })
+        && !contrasts.Any(contrast => contrast.IsSuspectedLoss || contrast.IsCost || contrast.IsBehind);
 }

@@ -22,12 +22,12 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
 
     private CurveValues[] Curves => field ??=
     [
-        .. from condition in Conditions()
+        .. from condition in SelectConditions()
            let reported = Array.FindAll(lines, line => IsReported(line, condition))
            where reported.Length > 0
            select new CurveValues(result, reported, shownMetric, condition)
            {
-               Verdict = line => Verdict(line, condition),
+               Verdict = line => DescribeTrend(line, condition),
                NamesAxis = NamesAxis && condition == MeasuredConditions[0],
            },
     ];
@@ -40,12 +40,12 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         {
             if (Curves is [] || result.OverriddenConditions.Count > 0 || !Curves.All(curve => curve.HasEveryLine))
                 return null;
-            return Counted == CountedRate.DivergedRuns ? "divergence" : Counted?.Code;
+            return Rate == CountedRate.DivergedRuns ? "divergence" : Rate?.Code;
         }
     }
 
     /// <summary>The metric as a count of runs or starts; null if it is none.</summary>
-    private CountedRate? Counted => result.Divergence is null ? null : CountedRate.Of(metric);
+    private CountedRate? Rate => result.Divergence is null ? null : CountedRate.Of(metric);
 
     private string[] MeasuredConditions => field ??=
         [.. result.Conditions.Where(condition => result.Sets.Any(set => HasValue(set, condition)))];
@@ -53,10 +53,11 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     public IEnumerable<RichText> Sentences()
     {
         if (Curves.Length > 0) return Curves.Select(curve => curve.Text());
-        if (MeasuredConditions.Length > 0 && Counted is { } rate)
+        if (MeasuredConditions.Length > 0 && Rate is { } rate)
             return [MetricFormatter.Capitalized(rate.Event) + " in no run within the observed period."];
-        if (result.Decides is []) return [RichText.Say($"No run measured {result.Labelled(shownMetric).DisplayName}.")];
-        return [MetricFormatter.Capitalized(DecisionText.NotMeasured(result, shownMetric)) + "."];
+        if (result.RankingMetricsAsWritten is [])
+            return [RichText.Say($"No run measured {result.LabelledMetric(shownMetric).DisplayName}.")];
+        return [MetricFormatter.Capitalized(DecisionText.ExplainNotMeasured(result, shownMetric)) + "."];
     }
 
     /// <summary>Whether a set has a value. A metric of the time during a disturbance has none in undisturbed
@@ -65,38 +66,38 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     {
         if (cells.Format(shownMetric, set, condition) is null) return false;
         return PeriodMetrics.Find(metric)?.Period is not Period.During
-            || SamplePeriods.Of(result, set, condition) is { HasDuring: true };
+            || SamplePeriods.Of(result, set, condition) is { HasTemporaryDisturbance: true };
     }
 
     /// <summary>Counts are reported under every condition. Other values only under the first that measures them, and
     /// the one with the steepest trend.</summary>
-    private IEnumerable<string> Conditions()
+    private IEnumerable<string> SelectConditions()
     {
-        if (Counted is not null) return MeasuredConditions;
-        string? clearest = trend?.Steepest?.Condition;
-        return MeasuredConditions.Where((condition, i) => i == 0 || condition == clearest);
+        if (Rate is not null) return MeasuredConditions;
+        string? steepestCondition = trend?.Steepest?.Condition;
+        return MeasuredConditions.Where((condition, i) => i == 0 || condition == steepestCondition);
     }
 
     /// <summary>Whether a line is reported. One with only zeros is reported only under the first condition, and for a
     /// harm such as a halt only if that is the first metric.</summary>
     private bool IsReported(CurveLine line, string condition)
     {
-        if (line.Points.Any(point => result.IsCancelled(point.Set, condition))) return false;
-        bool isHarm = Counted?.Code is not null;
+        if (line.Points.Any(point => result.OverridesCondition(point.Set, condition))) return false;
+        bool isHarm = Rate?.Code is not null;
         if (condition == MeasuredConditions[0] && (isFirst || !isHarm)) return true;
         return line.Points.Select(point => cells.Format(shownMetric, point.Set, condition)?.Value)
             .Any(value => value is not (null or { Value: 0, Censoring: CensoringKind.None }));
     }
 
-    private string Verdict(CurveLine line, string condition)
+    private string DescribeTrend(CurveLine line, string condition)
     {
         // The verdict on the diverged runs covers the other measures of divergence.
-        if (!isFirst && RankingLeaders.IsDivergenceLead(metric)) return "";
+        if (!isFirst && RankingLeaders.IsDivergenceMetric(metric)) return "";
         // The test compares the first written level with the last. A reader would take that for the printed ends.
         bool testsOtherEnds =
             new[] { line.Points[0], line.Points[^1] }.Except([line.Ascending[0], line.Ascending[^1]]).Any();
         if (testsOtherEnds) return "";
-        return trend?.Along(line).FirstOrDefault(contrast => contrast.Condition == condition) switch
+        return trend?.ChangesAlong(line).FirstOrDefault(contrast => contrast.Condition == condition) switch
         {
             null or { IsEqual: true } or { CannotDiffer: true } => "",
             { IsSignificant: true } => ", a significant change",

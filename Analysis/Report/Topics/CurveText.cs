@@ -8,59 +8,60 @@ namespace FlowSim.Analysis.Report;
 internal sealed class CurveText(ScenarioResult result)
 {
     private readonly CurveLine[] lines = result.Sweep is null
-        ? CurveLine.All(result) : CurveLine.SelectReported(result);
+        ? CurveLine.ListAll(result) : CurveLine.SelectReported(result);
 
-    private readonly LimitRange limits = new(result);
+    private readonly LimitRange limitRange = new(result);
 
     /// <summary>False if an earlier line of the Answer has named the factor.</summary>
     public bool NamesAxis { get; init; } = true;
 
-    private CurveMetric[] Reported => field ??=
+    private CurveMetric[] ReportedCurves => field ??=
     [
-        .. SweepCurve.ByPeriod(result, Metrics()).Union(HarmMetrics()).Select((metric, i) =>
+        .. SweepCurve.MetricsByPeriod(result, ListMetrics()).Union(HarmMetrics()).Select((metric, i) =>
             new CurveMetric(result, lines, metric, isFirst: i == 0)
-            { NamesAxis = i == 0 && NamesAxis && !limits.Applies }),
+            { NamesAxis = i == 0 && NamesAxis && !limitRange.Applies }),
     ];
 
     /// <summary>The curve of each deciding metric.</summary>
-    public IEnumerable<RichText> Sentences => Reported.SelectMany(metric => metric.Sentences());
+    public IEnumerable<RichText> Sentences => ReportedCurves.SelectMany(metric => metric.Sentences());
 
-    private string[] CountedProblems => [.. Reported.Select(metric => metric.CountedProblem).OfType<string>()];
+    private string[] CountedProblems => [.. ReportedCurves.Select(metric => metric.CountedProblem).OfType<string>()];
 
     /// <summary>A sweep of the environment.</summary>
-    public AnswerContent Describe(SweepCurve curve) => WithLines(new CurveVerdicts(result).Describe(curve))
+    public AnswerContent Describe(SweepCurve curve) => WithCurveSentences(new CurveVerdicts(result).Describe(curve))
         + new AnswerContent
         {
-            Reasons = [new UnjudgedLevels(result).Text()],
+            Reasons = [new UnjudgedLevels(result).Describe()],
             Drawbacks = curve.Levels.SelectMany(level => DrawbackText.Lines(level.Result, level.Result.Drawbacks)),
             Assumptions = [("levels", RoundingNote()), ("levels", result.JudgesMetrics ? PairingNote(curve) : null)],
         };
 
     /// <summary>Sets that differ in a node count.</summary>
-    public AnswerContent Describe(IReadOnlyList<CommitteeResult> committees) => WithLines(null) + new AnswerContent
+    public AnswerContent Describe(IReadOnlyList<CommitteeResult> committees) => WithCurveSentences(null)
+        + new AnswerContent
     {
         Recommended =
             [.. committees.Where(committee => committee.Exclusion is null).Select(committee => committee.Set)],
         Assumptions = [("limits", SizeAdvice(result, committees))],
-        Details = LimitText.Exclusions(result, [.. committees.Select(committee => committee.Placed)]),
+        Details = LimitText.Exclusions(result, [.. committees.Select(committee => committee.AsPlacedSet)]),
         Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "
             + "so no size wins."],
     };
 
     /// <summary>A sweep of an upgrade's own inputs.</summary>
-    public AnswerContent OfStudy()
+    public AnswerContent DescribeUpgradeStudy()
     {
         SweepTrend trend = new(result, ReportedMetrics.OfCurve(result).First());
-        Contrast? gap = trend.BetweenSets();
-        return WithLines(Verdict(gap)) + new AnswerContent
+        Contrast? gap = trend.FindLargerGapBetweenSets();
+        return WithCurveSentences(DescribeGap(gap)) + new AnswerContent
         {
             Evidence =
             [
-                .. result.Decides.Select(new RankingCounts(result, new(result)).CalculatedRisk),
+                .. result.RankingMetricsAsWritten.Select(new RankingCounts(result, new(result)).DescribeCalculatedRisk),
                 .. RankingWriter.ListExcluded(result, result.Decision!, new(result)),
             ],
             Recommended = SweepTrend.Recommended(result),
-            Assumptions = [("seeds", NoVerdictText.OnSeeds(result, gap ?? trend.Steepest))],
+            Assumptions = [("seeds", NoVerdictText.AdviseOnSeeds(result, gap ?? trend.Steepest))],
             Details = LimitText.Exclusions(result, result.Decision!.Ranking),
         };
     }
@@ -71,7 +72,7 @@ internal sealed class CurveText(ScenarioResult result)
         if (committees.Any(committee => committee.Exclusion is SetPlace.LimitUnconfirmed))
             return $"Some limits are not confirmed: {LimitText.Advice(result)}.";
         if (committees[0].MeetsLimits is not null) return null;
-        string example = committees[0].Varied is Role.Consensus
+        string example = committees[0].VariedRole is Role.Consensus
             ? "{ metric: epoch-end-error, within: 1s }"
             : "{ metric: tx-seal-p50, max: 15s }";
         return $"To see which sizes these settings support, add 'limits', such as {example}.";
@@ -79,12 +80,13 @@ internal sealed class CurveText(ScenarioResult result)
 
     /// <summary>The metrics to report, those that the file names first. If it has limits and ranks no sets, that is the
     /// metric of the limit that bounds the sweep.</summary>
-    private IEnumerable<string> Metrics()
+    private IEnumerable<string> ListMetrics()
     {
         bool ranksNoSets = result is { HasDefaultMetric: true, Curve: null or { Levels: [] } };
-        if (limits.Applies && ranksNoSets) return [limits.Binding.Metric];
-        bool isNamed = result.NamesMetric && CurveLine.NumericFactor(result) is not null;
-        return ReportedMetrics.OfCurve(result).OrderBy(metric => isNamed && !result.Decides.Contains(metric));
+        if (limitRange.Applies && ranksNoSets) return [limitRange.BindingLimit.Metric];
+        bool isNamed = result.NamesMetric && CurveLine.FindNumericFactor(result) is not null;
+        return ReportedMetrics.OfCurve(result)
+            .OrderBy(metric => isNamed && !result.RankingMetricsAsWritten.Contains(metric));
     }
 
     /// <summary>An upgrade's incorrect seals and halts, which are told whether or not they decide.</summary>
@@ -98,10 +100,10 @@ internal sealed class CurveText(ScenarioResult result)
     /// <summary>The verdicts, with the curves' sentences as their evidence; empty if the file judges no
     /// metric.</summary>
     /// <param name="verdicts">Null to make those sentences the verdict.</param>
-    private AnswerContent WithLines(RichText? verdicts)
+    private AnswerContent WithCurveSentences(RichText? verdicts)
     {
         if (!result.JudgesMetrics) return new();
-        AnswerContent content = new() { Counted = CountedProblems };
+        AnswerContent content = new() { CountedProblems = CountedProblems };
         return verdicts is null ? content with { Verdict = [.. Sentences] }
             : content with { Verdict = [verdicts], Evidence = [.. Sentences] };
     }
@@ -124,7 +126,7 @@ internal sealed class CurveText(ScenarioResult result)
     }
 
     /// <summary>A significant difference between two sets at one level; otherwise null.</summary>
-    private string? Verdict(Contrast? gap)
+    private string? DescribeGap(Contrast? gap)
     {
         if (gap is not { IsSignificant: true }) return null;
         DisplayNames names = new(result);

@@ -27,83 +27,85 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
     public bool HasEveryLine => ReportedLines.Length == lines.Length;
 
     /// <summary>The metric as a count of runs or starts; null if it is none.</summary>
-    private CountedRate? Counted => result.Divergence is null ? null : CountedRate.Of(metric);
+    private CountedRate? Rate => result.Divergence is null ? null : CountedRate.Of(metric);
 
     private CurveLine[] ReportedLines => field ??= lines.Length <= MaxLines ? lines
         : [.. lines.GroupBy(StrategyOf).SelectMany(Extremes).Distinct()];
 
     /// <summary>Whether the list's heading can name the levels of all its values.</summary>
     private bool SharesLevels =>
-        Counted is null && !ReportedLines.Any(IsFlat) && ReportedLines.DistinctBy(Levels).Count() == 1;
+        Rate is null && !ReportedLines.Any(IsFlat) && ReportedLines.DistinctBy(ListLevels).Count() == 1;
 
     public RichText Text()
     {
         CurveLine[][] items =
-            [.. ReportedLines.GroupBy(line => Values(line) + Verdict(line)).Select(same => same.ToArray())];
-        RichText text = items is [var only] ? Sentence(only) : Join("\n  ", items.Select(Item).Prepend(Heading()));
+            [.. ReportedLines.GroupBy(line => DescribeValues(line) + Verdict(line)).Select(same => same.ToArray())];
+        RichText text = items is [var only] ? Sentence(only) : Join("\n  ", items.Select(ListItem).Prepend(Heading()));
         return HasEveryLine ? text : text + "\n  The other lines end between these.";
     }
 
-    private string Levels(CurveLine line) => SweepLabels.Listed([.. Quoted(line).Select(point => point.Level)]);
+    private string ListLevels(CurveLine line) =>
+        SweepLabels.ListLevels([.. QuotedPoints(line).Select(point => point.Level)]);
 
-    private RichText Sentence(CurveLine[] alike)
+    private RichText Sentence(CurveLine[] equalLines)
     {
-        string with = alike[0].Name is "" ? "" : $"with {CurveLine.Names(alike)}, ";
+        string with = equalLines[0].Name is "" ? "" : $"with {CurveLine.JoinNames(equalLines)}, ";
         string subject = MetricFormatter.Capitalized(with + Subject());
-        return $"{subject} {Verb()}{Values(alike[0], NamesAxis)}{Verdict(alike[0])}.";
+        return $"{subject} {Verb()}{DescribeValues(equalLines[0], NamesAxis)}{Verdict(equalLines[0])}.";
     }
 
     private RichText Heading()
     {
-        string axis = SharesLevels ? $"at {Levels(ReportedLines[0])}"
+        string axis = SharesLevels ? $"at {ListLevels(ReportedLines[0])}"
             : $"by {SweepLabels.Axis(ReportedLines[0].Points[0].Level)}";
         return $"{MetricFormatter.Capitalized(Subject())}, {axis}:";
     }
 
-    private RichText Item(CurveLine[] alike)
+    private RichText ListItem(CurveLine[] equalLines)
     {
-        CurveLine line = alike[0];
-        RichText values = SharesLevels ? Joined(Quoted(line).Select(point => Words(point.Set)), "and") : Values(line);
-        return $"{CurveLine.Names(alike)}: {values}{Verdict(line)}";
+        CurveLine line = equalLines[0];
+        RichText values =
+            SharesLevels ? Joined(QuotedPoints(line).Select(point => Words(point.Set)), "and") : DescribeValues(line);
+        return $"{CurveLine.JoinNames(equalLines)}: {values}{Verdict(line)}";
     }
 
     private string Subject()
     {
-        if (Counted is { Rate.DependsOnWindow: true } rate)
+        if (Rate is { Rate.DependsOnWindow: true } rate)
             return rate.Event + MetricFormatter.Under(condition, result, metric);
-        if (Counted is { } tally) return tally.Event + MetricFormatter.Under(condition, result);
-        return new DisplayNames(result).Metric(metric) + CompressionText.ClockOf(result, metric)
+        if (Rate is { } otherRate) return otherRate.Event + MetricFormatter.Under(condition, result);
+        return new DisplayNames(result).Metric(metric) + CompressionText.SimulatedSuffix(result, metric)
             + MetricFormatter.Under(condition, result, metric);
     }
 
     private string Verb()
     {
-        if (Counted is not null) return "";
+        if (Rate is not null) return "";
         return MetricFormatter.IsPlural(MetricCatalogue.Named(metric)) ? "are " : "is ";
     }
 
     /// <summary>For instance <c>in 2 of 10 runs at 1% and in 9 of 10 at 10%</c>.</summary>
-    private RichText Values(CurveLine line, bool namesAxis = false)
+    private RichText DescribeValues(CurveLine line, bool namesAxis = false)
     {
-        (string set, FactorLevel level) = Quoted(line)[0];
+        (string set, FactorLevel level) = QuotedPoints(line)[0];
         RichText first = Words(set, hasNoun: true);
         if (IsFlat(line))
-            return $"{first} at every level{(namesAxis ? $" {SweepLabels.Span(level, Quoted(line)[^1].Level)}" : "")}";
+            return $"{first} at every level{(namesAxis ? $" {SweepLabels.Span(level, QuotedPoints(line)[^1].Level)}" : "")}";
         RichText start = $"{first} at {(namesAxis ? SweepLabels.InWords(level) : SweepLabels.Brief(level))}";
         IEnumerable<RichText> rest =
-            Quoted(line).Skip(1).Select(entry => Say($"{Words(entry.Set)} at {SweepLabels.Brief(entry.Level)}"));
+            QuotedPoints(line).Skip(1).Select(entry => Say($"{Words(entry.Set)} at {SweepLabels.Brief(entry.Level)}"));
         return Joined(rest.Prepend(start), "and");
     }
 
     private RichText Words(string set, bool hasNoun = false)
     {
         RichText value = cells.Words(metric, set, condition);
-        if (Counted is not { } rate || cells.Format(metric, set, condition) is null) return value;
+        if (Rate is not { } rate || cells.Format(metric, set, condition) is null) return value;
         return $"in {value}{(hasNoun ? $" {rate.NounFor(total: 0)}" : "")}";
     }
 
     /// <summary>The points whose values are printed: all or, of too many, the ends and the extremes.</summary>
-    private (string Set, FactorLevel Level)[] Quoted(CurveLine line)
+    private (string Set, FactorLevel Level)[] QuotedPoints(CurveLine line)
     {
         // An environment's levels are in order already, from the mildest.
         (string Set, FactorLevel Level)[] all = result.Curve is null ? line.Ascending : [.. line.Points];
@@ -120,7 +122,7 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
 
     private CurveLine[] Extremes(IEnumerable<CurveLine> lines)
     {
-        CurveLine[] sorted = [.. lines.OrderBy(line => ValueOf(Quoted(line)[^1].Set) ?? double.PositiveInfinity)];
+        CurveLine[] sorted = [.. lines.OrderBy(line => ValueOf(QuotedPoints(line)[^1].Set) ?? double.PositiveInfinity)];
         return [sorted[0], sorted[^1]];
     }
 

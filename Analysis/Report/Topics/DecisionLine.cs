@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 /// instruction.</summary>
 internal sealed class DecisionLine(ScenarioResult result, Decision decision, DisplayNames names)
 {
-    public const string InFlowGo = "In today's flow-go, ";
+    public const string InFlowGoPrefix = "In today's flow-go, ";
 
     /// <summary>With more winners than this, the first is named and the others are counted.</summary>
     private const int MaxWinners = 3;
@@ -17,7 +17,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     /// <summary>Whether the decision is only among the sets that flow-go has.</summary>
     public bool IsInFlowGo { get; init; }
 
-    private string Prefix => IsInFlowGo ? InFlowGo : "";
+    private string Prefix => IsInFlowGo ? InFlowGoPrefix : "";
 
     /// <summary>Whether the sentence compares the sets with the baseline. It does not in a study of divergence, which
     /// asks how safe each set is, nor if the baseline is ruled out and no set can replace it.</summary>
@@ -30,7 +30,8 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     public static string Qualify(ScenarioResult result, IReadOnlyList<Contrast> contrasts)
     {
         Contrast[] gains = [.. contrasts.Where(contrast => contrast.IsGain)];
-        if (gains is [] && contrasts.Any(contrast => contrast.Prevails)) return " if halted runs count at their worst";
+        if (gains is [] && contrasts.Any(contrast => contrast.IsBetterObservedOrAtWorst))
+            return " if halted runs count at their worst";
         bool hidesRareRuns = OutageText.AreRare(result) || gains.Any(gain => gain.IsMeanUnknown);
         return hidesRareRuns && gains.Any(gain => gain.IsOfMostRuns) ? " in typical runs" : "";
     }
@@ -38,19 +39,19 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     public string Text()
     {
         if (decision.Outcome is DecisionOutcome.NoneEligible) return MakeSentence("no set qualifies");
-        if (Why.IsObstacle) return StateNoVerdict();
+        if (OpenCause.IsObstacle) return StateNoVerdict();
         if (IsAboutBaseline) return CompareWithBaseline();
         if (decision.Outcome is DecisionOutcome.Winner) return StateWinners();
 
         // An unbeaten set is no leader if it diverges in significantly more runs.
-        string[] lessSafe = [.. decision.At(SetPlace.Unbeaten).Except(leaders)];
+        string[] lessSafe = [.. decision.SetsAt(SetPlace.Unbeaten).Except(leaders)];
         if (leaders is [var only] && lessSafe is not [])
             return $"{Prefix}{names.Set(only)} diverges in significantly fewer runs than {names.Sets(lessSafe)}.";
         return decision.Outcome switch
         {
             DecisionOutcome.TradeOff => MakeSentence($"it is a trade-off between {NameLeaders()}"),
             DecisionOutcome.Equivalent => StateEquivalence(),
-            DecisionOutcome.Unranked when decision.FalseGains is [var gain, ..] =>
+            DecisionOutcome.Unranked when decision.GainsFromSlowness is [var gain, ..] =>
                 MakeSentence($"no set wins: {Explain(new(OpenReason.SlowerNetwork, gain)).Statement()}"),
             DecisionOutcome.Unranked => MakeSentence("the sets differ, but no direction is better"),
             _ => StateNoVerdict(),
@@ -61,19 +62,19 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     private string MakeSentence(string clause) => $"{MetricFormatter.Capitalized(Prefix + clause)}.";
 
     /// <summary>The main reason why no set is called best.</summary>
-    private NoVerdict Why => field ??= NoVerdict.Find(result, decision);
+    private NoVerdict OpenCause => field ??= NoVerdict.Find(result, decision);
 
     /// <summary>The wording of a reason. After a sentence about the baseline, it starts a sentence of its
     /// own.</summary>
     private NoVerdictText Explain(NoVerdict why) => new(result, why, names.Set)
     {
         Rivals = () => leaders.Length == result.Sets.Count ? "the sets" : names.Sets(leaders),
-        IsFirst = IsAboutBaseline && !why.IsObstacle,
+        StartsSentence = IsAboutBaseline && !why.IsObstacle,
     };
 
-    private string StateNoVerdict() => $"{(IsInFlowGo ? Prefix : "No verdict: ")}{Explain(Why).Statement()}.";
+    private string StateNoVerdict() => $"{(IsInFlowGo ? Prefix : "No verdict: ")}{Explain(OpenCause).Statement()}.";
 
-    private string NameLeaders() => OverrideText.Named(leaders, names.Set);
+    private string NameLeaders() => OverrideText.JoinAtMostFour(leaders, names.Set);
 
     private string CompareWithBaseline()
     {
@@ -81,14 +82,14 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
         if (decision.Standing.Candidate is not { } candidate)
         {
             string opening = MakeSentence($"no set is shown to beat {names.Set(decision.Standing.Baseline)}");
-            return $"{opening} {line.Tendency() ?? $"{Explain(Why).Statement()}."}";
+            return $"{opening} {line.DescribeTendency() ?? $"{Explain(OpenCause).Statement()}."}";
         }
 
-        if (ExplainRivals() is not { } reason) return Prefix + line.About(candidate, explained: []);
+        if (ExplainRivals() is not { } reason) return Prefix + line.DescribeCandidate(candidate, explained: []);
         // Two sets with a significant difference must not also be called "not separated".
-        string[] pair = [decision.Leader!, decision.Reference!];
-        bool isExplained = decision.Gains is not [] && pair.Contains(candidate);
-        return $"{Prefix}{line.About(candidate, isExplained ? pair : [])} {reason}.";
+        string[] leaderAndReference = [decision.Leader!, decision.Reference!];
+        bool isExplained = decision.Gains is not [] && leaderAndReference.Contains(candidate);
+        return $"{Prefix}{line.DescribeCandidate(candidate, isExplained ? leaderAndReference : [])} {reason}.";
     }
 
     /// <summary>Why no set wins among the baseline's rivals; null if the sentence on the baseline already says
@@ -98,12 +99,14 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
         if (decision is { Outcome: DecisionOutcome.Winner } or { Open: [], Gains: [] }) return null;
         string baseline = decision.Standing.Baseline;
         if (decision.Leader == baseline || decision.Reference == baseline) return null;
-        return Why.NeedsSeeds || Why.Reason is OpenReason.SlowerNetwork ? null : Explain(Why).Statement();
+        return OpenCause.NeedsSeeds || OpenCause.Reason is OpenReason.SlowerNetwork ? null
+            : Explain(OpenCause).Statement();
     }
 
     private string StateEquivalence()
     {
-        bool areAllInRange = result.Sweep is { Range.Count: > 2 } sweep && leaders.ToHashSet().SetEquals(sweep.Range);
+        bool areAllInRange = result.Sweep is { SetsWithinLimits.Count: > 2 } sweep
+            && leaders.ToHashSet().SetEquals(sweep.SetsWithinLimits);
         if (!areAllInRange) return $"{Prefix}{names.Sets(leaders)} are equivalent{NoteLosses()}.";
         // The drawbacks at the sweep's threshold are printed before this, so it must say in what the sets are
         // equivalent.
@@ -114,16 +117,16 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     private string StateWinners()
     {
         if (leaders is [var only]) return StateWinner(only);
-        string among = LimitToEligible() + Qualify();
+        string qualifiers = EligibilityQualifier() + Qualify();
         if (leaders.Length <= MaxWinners)
         {
             string equivalent = decision.AreEquivalent ? ", and are equivalent" : "";
-            return $"{Prefix}{NameLeaders()} share the lead{among}{equivalent}{NoteLosses()}.";
+            return $"{Prefix}{NameLeaders()} share the lead{qualifiers}{equivalent}{NoteLosses()}.";
         }
 
         string standing = decision.AreEquivalent ? "equivalent" : "not ruled out";
         string others = $"{Count(leaders.Length - 1, "more set")} are {standing}";
-        return $"{Prefix}{names.Set(leaders[0])} leads{among}; {others}{NoteLosses()}.";
+        return $"{Prefix}{names.Set(leaders[0])} leads{qualifiers}; {others}{NoteLosses()}.";
     }
 
     /// <summary>Names the leaders that lose more transactions than another set, after a comma; empty for
@@ -142,23 +145,24 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
         if (decision.Ranking.Count == 1) return MakeSentence($"only {name} remains");
         if (decision.Ranking.Count(placed => placed.IsEligible) == 1)
             return MakeSentence($"only {name} {LimitText.Exemption(result, decision, set) ?? SayQualifies()}");
-        if (Diverges(set)) return $"{Prefix}{name} leads{LimitToEligible()}{Qualify()}, although its nodes diverge.";
-        if (NoVerdict.Flaw(result, decision, set) is { } flaw)
+        if (Diverges(set))
+            return $"{Prefix}{name} leads{EligibilityQualifier()}{Qualify()}, although its nodes diverge.";
+        if (NoVerdict.FindFlaw(result, decision, set) is { } flaw)
             return $"{Prefix}{name} leads, but {Explain(flaw).Objection}.";
-        return $"{Prefix}{name} is best{LimitToEligible()}{Qualify()}.";
+        return $"{Prefix}{name} is best{EligibilityQualifier()}{Qualify()}.";
     }
 
-    private bool Diverges(string set) => RankingLeaders.CountsRuns(result)
+    private bool Diverges(string set) => RankingLeaders.OpensWithDivergedRuns(result)
         && result.Divergence!.Arms.Any(arm => arm.Set == set && arm.RunsWithDivergence.Events > 0);
 
     private string SayQualifies()
     {
-        string verb = decision.At(SetPlace.LimitUnconfirmed) is [] ? "qualifies" : "is shown to qualify";
+        string verb = decision.SetsAt(SetPlace.LimitUnconfirmed) is [] ? "qualifies" : "is shown to qualify";
         bool isSlower = decision.Open.Any(contrast => contrast is { IsDueToSlowness: true, Difference.Value: < 0 });
         return isSlower ? $"{verb}, but its latency is lower because it is the slower network" : verb;
     }
 
-    private string LimitToEligible()
+    private string EligibilityQualifier()
     {
         bool beatsTheRest = decision.Ranking.All(rival => rival.IsEligible || decision.Beats(leaders[0], rival.Set));
         return beatsTheRest ? "" : " among the sets that qualify";

@@ -10,20 +10,22 @@ internal static class DecisionText
 {
     private const string OtherMetricAdvice = "name another metric under 'decides'";
 
-    /// <param name="marked">The same result, with "(not in flow-go)" in the sets' names where that applies.</param>
-    public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
+    /// <param name="markedResult">The same result, with "(not in flow-go)" in the sets' names where that
+    /// applies.</param>
+    public static AnswerContent Describe(ScenarioResult result, ScenarioResult markedResult)
     {
         Decision decision = result.Decision!;
         AnswerContent content = new()
         {
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
-            Notes = [.. StallNote(result), .. Model(result)],
+            Notes = [.. StallNote(result), .. NoteOnModelAssumptions(result)],
         };
         if (result.HasUntestedSet) return content;
         if (AnswerSubjects.HasNoRisk(result))
-            return new AnswerContent { Verdict = [DivergenceText.Conclusion(marked.Divergence!)] };
+            return new AnswerContent { Verdict = [DivergenceText.Conclusion(markedResult.Divergence!)] };
 
-        return content + (result.HasDefaultMetric ? JudgeLimits(result, marked) : Rank(result)) + new AnswerContent
+        return content + (result.HasDefaultMetric ? JudgeLimits(result, markedResult) : Rank(result))
+            + new AnswerContent
         {
             Assumptions = [DefaultMetric(result)],
             Details = LimitText.Exclusions(result, decision.Ranking),
@@ -31,14 +33,15 @@ internal static class DecisionText
     }
 
     /// <summary>A file with only limits asks which sets meet them, and for no ranking.</summary>
-    private static AnswerContent JudgeLimits(ScenarioResult result, ScenarioResult marked)
+    private static AnswerContent JudgeLimits(ScenarioResult result, ScenarioResult markedResult)
     {
         Decision decision = result.Decision!;
         AnswerContent content =
             new() { Recommended = [.. decision.Ranking.Where(set => set.IsEligible).Select(set => set.Set)] };
         if (!new LimitRange(result).Applies)
         {
-            return LimitText.Answer(marked, marked.Decision!) is { } verdict ? content with { Verdict = [verdict] }
+            return LimitText.Answer(markedResult, markedResult.Decision!) is { } verdict
+                ? content with { Verdict = [verdict] }
                 : new RankingWriter(result, decision).Write();
         }
 
@@ -57,20 +60,21 @@ internal static class DecisionText
 
         // Operators who ask for the least downtime must choose among what flow-go has.
         Decision? inFlowGo =
-            downtime.AsksAboutToday && result.BestInFlowGo is { Ranking.Count: > 1 } best ? best : null;
+            downtime.AsksAboutTodaysFlowGo && result.BestInFlowGo is { Ranking.Count: > 1 } best ? best : null;
         RankingWriter ranking = new(result, inFlowGo ?? decision) { IsInFlowGo = inFlowGo is not null };
-        bool hasPair = result.Divergence is null || !RejoinText.LeavesNoPair(result, result.Sets);
+        bool hasComparablePair = result.Divergence is null || !RejoinText.LeavesNoPair(result, result.Sets);
         return ranking.Write(new DrawbackSummary(result).Text()) + new AnswerContent
         {
             Verdict = [inFlowGo is null ? ranking.NameBestInFlowGo() : null, NameAlternative(result)],
             Evidence =
             [
-                SweepOpening.RangeEnd(result, decision), inFlowGo is null ? null : downtime.BestChange(),
+                SweepOpening.WarnOfRangeEnd(result, decision), inFlowGo is null ? null : downtime.BestChange(),
                 .. downtime.Failures(),
             ],
-            Details = [inFlowGo is null && downtime.AsksAboutToday ? downtime.BestChange() : null],
-            Recommended = hasPair ? Recommended(result, inFlowGo ?? decision) : [],
-            Assumptions = [("seeds", hasPair ? NoVerdictText.OnSeeds(result, inFlowGo ?? decision) : null)],
+            Details = [inFlowGo is null && downtime.AsksAboutTodaysFlowGo ? downtime.BestChange() : null],
+            Recommended = hasComparablePair ? Recommended(result, inFlowGo ?? decision) : [],
+            Assumptions =
+                [("seeds", hasComparablePair ? NoVerdictText.AdviseOnSeeds(result, inFlowGo ?? decision) : null)],
         };
     }
 
@@ -96,23 +100,24 @@ internal static class DecisionText
     public static string[] Recommended(ScenarioResult result, Decision decision) =>
     [
         .. RankingLeaders.Recommended(result, decision),
-        .. decision.At(SetPlace.Unbeaten).Where((set, i) =>
+        .. decision.SetsAt(SetPlace.Unbeaten).Where((set, i) =>
             i == 0 || IsLeaderOrReference(decision, set) || decision.Outcome is not DecisionOutcome.Inconclusive)
-            .Except(decision.FalseGains.Select(gain => gain.Set)),
+            .Except(decision.GainsFromSlowness.Select(gain => gain.Set)),
     ];
 
     private static bool IsLeaderOrReference(Decision decision, string set) =>
         decision.Leader == set || decision.Reference == set;
 
-    public static string NotMeasured(ScenarioResult result, string metric)
+    public static string ExplainNotMeasured(ScenarioResult result, string metric)
     {
-        string lead = $"no run measured {metric}";
-        if (CompressionText.Removes(result, metric)) return $"{lead}, as time is compressed; {CompressionText.Remedy}";
-        if (ScheduleDrift.Has(metric) && LacksSchedule(result))
-            return $"{lead}, as {BoundText.NoSchedule}; {OtherMetricAdvice}";
+        string opening = $"no run measured {metric}";
+        if (CompressionText.LeavesUnmeasured(result, metric))
+            return $"{opening}, as time is compressed; {CompressionText.Remedy}";
+        if (ScheduleDrift.IsDriftMetric(metric) && LacksSchedule(result))
+            return $"{opening}, as {BoundText.NoSchedule}; {OtherMetricAdvice}";
         if (RateMetrics.Find(metric) is { CountsOnlyExposed: false })
-            return $"{lead}, as no node of its role had such a start; {OtherMetricAdvice}";
-        return $"{lead}; lengthen the runs, or "
+            return $"{opening}, as no node of its role had such a start; {OtherMetricAdvice}";
+        return $"{opening}; lengthen the runs, or "
             + (PeriodMetrics.Find(metric) is null ? "remove it from 'decides'" : "name another period under 'decides'");
     }
 
@@ -121,29 +126,31 @@ internal static class DecisionText
 
     /// <summary>Whether the winner wins by the exclusion of its rivals, and not by a gain.</summary>
     public static bool WinsByExclusion(Decision decision) => decision.Winners.Count == 1
-        && (UnconfirmedRivals(decision).Length > 0 || decision.At(SetPlace.Beaten).Count == 0
+        && (UnconfirmedRivals(decision).Length > 0 || decision.SetsAt(SetPlace.Beaten).Count == 0
             || decision.Gains.Count == 0);
 
     /// <summary>Sets that beat the winner, but may break a limit.</summary>
     private static string[] UnconfirmedRivals(Decision decision) =>
-        [.. decision.At(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Winners[0]))];
+        [.. decision.SetsAt(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Winners[0]))];
 
     private static IEnumerable<string> StallNote(ScenarioResult result) => result.Estimates
-        .Any(estimate => estimate.VersusBaseline is { Verdict: VerdictKind.Differs, IsDirected: true, IsMixed: false })
+        .Any(estimate =>
+            estimate.VersusBaseline is { Verdict: VerdictKind.Differs, HasBetterDirection: true, IsMedianAgainstMean: false })
         ? ["A set that stalls more (latencies over 10 s) gets no 'better' in per-view or per-block metrics."]
         : [];
 
     /// <summary>A note on whether the model's assumptions were tested.</summary>
-    public static IEnumerable<string> Model(ScenarioResult result)
+    public static IEnumerable<string> NoteOnModelAssumptions(ScenarioResult result)
     {
-        string[] tested = UnchangedText.Tested(result);
+        string[] tested = UnchangedText.ListTestedVariants(result);
         if (tested is not [] && result.Problems.All(problem => problem.Kind != ProblemKind.VerdictReversed))
             return [$"No verdict was reversed with {Capped(tested, "or")}."];
         bool hasUntestedWinner =
             result is { Assumptions.Count: > 0, Challenges.Count: 0, Decision.Outcome: DecisionOutcome.Winner };
         if (!hasUntestedWinner) return [];
         string command =
-            result.IsStudy ? "'flowsim sensitivity' varies the study's inputs and" : "'flowsim robustness' varies";
+            result.IsUpgradeStudy ? "'flowsim sensitivity' varies the study's inputs and"
+                : "'flowsim robustness' varies";
         return [$"{command} the {Count(result.Assumptions.Count, "model assumption")} behind this."];
     }
 }

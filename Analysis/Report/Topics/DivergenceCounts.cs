@@ -9,37 +9,37 @@ namespace FlowSim.Analysis.Report;
 /// <param name="nameOf">Gives the name of an arm's set in the text.</param>
 internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceArm, string> nameOf)
 {
-    private const int MaxSets = 5, MinUnaffected = 2;
+    private const int MaxNamedSets = 5, MinNamedCleanSets = 2;
 
     private static readonly (CountedRate Tally, string Predicate)[] Harms =
         [(CountedRate.Halts, "halted"), (CountedRate.IncorrectSeals, "sealed an incorrect result")];
 
     /// <summary>The kinds of start to count, such as rejoins.</summary>
-    private CountedRate[] Starts { get; init; } = [];
+    private CountedRate[] StartRates { get; init; } = [];
 
-    private IReadOnlyList<string> Deciding { get; init; } = [];
+    private IReadOnlyList<string> DecidingMetrics { get; init; } = [];
 
     /// <summary>The sets that the Answer goes on to name.</summary>
-    private IReadOnlyList<string?> Preferred { get; init; } = [];
+    private IReadOnlyList<string?> PreferredSets { get; init; } = [];
 
     /// <summary>Each set under its worst condition.</summary>
-    private DivergenceArm[] Sets => field ??=
+    private DivergenceArm[] WorstArms => field ??=
         [.. rates.Arms.Where(arm => arm.Runs > 0).GroupBy(arm => arm.Set, (_, arms) => arms.MaxBy(Severity)!)];
 
-    private DivergenceArm[] Diverged => Array.FindAll(Sets, HasDiverged);
+    private DivergenceArm[] DivergedSets => Array.FindAll(WorstArms, HasDiverged);
 
-    private DivergenceArm[] CleanSets => Array.FindAll(Sets, arm => !HasDiverged(arm) && !IsUnknown(arm));
+    private DivergenceArm[] CleanSets => Array.FindAll(WorstArms, arm => !HasDiverged(arm) && !IsUnknown(arm));
 
     /// <summary>The diverged sets that get a line. They include the worst and the best.</summary>
     private DivergenceArm[] ListedSets
     {
         get
         {
-            DivergenceArm[] worstFirst = [.. Diverged.OrderByDescending(Severity).ThenByDescending(HighestRisk)];
-            int room = MaxSets - Math.Min(MinUnaffected, Sets.Length - worstFirst.Length);
+            DivergenceArm[] worstFirst = [.. DivergedSets.OrderByDescending(Severity).ThenByDescending(HighestRisk)];
+            int freeSlots = MaxNamedSets - Math.Min(MinNamedCleanSets, WorstArms.Length - worstFirst.Length);
             DivergenceArm[] byInterest =
-                [worstFirst[0], worstFirst[^1], .. worstFirst.OrderBy(arm => !Preferred.Contains(arm.Set))];
-            return [.. Diverged.Intersect(byInterest.Distinct().Take(room))];
+                [worstFirst[0], worstFirst[^1], .. worstFirst.OrderBy(arm => !PreferredSets.Contains(arm.Set))];
+            return [.. DivergedSets.Intersect(byInterest.Distinct().Take(freeSlots))];
         }
     }
 
@@ -54,47 +54,48 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     /// <summary>Null unless the answer counts the divergence of several sets, and some node diverged.</summary>
     public static DivergenceCounts? Of(ScenarioResult result, DisplayNames names)
     {
-        if (result.Sets.Count < 2 || !RankingLeaders.CountsRuns(result)) return null;
+        if (result.Sets.Count < 2 || !RankingLeaders.OpensWithDivergedRuns(result)) return null;
         if (!result.Divergence!.Arms.Any(HasDiverged)) return null;
         return new DivergenceCounts(result.Divergence, arm => names.Set(arm.Set))
         {
-            Starts =
+            StartRates =
                 [.. ReportedMetrics.OfUpgrade(result).Select(CountedRate.Of).Where(entry => entry?.Rate is not null)!],
-            Deciding = result.Decides,
-            Preferred = [result.Sets[0], result.Decision?.Ranking[0].Set, result.BestInFlowGo?.Ranking[0].Set],
+            DecidingMetrics = result.RankingMetricsAsWritten,
+            PreferredSets = [result.Sets[0], result.Decision?.Ranking[0].Set, result.BestInFlowGo?.Ranking[0].Set],
         };
     }
 
     public RichText Text()
     {
-        RichText?[] lines = [AnswerLines.List(Heading(), ListedSets.Select(Item)),
-            WithoutDivergence(), UnknownLine(), BaseCaseLine()];
+        RichText?[] lines = [AnswerLines.List(Heading(), ListedSets.Select(ListItem)),
+            CleanSetsLine(), UnknownLine(), BaseCaseLine()];
         return RichText.Join("\n", lines.OfType<RichText>());
     }
 
     private string Heading()
     {
         // If starts recur at random, a longer window adds harmless ones to the total.
-        bool needsWindow = Starts.Any(rate =>
-            rate.Rate!.DependsOnWindow && ListedSets.Any(arm => arm.Returns is null && Occurs(rate, arm)));
+        bool needsWindow = StartRates.Any(rate =>
+            rate.Rate!.DependsOnWindow && ListedSets.Any(arm => arm.TimedReturns is null && Occurs(rate, arm)));
         string start = needsWindow ? $"Within {PeriodText.Length(rates)}, nodes diverged" : "Nodes diverged";
-        string sets = Diverged.Length == Sets.Length ? "every set" : Count(Diverged.Length, "set");
-        if (ListedSets.Length < Diverged.Length)
+        string sets = DivergedSets.Length == WorstArms.Length ? "every set" : Count(DivergedSets.Length, "set");
+        if (ListedSets.Length < DivergedSets.Length)
             return $"{start} with {sets}, of which these include the worst and best";
-        if (Diverged.Length == Sets.Length) return $"{start} with {sets}";
+        if (DivergedSets.Length == WorstArms.Length) return $"{start} with {sets}";
         return $"{start} with {Joined(ListedSets.Select(nameOf), "and")}";
     }
 
-    private RichText Item(DivergenceArm arm)
+    private RichText ListItem(DivergenceArm arm)
     {
-        CountedRate[] starts = Array.FindAll(Starts, rate => Occurs(rate, arm));
+        CountedRate[] starts = Array.FindAll(StartRates, rate => Occurs(rate, arm));
         List<RichText> facts = [];
-        if (Deciding.Contains(CountedRate.DivergedRuns.Metric) || !starts.Any(rate => Deciding.Contains(rate.Metric)))
-            facts.Add(CountedRate.DivergedRuns.Words(arm) + FrequencyText.Roles(arm));
+        if (DecidingMetrics.Contains(CountedRate.DivergedRuns.Metric)
+            || !starts.Any(rate => DecidingMetrics.Contains(rate.Metric)))
+            facts.Add(CountedRate.DivergedRuns.Words(arm) + FrequencyText.RolesNote(arm));
         facts.AddRange(starts.Select(rate => rate.Words(arm) + CalculatedRisk(rate, arm)));
         foreach ((CountedRate rate, string predicate) in Harms.Where(harm => Occurs(harm.Tally, arm)))
             facts.Add($"{rate.Words(arm)} {predicate}");
-        return $"{nameOf(arm)}{Condition(arm)}: {RichText.Join("; ", facts)}";
+        return $"{nameOf(arm)}{NameCondition(arm)}: {RichText.Join("; ", facts)}";
     }
 
     private static RichText CalculatedRisk(CountedRate rate, DivergenceArm arm)
@@ -103,7 +104,7 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
         return $" (calculated risk: {risk.Words})";
     }
 
-    private string Condition(DivergenceArm arm)
+    private string NameCondition(DivergenceArm arm)
     {
         DivergenceArm[] arms = [.. rates.Arms.Where(divergenceArm => divergenceArm.Set == arm.Set)];
         if (arms.Length == 1) return "";
@@ -111,32 +112,33 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
         return arms.Count(HasDiverged) > 1 ? $", at worst {where}" : $" {where}";
     }
 
-    private string? WithoutDivergence()
+    private string? CleanSetsLine()
     {
         if (CleanSets is []) return null;
-        int room = MaxSets - ListedSets.Length;
-        IEnumerable<DivergenceArm> named = CleanSets.OrderBy(arm => !Preferred.Contains(arm.Set)).Take(room);
+        int freeSlots = MaxNamedSets - ListedSets.Length;
+        IEnumerable<DivergenceArm> named = CleanSets.OrderBy(arm => !PreferredSets.Contains(arm.Set)).Take(freeSlots);
         List<string> names =
             [.. CleanSets.Intersect(named).Select(arm => nameOf(arm) + (WasExposed(arm) ? " (by chance)" : ""))];
-        if (CleanSets.Length > room) names.Add(Count(CleanSets.Length - room, "more set"));
+        if (CleanSets.Length > freeSlots) names.Add(Count(CleanSets.Length - freeSlots, "more set"));
         string each = CleanSets.Length > 1 ? " each" : "";
         return $"No node diverged with {Joined(names, "or")}, in {Count(CleanSets.Min(arm => arm.Runs), "run")}{each}.";
     }
 
     private string? UnknownLine()
     {
-        DivergenceArm[] open = Array.FindAll(Sets, arm => !HasDiverged(arm) && IsUnknown(arm));
-        if (open is []) return null;
-        return $"It is unknown how often nodes diverge with {OverrideText.Named(open, nameOf)}: a halt, or the end of "
+        DivergenceArm[] unknownSets = Array.FindAll(WorstArms, arm => !HasDiverged(arm) && IsUnknown(arm));
+        if (unknownSets is []) return null;
+        return $"It is unknown how often nodes diverge with {OverrideText.JoinAtMostFour(unknownSets, nameOf)}: a halt, or the end of "
             + "the observed period, came first.";
     }
 
     private string? BaseCaseLine()
     {
-        ILookup<bool, DivergenceArm> isBase = rates.Arms.ToLookup(arm => arm.Condition is null);
-        if (isBase.Count < 2 || isBase[true].Any(arm => HasDiverged(arm) || IsUnknown(arm) || WasExposed(arm)))
+        ILookup<bool, DivergenceArm> armsByIsBaseCase = rates.Arms.ToLookup(arm => arm.Condition is null);
+        if (armsByIsBaseCase.Count < 2
+            || armsByIsBaseCase[true].Any(arm => HasDiverged(arm) || IsUnknown(arm) || WasExposed(arm)))
             return null;
-        bool areBugs = !isBase[true].Any(arm => arm.HasBug) && isBase[false].All(arm => arm.HasBug);
+        bool areBugs = !armsByIsBaseCase[true].Any(arm => arm.HasBug) && armsByIsBaseCase[false].All(arm => arm.HasBug);
         return $"No node diverged {(areBugs ? "without a bug" : "in the base case")}.";
     }
 
@@ -150,13 +152,13 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     }
 
     /// <summary>Breaks ties between sets with equal counts.</summary>
-    private double? HighestRisk(DivergenceArm arm) => Starts.Max(rate => arm.CalculatedRisk(rate.Rate!)?.Value);
+    private double? HighestRisk(DivergenceArm arm) => StartRates.Max(rate => arm.CalculatedRisk(rate.Rate!)?.Value);
 
-    private static bool Occurs(CountedRate rate, DivergenceArm arm) => rate.In(arm)?.Events > 0;
+    private static bool Occurs(CountedRate rate, DivergenceArm arm) => rate.CountIn(arm)?.Events > 0;
 
     private static bool HasDiverged(DivergenceArm arm) => Occurs(CountedRate.DivergedRuns, arm);
 
     private static bool IsUnknown(DivergenceArm arm) => CountedRate.DivergedRuns.MayHideEvents(arm);
 
-    private static bool WasExposed(DivergenceArm arm) => UpgradeFindings.Unharmed(arm) > 0;
+    private static bool WasExposed(DivergenceArm arm) => UpgradeFindings.CountExposedButUndiverged(arm) > 0;
 }

@@ -18,22 +18,23 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         "publication-delay-p1", "target-view-duration", "at-max-view-duration", "controller-iae",
     ];
 
-    private readonly DisplayNames names = new(result, isMarked: false);
+    private readonly DisplayNames names = new(result, marksNotInFlowGo: false);
 
-    public static bool IsMechanism(string metric) => MechanismMetrics.Contains(PeriodMetrics.Plain(metric));
+    public static bool IsMechanism(string metric) => MechanismMetrics.Contains(PeriodMetrics.WithoutPeriod(metric));
 
     /// <summary>Null if nothing speaks against a leader.</summary>
     public RichText? Text()
     {
         if (result.Decision is not { } decision) return null;
-        Contrast[] quoted = result.Tune is null ? new LeaderGains(result, decision).Quoted : [];
-        Drawback? warned = result.Tune is { } tune ? new TuneText(result, tune).Warned : null;
+        Contrast[] quotedGains = result.Tune is null ? new LeaderGains(result, decision).QuotedGains : [];
+        Drawback? alreadyWarned = result.Tune is { } tune ? new TuneText(result, tune).WarnedDrawback : null;
         ILookup<string, Drawback> costs = PeriodCosts.FindAll(result).Concat(result.Drawbacks)
-            .Where(drawback => drawback != warned && IsCost(drawback) && !quoted.Any(gain => Mentions(gain, drawback)))
+            .Where(drawback => drawback != alreadyWarned && IsCost(drawback)
+                && !quotedGains.Any(gain => IsMentionedBy(gain, drawback)))
             .Where(drawback => !IsAtThreshold(drawback))
             .ToLookup(drawback => drawback.Contrast.Set);
-        IEnumerable<string> leaders = quoted.Select(gain => gain.Set).Union(Leaders(decision)).Take(MaxLeaders);
-        return Lists(leaders.SelectMany(set => costs[set]));
+        IEnumerable<string> leaders = quotedGains.Select(gain => gain.Set).Union(Leaders(decision)).Take(MaxLeaders);
+        return ListBySet(leaders.SelectMany(set => costs[set]));
     }
 
     /// <summary>Every drawback of the last swept value that meets the limits, as a reader takes that value for
@@ -43,29 +44,29 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         Drawback[] all = [.. PeriodCosts.FindAll(result).Concat(result.Sweep!.Costs)
             .Where(drawback => drawback.Contrast.Set == set && IsAtThreshold(drawback)
                 && drawback.Kind is not DrawbackKind.LargeChange)];
-        Drawback[] losses = [.. Losses(all).OrderBy(drawback => IsMechanism(drawback.Contrast.Metric))];
-        IEnumerable<RichText> further = losses.Skip(MaxQuoted)
+        Drawback[] losses = [.. SelectLosses(all).OrderBy(drawback => IsMechanism(drawback.Contrast.Metric))];
+        IEnumerable<RichText> furtherLosses = losses.Skip(MaxQuoted)
             .GroupBy(drawback => drawback.Kind is DrawbackKind.Worse ? "worse" : ContrastText.Word(drawback.Contrast))
             .Select(same => (RichText)$"also {same.Key} in {Strings.Joined(Titles(same), "and")}");
-        RichText[] items = [.. losses.Take(MaxQuoted).Select(Loss), .. further, .. OtherDrawbacks(all)];
-        return items is [] ? null : List($"Against {names.Set(set)}", items);
+        RichText[] items = [.. losses.Take(MaxQuoted).Select(DescribeLoss), .. furtherLosses, .. OtherDrawbacks(all)];
+        return items is [] ? null : FormatList($"Against {names.Set(set)}", items);
     }
 
     /// <summary>A list of drawbacks per set, shared by sets that have the same ones; null without any.</summary>
-    public RichText? Lists(IEnumerable<Drawback> drawbacks)
+    public RichText? ListBySet(IEnumerable<Drawback> drawbacks)
     {
         RichText[] lists =
         [
             .. from ofSet in drawbacks.GroupBy(drawback => drawback.Contrast.Set)
-               let items = Items([.. ofSet]).ToArray()
+               let items = ListItems([.. ofSet]).ToArray()
                group (Set: ofSet.Key, Items: items) by RichText.Concat(items) into same
-               select List($"Against {names.Sets(same.Select(entry => entry.Set))}", same.First().Items),
+               select FormatList($"Against {names.Sets(same.Select(entry => entry.Set))}", same.First().Items),
         ];
         return lists is [] ? null : RichText.Join("\n", lists);
     }
 
     /// <summary>A heading with its items. A single item without a colon stays on the heading's line.</summary>
-    private static RichText List(string heading, RichText[] items)
+    private static RichText FormatList(string heading, RichText[] items)
     {
         if (items is [var only] && !only.Text.Contains(':')) return $"{heading}: {only}";
         return AnswerLines.List(heading, items)!;
@@ -78,7 +79,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         // Beside a threshold, the costs of values that the runs give no reason to choose would only distract.
         bool hasNoChoice = result.Sweep is { Thresholds: [_, ..] } && decision.Standing.Candidate is null
             && decision.Outcome is DecisionOutcome.Equivalent or DecisionOutcome.Inconclusive;
-        return hasNoChoice ? [] : inFlowGo.Concat(RankingLeaders.Named(result, decision));
+        return hasNoChoice ? [] : inFlowGo.Concat(RankingLeaders.InAnswerOrder(result, decision));
     }
 
     /// <summary>Whether it is a drawback of the last swept value that meets the limits.</summary>
@@ -95,35 +96,35 @@ internal sealed class DrawbackSummary(ScenarioResult result)
             return drawback.Kind is not DrawbackKind.NotSignificant && !IsMechanism(drawback.Contrast.Metric);
         // The counts of divergence and of problems have lines of their own.
         if (CountedRate.Of(drawback.Contrast.Metric) is not null) return false;
-        return drawback.Kind is not DrawbackKind.NotSignificant || drawback.Contrast.IsSuspect
+        return drawback.Kind is not DrawbackKind.NotSignificant || drawback.Contrast.IsSuspectedLoss
             || drawback.Contrast.IsCostOfChange;
     }
 
     private bool IsDeciding(Drawback drawback) =>
-        ReportedMetrics.Deciding(result).Contains(PeriodMetrics.Plain(drawback.Contrast.Metric));
+        ReportedMetrics.Deciding(result).Contains(PeriodMetrics.WithoutPeriod(drawback.Contrast.Metric));
 
     /// <summary>Whether the line on a gain has a drawback already, as in a trade-off.</summary>
-    private static bool Mentions(Contrast gain, Drawback drawback)
+    private static bool IsMentionedBy(Contrast gain, Drawback drawback)
     {
         Contrast loss = drawback.Contrast;
         if ((gain.Metric, gain.Condition) != (loss.Metric, loss.Condition)) return false;
-        return gain.Reference == loss.Set || (gain.IsMixed && gain.Set == loss.Set);
+        return gain.Reference == loss.Set || (gain.IsMedianAgainstMean && gain.Set == loss.Set);
     }
 
     /// <summary>One loss for each metric, the most severe first.</summary>
-    private Drawback[] Losses(Drawback[] drawbacks) =>
+    private Drawback[] SelectLosses(Drawback[] drawbacks) =>
     [
         .. drawbacks.Where(drawback => drawback.Kind is DrawbackKind.Worse or DrawbackKind.NotSignificant)
             .OrderByDescending(IsDeciding).ThenBy(drawback => drawback.Kind)
             .ThenByDescending(drawback => drawback.IsOffSchedule).ThenByDescending(drawback => drawback.IsSerious)
             .ThenBy(drawback => drawback.Contrast.Reference != result.Sets[0])
-            .DistinctBy(drawback => PeriodMetrics.Plain(drawback.Contrast.Metric)),
+            .DistinctBy(drawback => PeriodMetrics.WithoutPeriod(drawback.Contrast.Metric)),
     ];
 
-    private IEnumerable<RichText> Items(Drawback[] drawbacks)
+    private IEnumerable<RichText> ListItems(Drawback[] drawbacks)
     {
-        Drawback[] losses = Losses(drawbacks);
-        if (losses is [var mostSevere, ..]) yield return Loss(mostSevere);
+        Drawback[] losses = SelectLosses(drawbacks);
+        if (losses is [var mostSevere, ..]) yield return DescribeLoss(mostSevere);
         if (losses.Skip(1).Where(drawback => drawback.Kind is DrawbackKind.Worse).ToArray() is [_, ..] others)
             yield return $"also worse in {NameMetrics(others)}";
         foreach (RichText item in OtherDrawbacks(drawbacks)) yield return item;
@@ -134,15 +135,15 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         if (Array.FindAll(drawbacks, drawback => drawback.Kind is DrawbackKind.RareHarm) is [_, ..] rare)
             yield return $"rare runs are worse in {NameMetrics(rare)}";
         if (Array.Find(drawbacks, drawback => drawback.Kind is DrawbackKind.MoreBlocks) is { } blocks)
-            yield return DrawbackText.MoreBlocks(blocks.Contrast) + Than(blocks.Contrast);
+            yield return DrawbackText.DescribeMoreBlocks(blocks.Contrast) + ThanPhrase(blocks.Contrast);
     }
 
-    private RichText Loss(Drawback drawback)
+    private RichText DescribeLoss(Drawback drawback)
     {
         Contrast loss = drawback.Contrast;
         if (new ResultCells(result).Format(loss.Metric, loss.Set, loss.Condition) is not { } cell)
             return $"worse in {NameMetrics([drawback])}";
-        RichText values = LeaderGains.Values(result, loss, names);
+        RichText values = LeaderGains.DescribeValues(result, loss, names);
         if (drawback.Kind is DrawbackKind.NotSignificant) return $"{values} ({ContrastText.Word(loss)})";
         if (drawback.IsOffSchedule)
             return $"epochs end {cell.Words} {(loss.SetValue < 0 ? "early" : "late")}"
@@ -151,8 +152,9 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     }
 
     /// <summary>Whether a value includes the disturbance, although the verdict is by period.</summary>
-    private bool IsPooled(Contrast loss) => result.RankingMetrics.Any(RunPeriods.Has)
-        && !RunPeriods.Has(loss.Metric) && !Recovery.Has(loss.Metric) && !PeriodMetrics.IsLatency(loss.Metric)
+    private bool IsPooled(Contrast loss) => result.RankingMetrics.Any(RunPeriods.IsMetricByPeriod)
+        && !RunPeriods.IsMetricByPeriod(loss.Metric) && !Recovery.IsRecoveryMetric(loss.Metric)
+        && !PeriodMetrics.IsLatency(loss.Metric)
         && SamplePeriods.Of(result, loss.Set, loss.Condition) is { IsDisturbed: true };
 
     private string NameMetrics(Drawback[] drawbacks)
@@ -166,6 +168,6 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         .DistinctBy(loss => loss.Metric).Select(loss => BlockTitle.Format(result, loss.Metric, loss.Condition))];
 
     /// <summary>Names the reference, unless it is the baseline.</summary>
-    private string Than(Contrast cost) =>
+    private string ThanPhrase(Contrast cost) =>
         cost.Reference == result.Estimates[0].Set ? "" : $" than with {names.Set(cost.Reference)}";
 }

@@ -19,25 +19,25 @@ internal static class DrawbackText
         || contrast.Metric == WindowMetrics.IncorrectSeal.Name;
 
     /// <summary>The work that a higher block rate adds.</summary>
-    public static RichText MoreBlocks(Contrast rate) =>
+    public static RichText DescribeMoreBlocks(Contrast rate) =>
         $"{MetricFormatter.Percent(rate.Difference!.Value / rate.ReferenceValue!.Value)} more blocks to execute";
 
     private static RichText Line(ScenarioResult result, Drawback drawback, string sets)
     {
         Contrast contrast = drawback.Contrast;
-        MetricFormatter names = new(result.Labelled(contrast.Metric), []);
+        MetricFormatter format = new(result.LabelledMetric(contrast.Metric), []);
         string start =
             $"{(drawback.Kind is DrawbackKind.LargeChange ? "Side effect" : "Drawback")} of {sets}: ";
         string where = MetricFormatter.Under(contrast, result);
         if (drawback.Kind is DrawbackKind.MoreBlocks)
-            return $"{start}{MoreBlocks(contrast)}, verify and store than with {contrast.Reference}{where}.";
+            return $"{start}{DescribeMoreBlocks(contrast)}, verify and store than with {contrast.Reference}{where}.";
         if (drawback.Kind is DrawbackKind.RareHarm)
         {
             double mean = contrast.MeanDifference!.Value;
-            RichText size = new MetricFormatter(contrast.Metric, [], mean).Step(mean);
+            RichText size = new MetricFormatter(contrast.Metric, [], mean).FormatDifferenceSize(mean);
             string direction = mean > 0 ? "higher" : "lower";
-            string caveat = contrast.IsMixed ? "" : " (not significant)";
-            return $"{start}rare runs make {names.DisplayName} {size} {direction} on average "
+            string caveat = contrast.IsMedianAgainstMean ? "" : " (not significant)";
+            return $"{start}rare runs make {format.DisplayName} {size} {direction} on average "
                 + $"than with {contrast.Reference}{where}{caveat}.";
         }
 
@@ -48,7 +48,7 @@ internal static class DrawbackText
             if (NoVerdictText.Hint(contrast) is { } hint) verdict += $": {hint}";
         }
 
-        return $"{start}{names.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} "
-            + $"({ContrastText.Gap(contrast)}{verdict}).";
+        return $"{start}{format.Subject} {ContrastText.Values(contrast)} with {contrast.Reference}{where} "
+            + $"({ContrastText.DescribeDifference(contrast)}{verdict}).";
     }
 }

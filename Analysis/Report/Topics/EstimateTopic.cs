@@ -8,15 +8,15 @@ namespace FlowSim.Analysis.Report;
 internal static class EstimateTopic
 {
     public static AnswerContent Describe(ScenarioResult result) =>
-        new() { Details = Deciding(result), Notes = Notes(result) };
+        new() { Details = DescribeMainInput(result), Notes = Notes(result) };
 
     /// <summary>Names the study input that most affects the estimated divergence; empty without an estimate.</summary>
-    public static IEnumerable<RichText> Deciding(ScenarioResult result) =>
-        InAnswer(result).Select(Deciding).OfType<RichText>();
+    public static IEnumerable<RichText> DescribeMainInput(ScenarioResult result) =>
+        SelectReported(result).Select(DescribeMainInput).OfType<RichText>();
 
     /// <summary>Notes that state the estimates behind the report's conclusion.</summary>
     private static IEnumerable<RichText> Notes(ScenarioResult result) =>
-        from estimate in InAnswer(result)
+        from estimate in SelectReported(result)
         let rate = result.Divergence?.Arms
             .FirstOrDefault(arm => arm.Condition is null && arm.Set == estimate.Set)
             ?.Find(Role.Execution)?.Nodes.Rate
@@ -31,18 +31,19 @@ internal static class EstimateTopic
     /// Names the study input that the estimate is most sensitive to, among those that can lower it. Also names the
     /// input with the widest range, if different. Null if no input moves the estimate beyond its sampling error.
     /// </summary>
-    public static RichText? Deciding(ScheduleEstimate estimate)
+    public static RichText? DescribeMainInput(ScheduleEstimate estimate)
     {
-        (double written, double noise) = (estimate.Share, 3 * estimate.StandardError);
-        if (estimate.Inputs is not [var widest, ..] || widest.Span(written) <= noise) return null;
-        RichText subject = $"The estimated divergence of {estimate.Set}, {EstimateText.Percent(written)},";
-        RichText raised = Text(widest.Ends(written).High);
-        if (estimate.Inputs.FirstOrDefault(effect => written - effect.Ends(written).Low.Share > noise) is not { } input)
-            return $"{subject} would rise most with {widest.Called}: {raised}.";
-        (InputLevel low, InputLevel high) = input.Ends(written);
-        string relation = low.Share <= written / 2 ? "is mostly set by" : "is most sensitive to";
-        RichText text = $"{subject} {relation} {input.Called}: {Text(low)}, {Text(high)}.";
-        if (!ReferenceEquals(input, widest)) text += Say($" It would rise more with {widest.Called}: {raised}.");
+        (double shareAsWritten, double noise) = (estimate.Share, 3 * estimate.StandardError);
+        if (estimate.Inputs is not [var widest, ..] || widest.ShareRange(shareAsWritten) <= noise) return null;
+        RichText subject = $"The estimated divergence of {estimate.Set}, {EstimateText.Percent(shareAsWritten)},";
+        RichText highestText = DescribeLevel(widest.LowestAndHighest(shareAsWritten).High);
+        if (estimate.Inputs.FirstOrDefault(effect =>
+            shareAsWritten - effect.LowestAndHighest(shareAsWritten).Low.Share > noise) is not { } input)
+            return $"{subject} would rise most with {widest.Called}: {highestText}.";
+        (InputLevel low, InputLevel high) = input.LowestAndHighest(shareAsWritten);
+        string relation = low.Share <= shareAsWritten / 2 ? "is mostly set by" : "is most sensitive to";
+        RichText text = $"{subject} {relation} {input.Called}: {DescribeLevel(low)}, {DescribeLevel(high)}.";
+        if (!ReferenceEquals(input, widest)) text += Say($" It would rise more with {widest.Called}: {highestText}.");
         return text + string.Concat(estimate.Inputs.Where(effect => effect.IsCapped && !ReferenceEquals(effect, input))
             .Select(effect => $" The window limits the range of {effect.Called}."));
     }
@@ -54,11 +55,11 @@ internal static class EstimateTopic
         ["", "lowest", "highest"],
         [
             .. from input in estimate.Inputs
-               let ends = input.Ends(estimate.Share)
+               let ends = input.LowestAndHighest(estimate.Share)
                let hasEffect = !EstimateText.Percent(ends.Low.Share).Equals(EstimateText.Percent(ends.High.Share))
                let capNote = input.IsCapped ? " (the window's limit)" : ""
                select hasEffect
-                   ? (RichText[])[input.Name, Text(ends.Low), Text(ends.High) + capNote]
+                   ? (RichText[])[input.Name, DescribeLevel(ends.Low), DescribeLevel(ends.High) + capNote]
                    : [input.Name, "no effect", ""],
         ], []);
 
@@ -73,8 +74,8 @@ internal static class EstimateTopic
         ], [])
     { LabelColumns = 2 };
 
-    private static IEnumerable<ScheduleEstimate> InAnswer(ScenarioResult result) =>
-        result.ScheduleEstimates?.Where(estimate => result.HasOnlySets && estimate.Inputs.Count > 0) ?? [];
+    private static IEnumerable<ScheduleEstimate> SelectReported(ScenarioResult result) =>
+        result.ScheduleEstimates?.Where(estimate => result.HasOnlyOwnSets && estimate.Inputs.Count > 0) ?? [];
 
-    private static RichText Text(InputLevel level) => $"{EstimateText.Percent(level.Share)} {level.Called}";
+    private static RichText DescribeLevel(InputLevel level) => $"{EstimateText.Percent(level.Share)} {level.Called}";
 }

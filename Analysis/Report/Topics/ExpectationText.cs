@@ -18,7 +18,7 @@ internal static class ExpectationText
     /// <summary>Null without expectations.</summary>
     private static RichText? Sentence(ScenarioResult result)
     {
-        if (Misses(result).ToArray() is [_, ..] misses) return Missed(result, misses);
+        if (Misses(result).ToArray() is [_, ..] misses) return DescribeMisses(result, misses);
         if (result.Expectations is []) return null;
 
         // None was missed, so every expectation with runs is met.
@@ -31,24 +31,24 @@ internal static class ExpectationText
     }
 
     private static IEnumerable<ResultProblem> Misses(ScenarioResult result) =>
-        ProblemFindings.Where(result, ProblemKind.ExpectationMissed);
+        ProblemFindings.ProblemsOfKind(result, ProblemKind.ExpectationMissed);
 
     /// <summary>Names the first bound that is missed, or else one that could not be judged, and counts the others.
     /// </summary>
-    private static string Missed(ScenarioResult result, ResultProblem[] misses)
+    private static string DescribeMisses(ScenarioResult result, ResultProblem[] misses)
     {
         IGrouping<(string Bound, bool IsUnknown), ResultProblem>[] bounds = [.. misses
             .GroupBy(problem =>
-                (ProblemFindings.BoundOf(problem), IsUnknown: problem.Bound?.Verdict is BoundVerdict.Unknown))
+                (ProblemFindings.BoundTextOf(problem), IsUnknown: problem.Bound?.Verdict is BoundVerdict.Unknown))
             .OrderBy(same => same.Key.IsUnknown)];
-        string where = new Places(result, new DisplayNames(result, isMarked: false))
+        string where = new Places(result, new DisplayNames(result, marksNotInFlowGo: false))
             .Locate([.. bounds[0].Select(problem => new FindingScope(problem.Set, problem.Condition))]);
         int unknown = bounds.Skip(1).Count(same => same.Key.IsUnknown), missed = bounds.Length - 1 - unknown;
-        string more = "";
-        if (missed > 0) more += Invariant($", and {missed} more did not hold");
-        if (unknown > 0) more += Invariant($", and {unknown} more could not be judged");
+        string othersNote = "";
+        if (missed > 0) othersNote += Invariant($", and {missed} more did not hold");
+        if (unknown > 0) othersNote += Invariant($", and {unknown} more could not be judged");
         return bounds[0].Key.IsUnknown
-            ? $"Not confirmed: the expectation {bounds[0].Key.Bound} could not be judged{where}{more}."
-            : $"Not as expected: {bounds[0].Key.Bound} was missed{where}{more}.";
+            ? $"Not confirmed: the expectation {bounds[0].Key.Bound} could not be judged{where}{othersNote}."
+            : $"Not as expected: {bounds[0].Key.Bound} was missed{where}{othersNote}.";
     }
 }

@@ -15,15 +15,16 @@ internal static class ExposureText
         if (!result.Subject.IsUpgrade() || !ReportedMetrics.CountsExposure(result)) return null;
         DivergenceResult rates = result.Divergence!;
         ArmExposure[] arms =
-            [.. rates.Arms.Select(arm => arm.Exposure).OfType<ArmExposure>().Where(arm => !arm.IsZero)];
+            [.. rates.Arms.Select(arm => arm.Exposure).OfType<ArmExposure>().Where(arm => !arm.IsZeroByConstruction)];
         if (arms.Length == 0) return null;
-        RichText[] sentences = [.. new[] { TimeBehind(rates), NoExposure(arms), BugNote(arms) }.OfType<RichText>()];
-        RichText?[] risks = sentences.Length == 0 ? [] : [RichText.Join(" ", sentences)];
+        RichText[] sentences =
+            [.. new[] { DescribeTimeBehind(rates), ExplainNoExposure(arms), BugNote(arms) }.OfType<RichText>()];
+        RichText?[] riskText = sentences.Length == 0 ? [] : [RichText.Join(" ", sentences)];
         bool isRequested = IsRequested(result) && result.Runs > 1;
-        bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, Diverged.Value: > 0 });
+        bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, DivergedPerUpgrade.Value: > 0 });
         bool reportsPeriod = result.Runs > 1 && (isRequested || hasDiverged);
         bool isInResults = ReportedMetrics.ShowsExposure(result);
-        string[] periodCaveats = [.. Periods(rates, arms)];
+        string[] periodCaveats = [.. ListPeriodCaveats(rates, arms)];
         ExposureTable table = new(result);
         return new AnswerContent
         {
@@ -31,11 +32,11 @@ internal static class ExposureText
             Assumptions =
             [
                 .. periodCaveats.Where(_ => reportsPeriod).Select(text => ("period", (RichText?)text)),
-                .. risks.Where(_ => isRequested && isInResults).Select(risk => ("exposure", risk)),
+                .. riskText.Where(_ => isRequested && isInResults).Select(risk => ("exposure", risk)),
             ],
-            Details = isRequested && isInResults ? [] : risks,
+            Details = isRequested && isInResults ? [] : riskText,
             Notes = reportsPeriod ? [] : [.. periodCaveats],
-            Tables = result.Runs > 1 ? [table.Whole(), .. table.ByTimeBehind()] : [],
+            Tables = result.Runs > 1 ? [table.BuildTable(), .. table.ByTimeBehind()] : [],
         };
     }
 
@@ -44,24 +45,24 @@ internal static class ExposureText
         result.PrimaryMetrics is not [var main, ..] || RankingLeaders.CountsDivergence(main);
 
     /// <summary>How far behind the exposed starts were, which decides their risk.</summary>
-    private static RichText? TimeBehind(DivergenceResult rates)
+    private static RichText? DescribeTimeBehind(DivergenceResult rates)
     {
         RiskCurve[] curves = RiskCurve.Compute(rates);
         if (curves.Length == 0) return null;
         double[] times = [.. curves.SelectMany(curve => curve.Starts).Select(start => start.SecondsBehind)];
-        RichText[] ends = [Time(times.Min()), Time(times.Max())];
-        RichText range = RichText.Join(" to ", ends.Distinct());
+        RichText[] timeRange = [Time(times.Min()), Time(times.Max())];
+        RichText range = RichText.Join(" to ", timeRange.Distinct());
         return Say($"Exposed starts were {range} behind")
-            + (curves is [var only] ? Say($"; {Risks(only)}.") : " the activation.");
+            + (curves is [var only] ? Say($"; {DescribeRisks(only)}.") : " the activation.");
     }
 
     /// <summary>The risk for a minute, an hour and a day behind, up to the first that is all but certain.</summary>
-    private static RichText Risks(RiskCurve curve)
+    private static RichText DescribeRisks(RiskCurve curve)
     {
         List<RichText> parts = [];
         foreach (double time in (double[])[RiskCurve.Minute, RiskCurve.Hour, RiskCurve.Day])
         {
-            double risk = curve.At(time);
+            double risk = curve.RiskAt(time);
             parts.Add(Say($"{RiskText.Percent(risk)} at {Time(time)}"));
             if (risk > 0.99) break;
         }
@@ -75,10 +76,10 @@ internal static class ExposureText
         : null;
 
     /// <summary>Explains a result without an exposed start, although the plan allows one.</summary>
-    private static string? NoExposure(ArmExposure[] arms)
+    private static string? ExplainNoExposure(ArmExposure[] arms)
     {
         static bool IsUnexposed(ArmExposure arm) =>
-            arm is { IsSplit: true, Risk: null, Diverged: { Value: 0, Unfinished: 0 } };
+            arm is { IsExposureTimesRisk: true, Risk: null, DivergedPerUpgrade: { Value: 0, CensoredRuns: 0 } };
         if (!arms.All(IsUnexposed)) return null;
         return "No start was exposed: no execution node ran the new image on old blocks, which is the risky event."
             + (arms.All(arm => arm.PauseOutlastsBackups)
@@ -88,7 +89,7 @@ internal static class ExposureText
     }
 
     /// <summary>Says why a longer window would show more diverged nodes or exposed starts.</summary>
-    private static IEnumerable<string> Periods(DivergenceResult rates, ArmExposure[] arms)
+    private static IEnumerable<string> ListPeriodCaveats(DivergenceResult rates, ArmExposure[] arms)
     {
         string observed = $"the {PeriodText.Length(rates)} observed";
         string[] causes = [.. arms.OrderBy(arm => arm.Source).Select(CauseOf).OfType<string>().Distinct()];
@@ -100,7 +101,7 @@ internal static class ExposureText
 
         if (rates.Arms.Any(arm => arm.HasOlderBackups))
             yield return "The backups are older than the runs, so only the calculated risk uses their whole age.";
-        else if (arms.Any(arm => arm is { IsSplit: true, OutlastsWindow: true }))
+        else if (arms.Any(arm => arm is { IsExposureTimesRisk: true, OutlastsWindow: true }))
             yield return $"Starts outside {observed} are exposed too; a longer 'divergence-window' counts them.";
     }
 

@@ -10,7 +10,7 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate rate)
     /// given.</summary>
     private const int MaxConditions = 3;
 
-    private readonly DivergenceArm[] arms = [.. result.Arms.Where(arm => rate.In(arm) is not null)];
+    private readonly DivergenceArm[] arms = [.. result.Arms.Where(arm => rate.CountIn(arm) is not null)];
 
     /// <summary>Whether the sentences give every count.</summary>
     public bool IsComplete => arms.Length <= MaxConditions;
@@ -20,19 +20,22 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate rate)
     {
         if (result.Arms.All(arm => arm.Set == result.Arms[0].Set))
             return new FrequencyText(result, CountedRate.DivergedRuns).Sentences();
-        return new DivergenceCounts(result, arm => arm.OwnName + (arm.Drawback is null ? "" : ArmLabels.NotInFlowGo))
+        return new DivergenceCounts(result, arm => arm.NameWithoutCondition
+            + (arm.Drawback is null ? "" : ArmLabels.NotInFlowGo))
             .Text();
     }
 
     /// <summary>A note such as <c> (execution nodes in 3)</c> for a count of diverged runs, which includes every role;
     /// empty if execution nodes diverged in all of them.</summary>
-    public static string Roles(DivergenceArm arm)
+    public static string RolesNote(DivergenceArm arm)
     {
         Role[] roles = [.. arm.Roles.Where(role => role.Nodes.Events > 0).Select(role => role.Role)];
-        int ofExecution = arm.Cases.Where(windowed => windowed is { DivergedInWindow: true, Case.Role: Role.Execution })
+        int runsWithExecutionNodes = arm.Cases
+            .Where(windowed => windowed is { DivergedInWindow: true, Case.Role: Role.Execution })
             .DistinctBy(windowed => windowed.Run).Count();
-        if (roles is [] || ofExecution == arm.RunsWithDivergence.Events) return "";
-        return ofExecution > 0 ? FormattableString.Invariant($" (execution nodes in {ofExecution})")
+        if (roles is [] || runsWithExecutionNodes == arm.RunsWithDivergence.Events) return "";
+        return runsWithExecutionNodes > 0
+            ? FormattableString.Invariant($" (execution nodes in {runsWithExecutionNodes})")
             : $" (only {Joined(roles.Select(NameOf), "and")} nodes)";
     }
 
@@ -44,24 +47,25 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate rate)
         if (result.Arms.Count == 1) return $"{MetricFormatter.Capitalized(rate.Event)} in {Counts(first)}.";
 
         bool areBugs = others is [_, ..] && !first.HasBug && others.All(arm => arm.HasBug);
-        string opening = Sentence(areBugs ? "Without a bug" : Under([first.Condition]), Counts(first));
-        ILookup<string, string?> alike = others.ToLookup(Counts, arm => arm.Condition);
-        if (alike.Count < MaxConditions)
-            return string.Join(' ', alike.Select(same => Sentence(Under([.. same]), same.Key)).Prepend(opening));
+        string opening = Sentence(areBugs ? "Without a bug" : NameConditions([first.Condition]), Counts(first));
+        ILookup<string, string?> conditionsByCounts = others.ToLookup(Counts, arm => arm.Condition);
+        if (conditionsByCounts.Count < MaxConditions)
+            return string.Join(' ', conditionsByCounts.Select(same => Sentence(NameConditions([.. same]), same.Key))
+                .Prepend(opening));
         string range = $"{Counts(others.MinBy(Share)!)} at best, and in {Counts(others.MaxBy(Share)!)} at worst";
         return $"{opening} {Sentence("Under the other conditions", range)}";
     }
 
     private string Sentence(string where, string counts) => $"{where}, {rate.Event} in {counts}.";
 
-    private static string Under(string?[] names) => names switch
+    private static string NameConditions(string?[] names) => names switch
     {
         [null] => "In the base case",
         [var only] => $"Under condition '{only}'",
         _ => $"Under {Joined(names.Select(name => $"'{name}'"), "and")}",
     };
 
-    private string Counts(DivergenceArm arm) => $"{rate.Fraction(arm)} {rate.NounFor(rate.In(arm)!.Total)}";
+    private string Counts(DivergenceArm arm) => $"{rate.Fraction(arm)} {rate.NounFor(rate.CountIn(arm)!.Total)}";
 
-    private double Share(DivergenceArm arm) => (double)rate.In(arm)!.Events / rate.In(arm)!.Total;
+    private double Share(DivergenceArm arm) => (double)rate.CountIn(arm)!.Events / rate.CountIn(arm)!.Total;
 }

@@ -9,21 +9,21 @@ namespace FlowSim.Analysis.Report;
 /// release changed their results.</summary>
 internal static class HaltRiskText
 {
-    private static readonly double[] Shares = [0.0001, 0.001, 0.01, 0.1, 1];
+    private static readonly double[] TabulatedShares = [0.0001, 0.001, 0.01, 0.1, 1];
 
     /// <summary>The estimates and their assumptions; null without any.</summary>
     public static AnswerContent? Describe(ScenarioResult result)
     {
         if (result.HaltRisk is not { Estimated: [_, ..] arms } risk) return null;
-        ArmHaltRisk? only = Only(result);
-        SummaryTable table = Table(result, arms);
+        ArmHaltRisk? only = FindOnlyArm(result);
+        SummaryTable table = BuildTable(result, arms);
         return new AnswerContent
         {
             Verdict = [only is null ? null : Answer(only.AsWritten!)],
-            Reasons = [Basis(result), .. Safest(result, arms)],
+            Reasons = [Basis(result), .. DescribeSafest(result, arms)],
             Assumptions = risk.BreakEvens.Select(breakEven => ("release", (RichText?)Text(breakEven))),
             Tables = [table],
-            Key = only is null ? null : WithWrittenShare(table, arms),
+            KeyTableSource = only is null ? null : WithWrittenShare(table, arms),
         };
 
         RichText Text(ShareBreakEven breakEven)
@@ -39,15 +39,15 @@ internal static class HaltRiskText
     }
 
     /// <summary>The qualifier of a conclusion that rests on the estimates; null for other conclusions.</summary>
-    private static string? Basis(ScenarioResult result) => Only(result) is null
-        && result.HaltRisk?.Estimated.Any(arm => result.PrimaryMetrics.Any(arm.Estimates)) is true
+    private static string? Basis(ScenarioResult result) => FindOnlyArm(result) is null
+        && result.HaltRisk?.Estimated.Any(arm => result.PrimaryMetrics.Any(arm.HasEstimateOf)) is true
             ? "Estimated from critical chunks."
             : null;
 
     /// <summary>The arm whose estimate is the conclusion of a study without a comparison; otherwise null.</summary>
     /// <remarks>An arm with a <c>DirectBecause</c> has no estimate, as its halts are counted directly.</remarks>
-    public static ArmHaltRisk? Only(ScenarioResult result) =>
-        result is { Arms.Count: 1, HasOnlySets: true, Downtime: null }
+    public static ArmHaltRisk? FindOnlyArm(ScenarioResult result) =>
+        result is { Arms.Count: 1, HasOnlyOwnSets: true, Downtime: null }
             && result.HaltRisk?.Arms[0] is { DirectBecause: null } arm ? arm : null;
 
     public static string Assumptions(ArmHaltRisk[] arms)
@@ -60,18 +60,18 @@ internal static class HaltRiskText
             + "during the restarts, plus 30 s.";
     }
 
-    private static RichText Answer(ShareRisk at)
+    private static RichText Answer(ShareRisk atShare)
     {
-        var risk = FormattedValue.Of(at.Risk, Notation.Risk);
-        RichText downtime = at.DowntimeSeconds is not { } down ? ""
-            : Say($", and the expected downtime {FormattedValue.Of(down, Notation.Downtime)}");
-        return $"If {Notation.Written.Text(at.Share)} of chunks change, the estimated halt risk is {risk} "
+        var risk = FormattedValue.Of(atShare.Risk, Notation.Risk);
+        RichText downtime = atShare.DowntimeSeconds is not { } downtimeSeconds ? ""
+            : Say($", and the expected downtime {FormattedValue.Of(downtimeSeconds, Notation.Downtime)}");
+        return $"If {Notation.Written.Text(atShare.Share)} of chunks change, the estimated halt risk is {risk} "
             + $"({risk.Interval(UnitAt.Both)}){downtime}.";
     }
 
     /// <summary>Names the arm with the fewest critical chunks, preferring those in flow-go, if a sign test shows it
     /// safer than an arm that it does not already beat.</summary>
-    private static IEnumerable<string> Safest(ScenarioResult result, ArmHaltRisk[] arms) =>
+    private static IEnumerable<string> DescribeSafest(ScenarioResult result, ArmHaltRisk[] arms) =>
         from arm in arms.Where(arm => arm.Condition == result.Conditions[0])
             .OrderByDescending(arm => result.IsInFlowGo(arm.Set)).ThenBy(arm => arm.CriticalChunks).Take(1)
         where arm.SaferThan.Any(other => result.Decision?.Beats(arm.Set, other) != true)
@@ -83,7 +83,7 @@ internal static class HaltRiskText
     private static SummaryTable WithWrittenShare(SummaryTable table, ArmHaltRisk[] arms)
     {
         List<(string Heading, Func<ShareRisk, RichText> Cell)> columns =
-            [("as written (95% CI)", at => FormattedValue.Of(at.Risk, Notation.Risk).Compact)];
+            [("as written (95% CI)", atShare => FormattedValue.Of(atShare.Risk, Notation.Risk).Compact)];
         if (arms.Any(arm => arm.OutageSeconds is not null)) columns.Add(("its downtime", Downtime));
         return table with
         {
@@ -92,15 +92,16 @@ internal static class HaltRiskText
                 (RichText[])[row[0], .. columns.Select(column => column.Cell(arm.AsWritten!)), .. row.Skip(1)])],
         };
 
-        static RichText Downtime(ShareRisk at) =>
-            at.DowntimeSeconds is { } down ? FormattedValue.Of(down, Notation.Downtime).Compact : "-";
+        static RichText Downtime(ShareRisk atShare) =>
+            atShare.DowntimeSeconds is { } downtimeSeconds
+                ? FormattedValue.Of(downtimeSeconds, Notation.Downtime).Compact : "-";
     }
 
-    private static SummaryTable Table(ScenarioResult result, ArmHaltRisk[] arms)
+    private static SummaryTable BuildTable(ScenarioResult result, ArmHaltRisk[] arms)
     {
         string downtime = arms.Any(arm => arm.OutageSeconds is not null) ? " (and downtime, min)" : "";
         return new SummaryTable($"Estimated halt risk{downtime} by share of changed chunks",
-            ["", "critical (cap)", .. Shares.Select(share => Notation.Risk.Text(share).Text)],
+            ["", "critical (cap)", .. TabulatedShares.Select(share => Notation.Risk.Text(share).Text)],
             [.. arms.Select(RowOf)], [Assumptions(arms)]);
 
         RichText[] RowOf(ArmHaltRisk arm)
@@ -111,11 +112,12 @@ internal static class HaltRiskText
             return
             [
                 label, Invariant($"{arm.CriticalChunks:0.##} ({arm.MostCriticalChunks})"),
-                .. arm.ByShare.Where(at => Shares.Contains(at.Share)).Select(RiskCell),
+                .. arm.ByShare.Where(atShare => TabulatedShares.Contains(atShare.Share)).Select(RiskCell),
             ];
         }
 
-        static RichText RiskCell(ShareRisk at) => Notation.Risk.Text(at.Risk.Value)
-            + (at.DowntimeSeconds is { } down ? Say($" ({FormattedValue.Of(down, Notation.Downtime).Number})") : "");
+        static RichText RiskCell(ShareRisk atShare) => Notation.Risk.Text(atShare.Risk.Value)
+            + (atShare.DowntimeSeconds is { } downtimeSeconds
+                ? Say($" ({FormattedValue.Of(downtimeSeconds, Notation.Downtime).Number})") : "");
     }
 }

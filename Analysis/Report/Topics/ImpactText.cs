@@ -17,14 +17,14 @@ internal static class ImpactText
     {
         if (scenario.Divergence is not { } result) return null;
         DivergenceArm[] arms = ArmsOf(scenario);
-        bool isNamed = result.Arms.Count > 1;
+        bool namesArms = result.Arms.Count > 1;
         // A verdict on latency compares the sets itself.
-        bool isJudged = scenario.Subject is not AnswerSubject.Impact && ShortRuns.Matter(scenario);
-        DivergenceArm[] measured = isJudged ? [] : [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
-        string[] latencies = measured is [] ? [] : LatencySubject.OfImpact(scenario);
+        bool hasLatencyVerdict = scenario.Subject is not AnswerSubject.Impact && ShortRuns.AnswerNeedsPeriods(scenario);
+        DivergenceArm[] measured = hasLatencyVerdict ? [] : [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
+        string[] latencies = measured is [] ? [] : LatencySubject.ImpactLatencies(scenario);
 
         // The last of the latencies chooses the sets, and the sentences give them all.
-        SetPeriod[] reported = latencies is [] ? [] : Select(scenario, measured, latencies[^1]);
+        SetPeriod[] reported = latencies is [] ? [] : SelectPeriods(scenario, measured, latencies[^1]);
         RichText[] summary = reported is [] && measured is not [] ? [CsvHint]
             : [.. reported.Select(entry => Sentence(entry, latencies)).OfType<RichText>()];
         bool isVerdict = scenario.Subject is AnswerSubject.Impact;
@@ -33,13 +33,13 @@ internal static class ImpactText
             Verdict = isVerdict ? summary : [],
             Reasons = isVerdict || !scenario.AsksVerdict ? [] : summary,
             Details = scenario.AsksVerdict ? [] : summary,
-            Assumptions = LeftOut(arms, isNamed).Select(text => ("impact", (RichText?)text)),
-            Tables = PeriodChanges.Table(scenario),
+            Assumptions = DescribeOmittedRuns(arms, namesArms).Select(text => ("impact", (RichText?)text)),
+            Tables = PeriodChanges.BuildTable(scenario),
             Values = isVerdict ? [] : [.. reported.SelectMany(CoursesOf).Distinct()],
         };
 
         IEnumerable<RichText> CoursesOf(SetPeriod entry) =>
-            latencies.SelectMany(latency => PeriodTopic.Course(entry.Sample, latency, entry.Where));
+            latencies.SelectMany(latency => PeriodTopic.DescribeByPeriod(entry.Sample, latency, entry.Where));
     }
 
     /// <summary>The arms with an impact, each marked if flow-go lacks its rules.</summary>
@@ -53,19 +53,20 @@ internal static class ImpactText
 
     /// <summary>Chooses what gets a sentence: the sets with the lowest and the highest latency after the rollout, and
     /// then the set with the highest during it.</summary>
-    private static SetPeriod[] Select(ScenarioResult result, DivergenceArm[] arms, string latency)
+    private static SetPeriod[] SelectPeriods(ScenarioResult result, DivergenceArm[] arms, string latency)
     {
-        bool isNamed = result.Divergence!.Arms.Count > 1;
+        bool namesArms = result.Divergence!.Arms.Count > 1;
         SetPeriod[] sets =
         [
-            .. from sample in SamplePeriods.All(result)
+            .. from sample in SamplePeriods.FindAll(result)
                let divergenceArm = PrintedRates.ArmOf(result, sample.Set, sample.Condition)
                from arm in arms.Where(
                    entry => (entry.Scenario, entry.Set) == (divergenceArm?.Scenario, divergenceArm?.Set))
-               orderby sample.In(latency, Period.After)?.Value ?? double.MaxValue
-               select new SetPeriod(sample, isNamed ? $" under {ArmLabels.Qualified(arm)}" : "", Period.After),
+               orderby sample.MedianIn(latency, Period.After)?.Value ?? double.MaxValue
+               select new SetPeriod(sample, namesArms ? $" under {ArmLabels.NameWithFlowGoMark(arm)}"
+                   : "", Period.After),
         ];
-        if (sets.MaxBy(reported => reported.Sample.In(latency, Period.During)?.Value) is not { } worst) return [];
+        if (sets.MaxBy(reported => reported.Sample.MedianIn(latency, Period.During)?.Value) is not { } worst) return [];
         return [.. sets.Take(1).Union(sets.TakeLast(1)), worst with { Period = Period.During }];
     }
 
@@ -80,36 +81,37 @@ internal static class ImpactText
     private static RichText? Clause(SamplePeriods sample, string latency, Period period)
     {
         bool isAfter = period is Period.After;
-        if (sample.In(latency, period) is not { } value || (isAfter && sample.LacksAfter)) return null;
+        if (sample.MedianIn(latency, period) is not { } value || (isAfter && sample.LacksPeriodAfterRecovery))
+            return null;
         RichText clause =
             $"{MetricFormatter.SubjectOf(MetricCatalogue.Named(latency))} {PeriodTopic.Value(latency, value)}";
         // Compare with the time before only once: after the rollout, or during it if the runs end first.
-        bool isLastPeriod = isAfter != sample.LacksAfter;
-        if (!isLastPeriod || sample.In(latency, Period.Before) is not { } before) return clause;
+        bool isLastPeriod = isAfter != sample.LacksPeriodAfterRecovery;
+        if (!isLastPeriod || sample.MedianIn(latency, Period.Before) is not { } before) return clause;
         return $"{clause} vs {PeriodTopic.Value(latency, before)} before";
     }
 
-    private static IEnumerable<string> LeftOut(DivergenceArm[] arms, bool isNamed)
+    private static IEnumerable<string> DescribeOmittedRuns(DivergenceArm[] arms, bool namesArms)
     {
-        if (Runs(impact => impact.HaltedRuns) is { } halted)
+        if (CountRuns(impact => impact.HaltedRuns) is { } halted)
             yield return $"The impact of the release leaves out {halted}, where the chain was halted afterwards.";
-        if (Runs(impact => impact.ShortRuns) is { } brief)
+        if (CountRuns(impact => impact.ShortRuns) is { } tooShort)
         {
             ImpactPeriods periods = arms[0].Impact!.Periods;
-            yield return $"The impact of the release leaves out {brief}: it needs sealed blocks before the rollout "
+            yield return $"The impact of the release leaves out {tooShort}: it needs sealed blocks before the rollout "
                 + $"begins at {DivergenceText.Seconds(periods.BeforeUntil)} s, and a run of "
                 + $"{DivergenceText.Seconds(periods.AfterUntil)} s.";
         }
 
-        string? Runs(Func<RolloutImpact, int> count)
+        string? CountRuns(Func<RolloutImpact, int> count)
         {
             string[] counts = [.. arms.Where(arm => count(arm.Impact!) > 0)
-                .Select(arm => Strings.Count(count(arm.Impact!), "run") + Under(arm, isNamed))];
+                .Select(arm => Strings.Count(count(arm.Impact!), "run") + Under(arm, namesArms))];
             return counts is [] ? null : Strings.Joined(counts, "and");
         }
     }
 
-    private static string Under(DivergenceArm arm, bool isNamed) => isNamed ? $" under {arm.Name}" : "";
+    private static string Under(DivergenceArm arm, bool namesArms) => namesArms ? $" under {arm.Name}" : "";
 
     public static string Label(MeasureImpact measure) => measure.Name switch
     {

@@ -9,21 +9,21 @@ namespace FlowSim.Analysis.Report;
 /// simulated. This topic describes the estimates.</remarks>
 internal static class InputTopic
 {
-    private const string OneAtATime = "Estimates vary one input at a time, and ignore halts.";
+    private const string OneAtATimeNote = "Estimates vary one input at a time, and ignore halts.";
 
     /// <summary>The divergence that is estimated from operator schedules; null if no inputs were varied.</summary>
     public static AnswerContent? Describe(ScenarioResult result)
     {
         if (result.Sensitivity?.Inputs is not { } inputs) return null;
         ScheduleEstimate[] ranked = [.. result.ScheduleEstimates?.Where(estimate => estimate.Inputs.Count > 0) ?? []];
-        RichText[] influences = [.. ranked.Select(estimate => EstimateTopic.Deciding(estimate)
+        RichText[] influences = [.. ranked.Select(estimate => EstimateTopic.DescribeMainInput(estimate)
             ?? Say($"No input moves the estimated divergence of {estimate.Set}, "
                 + $"{EstimateText.Percent(estimate.Share)}."))];
-        string[] reversals = [.. inputs.Reversals.GroupBy(reversal => reversal.Set).Select(Reversal)];
+        string[] reversals = [.. inputs.Reversals.GroupBy(reversal => reversal.Set).Select(DescribeReversals)];
         RichText[] comparisons = inputs.Estimated.Count > 0 && result.Sets.Count > 1 && reversals.Length == 0
             ? ["No estimated variant reverses a verdict on divergence."]
             : [.. reversals];
-        bool isVerdict = result.Runs == 0 || Leads(result);
+        bool isVerdict = result.Runs == 0 || EstimatesGiveVerdict(result);
         return new AnswerContent
         {
             Verdict = isVerdict ? influences.Concat(comparisons) : [],
@@ -32,8 +32,8 @@ internal static class InputTopic
             Details = isVerdict ? [] : influences,
             Reasons = isVerdict ? [] : comparisons,
             Tables = [.. ranked.Select(EstimateTopic.Table)],
-            Key = isVerdict ? KeyTableOf(ranked) : null,
-            Assumptions = [("estimates", ranked.Length > 0 ? OneAtATime : null),
+            KeyTableSource = isVerdict ? KeyTableOf(ranked) : null,
+            Assumptions = [("estimates", ranked.Length > 0 ? OneAtATimeNote : null),
                 .. inputs.Skipped.Select(skippedVariant =>
                     ("variants", (RichText?)$"Skipped {skippedVariant.Variant}: {skippedVariant.Reason}."))],
             Notes = [.. Notes(inputs, ranked.Length > 0)],
@@ -43,12 +43,12 @@ internal static class InputTopic
     /// <summary>Whether the estimates give the answer's verdict. They do if some variants were estimated, and there are
     /// sets to compare, reversals or ranked inputs. A halt, or a verdict that a simulated variant reverses, comes
     /// first.</summary>
-    public static bool Leads(ScenarioResult result) =>
-        result.Sensitivity is { Inputs: { Estimated.Count: > 0 } inputs } varied
+    public static bool EstimatesGiveVerdict(ScenarioResult result) =>
+        result.Sensitivity is { Inputs: { Estimated.Count: > 0 } inputs } sensitivity
         && (result.Sets.Count > 1 || inputs.Reversals.Count > 0
             || result.ScheduleEstimates?.Any(estimate => estimate.Inputs.Count > 0) is true)
         && !result.Problems.Any(problem => problem.IsHalt)
-        && varied.Answers.All(answer => SensitivityText.Reversal(answer) is null);
+        && sensitivity.Answers.All(answer => SensitivityText.Reversal(answer) is null);
 
     private static SummaryTable? KeyTableOf(ScheduleEstimate[] estimates) => estimates switch
     {
@@ -57,7 +57,7 @@ internal static class InputTopic
         _ => EstimateTopic.TableOfAll(estimates),
     };
 
-    private static string Reversal(IGrouping<string, EstimatedReversal> set)
+    private static string DescribeReversals(IGrouping<string, EstimatedReversal> set)
     {
         IEnumerable<string> verdicts = set.GroupBy(reversal => reversal.Verdict, reversal => reversal.Variant)
             .Select(variants => $"{Ordering.NameOf(variants.Key)} with {Joined(variants, "or")}");

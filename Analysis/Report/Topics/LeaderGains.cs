@@ -11,26 +11,27 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     private const int MaxLines = 4;
 
     private readonly ResultCells cells = new(result);
-    private readonly MetricLead[] leads = [.. RankingLeaders.Select(result, decision)];
-    private readonly string[] leaders = RankingLeaders.Named(result, decision);
+    private readonly MetricLead[] leads = [.. RankingLeaders.SelectLeads(result, decision)];
+    private readonly string[] leaders = RankingLeaders.InAnswerOrder(result, decision);
 
     /// <summary>The codes of the problems whose counts open the Answer.</summary>
-    public IReadOnlyList<string> Counted { get; init; } = [];
+    public IReadOnlyList<string> CountedProblems { get; init; } = [];
 
     /// <summary>The comparisons whose values the lines give.</summary>
-    public Contrast[] Quoted => field ??=
-        [.. (decision.Outcome is DecisionOutcome.TradeOff ? OfEachSide() : InEachMetric()).Take(MaxLines)];
+    public Contrast[] QuotedGains => field ??=
+        [.. (decision.Outcome is DecisionOutcome.TradeOff ? GainsOfEachSide() : BestGainPerMetric()).Take(MaxLines)];
 
     public IEnumerable<RichText> Lists(DisplayNames names)
     {
-        foreach (IGrouping<string, Contrast> group in Quoted.GroupBy(gain => gain.Set))
-            yield return AnswerLines.List($"For {names.Set(group.Key)}", group.Select(gain => Gain(gain, names)))!;
-        IEnumerable<RichText> ranges = LeadsForRanges().Select(lead => Range(lead, names)).OfType<RichText>();
+        foreach (IGrouping<string, Contrast> group in QuotedGains.GroupBy(gain => gain.Set))
+            yield return AnswerLines
+                .List($"For {names.Set(group.Key)}", group.Select(gain => DescribeGain(gain, names)))!;
+        IEnumerable<RichText> ranges = LeadsForRanges().Select(lead => DescribeRange(lead, names)).OfType<RichText>();
         if (AnswerLines.List("Range", ranges) is { } list) yield return list;
     }
 
     /// <summary>Both sets' values, as in <c>median finality: 1.92 s, vs 2.66 s with defaults</c>.</summary>
-    public static RichText Values(ScenarioResult result, Contrast pair, DisplayNames names)
+    public static RichText DescribeValues(ScenarioResult result, Contrast pair, DisplayNames names)
     {
         ResultCells cells = new(result);
         RichText value = cells.Words(pair.Metric, pair.Set, pair.Condition);
@@ -39,25 +40,27 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         return $"{title}: {value}, vs {other} with {names.Set(pair.Reference)}";
     }
 
-    private RichText Gain(Contrast gain, DisplayNames names)
+    private RichText DescribeGain(Contrast gain, DisplayNames names)
     {
-        RichText values = Values(result, gain, names);
-        if (gain.IsMixed) return values + " (but rare runs reverse this on average)";
-        if (!gain.Prevails) return values + $" ({ContrastText.Word(gain)})";
+        RichText values = DescribeValues(result, gain, names);
+        if (gain.IsMedianAgainstMean) return values + " (but rare runs reverse this on average)";
+        if (!gain.IsBetterObservedOrAtWorst) return values + $" ({ContrastText.Word(gain)})";
         bool areReversed = (gain.Compared.Set?.Value - gain.Compared.Reference?.Value) * gain.MeanDifference < 0;
-        return areReversed && gain.IsGain && !gain.IsEndless ? values + " (but better when paired by seed)" : values;
+        return areReversed && gain.IsGain && !gain.InvolvesEndlessWait ? values + " (but better when paired by seed)"
+            : values;
     }
 
     /// <summary>One gain per metric: that of the foremost leader, preferably beyond the margin and over the
     /// baseline.</summary>
-    private IEnumerable<Contrast> InEachMetric() => leads.SelectMany(GainsIn).Where(IsUnreported).Where(IsOverRealRival)
-        .GroupBy(gain => PeriodMetrics.Plain(gain.Metric))
+    private IEnumerable<Contrast> BestGainPerMetric() => leads.SelectMany(GainsIn).Where(IsUnreported)
+        .Where(IsOverRealRival)
+        .GroupBy(gain => PeriodMetrics.WithoutPeriod(gain.Metric))
         .Select(same => same.OrderBy(gain => Array.IndexOf(leaders, gain.Set))
-            .ThenByDescending(gain => gain.Prevails).ThenByDescending(IsOverBaseline).First());
+            .ThenByDescending(gain => gain.IsBetterObservedOrAtWorst).ThenByDescending(IsOverBaseline).First());
 
     /// <summary>Where each side of a trade-off beats another. Every side gets a line before any gets a second.
     /// </summary>
-    private IEnumerable<Contrast> OfEachSide()
+    private IEnumerable<Contrast> GainsOfEachSide()
     {
         // A set needs a gain over another leader, but its gain over the baseline is quoted if it has one.
         var candidates =
@@ -72,7 +75,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
         // Beyond its first gain, a side keeps only the metrics in which it is the best.
         IEnumerable<Contrast> advantages = candidates.GroupBy(entry => entry.Contrast.Set)
             .SelectMany(side => side.Where((entry, i) => i == 0 || entry.LeadsMetric)).Select(entry => entry.Contrast);
-        return advantages.DistinctBy(gain => (gain.Set, PeriodMetrics.Plain(gain.Metric)))
+        return advantages.DistinctBy(gain => (gain.Set, PeriodMetrics.WithoutPeriod(gain.Metric)))
             .GroupBy(gain => gain.Set).SelectMany(side => side.Index())
             .OrderBy(line => line.Index).ThenBy(line => Array.IndexOf(leaders, line.Item.Set))
             .Select(line => line.Item);
@@ -81,18 +84,19 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     /// <summary>The leaders' significant gains in the metric and condition of a lead.</summary>
     private IEnumerable<Contrast> GainsIn(MetricLead lead)
     {
-        IEnumerable<Contrast> tested = result.Verdicts.Concat(decision.Gains).Concat(decision.Costs)
+        IEnumerable<Contrast> tested = result.RankingContrasts.Concat(decision.Gains).Concat(decision.Costs)
             .Where(contrast => (contrast.Metric, contrast.Condition) == (lead.Metric, lead.Condition));
         HashSet<string> rivals = [.. decision.Ranking.Select(placedSet => placedSet.Set)];
-        return lead.All.Concat(tested).SelectMany(contrast => (Contrast[])[contrast, contrast.Reversed])
+        return lead.AllContrasts.Concat(tested).SelectMany(contrast => (Contrast[])[contrast, contrast.Reversed])
             .Where(contrast => leaders.Contains(contrast.Set) && rivals.Contains(contrast.Reference))
             .Where(contrast => !IsDueToSlowerNetwork(contrast) || decision.Outcome is DecisionOutcome.TradeOff)
             .Where(contrast => IsBetterInTypicalRuns(contrast) || IsCandidateAhead(contrast));
 
         bool IsDueToSlowerNetwork(Contrast gain) =>
-            decision.FalseGains.Any(slower => (slower.Set, slower.Metric) == (gain.Set, gain.Metric));
+            decision.GainsFromSlowness.Any(slower => (slower.Set, slower.Metric) == (gain.Set, gain.Metric));
 
-        static bool IsBetterInTypicalRuns(Contrast gain) => gain.Prevails && !(gain.IsMixed && gain.MedianGain < 0);
+        static bool IsBetterInTypicalRuns(Contrast gain) =>
+            gain.IsBetterObservedOrAtWorst && !(gain.IsMedianAgainstMean && gain.MedianGain < 0);
     }
 
     /// <summary>Whether the set that opens the Answer is significantly ahead of the baseline, by however
@@ -103,7 +107,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     /// <summary>Whether a gain is over the baseline or another leader, as a gain over a poor set would mislead. A study
     /// of divergence compares all its sets.</summary>
     private bool IsOverRealRival(Contrast gain) =>
-        ComparedSets.Contains(gain.Reference) || RankingLeaders.CountsRuns(result);
+        ComparedSets.Contains(gain.Reference) || RankingLeaders.OpensWithDivergedRuns(result);
 
     /// <summary>The baseline and the leaders, or the runner-up if these are one set.</summary>
     private string[] ComparedSets => field ??= leaders.All(set => set == decision.Standing.Baseline)
@@ -115,23 +119,24 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     /// <summary>Whether a gain adds to the counts that open the Answer. Those omit how many of a leader's nodes
     /// diverged.</summary>
     private bool IsUnreported(Contrast gain) =>
-        !IsCounted(gain.Metric) || (CountedRate.Of(gain.Metric) is null && gain.SetValue > 0);
+        !IsInOpeningCounts(gain.Metric) || (CountedRate.Of(gain.Metric) is null && gain.SetValue > 0);
 
-    private bool IsCounted(string metric)
+    private bool IsInOpeningCounts(string metric)
     {
-        if (CountedRate.Of(metric)?.Code is { } code) return Counted.Contains(code);
-        return RankingLeaders.CountsRuns(result) && RankingLeaders.IsDivergenceLead(metric);
+        if (CountedRate.Of(metric)?.Code is { } code) return CountedProblems.Contains(code);
+        return RankingLeaders.OpensWithDivergedRuns(result) && RankingLeaders.IsDivergenceMetric(metric);
     }
 
     /// <summary>For each metric, the period and condition with the largest difference.</summary>
     private IEnumerable<MetricLead> LeadsForRanges()
     {
-        if (Quoted is not [] || decision.Outcome is DecisionOutcome.Equivalent) return [];
+        if (QuotedGains is not [] || decision.Outcome is DecisionOutcome.Equivalent) return [];
         // Beside a gain that the counts of divergence tell, a tie gets no line.
         bool hasGain = leads.SelectMany(GainsIn).Any(IsOverRealRival);
-        return leads.Where(lead => !IsCounted(lead.Metric) && !(hasGain && IsTied(lead)) && !IsLoss(lead))
-            .GroupBy(lead => PeriodMetrics.Plain(lead.Metric))
-            .Select(same => same.MaxBy(lead => lead.All.Max(contrast => contrast.Size))!).Take(MaxLines);
+        return leads.Where(lead => !IsInOpeningCounts(lead.Metric) && !(hasGain && IsTied(lead)) && !IsLoss(lead))
+            .GroupBy(lead => PeriodMetrics.WithoutPeriod(lead.Metric))
+            .Select(same => same.MaxBy(lead => lead.AllContrasts.Max(contrast => contrast.SizeInMargins))!)
+            .Take(MaxLines);
     }
 
     /// <summary>Whether the only leader is worse than a set that is ruled out. Its drawbacks tell that.</summary>
@@ -140,16 +145,17 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
             && (drawback.Contrast.Set, drawback.Contrast.Metric, drawback.Contrast.Condition) == (only,
                 lead.Metric, lead.Condition));
 
-    private static bool IsTied(MetricLead lead) => lead.All.All(contrast => contrast.Higher + contrast.Lower == 0);
+    private static bool IsTied(MetricLead lead) =>
+        lead.AllContrasts.All(contrast => contrast.Higher + contrast.Lower == 0);
 
-    private RichText? Range(MetricLead lead, DisplayNames names)
+    private RichText? DescribeRange(MetricLead lead, DisplayNames names)
     {
         var values = (from set in result.Sets.Intersect(decision.Ranking.Select(placedSet => placedSet.Set))
                       where !RankingLeaders.StartsFromBaseline(result, decision) || ComparedSets.Contains(set)
                       let cell = cells.Format(lead.Metric, set, lead.Condition)
                       where cell is not null
                       // Waits that never end rank last, by their share.
-                      orderby cell.Value?.Never?.Share,
+                      orderby cell.Value?.EndlessWaits?.Share,
                           cell.Value?.Value ?? result.Find(lead.Metric, set, lead.Condition)?.Compared?.Value
                       select (Set: set, cell.Words)).ToArray();
         if (values.Length < 2) return null;

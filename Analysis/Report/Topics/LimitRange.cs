@@ -9,14 +9,14 @@ namespace FlowSim.Analysis.Report;
 /// not at 4</c>.</summary>
 internal sealed class LimitRange(ScenarioResult result)
 {
-    private readonly ILookup<string, BoundResult> limits =
+    private readonly ILookup<string, BoundResult> limitsBySet =
         result.Bounds.Where(bound => bound.Key is BoundKey.Limits).ToLookup(bound => bound.Set);
 
     /// <summary>The lines with the levels that a limit judges, lowest first.</summary>
     private CurveLine[] Lines => field ??=
     [
         .. CurveLine.SelectReported(result)
-            .Select(line => line with { Points = [.. line.Ascending.Where(point => limits.Contains(point.Set))] })
+            .Select(line => line with { Points = [.. line.Ascending.Where(point => limitsBySet.Contains(point.Set))] })
             .Where(line => line.Points is not []),
     ];
 
@@ -24,12 +24,12 @@ internal sealed class LimitRange(ScenarioResult result)
     public bool Applies => Lines is not [];
 
     /// <summary>The limit that bounds the sweep: the one that most levels break, or else may break.</summary>
-    public BoundResult Binding => limits.SelectMany(set => set).GroupBy(bound => bound.Entry)
+    public BoundResult BindingLimit => limitsBySet.SelectMany(set => set).GroupBy(bound => bound.Entry)
         .OrderByDescending(checks => checks.Max(bound => bound.Verdict))
         .ThenByDescending(checks => checks.Count(bound => bound.Verdict is not BoundVerdict.Met))
         .First().First();
 
-    private bool HasSeveralLimits => limits.SelectMany(set => set).DistinctBy(bound => bound.Entry).Skip(1).Any();
+    private bool HasSeveralLimits => limitsBySet.SelectMany(set => set).DistinctBy(bound => bound.Entry).Skip(1).Any();
 
     /// <summary>Whether the text gives a set's verdict.</summary>
     public bool Mentions(string set) => Lines.Any(line => line.Points.Any(point => point.Set == set));
@@ -37,29 +37,32 @@ internal sealed class LimitRange(ScenarioResult result)
     /// <summary>The sentences for all lines of the sweep. Lines with the same verdicts share theirs.</summary>
     public string Text()
     {
-        string subject = HasSeveralLimits ? "The limits" : $"The limit on {LabelOf(Binding)}"
-            + BoundText.When(Binding);
-        string key = new LevelNames(result).Key;
-        var alike = Lines.GroupBy(line => string.Join("; ", Clauses(line.Points, key: null))).ToArray();
-        if (alike.Length > 1)
+        string subject = HasSeveralLimits ? "The limits" : $"The limit on {LabelOf(BindingLimit)}"
+            + BoundText.NamePeriod(BindingLimit);
+        string factorName = new LevelNames(result).Key;
+        var linesByVerdicts =
+            Lines.GroupBy(line => string.Join("; ", Clauses(line.Points, factorName: null))).ToArray();
+        if (linesByVerdicts.Length > 1)
         {
-            IEnumerable<RichText> items = alike.Select(same => RichText.Say($"{CurveLine.Names(same)}: {same.Key}"));
-            return AnswerLines.List($"{subject}, by {key}", items)!.Text;
+            IEnumerable<RichText> items =
+                linesByVerdicts.Select(same => RichText.Say($"{CurveLine.JoinNames(same)}: {same.Key}"));
+            return AnswerLines.List($"{subject}, by {factorName}", items)!.Text;
         }
 
         (string verb, string pronoun) = HasSeveralLimits ? ("are", "They are") : ("is", "It is");
         if (Lines is not [{ Name: "" }])
-            subject = $"With {CurveLine.Names(Lines)}, {MetricFormatter.InLowerCase(subject)}";
+            subject = $"With {CurveLine.JoinNames(Lines)}, {MetricFormatter.InLowerCase(subject)}";
         return string.Join('\n',
-            Clauses(Lines[0].Points, key)
+            Clauses(Lines[0].Points, factorName)
                 .Select((clause, i) => $"{(i == 0 ? $"{subject} {verb}" : pronoun)} {clause}."));
     }
 
     /// <summary>Predicates for one line, such as <c>met from 1 up to 3, but not at 4</c>.</summary>
-    /// <param name="key">What the first clause calls the factor; null if a heading has named it.</param>
-    private IEnumerable<string> Clauses(IReadOnlyList<Point> points, string? key)
+    /// <param name="factorName">What the first clause calls the factor; null if a heading has named it.</param>
+    private IEnumerable<string> Clauses(IReadOnlyList<Point> points, string? factorName)
     {
-        Point[] met = With(BoundVerdict.Met), missed = With(BoundVerdict.Missed), open = With(BoundVerdict.Unknown);
+        Point[] met = PointsWith(BoundVerdict.Met), missed = PointsWith(BoundVerdict.Missed), unconfirmed =
+            PointsWith(BoundVerdict.Unknown);
         // Read the range towards the level that breaks a limit.
         bool isMissedBelow = met is [var low, ..] && missed is [.., var last]
             && points.TakeWhile(point => point != low).Contains(last);
@@ -68,30 +71,30 @@ internal sealed class LimitRange(ScenarioResult result)
         {
             bool isRarelyBroken = met.Any(point => LimitText.RarelyBroken(result, point.Set).Any());
             Point[] nearest = NearestBreaches(points);
-            yield return $"met{(isRarelyBroken ? " in typical runs" : "")} {Where(met)}"
-                + (nearest is [] ? "" : $", but not at {Joined(nearest.Select(WithLimit), "or")}");
+            yield return $"met{(isRarelyBroken ? " in typical runs" : "")} {NameLevels(met)}"
+                + (nearest is [] ? "" : $", but not at {Joined(nearest.Select(NameBreach), "or")}");
             foreach (IGrouping<string?, Point> harmed in met.GroupBy(NameHarm).Where(same => same.Key is not null))
-                yield return $"met despite {harmed.Key} {Where([.. harmed])}";
+                yield return $"met despite {harmed.Key} {NameLevels([.. harmed])}";
         }
         else if (missed is not [])
         {
-            yield return $"not met {Where(missed)}";
+            yield return $"not met {NameLevels(missed)}";
         }
 
-        foreach (IGrouping<UnknownCause?, Point> same in open.GroupBy(point => WorstLimit(point).Cause))
-            yield return $"not confirmed {Where([.. same])} ({BoundText.Reason(same.Key!.Value)})";
+        foreach (IGrouping<UnknownCause?, Point> same in unconfirmed.GroupBy(point => WorstLimit(point).Cause))
+            yield return $"not confirmed {NameLevels([.. same])} ({BoundText.Reason(same.Key!.Value)})";
 
-        Point[] With(BoundVerdict verdict) => [.. points.Where(point => WorstLimit(point).Verdict == verdict)];
+        Point[] PointsWith(BoundVerdict verdict) => [.. points.Where(point => WorstLimit(point).Verdict == verdict)];
 
-        string Where(Point[] entries)
+        string NameLevels(Point[] entries)
         {
-            string all = met is [] ? "at any level, " : "at every level, ";
-            if (entries.Length < Math.Max(2, points.Count)) all = "";
+            string everyLevel = met is [] ? "at any level, " : "at every level, ";
+            if (entries.Length < Math.Max(2, points.Count)) everyLevel = "";
 
             // Only the first clause names the factor.
-            string factor = key is null ? "" : $"for {key} ";
-            key = null;
-            return all + factor
+            string factor = factorName is null ? "" : $"for {factorName} ";
+            factorName = null;
+            return everyLevel + factor
                 + SweepLabels.Ranges([.. points.Select(point => (point.Level, entries.Contains(point)))]);
         }
     }
@@ -106,18 +109,18 @@ internal sealed class LimitRange(ScenarioResult result)
         bool IsMet(int at) => at >= 0 && at < judged.Length && WorstLimit(judged[at]).Verdict is BoundVerdict.Met;
     }
 
-    private BoundResult WorstLimit(Point point) => limits[point.Set].MaxBy(bound => bound.Verdict)!;
+    private BoundResult WorstLimit(Point point) => limitsBySet[point.Set].MaxBy(bound => bound.Verdict)!;
 
     /// <summary>A level's gravest symptom, without which "met" would read as an all-clear; null for none.</summary>
     private string? NameHarm(Point point)
     {
         if (result.Problems.Any(problem => problem.IsHalt && problem.Set == point.Set)) return "a halt";
-        ScopedSymptom? mostSevere = SymptomLabel.Primary(result.SymptomsOf(point.Set)).FirstOrDefault();
+        ScopedSymptom? mostSevere = SymptomLabel.WithoutConsequences(result.SymptomsOf(point.Set)).FirstOrDefault();
         return mostSevere is null ? null : SymptomLabel.NounOf(mostSevere.Symptom);
     }
 
     /// <summary>A level with the limit that it breaks and the condition, where there are several.</summary>
-    private string WithLimit(Point point)
+    private string NameBreach(Point point)
     {
         BoundResult broken = WorstLimit(point);
         string under = broken.Condition == result.Conditions[0] ? "" : MetricFormatter.Under(broken.Condition, result);
@@ -125,5 +128,5 @@ internal sealed class LimitRange(ScenarioResult result)
         return SweepLabels.Brief(point.Level) + (which is "" ? "" : $" ({which.TrimStart()})");
     }
 
-    private string LabelOf(BoundResult limit) => result.Labelled(limit.Metric).DisplayName;
+    private string LabelOf(BoundResult limit) => result.LabelledMetric(limit.Metric).DisplayName;
 }

@@ -11,7 +11,7 @@ internal static class LimitationsText
 {
     public static AnswerContent Describe(ScenarioResult scenario, LimitationsResult result)
     {
-        SummaryTable[] lists =
+        SummaryTable[] orderingTables =
         [
             Table(result, "Unsafe orderings, with the limitation that each counts against",
                 Orderings(result, outcome => outcome == OrderingOutcome.Diverges)),
@@ -22,10 +22,10 @@ internal static class LimitationsText
             Verdict = [Answer(result)],
             Size = Invariant($"{scenario.Nodes} nodes, {Strings.Count(result.Mechanisms.Count, "mechanism")} x ")
                 + Invariant($"{Ordering.All.Count} orderings x {Strings.Count(scenario.Seeds, "seed")}"),
-            Evidence = [.. Details(result)],
+            Evidence = [.. ListEvidence(result)],
             Details = [.. Counts(result)],
-            Key = Table(result, "", [.. SummaryRows(result).Where(row => !row.IsDetail)]),
-            Tables = [Table(result, "", SummaryRows(result)), .. lists.Where(table => table.Rows.Count > 0)],
+            KeyTableSource = Table(result, "", [.. SummaryRows(result).Where(row => !row.IsDetail)]),
+            Tables = [Table(result, "", SummaryRows(result)), .. orderingTables.Where(table => table.Rows.Count > 0)],
             Drawbacks = [.. result.Mechanisms.Where(mechanism => mechanism.Assumes.Count > 0).Select(mechanism =>
                 $"{mechanism.Name}: unlike in flow-go, {string.Join(", and ", mechanism.Assumes)}.")],
             Notes =
@@ -38,50 +38,53 @@ internal static class LimitationsText
 
     private static RichText Answer(LimitationsResult result)
     {
-        MechanismResult current = result.Current;
-        int count = current.With(OrderingOutcome.Diverges).Length;
+        MechanismResult current = result.SubjectMechanism;
+        int divergingOrderings = current.OrderingsWith(OrderingOutcome.Diverges).Length;
         if (current.Orderings.Count < Ordering.All.Count)
             return Invariant($"Only {current.Orderings.Count} of {Ordering.All.Count} orderings of {current.Name} ")
-                + Invariant($"have a run so far, and a node diverges in {count} of them.");
+                + Invariant($"have a run so far, and a node diverges in {divergingOrderings} of them.");
         string[] unmet = [.. current.Limitations.Where(criterion => criterion.IsMet is false)
             .Select(criterion => Invariant($"{criterion.Number}"))];
         string status = "shows no limitation in the runs so far";
-        if (unmet.Length > 0) status = $"still has limitation{(unmet.Length == 1 ? "" : "s")} {Listed(unmet)}";
+        if (unmet.Length > 0) status = $"still has limitation{(unmet.Length == 1 ? "" : "s")} {JoinWithAnd(unmet)}";
         else if (current.Limitations.All(criterion => criterion.IsMet is true)) status = "removes all four limitations";
         List<string> clauses =
-            [Invariant($"{current.Name} {status}: {count} of {current.Orderings.Count} orderings diverge")];
-        if (result.Repair is { } smallest && Removed(smallest) is [_, ..] removed)
+            [Invariant(
+                $"{current.Name} {status}: {divergingOrderings} of {current.Orderings.Count} orderings diverge")];
+        if (result.Repair is { } smallest && LimitationsRemovedBy(smallest) is [_, ..] removed)
         {
-            string which = removed.Length == unmet.Length ? "them" : $"limitation {Listed(removed)}";
-            clauses.Add($"the smallest repair, {Qualified(smallest)}, removes {which}");
+            string which = removed.Length == unmet.Length ? "them" : $"limitation {JoinWithAnd(removed)}";
+            clauses.Add($"the smallest repair, {NameWithFlowGoMark(smallest)}, removes {which}");
         }
 
         string[] complete = [.. CompleteRepairs(result)
-            .Where(mechanism => !ReferenceEquals(mechanism, result.Repair)).Select(Qualified)];
-        if (complete is not []) clauses.Add($"{Listed(complete)} remove{(complete is [_] ? "s" : "")} all");
+            .Where(mechanism => !ReferenceEquals(mechanism, result.Repair)).Select(NameWithFlowGoMark)];
+        if (complete is not []) clauses.Add($"{JoinWithAnd(complete)} remove{(complete is [_] ? "s" : "")} all");
         return $"{string.Join("; ", clauses)}.";
 
-        static string Qualified(MechanismResult mechanism) =>
+        static string NameWithFlowGoMark(MechanismResult mechanism) =>
             mechanism.Name + (mechanism.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");
 
-        string[] Removed(MechanismResult other) => [.. other.Limitations.Where(criterion => criterion.IsMet is true)
+        string[] LimitationsRemovedBy(
+            MechanismResult other) => [.. other.Limitations.Where(criterion => criterion.IsMet is true)
             .Select(criterion => Invariant($"{criterion.Number}")).Intersect(unmet)];
     }
 
     /// <summary>The upgrade mechanisms, other than the one being assessed, that remove every limitation.</summary>
     private static IEnumerable<MechanismResult> CompleteRepairs(LimitationsResult result) => result.Mechanisms
-        .Where(mechanism => !ReferenceEquals(mechanism, result.Current)
+        .Where(mechanism => !ReferenceEquals(mechanism, result.SubjectMechanism)
             && mechanism.Limitations.All(criterion => criterion.IsMet is true));
 
     /// <summary>The limitations behind the unsafe orderings, the most frequent first.</summary>
     private static (string Reason, int Orderings)[] Causes(LimitationsResult result) =>
     [
-        .. from cause in result.Current.With(OrderingOutcome.Diverges).CountBy(ordering => ordering.Limitation!.Value)
+        .. from cause in result.SubjectMechanism.OrderingsWith(OrderingOutcome.Diverges)
+            .CountBy(ordering => ordering.Limitation!.Value)
            orderby cause.Value descending
            select (Invariant($"because {Limitations[cause.Key - 1].Present} (limitation {cause.Key})"), cause.Value),
     ];
 
-    private static IEnumerable<string> Details(LimitationsResult result)
+    private static IEnumerable<string> ListEvidence(LimitationsResult result)
     {
         if (Causes(result) is [_, ..] causes)
             yield return $"Nodes diverge {string.Join(", or ", causes.Select(cause => cause.Reason))}.";
@@ -92,11 +95,12 @@ internal static class LimitationsText
     private static IEnumerable<string> Counts(LimitationsResult result)
     {
         string[] causes = [.. Causes(result).Select(cause => Invariant($"{cause.Orderings} diverge {cause.Reason}"))];
-        if (causes.Length > 0) yield return $"Of the orderings, {Listed(causes)}.";
+        if (causes.Length > 0) yield return $"Of the orderings, {JoinWithAnd(causes)}.";
         if (result.Repair is { } repair) yield return $"{repair.Name} prevents these divergences.";
         string[] best = [.. CompleteRepairs(result).Select(mechanism => mechanism.Name)];
-        if (best.Length > 0) yield return $"{Listed(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
+        if (best.Length > 0)
+            yield return $"{JoinWithAnd(best)} remove{(best.Length == 1 ? "s" : "")} all four limitations.";
     }
 
-    private static string Listed(string[] words) => Strings.Joined(words, "and");
+    private static string JoinWithAnd(string[] words) => Strings.Joined(words, "and");
 }

@@ -16,7 +16,7 @@ internal sealed record LivenessRow(string Set, Measurement[] Runs)
 
     public bool HasSwitchover => Runs.Any(run => run[WindowMetrics.MissedEpoch.Name] is not null);
 
-    public int Missed => Runs.Count(run => run[WindowMetrics.MissedEpoch.Name] > 0);
+    public int RunsThatMissedEpoch => Runs.Count(run => run[WindowMetrics.MissedEpoch.Name] > 0);
 
     /// <summary>The rows of a result; none unless its runs have the metrics of liveness.</summary>
     public static IEnumerable<LivenessRow> List(ScenarioResult result) =>

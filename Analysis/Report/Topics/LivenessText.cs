@@ -15,13 +15,14 @@ internal static class LivenessText
     {
         if (!IsMeasured(result)) return null;
         Measurement[] runs = [.. LivenessRow.List(result).SelectMany(row => row.Runs)];
-        Measurement[] late = Array.FindAll(runs, run => run[WindowMetrics.LateNodes.Name] > 0);
-        if (late is []) return new AnswerContent { Notes = ["No operator was late."] };
+        Measurement[] runsWithLateNodes = Array.FindAll(runs, run => run[WindowMetrics.LateNodes.Name] > 0);
+        if (runsWithLateNodes is []) return new AnswerContent { Notes = ["No operator was late."] };
         RichText sentence = $"Late nodes per run: {Range(WindowMetrics.LateNodes, Notation.Count)}, with "
             + RichText.Say($"{Range(WindowMetrics.LateWeight, Notation.Tenths)} of the consensus weight.");
         return new AnswerContent { Assumptions = [("operators", sentence)] };
 
         RichText Range(MetricDefinition metric, Notation notation) =>
-            notation.Range(late.Min(run => run[metric.Name] ?? 0), late.Max(run => run[metric.Name] ?? 0));
+            notation.Range(runsWithLateNodes.Min(run => run[metric.Name] ?? 0),
+                runsWithLateNodes.Max(run => run[metric.Name] ?? 0));
     }
 }

@@ -11,20 +11,20 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
     private readonly MetricEstimate cell = lowest.Cell;
 
     public static AnswerContent? Describe(ScenarioResult result) =>
-        result is { Lowest: { } lowest, Subject: AnswerSubject.Metrics }
+        result is { BestCell: { } lowest, Subject: AnswerSubject.Metrics }
             ? new LowestCellText(result, lowest).Sentences()
             : null;
 
     private AnswerContent Sentences()
     {
-        bool isFromOwn = lowest.Own?.Set == result.Sets[0] && result.Sets[0] != result.Levels[0].Set;
+        bool isBaselineOwnValues = lowest.Own?.Set == result.Sets[0] && result.Sets[0] != result.Levels[0].Set;
         RichText text = DescribeOwnValues() is { } ownText ? Say($"{DescribeLowest()} {ownText}") : DescribeLowest();
 
         // Beside a decision or the outcomes, the lowest cell is a ranking that nobody asked for.
         return new AnswerContent
         {
-            Assumptions = [("baseline", isFromOwn ? "The baseline is the scenario's own values." : null)],
-            Details = [Difference(), text],
+            Assumptions = [("baseline", isBaselineOwnValues ? "The baseline is the scenario's own values." : null)],
+            Details = [DescribeDifference(), text],
         };
     }
 
@@ -33,8 +33,8 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
         string metric =
             new DisplayNames(result).Metric(cell.Metric) + MetricFormatter.Under(cell.Condition, result, cell.Metric);
         string verb = lowest.Ties > 0 ? $"and {Count(lowest.Ties, "other cell")} have" : "has";
-        string end = lowest.IsHighest ? "highest" : "lowest";
-        return $"{NameWithRemarks(cell.Set)} {verb} the {end} observed {metric}: {Value(cell)}.";
+        string extreme = lowest.IsHighest ? "highest" : "lowest";
+        return $"{NameWithRemarks(cell.Set)} {verb} the {extreme} observed {metric}: {Value(cell)}.";
     }
 
     private RichText? DescribeOwnValues()
@@ -48,7 +48,7 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
     private RichText Value(MetricEstimate estimate) =>
         new ResultCells(result).Words(estimate.Metric, estimate.Set, estimate.Condition);
 
-    private RichText? Difference()
+    private RichText? DescribeDifference()
     {
         if (lowest.Own == cell || lowest.Change is not { Difference: not null } change) return null;
         string verdict = change switch
@@ -58,7 +58,7 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
             _ => $"has no verdict with {Count(result.Seeds, "seed")}",
         };
         return $"The difference of {SweepLabels.InFull(result, cell.Set)} from the scenario's own values {verdict} "
-            + Say($"({ContrastText.Gap(change)}).");
+            + Say($"({ContrastText.DescribeDifference(change)}).");
     }
 
     /// <summary>A cell, marked if something speaks against it. Other sentences say what.</summary>

@@ -10,23 +10,23 @@ namespace FlowSim.Analysis.Report;
 internal static class MapText
 {
     /// <summary>The share of a cell's runs that must meet the outcome for it to hold there.</summary>
-    public const double Holds = 0.9;
+    public const double MinShareToHold = 0.9;
 
-    private const int MaxDetails = 3;
+    private const int MaxFurtherLines = 3;
 
     public static AnswerContent Describe(ScenarioResult result)
     {
         MapResult map = result.Map!.ForDisplay;
         SummaryTable table = Table(map);
-        AnswerContent tables = new() { Tables = [table], Key = table };
+        AnswerContent tables = new() { Tables = [table], KeyTableSource = table };
         if (result.Unchanged.NoSetCanDiffer) return tables;
         List<RichText> verdict = [Answer(map)];
         IGrouping<string, MapCellResult>[] lines = Lines(map);
-        if (!lines.SelectMany(line => line).All(IsHeld))
+        if (!lines.SelectMany(line => line).All(OutcomeHolds))
         {
-            foreach (IGrouping<string, MapCellResult> line in lines.Skip(1).Take(MaxDetails))
+            foreach (IGrouping<string, MapCellResult> line in lines.Skip(1).Take(MaxFurtherLines))
                 verdict.Add($"With {NameOf(map, line)}, that holds {DescribeBoundary(map, line)}.");
-            if (lines.Length > 1 + MaxDetails) verdict.Add("Results has the other cases.");
+            if (lines.Length > 1 + MaxFurtherLines) verdict.Add("Results has the other cases.");
         }
 
         return tables with
@@ -42,8 +42,8 @@ internal static class MapText
     {
         IGrouping<string, MapCellResult>[] lines = Lines(map);
         if (lines.Length == 0) return "No run can be counted: each forked or ended before its fault.";
-        if (lines.SelectMany(line => line).All(IsHeld))
-            return $"{MetricFormatter.Capitalized(Outcome(map))} in {Everywhere(map)}.";
+        if (lines.SelectMany(line => line).All(OutcomeHolds))
+            return $"{MetricFormatter.Capitalized(Outcome(map))} in {DescribeAllCells(map)}.";
         return $"With {NameOf(map, lines[0])}, {Outcome(map)} {DescribeBoundary(map, lines[0])}.";
     }
 
@@ -52,41 +52,41 @@ internal static class MapText
     public static IGrouping<string, MapCellResult>[] Lines(MapResult map) => [.. map.Cells
         .Where(cell => cell.Met.Total > 0).GroupBy(cell => map.IsXSets ? cell.X : cell.Y)];
 
-    public static bool IsHeld(MapCellResult cell) => cell.Met.Events >= Holds * cell.Met.Total;
+    public static bool OutcomeHolds(MapCellResult cell) => cell.Met.Events >= MinShareToHold * cell.Met.Total;
 
-    private static RichText Everywhere(MapResult map) => map.Cells.All(cell => cell.Met.Events == cell.Met.Total)
+    private static RichText DescribeAllCells(MapResult map) => map.Cells.All(cell => cell.Met.Events == cell.Met.Total)
         ? "every counted run"
-        : Say($"{Runs(Lines(map).SelectMany(line => line).MinBy(Share)!)} runs or more in every cell");
+        : Say($"{RunCounts(Lines(map).SelectMany(line => line).MinBy(Share)!)} runs or more in every cell");
 
     private static double Share(MapCellResult cell) => cell.Met.Share!.Value;
 
     public static string NameOf(MapResult map, IGrouping<string, MapCellResult> line) =>
-        map.IsXSets || map.IsYSets ? line.Key : $"{Tight(line.Key)} {map.YName}";
+        map.IsXSets || map.IsYSets ? line.Key : $"{WithoutSpaceBeforePercent(line.Key)} {map.YName}";
 
-    public static string Tight(string level) => level.Replace(" %", "%");
+    public static string WithoutSpaceBeforePercent(string level) => level.Replace(" %", "%");
 
     /// <summary>Describes the first adjacent levels between which the outcome starts or stops holding.</summary>
     private static string DescribeBoundary(MapResult map, IEnumerable<MapCellResult> line)
     {
         MapCellResult[] cells = [.. line];
         string factor = map.IsXSets ? map.YName : map.XName;
-        int change = Array.FindIndex(cells, cell => IsHeld(cell) != IsHeld(cells[0]));
-        if (change > 0)
+        int firstChange = Array.FindIndex(cells, cell => OutcomeHolds(cell) != OutcomeHolds(cells[0]));
+        if (firstChange > 0)
         {
-            return $"in {Runs(cells[change - 1])} runs at {Level(cells[change - 1])} {factor}, but "
-                + $"{(IsHeld(cells[0]) ? "only " : "")}{Runs(cells[change])} at {Level(cells[change])}";
+            return $"in {RunCounts(cells[firstChange - 1])} runs at {Level(cells[firstChange - 1])} {factor}, but "
+                + $"{(OutcomeHolds(cells[0]) ? "only " : "")}{RunCounts(cells[firstChange])} at {Level(cells[firstChange])}";
         }
 
-        return IsHeld(cells[0])
-            ? $"in {Runs(cells.MinBy(Share)!)} runs or more at every level of {factor}"
-            : $"in at most {Runs(cells.MaxBy(Share)!)} runs at any level of {factor}";
+        return OutcomeHolds(cells[0])
+            ? $"in {RunCounts(cells.MinBy(Share)!)} runs or more at every level of {factor}"
+            : $"in at most {RunCounts(cells.MaxBy(Share)!)} runs at any level of {factor}";
 
-        string Level(MapCellResult cell) => Tight(map.IsXSets ? cell.Y : cell.X);
+        string Level(MapCellResult cell) => WithoutSpaceBeforePercent(map.IsXSets ? cell.Y : cell.X);
     }
 
-    private static string Runs(MapCellResult cell) => Invariant($"{cell.Met.Events}/{cell.Met.Total}");
+    private static string RunCounts(MapCellResult cell) => Invariant($"{cell.Met.Events}/{cell.Met.Total}");
 
-    public static string Outcome(MapResult map) => LimitText.Outcome(map.Metric, map.Min, map.Max);
+    public static string Outcome(MapResult map) => LimitText.DescribeBounds(map.Metric, map.Min, map.Max);
 
     /// <summary>The runs of each cell that meet the outcome.</summary>
     private static SummaryTable Table(MapResult map) => new($"Runs in which {Outcome(map)} (95% CI)",
@@ -95,7 +95,7 @@ internal static class MapText
         UncountedNotes(map));
 
     private static RichText Cell(MapCellResult cell) => cell.Met.Share is not { } share ? "-"
-        : Say($"{Runs(cell)} ({FormattedValue.Of(share, Notation.WholePercent).Ends(UnitAt.Last, "-")})");
+        : Say($"{RunCounts(cell)} ({FormattedValue.Of(share, Notation.WholePercent).Ends(UnitAt.Last, "-")})");
 
     private static List<string> UncountedNotes(MapResult map)
     {

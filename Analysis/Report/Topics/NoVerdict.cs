@@ -49,35 +49,39 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     /// <param name="comparisons">Those of one set with its reference; null for those of the leader.</param>
     public static NoVerdict Find(ScenarioResult result, Decision decision, IEnumerable<Contrast>? comparisons = null)
     {
-        if (Obstacle(result, decision) is { } obstacle) return obstacle;
+        if (FindObstacle(result, decision) is { } obstacle) return obstacle;
         if (RejoinText.LeavesNoPair(result, RankingLeaders.Leaders(result, decision)))
             return new(MistimedRejoins, null);
-        Contrast[] all = [.. comparisons ?? decision.Gains.Concat(decision.Open)];
+        Contrast[] contrasts = [.. comparisons ?? decision.Gains.Concat(decision.Open)];
         Contrast[] undecided =
-            Array.FindAll(all, contrast => contrast is { IsGain: false, IsCost: false, IsEqual: false });
-        if (all is []) return new(NoMetric, Change: null);
+            Array.FindAll(contrasts, contrast => contrast is { IsGain: false, IsCost: false, IsEqual: false });
+        if (contrasts is []) return new(NoMetric, Change: null);
         Contrast? censored =
-            Array.Find(undecided, contrast => contrast.Verdict is VerdictKind.Incomplete || contrast.HidesOwnValue);
+            Array.Find(undecided, contrast => contrast.Verdict is VerdictKind.Incomplete
+                || contrast.IsOpenWithCensoredSet);
         if (censored is not null) return WhyCensored(result, censored);
-        if (!all.Any(contrast => contrast.IsGain) && undecided.All(contrast => contrast.CannotDiffer))
-            return new(CannotDiffer, all[0]);
-        if (Array.Find(undecided, IsAheadByStalls) is { } stalling) return new(StallsLonger, WithLeaderFirst(stalling));
+        if (!contrasts.Any(contrast => contrast.IsGain) && undecided.All(contrast => contrast.CannotDiffer))
+            return new(CannotDiffer, contrasts[0]);
+        if (Array.Find(undecided, IsAheadButStallsLonger) is { } stalling)
+            return new(StallsLonger, WithLeaderFirst(stalling));
         Contrast? gain =
-            Array.Find(all, contrast => contrast.IsGain) ?? Array.Find(undecided, contrast => contrast.IsAhead);
+            Array.Find(contrasts, contrast => contrast.IsGain) ?? Array.Find(undecided, contrast => contrast.IsAhead);
         if (gain is not null) return WhyNotBest(result, decision, gain, undecided);
         if (LikelyGain(result, undecided) is { } likely) return new(OnlyLikely, likely);
-        if (decision.FalseGains is [var slower, ..]) return new(SlowerNetwork, slower);
-        return new(undecided.All(contrast => contrast.IsSmall) ? WithinMargin : Noise, undecided[0]);
+        if (decision.GainsFromSlowness is [var slower, ..]) return new(SlowerNetwork, slower);
+        return new(undecided.All(contrast => contrast.IsLikelyWithinMargin) ? WithinMargin : Noise, undecided[0]);
     }
 
     /// <summary>What keeps a study from ranking its sets at all; null for nothing.</summary>
-    public static NoVerdict? Obstacle(ScenarioResult result, Decision decision)
+    public static NoVerdict? FindObstacle(ScenarioResult result, Decision decision)
     {
-        IReadOnlyList<string> unbeaten = decision.At(SetPlace.Unbeaten);
-        if (decision.At(SetPlace.MissingRuns) is [var partial, ..]) return new(MissingRuns, null, partial);
-        if (decision.Stuck.Intersect(unbeaten).ToArray() is [_, ..] stuck) return new(StuckRollout, null, stuck);
-        if (decision.Unfinished.Intersect(unbeaten).ToArray() is [_, ..] cut) return new(CutRollout, null, cut);
-        if (ShortRuns.Obstacle(result) is not null) return new(TooShort, null);
+        IReadOnlyList<string> unbeaten = decision.SetsAt(SetPlace.Unbeaten);
+        if (decision.SetsAt(SetPlace.MissingRuns) is [var partial, ..]) return new(MissingRuns, null, partial);
+        if (decision.SetsWithStuckRollout.Intersect(unbeaten).ToArray() is [_, ..] stuck)
+            return new(StuckRollout, null, stuck);
+        if (decision.SetsWithUnfinishedRollout.Intersect(unbeaten).ToArray() is [_, ..] cut)
+            return new(CutRollout, null, cut);
+        if (ShortRuns.ExplainNoWinner(result) is not null) return new(TooShort, null);
         if (decision.Unmeasured is [var metric, ..]) return new(Unmeasured, null) { Metric = metric };
         return decision.Leader is null ? new(UnconfirmedLimit, null) : null;
     }
@@ -86,7 +90,7 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     public string Metric { get; private init; } = "";
 
     /// <summary>Why a set that beats its rivals is not called best; null if it is.</summary>
-    public static NoVerdict? Flaw(ScenarioResult result, Decision decision, string set)
+    public static NoVerdict? FindFlaw(ScenarioResult result, Decision decision, string set)
     {
         if (result.LosesMore(set)) return new(LosesMore, null, set);
         if (result.AvoidableSymptomsOf(set).Any()) return new(AvoidableProblem, null, set);
@@ -96,34 +100,34 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
             return skipsActions ? new(IncompletePlan, null, set) : null;
         }
 
-        if (!IsOnlyBound(result, decision, set)) return null;
+        if (!HasOnlyCensoredValue(result, decision, set)) return null;
         bool isEndless = result.PrimaryMetrics.Any(metric => result.Find(metric, set)?.Estimate?.Never is not null);
         return new(isEndless ? EndlessLeader : CensoredLeader, null, set);
     }
 
     /// <summary>Whether a set's runs ended too early to compare it with an eligible rival in a primary metric.
     /// </summary>
-    public static bool IsOnlyBound(ScenarioResult result, Decision decision, string set) =>
-        result.Verdicts.Any(contrast => contrast.Set == set && contrast.HidesOwnValue
+    public static bool HasOnlyCensoredValue(ScenarioResult result, Decision decision, string set) =>
+        result.RankingContrasts.Any(contrast => contrast.Set == set && contrast.IsOpenWithCensoredSet
             && result.PrimaryMetrics.Contains(contrast.Metric)
             && decision.Ranking.Any(rival => rival.IsEligible && rival.Set == contrast.Reference));
 
     private static NoVerdict WhyCensored(ScenarioResult result, Contrast change)
     {
-        string[] both = [change.Set, change.Reference];
+        string[] bothSets = [change.Set, change.Reference];
         Period? period = PeriodMetrics.Find(change.Metric)?.Period;
-        if (ContrastText.SetWithoutCases(change) is { } idle) return new(NoCases, change, idle);
-        if (CompressionText.Hidden(result, change.Metric) is not null) return new(Compressed, change);
-        if (UnfinishedFindings.Censors(result)) return new(CutWindow, change);
-        if (both.Any(HasHalt)) return new(Halts, change);
-        if (Array.FindAll(both, set => RunsOf(set).Any(run => run.HeldRollouts is not [])) is [_, ..] held)
+        if (ContrastText.SetWithoutCases(change) is { } setWithoutCases) return new(NoCases, change, setWithoutCases);
+        if (CompressionText.ExplainLowerBound(result, change.Metric) is not null) return new(Compressed, change);
+        if (UnfinishedFindings.MayHideDivergence(result)) return new(CutWindow, change);
+        if (bothSets.Any(HasHalt)) return new(Halts, change);
+        if (Array.FindAll(bothSets, set => RunsOf(set).Any(run => run.HeldRollouts is not [])) is [_, ..] held)
             return new(HeldUp, change, held);
-        if (both.SelectMany(RunsOf).Any(run => EndlessQuantiles.InRun(run, change.Metric) is not null))
+        if (bothSets.SelectMany(RunsOf).Any(run => EndlessQuantiles.InRun(run, change.Metric) is not null))
             return new(Endless, change);
-        if (both.Select(RunsOf).Any(NeverSettle)) return new(Unsettled, change);
+        if (bothSets.Select(RunsOf).Any(NeverSettle)) return new(Unsettled, change);
         if (period is Period.After) return new(ShortPeriod, change);
-        if (period is not null && ContrastText.SetWithoutValue(change) is { } lacking)
-            return new(NoPeriod, change, lacking);
+        if (period is not null && ContrastText.SetWithoutValue(change) is { } setWithoutValue)
+            return new(NoPeriod, change, setWithoutValue);
         return new(EndedFirst, change);
 
         Measurement[] RunsOf(string set) => KeyMetricText.RunsOf(result, set, change.Condition);
@@ -140,26 +144,28 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     /// <summary>Why a set does not win although it has a significant gain.</summary>
     private static NoVerdict WhyNotBest(ScenarioResult result, Decision decision, Contrast gain, Contrast[] undecided)
     {
-        if (Array.Find(undecided, contrast => contrast.IsSuspect) is { } loss) return new(SuspectedLoss, loss);
-        if (decision.FailsMore.Any(entry => entry.Set == gain.Set)) return new(FailsMore, gain);
-        if (Flaw(result, decision, gain.Set) is { } flaw) return flaw with { Change = gain };
+        if (Array.Find(undecided, contrast => contrast.IsSuspectedLoss) is { } loss) return new(SuspectedLoss, loss);
+        if (decision.SetsThatFailMore.Any(entry => entry.Set == gain.Set)) return new(FailsMore, gain);
+        if (FindFlaw(result, decision, gain.Set) is { } flaw) return flaw with { Change = gain };
         if (gain.IsGain) return new(SettlesLater, gain);
-        return new(undecided.Where(contrast => contrast.IsAhead).All(contrast => contrast.IsSmall)
+        return new(undecided.Where(contrast => contrast.IsAhead).All(contrast => contrast.IsLikelyWithinMargin)
             ? SmallSoFar : MayBeNegligible, gain);
     }
 
     /// <summary>Whether one set of an undecided comparison looks better, but the difference counts as no
     /// gain.</summary>
-    private static bool IsAheadByStalls(Contrast contrast) =>
-        contrast.MedianGain != 0 && (contrast.IsSignificant || contrast is { IsLikely: true, HidesHarm: true });
+    private static bool IsAheadButStallsLonger(Contrast contrast) =>
+        contrast.MedianGain != 0
+            && (contrast.IsSignificant || contrast is { IsLikelyBeyondMargin: true, HidesHarm: true });
 
     private static Contrast WithLeaderFirst(Contrast pair) => pair.MedianGain < 0 ? pair.Reversed : pair;
 
     /// <summary>A likely gain of either set that no suspected loss offsets; null for none.</summary>
     private static Contrast? LikelyGain(ScenarioResult result, Contrast[] undecided)
     {
-        Contrast[] both = [.. undecided, .. undecided.Select(contrast => contrast.Reversed)];
-        return Array.Find(both, gain => gain is { IsLikely: true, MedianGain: > 0 } && result.MayBeBest(gain.Set)
-            && !both.Any(other => other.Set == gain.Set && other.IsSuspect));
+        Contrast[] bothDirections = [.. undecided, .. undecided.Select(contrast => contrast.Reversed)];
+        return Array.Find(bothDirections, gain => gain is { IsLikelyBeyondMargin: true, MedianGain: > 0 }
+            && result.MayBeBest(gain.Set)
+            && !bothDirections.Any(other => other.Set == gain.Set && other.IsSuspectedLoss));
     }
 }

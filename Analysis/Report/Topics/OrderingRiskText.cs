@@ -30,14 +30,14 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         {
             Verdict = [Answer()],
             Size = $"{NetworkText.Size(first)}, {strategies}{Count(seeds, "seed")}{strata}"
-                + CompressionText.Size(first),
-            Evidence = Strategies.Select(IncorrectSeals),
+                + CompressionText.SizeSuffix(first),
+            Evidence = Strategies.Select(DescribeIncorrectSeals),
             Assumptions =
                 [.. Strategies.SelectMany(DescribeStrata).Select(text => ("strata", (RichText?)text)),
                     ("period", TruncationNote)],
-            Tables = [.. Strategies.Select(Table)],
-            Key = Totals(),
-            Details = [.. RareCauseText.WithoutGain(screening)],
+            Tables = [.. Strategies.Select(StrataTable)],
+            KeyTableSource = TotalsTable(),
+            Details = [.. RareCauseText.ExplainNoGain(screening)],
             Drawbacks = [.. Drawbacks(first)],
             Notes = [.. Notes(), .. RareCauseTopic.CommonNotes(result), .. first.OtherAssumptions],
         };
@@ -46,7 +46,7 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     public StratumRisk Total(string strategy, RiskOutcome outcome) => result.Find(strategy, Stratum.Total, outcome)!;
 
     /// <summary>The pooled strata in which the outcome never occurred; null for none.</summary>
-    public StratumRisk? Rest(string strategy, RiskOutcome outcome) =>
+    public StratumRisk? StrataWithoutOutcome(string strategy, RiskOutcome outcome) =>
         result.Find(strategy, Stratum.WithoutOutcome, outcome);
 
     /// <summary>All entries for a strategy and an outcome.</summary>
@@ -57,35 +57,36 @@ internal sealed class OrderingRiskText(RareCauseResult result)
     /// Whether to report only an upper bound, because the strata in which no run had the outcome may hide more risk
     /// than was observed.
     /// </summary>
-    public bool IsOnlyBounded(StratumRisk total) => Rest(total.Strategy, total.Outcome)?.Risk.High > total.Risk.Value;
+    public bool HasOnlyUpperBound(StratumRisk total) =>
+        StrataWithoutOutcome(total.Strategy, total.Outcome)?.Risk.High > total.Risk.Value;
 
     /// <summary>A total risk as text, such as <c>12%</c> or <c>below 5.1%</c>.</summary>
-    public RichText SizeOf(StratumRisk total) => IsOnlyBounded(total) ? Below(total) : FigureOf(total).Amount;
+    public RichText SizeOf(StratumRisk total) => HasOnlyUpperBound(total) ? Below(total) : ValueOf(total).Amount;
 
     /// <summary>
     /// The number of nodes predicted to diverge or get stuck in the strata that had the outcome, such as
     /// <c>5 or more execution nodes</c>. Null if that number can be 0, or was predicted for another strategy.
     /// </summary>
-    public string? Losing(StratumRisk total)
+    public string? DescribeLostNodes(StratumRisk total)
     {
         StratumRisk lastWithEvents = Parts(total.Strategy, total.Outcome).Last(part => part.Events > 0);
         if (lastWithEvents.LostNodes is not { Min: > 0 } lost || total.Strategy != screening.Strategy) return null;
         return Invariant($"{lost.Min}{(lost.Min < lost.Of ? " or more" : "")} execution nodes");
     }
 
-    public static RichText Below(StratumRisk risk) => $"below {FigureOf(risk).UpperEnd}";
+    public static RichText Below(StratumRisk risk) => $"below {ValueOf(risk).UpperEnd}";
 
     /// <summary>A risk, such as <c>0.022%</c>. Totals and their parts share this unit, for comparison.</summary>
-    public static FormattedValue FigureOf(StratumRisk risk) => FormattedValue.Of(risk.Risk, Notation.RareRisk);
+    public static FormattedValue ValueOf(StratumRisk risk) => FormattedValue.Of(risk.Risk, Notation.RareRisk);
 
     /// <summary>
     /// A risk with its CI, such as <c>0.022% (0.01 to 0.038)</c>; only the upper bound if no event occurred.
     /// </summary>
-    public static RichText WithInterval(StratumRisk risk) => risk.Events == 0 ? Below(risk) : FigureOf(risk).Wide;
+    public static RichText WithInterval(StratumRisk risk) => risk.Events == 0 ? Below(risk) : ValueOf(risk).Wide;
 
     /// <summary>The CI of a total risk, as text.</summary>
-    public static RichText Ends(StratumRisk total) =>
-        total.Events == 0 ? Say($"0 to {FigureOf(total).UpperEnd}") : FigureOf(total).Ends(UnitAt.Both)!;
+    public static RichText FormatInterval(StratumRisk total) =>
+        total.Events == 0 ? Say($"0 to {ValueOf(total).UpperEnd}") : ValueOf(total).Ends(UnitAt.Both)!;
 
     private RichText Answer()
     {
@@ -93,22 +94,23 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         string risk = result.IsTruncated ? "halt risk within the window" : "total halt risk";
         StratumRisk[] totals = [.. Strategies.Select(strategy => Total(strategy, RiskOutcome.Halt))];
         StratumRisk worst = totals.MaxBy(total => (total.Risk.Value, total.Risk.High))!;
-        string name = RareCauseTopic.Qualified(result, worst.Strategy);
+        string name = RareCauseTopic.NameWithFlowGoMark(result, worst.Strategy);
         RichText text = $"Under {name}, the {risk} per upgrade is {SizeOf(worst)}";
         if (totals.Length > 1)
         {
             return $"The {risk} per upgrade is " + Joined(totals.Select(total =>
-                Say($"{SizeOf(total)} under {RareCauseTopic.Qualified(result, total.Strategy)}")), "and") + ".";
+                Say($"{SizeOf(total)} under {RareCauseTopic.NameWithFlowGoMark(result, total.Strategy)}")), "and")
+                    + ".";
         }
 
-        return worst.Events == 0 ? Say($"{text}; no run halted.") : Say($"{text} (95% CI {Ends(worst)}).");
+        return worst.Events == 0 ? Say($"{text}; no run halted.") : Say($"{text} (95% CI {FormatInterval(worst)}).");
     }
 
     /// <summary>The sentence on the risk of an incorrect seal; null if no run had one.</summary>
-    private RichText? IncorrectSeals(string strategy)
+    private RichText? DescribeIncorrectSeals(string strategy)
     {
         if (Total(strategy, RiskOutcome.IncorrectSeal) is not { Events: > 0 } total) return null;
-        RichText size = IsOnlyBounded(total) ? Ends(total) : WithInterval(total);
+        RichText size = HasOnlyUpperBound(total) ? FormatInterval(total) : WithInterval(total);
         return $"Under {strategy}, the risk of an incorrect seal is {size}.";
     }
 
@@ -121,18 +123,19 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         {
             // Without any event, the total is already stated as an upper bound.
             if (Total(strategy, outcome) is not { Events: > 0 } total) continue;
-            if (Rest(strategy, outcome) is not { } rest) continue;
-            RichText part = FigureOf(total).Amount;
-            string observed = Losing(total) is { } lost ? $"upgrades predicted to lose {lost}" : "the affected strata";
-            RichText share = IsOnlyBounded(total) ? Say($"{part} to the") : "all the observed";
+            if (StrataWithoutOutcome(strategy, outcome) is not { } rest) continue;
+            RichText observedRisk = ValueOf(total).Amount;
+            string observed =
+                DescribeLostNodes(total) is { } lost ? $"upgrades predicted to lose {lost}" : "the affected strata";
+            RichText share = HasOnlyUpperBound(total) ? Say($"{observedRisk} to the") : "all the observed";
             yield return Say($"Under {strategy}, {observed} contribute {share} risk of {name}. ")
                 + Say($"Strata without {name} ({Notation.Weight.Text(rest.Weight)} of upgrades, "
-                    + $"{Count(rest.Runs, "run")}) may add up to {FigureOf(rest).UpperEnd}")
-                + (IsOnlyBounded(total) ? Say($", so {part} is not the total risk.") : ".");
+                    + $"{Count(rest.Runs, "run")}) may add up to {ValueOf(rest).UpperEnd}")
+                + (HasOnlyUpperBound(total) ? Say($", so {observedRisk} is not the total risk.") : ".");
         }
     }
 
-    private SummaryTable Table(string strategy)
+    private SummaryTable StrataTable(string strategy)
     {
         RiskOutcome[] outcomes = [RiskOutcome.Halt, RiskOutcome.IncorrectSeal];
         bool hasStrata = screening.Strata.Count > 1;
@@ -151,15 +154,15 @@ internal sealed class OrderingRiskText(RareCauseResult result)
             risk is null ? "no run" : Say($"{risk.Events}/{risk.Runs}: {WithInterval(risk)}");
     }
 
-    private SummaryTable Totals() => new("Total risk per upgrade (95% CI)",
+    private SummaryTable TotalsTable() => new("Total risk per upgrade (95% CI)",
         ["", "halted", "incorrect seal"],
         [
-            .. Strategies.Select(strategy => (RichText[])[RareCauseTopic.Qualified(result, strategy),
+            .. Strategies.Select(strategy => (RichText[])[RareCauseTopic.NameWithFlowGoMark(result, strategy),
                 TotalCell(Total(strategy, RiskOutcome.Halt)), TotalCell(Total(strategy, RiskOutcome.IncorrectSeal))]),
         ], []);
 
     private RichText TotalCell(StratumRisk total) =>
-        total.Events > 0 && IsOnlyBounded(total) ? Ends(total) : WithInterval(total);
+        total.Events > 0 && HasOnlyUpperBound(total) ? FormatInterval(total) : WithInterval(total);
 
     private IEnumerable<string> Notes()
     {

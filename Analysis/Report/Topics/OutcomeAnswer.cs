@@ -7,9 +7,10 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Writes the Answer's section on outcomes: what differs, set by set, then what all sets have, and what none
 /// had. If the Answer gives a verdict, it has only each set's most severe problem.</summary>
-/// <param name="recommended">The sets that the verdict speaks well of.</param>
-/// <param name="counted">The codes of the findings whose runs the verdict has counted.</param>
-internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> recommended, IReadOnlyList<string> counted)
+/// <param name="recommendedSets">The sets that the verdict speaks well of.</param>
+/// <param name="countedCodes">The codes of the findings whose runs the verdict has counted.</param>
+internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> recommendedSets,
+    IReadOnlyList<string> countedCodes)
 {
     private readonly ScenarioResult result = outcomes.Result;
 
@@ -18,29 +19,29 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
 
     private IEnumerable<RichText?> DescribeAll()
     {
-        DisplayNames names = new(result) { LacksKey = true };
+        DisplayNames names = new(result) { MustNameFactor = true };
         OutcomeComparison comparison = new(outcomes);
         AbsentHarms absences = new(outcomes);
         Places places = new(result, names);
         SetLines lines = new(comparison, places, absences);
         bool mayDiffer = comparison.Scopes.Length > 1 && !result.Unchanged.NoSetDiffers;
-        IEnumerable<RichText?> reported = result.Control is not null
+        IEnumerable<RichText?> sentences = result.Control is not null
             ? new ControlLines(outcomes.WithControl(), lines).Write()
             : [lines.Write() ?? (mayDiffer ? "No outcome differs clearly." : null),
                 .. DescribeCommon(comparison, lines, places)];
-        foreach (RichText? sentence in reported) yield return sentence;
+        foreach (RichText? sentence in sentences) yield return sentence;
         if (comparison.QuickReturns is [_, ..] returns)
         {
             double longest = returns.Max(fate => fate.Size!.Value);
             // With a range from 0, the text says "within".
-            yield return $"Returning nodes caught up{FateText.CatchUp([0, longest])}.";
+            yield return $"Returning nodes caught up{FateText.DescribeCatchUp([0, longest])}.";
         }
 
-        foreach (string metric in result.Divergence is null ? [] : result.Decides)
-            yield return new RankingCounts(result, names).CalculatedRisk(metric);
-        if (absences.List(lines.HasReportedStall).ToArray() is [_, ..] absent)
+        foreach (string metric in result.Divergence is null ? [] : result.RankingMetricsAsWritten)
+            yield return new RankingCounts(result, names).DescribeCalculatedRisk(metric);
+        if (absences.ListDenials(lines.HasReportedStall).ToArray() is [_, ..] absent)
             yield return $"{Capitalized(Strings.Listed(absent))}.";
-        yield return names.Unmarked();
+        yield return names.DescribeUnmarkedSets();
 
         // A slower network can show a lower latency. Only medians get that caveat: the effect is too small for tails.
         Fact[] latencies = Array.FindAll(comparison.Differing,
@@ -55,7 +56,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
     {
         bool isClearlyLower = low.Topic == high.Topic && low.Grade > high.Grade;
         if (!isClearlyLower) return false;
-        return result.Curve is null || CurveLine.All(result).Any(line =>
+        return result.Curve is null || CurveLine.ListAll(result).Any(line =>
             line.Points.Select(point => point.Set).SkipWhile(set => set != high.Scope.Set).Contains(low.Scope.Set));
     }
 
@@ -66,14 +67,14 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
         // A topic that is reported for one set is reported for all, or it would seem specific to that set.
         HashSet<string> topics = [.. problems.DistinctBy(fact => fact.Scope.Set)
             .Concat(problems.Where(IsAlwaysReported)).Select(fact => fact.Topic)];
-        Fact[] mentioned = [.. problems.Where(fact => topics.Contains(fact.Topic) && !IsCounted(fact))];
+        Fact[] mentioned = [.. problems.Where(fact => topics.Contains(fact.Topic) && !IsCountedByVerdict(fact))];
         OutcomeComparison comparison = new(outcomes, mentioned);
-        Places places = new(result, new DisplayNames(result, isMarked: false));
+        Places places = new(result, new DisplayNames(result, marksNotInFlowGo: false));
         SetLines lines = new(comparison, places, absences: null)
         {
             // A map's verdict and table already go cell by cell.
             MaxLines = result.Map is null ? Strings.MaxNamedSets : 0,
-            Recommended = result.Map is null ? recommended : [],
+            Recommended = result.Map is null ? recommendedSets : [],
         };
         return [lines.Write(), .. DescribeCommon(comparison, lines, places)];
     }
@@ -84,8 +85,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
         if (comparison.Common is []) return [];
         if (comparison.Scopes.Length > 1)
         {
-            string everywhere = Capitalized(places.Locate(comparison.Scopes).TrimStart());
-            return [$"{everywhere}, "
+            string allScopes = Capitalized(places.Locate(comparison.Scopes).TrimStart());
+            return [$"{allScopes}, "
                 + $"{RichText.Join("; ", comparison.Common.Select(alike => lines.DescribeFacts(alike)))}."];
         }
 
@@ -94,14 +95,15 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
 
     /// <summary>Whether the verdict's counts already tell a fact. They omit what happened after the counted period, and
     /// that halts ended.</summary>
-    private bool IsCounted(Fact fact) => fact.Finding is { IsLate: false } finding && counted.Contains(finding.Code)
-        && !finding.Occurrences.Any(found => HaltFindings.Ending(found) is not null);
+    private bool IsCountedByVerdict(Fact fact) => fact.Finding is { IsLate: false } finding
+        && countedCodes.Contains(finding.Code)
+        && !finding.Occurrences.Any(found => HaltFindings.LabelIfNotPermanent(found) is not null);
 
     private bool IsProblem(Fact fact) => fact.Finding switch
     {
         // A fact without a finding is a stall. Once one is a symptom in any set, those of over half a minute are told
         // too.
-        null => fact.Size!.Value > RunStall.Minute / 2
+        null => fact.Size!.Value > RunStall.OutageSeconds / 2
             && outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Stall),
         { Code: LossFindings.Code } => result.RareCause is null && result.Sets.Any(BearsOnVerdict),
         var finding => finding.Rule.Mention is not Mention.Never,
@@ -114,12 +116,12 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
     private bool BearsOnVerdict(string set)
     {
         if (!result.SamplesOf(set).SelectMany(sample => sample.Runs).Any(LossText.HasLoss)) return false;
-        if (recommended.Contains(set) && result.MayLoseMore(set)) return true;
+        if (recommendedSets.Contains(set) && result.MayLoseMore(set)) return true;
 
         // A study of one kind of loss must not hide the other.
         if (result.PrimaryMetrics.Select(MetricCatalogue.Named).Any(LossMetrics.CountsFailures)) return true;
         return result.Sets.Count == 1 || result.LosesMore(set) || result.Estimates.Any(estimate =>
             estimate is { Estimate.Never: not null } && estimate.Set == set
-            && ReportedMetrics.Deciding(result).Contains(PeriodMetrics.Plain(estimate.Metric)));
+            && ReportedMetrics.Deciding(result).Contains(PeriodMetrics.WithoutPeriod(estimate.Metric)));
     }
 }

@@ -8,9 +8,9 @@ internal static class OverrideTopic
 {
     private static string Answer(ScenarioResult result)
     {
-        IGrouping<string, string> sets = result.OverriddenConditions.Where(cancelled => cancelled.IsRanked)
+        IGrouping<string, string> sets = result.OverriddenConditions.Where(cancelled => cancelled.AffectsRanking)
             .GroupBy(cancelled => cancelled.Variant, cancelled => cancelled.Set).First();
-        return $"No verdict: '{sets.Key}' does not reach {OverrideText.Named(sets)}.";
+        return $"No verdict: '{sets.Key}' does not reach {OverrideText.JoinAtMostFour(sets)}.";
     }
 
     /// <summary>Why no set wins, and the verdicts among those that can be ranked; null if all can.</summary>
@@ -21,7 +21,7 @@ internal static class OverrideTopic
             Evidence =
             [
                 .. result.Decision!.Ranking.Where(set => set is { IsEligible: true, Beats.Count: > 0 }).Take(1)
-                    .Select(set => $"Among the other sets, {set.Set} beats {OverrideText.Named(set.Beats)}."),
+                    .Select(set => $"Among the other sets, {set.Set} beats {OverrideText.JoinAtMostFour(set.Beats)}."),
             ],
         };
 }

@@ -9,38 +9,41 @@ namespace FlowSim.Analysis.Report;
 internal static class PeriodCosts
 {
     /// <summary>A shorter recovery has too few waits to compare their quantiles.</summary>
-    private const int ShortestRecovery = 10;
+    private const int MinRecoverySeconds = 10;
 
     /// <summary>The drawbacks of all sets, the largest first.</summary>
     public static IEnumerable<Drawback> FindAll(ScenarioResult result)
     {
-        if (result.Subject is AnswerSubject.Impact || !ShortRuns.Matter(result)) return [];
-        string[] metrics = [.. LatencySubject.Deciding(result), RunPeriods.RecoveryLength];
+        if (result.Subject is AnswerSubject.Impact || !ShortRuns.AnswerNeedsPeriods(result)) return [];
+        string[] metrics = [.. LatencySubject.PrimaryLatencies(result), RunPeriods.RecoveryLength];
         return from change in result.Estimates.Select(estimate => estimate.VersusBaseline).OfType<Contrast>()
-               where metrics.Contains(PeriodMetrics.Plain(change.Metric))
+               where metrics.Contains(PeriodMetrics.WithoutPeriod(change.Metric))
                where !result.PrimaryMetrics.Contains(change.Metric)
                from loss in (Contrast[])[change, change.Reversed]
-               where IsAboutChange(result, loss) || IsAboutRecovery(result, loss)
-               orderby loss.Size descending
+               where IsLossDuringChange(result, loss) || IsLossInRecovery(result, loss)
+               orderby loss.SizeInMargins descending
                select new Drawback(loss.IsCost ? DrawbackKind.Worse : DrawbackKind.NotSignificant, loss);
     }
 
-    private static bool IsAboutChange(ScenarioResult result, Contrast loss) =>
+    private static bool IsLossDuringChange(ScenarioResult result, Contrast loss) =>
         loss.IsCostOfChange && PeriodMetrics.Find(loss.Metric)?.Period is Period.During or Period.Worst
-        && -loss.MedianGain > loss.Margin && SamplePeriods.Of(result, loss.Set, loss.Condition) is { HasDuring: true };
+        && -loss.MedianGain > loss.Margin
+        && SamplePeriods.Of(result, loss.Set, loss.Condition) is { HasTemporaryDisturbance: true };
 
-    private static bool IsAboutRecovery(ScenarioResult result, Contrast loss)
+    private static bool IsLossInRecovery(ScenarioResult result, Contrast loss)
     {
         if (!loss.IsCost) return false;
         SamplePeriods? ownSample = SamplePeriods.Of(result, loss.Set, loss.Condition);
-        SamplePeriods? other = SamplePeriods.Of(result, loss.Reference, loss.Condition);
-        if (ownSample is not { IsDisturbed: true, HaltedRuns: 0 } || other is not { HaltedRuns: 0 }) return false;
+        SamplePeriods? referenceSample = SamplePeriods.Of(result, loss.Reference, loss.Condition);
+        if (ownSample is not { IsDisturbed: true, HaltedRuns: 0 } || referenceSample is not { HaltedRuns: 0 })
+            return false;
         if (loss.Metric is RunPeriods.RecoveryLength)
-            return other.IsDisturbed && !result.RankingMetrics.Contains(Recovery.Time.Name);
+            return referenceSample.IsDisturbed && !result.RankingMetrics.Contains(Recovery.Time.Name);
         return PeriodMetrics.Find(loss.Metric)?.Period is Period.Recovery
-            && IsLongEnough(ownSample) && IsLongEnough(other);
+            && IsLongEnough(ownSample) && IsLongEnough(referenceSample);
     }
 
-    private static bool IsLongEnough(SamplePeriods side) =>
-        !side.IsDisturbed || (!side.LacksAfter && side.AfterFrom - side.DisturbedUntil >= ShortestRecovery);
+    private static bool IsLongEnough(SamplePeriods sample) =>
+        !sample.IsDisturbed
+            || (!sample.LacksPeriodAfterRecovery && sample.AfterFrom - sample.DisturbedUntil >= MinRecoverySeconds);
 }

@@ -13,42 +13,44 @@ internal static class PeriodTopic
 {
     public static AnswerContent Describe(ScenarioResult result)
     {
-        AnswerContent content = new() { Assumptions = [("schedule", UnjudgedSchedule(result))] };
-        if (OfWholeRun(result) is [_, ..] requested)
+        AnswerContent content = new() { Assumptions = [("schedule", DescribeUnjudgedSchedule(result))] };
+        if (FindPeriodMetricsWithoutDisturbance(result) is [_, ..] periodMetrics)
         {
-            string have = requested is [_] ? "has" : "have";
+            string have = periodMetrics is [_] ? "has" : "have";
             return content with
             {
-                Reasons = [$"No set is disturbed, so {Joined(requested, "and")} {have} the whole run's value."],
+                Reasons = [$"No set is disturbed, so {Joined(periodMetrics, "and")} {have} the whole run's value."],
             };
         }
 
-        if (SamplePeriods.All(result) is not [_, ..] samples) return content;
-        if (!result.AsksVerdict || !ShortRuns.Matter(result))
+        if (SamplePeriods.FindAll(result) is not [_, ..] samples) return content;
+        if (!result.AsksVerdict || !ShortRuns.AnswerNeedsPeriods(result))
             return content with { Tables = result.Subject.IsUpgrade() ? PeriodTable.Build(result, samples) : [] };
         return content + new AnswerContent
         {
-            Evidence = [During(result, samples)],
+            Evidence = [DescribeLatencyDuring(result, samples)],
 
             // These explain a ranking, for which a file with only limits does not ask.
-            Reasons = result.HasDefaultMetric ? [] : [ComparedAtWorst(result, samples), ShortRuns.Sentence(result)],
+            Reasons = result.HasDefaultMetric ? [] : [ExplainWorstPeriod(result, samples), ShortRuns.Sentence(result)],
             Assumptions = samples.GroupBy(sample => sample.Condition)
-                .Select(same => ("period", (RichText?)Times(result, [.. same]))),
+                .Select(same => ("period", (RichText?)DescribeTimes(result, [.. same]))),
         };
     }
 
     /// <summary>The metrics with a period that the scenario names, although no set is disturbed.</summary>
-    public static string[] OfWholeRun(ScenarioResult result) =>
+    public static string[] FindPeriodMetricsWithoutDisturbance(ScenarioResult result) =>
     [
         .. result.PrimaryMetrics.Union(result.Bounds.Select(bound => bound.Metric))
             .Where(metric => PeriodMetrics.Find(metric) is not null && SamplePeriods.AreWholeRuns(result)),
     ];
 
     /// <summary>A latency in all its periods, as a row of Results; none if it was not measured.</summary>
-    public static RichText[] Course(SamplePeriods sample, string latency, string where = "")
+    public static RichText[] DescribeByPeriod(SamplePeriods sample, string latency, string where = "")
     {
-        RichText[] values = [.. RunPeriods.Parts.Where(period => sample.In(latency, period) is not null)
-            .Select(period => Say($"{Value(latency, sample.In(latency, period)!)} {PeriodMetrics.When(period)}"))];
+        RichText[] values =
+            [.. RunPeriods.ConsecutivePeriods.Where(period => sample.MedianIn(latency, period) is not null)
+            .Select(period =>
+                Say($"{Value(latency, sample.MedianIn(latency, period)!)} {PeriodMetrics.PeriodPhrase(period)}"))];
         string name = MetricFormatter.Capitalized(MetricCatalogue.Named(latency).DisplayName);
         return values is [] ? [] : [Say($"{name}{where}: {Joined(values, "and")}.")];
     }
@@ -57,11 +59,11 @@ internal static class PeriodTopic
         new MetricFormatter(metric, [value.Value]).Text(value);
 
     /// <summary>The only set's highest deciding latency during a disturbance, unless that is its conclusion.</summary>
-    private static RichText? During(ScenarioResult result, SamplePeriods[] samples)
+    private static RichText? DescribeLatencyDuring(ScenarioResult result, SamplePeriods[] samples)
     {
         if (result is not { Sets.Count: 1, Curve: null, Subject: not AnswerSubject.Impact }) return null;
         var highestFirst =
-            from latency in LatencySubject.Deciding(result)
+            from latency in LatencySubject.PrimaryLatencies(result)
             let metric = PeriodMetrics.In(latency, Period.During).Name
             where !result.PrimaryMetrics.Contains(metric)
             from sample in samples
@@ -74,14 +76,14 @@ internal static class PeriodTopic
     }
 
     /// <summary>Why the worst two minutes rank the sets; null unless their disturbances differ in length.</summary>
-    private static RichText? ComparedAtWorst(ScenarioResult result, SamplePeriods[] samples)
+    private static RichText? ExplainWorstPeriod(ScenarioResult result, SamplePeriods[] samples)
     {
         if (!result.RankingMetrics.Any(PeriodMetrics.IsWorstPeriod)) return null;
         return (
             from sets in samples.Where(sample => sample.DisturbedTime is not null).GroupBy(sample => sample.Condition)
             let shortest = sets.MinBy(sample => sample.DisturbedTime!.Value.Seconds)
             let longest = sets.MaxBy(sample => sample.DisturbedTime!.Value.Seconds)
-            where UnequalDisturbances.Differ(shortest.DisturbedTime, longest.DisturbedTime)
+            where UnequalDisturbances.DifferInLength(shortest.DisturbedTime, longest.DisturbedTime)
             select Say($"The disturbance lasts {Length(shortest)} with {shortest.Set} and {Length(longest)} with "
                 + $"{longest.Set}, so their worst two minutes are compared.")).FirstOrDefault();
 
@@ -97,7 +99,7 @@ internal static class PeriodTopic
     }
 
     /// <summary>Says when the runs of one condition are disturbed, and how long the period after that is.</summary>
-    private static RichText Times(ScenarioResult result, SamplePeriods[] sets)
+    private static RichText DescribeTimes(ScenarioResult result, SamplePeriods[] sets)
     {
         double from = sets.Min(sample => sample.DisturbedFrom)!.Value,
             until = sets.Max(sample => sample.DisturbedUntil)!.Value;
@@ -108,13 +110,13 @@ internal static class PeriodTopic
             : Say($"{disturbed}; after covers their last {Notation.Seconds.Range(lengths.Min(), lengths.Max())}.");
     }
 
-    private static RichText? UnjudgedSchedule(ScenarioResult result)
+    private static RichText? DescribeUnjudgedSchedule(ScenarioResult result)
     {
         string[] sets = [.. result.Samples.Where(sample => sample.Runs.Any(ScheduleDrift.IsUnjudged))
             .Select(sample => sample.Scope.Set!).Distinct()];
         if (sets is []) return null;
         bool areAll = sets.SelectMany(result.SamplesOf).All(sample => sample.Runs.All(ScheduleDrift.IsUnjudged));
-        string ofSets = result.Sets.Count > 1 ? $" of {OverrideText.Named(sets)}" : "";
+        string ofSets = result.Sets.Count > 1 ? $" of {OverrideText.JoinAtMostFour(sets)}" : "";
         return $"{(areAll ? "The" : "Some")} runs{ofSets} "
             + "end too soon after the last change of parameters to judge the schedule. Give them a longer 'duration'.";
     }

@@ -14,11 +14,11 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
     public bool HasDivergence => Rates.Arms.Any(arm => arm.RunsWithDivergence.Events > 0);
 
     /// <summary>The codes of the findings whose counts the sentences give in full.</summary>
-    public string[] Codes => [.. result.Decides.Select(TallyOf).OfType<CountedRate>()
+    public string[] CountedProblems => [.. result.RankingMetricsAsWritten.Select(RateOf).OfType<CountedRate>()
         .Where(rate => TextOf(rate).IsComplete && !IsZero(rate)).Select(rate => rate.Code).OfType<string>()];
 
     /// <summary>Null unless Results has the metric as a count.</summary>
-    public CountedRate? TallyOf(string metric) => result.Divergence is null ? null : CountedRate.Of(metric);
+    public CountedRate? RateOf(string metric) => result.Divergence is null ? null : CountedRate.Of(metric);
 
     /// <summary>Says how often something happened with the only set. Null for a problem, such as halts, under too many
     /// conditions: its finding then gives the counts.</summary>
@@ -32,9 +32,9 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
     }
 
     /// <summary>The calculated risks that Results has beside a deciding metric; null for none.</summary>
-    public RichText? CalculatedRisk(string metric)
+    public RichText? DescribeCalculatedRisk(string metric)
     {
-        if (RateBeside(metric) is not { } rate) return null;
+        if (FindAccompanyingRate(metric) is not { } rate) return null;
         ResultCells cells = new(result);
         var risks = (from condition in result.Conditions
                      from set in result.Sets
@@ -46,32 +46,33 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
         string start = $"The calculated risk {rate.Heading}";
         if (risks.Length > 1 && risks[0].Words.Equals(risks[^1].Words))
             return $"{start} is {risks[0].Words} with {names.Sets(risks.Select(risk => risk.Set))}.";
-        RichText[] ends = [.. risks.Take(1).Union(risks.TakeLast(1)).Select(entry => entry.Words
+        RichText[] extremes = [.. risks.Take(1).Union(risks.TakeLast(1)).Select(entry => entry.Words
             + (result.Sets.Count > 1 ? $" with {names.Set(entry.Set)}" : "")
             + MetricFormatter.Under(entry.Condition, result))];
-        return risks.Length > 2 ? Say($"{start} ranges from {ends[0]} to {ends[1]}.")
-            : Say($"{start} is {Joined(ends, "and")}.");
+        return risks.Length > 2 ? Say($"{start} ranges from {extremes[0]} to {extremes[1]}.")
+            : Say($"{start} is {Joined(extremes, "and")}.");
     }
 
     /// <summary>The rate whose calculated risk accompanies a metric: the metric itself if it is a rate. If no primary
     /// metric is, the first one gets the rate per exposed start.</summary>
-    private RatePerCase? RateBeside(string metric)
+    private RatePerCase? FindAccompanyingRate(string metric)
     {
-        if (!RankingLeaders.CountsRuns(result)) return null;
-        if (result.Decides.Append(metric).Any(name => RateMetrics.Find(name) is not null))
+        if (!RankingLeaders.OpensWithDivergedRuns(result)) return null;
+        if (result.RankingMetricsAsWritten.Append(metric).Any(name => RateMetrics.Find(name) is not null))
             return RateMetrics.Find(metric);
         bool hasStarts = ReportedMetrics.OfUpgrade(result).Select(RateMetrics.Find).Contains(RateMetrics.ExposedStart);
-        return hasStarts && metric == result.Decides[0] ? RateMetrics.ExposedStart : null;
+        return hasStarts && metric == result.RankingMetricsAsWritten[0] ? RateMetrics.ExposedStart : null;
     }
 
     /// <summary>Names the window if starts recur at random, as a longer one adds harmless starts to the total.
     /// </summary>
     private string WindowPrefix(CountedRate rate) => rate.Rate is { DependsOnWindow: true }
-        && Rates.Arms.Any(arm => arm.Returns is null && rate.In(arm) is not null)
+        && Rates.Arms.Any(arm => arm.TimedReturns is null && rate.CountIn(arm) is not null)
             ? $"within {PeriodText.Length(Rates)}, "
             : "";
 
-    private bool IsZero(CountedRate rate) => Rates.Arms.All(arm => rate.In(arm) is null or { Events: 0, Censored: 0 });
+    private bool IsZero(CountedRate rate) =>
+        Rates.Arms.All(arm => rate.CountIn(arm) is null or { Events: 0, Censored: 0 });
 
     private FrequencyText TextOf(CountedRate rate) => new(Rates, rate);
 }

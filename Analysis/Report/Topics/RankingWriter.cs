@@ -10,15 +10,15 @@ namespace FlowSim.Analysis.Report;
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class RankingWriter(ScenarioResult result, Decision decision)
 {
-    private readonly MetricLead[] leads = [.. RankingLeaders.Select(result, decision)];
+    private readonly MetricLead[] leads = [.. RankingLeaders.SelectLeads(result, decision)];
 
-    public DisplayNames Names { get; } = new(result) { LacksKey = !new LimitRange(result).Applies };
+    public DisplayNames Names { get; } = new(result) { MustNameFactor = !new LimitRange(result).Applies };
 
     /// <summary>Whether some set is significantly better than another in some metric.</summary>
     public bool HasVerdict => leads.Any(lead => lead.Wins.Any());
 
     /// <summary>Whether more seeds could separate a leader from a rival.</summary>
-    public bool NeedsSeeds => leads.SelectMany(lead => lead.Ties)
+    public bool MayMoreSeedsDecide => leads.SelectMany(lead => lead.Ties)
         .Any(tie =>
             tie is { Verdict: VerdictKind.Undecided or VerdictKind.Identical, IsEqual: false, CannotDiffer: false });
 
@@ -32,19 +32,21 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     {
         var counts = DivergenceCounts.Of(result, Names);
         List<RichText?> lines = [];
-        if (RankingLeaders.CountsRuns(result))
-            lines.Add(counts?.Text() ?? DivergenceText.Conclusion(UpgradeEvidence.ByLabel(result)));
+        if (RankingLeaders.OpensWithDivergedRuns(result))
+            lines.Add(counts?.Text() ?? DivergenceText.Conclusion(UpgradeEvidence.RatesNamedBySet(result)));
 
         // Without a divergence, only the calculated risk says how often to expect one.
-        if (counts is null) lines.AddRange(result.Decides.Select(new RankingCounts(result, Names).CalculatedRisk));
+        if (counts is null) lines
+            .AddRange(result.RankingMetricsAsWritten.Select(new RankingCounts(result, Names).DescribeCalculatedRisk));
         if (!IsDecisionImpliedBy(counts))
             lines.Add(new DecisionLine(result, decision, Names) { IsInFlowGo = IsInFlowGo }.Text());
-        LeaderGains gains = new(result, decision) { Counted = counts?.ReportedProblems ?? [] };
+        LeaderGains gains = new(result, decision) { CountedProblems = counts?.ReportedProblems ?? [] };
         return new AnswerContent
         {
             Verdict = lines,
             Evidence = [.. CollectEvidence(gains), drawbacks, .. ListExcluded(result, decision, Names)],
-            Counted = RankingLeaders.CountsRuns(result) ? [.. gains.Counted, "divergence"] : gains.Counted,
+            CountedProblems = RankingLeaders.OpensWithDivergedRuns(result) ? [.. gains.CountedProblems, "divergence"]
+                : gains.CountedProblems,
         };
     }
 
@@ -52,9 +54,10 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     public string? NameBestInFlowGo()
     {
         if (result.BestInFlowGo is not { Ranking: [{ Place: var place }, ..] } inFlowGo) return null;
-        if ((NeedsSeeds && !HasVerdict) || place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed) return null;
+        if ((MayMoreSeedsDecide && !HasVerdict) || place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed)
+            return null;
         return place <= SetPlace.Unbeaten && NameChoiceOfHarms(inFlowGo) is { } choice
-            ? $"{DecisionLine.InFlowGo}{choice}."
+            ? $"{DecisionLine.InFlowGoPrefix}{choice}."
             : new DecisionLine(result, inFlowGo, Names) { IsInFlowGo = true }.Text();
     }
 
@@ -63,14 +66,14 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     private string? NameChoiceOfHarms(Decision inFlowGo)
     {
         string leader = inFlowGo.Ranking[0].Set;
-        IReadOnlyList<string> ruledOut = inFlowGo.At(SetPlace.SealsIncorrectly);
-        Contrast? loss = result.Verdicts.Concat(result.Verdicts.Select(contrast => contrast.Reversed))
+        IReadOnlyList<string> ruledOut = inFlowGo.SetsAt(SetPlace.SealsIncorrectly);
+        Contrast? loss = result.RankingContrasts.Concat(result.RankingContrasts.Select(contrast => contrast.Reversed))
             .Where(contrast => contrast.Set == leader && ruledOut.Contains(contrast.Reference))
             .Where(contrast => contrast.IsCost && result.RankingMetrics.Contains(contrast.Metric))
-            .MaxBy(contrast => contrast.Size);
+            .MaxBy(contrast => contrast.SizeInMargins);
         if (loss is null) return null;
         string harm = loss.Metric == WindowMetrics.Halted.Name ? "halts more often"
-            : $"is worse in {result.Labelled(loss.Metric).DisplayName}";
+            : $"is worse in {result.LabelledMetric(loss.Metric).DisplayName}";
         return $"incorrect seals rule out {loss.Reference}, but {leader} {harm}";
     }
 
@@ -80,8 +83,8 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
         if (result.Sweep is not { } sweep || new LimitRange(result).Applies) return gains.Lists(Names);
         // A curve is of the base case, and lacks the sets that are listed beside the sweep.
         bool showsAllSets = result.Conditions.Count == 1 && sweep.Sets.Count == result.Sets.Count;
-        CurveText curve = new(result) { NamesAxis = Names.LacksKey };
-        Names.LacksKey = false;
+        CurveText curve = new(result) { NamesAxis = Names.MustNameFactor };
+        Names.MustNameFactor = false;
         return showsAllSets ? curve.Sentences : curve.Sentences.Concat(gains.Lists(Names));
     }
 
@@ -91,15 +94,15 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     {
         if (counts is null) return false;
         string[] leaders = RankingLeaders.Leaders(result, decision);
-        bool isSettled = decision.Outcome is DecisionOutcome.Winner || IsTieOfUnaffected();
+        bool isSettled = decision.Outcome is DecisionOutcome.Winner || IsTieOfCleanSets();
         return isSettled && leaders.ToHashSet().SetEquals(counts.Unaffected) && leaders.All(result.MayBeBest);
 
         // The counts also say all if the sets without divergence tie, and each of them beats some other set.
-        bool IsTieOfUnaffected() =>
+        bool IsTieOfCleanSets() =>
             decision is { Outcome: DecisionOutcome.Inconclusive or DecisionOutcome.Equivalent, Gains: [] }
-            && NoVerdict.Obstacle(result, decision) is null && leaders.All(BeatsEligibleSet);
+            && NoVerdict.FindObstacle(result, decision) is null && leaders.All(BeatsEligibleSet);
 
-        bool BeatsEligibleSet(string set) => decision.At(SetPlace.Beaten).Any(other => decision.Beats(set, other));
+        bool BeatsEligibleSet(string set) => decision.SetsAt(SetPlace.Beaten).Any(other => decision.Beats(set, other));
     }
 
     /// <summary>The Answer's lines on the sets that do not qualify, or not in every run. Bounds has the values.
@@ -109,11 +112,12 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
         LimitRange range = new(result);
         if (ListReasons(place => place >= SetPlace.BreaksLimit) is [_, ..] ruledOut)
             yield return $"Ruled out: {ruledOut}";
-        if (ListReasons(place => place is SetPlace.LimitUnconfirmed) is [_, ..] open)
-            yield return $"Not shown to qualify: {open}";
-        string[] breaking =
+        if (ListReasons(place => place is SetPlace.LimitUnconfirmed) is [_, ..] unconfirmed)
+            yield return $"Not shown to qualify: {unconfirmed}";
+        string[] setsBreakingInSomeRuns =
             [.. RankingLeaders.Leaders(result, decision).Where(set => LimitText.RarelyBroken(result, set).Any())];
-        if (breaking is not []) yield return $"Some runs break a limit with {names.Sets(breaking)}.";
+        if (setsBreakingInSomeRuns is not [])
+            yield return $"Some runs break a limit with {names.Sets(setsBreakingInSomeRuns)}.";
 
         // The range of a sweep has already said which of its levels break a limit.
         string ListReasons(Func<SetPlace, bool> isListed) => string.Join("; ",
@@ -127,7 +131,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     {
         if (set.Place is SetPlace.SealsIncorrectly) return "incorrect seals";
         if (set.Place is SetPlace.Halts) return set.HarmKinds.Contains(Harm.Halt) ? "halt" : "halt, fork or violation";
-        if (LimitText.Select(result, set.Set).FirstOrDefault() is not { } limit) return "limits";
-        return $"limit on {result.Labelled(limit.Metric).DisplayName}{MetricFormatter.Under(limit.Condition, result)}";
+        if (LimitText.LimitsOf(result, set.Set).FirstOrDefault() is not { } limit) return "limits";
+        return $"limit on {result.LabelledMetric(limit.Metric).DisplayName}{MetricFormatter.Under(limit.Condition, result)}";
     }
 }

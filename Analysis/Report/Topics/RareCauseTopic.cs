@@ -15,7 +15,7 @@ internal static class RareCauseTopic
     /// <summary>
     /// The number of events that puts the ends of a 95% CI within about a factor of two of each other.
     /// </summary>
-    private const int PreciseEvents = 35;
+    private const int EventsForPreciseInterval = 35;
 
     /// <summary>A probability range with both ends in the same notation.</summary>
     public static RichText Range(IntervalEstimate risk) =>
@@ -29,16 +29,16 @@ internal static class RareCauseTopic
         string[] strategies = [.. result.Risks.Select(risk => risk.Strategy).Distinct()];
         string strategyCount = strategies.Length > 1 ? Invariant($"{strategies.Length} strategies, ") : "";
         IEnumerable<string> seedCounts = result.Samples.Select(sample =>
-            $"{Count(sample.Runs.DistinctBy(run => run.Seed).Count(), "seed")} {Where(result, sample.Stratum)}");
+            $"{Count(sample.Runs.DistinctBy(run => run.Seed).Count(), "seed")} {NameStratum(result, sample.Stratum)}");
         return new AnswerContent
         {
             Verdict = [Answer(result, strategies)],
             Size = $"{NetworkText.Size(first)}, {strategyCount}{Joined(seedCounts, "and")}"
-                + CompressionText.Size(first),
-            Assumptions = Precision(result).Select(text => ("seeds", (RichText?)text)),
-            Details = [.. WithoutCause(result, strategies)],
-            Evidence = [.. OtherCauses(result)],
-            Key = result.Risks.Count == 0 ? null : Key(result, strategies),
+                + CompressionText.SizeSuffix(first),
+            Assumptions = DescribePrecision(result).Select(text => ("seeds", (RichText?)text)),
+            Details = [.. DescribeDivergenceWithoutCause(result, strategies)],
+            Evidence = [.. DescribeOtherCauses(result)],
+            KeyTableSource = result.Risks.Count == 0 ? null : KeyTable(result, strategies),
             Tables = [.. Enum.GetValues<Stratum>().Where(stratum => result.Risks.Any(risk => risk.Stratum == stratum))
                 .Select(stratum => Table(result, stratum, strategies))],
             Drawbacks = [.. Drawbacks(first)],
@@ -54,23 +54,24 @@ internal static class RareCauseTopic
     {
         StratumRisk[] risks = [.. result.Risks.Where(risk =>
             risk is { Stratum: Stratum.WithCause, Outcome: RiskOutcome.Divergence })];
-        if (risks.Length == 0) return $"No screened run {Where(result, Stratum.WithCause)} has a result.";
-        string[] anyway = [.. strategies.Where(strategy => Anyway(result, strategy) is not null)];
-        risks = [.. risks.Where(risk => !anyway.Contains(risk.Strategy))];
+        if (risks.Length == 0) return $"No screened run {NameStratum(result, Stratum.WithCause)} has a result.";
+        string[] divergingAnyway =
+            [.. strategies.Where(strategy => FindRiskWithoutCause(result, strategy) is not null)];
+        risks = [.. risks.Where(risk => !divergingAnyway.Contains(risk.Strategy))];
         if (risks.Length == 0)
-            return $"Nodes diverge even {Where(result, Stratum.WithoutCause)}, under {Joined(anyway, "and")}.";
-        string what = $"Risk per upgrade that {Happens(result.Event, result.Role)} and a node diverges: ";
-        RichText each = RichText.Join("; ",
-            risks.Select(risk => Say($"{Qualified(result, risk.Strategy)} {SizeOf(result, risk)}")));
-        string verb = anyway.Length == 1 ? "diverges" : "diverge";
-        string others = anyway.Length == 0 ? "" : $"; {Joined(anyway, "and")} {verb} anyway";
-        return $"{what}{each}{others}.";
+            return $"Nodes diverge even {NameStratum(result, Stratum.WithoutCause)}, under {Joined(divergingAnyway, "and")}.";
+        string what = $"Risk per upgrade that {DescribeEvent(result.Event, result.Role)} and a node diverges: ";
+        RichText riskList = RichText.Join("; ",
+            risks.Select(risk => Say($"{NameWithFlowGoMark(result, risk.Strategy)} {SizeOf(result, risk)}")));
+        string verb = divergingAnyway.Length == 1 ? "diverges" : "diverge";
+        string others = divergingAnyway.Length == 0 ? "" : $"; {Joined(divergingAnyway, "and")} {verb} anyway";
+        return $"{what}{riskList}{others}.";
     }
 
     /// <summary>A strategy's name, marked if flow-go lacks it.</summary>
-    public static string Qualified(RareCauseResult result, string strategy) => result.Samples
+    public static string NameWithFlowGoMark(RareCauseResult result, string strategy) => result.Samples
         .SelectMany(sample => sample.Result.Arms).Where(arm => arm.Name == strategy)
-        .Select(ArmLabels.Qualified).FirstOrDefault(strategy);
+        .Select(ArmLabels.NameWithFlowGoMark).FirstOrDefault(strategy);
 
     /// <summary>A risk in words. Without any event it is an upper confidence limit, or unknown if events may have been
     /// missed.</summary>
@@ -84,51 +85,52 @@ internal static class RareCauseTopic
     }
 
     /// <summary>The denominator in which a stratum's risks are given, as in "per 1,000 upgrades".</summary>
-    public static double Per(RareCauseResult result, Stratum stratum)
+    public static double RiskDenominator(RareCauseResult result, Stratum stratum)
     {
-        double per = 100;
-        while (per * result.WeightOf(stratum) < 10 && stratum == Stratum.WithCause) per *= 10;
-        return per;
+        double denominator = 100;
+        while (denominator * result.WeightOf(stratum) < 10 && stratum == Stratum.WithCause) denominator *= 10;
+        return denominator;
     }
 
     /// <summary>A strategy's risk of divergence without the rare event; null if no node diverged there.</summary>
-    public static StratumRisk? Anyway(RareCauseResult result, string strategy) =>
+    public static StratumRisk? FindRiskWithoutCause(RareCauseResult result, string strategy) =>
         result.Find(strategy, Stratum.WithoutCause, RiskOutcome.Divergence) is { Events: > 0 } risk ? risk : null;
 
-    private static IEnumerable<RichText> Precision(RareCauseResult result)
+    private static IEnumerable<RichText> DescribePrecision(RareCauseResult result)
     {
-        foreach (StratumRisk risk in result.Risks.Where(risk => Anyway(result, risk.Strategy) is null
+        foreach (StratumRisk risk in result.Risks.Where(risk => FindRiskWithoutCause(result, risk.Strategy) is null
             && risk is { Stratum: Stratum.WithCause, Outcome: RiskOutcome.Divergence, Events: > 0 }))
         {
             yield return Say($"95% CI under {risk.Strategy}: {Range(risk.Risk)}, ")
                 + Invariant($"from {risk.Events} of {Count(risk.Runs, "run")}.")
                 + (risk.Risk.High > 4 * risk.Risk.Low
-                    ? Invariant($" About {PreciseEvents * risk.Runs / risk.Events} seeds would narrow it to a factor ")
+                    ? Invariant($" About {EventsForPreciseInterval * risk.Runs / risk.Events} seeds would narrow it to a factor ")
                         + "of two."
                     : "");
         }
     }
 
-    private static IEnumerable<RichText> WithoutCause(RareCauseResult result, string[] strategies)
+    private static IEnumerable<RichText> DescribeDivergenceWithoutCause(RareCauseResult result, string[] strategies)
     {
-        string without = Where(result, Stratum.WithoutCause);
-        foreach (StratumRisk risk in strategies.Select(strategy => Anyway(result, strategy)).OfType<StratumRisk>())
+        string without = NameStratum(result, Stratum.WithoutCause);
+        foreach (StratumRisk risk in strategies.Select(strategy => FindRiskWithoutCause(result, strategy))
+            .OfType<StratumRisk>())
         {
             yield return Invariant($"Under {risk.Strategy}, nodes diverged in {risk.Events} of ")
                 + $"{Count(risk.Runs, "run")} {without}: the {Strings.NameOf(result.Event)} is not its only risk.";
         }
     }
 
-    private static IEnumerable<RichText> OtherCauses(RareCauseResult result)
+    private static IEnumerable<RichText> DescribeOtherCauses(RareCauseResult result)
     {
-        string without = Where(result, Stratum.WithoutCause);
+        string without = NameStratum(result, Stratum.WithoutCause);
         StratumRisk[] clean = [.. result.Risks.Where(risk =>
             risk is { Stratum: Stratum.WithoutCause, Outcome: RiskOutcome.Divergence, Events: 0, UnfinishedRuns: 0 })];
         if (clean.MaxBy(risk => risk.Risk.High) is { } widest)
         {
             yield return $"Under {Joined(clean.Select(risk => risk.Strategy), "and")}, no node diverged in "
                 + $"{Count(widest.Runs, "run")} {without}. The risk from other causes may still be up to "
-                + $"{OrderingRiskText.FigureOf(widest).UpperEnd} (95% CI).";
+                + $"{OrderingRiskText.ValueOf(widest).UpperEnd} (95% CI).";
         }
         else if (result.Risks.All(risk => risk.Stratum == Stratum.WithCause))
         {
@@ -137,7 +139,7 @@ internal static class RareCauseTopic
     }
 
     /// <summary>The runs with the cause, and then the risks of both strata as the Answer gives them.</summary>
-    private static SummaryTable Key(RareCauseResult result, string[] strategies)
+    private static SummaryTable KeyTable(RareCauseResult result, string[] strategies)
     {
         SummaryTable table = Table(result, Stratum.WithCause, strategies);
         return table with
@@ -151,31 +153,31 @@ internal static class RareCauseTopic
 
         RichText[] Row(Stratum stratum, Func<StratumRisk, RichText> cell) =>
         [
-            "per upgrade" + PlainTable.GroupMark + $"divergence {Where(result, stratum)}",
+            "per upgrade" + PlainTable.GroupMark + $"divergence {NameStratum(result, stratum)}",
             .. strategies.Select(strategy =>
                 result.Find(strategy, stratum, RiskOutcome.Divergence) is { } risk ? cell(risk) : "-"),
         ];
 
-        static RichText Share(StratumRisk risk) => OrderingRiskText.FigureOf(risk).Compact;
+        static RichText Share(StratumRisk risk) => OrderingRiskText.ValueOf(risk).Compact;
     }
 
     private static SummaryTable Table(RareCauseResult result, Stratum stratum, string[] strategies)
     {
-        bool isWith = stratum == Stratum.WithCause;
-        double per = Per(result, stratum);
+        bool isWithCause = stratum == Stratum.WithCause;
+        double denominator = RiskDenominator(result, stratum);
         List<(RiskOutcome Outcome, string Label)> rows = [(RiskOutcome.Divergence, "any divergence")];
-        if (isWith) rows.Add((RiskOutcome.AttributedDivergence, $"from the {Strings.NameOf(result.Event)}"));
+        if (isWithCause) rows.Add((RiskOutcome.AttributedDivergence, $"from the {Strings.NameOf(result.Event)}"));
         rows.AddRange([(RiskOutcome.IncorrectSeal, "incorrect seal"), (RiskOutcome.Halt, "halted")]);
         return new SummaryTable(
-            Invariant($"Runs {Where(result, stratum)}, and risk per {per:N0} upgrades (95% CI)"),
-            ["", .. strategies.Select(strategy => Qualified(result, strategy))],
+            Invariant($"Runs {NameStratum(result, stratum)}, and risk per {denominator:N0} upgrades (95% CI)"),
+            ["", .. strategies.Select(strategy => NameWithFlowGoMark(result, strategy))],
             [
                 .. rows.Select(row => (RichText[])
                     [row.Label, .. strategies.Select(strategy => Cell(result.Find(strategy, stratum, row.Outcome)))]),
             ], []);
 
         RichText Cell(StratumRisk? risk) => risk is not { Risk: { Low: not null, High: not null } } ? "-"
-            : Say($"{risk.Events}/{risk.Runs}: {FormattedValue.Of(risk.Risk, Notation.TwoDigits("", per)).Compact}");
+            : Say($"{risk.Events}/{risk.Runs}: {FormattedValue.Of(risk.Risk, Notation.TwoDigits("", denominator)).Compact}");
     }
 
     private static IEnumerable<string> Notes(RareCauseResult result)
@@ -183,11 +185,11 @@ internal static class RareCauseTopic
         string name = Strings.NameOf(result.Event);
         DivergenceWindow window = result.Samples[0].Result.Window;
         yield return $"Seeds are screened: {Occurrence(result.Event, result.Role, result.Probability)}, from "
-            + CompressionText.Range(window.From, window.LastEntry) + " of a run. A risk is the share of runs "
+            + CompressionText.Range(window.From, window.LatestCountedStart) + " of a run. A risk is the share of runs "
             + $"times the probability of having, or not having, that {name}.";
         yield return $"\"Any divergence\" includes nodes that would have diverged anyway; \"from the {name}\" counts "
             + $"only divergences that belong to a {name} in that role.";
-        int lacking = result.SeedsWithoutCase();
+        int lacking = result.CountSeedsWithoutRareEvent();
         if (lacking > 0)
         {
             yield return $"In {Count(lacking, "seed")} the {name} is not a counted case, for example because the node "

@@ -25,29 +25,29 @@ internal static class ReasonText
     private static RichText? WhyOneRecoversSooner(ScenarioResult result)
     {
         if (OvershootReason.Find(result) is not { } reason) return null;
-        DisplayNames names = new(result, isMarked: false);
-        (string first, string later) = (names.Set(reason.First.Set), names.Set(reason.Later.Set));
+        DisplayNames names = new(result, marksNotInFlowGo: false);
+        (string sooner, string later) = (names.Set(reason.First.Set), names.Set(reason.Later.Set));
         string where = MetricFormatter.Under(reason.Condition, result);
-        return $"Why {first} recovers sooner than {later}{where}: after catching up, it overshoots the schedule by "
+        return $"Why {sooner} recovers sooner than {later}{where}: after catching up, it overshoots the schedule by "
             + RichText.Say($"{Overshoot(reason.First)}, vs {Overshoot(reason.Later)}.");
     }
 
     private static RichText? WhyNodesDiverged(ScenarioResult result)
     {
         DivergenceResult rates = result.Divergence!;
-        CommonestCause[][] alike = [.. CommonestCause.BySet(rates).GroupBy(entry => (entry.Cause, entry.Role))
+        CommonestCause[][] setsByCause = [.. CommonestCause.FindBySet(rates).GroupBy(entry => (entry.Cause, entry.Role))
             .Select(same => same.ToArray())];
-        if (alike is []) return null;
+        if (setsByCause is []) return null;
         int divergedSets =
             rates.Arms.Where(arm => arm.RunsWithDivergence.Events > 0).DistinctBy(arm => arm.Set).Count();
 
         // An answer that counts halts does not say in which sets nodes diverged.
-        bool areSetsKnown = RankingLeaders.CountsRuns(result) || divergedSets == result.Sets.Count;
-        if (alike is [var all] && all.Length == divergedSets && areSetsKnown)
+        bool areSetsKnown = RankingLeaders.OpensWithDivergedRuns(result) || divergedSets == result.Sets.Count;
+        if (setsByCause is [var all] && all.Length == divergedSets && areSetsKnown)
             return $"Why nodes diverged: {Clause(all)}.";
 
-        DisplayNames names = new(result, isMarked: false);
-        IEnumerable<string> clauses = alike.Select(same => $"with {names.Sets(same.Select(cause => cause.Set))}, "
+        DisplayNames names = new(result, marksNotInFlowGo: false);
+        IEnumerable<string> clauses = setsByCause.Select(same => $"with {names.Sets(same.Select(cause => cause.Set))}, "
             + Clause(same));
         return $"Why nodes diverged: {string.Join("; ", clauses)}.";
     }

@@ -9,9 +9,9 @@ namespace FlowSim.Analysis.Report;
 internal static class RejoinText
 {
     /// <summary>Whether a metric counts such rejoins, and the set's are mistimed under every condition.</summary>
-    public static bool IsUnranked(ScenarioResult result, string set, string metric) => TimedRejoins.CountIn(metric)
+    public static bool IsUnranked(ScenarioResult result, string set, string metric) => TimedRejoins.AreCountedIn(metric)
         && result.Conditions.All(
-            condition => PrintedRates.ArmOf(result, set, condition)?.Returns is { IsMistimed: true });
+            condition => PrintedRates.ArmOf(result, set, condition)?.TimedReturns is { IsMistimed: true });
 
     /// <summary>Whether fewer than two of some sets are ranked by any primary metric.</summary>
     public static bool LeavesNoPair(ScenarioResult result, IEnumerable<string> sets) =>
@@ -20,17 +20,18 @@ internal static class RejoinText
     /// <summary>The reason, with the old blocks that the nodes missed; null without such sets.</summary>
     public static RichText? Describe(DivergenceResult result)
     {
-        ILookup<bool, TimedRejoins> isMistimed =
-            result.Arms.Select(arm => arm.Returns).OfType<TimedRejoins>().ToLookup(rejoins => rejoins.IsMistimed);
-        if (!isMistimed[true].Any()) return null;
+        ILookup<bool, TimedRejoins> rejoinsByIsMistimed =
+            result.Arms.Select(arm => arm.TimedReturns).OfType<TimedRejoins>().ToLookup(rejoins => rejoins.IsMistimed);
+        if (!rejoinsByIsMistimed[true].Any()) return null;
         const string Reason =
             "A rolling upgrade is not ranked by its rate per rejoin, as it has no planned activation.";
-        if (Missed(isMistimed[true]) is not { } own) return Reason;
-        string others = Missed(isMistimed[false]) is { } usual ? $", vs {usual} in the other sets" : "";
-        return $"{Reason} Its nodes missed a median of {own}{others}.";
+        if (DescribeMissedBlocks(rejoinsByIsMistimed[true]) is not { } mistimedBlocks) return Reason;
+        string others = DescribeMissedBlocks(rejoinsByIsMistimed[false]) is { } otherBlocks
+            ? $", vs {otherBlocks} in the other sets" : "";
+        return $"{Reason} Its nodes missed a median of {mistimedBlocks}{others}.";
     }
 
-    private static string? Missed(IEnumerable<TimedRejoins> returns)
+    private static string? DescribeMissedBlocks(IEnumerable<TimedRejoins> returns)
     {
         long[] medians = [.. returns.Select(rejoins => rejoins.OldBlocks).OfType<long>().Distinct().Order()];
         if (medians is []) return null;

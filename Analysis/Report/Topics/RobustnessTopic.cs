@@ -10,8 +10,9 @@ namespace FlowSim.Analysis.Report;
 /// is one condition combined with one model variant.</summary>
 internal static class RobustnessTopic
 {
-    /// <param name="marked">The same result, with "(not in flow-go)" in the sets' names where that applies.</param>
-    public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
+    /// <param name="markedResult">The same result, with "(not in flow-go)" in the sets' names where that
+    /// applies.</param>
+    public static AnswerContent Describe(ScenarioResult result, ScenarioResult markedResult)
     {
         RobustnessResult robustness = result.Robustness!;
         AnswerContent content = new()
@@ -19,35 +20,36 @@ internal static class RobustnessTopic
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
                 + $"{Count(robustness.DistinctCases, "case")} x {Count(result.Seeds, "seed")}",
             Tables = [.. Tables(robustness)],
-            Key = Tables(robustness).FirstOrDefault(),
+            KeyTableSource = Tables(robustness).FirstOrDefault(),
         };
         if (result.Unchanged.NoSetCanDiffer) return content;
 
         content = content with
         {
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
-            Assumptions = SensitivityTopic.NotVaried(robustness.NotVaried, robustness.Unfit),
+            Assumptions = SensitivityTopic.ListNotVaried(robustness.NotVaried, robustness.UnfitVariants),
             Notes = ["A case is a condition with one model variant. A set loses a case if another beats it there, or "
                 + "it breaks a limit or halts."],
         };
         if (result.HasUntestedSet) return content;
         string[] losers = robustness.Unbeaten.Count == 0 ? [] : [.. robustness.Tested.Except(robustness.Unbeaten)];
-        RichText? assumed = result.Decision is not { } decision ? null
+        RichText? assumedModelText = result.Decision is not { } decision ? null
             : "With the assumed model: "
-                + Join("\n", new RankingWriter(result, decision).Write().List().Select(claim => claim.Content));
+                + Join("\n", new RankingWriter(result, decision).Write().ListClaims().Select(claim => claim.Content));
         bool isNothingCompared = result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0;
         return content + new AnswerContent
         {
             Verdict = [isNothingCompared ? null
-                : UnchangedText.Untested(result) ?? Answer(marked, robustness.Unbeaten.All(result.MayBeBest))],
+                : UnchangedText.SayNothingTested(result)
+                    ?? Answer(markedResult, robustness.Unbeaten.All(result.MayBeBest))],
             Recommended = robustness.Robust,
             Assumptions = [DecisionText.DefaultMetric(result)],
             Evidence =
             [
                 result.Drawbacks is [] ? null : new DrawbackSummary(result).Text(),
-                .. losers.Select(set => Say($"{set} {CountLosses(robustness, set, hasValues: false)}.")),
+                .. losers.Select(set => Say($"{set} {DescribeLosses(robustness, set, showsValues: false)}.")),
             ],
-            Details = [assumed, .. losers.Select(set => Say($"{set} {CountLosses(robustness, set)}."))],
+            Details = [assumedModelText, .. losers.Select(set => Say($"{set} {DescribeLosses(robustness, set)}."))],
         };
     }
 
@@ -60,16 +62,17 @@ internal static class RobustnessTopic
             + "and model variant";
         if (robustness.Unbeaten.Count == 0)
         {
-            string set = robustness.Tested.MinBy(robustness.LostBy)!;
+            string set = robustness.Tested.MinBy(robustness.CountCasesLostBy)!;
             (RobustnessCase first, SetLoss loss) = robustness.LossesOf(set).First();
-            string tally = Invariant($"Not robust: {set} loses in {robustness.LostBy(set)} of ")
+            string opening = Invariant($"Not robust: {set} loses in {robustness.CountCasesLostBy(set)} of ")
                 + Count(robustness.DistinctCases, "case");
-            return $"{tally}. It {Loss(loss)} {Where(first)}.";
+            return $"{opening}. It {DescribeLoss(loss)} {NameCase(first)}.";
         }
 
         if (decision is null) return DescribeWorstCase(robustness);
         if (decision.Leader is null) return "No verdict: no set is shown to meet the limits with the assumed model.";
-        if (decision.Unmeasured is [var metric, ..]) return $"No verdict: {DecisionText.NotMeasured(result, metric)}.";
+        if (decision.Unmeasured is [var metric, ..])
+            return $"No verdict: {DecisionText.ExplainNotMeasured(result, metric)}.";
         if (seeds < decision.FewestSeeds)
         {
             return $"No verdict: {Count(seeds, "seed")} cannot show that one set beats another; use at least "
@@ -91,10 +94,10 @@ internal static class RobustnessTopic
             if (decision.Gains is [var gain, ..]) best += ContrastText.InTypicalRuns(gain);
             if (sets.Count > 1 && decision.NotRuledOut.Count > 0)
                 return $"Robust: no set beats {sets[0]} in any of {cases}. Others are not yet ruled out.";
-            string rest = $"is {best}, and no set beats it";
-            if (sets.Count > 1) rest = $"tie for {best}, and no set beats them";
-            else if (decision.NotRuledOut.Count > 0) rest = "is among the leading sets, and no set beats it";
-            return $"Robust: {names} {rest} in any of {cases}.";
+            string predicate = $"is {best}, and no set beats it";
+            if (sets.Count > 1) predicate = $"tie for {best}, and no set beats them";
+            else if (decision.NotRuledOut.Count > 0) predicate = "is among the leading sets, and no set beats it";
+            return $"Robust: {names} {predicate} in any of {cases}.";
         }
 
         string unbeaten = $"{(sets.Count == 1 ? "is" : "are")} unbeaten in all {cases}.";
@@ -113,7 +116,7 @@ internal static class RobustnessTopic
             string statistic = format.IsWindowMetric ? "means" : "medians unless marked";
             IEnumerable<RichText[]> rows = metric.Select(worst => (RichText[])
             [
-                worst.Set, Invariant($"{robustness.LostBy(worst.Set)}/{robustness.DistinctCases}"),
+                worst.Set, Invariant($"{robustness.CountCasesLostBy(worst.Set)}/{robustness.DistinctCases}"),
                 format.Cell(EstimateIn(baseCase, worst.Metric, worst.Set)),
                 worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
                     : format.Cell(worst.Estimate),
@@ -132,11 +135,11 @@ internal static class RobustnessTopic
             ["condition", "model variant",
                 .. columns.Select(estimate => $"{estimate.Set}: {estimate.Metric} [{estimate.Unit}]"), "losers"],
             [
-                .. robustness.Counted.Select(entry => (RichText[])
+                .. robustness.InformativeCases.Select(entry => (RichText[])
                 [
                     MetricFormatter.Heading(entry.Condition), entry.Variant ?? "as assumed",
                     .. columns.Select(column => Cell(column, EstimateIn(entry, column.Metric, column.Set))),
-                    string.Join("; ", entry.Losses.Select(loss => $"{loss.Set} {Loss(loss)}")),
+                    string.Join("; ", entry.Losses.Select(loss => $"{loss.Set} {DescribeLoss(loss)}")),
                 ]),
             ], []);
 
@@ -156,7 +159,7 @@ internal static class RobustnessTopic
         if (worst.HaltedRuns > 0) outcome = $"the chain halts in {worst.HaltedRuns} of {Count(worst.Runs, "run")}";
         else if (worst.Estimate is { } estimate) outcome = $"{format.DisplayName} is {format.Text(estimate)}";
         else outcome = $"{format.DisplayName} is not measured";
-        string where = Where(robustness.Cases.First(variant => variant.Name == worst.Case));
+        string where = NameCase(robustness.Cases.First(variant => variant.Name == worst.Case));
         return $"In the worst of {Count(robustness.DistinctCases, "case")}, {outcome}, {where}.";
     }
 }

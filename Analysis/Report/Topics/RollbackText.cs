@@ -13,23 +13,24 @@ internal static class RollbackText
     public static AnswerContent Describe(ScenarioResult result)
     {
         IReadOnlyList<DivergenceArm> arms = result.Divergence?.Arms ?? [];
-        Tally[] all = [.. arms.Select(Tally.Of).Where(tally => tally.Runs > 0).OrderByDescending(tally => tally.Runs)];
+        Tally[] tallies =
+            [.. arms.Select(Tally.Of).Where(tally => tally.Runs > 0).OrderByDescending(tally => tally.Runs)];
         return new AnswerContent
         {
-            Reasons = [.. all.Take(1).Select(tally => Warning(tally.Arm, isNamed: arms.Count > 1))],
-            Details = [.. all.Select(tally => Counts(tally, isNamed: arms.Count > 1))],
+            Reasons = [.. tallies.Take(1).Select(tally => Warning(tally.Arm, namesArm: arms.Count > 1))],
+            Details = [.. tallies.Select(tally => Counts(tally, namesArm: arms.Count > 1))],
         };
     }
 
-    private static string Warning(DivergenceArm arm, bool isNamed) =>
-        $"Going back to the old image did not repair diverged execution nodes{Under(arm, isNamed)}.";
+    private static string Warning(DivergenceArm arm, bool namesArm) =>
+        $"Going back to the old image did not repair diverged execution nodes{Under(arm, namesArm)}.";
 
-    private static string Counts(Tally tally, bool isNamed) =>
-        $"The old image does not repair a diverged state{Under(tally.Arm, isNamed)}: "
+    private static string Counts(Tally tally, bool namesArm) =>
+        $"The old image does not repair a diverged state{Under(tally.Arm, namesArm)}: "
         + Invariant($"in {tally.Runs} of {Count(tally.Arm.Runs, "run")}, execution nodes went back to it and stayed ")
         + "diverged.";
 
-    private static string Under(DivergenceArm arm, bool isNamed) => isNamed ? $" under {arm.Name}" : "";
+    private static string Under(DivergenceArm arm, bool namesArm) => namesArm ? $" under {arm.Name}" : "";
 
     /// <summary>An arm with its runs in which a node started the old image after it diverged, and was not
     /// repaired.</summary>

@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Words whether new consensus rules can ship node by node, or need a protocol version.</summary>
 internal static class RuleRolloutText
 {
-    private const string UnknownMessage = "Here old nodes relay and ignore QC messages. flow-go rejects an unknown "
+    private const string UnknownMessageCaveat =
+        "Here old nodes relay and ignore QC messages. flow-go rejects an unknown "
         + "message and reports its sender, so all nodes must know this one first.";
 
     /// <summary>
@@ -16,45 +17,45 @@ internal static class RuleRolloutText
     /// </summary>
     public static AnswerContent? Describe(ScenarioResult result)
     {
-        if (result.RuleRollouts is not { } all) return null;
-        RuleRollout[] rolling = [.. all.Where(rollout => rollout.IsNodeByNode)];
+        if (result.RuleRollouts is not { } rollouts) return null;
+        RuleRollout[] nodeByNode = [.. rollouts.Where(rollout => rollout.IsNodeByNode)];
         AnswerContent content =
-            new() { Assumptions = [("messages", rolling.Any(rollout => rollout.AddsMessage) ? UnknownMessage : null)] };
-        bool hasSeveralOfOneKind = rolling.Length > 1 || all.Count > rolling.Length + 1;
+            new() { Assumptions = [("messages", nodeByNode.Any(rollout => rollout.AddsMessage) ? UnknownMessageCaveat : null)] };
+        bool hasSeveralOfOneKind = nodeByNode.Length > 1 || rollouts.Count > nodeByNode.Length + 1;
         if (!result.Subject.IsUpgrade() || hasSeveralOfOneKind)
-            return content with { Reasons = [.. all.Select(DescribeRollout)], Values = Disputes(all) };
-        RuleRollout first = rolling.FirstOrDefault(all[0]);
+            return content with { Reasons = [.. rollouts.Select(DescribeRollout)], Values = Disputes(rollouts) };
+        RuleRollout first = nodeByNode.FirstOrDefault(rollouts[0]);
         content = content with
         {
             Verdict = [Verdict(result, first)],
             Recommended = [first.Set],
-            Evidence = [.. all.Where(rollout => rollout != first).Select(DescribeRollout)],
+            Evidence = [.. rollouts.Where(rollout => rollout != first).Select(DescribeRollout)],
         };
-        if (!AsksOnlyThis(result)) return content with { Values = Disputes(all) };
-        SummaryTable table = Table(all);
-        return content with { Tables = [table], Key = table };
+        if (!IsOnlyQuestion(result)) return content with { Values = Disputes(rollouts) };
+        SummaryTable table = Table(rollouts);
+        return content with { Tables = [table], KeyTableSource = table };
 
         // Unless the verdict names a halt already, the set's worst symptom goes before its full stop.
         string DescribeRollout(RuleRollout rollout) => rollout.RunsWithHalt > 0
             ? $"{rollout.Set}: {Verdict(result, rollout)}"
-            : $"{rollout.Set}: {Verdict(result, rollout)[..^1]}{SymptomText.Beside(result, rollout.Set)}.";
+            : $"{rollout.Set}: {Verdict(result, rollout)[..^1]}{SymptomText.Caveat(result, rollout.Set)}.";
     }
 
     /// <summary>Whether the rule rollout is the only question, so that its outcomes are the key table.</summary>
-    private static bool AsksOnlyThis(ScenarioResult result) =>
+    private static bool IsOnlyQuestion(ScenarioResult result) =>
         result is { Conditions.Count: 1, Limits.Count: 0, Subject: AnswerSubject.Rules }
         && result.RuleRollouts!.Count == result.Sets.Count;
 
     /// <summary>Counts the runs in which nodes disagreed on a view's leader.</summary>
-    private static RichText[] Disputes(IEnumerable<RuleRollout> all) =>
-        [.. all.Where(rollout => rollout.RunsWithDispute > 0)
+    private static RichText[] Disputes(IEnumerable<RuleRollout> rollouts) =>
+        [.. rollouts.Where(rollout => rollout.RunsWithDispute > 0)
             .Select(rollout => RichText.Say(
                 $"Runs of {rollout.Set} with a disputed leader: {rollout.RunsWithDispute} of {rollout.Runs}."))];
 
-    private static SummaryTable Table(IReadOnlyList<RuleRollout> all) => new(
+    private static SummaryTable Table(IReadOnlyList<RuleRollout> rollouts) => new(
         "Runs with each outcome", ["", "leader disputed", "node diverged", "stall over 10 s", "halted"],
         [
-            .. all.Select(rollout => (string[])
+            .. rollouts.Select(rollout => (string[])
             [
                 rollout.Set + ArmLabels.NotInFlowGo,
                 .. ((int[])[rollout.RunsWithDispute, rollout.RunsWithDivergence,

@@ -12,8 +12,8 @@ internal static class SeedsText
         if (result is { Estimates.Count: 0, AsksVerdict: true, Sensitivity: null, Robustness: null }) return null;
         if (result.Unchanged.NoSetCanDiffer || result.Seeds == 0) return null;
         Contrast? gain = FindGain(result);
-        (string label, RichText text) = ContrastText.Evidence(gain, result.Seeds);
-        return ContrastText.IsLimitedBySeeds(gain) || CallsAbsent(result)
+        (string label, RichText text) = ContrastText.DescribeSeedEvidence(gain, result.Seeds);
+        return ContrastText.IsLimitedBySeeds(gain) || MayReportAbsence(result)
             ? new AnswerContent { Assumptions = [(label, text)] }
             : new AnswerContent { Notes = [$"{label}: {text}"] };
     }
@@ -23,12 +23,13 @@ internal static class SeedsText
     {
         { Tune: { } tune } => tune.Overall.VersusToday.FirstOrDefault(aim => aim.IsGain),
         { Decision: { } decision, Subject: AnswerSubject.Metrics, Curve: null } =>
-            RankingLeaders.Improvement(result, decision) ?? decision.Gains.FirstOrDefault(),
+            RankingLeaders.FindLargestGain(result, decision) ?? decision.Gains.FirstOrDefault(),
         _ => null,
     };
 
     /// <summary>Whether the Answer may say that something, such as a halt, happened in no run.</summary>
-    private static bool CallsAbsent(ScenarioResult result) => !result.AsksVerdict || result.RuleRollouts is not null
+    private static bool MayReportAbsence(ScenarioResult result) => !result.AsksVerdict
+        || result.RuleRollouts is not null
         || (result.Subject.IsUpgrade()
             && result.Divergence!.Arms.Any(arm => arm.RunsWithDivergence.Events == 0 || arm.Halts is []));
 }

@@ -12,25 +12,26 @@ namespace FlowSim.Analysis.Report;
 /// any reverses the verdict.</summary>
 internal static class SensitivityTopic
 {
-    /// <param name="marked">The same result, with "(not in flow-go)" in the sets' names where that applies.</param>
-    public static AnswerContent Describe(ScenarioResult result, ScenarioResult marked)
+    /// <param name="markedResult">The same result, with "(not in flow-go)" in the sets' names where that
+    /// applies.</param>
+    public static AnswerContent Describe(ScenarioResult result, ScenarioResult markedResult)
     {
-        SensitivityResult sensitivity = result.Sensitivity!.Without(result.Unchanged);
+        SensitivityResult sensitivity = result.Sensitivity!.WithoutUnchanged(result.Unchanged);
         SensitivityAnswer[] answers = InOrder(sensitivity);
-        int tested = answers[0].Variants.Count(effect => !effect.IsUntested);
-        bool opensAnswer = !InputTopic.Leads(result);
+        int testedVariants = answers[0].Variants.Count(effect => !effect.IsUntested);
+        bool opensAnswer = !InputTopic.EstimatesGiveVerdict(result);
         AnswerContent content = new()
         {
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
-                + $"{Count(tested + 1, "model variant")} x {Count(result.Seeds, "seed")}",
+                + $"{Count(testedVariants + 1, "model variant")} x {Count(result.Seeds, "seed")}",
             Tables = [.. answers.Select(Table)],
-            Key = Table(answers[0]),
+            KeyTableSource = Table(answers[0]),
         };
         if (result.Unchanged.NoSetCanDiffer) return content;
 
         content = content with
         {
-            Assumptions = NotVaried(sensitivity.NotVaried, sensitivity.Unfit),
+            Assumptions = ListNotVaried(sensitivity.NotVaried, sensitivity.UnfitVariants),
             Notes =
             [
                 (result.IsArmStudy ? "Shift: the mean of the per-seed changes from the assumed model."
@@ -38,7 +39,7 @@ internal static class SensitivityTopic
                         + "change of the medians.")
                     + " Only the base case is run; 'flowsim robustness' adds the conditions.",
                 .. sensitivity.Combined.Select(variant =>
-                    $"{MetricFormatter.Capitalized(VariedAnswer.Together)}, {variant.Name}: "
+                    $"{MetricFormatter.Capitalized(VariedAnswer.AllTogether)}, {variant.Name}: "
                     + $"{string.Join(", ", variant.Variants)}."),
             ],
         };
@@ -47,7 +48,8 @@ internal static class SensitivityTopic
         // The first answer is the verdict. An answer with a reference is on the difference between two sets.
         SensitivityAnswer main = answers[0];
         RichText verdict =
-            UnchangedText.Untested(result) ?? Answer(InOrder(marked.Sensitivity!.Without(result.Unchanged))[0]);
+            UnchangedText.SayNothingTested(result)
+                ?? Answer(InOrder(markedResult.Sensitivity!.WithoutUnchanged(result.Unchanged))[0]);
         string betterSet = main.Assumed.Verdict is VerdictKind.Worse ? main.Reference! : main.Set;
         return content with
         {
@@ -55,11 +57,11 @@ internal static class SensitivityTopic
             Recommended = main.Reference is null ? [] : [betterSet],
             Evidence =
             [
-                opensAnswer ? Values(main) : null, .. Details(main),
+                opensAnswer ? Values(main) : null, .. DescribeConclusiveness(main),
                 .. result.Unchanged.NoVariantDiffers ? [] : answers.Skip(1).Select(Answer),
-                .. Winners(result, sensitivity),
+                .. DescribeOtherWinners(result, sensitivity),
             ],
-            Details = [opensAnswer ? null : Values(main), .. answers.Select(Spread)],
+            Details = [opensAnswer ? null : Values(main), .. answers.Select(DescribeSpread)],
         };
     }
 
@@ -70,7 +72,7 @@ internal static class SensitivityTopic
         .ThenByDescending(
             answer => answer.Assumed.Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs)];
 
-    public static IEnumerable<(string, RichText?)> NotVaried(IEnumerable<string> all, IEnumerable<string> unfit) =>
+    public static IEnumerable<(string, RichText?)> ListNotVaried(IEnumerable<string> all, IEnumerable<string> unfit) =>
         from names in all.GroupBy(name => unfit.Contains(name))
         let why = names.Key ? "they do not fit this network" : "the scenario sets or does not use them"
         select ("variants", (RichText?)$"Not varied, because {why}: {string.Join(", ", names)}.");
@@ -80,7 +82,7 @@ internal static class SensitivityTopic
     {
         string metric = LabelOf(answer);
         if (answer.Assumed.Estimate is null) return $"No run measured {metric}; name another metric under 'decides'.";
-        string influence = answer.MostInfluential is { } most ? $"is most sensitive to {most}"
+        string influence = answer.MostInfluential is { } mostInfluential ? $"is most sensitive to {mostInfluential}"
             : "is not shown to shift beyond the margin with any tested assumption";
         if (answer.Reference is null) return $"{MetricFormatter.Capitalized(metric)} {influence}.";
 
@@ -91,28 +93,30 @@ internal static class SensitivityTopic
         claim += $" in {metric}";
         if (answer.Variants.FirstOrDefault(effect => effect.Reverses) is { } reversed)
         {
-            return $"The verdict depends on {Subject(reversed)}: {claim} as assumed, but {Verdict(reversed)} with "
+            return $"The verdict depends on {NameAssumption(reversed)}: {claim} as assumed, but {Verdict(reversed)} with "
                 + $"{reversed.Name}.";
         }
 
-        if (answer.Variants.FirstOrDefault(effect => effect.MayReverse) is { } open)
-            return $"The verdict may depend on {Subject(open)}: {claim} as assumed, but {open.Name} may reverse that.";
-        string end = $". The difference {influence}.";
+        if (answer.Variants.FirstOrDefault(effect => effect.MayReverse) is { } mayReverse)
+            return $"The verdict may depend on {NameAssumption(mayReverse)}: {claim} as assumed, but {mayReverse.Name} may reverse that.";
+        string influenceSentence = $". The difference {influence}.";
         if (!answer.Assumed.IsDecided)
-            return $"{answer.Set} vs {answer.Reference} is {Verdict(answer.Assumed)} in {metric}{end}";
-        if (answer.Variants.All(effect => effect.IsDecided)) return $"{claim} under every tested model variant{end}";
+            return $"{answer.Set} vs {answer.Reference} is {Verdict(answer.Assumed)} in {metric}{influenceSentence}";
+        if (answer.Variants.All(effect => effect.IsDecided))
+            return $"{claim} under every tested model variant{influenceSentence}";
         if (answer.Variants.FirstOrDefault(effect => effect.IsUntested) is { } untested)
-            return $"{claim} as assumed; {untested.Name} is {ContrastText.NotTested}{end}";
-        return $"{claim}; no model variant is shown to reverse that{end}";
+            return $"{claim} as assumed; {untested.Name} is {ContrastText.NotTested}{influenceSentence}";
+        return $"{claim}; no model variant is shown to reverse that{influenceSentence}";
     }
 
     /// <summary>A row per model variant, the most influential assumption first.</summary>
     public static SummaryTable Table(SensitivityAnswer answer)
     {
-        MetricFormatter format = AmountsOf(answer);
+        MetricFormatter format = FormatterOf(answer);
         VariantEffect[] rows = [answer.Assumed, .. answer.Variants];
         bool isDifference = answer.Reference is not null;
-        string level = rows.Max(effect => effect.Shift?.Level) is { } known ? Invariant($" ({100 * known:0}% CI)") : "";
+        string level =
+            rows.Max(effect => effect.Shift?.Level) is { } confidence ? Invariant($" ({100 * confidence:0}% CI)") : "";
         string difference = isDifference ? $", {answer.Set} minus {answer.Reference}" : "";
         bool areMeans = answer.Assumed.Estimate?.Statistic is Statistic.Mean or Statistic.Share;
         string title = $"{MetricFormatter.Capitalized(format.Label)}{difference}: {(areMeans ? "means" : "medians")}";
@@ -137,7 +141,7 @@ internal static class SensitivityTopic
     public static RichText? Values(SensitivityAnswer answer)
     {
         if (answer.Assumed.Estimate is not { } assumed) return null;
-        MetricFormatter format = AmountsOf(answer);
+        MetricFormatter format = FormatterOf(answer);
         string noun = answer.Reference is null ? "value" : "difference";
         return Say($"The {noun} is {format.Text(assumed)} as assumed")
             + (format.Interval(assumed) is { } interval ? Say($" ({interval})") : "")
@@ -145,34 +149,35 @@ internal static class SensitivityTopic
     }
 
     /// <summary>The range of a single set's value with the assumption that moves it most; null for none.</summary>
-    private static RichText? Spread(SensitivityAnswer answer) =>
-        answer is { Reference: null, Assumed.Estimate: not null, MostInfluential: { } most }
-            ? Say($"With {most}, {LabelOf(answer)} ranges from {Range(answer, most)}.")
+    private static RichText? DescribeSpread(SensitivityAnswer answer) =>
+        answer is { Reference: null, Assumed.Estimate: not null, MostInfluential: { } mostInfluential }
+            ? Say($"With {mostInfluential}, {LabelOf(answer)} ranges from {Range(answer, mostInfluential)}.")
             : null;
 
-    private static IEnumerable<RichText> Details(SensitivityAnswer answer)
+    private static IEnumerable<RichText> DescribeConclusiveness(SensitivityAnswer answer)
     {
         if (answer.Reference is null || answer.Assumed.Estimate is null) yield break;
         // Variants that are conclusive where the scenario's own model is not, or vice versa.
         VariantEffect[] others = [.. answer.Variants.Where(effect =>
             effect.IsDecided != answer.Assumed.IsDecided && !effect.MayReverse && !effect.IsUntested)];
         if (others.Length == 0) yield break;
-        yield return answer.Assumed.IsDecided ? Say($"It is inconclusive with {Named(others, effect => effect.Name)}.")
-            : Say($"{answer.Set} is {Named(others, effect => $"{Verdict(effect)} with {effect.Name}")}.");
+        yield return answer.Assumed.IsDecided
+            ? Say($"It is inconclusive with {JoinFirstFew(others, effect => effect.Name)}.")
+            : Say($"{answer.Set} is {JoinFirstFew(others, effect => $"{Verdict(effect)} with {effect.Name}")}.");
     }
 
-    private static IEnumerable<RichText> Winners(ScenarioResult result, SensitivityResult sensitivity)
+    private static IEnumerable<RichText> DescribeOtherWinners(ScenarioResult result, SensitivityResult sensitivity)
     {
         Decision? decision = result.Decision;
         VariantDecision[] others = [.. sensitivity.Decisions.Where(variantDecision => variantDecision.Winners.Count > 0
             && !variantDecision.Winners.Intersect(decision?.Winners ?? []).Any())];
         if (decision is not { Winners.Count: > 0 } || others.Length == 0) yield break;
-        RichText instead = Named(others, entry => $"{Joined(entry.Winners, "and")} with {entry.Variant}");
+        RichText instead = JoinFirstFew(others, entry => $"{Joined(entry.Winners, "and")} with {entry.Variant}");
         yield return $"Leading as assumed: {Joined(decision.Winners, "and")}. Leading instead: {instead}.";
     }
 
-    private static string Subject(VariantEffect variant) =>
-        variant.Assumption is VariedAnswer.Together ? "several assumptions together" : variant.Assumption;
+    private static string NameAssumption(VariantEffect variant) =>
+        variant.Assumption is VariedAnswer.AllTogether ? "several assumptions together" : variant.Assumption;
 
     /// <summary>The range of estimates over one assumption's variants; over all variants if it is null.</summary>
     public static RichText Range(SensitivityAnswer answer, string? assumption)
@@ -181,6 +186,6 @@ internal static class SensitivityTopic
                 assumption is null || effect.Assumption == assumption)
             .Append(answer.Assumed).Select(effect => effect.Estimate).OfType<IntervalEstimate>()
             .OrderBy(estimate => estimate.Value)];
-        return $"{AmountsOf(answer).Text(values[0])} to {AmountsOf(answer).Text(values[^1])}";
+        return $"{FormatterOf(answer).Text(values[0])} to {FormatterOf(answer).Text(values[^1])}";
     }
 }

@@ -16,7 +16,7 @@ internal static class SingleSetText
     public static AnswerContent Describe(ScenarioResult result)
     {
         if (result.Subject.IsUpgrade()) return DescribeRisks(result);
-        RichText conclusion = HaltConclusion(result) ?? LimitConclusion(result) ?? Value(result);
+        RichText conclusion = HaltConclusion(result) ?? LimitConclusion(result) ?? DescribeValue(result);
         return new AnswerContent { Verdict = [conclusion, .. OtherValues(result)] };
     }
 
@@ -26,39 +26,42 @@ internal static class SingleSetText
     {
         DivergenceResult rates = result.Divergence!;
         RankingCounts counts = new(result, new DisplayNames(result));
-        bool hasTable = result is { Downtime: null, HaltRisk: null, Runs: > 1 };
-        RichText?[] values = hasTable ? [.. result.Decides.Where(IsUnreported).Select(DescribeMetric)] : [];
+        bool reportsEachMetric = result is { Downtime: null, HaltRisk: null, Runs: > 1 };
+        RichText?[] values =
+            reportsEachMetric ? [.. result.RankingMetricsAsWritten.Where(IsUnreported).Select(DescribeMetric)] : [];
         bool showsNodes = result is { Subject: AnswerSubject.Risk, HaltRisk: null }
             && ReportedMetrics.OfUpgrade(result).Any(ReportedMetrics.IsAboutNodes);
         RichText divergence = !showsNodes && counts.HasDivergence ? FrequencyText.Describe(rates)
             : DivergenceText.Conclusion(rates);
-        RichText? downtime = new DowntimeText(result).OfOneArm() ?? RecoveryText.Answer(rates);
-        IEnumerable<RichText?> risks = hasTable ? result.Decides.Select(counts.CalculatedRisk) : [];
+        RichText? downtime = new DowntimeText(result).DescribeOnlyArm() ?? RecoveryText.Answer(rates);
+        IEnumerable<RichText?> risks =
+            reportsEachMetric ? result.RankingMetricsAsWritten.Select(counts.DescribeCalculatedRisk) : [];
         return new AnswerContent
         {
-            Verdict = !RankingLeaders.CountsRuns(result) ? [.. values, downtime, divergence]
+            Verdict = !RankingLeaders.OpensWithDivergedRuns(result) ? [.. values, downtime, divergence]
                 : [downtime, divergence, .. values, .. risks],
-            Counted = ["divergence", .. hasTable ? counts.Codes : []],
+            CountedProblems = ["divergence", .. reportsEachMetric ? counts.CountedProblems : []],
         };
 
         RichText? DescribeMetric(string metric) =>
-            counts.TallyOf(metric) is { } rate ? counts.Describe(rate) : Mean(result, metric);
+            counts.RateOf(metric) is { } rate ? counts.Describe(rate) : DescribeMean(result, metric);
 
         bool IsUnreported(string metric) => !ReportedMetrics.IsAboutNodes(metric)
             && metric != CountedRate.DivergedRuns.Metric
             && !(metric == WindowMetrics.Downtime.Name && RecoveryText.Answer(rates) is not null);
     }
 
-    private static RichText Mean(ScenarioResult result, string metric)
+    private static RichText DescribeMean(ScenarioResult result, string metric)
     {
         ResultCells cells = new(result);
         var values = result.Conditions.ToLookup(condition => cells.Words(metric, result.Sets[0], condition));
-        RichText each = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key + " under every condition"
+        RichText valuesByCondition = values.Count == 1 && result.Conditions.Count > 1 ? values.First().Key
+            + " under every condition"
             : Joined(values.SelectMany(same => same, (same, name) => same.Key + MetricFormatter.Under(name, result)),
                 "and");
         string mean = result.Find(metric, result.Sets[0])?.Estimate?.Statistic is Statistic.Mean ? ", on average" : "";
-        string name = MetricFormatter.Capitalized(result.Labelled(metric).DisplayName);
-        return $"{name}{PeriodText.Over(result, metric)}{mean}: {each}.";
+        string name = MetricFormatter.Capitalized(result.LabelledMetric(metric).DisplayName);
+        return $"{name}{PeriodText.Over(result, metric)}{mean}: {valuesByCondition}.";
     }
 
     /// <summary>
@@ -86,7 +89,7 @@ internal static class SingleSetText
     private static RichText? HaltConclusion(ScenarioResult result)
     {
         if (result.Problems.FirstOrDefault(problem => problem is { IsHalt: true, Condition: null }) is not { } halt
-            || MainOf(result) is not { } main) return null;
+            || FindMainEstimate(result) is not { } main) return null;
         MetricFormatter format = new(main.Metric, [main.Estimate?.Value]);
         string cause = halt.Kind is ProblemKind.Fork ? "fork" : "halt";
         if (main.Estimate is not { Censoring: CensoringKind.None } estimate || halt.Kind is ProblemKind.Fork)
@@ -96,36 +99,36 @@ internal static class SingleSetText
             : MetricFormatter.Capitalized(value);
     }
 
-    private static RichText Value(ScenarioResult result) =>
-        MainOf(result) is { } main ? Value(result, main) : "No headline metric was measured.";
+    private static RichText DescribeValue(ScenarioResult result) =>
+        FindMainEstimate(result) is { } main ? DescribeValue(result, main) : "No headline metric was measured.";
 
     /// <summary>The primary metrics that the conclusion leaves out, unless a halt cut their values short.</summary>
     private static IEnumerable<RichText> OtherValues(ScenarioResult result)
     {
         if (HaltConclusion(result) is not null || result.HasDefaultMetric) return [];
-        string? mainMetric = LimitConclusion(result) is null ? MainOf(result)?.Metric : null;
-        IEnumerable<string> metrics = ReachesRecovery(result) ? result.Decides : result.PrimaryMetrics;
+        string? mainMetric = LimitConclusion(result) is null ? FindMainEstimate(result)?.Metric : null;
+        IEnumerable<string> metrics = ReachesRecovery(result) ? result.RankingMetricsAsWritten : result.PrimaryMetrics;
         return metrics.Where(metric => metric != mainMetric && !IsUnreached(result, metric))
             .Select(metric => result.Find(metric, result.Sets[0])).OfType<MetricEstimate>()
-            .Select(estimate => Value(result, estimate));
+            .Select(estimate => DescribeValue(result, estimate));
     }
 
     /// <summary>A metric's value in the base case with its interval, and then its value under the worst
     /// condition.</summary>
-    private static RichText Value(ScenarioResult result, MetricEstimate main)
+    private static RichText DescribeValue(ScenarioResult result, MetricEstimate main)
     {
-        MetricEstimate[] others = [.. result.Estimates.Where(metricEstimate => metricEstimate != main
+        MetricEstimate[] otherConditions = [.. result.Estimates.Where(metricEstimate => metricEstimate != main
             && metricEstimate.Estimate is not null && metricEstimate.Metric == main.Metric)];
         if (main.Estimate is not { } estimate)
         {
-            if (Worst(others, usual: 0) is not { Estimate: { } value } metricEstimate)
-                return Unmeasured(result, main.Metric);
+            if (Worst(otherConditions, baseValue: 0) is not { Estimate: { } value } metricEstimate)
+                return ExplainUnmeasured(result, main.Metric);
             MetricFormatter ownFormat = new(main.Metric, [value.Value]);
             string where = MetricFormatter.Under(metricEstimate.Condition, result);
             return Say($"{MetricFormatter.Capitalized(ownFormat.Subject)} {ownFormat.Text(value)}{where}.");
         }
 
-        MetricFormatter format = new(result.Labelled(main.Metric), [estimate.Value]);
+        MetricFormatter format = new(result.LabelledMetric(main.Metric), [estimate.Value]);
         RichText start = $"{MetricFormatter.Capitalized(format.Subject)} {format.Text(estimate)}";
         start += PeriodText.OverWholeRun(result, main.Metric, main.Condition);
         RichText remark = main switch
@@ -135,25 +138,25 @@ internal static class SingleSetText
             { SkewedMean: { } mean } => Say($" in the median run, but {format.Text(mean)} on average"),
             _ => format.Interval(estimate) is { } interval ? Say($" ({interval})") : "",
         };
-        MetricEstimate? worst = Worst(others.Where(
+        MetricEstimate? worst = Worst(otherConditions.Where(
             metricEstimate => metricEstimate.Estimate!.Censoring is not CensoringKind.InPart), estimate.Value);
-        RichText under = worst is null ? ""
+        RichText worstNote = worst is null ? ""
             : Say($", and {format.Text(worst.Estimate!)}{MetricFormatter.Under(worst.Condition, result)}");
-        return $"{start}{remark}{under}.";
+        return $"{start}{remark}{worstNote}.";
     }
 
     /// <summary>The worst condition's estimate; for a metric without a direction, the furthest from the base
     /// value.</summary>
-    private static MetricEstimate? Worst(IEnumerable<MetricEstimate> estimates, double usual) =>
+    private static MetricEstimate? Worst(IEnumerable<MetricEstimate> estimates, double baseValue) =>
         estimates.MaxBy(metricEstimate => MetricCatalogue.Named(metricEstimate.Metric).Criterion.Preferred switch
         {
             PreferredDirection.Lower => metricEstimate.Estimate!.Value,
             PreferredDirection.Higher => -metricEstimate.Estimate!.Value,
             PreferredDirection.Zero => Math.Abs(metricEstimate.Estimate!.Value),
-            _ => Math.Abs(metricEstimate.Estimate!.Value - usual),
+            _ => Math.Abs(metricEstimate.Estimate!.Value - baseValue),
         });
 
-    private static string Unmeasured(ScenarioResult result, string metric)
+    private static string ExplainUnmeasured(ScenarioResult result, string metric)
     {
         if (IsUnreached(result, metric)) return $"No run measured {metric}.";
         if (metric != ScheduleDrift.Drift.Name)
@@ -163,15 +166,15 @@ internal static class SingleSetText
     }
 
     /// <summary>Whether a metric is of a period that the runs ended before, which the answer says separately.</summary>
-    private static bool IsUnreached(ScenarioResult result, string metric) => RunPeriods.Has(metric)
+    private static bool IsUnreached(ScenarioResult result, string metric) => RunPeriods.IsMetricByPeriod(metric)
         && !ReachesRecovery(result)
         && result.Estimates.All(metricEstimate => metricEstimate.Metric != metric || metricEstimate.Estimate is null);
 
     private static bool ReachesRecovery(ScenarioResult result) =>
-        SamplePeriods.Of(result, result.Sets[0], result.Conditions[0]) is not { LacksAfter: true };
+        SamplePeriods.Of(result, result.Sets[0], result.Conditions[0]) is not { LacksPeriodAfterRecovery: true };
 
     /// <summary>The first primary metric, or else the latency that users of the network notice.</summary>
-    public static MetricEstimate? MainOf(ScenarioResult result)
+    public static MetricEstimate? FindMainEstimate(ScenarioResult result)
     {
         if (result.PrimaryMetrics.Count == 0)
             return result.Find(ArrivalObserver.FinalP50.Name, result.Sets[0]) ?? result.Estimates.FirstOrDefault();

@@ -21,19 +21,21 @@ internal sealed record StageChart(string Title, string Condition, IReadOnlyList<
     {
         StageText[] differing = budget.Differing;
         string sets = string.Join(" → ", budget.Compared.Select(set => set.Set));
-        string lacking = budget.Sets.All(set => set.LeftOut is 0) ? "No transaction is left out as unsealed."
+        string unsealedNote = budget.Sets.All(set => set.LeftOut is 0) ? "No transaction is left out as unsealed."
             : "The means cover only sealed transactions, so a set that seals fewer can look faster.";
         return new StageChart(budget.Title, MetricFormatter.Heading(budget.Condition), [.. budget.Sets.Select(BarOf)],
             sets is "" ? "Stages" : $"Seconds in {sets}", [.. budget.Stages.Select(KeyOf)],
-            [.. budget.Notes(budget.Sets.Count), lacking]);
+            [.. budget.Notes(budget.Sets.Count), unsealedNote]);
 
         StageKey KeyOf(StageText stage) => new(stage.Label, stage.Kind, stage.End,
-            string.Join(" → ", budget.Compared.Select(set => StageBudget.Seconds.Number(set.Means[stage.Index]))),
+            string.Join(" → ",
+                budget.Compared.Select(set => StageBudget.Seconds.Number(set.StageMeanSeconds[stage.Index]))),
             differing.Contains(stage));
 
         StageBar BarOf(SampleBudget set)
         {
-            double[] seconds = set.Runs == 0 ? [] : [.. budget.Stages.Select(stage => set.Means[stage.Index])];
+            double[] seconds =
+                set.Runs == 0 ? [] : [.. budget.Stages.Select(stage => set.StageMeanSeconds[stage.Index])];
             double unsealed = set.LeftOut ?? 0;
             string text = StageBudget.Total(set).Text;
             if (set.Runs > 0 && unsealed > 0) text += $", {Notation.Rate.Text(unsealed)} not sealed";

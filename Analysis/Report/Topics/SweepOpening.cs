@@ -11,18 +11,19 @@ internal static class SweepOpening
     {
         LimitRange range = new(result);
         if (!range.Applies) return null;
-        IEnumerable<RichText> costs = Costs(result, isOfLeaders: false);
+        IEnumerable<RichText> costs = ListThresholdDrawbacks(result, isOfLeaders: false);
         return new AnswerContent { Verdict = [RichText.Join("\n", costs.Prepend(range.Text()))] };
     }
 
     /// <summary>The drawbacks of a threshold that is also a leading set. They follow the verdict and its
     /// gains.</summary>
-    public static AnswerContent? WeighLeaders(ScenarioResult result) =>
-        new LimitRange(result).Applies ? new AnswerContent { Evidence = [.. Costs(result, isOfLeaders: true)] } : null;
+    public static AnswerContent? DescribeLeadingThresholds(ScenarioResult result) =>
+        new LimitRange(result).Applies
+            ? new AnswerContent { Evidence = [.. ListThresholdDrawbacks(result, isOfLeaders: true)] } : null;
 
     /// <summary>Warns that the leading value of a swept parameter is the lowest or the highest tried; otherwise
     /// null.</summary>
-    public static string? RangeEnd(ScenarioResult result, Decision decision)
+    public static string? WarnOfRangeEnd(ScenarioResult result, Decision decision)
     {
         if (result.Sweep is not { } sweep) return null;
         string[] best = Leaders(decision);
@@ -30,11 +31,11 @@ internal static class SweepOpening
         // If both ends are best, the values between them tie as well.
         if (isLowest == isHighest) return null;
         (string set, string side) = isLowest ? (sweep.Sets[0], "lower") : (sweep.Sets[^1], "higher");
-        string value = new DisplayNames(result, isMarked: false).Set(set);
+        string value = new DisplayNames(result, marksNotInFlowGo: false).Set(set);
         return $"The leading value, {value}, is at the end of the range: no {side} one was tried.";
     }
 
-    private static IEnumerable<RichText> Costs(ScenarioResult result, bool isOfLeaders)
+    private static IEnumerable<RichText> ListThresholdDrawbacks(ScenarioResult result, bool isOfLeaders)
     {
         string[] leaders = result is { HasDefaultMetric: false, Decision: { } decision } ? Leaders(decision) : [];
         return (result.Sweep?.Thresholds ?? []).Where(set => leaders.Contains(set) == isOfLeaders)

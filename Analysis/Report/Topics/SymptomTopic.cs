@@ -11,15 +11,16 @@ internal static class SymptomTopic
 {
     public static AnswerContent Describe(ScenarioResult result) => new()
     {
-        Assumptions = [("pause", Planned(result)), ("time", Understated(result))],
+        Assumptions = [("pause", NoteOnPlannedPauses(result)), ("time", DescribeUnderstatedStalls(result))],
     };
 
     /// <summary>Says how to measure the stalls that compression may shorten or hide, on the run that needs it most.
     /// </summary>
-    private static string? Understated(ScenarioResult result)
+    private static string? DescribeUnderstatedStalls(ScenarioResult result)
     {
-        var symptoms = result.Samples.SelectMany(scope => scope.Symptoms).SelectMany(symptom => symptom.Each).ToArray();
-        Measurement[] runs =
+        var symptoms =
+            result.Samples.SelectMany(scope => scope.Symptoms).SelectMany(symptom => symptom.ByRun).ToArray();
+        Measurement[] candidates =
         [
             .. symptoms.Where(symptom => symptom.IsUnderstated).Select(symptom => symptom.Run)
                 .OrderByDescending(run => run[WindowMetrics.FinalizationStall.Name]),
@@ -32,7 +33,7 @@ internal static class SymptomTopic
         ];
         // Prefer a run that does not just wait for a late quorum, as that wait has its real length already.
         Measurement? example =
-            runs.OrderBy(run => run.Health is not null && LivenessValues.AwaitsLateQuorum(run)).FirstOrDefault();
+            candidates.OrderBy(run => run.Health is not null && LivenessValues.AwaitsLateQuorum(run)).FirstOrDefault();
         if (example is not { Key: var key }) return null;
         const string Caveat =
             "Compression understates timeout back-off and overlapping downtimes, so real stalls may be much longer.";
@@ -43,7 +44,7 @@ internal static class SymptomTopic
     }
 
     /// <summary>Null without a planned pause of over a minute.</summary>
-    private static string? Planned(ScenarioResult result) =>
+    private static string? NoteOnPlannedPauses(ScenarioResult result) =>
         result.Samples.SelectMany(sample => sample.Runs).All(run => Symptoms.PlannedPause(run) is null) ? null
             : "A planned pause counts as no symptom.";
 }

@@ -18,20 +18,21 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         AnswerContent content = new()
         {
-            Tables = [.. Values(), .. result.Estimates.Count > 0 ? [ResultBlocks.Details(result)] : (SummaryTable[])[]],
+            Tables = [.. ParameterTables(), .. result.Estimates.Count > 0 ? [ResultBlocks.Details(result)]
+                : (SummaryTable[])[]],
         };
         if (result.Unchanged.NoSetCanDiffer) return content;
 
         content = content with
         {
             Assumptions = [.. AdvisedSets.SelectMany(Weaknesses).Select(text => ("robustness", (RichText?)text)),
-                .. RangeEnds().Select(text => ("search", (RichText?)text))],
+                .. WarnOfRangeEnds().Select(text => ("search", (RichText?)text))],
             Drawbacks =
                 [.. DrawbackText.Lines(result, result.Drawbacks), .. tune.Chosen.SelectMany(Weaknesses)],
             Notes =
             [
                 .. tune.Chosen.SelectMany(PassedChecks), "All values come from seeds that the search did not use.",
-                .. result.Challenges.Count > 0 ? DecisionText.Model(result) : [],
+                .. result.Challenges.Count > 0 ? DecisionText.NoteOnModelAssumptions(result) : [],
             ],
         };
         if (result.HasUntestedSet) return content;
@@ -41,45 +42,47 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         {
             Verdict = [Answer()],
             Recommended = [.. new[] { advised, InterimSet }.OfType<string>()],
-            Evidence = [.. Details(), result.Drawbacks is [] ? null : new DrawbackSummary(result).Text()],
+            Evidence = [.. ListEvidence(), result.Drawbacks is [] ? null : new DrawbackSummary(result).Text()],
             Assumptions = [DecisionText.DefaultMetric(result)],
             Details =
             [
-                .. Standing(tune.Overall), .. HasFlagsAdvice && tune.FlagsOnly is { } flags ? Standing(flags) : [],
+                .. DescribeChoice(tune.Overall), .. HasSeparateFlagsAdvice && tune.FlagsOnly is { } flags
+                    ? DescribeChoice(flags) : [],
                 .. LimitText.Exclusions(result, tune.Overall.Decision.Ranking),
             ],
         };
     }
 
     /// <summary>Whether the advice without a release differs from the overall one.</summary>
-    private bool HasFlagsAdvice
+    private bool HasSeparateFlagsAdvice
     {
         get
         {
-            if (AdvisesFlags) return false;
+            if (OverallAdvisesFlags) return false;
             bool needsMoreThanFlags = tune.Overall.Set is { } set && tune.Find(set).Flags is null;
             return needsMoreThanFlags || (tune.FlagsOnly is { } choice && choice.Set != tune.Overall.Set);
         }
     }
 
     /// <summary>Whether the overall advice is to change flags.</summary>
-    private bool AdvisesFlags =>
+    private bool OverallAdvisesFlags =>
         tune.Overall is { Advice: TuneAdvice.Change, Set: { } set } && tune.Find(set).Flags is not null;
 
     /// <summary>The set that is advised until a release; null for none.</summary>
     private string? InterimSet =>
-        HasFlagsAdvice && tune.FlagsOnly is { } flags && !KeepsFlags(flags) ? flags.Set : null;
+        HasSeparateFlagsAdvice && tune.FlagsOnly is { } flags && !AdvisesKeepingFlags(flags) ? flags.Set : null;
 
     /// <summary>The drawback that the conclusion warns of; null for none.</summary>
-    public Drawback? Warned => tune.Overall is { Advice: TuneAdvice.Change or TuneAdvice.NoSingleWinner, Set: { } set }
-        && RankingLeaders.MissOf(result, set) is null ? SeriousDrawback(set) : null;
+    public Drawback? WarnedDrawback =>
+        tune.Overall is { Advice: TuneAdvice.Change or TuneAdvice.NoSingleWinner, Set: { } set }
+        && RankingLeaders.FindMissedExpectation(result, set) is null ? SeriousDrawback(set) : null;
 
     /// <summary>The chosen sets, without flags that the summary advises against.</summary>
     private IEnumerable<ProposedSet> AdvisedSets =>
-        tune.Chosen.Where(proposedSet => proposedSet.Set == tune.Overall.Set || !KeepsFlags(tune.FlagsOnly!));
+        tune.Chosen.Where(proposedSet => proposedSet.Set == tune.Overall.Set || !AdvisesKeepingFlags(tune.FlagsOnly!));
 
     /// <summary>A row per changed parameter, a column per set; nothing without changes.</summary>
-    public IEnumerable<SummaryTable> Values()
+    public IEnumerable<SummaryTable> ParameterTables()
     {
         ProposedSet[] sets = [.. tune.Chosen, .. tune.Proposals.Where(set => !tune.Chosen.Contains(set))];
         string[][] rows =
@@ -108,7 +111,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         {
             return choice.Advice switch
             {
-                TuneAdvice.Keep => $"Keep today's values. {NoGain(choice, "set")}",
+                TuneAdvice.Keep => $"Keep today's values. {SayNoGain(choice, "set")}",
                 TuneAdvice.NoneEligible =>
                     "No recommendation: today's values and every set found break a limit or halt.",
                 _ => $"No verdict: {WhyNoVerdict(choice)}.",
@@ -117,7 +120,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
         ProposedSet set = tune.Find(choice.Set);
         if (choice.Advice is TuneAdvice.Change or TuneAdvice.NoSingleWinner
-            && RankingLeaders.MissOf(result, set.Set) is { } missed)
+            && RankingLeaders.FindMissedExpectation(result, set.Set) is { } missed)
         {
             return $"Not recommended yet: the leading set, {set.Set}, misses the expectation on {missed.Metric} "
                 + Invariant($"in {missed.Runs} of {Count(missed.OfRuns, "run")}.");
@@ -133,9 +136,9 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     private RichText Sentence(TuneChoice choice, string name)
     {
         Contrast? gain = Gain(choice);
-        Contrast? cost = choice.VersusToday.FirstOrDefault(contrast => contrast.IsCost && !contrast.IsMixed)
+        Contrast? cost = choice.VersusToday.FirstOrDefault(contrast => contrast.IsCost && !contrast.IsMedianAgainstMean)
             ?? SeriousDrawback(choice.Set!)?.Contrast;
-        RichText why = choice.Decision.PlaceOf(tune.Today).Place switch
+        RichText reason = choice.Decision.PlaceOf(tune.Today).Place switch
         {
             SetPlace.Halts => " Today's values halt.",
             SetPlace.SealsIncorrectly => " Today's values seal incorrect results.",
@@ -146,8 +149,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         };
         return choice.Advice switch
         {
-            TuneAdvice.Change => Say($"{name}.{why}"),
-            TuneAdvice.NoSingleWinner => Say($"No single winner, but prefer {name} to today's values.{why}"),
+            TuneAdvice.Change => Say($"{name}.{reason}"),
+            TuneAdvice.NoSingleWinner => Say($"No single winner, but prefer {name} to today's values.{reason}"),
             TuneAdvice.TradeOff when gain is null =>
                 $"Trade-off: {name} has both gains and costs vs today's values.",
             TuneAdvice.TradeOff => Say($"Trade-off: {name} {Effect(gain, hasAmount: false)}{Where(gain)} but ")
@@ -179,7 +182,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     /// </summary>
     public static Contrast? Gain(TuneChoice choice)
     {
-        Contrast[] gains = [.. choice.VersusToday.Where(contrast => contrast.IsGain && !contrast.IsMixed)];
+        Contrast[] gains = [.. choice.VersusToday.Where(contrast => contrast.IsGain && !contrast.IsMedianAgainstMean)];
         if (gains is not [var largest, ..]) return choice.VersusToday.FirstOrDefault(TuneEvaluation.MayGain);
         return Array.Find(gains, gain => gain.Metric == largest.Metric && gain.Condition is VariantComparison.BaseCase)
             ?? largest;
@@ -192,7 +195,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     /// <summary>
     /// A drawback serious enough for the report's conclusion: more failures, or epochs that miss their schedule.
     /// </summary>
-    private RichText Warning() => Warned switch
+    private RichText Warning() => WarnedDrawback switch
     {
         { IsOffSchedule: true, Contrast: { SetValue: { } error } worse } =>
             Say($" Drawback: epochs end {ValueOf(worse, worse.Set)} {(error < 0 ? "early" : "late")}")
@@ -203,40 +206,42 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         null => "",
     };
 
-    private string NoGain(TuneChoice choice, string what) => $"No {what} that the search tried is shown to beat them"
+    private string SayNoGain(TuneChoice choice, string what) => $"No {what} that the search tried is shown to beat them"
         + (choice.Decision.Ranking.Any(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed)
             ? " within the limits." : ".");
 
-    private IEnumerable<RichText> Details()
+    private IEnumerable<RichText> ListEvidence()
     {
         foreach (string line in Caveats(tune.Overall)) yield return line;
-        if (AdvisesFlags && tune.SearchedConstants)
+        if (OverallAdvisesFlags && tune.SearchedConstants)
             yield return "With a release: no change of a constant is shown to do better.";
-        if (!HasFlagsAdvice) yield break;
+        if (!HasSeparateFlagsAdvice) yield break;
         bool changesNonFlags = tune.Overall.Set is { } best && tune.Find(best) is { NeedsRelease: false } chosen
             && chosen.Changes.Any(change => !change.IsFlag);
         if (changesNonFlags && tune.FlagsOnly is null) yield break;
-        yield return (changesNonFlags ? "With flags alone: " : "Without a release: ") + WithoutRelease(tune.FlagsOnly);
+        yield return (changesNonFlags ? "With flags alone: " : "Without a release: ")
+            + AdviseWithoutRelease(tune.FlagsOnly);
         foreach (string line in tune.FlagsOnly is { } flags ? Caveats(flags) : []) yield return line;
     }
 
-    private RichText WithoutRelease(TuneChoice? choice) => choice switch
+    private RichText AdviseWithoutRelease(TuneChoice? choice) => choice switch
     {
         null => "keep today's flags. The ranges include no flag.",
-        { Advice: TuneAdvice.Keep } => $"keep today's flags. {NoGain(choice, "combination")}",
+        { Advice: TuneAdvice.Keep } => $"keep today's flags. {SayNoGain(choice, "combination")}",
         { Advice: TuneAdvice.NoneEligible } => "today's flags and every combination found break a limit or halt.",
         { Set: null } => $"{WhyNoVerdict(choice)}.",
-        _ when KeepsFlags(choice) =>
-            Say($"keep today's flags. {Sentence(choice, choice.Set + SymptomText.Beside(result, choice.Set))}"),
+        _ when AdvisesKeepingFlags(choice) =>
+            Say($"keep today's flags. {Sentence(choice, choice.Set + SymptomText.Caveat(result, choice.Set))}"),
         _ => Sentence(choice,
-            SetDescriptions.ListChanges(tune.Find(choice.Set)) + SymptomText.Beside(result, choice.Set)),
+            SetDescriptions.ListChanges(tune.Find(choice.Set)) + SymptomText.Caveat(result, choice.Set)),
     };
 
-    private bool KeepsFlags(TuneChoice choice) => choice.Advice is TuneAdvice.TradeOff or TuneAdvice.Inconclusive
+    private bool AdvisesKeepingFlags(TuneChoice choice) => choice.Advice is TuneAdvice.TradeOff
+        or TuneAdvice.Inconclusive
         && choice.Decision.PlaceOf(tune.Today).Place < SetPlace.BreaksLimit;
 
     /// <summary>The chosen set's name and its gain, which the key table repeats.</summary>
-    private IEnumerable<RichText> Standing(TuneChoice choice)
+    private IEnumerable<RichText> DescribeChoice(TuneChoice choice)
     {
         if (choice.Set is null) yield break;
         RichText sentence = $"This is {choice.Set}";
@@ -244,13 +249,14 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         {
             string condition = MetricFormatter.Under(gain.Condition, result);
             string advice = NoVerdictText.Hint(gain) is { } hint ? $"; {Word(gain)}: {hint}" : "";
-            sentence += Say($": {LabelOf(gain)} {ContrastText.Values(gain)}{condition} ({Gap(gain)}{advice})");
+            sentence += Say(
+                $": {LabelOf(gain)} {ContrastText.Values(gain)}{condition} ({DescribeDifference(gain)}{advice})");
         }
 
         yield return sentence + ".";
         if (choice.Advice is TuneAdvice.NoSingleWinner)
         {
-            yield return $"No eligible set beats {Joined(choice.Decision.At(SetPlace.Unbeaten), "or")}; "
+            yield return $"No eligible set beats {Joined(choice.Decision.SetsAt(SetPlace.Unbeaten), "or")}; "
                 + "the tables show how they differ.";
         }
     }
@@ -266,7 +272,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
                 : $"{set.Set} is not yet separated from {Joined(ties, "or")}.";
         }
 
-        if (choice.Advice is TuneAdvice.Change && RankingLeaders.MissOf(result, set.Set) is null
+        if (choice.Advice is TuneAdvice.Change && RankingLeaders.FindMissedExpectation(result, set.Set) is null
             && set.Flags is { } flags)
             yield return $"Flags: {flags}";
         if (set.NeedsRelease && set.Changes.Any(parameter => parameter.IsFlag))
@@ -283,14 +289,14 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             {
                 { IsRuledOut: true } => Invariant($"most of {step.Seeds} runs break a limit or halt."),
                 { Loss: { } loss } => Say($"{MetricCatalogue.Named(step.Metric).DisplayName} is "
-                    + $"{new MetricFormatter(step.Metric, [], loss).Step(loss)} worse (mean of {step.Seeds} seeds)."),
+                    + $"{new MetricFormatter(step.Metric, [], loss).FormatDifferenceSize(loss)} worse (mean of {step.Seeds} seeds)."),
                 _ => "some runs halt or end too early.",
             };
             yield return $"Drawback of {set.Set}: one step away, at {step.Parameter} {step.Value}, " + effect;
         }
 
         if (set.Variants is { Unbeaten.Count: 0 } variants)
-            yield return $"Drawback of {set.Set}: it {RobustnessText.CountLosses(variants, set.Set)}.";
+            yield return $"Drawback of {set.Set}: it {RobustnessText.DescribeLosses(variants, set.Set)}.";
     }
 
     private IEnumerable<string> PassedChecks(ProposedSet set)
@@ -307,7 +313,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
         if (passed.Count > 0) yield return $"Robustness of {set.Set}: {string.Join("; ", passed)}.";
     }
 
-    private string[] RangeEnds() =>
+    private string[] WarnOfRangeEnds() =>
         tune.Chosen.SelectMany(set => set.AtRangeEnd).Distinct().ToArray() is [_, ..] names
             ? [$"Better values may lie beyond the end of the range in {Joined(names, "and")}."]
             : [];

@@ -9,26 +9,26 @@ internal static class UnchangedText
     /// <summary>The conclusion if no set differed, and the inputs without effect that no finding reports.</summary>
     public static AnswerContent Describe(ScenarioResult result)
     {
-        string[] builtIn =
+        string[] unreportedInputs =
             [.. result.Unchanged.Inputs.Where(input => !NoEffectFindings.IsFinding(result, input))
                 .Select(input => input.Name)];
         return new AnswerContent
         {
             Verdict = [Answer(result)],
-            Assumptions = builtIn is [] ? []
-                : [("variants", $"Not tested, as no run changed: {Joined(builtIn, "and")}.")],
+            Assumptions = unreportedInputs is [] ? []
+                : [("variants", $"Not tested, as no run changed: {Joined(unreportedInputs, "and")}.")],
         };
     }
 
     /// <summary>The conclusion of a test of the assumptions in which no variant changed a run; otherwise null.
     /// </summary>
-    public static string? Untested(ScenarioResult result) => result.Unchanged.NoVariantDiffers
+    public static string? SayNothingTested(ScenarioResult result) => result.Unchanged.NoVariantDiffers
         ? "Nothing was tested: no condition or model variant changed a run."
         : null;
 
     /// <summary>The model variants under <c>challenge</c> that changed a run; none if no set differs, as there is then
     /// no verdict to test.</summary>
-    public static string[] Tested(ScenarioResult result) => result.Unchanged.NoSetDiffers ? []
+    public static string[] ListTestedVariants(ScenarioResult result) => result.Unchanged.NoSetDiffers ? []
         : [.. result.Challenges.Except(result.Unchanged.IdleVariants)];
 
     private static string? Answer(ScenarioResult result)
@@ -36,11 +36,11 @@ internal static class UnchangedText
         if (!result.Unchanged.NoSetDiffers) return null;
         string sets = result switch
         {
-            { HasCells: true } => "cells",
+            { IsMapOrGrid: true } => "cells",
             { IsSearch: true } => "sets that the search tried",
             _ => "sets",
         };
-        string?[] reasons = [.. result.Unchanged.Inputs.Select(input => NoEffectFindings.Reason(input, result))];
+        string?[] reasons = [.. result.Unchanged.Inputs.Select(input => NoEffectFindings.WhyUnchanged(input, result))];
         if (reasons.Distinct().ToArray() is [{ } reason]) return $"Nothing was compared, as {reason}.";
         return result.Unchanged.NoSetCanDiffer
             ? $"Nothing was compared: all {sets} have the same runs, as their differences cannot apply here."

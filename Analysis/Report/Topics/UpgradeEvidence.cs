@@ -20,49 +20,51 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         result.Divergence is { } rates ? new UpgradeEvidence(result, rates).Collect() : null;
 
     /// <summary>The rates, with the names that tables give their sets.</summary>
-    public static DivergenceResult ByLabel(ScenarioResult result) =>
+    public static DivergenceResult RatesNamedBySet(ScenarioResult result) =>
         result.Divergence! with { Arms = [.. result.Divergence.Arms.Select(arm => arm with { Name = arm.Set })] };
 
     private AnswerContent Collect()
     {
         AnswerContent common = new()
         {
-            Assumptions = Gaps(rates).Select(gap => ("period", (RichText?)gap)),
+            Assumptions = ListUnobservedRisks(rates).Select(gap => ("period", (RichText?)gap)),
             Drawbacks = [.. Drawbacks(rates)],
             Values = RecoveryText.Values(result),
         };
         if (!result.Subject.IsUpgrade())
-            return common with { Tables = [DivergenceTable.Build(rates)], Notes = [.. Limits(rates)] };
+            return common with { Tables = [DivergenceTable.Build(rates)], Notes = [.. ListCaveats(rates)] };
 
         bool isCompared = result.Decision is not null || result.Curve is not null;
-        SweepTable? sweep = isCompared && result.IsArmStudy && SweepTrend.HasLines(result) ? new(result) : null;
+        SweepTable? sweep =
+            isCompared && result.IsArmStudy && SweepTrend.IsReportedAsTrend(result) ? new(result) : null;
 
         // A study shows the rates by kind of start only under one condition, and only if any comparison is of
         // strategies.
-        bool hasKinds = !result.IsArmStudy || (isCompared ? ComparesStrategies : result.Conditions.Count == 1);
-        string sets = Invariant($"{result.Sets.Count} {(ComparesStrategies ? "strategies" : "sets")}");
-        if (result.Conditions.Count > 1) sets += $" x {Count(result.Conditions.Count, "condition")}";
+        bool showsKinds = !result.IsArmStudy || (isCompared ? ComparesStrategies : result.Conditions.Count == 1);
+        string setCount = Invariant($"{result.Sets.Count} {(ComparesStrategies ? "strategies" : "sets")}");
+        if (result.Conditions.Count > 1) setCount += $" x {Count(result.Conditions.Count, "condition")}";
         return common + new AnswerContent
         {
-            Size = isCompared ? Size(rates, sets) : Size(rates),
+            Size = isCompared ? Size(rates, setCount) : Size(rates),
             Assumptions =
             [
                 ("divergence", !AnswerSubjects.HasNoRisk(result) ? null
                     : $"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds."),
-                ("rejoins", isCompared ? RejoinText.Describe(ByLabel(result)) : null),
+                ("rejoins", isCompared ? RejoinText.Describe(RatesNamedBySet(result)) : null),
                 .. downtime.BreakEvens().Select(text => ("chances", (RichText?)text)),
             ],
             Evidence = [.. downtime.LeftOut()],
-            Key = sweep?.Key(),
-            Tables = [.. sweep?.All() ?? ListTables(hasKinds)],
-            Notes = [.. isCompared ? Notes(sweep) : downtime.Notes(), .. Limits(rates, hasKinds)],
+            KeyTableSource = sweep?.BuildKeyTable(),
+            Tables = [.. sweep?.BuildAll() ?? ListTables(showsKinds)],
+            Notes = [.. isCompared ? Notes(sweep) : downtime.Notes(), .. ListCaveats(rates, showsKinds)],
         };
     }
 
-    /// <param name="hasKinds">Whether to give the rates by kind of start. That table has the recoveries too.</param>
-    private IEnumerable<SummaryTable> ListTables(bool hasKinds)
+    /// <param name="showsKinds">Whether to give the rates by kind of start. That table has the recoveries too.</param>
+    private IEnumerable<SummaryTable> ListTables(bool showsKinds)
     {
-        IEnumerable<SummaryTable> tables = hasKinds ? [DivergenceTable.Build(rates)] : DowntimeTable.Recoveries(rates);
+        IEnumerable<SummaryTable> tables =
+            showsKinds ? [DivergenceTable.Build(rates)] : DowntimeTable.Recoveries(rates);
         return result.Downtime is null ? tables : tables.Prepend(DowntimeTable.Build(result));
     }
 
@@ -75,8 +77,8 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         }
         else if (sweep is { HasLowerBounds: true })
         {
-            yield return DivergenceTable.Censored
-                + (CompressionText.Hidden(result, ReportedMetrics.MainMetric(result)) is { } why
+            yield return DivergenceTable.CensoredNote
+                + (CompressionText.ExplainLowerBound(result, ReportedMetrics.MainMetric(result)) is { } why
                     ? $" Also, {why}." : "");
         }
 
@@ -92,6 +94,6 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         if (result.Limits.Count > 0)
             yield return "A limit is met if the confidence interval is within it, and broken if it is beyond it.";
 
-        static bool IsPause(string metric) => metric == WindowMetrics.Paused.Name;
+        static bool IsPause(string metric) => metric == WindowMetrics.ExecutionPause.Name;
     }
 }

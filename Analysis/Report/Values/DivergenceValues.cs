@@ -9,7 +9,7 @@ internal static class DivergenceValues
     /// <summary>
     /// The role to report: the main role if it diverged, otherwise the role with the most diverged nodes.
     /// </summary>
-    public static RoleDivergence Leading(DivergenceResult result, DivergenceArm arm) =>
+    public static RoleDivergence LeadingRole(DivergenceResult result, DivergenceArm arm) =>
         arm.Find(result.MainRole) is { Nodes.Events: > 0 } main ? main : arm.Roles.MaxBy(role => role.Nodes.Events)!;
 
     /// <summary>The nodes of a role that diverge in one upgrade, such as <c>0.73 of 7</c>.</summary>

@@ -37,7 +37,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     public bool IsUnknown { get; init; }
 
     /// <summary>The waits that never end, if the value falls on one. They are then printed instead of it.</summary>
-    public EndlessWaits? Never { get; init; }
+    public EndlessWaits? EndlessWaits { get; init; }
 
     /// <summary>Whether it is a mean that could be taken for a median.</summary>
     public bool IsMeanPerRun { get; init; }
@@ -62,7 +62,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     public RichText UpperEnd => new RichText(this, ValuePart.High) + Notation.Unit;
 
     /// <summary>The value and its unit alone, for a table that marks bounds in its own way.</summary>
-    public RichText Amount => Never is { } waits ? NeverText(waits) : Number + Notation.Unit;
+    public RichText Amount => EndlessWaits is { } waits ? NeverText(waits) : Number + Notation.Unit;
 
     /// <summary>For a table cell, such as <c>≥ 2.88 s</c> or <c>mean 0.25</c>. It omits "up to", so the heading must
     /// say if it is the largest of several.</summary>
@@ -71,7 +71,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
         get
         {
             if (IsUnknown) return "unknown";
-            return (IsMeanPerRun ? "mean " : "") + Marked(Amount);
+            return (IsMeanPerRun ? "mean " : "") + MarkBound(Amount);
         }
     }
 
@@ -89,7 +89,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     {
         get
         {
-            if (Never is not null) return Amount;
+            if (EndlessWaits is not null) return Amount;
             RichText amount = Number + Notation.UnitInWords + (IsMeanPerRun ? " per run" : "");
             return Censoring switch
             {
@@ -103,7 +103,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     }
 
     /// <summary>The <see cref="Words"/>, but without "up to" if all members of the population print alike.</summary>
-    public RichText Plainly => IsUniform ? Alone().Words : Words;
+    public RichText WordsWithoutIdleUpTo => IsUniform ? WithoutUpTo().Words : Words;
 
     /// <summary>Whether all members of the population print alike.</summary>
     private bool IsUniform => Smallest is null || Smallest.Amount.Equals(Amount);
@@ -114,7 +114,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
             Low = estimate.Low,
             High = estimate.High,
             Level = estimate.Level,
-            Never = estimate.Never,
+            EndlessWaits = estimate.Never,
         };
 
     /// <summary>A mean or share, with its 95% confidence interval.</summary>
@@ -157,7 +157,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     public FormattedValue WithInterval(bool isShown) => isShown ? this : this with { Low = null, High = null };
 
     /// <summary>The value without "up to", for a sentence that already calls it the largest.</summary>
-    public FormattedValue Alone() => this with { Smallest = null };
+    public FormattedValue WithoutUpTo() => this with { Smallest = null };
 
     /// <summary>Converts a share to the count that it stands for.</summary>
     public FormattedValue Times(double total, Notation notation) =>
@@ -165,9 +165,9 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
 
     /// <summary>Adds this value's sign of censoring to any text for it: <c>3 of 10</c> becomes <c>≥ 3 of
     /// 10</c>.</summary>
-    public RichText Marked(RichText amount)
+    public RichText MarkBound(RichText amount)
     {
-        if (Never is not null) return Amount;
+        if (EndlessWaits is not null) return Amount;
         string sign = IsNarrow ? CensoredValue.Sign(Censoring).TrimEnd() : CensoredValue.Sign(Censoring);
         return sign + amount + (Censoring is CensoringKind.InPart ? " until halt" : "");
     }
@@ -179,7 +179,7 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
     /// <summary>The interval without its level; null without one.</summary>
     public RichText? Ends(UnitAt unit = UnitAt.Neither, string between = " to ")
     {
-        if (Never is not null) return null;
+        if (EndlessWaits is not null) return null;
         return (Low, High) switch
         {
             (null, null) => null,
@@ -188,14 +188,15 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
             _ => End(ValuePart.Low, UnitAt.Both) + between + End(ValuePart.High, UnitAt.Last),
         };
 
-        RichText End(ValuePart end, UnitAt from) => new RichText(this, end) + (unit >= from ? Notation.Unit : "");
+        RichText End(ValuePart end, UnitAt minUnitAt) =>
+            new RichText(this, end) + (unit >= minUnitAt ? Notation.Unit : "");
     }
 
     /// <summary>The digits of one of its numbers.</summary>
     public string Print(ValuePart part) => part switch
     {
-        ValuePart.Low => (Notation.Outwards?.Low ?? Notation).Number(Low!.Value, HasSignedEnds),
-        ValuePart.High => (Notation.Outwards?.High ?? Notation).Number(High!.Value, HasSignedEnds),
+        ValuePart.Low => (Notation.OutwardEnds?.Low ?? Notation).Number(Low!.Value, HasSignedEnds),
+        ValuePart.High => (Notation.OutwardEnds?.High ?? Notation).Number(High!.Value, HasSignedEnds),
         _ => Notation.Number(Value, IsDifference),
     };
 

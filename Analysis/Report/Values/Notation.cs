@@ -6,11 +6,11 @@ namespace FlowSim.Analysis.Report;
 /// <summary>A unit with its rounding rule: <c>Notation.Rate</c> prints 0.153 as <c>15%</c>. The unit is the same for
 /// every number.</summary>
 /// <param name="Unit">What follows a number in a cell, with its space.</param>
-/// <param name="Magnitude">Converts a value of 0 or more from its metric's unit, and rounds it.</param>
-internal sealed record Notation(string Unit, Func<double, string> Magnitude)
+/// <param name="FormatMagnitude">Converts a value of 0 or more from its metric's unit, and rounds it.</param>
+internal sealed record Notation(string Unit, Func<double, string> FormatMagnitude)
 {
     /// <summary>The threshold for printing times in hours.</summary>
-    public static readonly SimDuration HoursFrom = SimDuration.FromSeconds(7_200);
+    public static readonly SimDuration MinTimeInHours = SimDuration.FromSeconds(7_200);
 
     /// <summary>Whole percent, with decimals within one point of 0 or 100.</summary>
     public static readonly Notation Rate = new("%", share => Fixed(100 * share, RateDecimals(share)));
@@ -34,11 +34,11 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     /// <summary>Like <see cref="RareRisk"/>, for a stratum's share of upgrades, which must not round up to
     /// 100%.</summary>
     public static readonly Notation Weight = new("%", share =>
-        share is > 0.99 and < 1 ? Invariant($"{Math.Floor(1e4 * share) / 100}") : RareRisk.Magnitude(share));
+        share is > 0.99 and < 1 ? Invariant($"{Math.Floor(1e4 * share) / 100}") : RareRisk.FormatMagnitude(share));
 
     /// <summary>A small probability, such as <c>1 in 6,700</c>.</summary>
     public static readonly Notation OneIn =
-        new("", chance => $"1 in {Rounded(1 / Math.Max(chance, 1e-18), Math.Round)}");
+        new("", chance => $"1 in {RoundToTwoDigits(1 / Math.Max(chance, 1e-18), Math.Round)}");
 
     /// <summary>A share that a formula gives: at most two significant digits, down to 0.01%.</summary>
     public static readonly Notation Computed = new("%", share => (100 * share) switch
@@ -67,7 +67,7 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
 
     /// <summary>Minutes, as operators count downtime, with a decimal below ten.</summary>
     public static readonly Notation Downtime =
-        new(" min", seconds => Invariant($"{CensoredValue.Printed(seconds / 60, seconds < 597 ? 1 : 0)}"));
+        new(" min", seconds => Invariant($"{CensoredValue.RoundAsPrinted(seconds / 60, seconds < 597 ? 1 : 0)}"));
 
     /// <summary>A point in time as hours, minutes and seconds, which keep close events distinct.</summary>
     public static readonly Notation Clock = new(" h", time =>
@@ -85,7 +85,7 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
 
     /// <summary>Seconds, with a decimal below ten.</summary>
     public static readonly Notation FineSeconds =
-        new(" s", seconds => seconds < 10 ? Invariant($"{seconds:0.0}") : Seconds.Magnitude(seconds));
+        new(" s", seconds => seconds < 10 ? Invariant($"{seconds:0.0}") : Seconds.FormatMagnitude(seconds));
 
     public static readonly Notation FineHours = new(" h", seconds => Invariant($"{seconds / 3_600:0.0#}"));
 
@@ -100,7 +100,7 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     public string UnitInWords { get => field ?? Unit; init; }
 
     /// <summary>The notations of an interval's ends, if they are rounded outwards; otherwise null.</summary>
-    public (Notation Low, Notation High)? Outwards { get; private init; }
+    public (Notation Low, Notation High)? OutwardEnds { get; private init; }
 
     /// <summary>The largest unit, up to days, of which an age has at least one.</summary>
     public static Notation ForAge(double seconds) => seconds switch
@@ -120,7 +120,7 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     };
 
     /// <summary>The notation of points in time, up to the latest of them.</summary>
-    public static Notation ForTime(double latest) => latest < HoursFrom.TotalSeconds ? Seconds : Clock;
+    public static Notation ForTime(double latest) => latest < MinTimeInHours.TotalSeconds ? Seconds : Clock;
 
     /// <summary>A fixed number of decimals.</summary>
     /// <param name="scale">The factor from the metric's unit to this one.</param>
@@ -130,15 +130,15 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     /// <summary>Two significant digits, for values that cannot be negative. Intervals are rounded outwards.</summary>
     public static Notation TwoDigits(string unit, double scale)
     {
-        return By(Math.Round) with { Outwards = (By(Math.Floor), By(Math.Ceiling)) };
+        return RoundingBy(Math.Round) with { OutwardEnds = (RoundingBy(Math.Floor), RoundingBy(Math.Ceiling)) };
 
-        Notation By(Func<double, double> round) => new(unit, value => Rounded(scale * value, round));
+        Notation RoundingBy(Func<double, double> round) => new(unit, value => RoundToTwoDigits(scale * value, round));
     }
 
     /// <summary>A value without its unit. One that rounds to 0 has no sign.</summary>
     public string Number(double value, bool isSigned = false)
     {
-        string digits = Magnitude(Math.Abs(value));
+        string digits = FormatMagnitude(Math.Abs(value));
         bool roundsToZero = digits.AsSpan().IndexOfAnyExcept("0.") < 0;
         if (roundsToZero) return digits;
         if (value < 0) return $"-{digits}";
@@ -156,7 +156,7 @@ internal sealed record Notation(string Unit, Func<double, string> Magnitude)
     private static Notation InTenthsOf(double seconds, string unit) =>
         new(unit, value => Invariant($"{value / seconds:0.#}"));
 
-    private static string Rounded(double value, Func<double, double> round)
+    private static string RoundToTwoDigits(double value, Func<double, double> round)
     {
         if (value <= 0) return "0";
         // The inner rounding removes floating-point noise, which Floor or Ceiling would turn into a whole step.

@@ -27,7 +27,7 @@ internal sealed class RichText : IEquatable<RichText>
         field ??= string.Concat(pieces.Select(piece => piece.Value?.Print(piece.Part) ?? piece.Words));
 
     /// <summary>The measured values in the text, in order.</summary>
-    public IEnumerable<FormattedValue> Figures =>
+    public IEnumerable<FormattedValue> Values =>
         pieces.Select(piece => piece.Value).OfType<FormattedValue>().Distinct();
 
     [return: NotNullIfNotNull(nameof(words))]
@@ -53,11 +53,12 @@ internal sealed class RichText : IEquatable<RichText>
     /// <summary>Splits the text at each occurrence of a mark.</summary>
     public string[] SplitAt(RichText mark)
     {
-        int at = pieces.FindIndex(piece => ReferenceEquals(piece, mark.pieces[0]));
-        return at < 0 ? [Text] : [new RichText(pieces[..at]).Text, .. new RichText(pieces[(at + 1)..]).SplitAt(mark)];
+        int markIndex = pieces.FindIndex(piece => ReferenceEquals(piece, mark.pieces[0]));
+        return markIndex < 0 ? [Text]
+            : [new RichText(pieces[..markIndex]).Text, .. new RichText(pieces[(markIndex + 1)..]).SplitAt(mark)];
     }
 
-    public bool Has(RichText mark) => SplitAt(mark) is not [_];
+    public bool ContainsMark(RichText mark) => SplitAt(mark) is not [_];
 
     public void AppendLiteral(string words) => pieces.Add(new Piece(words));
 

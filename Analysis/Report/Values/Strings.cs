@@ -16,18 +16,18 @@ internal static class Strings
 
     public static string NodesOf(Role role) => $"{NameOf(role)} nodes";
 
-    public static string Count(int count, string what) => Invariant($"{count} {what}{(count == 1 ? "" : "s")}");
+    public static string Count(int count, string noun) => Invariant($"{count} {noun}{(count == 1 ? "" : "s")}");
 
     /// <summary>For instance <c>a, b and c</c>.</summary>
-    public static string Joined(IEnumerable<string> names, string word) =>
-        Joined(names.Select(name => (RichText)name), word).Text;
+    public static string Joined(IEnumerable<string> names, string conjunction) =>
+        Joined(names.Select(name => (RichText)name), conjunction).Text;
 
     [OverloadResolutionPriority(-1)]
-    public static RichText Joined(IEnumerable<RichText> phrases, string word)
+    public static RichText Joined(IEnumerable<RichText> phrases, string conjunction)
     {
         RichText[] all = [.. phrases];
         if (all is [var only]) return only;
-        return $"{RichText.Join(", ", all[..^1])} {word} {all[^1]}";
+        return $"{RichText.Join(", ", all[..^1])} {conjunction} {all[^1]}";
     }
 
     /// <summary>Joins clauses, with a comma before the last of three or more.</summary>
@@ -35,9 +35,10 @@ internal static class Strings
         clauses.Count > 2 ? $"{string.Join(", ", clauses.SkipLast(1))}, and {clauses[^1]}" : Joined(clauses, "and");
 
     /// <summary>Joins the names of sets. If there are over 30, it names the first ten and counts the rest.</summary>
-    public static string Capped(IEnumerable<string> names, string word) => names.ToArray() is { Length: > 30 } all
-        ? Joined([.. all[..10], Invariant($"{all.Length - 10} more")], word)
-        : Joined(names, word);
+    public static string Capped(IEnumerable<string> names,
+        string conjunction) => names.ToArray() is { Length: > 30 } all
+        ? Joined([.. all[..10], Invariant($"{all.Length - 10} more")], conjunction)
+        : Joined(names, conjunction);
 
     /// <summary>Says what happened to transactions, given how many were refused and how many lost.</summary>
     public static string LossVerb(long refused, long lost) => (refused, lost) switch

@@ -17,11 +17,13 @@ internal sealed class BlockWriter
         (this.text, this.width) = (text, width);
         BlockRow[] rows = [.. blocks.SelectMany(block => block.Rows)];
         string[][] lines = [blocks[0].Headings, .. rows.Select(row => row.Cells)];
-        columns = [.. ResultBlock.FilledColumns(blocks).Select(at => (at, lines.Max(line => line[at].Length)))];
-        int room = width - RowIndent.Length - columns.Sum(column => Gap.Length + column.Width);
-        labelWidth = rows.Select(row => row.Label.Length).Where(length => length <= room).DefaultIfEmpty().Max();
+        columns = [.. ResultBlock.FilledColumns(blocks)
+            .Select(columnIndex => (columnIndex, lines.Max(line => line[columnIndex].Length)))];
+        int roomForLabels = width - RowIndent.Length - columns.Sum(column => Gap.Length + column.Width);
+        labelWidth =
+            rows.Select(row => row.Label.Length).Where(length => length <= roomForLabels).DefaultIfEmpty().Max();
         // If even the cells alone are too wide, they give up their indent.
-        cellStart = Math.Max(Gap.Length, RowIndent.Length + labelWidth + Gap.Length + Math.Min(0, room));
+        cellStart = Math.Max(Gap.Length, RowIndent.Length + labelWidth + Gap.Length + Math.Min(0, roomForLabels));
     }
 
     /// <summary>Writes the blocks, and repeats the headings only where they change.</summary>
@@ -31,12 +33,12 @@ internal sealed class BlockWriter
         for (int first = 0; first < blocks.Count;)
         {
             string[] headings = blocks[first].Headings;
-            ResultBlock[] alike = [.. blocks.Skip(first).TakeWhile(block =>
-                filled.All(at => block.Headings[at] == headings[at]))];
-            BlockWriter writer = new(text, alike, width);
+            ResultBlock[] blocksWithSameHeadings = [.. blocks.Skip(first).TakeWhile(block =>
+                filled.All(columnIndex => block.Headings[columnIndex] == headings[columnIndex]))];
+            BlockWriter writer = new(text, blocksWithSameHeadings, width);
             writer.WriteRow("", headings, Tone.Plain);
-            foreach (ResultBlock block in alike) writer.WriteBlock(block);
-            first += alike.Length;
+            foreach (ResultBlock block in blocksWithSameHeadings) writer.WriteBlock(block);
+            first += blocksWithSameHeadings.Length;
         }
     }
 

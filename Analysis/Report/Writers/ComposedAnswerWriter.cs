@@ -7,12 +7,12 @@ internal static class ComposedAnswerWriter
 {
     /// <summary>Writes the answer and then its details as plain text.</summary>
     /// <param name="columns">The terminal's width; null if output is redirected.</param>
-    public static void WriteTerminal(TextWriter text, ComposedAnswer statement, int? columns)
+    public static void WriteTerminal(TextWriter text, ComposedAnswer composed, int? columns)
     {
         AnswerWriter writer = new(text, columns);
-        AnswerParts answer = statement.Parts;
+        AnswerParts answer = composed.Parts;
         writer.Write(answer);
-        writer.Write(statement.Appendix.After(answer));
+        writer.Write(composed.DetailParts.WithoutSetsOf(answer));
     }
 
     /// <summary>The answer and its details as Markdown, ending with an empty line.</summary>

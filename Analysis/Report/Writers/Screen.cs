@@ -8,42 +8,43 @@ namespace FlowSim.Analysis.Report;
 /// be printed again once they have scrolled away. Redirected output has no screen.</summary>
 internal sealed class Screen(TextWriter terminal, int columns, int rows) : TextWriter, IToneWriter
 {
-    private readonly OrderedDictionary<string, AnswerParts> answers = [];
+    private readonly OrderedDictionary<string, AnswerParts> answersByQuestion = [];
 
     public override Encoding Encoding => terminal.Encoding;
 
-    private RowCount Filled { get; init; } = new(columns);
+    private RowCount Printed { get; init; } = new(columns);
 
     /// <summary>The screen on which a writer prints; null for none.</summary>
     public static Screen? Behind(TextWriter text) => ProseWriter.Verbatim(text) as Screen;
 
     /// <summary>A writer for another stream of the same terminal, whose rows count too.</summary>
-    public TextWriter Sharing(TextWriter other) => new Screen(other, columns, rows) { Filled = Filled };
+    public TextWriter Sharing(TextWriter other) => new Screen(other, columns, rows) { Printed = Printed };
 
     /// <summary>Keeps an answer for <see cref="EndWithDecisions"/>. A later one to the same question replaces
     /// it.</summary>
     public void Remember(AnswerParts answer)
     {
-        if (answer.Decision.Count + answer.Errors.Count > 0) answers[answer.Question] = answer;
+        if (answer.ClosingLines.Count + answer.Errors.Count > 0) answersByQuestion[answer.Question] = answer;
     }
 
     /// <summary>Prints the decisions, if the output and the next prompt do not fit on the screen together.</summary>
     public void EndWithDecisions()
     {
-        if (answers.Count > 0 && Filled.Rows >= rows) new AnswerWriter(this, columns).WriteDecisions(answers.Values);
+        if (answersByQuestion.Count > 0 && Printed.Rows >= rows)
+            new AnswerWriter(this, columns).WriteDecisions(answersByQuestion.Values);
     }
 
     public override void Write(char value) => Write(value.ToString());
 
     public override void Write(string? value)
     {
-        Filled.Add(value);
+        Printed.Add(value);
         terminal.Write(value);
     }
 
     void IToneWriter.Write(string text, Tone tone)
     {
-        Filled.Add(text);
+        Printed.Add(text);
         TerminalLines.Write(terminal, text, tone);
     }
 

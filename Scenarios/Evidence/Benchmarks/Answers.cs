@@ -15,7 +15,7 @@ internal sealed class Answers(BenchPlan plan, CancellationToken cancel)
     /// <summary>Times each template in turn, each time in a new process.</summary>
     /// <exception cref="WorkerLostException">A worker process exited.</exception>
     /// <exception cref="WorkFailedException">The run failed.</exception>
-    public BenchTable Table()
+    public BenchTable Measure()
     {
         (string File, List<double> Seconds)[] files = [.. plan.AnswerFiles.Select(file => (file, new List<double>()))];
         string folder = Directory.CreateTempSubdirectory("flowsim-").FullName;
@@ -46,8 +46,8 @@ internal sealed class Answers(BenchPlan plan, CancellationToken cancel)
     private TimeSpan MeasureCpu(string file)
     {
         using Worker process = new(WorkOrder.Of(AnswerWork.Kind, $"{plan.AnswerSeeds}"));
-        if (process.Ask(file, cancel).Failure is { } failure) throw new WorkFailedException(failure);
-        return process.Cpu;
+        if (process.RunTask(file, cancel).Failure is { } failure) throw new WorkFailedException(failure);
+        return process.CpuTime;
     }
 }
 

@@ -9,14 +9,14 @@ namespace FlowSim.Scenarios.Evidence.Benchmarks;
 /// <summary>The single-threaded benchmarks: the speed of consensus by committee size, memory by run length, the event
 /// queue alone, an extrapolated week of mainnet, all five roles, and whole commands. Each gives one table.</summary>
 /// <remarks>Repeats are interleaved, so that a temporary slowdown of the machine affects all values equally.</remarks>
-/// <param name="report">Receives progress messages.</param>
-internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationToken cancel)
+/// <param name="reportProgress">Receives progress messages.</param>
+internal sealed class Bench(BenchPlan plan, Action<string> reportProgress, CancellationToken cancel)
 {
     private const int MemoryNodes = 64;
 
-    private static readonly int[] HoldSizes = [100, 1_000, 10_000];
+    private static readonly int[] QueueLengths = [100, 1_000, 10_000];
 
-    private readonly Dictionary<Point, List<RunCost>> costs = [];
+    private readonly Dictionary<Configuration, List<RunCost>> costs = [];
     private readonly Dictionary<int, List<double>> queueRates = [];
 
     /// <summary>What is simulated.</summary>
@@ -41,7 +41,7 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
     /// <summary>Measures everything, and returns the tables of the report.</summary>
     public IReadOnlyList<BenchTable> Run()
     {
-        report("warming up");
+        reportProgress("warming up");
         foreach (bool checksInvariants in (bool[])[true, false])
         {
             foreach (bool withFaults in (bool[])[false, true])
@@ -52,22 +52,23 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
             }
         }
 
-        HoldLoop.EventsPerSecond(pending: 100, plan.HoldEvents / 4, seed: 1);
-        Point[] points = [.. Points()];
+        HoldLoop.EventsPerSecond(pending: 100, plan.QueueEvents / 4, seed: 1);
+        Configuration[] configurations = [.. ListConfigurations()];
         for (int repeat = 1; repeat <= plan.Repeats; repeat++)
         {
-            report(string.Create(CultureInfo.InvariantCulture, $"repeat {repeat} of {plan.Repeats}"));
-            foreach (Point point in points) Measure(point, (ulong)repeat);
-            foreach (int pending in HoldSizes)
-                ListOf(queueRates, pending).Add(HoldLoop.EventsPerSecond(pending, plan.HoldEvents, (ulong)repeat));
+            reportProgress(string.Create(CultureInfo.InvariantCulture, $"repeat {repeat} of {plan.Repeats}"));
+            foreach (Configuration configuration in configurations) Measure(configuration, (ulong)repeat);
+            foreach (int pending in QueueLengths)
+                GetOrAddList(queueRates, pending)
+                    .Add(HoldLoop.EventsPerSecond(pending, plan.QueueEvents, (ulong)repeat));
         }
 
-        report("memory");
+        reportProgress("memory");
         foreach (Setup kind in (Setup[])[Setup.Short, Setup.Long]) Measure(MemoryConfiguration(kind), seed: 1);
-        report("all five roles");
+        reportProgress("all five roles");
         BenchTable roles = new RolesBench(plan, cancel).Table();
-        report("end-to-end runs");
-        BenchTable answers = new Answers(plan, cancel).Table();
+        reportProgress("end-to-end runs");
+        BenchTable answers = new Answers(plan, cancel).Measure();
         return
         [
             SpeedTable(Setup.Healthy), SpeedTable(Setup.Offline), SpeedTable(Setup.Shipped),
@@ -75,7 +76,7 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         ];
     }
 
-    private IEnumerable<Point> Points()
+    private IEnumerable<Configuration> ListConfigurations()
     {
         (Setup Setup, IReadOnlyList<int> Nodes)[] sizesBySetup =
         [
@@ -85,24 +86,24 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         return from sizes in sizesBySetup
                from nodes in sizes.Nodes
                from checksInvariants in (bool[])[true, false]
-               select new Point(sizes.Setup, nodes, checksInvariants);
+               select new Configuration(sizes.Setup, nodes, checksInvariants);
     }
 
-    private static Point MemoryConfiguration(Setup kind) => new(kind, MemoryNodes, ChecksInvariants: true);
+    private static Configuration MemoryConfiguration(Setup kind) => new(kind, MemoryNodes, ChecksInvariants: true);
 
-    private void Measure(Point point, ulong seed)
+    private void Measure(Configuration configuration, ulong seed)
     {
-        long views = point.Setup switch
+        long views = configuration.Setup switch
         {
             Setup.Mainnet => plan.WeekViews,
             Setup.Short => plan.MemoryViews,
             Setup.Long => 2 * plan.MemoryViews,
-            _ => plan.ViewsOf(point.Nodes, point.Setup == Setup.Offline),
+            _ => plan.ViewsOf(configuration.Nodes, configuration.Setup == Setup.Offline),
         };
-        double offline = point.Setup == Setup.Offline ? BenchPlan.OfflineShare : 0;
-        bool isPatient = point.Setup is not (Setup.Offline or Setup.Shipped or Setup.Mainnet);
-        RunSpec spec = BenchNetwork.Build(point.Nodes, views, seed, offline, isPatient);
-        ListOf(costs, point).Add(MeasuredRun.Measure(spec, point.ChecksInvariants, cancel));
+        double offline = configuration.Setup == Setup.Offline ? BenchPlan.OfflineShare : 0;
+        bool hasLongTimeout = configuration.Setup is not (Setup.Offline or Setup.Shipped or Setup.Mainnet);
+        RunSpec spec = BenchNetwork.Build(configuration.Nodes, views, seed, offline, hasLongTimeout);
+        GetOrAddList(costs, configuration).Add(MeasuredRun.Measure(spec, configuration.ChecksInvariants, cancel));
     }
 
     private BenchTable SpeedTable(Setup kind)
@@ -113,7 +114,7 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
             Setup.Offline => ("offline", "Consensus nodes only, 15 % offline"),
             _ => ("shipped", "No faults, flow-go's default flags: some distant nodes time out in the longest views"),
         };
-        List<IReadOnlyList<object>> rows = [.. PointsOf(kind).Select(Row)];
+        List<IReadOnlyList<object>> rows = [.. ConfigurationsOf(kind).Select(Row)];
         (string Checks, string? Exponent)[] growth = kind == Setup.Shipped ? [] :
         [
             ("on", GrowthExponent(kind, checksInvariants: true)),
@@ -133,17 +134,17 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
         };
     }
 
-    private object[] Row(Point point)
+    private object[] Row(Configuration configuration)
     {
-        List<RunCost> runs = costs[point];
-        long views = plan.ViewsOf(point.Nodes, point.Setup == Setup.Offline);
+        List<RunCost> runs = costs[configuration];
+        long views = plan.ViewsOf(configuration.Nodes, configuration.Setup == Setup.Offline);
         return
         [
-            point.Nodes, OnOff(point), views,
-            Over(runs, run => run.MessagesPerSecond / 1e3), Over(runs, run => run.EventsPerSecond / 1e3),
-            Over(runs, run => run.MicrosecondsPerDecision), Over(runs, run => run.SimulatedPerSecond),
-            Over(runs, run => run.Memory.ManagedPeak / 1e6), Over(runs, run => run.Memory.Live / 1e6),
-            Over(runs, run => run.Memory.ResidentPeak / 1e6), Over(runs, run => run.CpuSeconds * 1e6 / views),
+            configuration.Nodes, OnOff(configuration), views,
+            SpreadOf(runs, run => run.MessagesPerSecond / 1e3), SpreadOf(runs, run => run.EventsPerSecond / 1e3),
+            SpreadOf(runs, run => run.MicrosecondsPerBlock), SpreadOf(runs, run => run.SimulatedPerSecond),
+            SpreadOf(runs, run => run.Memory.ManagedPeak / 1e6), SpreadOf(runs, run => run.Memory.Live / 1e6),
+            SpreadOf(runs, run => run.Memory.ResidentPeak / 1e6), SpreadOf(runs, run => run.CpuSeconds * 1e6 / views),
         ];
     }
 
@@ -152,10 +153,10 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
     private string? GrowthExponent(Setup kind, bool checksInvariants)
     {
         IEnumerable<(double, double)> costBySize =
-            from point in PointsOf(kind)
-            where point.ChecksInvariants == checksInvariants
-            from run in costs[point]
-            select ((double)point.Nodes, run.MicrosecondsPerDecision);
+            from configuration in ConfigurationsOf(kind)
+            where configuration.ChecksInvariants == checksInvariants
+            from run in costs[configuration]
+            select ((double)configuration.Nodes, run.MicrosecondsPerBlock);
         return PowerLaw.Exponent([.. costBySize])?.ToText(3);
     }
 
@@ -167,8 +168,9 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
             RunCost run = OnlyRunOf(kind);
             rows.Add(
             [
-                MemoryNodes, run.Decisions, Over([run], r => r.Memory.ManagedPeak / 1e6),
-                Over([run], r => r.Memory.Live / 1e6), Over([run], r => r.Memory.ResidentPeak / 1e6),
+                MemoryNodes, run.FinalizedBlocks, SpreadOf([run], cost => cost.Memory.ManagedPeak / 1e6),
+                SpreadOf([run], cost => cost.Memory.Live / 1e6),
+                SpreadOf([run], cost => cost.Memory.ResidentPeak / 1e6),
             ]);
         }
 
@@ -190,38 +192,39 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
 
     private BenchTable QueueTable()
     {
-        List<IReadOnlyList<object>> rows = [.. HoldSizes.Select(object[] (pending) =>
+        List<IReadOnlyList<object>> rows = [.. QueueLengths.Select(object[] (pending) =>
             [pending, Spread.Of(queueRates[pending].Select(rate => rate / 1e3))])];
         double queueOnlyRate = Spread.Of(queueRates[1_000]).Median;
-        List<string> notes = [], terminal = [];
-        foreach (Point point in PointsOf(Setup.Healthy))
+        List<string> notes = [], terminalNotes = [];
+        foreach (Configuration configuration in ConfigurationsOf(Setup.Healthy))
         {
-            double ratio = queueOnlyRate / Over(costs[point], run => run.EventsPerSecond).Median;
+            double ratio = queueOnlyRate / SpreadOf(costs[configuration], run => run.EventsPerSecond).Median;
             notes.Add(FormattableString.Invariant(
-                $"{point.Nodes} nodes, oracles {OnOff(point)}: an event costs {ratio:F1} bare ones"));
-            terminal.Add(FormattableString.Invariant(
-                $"{point.Nodes} nodes, checks {OnOff(point)}: a simulated event takes {ratio:F1} times as long"));
+                $"{configuration.Nodes} nodes, oracles {OnOff(configuration)}: an event costs {ratio:F1} bare ones"));
+            terminalNotes.Add(FormattableString.Invariant(
+                $"{configuration.Nodes} nodes, checks {OnOff(configuration)}: a simulated event takes {ratio:F1} times as long"));
         }
 
         return new BenchTable("hold",
             "Event queue only (one dequeue and one enqueue per event); ratios are to 1,000 pending events",
             ["pending events", "1000 events/CPU-s"], rows, notes)
         {
-            TerminalNotes = terminal,
+            TerminalNotes = terminalNotes,
         };
     }
 
     private BenchTable WeekTable()
     {
         List<IReadOnlyList<object>> rows = [];
-        foreach (Point point in PointsOf(Setup.Mainnet))
+        foreach (Configuration configuration in ConfigurationsOf(Setup.Mainnet))
         {
-            List<RunCost> runs = costs[point];
-            double factor = (double)BenchPlan.WeekOfViews / plan.WeekViews;
+            List<RunCost> runs = costs[configuration];
+            double factor = (double)BenchPlan.MainnetViewsPerWeek / plan.WeekViews;
             rows.Add(
             [
-                point.Nodes, OnOff(point), plan.WeekViews, Over(runs, run => run.MessagesPerSecond / 1e3),
-                Over(runs, run => run.CpuSeconds * factor / 60),
+                configuration.Nodes, OnOff(configuration), plan.WeekViews,
+                SpreadOf(runs, run => run.MessagesPerSecond / 1e3),
+                SpreadOf(runs, run => run.CpuSeconds * factor / 60),
             ]);
         }
 
@@ -229,27 +232,28 @@ internal sealed class Bench(BenchPlan plan, Action<string> report, CancellationT
             ["nodes", "checks", "views simulated", "1000 messages/CPU-s", "CPU minutes/week"], rows, []);
     }
 
-    private IEnumerable<Point> PointsOf(Setup kind) => Points().Where(point => point.Setup == kind);
+    private IEnumerable<Configuration> ConfigurationsOf(Setup kind) =>
+        ListConfigurations().Where(configuration => configuration.Setup == kind);
 
-    private static string OnOff(Point point) => point.ChecksInvariants ? "on" : "off";
+    private static string OnOff(Configuration configuration) => configuration.ChecksInvariants ? "on" : "off";
 
-    internal static Spread Over(IEnumerable<RunCost> runs, Func<RunCost, double> figure) =>
-        Spread.Of(runs.Select(figure));
+    internal static Spread SpreadOf(IEnumerable<RunCost> runs, Func<RunCost, double> valueOf) =>
+        Spread.Of(runs.Select(valueOf));
 
-    private static List<TValue> ListOf<TKey, TValue>(Dictionary<TKey, List<TValue>> lists, TKey key)
+    private static List<TValue> GetOrAddList<TKey, TValue>(Dictionary<TKey, List<TValue>> lists, TKey key)
         where TKey : notnull
     {
         if (!lists.TryGetValue(key, out List<TValue>? list)) lists.Add(key, list = []);
         return list;
     }
 
-    private readonly record struct Point(Setup Setup, int Nodes, bool ChecksInvariants);
+    private readonly record struct Configuration(Setup Setup, int Nodes, bool ChecksInvariants);
 }
 
 /// <summary>Benchmarks whole networks: all five roles with transactions, oracles on.</summary>
 internal sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
 {
-    private const int LargestKinds = 5;
+    private const int ListedMessageKinds = 5;
     private const long WarmupViews = 50;
 
     private readonly List<string> notes = [];
@@ -292,16 +296,16 @@ internal sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
         if (views == plan.RolesViews) notes.Add($"{profile}: {DescribeMessageMix(runs[^1])}");
         return
         [
-            profile, spec.Nodes.Count, views, Over(runs, run => (double)run.Messages / run.Decisions),
-            Over(runs, run => run.MessagesPerSecond / 1e3), Over(runs, run => run.SimulatedPerSecond),
-            Over(runs, run => run.Memory.ManagedPeak / 1e6), Over(runs, run => run.Memory.Live / 1e6),
-            Over(runs, run => run.Memory.ResidentPeak / 1e6), Over(runs, run => run.CpuSeconds * 1e6 / views),
+            profile, spec.Nodes.Count, views, SpreadOf(runs, run => (double)run.Messages / run.FinalizedBlocks),
+            SpreadOf(runs, run => run.MessagesPerSecond / 1e3), SpreadOf(runs, run => run.SimulatedPerSecond),
+            SpreadOf(runs, run => run.Memory.ManagedPeak / 1e6), SpreadOf(runs, run => run.Memory.Live / 1e6),
+            SpreadOf(runs, run => run.Memory.ResidentPeak / 1e6), SpreadOf(runs, run => run.CpuSeconds * 1e6 / views),
         ];
     }
 
     /// <summary>The most frequent message kinds.</summary>
     private static string DescribeMessageMix(RunCost run) => string.Join(", ",
-        Enum.GetValues<MessageKind>().OrderByDescending(kind => run.ByKind[(int)kind]).Take(LargestKinds)
+        Enum.GetValues<MessageKind>().OrderByDescending(kind => run.ByKind[(int)kind]).Take(ListedMessageKinds)
             .Select(kind => string.Create(CultureInfo.InvariantCulture,
                 $"{kind} {100.0 * run.ByKind[(int)kind] / run.Messages:F0} %")));
 
@@ -326,7 +330,7 @@ internal sealed class RolesBench(BenchPlan plan, CancellationToken cancel)
 /// <summary>Event queue benchmark: one dequeue and one enqueue per event (the HOLD model).</summary>
 internal static class HoldLoop
 {
-    private const long MeanDelay = 100 * SimDuration.NanosecondsPerMillisecond;
+    private const long MeanDelayNanoseconds = 100 * SimDuration.NanosecondsPerMillisecond;
 
     /// <summary>Events per CPU-second of the timing wheel.</summary>
     /// <param name="pending">The constant queue length.</param>
@@ -334,23 +338,23 @@ internal static class HoldLoop
     /// <param name="seed">Seeds the delays.</param>
     public static double EventsPerSecond(int pending, long events, ulong seed)
     {
-        var delays = Quantiles.Exponential(MeanDelay);
-        KeyedRandom.Purpose delay = new KeyedRandom(seed).For("hold");
+        var delays = Quantiles.Exponential(MeanDelayNanoseconds);
+        KeyedRandom.Purpose draws = new KeyedRandom(seed).For("hold");
         var scheduler = new EventScheduler(new TimingWheel());
-        for (int i = 0; i < pending; i++) Push(scheduler, delays, delay);
+        for (int i = 0; i < pending; i++) Push(scheduler, delays, draws);
         TimeSpan start = Environment.CpuUsage.TotalTime;
         for (long i = 0; i < events; i++)
         {
             scheduler.TryPop(SimTime.Never, out _);
-            Push(scheduler, delays, delay);
+            Push(scheduler, delays, draws);
         }
 
         return events / (Environment.CpuUsage.TotalTime - start).TotalSeconds;
     }
 
-    private static void Push(EventScheduler scheduler, Quantiles delays, KeyedRandom.Purpose delay)
+    private static void Push(EventScheduler scheduler, Quantiles delays, KeyedRandom.Purpose draws)
     {
-        SimTime at = scheduler.Now + new SimDuration(delays.Value(delay.Draw((ulong)scheduler.Pushed)));
+        SimTime at = scheduler.Now + new SimDuration(delays.Value(draws.Draw((ulong)scheduler.Pushed)));
         scheduler.Push(at, EventClass.Arrival, node: 0, from: 0, payload: null);
     }
 }

@@ -63,17 +63,17 @@ internal sealed class BenchCommand(BenchOptions options, TextWriter output, Text
             NewFile.Reserve([path], "--json");
         }
 
-        Machine.Here.Write(output);
+        Machine.Current.Write(output);
         output.Write("\nMethod\n");
         foreach (string line in Method) output.Write($"  {line}\n");
         BenchPlan plan = options switch
         {
             { IsQuick: true } => BenchPlan.Quick,
-            { IsFull: true } => BenchPlan.Default,
-            _ => BenchPlan.Short,
+            { IsFull: true } => BenchPlan.Full,
+            _ => BenchPlan.Standard,
         };
         List<BenchTable> tables = [.. new Bench(plan, ReportProgress, cancel).Run()];
-        if (options.WithParallel) tables.Add(ParallelRuns.Measure(options.IsQuick ? plan : BenchPlan.Default, cancel));
+        if (options.WithParallel) tables.Add(ParallelRuns.Measure(options.IsQuick ? plan : BenchPlan.Full, cancel));
         if (options.WithWeek) tables.Add(WholeWeek.Measure(cancel));
         ReportProgress("upgrade run");
         tables.Add(UpgradeBench.Measure(plan.LongRepeats, options.IsQuick, cancel));
@@ -82,7 +82,7 @@ internal sealed class BenchCommand(BenchOptions options, TextWriter output, Text
         else if (!options.IsFull) output.Write("\nFor longer runs and more repeats, use --full.\n");
         if (options.Json is { } file)
         {
-            BenchReport report = new(Machine.Here, Method, options.IsQuick, tables, options.IsFull);
+            BenchReport report = new(Machine.Current, Method, options.IsQuick, tables, options.IsFull);
             NewFile.Replace(file, stream => JsonSerializer.Serialize(stream, report, BenchJson.Default.BenchReport));
         }
 
@@ -102,39 +102,39 @@ internal sealed class BenchCommand(BenchOptions options, TextWriter output, Text
 /// <param name="MinViews">Minimum views per measurement.</param>
 /// <param name="MemoryViews">The length, in views, of the shorter of the two runs whose memory is compared.</param>
 /// <param name="WeekViews">Simulated views from which a mainnet week's CPU time is extrapolated.</param>
-/// <param name="HoldEvents">The number of events in the event queue benchmark.</param>
+/// <param name="QueueEvents">The number of events in the event queue benchmark.</param>
 /// <param name="RolesViews">The length, in views, of the shorter of two runs of all five roles.</param>
 /// <param name="Rounds">Rounds of the two-worker benchmark: worker A alone, both, then B alone.</param>
 /// <param name="AnswerFiles">The templates of <c>flowsim new</c> that are timed end to end.</param>
 /// <param name="AnswerSeeds">Seeds per parameter set of those templates; null for all.</param>
 internal sealed record BenchPlan(
     IReadOnlyList<int> Sizes, IReadOnlyList<int> OfflineSizes, IReadOnlyList<int> ShippedSizes, int Repeats,
-    long Messages, long MinViews, long MemoryViews, long WeekViews, long HoldEvents, long RolesViews,
+    long Messages, long MinViews, long MemoryViews, long WeekViews, long QueueEvents, long RolesViews,
     int Rounds, IReadOnlyList<string> AnswerFiles, int? AnswerSeeds = null)
 {
     /// <summary>Mainnet's number of consensus nodes (Scenarios/Profiles/mainnet-2024.yaml).</summary>
     public const int MainnetNodes = 94;
 
-    public const long WeekOfViews = 756_000;
+    public const long MainnetViewsPerWeek = 756_000;
 
     /// <summary>The share of offline nodes in the measurements with faults.</summary>
     public const double OfflineShare = 0.15;
 
     /// <summary>The plan of <c>--full</c>: several minutes.</summary>
-    public static readonly BenchPlan Default = new(
+    public static readonly BenchPlan Full = new(
         Sizes: [64, 100, 128, 256, 512, 1024], OfflineSizes: [64, 100, 128, 256], ShippedSizes: [100, 512],
-        Repeats: 3, Messages: 1_500_000, MinViews: 30, MemoryViews: 22_000, WeekViews: 15_000, HoldEvents: 5_000_000,
+        Repeats: 3, Messages: 1_500_000, MinViews: 30, MemoryViews: 22_000, WeekViews: 15_000, QueueEvents: 5_000_000,
         RolesViews: 500, Rounds: 12, AnswerFiles: ["compare.yaml", "transactions.yaml"]);
 
     /// <summary>The default plan, about a minute: the sections and rows of <c>--full</c>, from shorter runs.</summary>
     /// <remarks>
     /// The memory benchmark is not shortened: its runs must be longer than the history that a run retains.
     /// </remarks>
-    public static readonly BenchPlan Short = Default with
+    public static readonly BenchPlan Standard = Full with
     {
         Messages = 200_000,
         WeekViews = 1_500,
-        HoldEvents = 2_000_000,
+        QueueEvents = 2_000_000,
         RolesViews = 50,
         RepeatsOfLongRuns = 1,
     };
@@ -142,7 +142,7 @@ internal sealed record BenchPlan(
     /// <summary>The smoke test: takes seconds, and says little about speed.</summary>
     public static readonly BenchPlan Quick = new(
         Sizes: [16, 32, 64], OfflineSizes: [16, 32], ShippedSizes: [16],
-        Repeats: 2, Messages: 5_000, MinViews: 20, MemoryViews: 100, WeekViews: 100, HoldEvents: 100_000,
+        Repeats: 2, Messages: 5_000, MinViews: 20, MemoryViews: 100, WeekViews: 100, QueueEvents: 100_000,
         RolesViews: 10, Rounds: 2, AnswerFiles: ["compare.yaml"], AnswerSeeds: 1);
 
     /// <summary>Repeats of the five-role, end-to-end and upgrade runs.</summary>
@@ -184,7 +184,7 @@ internal sealed record BenchTable(
     /// <summary>Writes the section as aligned text.</summary>
     public void Write(TextWriter output)
     {
-        List<IReadOnlyList<string>> lines = [Columns, .. Rows.Select(Texts)];
+        List<IReadOnlyList<string>> lines = [Columns, .. Rows.Select(FormatCells)];
         int[] widths = [.. Columns.Select((_, column) => lines.Max(line => line[column].Length))];
         output.Write($"\n{Title}\n");
         if (ProseWriter.ColumnsOf(output) is { } terminalWidth && widths.Sum(width => width + 2) > terminalWidth)
@@ -197,7 +197,7 @@ internal sealed record BenchTable(
         string Cell(string text, int column) => "  " + text.PadLeft(widths[column]);
     }
 
-    private static List<string> Texts(IReadOnlyList<object> row) =>
+    private static List<string> FormatCells(IReadOnlyList<object> row) =>
         [.. row.Select(cell =>
             cell is Spread spread ? spread.Text : string.Create(CultureInfo.InvariantCulture, $"{cell}"))];
 }
@@ -214,7 +214,7 @@ internal sealed record Machine(
 {
     private const string CpuInfo = "/" + "proc/cpuinfo";
 
-    public static Machine Here { get; } = new(
+    public static Machine Current { get; } = new(
         CpuModel(), Environment.ProcessorCount,
         Math.Round(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / Math.Pow(2, 30), 1),
         $"{RuntimeInformation.OSDescription}, {RuntimeInformation.ProcessArchitecture}",
@@ -256,9 +256,9 @@ internal sealed record Spread(double Median, double Min, double Max, int N)
     }
 
     /// <summary>The median and range as text, as in <c>1,020 (998..1,031)</c>.</summary>
-    public string Text => Min.Equals(Max) ? Round(Median) : $"{Round(Median)} ({Round(Min)}..{Round(Max)})";
+    public string Text => Min.Equals(Max) ? Format(Median) : $"{Format(Median)} ({Format(Min)}..{Format(Max)})";
 
-    private static string Round(double value)
+    private static string Format(double value)
     {
         string format = Math.Abs(value) switch { >= 100 => "N0", >= 10 => "N1", _ => "N2" };
         return value.ToString(format, CultureInfo.InvariantCulture);

@@ -19,7 +19,7 @@ internal static class MeasuredRun
         TimeSpan start = Environment.CpuUsage.TotalTime;
         RunResult result = Run(spec, checksInvariants, memoryProbe, cancel);
         double cpu = (Environment.CpuUsage.TotalTime - start - memoryProbe.CollectionTime).TotalSeconds;
-        return new RunCost(cpu, result.ByKind, result.Events, memoryProbe.Decisions, result.EndedAt.TotalSeconds,
+        return new RunCost(cpu, result.ByKind, result.Events, memoryProbe.FinalizedBlocks, result.EndedAt.TotalSeconds,
             memoryProbe.Memory);
     }
 
@@ -40,37 +40,37 @@ internal static class MeasuredRun
     {
         private const long BlocksPerSample = 64;
 
-        private long managedPeak;
-        private long residentPeak;
-        private long live;
+        private long managedPeakBytes;
+        private long residentPeakBytes;
+        private long liveBytes;
 
-        public long Decisions { get; private set; }
+        public long FinalizedBlocks { get; private set; }
 
         /// <summary>CPU time of the final garbage collection, excluded from the run's.</summary>
         public TimeSpan CollectionTime { get; private set; }
 
-        public MemoryReading Memory => new(managedPeak, live, residentPeak);
+        public MemoryReading Memory => new(managedPeakBytes, liveBytes, residentPeakBytes);
 
         public void On(in TraceEvent entry)
         {
             if (entry.Notice is not Notice.Finalized { Block.Height.Value: var height }
-                || (long)height <= Decisions) return;
-            Decisions = (long)height;
-            if (Decisions % BlocksPerSample == 0) SampleMemory();
+                || (long)height <= FinalizedBlocks) return;
+            FinalizedBlocks = (long)height;
+            if (FinalizedBlocks % BlocksPerSample == 0) SampleMemory();
         }
 
         public void End(SimTime at)
         {
             SampleMemory();
             TimeSpan start = Environment.CpuUsage.TotalTime;
-            live = GC.GetTotalMemory(forceFullCollection: true);
+            liveBytes = GC.GetTotalMemory(forceFullCollection: true);
             CollectionTime = Environment.CpuUsage.TotalTime - start;
         }
 
         private void SampleMemory()
         {
-            managedPeak = Math.Max(managedPeak, GC.GetTotalMemory(forceFullCollection: false));
-            residentPeak = Math.Max(residentPeak, Environment.WorkingSet);
+            managedPeakBytes = Math.Max(managedPeakBytes, GC.GetTotalMemory(forceFullCollection: false));
+            residentPeakBytes = Math.Max(residentPeakBytes, Environment.WorkingSet);
         }
     }
 }
@@ -80,9 +80,9 @@ internal static class MeasuredRun
 /// collection.</param>
 /// <param name="ByKind">Deliveries by kind: one message handed to one node.</param>
 /// <param name="Events">Events taken from the queue.</param>
-/// <param name="Decisions">Blocks finalized by any node.</param>
+/// <param name="FinalizedBlocks">Blocks finalized by any node.</param>
 internal sealed record RunCost(
-    double CpuSeconds, IReadOnlyList<long> ByKind, long Events, long Decisions, double SimulatedSeconds,
+    double CpuSeconds, IReadOnlyList<long> ByKind, long Events, long FinalizedBlocks, double SimulatedSeconds,
     MemoryReading Memory)
 {
     public long Messages { get; } = ByKind.Sum();
@@ -91,7 +91,7 @@ internal sealed record RunCost(
 
     public double EventsPerSecond => Events / CpuSeconds;
 
-    public double MicrosecondsPerDecision => CpuSeconds * 1e6 / Decisions;
+    public double MicrosecondsPerBlock => CpuSeconds * 1e6 / FinalizedBlocks;
 
     public double SimulatedPerSecond => SimulatedSeconds / CpuSeconds;
 }
@@ -109,19 +109,22 @@ internal static class BenchNetwork
 {
     /// <summary>A run of a given committee size and length. Its epoch is slightly longer than the run.</summary>
     /// <param name="nodes">Consensus nodes.</param>
-    /// <param name="offline">Share of permanently offline nodes.</param>
-    /// <param name="isPatient">Whether the timeout is 2.5 s, instead of flow-go's default.</param>
-    public static RunSpec Build(int nodes, long views, ulong seed, double offline = 0, bool isPatient = false) =>
-        Plan.Of(File(nodes, views, FormattableString.Invariant($"[{seed}]"), offline, isPatient))[0].Spec;
+    /// <param name="offlineShare">Share of permanently offline nodes.</param>
+    /// <param name="hasLongTimeout">Whether the timeout is 2.5 s, instead of flow-go's default.</param>
+    public static RunSpec Build(int nodes, long views, ulong seed, double offlineShare = 0, bool hasLongTimeout =
+        false) =>
+        Plan.Of(ScenarioWith(nodes, views, FormattableString.Invariant($"[{seed}]"), offlineShare,
+            hasLongTimeout))[0].Spec;
 
     /// <summary>A benchmark scenario of a given committee size and length, with several seeds.</summary>
     /// <param name="seeds">Seeds in scenario syntax.</param>
-    public static ScenarioFile File(int nodes, long views, string seeds, double offline = 0, bool isPatient = false)
+    public static ScenarioFile ScenarioWith(int nodes, long views, string seeds, double offlineShare =
+        0, bool hasLongTimeout = false)
     {
-        string faults = offline == 0
+        string faults = offlineShare == 0
             ? ""
             : string.Create(CultureInfo.InvariantCulture,
-                $"\n    faults: [ {{ crash: {{ role: consensus, share: {offline:P0} }}, during: 0s..100000000s }} ]")
+                $"\n    faults: [ {{ crash: {{ role: consensus, share: {offlineShare:P0} }}, during: 0s..100000000s }} ]")
                 .Replace(" %", "%");
         string text = string.Create(CultureInfo.InvariantCulture, $$"""
             format: 2
@@ -131,7 +134,7 @@ internal static class BenchNetwork
                 profile: mainnet-2024
                 network: { broadcast: direct }
                 nodes: { consensus: {{nodes}}, collection: 0, execution: 0, verification: 0, access: 0 }
-                parameters: { hotstuff-min-timeout: {{(isPatient ? 2500 : 1045)}}ms }
+                parameters: { hotstuff-min-timeout: {{(hasLongTimeout ? 2500 : 1045)}}ms }
                 epoch: { views: {{5 * (views / 5 + 20)}}, target-view-time: 800ms }
                 seeds: {{seeds}}
                 duration: { views: {{views}} }
@@ -147,18 +150,21 @@ internal static class WholeWeek
     public static BenchTable Measure(CancellationToken cancel)
     {
         RunCost run = MeasuredRun.Measure(
-            BenchNetwork.Build(BenchPlan.MainnetNodes, BenchPlan.WeekOfViews, seed: 1), checksInvariants: true, cancel);
+            BenchNetwork.Build(BenchPlan.MainnetNodes, BenchPlan.MainnetViewsPerWeek, seed: 1), checksInvariants: true,
+            cancel);
         string days = (run.SimulatedSeconds / 86_400).ToString("F3", CultureInfo.InvariantCulture);
         return new BenchTable("whole-week", "A full week of mainnet, checks on",
             ["simulated days", "messages", "blocks", "CPU minutes", "1000 messages/CPU-s", "peak heap MB",
                 "live heap MB", "peak RSS MB"],
             [
                 [
-                    days, run.Messages, run.Decisions, One(run.CpuSeconds / 60), One(run.MessagesPerSecond / 1e3),
-                    One(run.Memory.ManagedPeak / 1e6), One(run.Memory.Live / 1e6), One(run.Memory.ResidentPeak / 1e6),
+                    days, run.Messages, run.FinalizedBlocks, SingleValue(run.CpuSeconds / 60),
+                    SingleValue(run.MessagesPerSecond / 1e3),
+                    SingleValue(run.Memory.ManagedPeak / 1e6), SingleValue(run.Memory.Live / 1e6),
+                    SingleValue(run.Memory.ResidentPeak / 1e6),
                 ],
             ], []);
     }
 
-    private static Spread One(double value) => new(value, value, value, 1);
+    private static Spread SingleValue(double value) => new(value, value, value, 1);
 }

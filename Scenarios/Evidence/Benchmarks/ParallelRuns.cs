@@ -31,11 +31,11 @@ internal static class ParallelRuns
             string pinning = PinToCores(workers);
             Rounds runs = new(workers, new BenchJob(plan.WeekViews, HoldEvents: 0, Seed: 1), cancel);
             Rounds queues =
-                new(workers, new BenchJob(RunViews: 0, QueueLengthFactor * plan.HoldEvents, Seed: 1), cancel);
+                new(workers, new BenchJob(RunViews: 0, QueueLengthFactor * plan.QueueEvents, Seed: 1), cancel);
             for (int round = 0; round < plan.Rounds; round++)
             {
-                runs.Next();
-                queues.Next();
+                runs.RunRound();
+                queues.RunRound();
             }
 
             string setup = FormattableString.Invariant($"a run has {plan.WeekViews} views; {pinning}, both warm; ");
@@ -66,8 +66,8 @@ internal static class ParallelRuns
     private static string PinToCores(Worker[] workers)
     {
         if (Cores.Usable.Count < Workers)
-            return Cores.CanBeChosen ? "only one core may be used" : "workers go where the system puts them";
-        for (int i = 0; i < Workers; i++) Cores.Keep(workers[i], Cores.Usable[i]);
+            return Cores.CanPin ? "only one core may be used" : "workers go where the system puts them";
+        for (int i = 0; i < Workers; i++) Cores.Pin(workers[i], Cores.Usable[i]);
         return FormattableString.Invariant($"workers are kept to cores {Cores.Usable[0]} and {Cores.Usable[1]}");
     }
 
@@ -90,7 +90,7 @@ internal static class ParallelRuns
         /// <summary>Parallel throughput as a percentage of the summed solo throughputs; the median over
         /// rounds.</summary>
         public string Efficiency =>
-            Text(Median.Compute([.. Enumerable.Range(0, alone[0].Count).Select(EfficiencyIn)], "%")!);
+            FormatPercent(Median.Compute([.. Enumerable.Range(0, alone[0].Count).Select(EfficiencyIn)], "%")!);
 
         public IEnumerable<IReadOnlyList<object>> RowsOf(string unit) => Enumerable.Range(0, Workers).Select(
             i => new object[]
@@ -102,7 +102,7 @@ internal static class ParallelRuns
         /// <summary>
         /// Runs one round. The workers take turns to go first, so that drift in machine speed favours neither.
         /// </summary>
-        public void Next()
+        public void RunRound()
         {
             int first = alone[0].Count % Workers;
             RunAlone(first);
@@ -114,21 +114,21 @@ internal static class ParallelRuns
         private double EfficiencyIn(int round) =>
             100 * inParallel.Sum(speeds => speeds[round].Rate) / alone.Sum(speeds => speeds[round].Rate);
 
-        private void RunAlone(int i) => alone[i].Add(BenchWork.Ask(workers[i], job, cancel));
+        private void RunAlone(int i) => alone[i].Add(BenchWork.RunOn(workers[i], job, cancel));
 
         private Speed[] RunTogether()
         {
             Speed[] speeds = new Speed[Workers];
-            WorkerPool.Share([.. Enumerable.Range(0, Workers)], Workers, (slot, _, stop) =>
+            WorkerPool.Distribute([.. Enumerable.Range(0, Workers)], Workers, (slot, _, stop) =>
             {
-                speeds[slot] = BenchWork.Ask(workers[slot], job, stop);
+                speeds[slot] = BenchWork.RunOn(workers[slot], job, stop);
                 // Retires the slot, so that each worker gets exactly one job.
                 return false;
             }, cancel);
             return speeds;
         }
 
-        private static string Text(Estimate share)
+        private static string FormatPercent(Estimate share)
         {
             string interval = share.HasInterval
                 ? FormattableString.Invariant($"[{share.Low:F1}, {share.High:F1}]")
@@ -145,17 +145,17 @@ internal static class ParallelRuns
 /// <summary>CPU affinity: the cores that this process may use, if the system reports them.</summary>
 internal static class Cores
 {
-    private const int MaxReported = 64;
+    private const int AffinityMaskBits = 64;
 
     /// <summary>Whether this system can pin a process to a core.</summary>
-    public static bool CanBeChosen { get; } = OperatingSystem.IsLinux() || OperatingSystem.IsWindows();
+    public static bool CanPin { get; } = OperatingSystem.IsLinux() || OperatingSystem.IsWindows();
 
     /// <summary>The usable core numbers, ascending; empty if pinning is unsupported.</summary>
     public static IReadOnlyList<int> Usable { get; } = ReadAffinity();
 
     /// <summary>Pins a worker to one of <see cref="Usable"/>.</summary>
     /// <param name="worker">A newly started worker: its existing threads may stay on other cores.</param>
-    public static void Keep(Worker worker, int core)
+    public static void Pin(Worker worker, int core)
     {
         using var process = Process.GetProcessById(worker.Id);
         if (OperatingSystem.IsLinux() || OperatingSystem.IsWindows()) process.ProcessorAffinity = (nint)(1UL << core);
@@ -166,7 +166,7 @@ internal static class Cores
         if (!OperatingSystem.IsLinux() && !OperatingSystem.IsWindows()) return [];
         using var self = Process.GetCurrentProcess();
         ulong mask = (ulong)self.ProcessorAffinity;
-        return [.. Enumerable.Range(0, MaxReported).Where(core => (mask >> core & 1) == 1)];
+        return [.. Enumerable.Range(0, AffinityMaskBits).Where(core => (mask >> core & 1) == 1)];
     }
 }
 
@@ -225,9 +225,9 @@ internal sealed partial class BenchWork : IWork
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     /// <exception cref="WorkerLostException">The worker ended.</exception>
     /// <exception cref="WorkFailedException">The job failed.</exception>
-    public static Speed Ask(Worker worker, BenchJob job, CancellationToken cancel)
+    public static Speed RunOn(Worker worker, BenchJob job, CancellationToken cancel)
     {
-        Reply reply = worker.Ask(JsonSerializer.Serialize(job, WorkJson.Default.BenchJob), cancel);
+        Reply reply = worker.RunTask(JsonSerializer.Serialize(job, WorkJson.Default.BenchJob), cancel);
         return JsonSerializer.Deserialize(
             reply.Result ?? throw new WorkFailedException(reply.Failure!), WorkJson.Default.Speed)!;
     }

@@ -22,14 +22,14 @@ internal static class UpgradeBench
             ],
             [
                 [
-                    specs[0].Nodes.Count, Over(run => run.SimulatedSeconds), Over(run => run.Decisions),
-                    Over(run => (double)run.Messages / run.Decisions), Over(run => run.CpuSeconds),
-                    Over(run => run.MessagesPerSecond / 1e3), Over(run => run.Memory.ManagedPeak / 1e6),
-                    Over(run => run.Memory.ResidentPeak / 1e6),
+                    specs[0].Nodes.Count, SpreadOf(run => run.SimulatedSeconds), SpreadOf(run => run.FinalizedBlocks),
+                    SpreadOf(run => (double)run.Messages / run.FinalizedBlocks), SpreadOf(run => run.CpuSeconds),
+                    SpreadOf(run => run.MessagesPerSecond / 1e3), SpreadOf(run => run.Memory.ManagedPeak / 1e6),
+                    SpreadOf(run => run.Memory.ResidentPeak / 1e6),
                 ],
             ], []);
 
-        Spread Over(Func<RunCost, double> value) => Spread.Of(runs.Select(value));
+        Spread SpreadOf(Func<RunCost, double> value) => Spread.Of(runs.Select(value));
     }
 
     /// <summary>The benchmark's runs, one per seed.</summary>

@@ -19,7 +19,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     public CaseTally Tally { get; private set; }
 
     /// <summary>Sets the name of the test family or file that prefixes messages.</summary>
-    public void Enter(string name) => recording = name;
+    public void EnterRecording(string name) => recording = name;
 
     /// <summary>Runs a replay. If it cannot run, reports and counts the error; the caller continues.</summary>
     public void Attempt(Action replay)
@@ -32,21 +32,21 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
             or ArgumentException or IndexOutOfRangeException or OverflowException or IOException
             or UnauthorizedAccessException or InvalidDataException or ScenarioException or InvariantViolation)
         {
-            Tally = Tally with { Refusals = Tally.Refusals + 1 };
-            if (Tally.Refusals > MaxReported) return;
+            Tally = Tally with { NotReplayed = Tally.NotReplayed + 1 };
+            if (Tally.NotReplayed > MaxReported) return;
             string place = recording.Length == 0 ? "" : Place + ": ";
             error.Write(place + e.Message.ReplaceLineEndings(" ") + "\n");
         }
     }
 
     /// <summary>Replays one test case; an error is reported and counted instead of thrown.</summary>
-    /// <param name="name">The case's name in messages.</param>
+    /// <param name="caseName">The case's name in messages.</param>
     /// <param name="replay">Compares its values.</param>
     /// <param name="stepNoun">What messages call a step, such as "view". At step zero, messages omit the step unless it
     /// is called "step".</param>
-    public void Case(string name, Action replay, string stepNoun = "step")
+    public void Case(string caseName, Action replay, string stepNoun = "step")
     {
-        (this.name, this.stepNoun) = (name, stepNoun);
+        (this.name, this.stepNoun) = (caseName, stepNoun);
         step = 0;
         comparedValues = 0;
         insideCase = true;
@@ -76,65 +76,65 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     }
 
     /// <summary>Sets the test case's current step, counted from one; zero means the case as a whole.</summary>
-    public void Step(int number) => step = number;
+    public void SetStep(int number) => step = number;
 
-    public void Same(string field, long expected, long actual) =>
+    public void ExpectEqual(string field, long expected, long actual) =>
         Record(field, expected == actual, expected, actual);
 
-    public void Same(string field, ulong expected, ulong actual) =>
+    public void ExpectEqual(string field, ulong expected, ulong actual) =>
         Record(field, expected == actual, expected, actual);
 
-    public void Same(string field, ulong? expected, ulong? actual) =>
+    public void ExpectEqual(string field, ulong? expected, ulong? actual) =>
         Record(field, expected == actual, expected, actual);
 
-    public void Same(string field, bool expected, bool actual) =>
+    public void ExpectEqual(string field, bool expected, bool actual) =>
         Record(field, expected == actual, expected, actual);
 
-    public void Same(string field, double expected, double actual) => Record(
+    public void ExpectEqual(string field, double expected, double actual) => Record(
         field, BitConverter.DoubleToInt64Bits(expected) == BitConverter.DoubleToInt64Bits(actual),
         expected, actual);
 
-    public void Same(string field, string? expected, string? actual) =>
+    public void ExpectEqual(string field, string? expected, string? actual) =>
         Record(field, expected == actual, expected, actual);
 
-    public void Same(string field, JsonElement expected, IReadOnlyList<int> actual)
+    public void ExpectEqual(string field, JsonElement expected, IReadOnlyList<int> actual)
     {
-        Same(field + ".length", expected.GetArrayLength(), actual.Count);
+        ExpectEqual(field + ".length", expected.GetArrayLength(), actual.Count);
         for (int i = 0; i < Math.Min(expected.GetArrayLength(), actual.Count); i++)
-            Same(string.Create(CultureInfo.InvariantCulture, $"{field}[{i}]"), expected[i].GetInt32(),
+            ExpectEqual(string.Create(CultureInfo.InvariantCulture, $"{field}[{i}]"), expected[i].GetInt32(),
                 actual[i]);
     }
 
-    public void Same(string field, JsonElement expected, IReadOnlyList<int[]> actual)
+    public void ExpectEqual(string field, JsonElement expected, IReadOnlyList<int[]> actual)
     {
-        Same(field + ".length", expected.GetArrayLength(), actual.Count);
+        ExpectEqual(field + ".length", expected.GetArrayLength(), actual.Count);
         for (int i = 0; i < Math.Min(expected.GetArrayLength(), actual.Count); i++)
-            Same(string.Create(CultureInfo.InvariantCulture, $"{field}[{i}]"), expected[i], actual[i]);
+            ExpectEqual(string.Create(CultureInfo.InvariantCulture, $"{field}[{i}]"), expected[i], actual[i]);
     }
 
     /// <summary>Compares within a tolerance; null, for "never", equals only null.</summary>
-    public void Near(string field, decimal? expected, decimal? actual, decimal tolerance)
+    public void ExpectNear(string field, decimal? expected, decimal? actual, decimal tolerance)
     {
-        bool same = expected - actual is { } deviation ? Math.Abs(deviation) <= tolerance : expected == actual;
+        bool isEqual = expected - actual is { } deviation ? Math.Abs(deviation) <= tolerance : expected == actual;
         object? shown = actual;
-        if (!same && actual is not null && tolerance != 0)
+        if (!isEqual && actual is not null && tolerance != 0)
         {
             shown = string.Create(
                 CultureInfo.InvariantCulture, $"{actual:0.#########} (tolerance {tolerance:0.######})");
         }
 
-        Record(field, same, expected, shown);
+        Record(field, isEqual, expected, shown);
     }
 
     /// <summary>Reports a documented difference of the case from flow-go. It does not fail the replay.</summary>
-    public void KnownDifference(string what)
+    public void KnownDifference(string description)
     {
-        Tally = Tally with { Known = Tally.Known + 1 };
-        output.Write($"known difference: {recording}: case {name}: {what}\n");
+        Tally = Tally with { KnownDifferences = Tally.KnownDifferences + 1 };
+        output.Write($"known difference: {recording}: case {name}: {description}\n");
     }
 
     /// <summary>Prints a note about the test case that does not count as a mismatch.</summary>
-    public void Remark(string what) => output.Write($"note: {recording}: case {name}: {what}\n");
+    public void Remark(string description) => output.Write($"note: {recording}: case {name}: {description}\n");
 
     /// <summary>The replay's current position, for messages.</summary>
     private string Place
@@ -147,10 +147,10 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
         }
     }
 
-    private void Record(string field, bool same, object? expected, object? actual)
+    private void Record(string field, bool isEqual, object? expected, object? actual)
     {
         comparedValues++;
-        if (same) return;
+        if (isEqual) return;
         Tally = Tally with { Mismatches = Tally.Mismatches + 1 };
         if (Tally.Mismatches > MaxReported) return;
         output.Write(string.Create(CultureInfo.InvariantCulture,
@@ -161,16 +161,17 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
 /// <summary>A replay's outcome counts.</summary>
 /// <param name="Cases">Cases that were replayed to their end.</param>
 /// <param name="Mismatches">Values that differ from flow-go's.</param>
-/// <param name="Refusals">Cases, files and folders that cannot be replayed.</param>
-/// <param name="Known">Cases with a documented difference.</param>
-internal readonly record struct CaseTally(int Cases, int Mismatches, int Refusals, int Known)
+/// <param name="NotReplayed">Cases, files and folders that cannot be replayed.</param>
+/// <param name="KnownDifferences">Cases with a documented difference.</param>
+internal readonly record struct CaseTally(int Cases, int Mismatches, int NotReplayed, int KnownDifferences)
 {
     public CaseTally Since(CaseTally earlier) =>
-        new(Cases - earlier.Cases, Mismatches - earlier.Mismatches, Refusals - earlier.Refusals, Known - earlier.Known);
+        new(Cases - earlier.Cases, Mismatches - earlier.Mismatches, NotReplayed - earlier.NotReplayed,
+            KnownDifferences - earlier.KnownDifferences);
 
     public override string ToString() => FormattableString.Invariant($"{Cases} cases, {Mismatches} mismatches")
-        + (Known > 0 ? FormattableString.Invariant($", {Known} with a known difference") : "")
-        + (Refusals > 0 ? FormattableString.Invariant($", {Refusals} not replayed") : "");
+        + (KnownDifferences > 0 ? FormattableString.Invariant($", {KnownDifferences} with a known difference") : "")
+        + (NotReplayed > 0 ? FormattableString.Invariant($", {NotReplayed} not replayed") : "");
 }
 
 /// <summary>A recording cannot be replayed: it is missing, malformed or empty.</summary>

@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Evidence.Conformance;
 /// <remarks>The layout and the columns are described in tests/vectors/README.md.</remarks>
 internal sealed class ConsensusRecordings : IRunRecordings
 {
-    private const string ScenarioName = "scenario.yaml";
-    private const string ViewsName = "flow-go.csv";
+    private const string ScenarioFileName = "scenario.yaml";
+    private const string ViewsFileName = "flow-go.csv";
 
     /// <summary>The tolerance for times, in seconds. Recorded times are rounded to 1 ns.</summary>
     private const decimal Microsecond = 0.000_001m;
@@ -19,7 +19,7 @@ internal sealed class ConsensusRecordings : IRunRecordings
     private const int WritesPerView = 3;
 
     /// <summary>Makes view changes take no disk time: in the recording, only writes of safety data took time.</summary>
-    internal static TestHooks AsRecorded { get; } = TestHooks.Default with { HasFreeViewChanges = true };
+    internal static TestHooks RecordingHooks { get; } = TestHooks.Default with { HasFreeViewChanges = true };
 
     public string Name => "consensus";
 
@@ -33,18 +33,19 @@ internal sealed class ConsensusRecordings : IRunRecordings
     }
 
     private static bool IsCase(string folder) =>
-        File.Exists(Path.Combine(folder, ScenarioName)) || File.Exists(Path.Combine(folder, ViewsName));
+        File.Exists(Path.Combine(folder, ScenarioFileName)) || File.Exists(Path.Combine(folder, ViewsFileName));
 
     private static void ReplayCase(string folder, Comparison comparison)
     {
-        string scenario = Path.Combine(folder, ScenarioName);
-        if (!File.Exists(scenario)) throw new RecordingException($"{ScenarioName} is missing");
+        string scenario = Path.Combine(folder, ScenarioFileName);
+        if (!File.Exists(scenario)) throw new RecordingException($"{ScenarioFileName} is missing");
         if (Plan.Of(ScenarioFile.Load(scenario)) is not [var run])
-            throw new RecordingException($"{ScenarioName} must describe one run: one scenario, set and seed");
-        string views = Path.Combine(folder, ViewsName);
+            throw new RecordingException($"{ScenarioFileName} must describe one run: one scenario, set and seed");
+        string views = Path.Combine(folder, ViewsFileName);
         if (File.Exists(views)) CompareViews(run.Spec, RecordedRow.Read(views), comparison);
         else if (RecordedStatistics.Find(folder) is { } recorded) RecordedStatistics.Compare(run, recorded, comparison);
-        else throw new RecordingException($"{ViewsName} is missing, and no table beside the case has its statistics");
+        else throw new RecordingException(
+            $"{ViewsFileName} is missing, and no table beside the case has its statistics");
     }
 
     /// <summary>
@@ -54,37 +55,38 @@ internal sealed class ConsensusRecordings : IRunRecordings
     private static void CompareViews(RunSpec spec, List<RecordedRow> rows, Comparison comparison)
     {
         var log = new ViewLog();
-        _ = Simulation.Run(spec, [log], AsRecorded);
+        _ = Simulation.Run(spec, [log], RecordingHooks);
         long slowestWriteNanoseconds = spec.Processing.Persist.Tail[^1];
-        decimal allowed = WritesPerView * slowestWriteNanoseconds / 1e9m;
+        decimal diskSecondsPerView = WritesPerView * slowestWriteNanoseconds / 1e9m;
         List<decimal> deviations = [];
         foreach (RecordedRow row in rows)
         {
-            ulong view = (ulong)row.Required("view");
+            ulong view = (ulong)row.RequiredNumber("view");
             ViewLog.Entry actual = log[view];
-            comparison.Step((int)view);
+            comparison.SetStep((int)view);
             if (actual.Block is { } block)
-                comparison.Same("leader", row.Text("leader"), spec.Nodes[block.Proposer.Index].Name);
+                comparison.ExpectEqual("leader", row.Text("leader"), spec.Nodes[block.Proposer.Index].Name);
             CompareCount("parent", actual.Block?.Qc.View.Value);
-            CompareCount("entered_nodes", actual.Entered.Count);
-            CompareCount("by_tc", actual.ByTc);
-            CompareCount("finalized_nodes", actual.Finalized.Count);
-            CompareCount("timed_out", actual.TimedOut.Count);
+            CompareCount("entered_nodes", actual.EntryTimes.Count);
+            CompareCount("by_tc", actual.EntriesByTc);
+            CompareCount("finalized_nodes", actual.FinalizationTimes.Count);
+            CompareCount("timed_out", actual.TimedOutNodes.Count);
             deviations.Add(new[]
             {
-                CompareTime("published", actual.Published), CompareTime("entered", actual.MeanEntry),
+                CompareTime("published", actual.PublishedAt), CompareTime("entered", actual.MeanEntry),
                 CompareTime("finality", actual.MeanFinality),
             }.Max());
 
             void CompareCount(string column, decimal? count) =>
-                comparison.Near(column, row.Number(column), count, tolerance: 0);
+                comparison.ExpectNear(column, row.Number(column), count, tolerance: 0);
 
             // Returns a deviation that disk writes can explain. Any other is reported as a mismatch, and returns 0.
             decimal CompareTime(string column, decimal? seconds)
             {
                 decimal? recorded = row.Number(column);
-                if (recorded - seconds is { } deviation && Math.Abs(deviation) <= allowed) return Math.Abs(deviation);
-                comparison.Near(column, recorded, seconds, Microsecond);
+                if (recorded - seconds is { } deviation && Math.Abs(deviation) <= diskSecondsPerView)
+                    return Math.Abs(deviation);
+                comparison.ExpectNear(column, recorded, seconds, Microsecond);
                 return 0;
             }
         }

@@ -21,14 +21,14 @@ internal sealed class CruiseTrajectories(string name) : IRecordings
         ClosedLoop? loop = file.TryGetProperty("closedLoop", out JsonElement rule)
             ? new ClosedLoop(rule, file.View("initialView"))
             : null;
-        comparison.Same("initialTimingKind", file.Text("initialTimingKind"), TimingName(control.Timing));
+        comparison.ExpectEqual("initialTimingKind", file.Text("initialTimingKind"), TimingName(control.Timing));
 
         int number = 0;
         foreach (JsonElement step in file.Get("steps").EnumerateArray())
         {
-            comparison.Step(++number);
+            comparison.SetStep(++number);
             bool failed = Fails(() => Apply(step, control, loop, new BlockId((ulong)number), comparison));
-            comparison.Same("error", step.TryGetProperty("error", out _), failed);
+            comparison.ExpectEqual("error", step.TryGetProperty("error", out _), failed);
             if (step.TryGetProperty("epochState", out JsonElement state))
                 CompareEpochs(state, control, comparison);
         }
@@ -83,60 +83,60 @@ internal sealed class CruiseTrajectories(string name) : IRecordings
         View view = loop?.View ?? step.View("view");
         SimTime at = loop?.Time ?? step.Time("t_ns");
         SimTime entered = loop?.Time ?? step.Time("tve_ns");
-        comparison.Same("view", step.Unsigned("view"), view.Value);
-        comparison.Same("t_ns", step.Signed("t_ns"), at.Nanoseconds);
-        comparison.Same("tve_ns", step.Signed("tve_ns"), entered.Nanoseconds);
+        comparison.ExpectEqual("view", step.Unsigned("view"), view.Value);
+        comparison.ExpectEqual("t_ns", step.Signed("t_ns"), at.Nanoseconds);
+        comparison.ExpectEqual("tve_ns", step.Signed("tve_ns"), entered.Nanoseconds);
 
         ControllerObservation? observation = control.Observe(view, block, at);
         JsonElement expected = step.Get("out");
-        comparison.Same("measured", expected.Flag("measured"), observation is not null);
-        comparison.Same("timingKind", expected.Text("timingKind"), TimingName(control.Timing));
-        comparison.Same("observationView", expected.Unsigned("observationView"),
+        comparison.ExpectEqual("measured", expected.Flag("measured"), observation is not null);
+        comparison.ExpectEqual("timingKind", expected.Text("timingKind"), TimingName(control.Timing));
+        comparison.ExpectEqual("observationView", expected.Unsigned("observationView"),
             control.LastObservedView.Value);
         if (observation is { } measured && expected.Flag("measured"))
             CompareTerms(expected, measured, control.CurrentEpoch, comparison);
 
         SimTime targetForChild = control.TargetPublicationTime(view.Next, entered, block);
         SimTime targetForOtherParent = control.TargetPublicationTime(view.Next, entered, UnknownBlock);
-        comparison.Same("tpt_match_ns", expected.Signed("tpt_match_ns"), targetForChild.Nanoseconds);
-        comparison.Same("tpt_other_ns", expected.Signed("tpt_other_ns"), targetForOtherParent.Nanoseconds);
+        comparison.ExpectEqual("tpt_match_ns", expected.Signed("tpt_match_ns"), targetForChild.Nanoseconds);
+        comparison.ExpectEqual("tpt_other_ns", expected.Signed("tpt_other_ns"), targetForOtherParent.Nanoseconds);
         loop?.Advance(targetForChild);
     }
 
     private static void CompareTerms(
         JsonElement expected, in ControllerObservation actual, EpochTiming epoch, Comparison comparison)
     {
-        comparison.Same("viewDurationsRemaining",
+        comparison.ExpectEqual("viewDurationsRemaining",
             expected.Unsigned("viewDurationsRemaining"), epoch.ViewsRemaining(actual.View));
-        comparison.Same("durationRemaining_ns",
+        comparison.ExpectEqual("durationRemaining_ns",
             expected.Signed("durationRemaining_ns"), epoch.DurationRemaining(actual.At).Nanoseconds);
-        comparison.Same("tau_s", expected.Real("tau_s"), epoch.TargetViewTimeSeconds);
-        comparison.Same("e_inst", expected.Real("e_inst"), actual.ErrorSeconds);
-        comparison.Same("e_prop", expected.Real("e_prop"), actual.ProportionalSeconds);
-        comparison.Same("e_itg", expected.Real("e_itg"), actual.IntegralSeconds);
-        comparison.Same("e_drv", expected.Real("e_drv"), actual.DerivativeSeconds);
-        comparison.Same("u_s", expected.Real("u_s"), actual.OutputSeconds);
-        comparison.Same("u_ns", expected.Signed("u_ns"), GoMath.ToInt64(actual.OutputSeconds * 1e9));
-        comparison.Same("unconstrained_ns", expected.Signed("unconstrained_ns"),
+        comparison.ExpectEqual("tau_s", expected.Real("tau_s"), epoch.TargetViewTimeSeconds);
+        comparison.ExpectEqual("e_inst", expected.Real("e_inst"), actual.ErrorSeconds);
+        comparison.ExpectEqual("e_prop", expected.Real("e_prop"), actual.ProportionalSeconds);
+        comparison.ExpectEqual("e_itg", expected.Real("e_itg"), actual.IntegralSeconds);
+        comparison.ExpectEqual("e_drv", expected.Real("e_drv"), actual.DerivativeSeconds);
+        comparison.ExpectEqual("u_s", expected.Real("u_s"), actual.OutputSeconds);
+        comparison.ExpectEqual("u_ns", expected.Signed("u_ns"), GoMath.ToInt64(actual.OutputSeconds * 1e9));
+        comparison.ExpectEqual("unconstrained_ns", expected.Signed("unconstrained_ns"),
             actual.Unconstrained.Nanoseconds);
-        comparison.Same("constrained_ns", expected.Signed("constrained_ns"), actual.Target.Nanoseconds);
+        comparison.ExpectEqual("constrained_ns", expected.Signed("constrained_ns"), actual.Target.Nanoseconds);
     }
 
     private static void CompareEpochs(JsonElement state, CruiseControl control, Comparison comparison)
     {
         Compare("current", state.Get("current").EpochOrNull(), control.CurrentEpoch, comparison);
         Compare("next", state.Get("next").EpochOrNull(), control.NextEpoch, comparison);
-        comparison.Same("tau_s", state.Real("tau_s"), control.CurrentEpoch.TargetViewTimeSeconds);
+        comparison.ExpectEqual("tau_s", state.Real("tau_s"), control.CurrentEpoch.TargetViewTimeSeconds);
     }
 
     private static void Compare(string field, EpochTiming? expected, EpochTiming? actual,
         Comparison comparison)
     {
-        comparison.Same(field + ".firstView", expected?.FirstView.Value, actual?.FirstView.Value);
-        comparison.Same(field + ".finalView", expected?.FinalView.Value, actual?.FinalView.Value);
-        comparison.Same(field + ".targetDuration_s", expected?.TargetDurationSeconds,
+        comparison.ExpectEqual(field + ".firstView", expected?.FirstView.Value, actual?.FirstView.Value);
+        comparison.ExpectEqual(field + ".finalView", expected?.FinalView.Value, actual?.FinalView.Value);
+        comparison.ExpectEqual(field + ".targetDuration_s", expected?.TargetDurationSeconds,
             actual?.TargetDurationSeconds);
-        comparison.Same(field + ".targetEndTime_unix_s", expected?.TargetEndTimeSeconds,
+        comparison.ExpectEqual(field + ".targetEndTime_unix_s", expected?.TargetEndTimeSeconds,
             actual?.TargetEndTimeSeconds);
     }
 
@@ -213,7 +213,7 @@ internal sealed class CruiseFilters : IRecordings
             // The rejection is compared with flow-go's below.
         }
 
-        comparison.Same("constructorError", testCase.Flag("constructorError"), built is null);
+        comparison.ExpectEqual("constructorError", testCase.Flag("constructorError"), built is null);
         return testCase.Flag("constructorError") ? null : built;
     }
 
@@ -224,7 +224,7 @@ internal sealed class CruiseFilters : IRecordings
         int number = 0;
         foreach (JsonElement operation in testCase.Get("ops").EnumerateArray())
         {
-            comparison.Step(++number);
+            comparison.SetStep(++number);
             switch (operation.Text("op"))
             {
                 case "add":
@@ -237,7 +237,7 @@ internal sealed class CruiseFilters : IRecordings
                     throw new RecordingException($"unknown op {other}");
             }
 
-            comparison.Same("value", operation.Real("value"), value());
+            comparison.ExpectEqual("value", operation.Real("value"), value());
         }
     }
 }

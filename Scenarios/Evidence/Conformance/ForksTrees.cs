@@ -23,20 +23,21 @@ internal sealed class ForksTrees(string name) : IRecordings
         int number = 0;
         foreach (JsonElement operation in file.Get("ops").EnumerateArray())
         {
-            comparison.Step(++number);
+            comparison.SetStep(++number);
             events.Clear();
-            comparison.Same("error", operation.Text("error"), Apply(operation, tree, forks, events));
-            comparison.Same("events", operation.Joined("events"), tree.FormatEvents(events));
-            comparison.Same("finalizedView", operation.Unsigned("finalizedView"), forks.FinalizedView.Value);
-            comparison.Same("finalizedBlock", operation.Text("finalizedBlock"), tree.NameOf(forks.FinalizedBlock));
-            comparison.Same("knownBlocks", operation.Joined("knownBlocks"), tree.KnownBlockNames(forks));
+            comparison.ExpectEqual("error", operation.Text("error"), Apply(operation, tree, forks, events));
+            comparison.ExpectEqual("events", operation.JoinedStrings("events"), tree.FormatEvents(events));
+            comparison.ExpectEqual("finalizedView", operation.Unsigned("finalizedView"), forks.FinalizedView.Value);
+            comparison.ExpectEqual("finalizedBlock", operation.Text("finalizedBlock"),
+                tree.NameOf(forks.FinalizedBlock));
+            comparison.ExpectEqual("knownBlocks", operation.JoinedStrings("knownBlocks"), tree.KnownBlockNames(forks));
             CompareProof(operation.Get("finalityProof"), forks.Proof, tree, comparison);
         }
     }
 
     private static string Apply(JsonElement operation, RecordedTree tree, Forks forks, List<ForksEvent> events)
     {
-        Block block = tree.Named(operation.Text("block"));
+        Block block = tree.BlockNamed(operation.Text("block"));
         try
         {
             switch (operation.Text("op"))
@@ -74,12 +75,12 @@ internal sealed class ForksTrees(string name) : IRecordings
     private static void CompareProof(
         JsonElement expected, FinalityProof? actual, RecordedTree tree, Comparison comparison)
     {
-        comparison.Same("finalityProof", !expected.IsNull(), actual is not null);
+        comparison.ExpectEqual("finalityProof", !expected.IsNull(), actual is not null);
         if (expected.IsNull() || actual is null) return;
-        comparison.Same("finalityProof.block", expected.Text("block"), tree.NameOf(actual.Block));
-        comparison.Same("finalityProof.certifiedChild",
+        comparison.ExpectEqual("finalityProof.block", expected.Text("block"), tree.NameOf(actual.Block));
+        comparison.ExpectEqual("finalityProof.certifiedChild",
             expected.Text("certifiedChild"), tree.NameOf(actual.CertifiedChild));
-        comparison.Same("finalityProof.certifyingQcView",
+        comparison.ExpectEqual("finalityProof.certifyingQcView",
             expected.Unsigned("certifyingQcView"), actual.CertifyingQc.View.Value);
     }
 }
@@ -100,7 +101,7 @@ internal sealed class RecordedTree
 
     public Block Root { get; }
 
-    public Block Named(string name) => blocks[names.IndexOf(name)];
+    public Block BlockNamed(string name) => blocks[names.IndexOf(name)];
 
     public string NameOf(Block block) => names[(int)block.Id.Value];
 
@@ -142,20 +143,21 @@ internal sealed class LeaderSequences : IRecordings
     private static void ReplayCase(JsonElement testCase, Comparison comparison)
     {
         byte[] source = testCase.Bytes("randomSource_hex");
-        comparison.Same("chachaKey_hex",
-            testCase.Text("chachaKey_hex"), Convert.ToHexStringLower(FlowPrg.Key(source, default)));
+        comparison.ExpectEqual("chachaKey_hex",
+            testCase.Text("chachaKey_hex"), Convert.ToHexStringLower(FlowPrg.DeriveKey(source, default)));
 
         KnownEpochs? epochs = CreateIfValid(testCase, source);
-        comparison.Same("error", testCase.Flag("error"), epochs is null);
+        comparison.ExpectEqual("error", testCase.Flag("error"), epochs is null);
         if (epochs is null || testCase.Flag("error")) return;
 
         View first = testCase.View("firstView");
         int count = testCase.Get("count").GetInt32();
         List<int> leaders = [];
         for (int i = 0; i < count; i++) leaders.Add(epochs.Leader(new View(first.Value + (ulong)i))!.Value.Index);
-        comparison.Same("leaderIndexes", testCase.Get("leaderIndexes"), leaders);
+        comparison.ExpectEqual("leaderIndexes", testCase.Get("leaderIndexes"), leaders);
         foreach (JsonElement view in testCase.Get("viewsOutOfRange").EnumerateArray())
-            comparison.Same("viewsOutOfRange", expected: true, epochs.Leader(new View(view.GetUInt64())) is null);
+            comparison
+                .ExpectEqual("viewsOutOfRange", expected: true, epochs.Leader(new View(view.GetUInt64())) is null);
     }
 
     /// <summary>An epoch whose members are numbered in the recorded weights' order; null if invalid.</summary>
@@ -189,9 +191,9 @@ internal sealed class QuorumThresholds : IRecordings
         comparison.EachCase(file, testCase =>
         {
             ulong weight = testCase.Unsigned("totalWeight");
-            comparison.Same("weightThresholdToBuildQC",
+            comparison.ExpectEqual("weightThresholdToBuildQC",
                 testCase.Unsigned("weightThresholdToBuildQC"), Quorum.ToCertify(weight));
-            comparison.Same("weightThresholdToTimeout",
+            comparison.ExpectEqual("weightThresholdToTimeout",
                 testCase.Unsigned("weightThresholdToTimeout"), Quorum.ToTimeout(weight));
         });
 }

@@ -20,11 +20,11 @@ internal sealed class GeneratorOutputs : IRecordings
 
     private static void CompareStream(JsonElement testCase, Comparison comparison)
     {
-        byte[] key = FlowPrg.Key(testCase.Bytes("randomSource_hex"), testCase.Bytes("diversifier_hex"));
-        comparison.Same("chachaKey_hex", testCase.Text("chachaKey_hex"), Convert.ToHexStringLower(key));
+        byte[] key = FlowPrg.DeriveKey(testCase.Bytes("randomSource_hex"), testCase.Bytes("diversifier_hex"));
+        comparison.ExpectEqual("chachaKey_hex", testCase.Text("chachaKey_hex"), Convert.ToHexStringLower(key));
         byte[] bytes = new byte[96];
         NewPrg(testCase).Read(bytes);
-        comparison.Same("read96_hex", testCase.Text("read96_hex"), Convert.ToHexStringLower(bytes));
+        comparison.ExpectEqual("read96_hex", testCase.Text("read96_hex"), Convert.ToHexStringLower(bytes));
     }
 
     private static void CompareNumbers(JsonElement testCase, Comparison comparison)
@@ -34,7 +34,7 @@ internal sealed class GeneratorOutputs : IRecordings
         int index = 0;
         foreach (JsonElement n in testCase.Get("uintN_inputs").EnumerateArray())
         {
-            comparison.Same(string.Create(CultureInfo.InvariantCulture, $"uintN_outputs[{index}]"),
+            comparison.ExpectEqual(string.Create(CultureInfo.InvariantCulture, $"uintN_outputs[{index}]"),
                 outputs[index].GetUInt64(), prg.UintN(n.GetUInt64()));
             index++;
         }
@@ -44,16 +44,16 @@ internal sealed class GeneratorOutputs : IRecordings
     {
         int n = testCase.Get("permN").GetInt32();
         int m = testCase.Get("subM").GetInt32();
-        comparison.Same("permutation", testCase.Get("permutation"), NewPrg(testCase).Permutation(n));
-        comparison.Same("subPermutation", testCase.Get("subPermutation"), NewPrg(testCase).SubPermutation(n, m));
+        comparison.ExpectEqual("permutation", testCase.Get("permutation"), NewPrg(testCase).Permutation(n));
+        comparison.ExpectEqual("subPermutation", testCase.Get("subPermutation"), NewPrg(testCase).SubPermutation(n, m));
 
         int[] shuffled = Identity(n);
         NewPrg(testCase).Shuffle<int>(shuffled);
-        comparison.Same("shuffleOfIdentity", testCase.Get("shuffleOfIdentity"), shuffled);
+        comparison.ExpectEqual("shuffleOfIdentity", testCase.Get("shuffleOfIdentity"), shuffled);
 
         int[] sampled = Identity(n);
         NewPrg(testCase).Samples<int>(sampled, m);
-        comparison.Same("samplesOfIdentity", testCase.Get("samplesOfIdentity"), sampled);
+        comparison.ExpectEqual("samplesOfIdentity", testCase.Get("samplesOfIdentity"), sampled);
     }
 
     private static int[] Identity(int n) => [.. Enumerable.Range(0, n)];
@@ -77,8 +77,8 @@ internal sealed class VerifierAssignments : IRecordings
             // Compared with flow-go's error flag below.
         }
 
-        comparison.Same("error", testCase.Flag("error"), assigned is null);
-        if (assigned is not null) comparison.Same("assignment", testCase.Get("assignment"), assigned);
+        comparison.ExpectEqual("error", testCase.Flag("error"), assigned is null);
+        if (assigned is not null) comparison.ExpectEqual("assignment", testCase.Get("assignment"), assigned);
     });
 }
 
@@ -92,7 +92,7 @@ internal sealed class ClusterAssignments : IRecordings
         int clusters = testCase.Get("clusters").GetInt32();
         if (testCase.TryGetProperty("txId_hex", out _))
         {
-            comparison.Same("clusterIndex", testCase.Unsigned("clusterIndex"),
+            comparison.ExpectEqual("clusterIndex", testCase.Unsigned("clusterIndex"),
                 (ulong)ClusterAssignment.Route(testCase.Bytes("txId_hex"), clusters));
             return;
         }
@@ -100,8 +100,8 @@ internal sealed class ClusterAssignments : IRecordings
         int partners = testCase.Get("partnerCollectors").GetInt32();
         IReadOnlyList<int[]> assigned = ClusterAssignment.Assign(
             testCase.Bytes("randomSource_hex"), partners, testCase.Get("internalCollectors").GetInt32(), clusters);
-        comparison.Same("assignment", testCase.Get("assignment"), assigned);
-        comparison.Same("canConstructAllClusterQCs", testCase.Flag("canConstructAllClusterQCs"),
+        comparison.ExpectEqual("assignment", testCase.Get("assignment"), assigned);
+        comparison.ExpectEqual("canConstructAllClusterQCs", testCase.Flag("canConstructAllClusterQCs"),
             ClusterAssignment.CanCertifyRoots(assigned, partners));
     });
 }

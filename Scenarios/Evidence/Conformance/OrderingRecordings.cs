@@ -32,7 +32,7 @@ internal sealed class OrderingRecordings : IRunRecordings
         foreach (RecordedRow row in rows)
         {
             comparison.Case($"{row.Text("setting")}/{row.Text("ordering")}",
-                () => comparison.Same("outcome", row.Text("outcome"), OutcomeOf(row, result)));
+                () => comparison.ExpectEqual("outcome", row.Text("outcome"), OutcomeOf(row, result)));
         }
     }
 

@@ -26,43 +26,44 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
     private void ReplayTree(JsonElement tree, Comparison comparison)
     {
         var ids = new Dictionary<string, BlockId>() { ["root"] = new(1) };
-        var snapshots = new Snapshots(ids["root"], Root(tree.Get("rootState")),
+        var snapshots = new Snapshots(ids["root"], ReadRootState(tree.Get("rootState")),
             support with { NewestRead = ulong.MaxValue });
         int number = 0;
         foreach (JsonElement block in tree.Get("blocks").EnumerateArray())
         {
-            comparison.Step(++number);
+            comparison.SetStep(++number);
             var id = new BlockId((ulong)number + 1);
             ids[block.Text("id")] = id;
             BlockId parent = ids.GetValueOrDefault(block.Text("parent"), UnknownParent);
-            (TransitionResult? transition, string? exception) = Evolve(snapshots, id, parent, block);
-            comparison.Same("exception",
+            (TransitionResult? transition, string? exception) = TryAddBlock(snapshots, id, parent, block);
+            comparison.ExpectEqual("exception",
                 block.TryGetProperty("exception", out JsonElement fault) ? fault.GetString() : null, exception);
-            comparison.Same("stateChanged", block.Flag("stateChanged"),
+            comparison.ExpectEqual("stateChanged", block.Flag("stateChanged"),
                 transition is { } evolved && evolved.Snapshot.Id != snapshots.Find(parent)!.Id);
             Compare(block.Get("resultingState"), transition?.Snapshot, comparison);
-            comparison.Same("telemetry", TelemetryText(block.Get("telemetry")), Describe(transition?.Outcomes ?? []));
+            comparison.ExpectEqual("telemetry", TelemetryText(block.Get("telemetry")),
+                Describe(transition?.Outcomes ?? []));
         }
     }
 
-    private static (TransitionResult? Evolved, string? Exception) Evolve(
+    private static (TransitionResult? Evolved, string? Exception) TryAddBlock(
         Snapshots snapshots, BlockId id, BlockId parent, JsonElement block)
     {
         try
         {
-            return (snapshots.Add(id, parent, block.View("view"), Seals(block.Get("seals"))), null);
+            return (snapshots.Add(id, parent, block.View("view"), ReadSeals(block.Get("seals"))), null);
         }
         catch (ProtocolStateException e)
         {
-            return (null, RecordedProtocol.Spelled(e.Fault));
+            return (null, RecordedProtocol.Format(e.Fault));
         }
     }
 
-    private static List<SealedEvents> Seals(JsonElement seals) =>
+    private static List<SealedEvents> ReadSeals(JsonElement seals) =>
         [.. seals.EnumerateArray().Select(seal => new SealedEvents(new Height(seal.Unsigned("sealedBlockHeight")),
-            [.. seal.Get("serviceEvents").EnumerateArray().Select(Event)]))];
+            [.. seal.Get("serviceEvents").EnumerateArray().Select(ReadEvent)]))];
 
-    private static ServiceEvent Event(JsonElement json) => json.Text("type") switch
+    private static ServiceEvent ReadEvent(JsonElement json) => json.Text("type") switch
     {
         "protocol-state-version-upgrade" => new ServiceEvent.ProtocolStateVersionUpgrade(
             json.Unsigned("newProtocolStateVersion"), json.View("activeView")),
@@ -71,7 +72,7 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
         var other => throw new RecordingException($"unknown service event {other}"),
     };
 
-    private static KeyValueSnapshot Root(JsonElement state)
+    private static KeyValueSnapshot ReadRootState(JsonElement state)
     {
         JsonElement upgrade = state.Get("versionUpgrade");
         return new KeyValueSnapshot(state.Unsigned("version"),
@@ -82,17 +83,17 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
 
     private static void Compare(JsonElement expected, KeyValueSnapshot? actual, Comparison comparison)
     {
-        comparison.Same("resultingState", !expected.IsNull(), actual is not null);
+        comparison.ExpectEqual("resultingState", !expected.IsNull(), actual is not null);
         if (expected.IsNull() || actual is null) return;
         JsonElement upgrade = expected.Get("versionUpgrade");
-        comparison.Same("version", expected.Unsigned("version"), actual.Version);
-        comparison.Same("versionUpgrade.data",
+        comparison.ExpectEqual("version", expected.Unsigned("version"), actual.Version);
+        comparison.ExpectEqual("versionUpgrade.data",
             upgrade.IsNull() ? null : upgrade.Unsigned("data"), actual.Upgrade?.Version);
-        comparison.Same("versionUpgrade.activationView",
+        comparison.ExpectEqual("versionUpgrade.activationView",
             upgrade.IsNull() ? null : upgrade.Unsigned("activationView"), actual.Upgrade?.ActivationView.Value);
-        comparison.Same("epochExtensionViewCount",
+        comparison.ExpectEqual("epochExtensionViewCount",
             expected.Unsigned("epochExtensionViewCount"), actual.EpochExtensionViewCount);
-        comparison.Same("finalizationSafetyThreshold",
+        comparison.ExpectEqual("finalizationSafetyThreshold",
             expected.Unsigned("finalizationSafetyThreshold"), actual.FinalizationSafetyThreshold);
     }
 
@@ -109,7 +110,7 @@ internal sealed class ProtocolStates(string name, VersionSupport support) : IRec
     }
 
     private static string Describe(IReadOnlyList<EventOutcome> outcomes) =>
-        string.Join(", ", outcomes.Select(RecordedProtocol.Spelled));
+        string.Join(", ", outcomes.Select(RecordedProtocol.Format));
 }
 
 /// <summary>Compares with flow-go which protocol state versions can be bootstrapped from and upgraded to.</summary>
@@ -119,11 +120,11 @@ internal sealed class VersionReplications(VersionSupport support) : IRecordings
 
     public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, testCase =>
     {
-        if (testCase.TryGetProperty("from", out _)) CompareReplica(testCase, comparison);
-        else comparison.Same("ok", testCase.Flag("ok"), CanStart(testCase));
+        if (testCase.TryGetProperty("from", out _)) CompareReplication(testCase, comparison);
+        else comparison.ExpectEqual("ok", testCase.Flag("ok"), CanBootstrap(testCase));
     });
 
-    private void CompareReplica(JsonElement testCase, Comparison comparison)
+    private void CompareReplication(JsonElement testCase, Comparison comparison)
     {
         var from = new KeyValueSnapshot(testCase.Unsigned("from"), Upgrade: null, RecordedProtocol.EndlessEpoch,
             EpochExtensionViewCount: 200, FinalizationSafetyThreshold: 100);
@@ -135,14 +136,14 @@ internal sealed class VersionReplications(VersionSupport support) : IRecordings
         }
         catch (ProtocolStateException e)
         {
-            result = RecordedProtocol.Spelled(e.Fault);
+            result = RecordedProtocol.Format(e.Fault);
         }
 
-        comparison.Same("result", testCase.Text("result"), result);
-        comparison.Same("resultingVersion", testCase.Unsigned("resultingVersion"), version);
+        comparison.ExpectEqual("result", testCase.Text("result"), result);
+        comparison.ExpectEqual("resultingVersion", testCase.Unsigned("resultingVersion"), version);
     }
 
-    private bool CanStart(JsonElement testCase)
+    private bool CanBootstrap(JsonElement testCase)
     {
         (ulong version, ulong extension) = (testCase.Unsigned("version"), testCase.Unsigned("epochExtensionViewCount"));
         ulong threshold = testCase.Unsigned("finalizationSafetyThreshold");
@@ -167,9 +168,9 @@ internal sealed class EpochExtensions : IRecordings
         comparison.EachCase(file, testCase =>
         {
             EpochTiming extended = testCase.Epoch().Extended(testCase.View("lastExtensionFinalView"));
-            comparison.Same("extendedTargetDuration_s",
+            comparison.ExpectEqual("extendedTargetDuration_s",
                 testCase.Unsigned("extendedTargetDuration_s"), extended.TargetDurationSeconds);
-            comparison.Same("extendedTargetEndTime_unix_s",
+            comparison.ExpectEqual("extendedTargetEndTime_unix_s",
                 testCase.Unsigned("extendedTargetEndTime_unix_s"), extended.TargetEndTimeSeconds);
         });
 }

@@ -35,24 +35,25 @@ internal sealed class RecordedExecutionNode : IExecutionKnowledge
 
     /// <summary>Makes a recorded call.</summary>
     /// <returns>Its result, in the recording's notation.</returns>
-    public string Apply(JsonElement op)
+    public string Apply(JsonElement operation)
     {
-        switch (op.Text("op"))
+        switch (operation.Text("op"))
         {
             case "sealBeacon":
                 beacons.Add(new SealedBeacon(
-                    BeaconChecks.Beacon(op, op.Unsigned("sequence")), new Height(op.Unsigned("sealHeight"))));
+                    BeaconChecks.ReadBeacon(operation, operation.Unsigned("sequence")),
+                    new Height(operation.Unsigned("sealHeight"))));
                 return "ok";
             case "restart":
-                Control = BootControl(op);
+                Control = BootControl(operation);
                 return "ok";
             case "setStop":
                 StopControl? changed =
-                    Control.Set(new Height(op.Unsigned("stopBeforeHeight")), op.Flag("shouldCrash"));
+                    Control.Set(new Height(operation.Unsigned("stopBeforeHeight")), operation.Flag("shouldCrash"));
                 Control = changed ?? Control;
                 return changed is null ? "cannotChangeStop" : "ok";
             case var blockOperation:
-                return Apply(blockOperation, op.Text("block"));
+                return Apply(blockOperation, operation.Text("block"));
         }
     }
 
@@ -60,25 +61,25 @@ internal sealed class RecordedExecutionNode : IExecutionKnowledge
         flags.Get("nodeVersion").IsNull() ? null : SemanticVersion.Parse(flags.Text("nodeVersion")),
         flags.Flag("crashOnVersionBoundaryReached"), flags.Flag("withStoppedExecution"));
 
-    private string Apply(string op, string name)
+    private string Apply(string operation, string name)
     {
         (Height height, string parent) = blocks[name];
-        switch (op)
+        switch (operation)
         {
             case "finalize" or "start":
                 MarkFinalized(name);
-                return ApplyStep(Control.Finalized(height, Id(parent), this));
+                return ApplyStep(Control.OnFinalized(height, GetOrAddId(parent), this));
             case "markExecuted":
-                executed.Add(Id(name));
+                executed.Add(GetOrAddId(name));
                 return "ok";
             case "onBlockExecuted":
-                return ApplyStep(Control.Executed(Id(name), height));
+                return ApplyStep(Control.OnExecuted(GetOrAddId(name), height));
             case "shouldExecute":
                 bool mayExecute = Control.MayExecute(height, out StopControl next);
                 Control = next;
                 return mayExecute ? "true" : "false";
             default:
-                throw new RecordingException($"unknown op {op}");
+                throw new RecordingException($"unknown op {operation}");
         }
     }
 
@@ -88,9 +89,9 @@ internal sealed class RecordedExecutionNode : IExecutionKnowledge
         return step.Effect switch { StopEffect.Exit => "crash", StopEffect.Fail => "exception", _ => "ok" };
     }
 
-    private void MarkFinalized(string name) => finalized[blocks[name].Height] = Id(name);
+    private void MarkFinalized(string name) => finalized[blocks[name].Height] = GetOrAddId(name);
 
-    private BlockId Id(string name)
+    private BlockId GetOrAddId(string name)
     {
         int index = names.IndexOf(name);
         if (index < 0)

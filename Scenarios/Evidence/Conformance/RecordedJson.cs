@@ -10,7 +10,7 @@ internal static class RecordedJson
             ? value
             : throw new RecordingException($"field {field} is missing");
 
-    public static string Joined(this JsonElement json, string field) =>
+    public static string JoinedStrings(this JsonElement json, string field) =>
         string.Join(' ', json.Get(field).EnumerateArray().Select(text => text.GetString()));
 
     public static string Text(this JsonElement json, string field) =>

@@ -18,7 +18,7 @@ internal sealed class RecordedRow(string file, int line, string[] columns, strin
             columns ??= cells;
             var row = new RecordedRow(Path.GetFileName(path), line: i + 1, columns, cells);
             if (cells.Length != columns.Length)
-                throw row.Wrong(FormattableString.Invariant($"{cells.Length} cells for {columns.Length} columns"));
+                throw row.Error(FormattableString.Invariant($"{cells.Length} cells for {columns.Length} columns"));
             if (!isHeader) rows.Add(row);
         }
 
@@ -31,7 +31,7 @@ internal sealed class RecordedRow(string file, int line, string[] columns, strin
     {
         int index = Array.IndexOf(columns, column);
         if (index >= 0) return cells[index];
-        throw Wrong($"column {column} is missing; the first line must name the columns, separated by commas");
+        throw Error($"column {column} is missing; the first line must name the columns, separated by commas");
     }
 
     /// <summary>The number, with its written precision; null for an empty cell.</summary>
@@ -41,12 +41,12 @@ internal sealed class RecordedRow(string file, int line, string[] columns, strin
         string text = Text(column);
         if (text.Length == 0) return null;
         if (decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number)) return number;
-        throw Wrong($"{column} is '{text}', not a number");
+        throw Error($"{column} is '{text}', not a number");
     }
 
     /// <summary>A cell's number.</summary>
     /// <exception cref="RecordingException">The cell holds no number.</exception>
-    public decimal Required(string column) => Number(column) ?? throw Wrong($"{column} is empty");
+    public decimal RequiredNumber(string column) => Number(column) ?? throw Error($"{column} is empty");
 
-    private RecordingException Wrong(string what) => new(FormattableString.Invariant($"{file}:{line}: {what}"));
+    private RecordingException Error(string problem) => new(FormattableString.Invariant($"{file}:{line}: {problem}"));
 }

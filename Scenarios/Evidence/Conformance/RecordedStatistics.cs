@@ -39,18 +39,18 @@ internal static class RecordedStatistics
 
     public static void Compare(PlannedRun run, RecordedRow recorded, Comparison comparison)
     {
-        double[][] samples = [.. Enumerable.Range(1, Seeds).Select(seed => Sample(run, (ulong)seed))];
+        double[][] samples = [.. Enumerable.Range(1, Seeds).Select(seed => SimulateStatistics(run, (ulong)seed))];
         for (int i = 0; i < Statistics.Length; i++)
         {
             double[] values = [.. samples.Select(sample => sample[i])];
             (string column, MetricDefinition? metric) = Statistics[i];
-            (decimal expected, decimal mean) = (recorded.Required(column), (decimal)values.Average());
+            (decimal expected, decimal mean) = (recorded.RequiredNumber(column), (decimal)values.Average());
             // Half a unit in the recorded value's last decimal place.
             decimal rounding = new(5, 0, 0, isNegative: false, (byte)(expected.Scale + 1));
             decimal halfWidth =
                 rounding + (decimal)(StudentsT * StandardDeviation(values)!.Value * Math.Sqrt(1 + (1.0 / Seeds)));
             decimal margin = (decimal)(metric?.Criterion.Margin.InUnit((double)expected) ?? 0);
-            comparison.Near(column, expected, mean, Math.Max(halfWidth, margin));
+            comparison.ExpectNear(column, expected, mean, Math.Max(halfWidth, margin));
             decimal deviation = Math.Abs(mean - expected);
             if (deviation > halfWidth && deviation <= margin)
             {
@@ -60,12 +60,13 @@ internal static class RecordedStatistics
         }
     }
 
-    private static double[] Sample(PlannedRun run, ulong seed)
+    private static double[] SimulateStatistics(PlannedRun run, ulong seed)
     {
         RunSpec spec = run.Spec with { Seed = seed };
         var metrics = new RunObserver(run.Key, spec, WarmupViews);
         var log = new ViewLog();
-        Measurement measured = metrics.Measure(Simulation.Run(spec, [metrics, log], ConsensusRecordings.AsRecorded));
+        Measurement measured =
+            metrics.Measure(Simulation.Run(spec, [metrics, log], ConsensusRecordings.RecordingHooks));
         return Array.ConvertAll(Statistics, statistic => ValueOf(statistic.Metric)
             ?? throw new RecordingException($"the run is too short to measure {statistic.Column}"));
 

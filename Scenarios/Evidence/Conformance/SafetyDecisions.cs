@@ -19,13 +19,13 @@ internal sealed class SafetyDecisions(SafetyConstants constants) : IRecordings
         int number = 0;
         foreach (JsonElement op in testCase.Get("ops").EnumerateArray())
         {
-            comparison.Step(++number);
+            comparison.SetStep(++number);
             SafetyData before = rules.Data;
             (string result, Message.Timeout? timeout) = Apply(op, rules, names);
-            comparison.Same("result", op.Text("result"), result);
+            comparison.ExpectEqual("result", op.Text("result"), result);
             if (op.TryGetProperty("timeoutObject", out JsonElement expected))
                 CompareTimeout("timeoutObject", expected, timeout, comparison);
-            comparison.Same("safetyDataWrites",
+            comparison.ExpectEqual("safetyDataWrites",
                 op.Unsigned("safetyDataWrites"), ReferenceEquals(before, rules.Data) ? 0UL : 1UL);
             CompareData(op.Get("stateAfter"), rules.Data, comparison);
         }
@@ -36,16 +36,16 @@ internal sealed class SafetyDecisions(SafetyConstants constants) : IRecordings
     {
         try
         {
-            SafetyContext context = names.Context(op);
+            SafetyContext context = names.ReadContext(op);
             switch (op.Text("op"))
             {
                 case "produceVote":
-                    return (Vote(rules.ProduceVote(Proposal(op, names), op.View("curView"), context)), null);
+                    return (FormatVote(rules.ProduceVote(ReadProposal(op, names), op.View("curView"), context)), null);
                 case "signOwnProposal":
-                    return (Vote(rules.SignOwnProposal(Proposal(op, names), context)), null);
+                    return (FormatVote(rules.SignOwnProposal(ReadProposal(op, names), context)), null);
                 case "produceTimeout":
                     TimeoutDecision decision = rules.ProduceTimeout(
-                        op.View("curView"), Qc(op.UnsignedOrNull("qcView")), Tc(op.Get("lastViewTc")),
+                        op.View("curView"), QcFor(op.UnsignedOrNull("qcView")), ReadTc(op.Get("lastViewTc")),
                         context);
                     return (decision.Timeout is null ? "noTimeout" : "timeout", decision.Timeout);
                 case var other:
@@ -58,41 +58,41 @@ internal sealed class SafetyDecisions(SafetyConstants constants) : IRecordings
         }
     }
 
-    private static string Vote(VoteDecision decision) => decision.Granted ? "vote" : "noVote";
+    private static string FormatVote(VoteDecision decision) => decision.Granted ? "vote" : "noVote";
 
-    private static Message.Proposal Proposal(JsonElement op, RecordedNodes names)
+    private static Message.Proposal ReadProposal(JsonElement op, RecordedNodes names)
     {
         // The simulator's types disallow a proposal without a QC, but the safety rules must handle one, so the QC may
         // be null here.
-        QuorumCertificate? qc = Qc(op.UnsignedOrNull("qcView"));
+        QuorumCertificate? qc = QcFor(op.UnsignedOrNull("qcView"));
         var block = new Block(SomeBlock, op.View("blockView"), Height: default, qc!,
-            names.Named(op.Text("proposer")));
-        return new Message.Proposal(block, Tc(op.Get("lastViewTc")));
+            names.GetOrAdd(op.Text("proposer")));
+        return new Message.Proposal(block, ReadTc(op.Get("lastViewTc")));
     }
 
-    private static QuorumCertificate? Qc(ulong? view) =>
+    private static QuorumCertificate? QcFor(ulong? view) =>
         view is { } number ? QuorumCertificate.Trusted(new View(number), new BlockId(number)) : null;
 
-    private static TimeoutCertificate? Tc(JsonElement json) => json.IsNull()
+    private static TimeoutCertificate? ReadTc(JsonElement json) => json.IsNull()
         ? null
-        : TimeoutCertificate.Trusted(json.View("view"), Qc(json.Unsigned("newestQcView"))!);
+        : TimeoutCertificate.Trusted(json.View("view"), QcFor(json.Unsigned("newestQcView"))!);
 
     private static SafetyData ReadSafetyData(JsonElement state, NodeId self)
     {
         JsonElement last = state.Get("lastTimeout");
         Message.Timeout? timeout = last.IsNull()
             ? null
-            : new Message.Timeout(last.View("view"), Qc(last.Unsigned("newestQcView"))!,
-                Tc(last.Get("lastViewTc")), self, last.Unsigned("timeoutTick"));
+            : new Message.Timeout(last.View("view"), QcFor(last.Unsigned("newestQcView"))!,
+                ReadTc(last.Get("lastViewTc")), self, last.Unsigned("timeoutTick"));
         return new SafetyData(state.View("lockedOneChainView"), state.View("highestAcknowledgedView"),
             timeout);
     }
 
     private static void CompareData(JsonElement expected, SafetyData actual, Comparison comparison)
     {
-        comparison.Same("lockedOneChainView",
+        comparison.ExpectEqual("lockedOneChainView",
             expected.Unsigned("lockedOneChainView"), actual.LockedOneChainView.Value);
-        comparison.Same("highestAcknowledgedView",
+        comparison.ExpectEqual("highestAcknowledgedView",
             expected.Unsigned("highestAcknowledgedView"), actual.HighestAcknowledgedView.Value);
         CompareTimeout("lastTimeout", expected.Get("lastTimeout"), actual.LastTimeout, comparison);
     }
@@ -100,16 +100,16 @@ internal sealed class SafetyDecisions(SafetyConstants constants) : IRecordings
     private static void CompareTimeout(
         string field, JsonElement expected, Message.Timeout? actual, Comparison comparison)
     {
-        comparison.Same(field, !expected.IsNull(), actual is not null);
+        comparison.ExpectEqual(field, !expected.IsNull(), actual is not null);
         if (expected.IsNull() || actual is null) return;
         JsonElement tc = expected.Get("lastViewTc");
-        comparison.Same(field + ".view", expected.Unsigned("view"), actual.View.Value);
-        comparison.Same(field + ".newestQcView", expected.Unsigned("newestQcView"),
+        comparison.ExpectEqual(field + ".view", expected.Unsigned("view"), actual.View.Value);
+        comparison.ExpectEqual(field + ".newestQcView", expected.Unsigned("newestQcView"),
             actual.NewestQc.View.Value);
-        comparison.Same(field + ".timeoutTick", expected.Unsigned("timeoutTick"), actual.Tick);
-        comparison.Same(field + ".lastViewTc.view",
+        comparison.ExpectEqual(field + ".timeoutTick", expected.Unsigned("timeoutTick"), actual.Tick);
+        comparison.ExpectEqual(field + ".lastViewTc.view",
             tc.IsNull() ? null : tc.Unsigned("view"), actual.LastViewTc?.View.Value);
-        comparison.Same(field + ".lastViewTc.newestQcView",
+        comparison.ExpectEqual(field + ".lastViewTc.newestQcView",
             tc.IsNull() ? null : tc.Unsigned("newestQcView"), actual.LastViewTc?.NewestQc.View.Value);
     }
 }
@@ -121,7 +121,7 @@ internal sealed class RecordedNodes(string self)
 
     public NodeId Self => default;
 
-    public NodeId Named(string name)
+    public NodeId GetOrAdd(string name)
     {
         int index = names.IndexOf(name);
         if (index >= 0) return new NodeId(index);
@@ -130,12 +130,12 @@ internal sealed class RecordedNodes(string self)
     }
 
     /// <summary>The committee's state during a step; an empty leader name means an unknown epoch.</summary>
-    public SafetyContext Context(JsonElement op)
+    public SafetyContext ReadContext(JsonElement op)
     {
         string leader = op.Text("leaderForView");
         return new SafetyContext(
             Self,
-            leader.Length == 0 ? null : Named(leader),
+            leader.Length == 0 ? null : GetOrAdd(leader),
             ProposerEjected: op.Flag("proposerEjectedAtBlock"),
             SelfAuthorizedAtBlock: !op.Flag("selfNotAuthorizedAtBlock"),
             SelfAuthorizedInEpoch: !op.Flag("selfNotAuthorizedInEpoch"));
@@ -152,7 +152,7 @@ internal sealed class ViewChanges : IRecordings
 
     private static void ReplayCase(JsonElement testCase, Comparison comparison)
     {
-        QuorumCertificate newest = Qc(testCase.Unsigned("startNewestQc"));
+        QuorumCertificate newest = QcFor(testCase.Unsigned("startNewestQc"));
         TimeoutCertificate? tc = testCase.UnsignedOrNull("startLastViewTc") is { } view
             ? TimeoutCertificate.Trusted(new View(view), newest)
             : null;
@@ -162,24 +162,24 @@ internal sealed class ViewChanges : IRecordings
         int number = 0;
         foreach (JsonElement step in testCase.Get("steps").EnumerateArray())
         {
-            comparison.Step(++number);
+            comparison.SetStep(++number);
             LivenessData before = pacemaker.Liveness;
             ViewChange? change = ProcessCertificate(step, pacemaker);
             CompareChange(step, change, comparison);
-            comparison.Same("curView", step.Unsigned("curView"), pacemaker.CurrentView.Value);
-            comparison.Same("newestQc", step.Unsigned("newestQc"), pacemaker.NewestQc.View.Value);
-            comparison.Same("lastViewTc", step.UnsignedOrNull("lastViewTc"),
+            comparison.ExpectEqual("curView", step.Unsigned("curView"), pacemaker.CurrentView.Value);
+            comparison.ExpectEqual("newestQc", step.Unsigned("newestQc"), pacemaker.NewestQc.View.Value);
+            comparison.ExpectEqual("lastViewTc", step.UnsignedOrNull("lastViewTc"),
                 pacemaker.LastViewTc?.View.Value);
-            comparison.Same("r", step.Unsigned("r"), pacemaker.Timeouts.Failures);
-            comparison.Same("livenessWrites",
+            comparison.ExpectEqual("r", step.Unsigned("r"), pacemaker.Timeouts.Failures);
+            comparison.ExpectEqual("livenessWrites",
                 step.Unsigned("livenessWrites"), ReferenceEquals(before, pacemaker.Liveness) ? 0UL : 1UL);
         }
     }
 
     private static ViewChange? ProcessCertificate(JsonElement step, Pacemaker pacemaker) => step.Text("kind") switch
     {
-        "QC" => pacemaker.ProcessQc(Qc(step.Unsigned("view"))),
-        "TC" => pacemaker.ProcessTc(TimeoutCertificate.Trusted(step.View("view"), Qc(NewestQcView(step)))),
+        "QC" => pacemaker.ProcessQc(QcFor(step.Unsigned("view"))),
+        "TC" => pacemaker.ProcessTc(TimeoutCertificate.Trusted(step.View("view"), QcFor(NewestQcView(step)))),
         "nilTC" => pacemaker.ProcessTc(null),
         var other => throw new RecordingException($"unknown kind {other}"),
     };
@@ -190,19 +190,19 @@ internal sealed class ViewChanges : IRecordings
 
     private static void CompareChange(JsonElement step, ViewChange? change, Comparison comparison)
     {
-        comparison.Same("newViewEvent", step.UnsignedOrNull("newViewEvent"), change?.To.Value);
-        comparison.Same("newViewTimeout_ns",
+        comparison.ExpectEqual("newViewEvent", step.UnsignedOrNull("newViewEvent"), change?.To.Value);
+        comparison.ExpectEqual("newViewTimeout_ns",
             step.UnsignedOrNull("newViewTimeout_ns"), (ulong?)change?.Timeout.Nanoseconds);
-        comparison.Same("events", step.Joined("events"), Events(change));
+        comparison.ExpectEqual("events", step.JoinedStrings("events"), FormatEvents(change));
     }
 
-    private static string Events(ViewChange? change) => change is not { } made
+    private static string FormatEvents(ViewChange? change) => change is not { } viewChange
         ? ""
         : string.Create(CultureInfo.InvariantCulture,
-            $"{(made.ByTc ? "tc" : "qc")}TriggeredViewChange:{made.From}->{made.To} viewChange:{made.From}->{made.To} "
-            + $"startingTimeout:{made.To}");
+            $"{(viewChange.ByTc ? "tc" : "qc")}TriggeredViewChange:{viewChange.From}->{viewChange.To} viewChange:{viewChange.From}->{viewChange.To} "
+            + $"startingTimeout:{viewChange.To}");
 
-    private static QuorumCertificate Qc(ulong view) =>
+    private static QuorumCertificate QcFor(ulong view) =>
         QuorumCertificate.Trusted(new View(view), new BlockId(view));
 }
 
@@ -217,15 +217,15 @@ internal sealed class TimeoutSequences : IRecordings
     private static void ReplayCase(JsonElement testCase, Comparison comparison)
     {
         TimeoutController? controller = CreateIfValid(testCase.Get("config").PacemakerConfig());
-        comparison.Same("configError", testCase.Flag("configError"), controller is null);
+        comparison.ExpectEqual("configError", testCase.Flag("configError"), controller is null);
         if (controller is null || testCase.Flag("configError")) return;
 
-        comparison.Same("maxExponent", testCase.Real("maxExponent"), controller.MaxExponent);
+        comparison.ExpectEqual("maxExponent", testCase.Real("maxExponent"), controller.MaxExponent);
         Compare(testCase.Get("initial"), controller, comparison);
         int number = 0;
         foreach (JsonElement step in testCase.Get("steps").EnumerateArray())
         {
-            comparison.Step(++number);
+            comparison.SetStep(++number);
             Apply(step.Text("op"), controller);
             Compare(step, controller, comparison);
         }
@@ -260,11 +260,11 @@ internal sealed class TimeoutSequences : IRecordings
 
     private static void Compare(JsonElement expected, TimeoutController actual, Comparison comparison)
     {
-        comparison.Same("r", expected.Unsigned("r"), actual.Failures);
-        comparison.Same("replicaTimeout_ms", expected.Real("replicaTimeout_ms"), actual.TimeoutMilliseconds);
-        comparison.Same("startTimeoutDuration_ns",
+        comparison.ExpectEqual("r", expected.Unsigned("r"), actual.Failures);
+        comparison.ExpectEqual("replicaTimeout_ms", expected.Real("replicaTimeout_ms"), actual.TimeoutMilliseconds);
+        comparison.ExpectEqual("startTimeoutDuration_ns",
             expected.Signed("startTimeoutDuration_ns"), actual.Timeout.Nanoseconds);
-        comparison.Same("rebroadcastInterval_ns",
+        comparison.ExpectEqual("rebroadcastInterval_ns",
             expected.Signed("rebroadcastInterval_ns"), actual.RebroadcastInterval.Nanoseconds);
     }
 }

@@ -21,7 +21,7 @@ internal sealed class SealingRecordings : IRunRecordings
 
     /// <summary>FlowSim and flow-go draw leaders and verifiers independently, so heights agree only within this
     /// tolerance.</summary>
-    private const decimal Tolerance = 3;
+    private const decimal ToleranceBlocks = 3;
 
     public string Name => "sealing";
 
@@ -49,32 +49,36 @@ internal sealed class SealingRecordings : IRunRecordings
 
     private static void Compare(RecordedRow row, PlannedRun[] planned, Comparison comparison)
     {
-        ulong seed = (ulong)row.Required("seed");
-        comparison.Step((int)seed);
+        ulong seed = (ulong)row.RequiredNumber("seed");
+        comparison.SetStep((int)seed);
         RunSpec spec = (Array.Find(planned, run => run.Key.Seed == seed) ?? planned.FirstOrDefault())?.Spec
             ?? throw new RecordingException($"{ScenariosName} has no scenario of this name");
         spec = WithDifference(spec with { Seed = seed }, row.Text("difference"));
         var log = new SealLog(spec);
         _ = Simulation.Run(spec, [log]);
 
-        comparison.Same("outcome", row.Text("outcome"), log.Outcome);
-        comparison.Same("sealed_result", row.Text("sealed_result"),
-            log.IsSealWrong switch { null => "none", true => "incorrect", false => "correct" });
+        comparison.ExpectEqual("outcome", row.Text("outcome"), log.Outcome);
+        comparison.ExpectEqual("sealed_result", row.Text("sealed_result"),
+            log.IsSealIncorrect switch { null => "none", true => "incorrect", false => "correct" });
         if (row.Text("outcome") is "sealing")
         {
-            comparison.Near("last_finalized - last_sealed",
-                row.Required("last_finalized") - row.Required("last_sealed"), log.Finalized - log.Sealed, Tolerance);
+            comparison.ExpectNear("last_finalized - last_sealed",
+                row.RequiredNumber("last_finalized") - row.RequiredNumber("last_sealed"), log.Finalized - log.Sealed,
+                ToleranceBlocks);
         }
         else
         {
-            comparison.Near("last_sealed", row.Required("last_sealed"), log.Sealed, Tolerance);
-            comparison.Near("last_finalized", row.Required("last_finalized"), log.Finalized, Tolerance);
+            comparison.ExpectNear("last_sealed", row.RequiredNumber("last_sealed"), log.Sealed, ToleranceBlocks);
+            comparison.ExpectNear("last_finalized", row.RequiredNumber("last_finalized"), log.Finalized,
+                ToleranceBlocks);
         }
 
-        comparison.Near("fork_height", row.Number("fork_height"), log.FirstExit?.Fork, Tolerance);
-        comparison.Near("first_exit_block", row.Number("first_exit_block"), log.FirstExit?.NextBlock, Tolerance);
+        comparison.ExpectNear("fork_height", row.Number("fork_height"), log.FirstExit?.Fork, ToleranceBlocks);
+        comparison.ExpectNear("first_exit_block", row.Number("first_exit_block"), log.FirstExit?.NextBlock,
+            ToleranceBlocks);
         int consensusNodes = spec.Nodes.Count(node => node.Role == Role.Consensus);
-        comparison.Same("nodes_exited", WhoExits(row.Required("nodes_exited")), WhoExits(log.Exited.Count));
+        comparison.ExpectEqual("nodes_exited", WhoExits(row.RequiredNumber("nodes_exited")),
+            WhoExits(log.Exited.Count));
 
         string WhoExits(decimal count)
         {
@@ -87,15 +91,15 @@ internal sealed class SealingRecordings : IRunRecordings
     private static RunSpec WithDifference(RunSpec spec, string name)
     {
         if (spec.Pipeline is not { } pipeline) throw new RecordingException("the scenario has no 'pipeline'");
-        (string? known, Difference difference) =
+        (string? kindName, Difference difference) =
             DifferenceFormat.Kinds.FirstOrDefault(kind => kind.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
-        if (known is null) throw new RecordingException($"difference is '{name}', not state, events or register");
+        if (kindName is null) throw new RecordingException($"difference is '{name}', not state, events or register");
         return spec with
         {
             Pipeline = pipeline with
             {
                 Deviations = [.. pipeline.Deviations.Select(
-                    deviation => deviation with { Behaviour = OfKind(deviation.Behaviour) })],
+                    deviation => deviation with { Behaviour = WithKind(deviation.Behaviour) })],
             },
             Upgrade = spec.Upgrade is { } upgrade ? upgrade with { Images = [.. upgrade.Images.Select(Adapt)] } : null,
         };
@@ -103,10 +107,10 @@ internal sealed class SealingRecordings : IRunRecordings
         Image Adapt(Image image) => image with
         {
             Bugs = [.. image.Bugs.Select(bug => bug with { Difference = difference })],
-            Behaviours = [.. image.Behaviours.Select(entry => entry with { Behaviour = OfKind(entry.Behaviour) })],
+            Behaviours = [.. image.Behaviours.Select(entry => entry with { Behaviour = WithKind(entry.Behaviour) })],
         };
 
-        Behaviour OfKind(Behaviour behaviour) => behaviour with { Difference = difference };
+        Behaviour WithKind(Behaviour behaviour) => behaviour with { Difference = difference };
     }
 
     /// <summary>Records a run's finalized and sealed heights, its seal at the affected height, and the nodes that
@@ -124,7 +128,7 @@ internal sealed class SealingRecordings : IRunRecordings
             },
         }).Reference;
 
-        private readonly Dictionary<ResultId, bool> isWrong = [];
+        private readonly Dictionary<ResultId, bool> isIncorrectByResult = [];
         private ulong builtHeight;
 
         public ulong Finalized { get; private set; }
@@ -132,7 +136,7 @@ internal sealed class SealingRecordings : IRunRecordings
         public ulong Sealed { get; private set; }
 
         /// <summary>Whether the seal at the divergent height is incorrect; null until that seal is finalized.</summary>
-        public bool? IsSealWrong { get; private set; }
+        public bool? IsSealIncorrect { get; private set; }
 
         public HashSet<NodeId> Exited { get; } = [];
 
@@ -160,13 +164,13 @@ internal sealed class SealingRecordings : IRunRecordings
                     builtHeight = Math.Max(builtHeight, height);
                     break;
                 case Notice.Executed { Result: { Height.Value: <= DivergedHeight } result }:
-                    isWrong[result.Id] = reference.Hold(result).IsWrong;
+                    isIncorrectByResult[result.Id] = reference.Check(result).IsWrong;
                     break;
                 case Notice.Finalized { Block: { Payload: Payload.Main payload } block }
                     when block.Height.Value > Finalized:
                     (Finalized, Sealed) = (block.Height.Value, payload.LastSeal.Height.Value);
                     if (payload.Seals.FirstOrDefault(seal => seal.Height.Value == DivergedHeight) is { } found)
-                        IsSealWrong = isWrong[found.Result.Id];
+                        IsSealIncorrect = isIncorrectByResult[found.Result.Id];
                     break;
                 case Notice.ExecutionFork fork when Exited.Add(entry.Node):
                     FirstExit ??= (fork.Seal.Height.Value, builtHeight + 1);

@@ -21,8 +21,8 @@ internal sealed class StopControls(string name) : IRecordings
         int number = 0;
         foreach (JsonElement operation in testCase.Get("ops").EnumerateArray())
         {
-            comparison.Step(++number);
-            comparison.Same("result", operation.Text("result"), node.Apply(operation));
+            comparison.SetStep(++number);
+            comparison.ExpectEqual("result", operation.Text("result"), node.Apply(operation));
             Compare(operation.Get("state"), node, comparison);
         }
     }
@@ -30,13 +30,14 @@ internal sealed class StopControls(string name) : IRecordings
     private static void Compare(JsonElement expected, RecordedExecutionNode node, Comparison comparison)
     {
         StopBoundary boundary = node.Control.Boundary;
-        comparison.Same("stopped", expected.Flag("stopped"), node.Control.IsStopped);
-        comparison.Same("stopBeforeHeight", expected.UnsignedOrNull("stopBeforeHeight"),
+        comparison.ExpectEqual("stopped", expected.Flag("stopped"), node.Control.IsStopped);
+        comparison.ExpectEqual("stopBeforeHeight", expected.UnsignedOrNull("stopBeforeHeight"),
             boundary.BeforeHeight?.Value);
-        comparison.Same("shouldCrash", expected.Flag("shouldCrash"), boundary.Exits);
-        comparison.Same("immutable", expected.Flag("immutable"), boundary.IsFixed);
-        comparison.Same("stopAfterExecuting", expected.Text("stopAfterExecuting"), node.NameOf(boundary.LastBlock));
-        comparison.Same("source", expected.Text("source"), boundary.Source switch
+        comparison.ExpectEqual("shouldCrash", expected.Flag("shouldCrash"), boundary.Exits);
+        comparison.ExpectEqual("immutable", expected.Flag("immutable"), boundary.IsFixed);
+        comparison.ExpectEqual("stopAfterExecuting", expected.Text("stopAfterExecuting"),
+            node.NameOf(boundary.LastBlock));
+        comparison.ExpectEqual("source", expected.Text("source"), boundary.Source switch
         {
             StopSource.Manual => "manual",
             StopSource.VersionBeacon => "versionBeacon",
@@ -51,12 +52,14 @@ internal sealed class BeaconChecks : IRecordings
     public string Name => "version-beacon-validate";
 
     public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, testCase =>
-        comparison.Same("valid", testCase.Flag("valid"), BeaconValidity.IsValid(Beacon(testCase, sequence: 0))));
+        comparison
+            .ExpectEqual("valid", testCase.Flag("valid"), BeaconValidity.IsValid(ReadBeacon(testCase, sequence: 0))));
 
     /// <summary>Parses a recorded version beacon.</summary>
-    public static ServiceEvent.VersionBeacon Beacon(JsonElement json, ulong sequence) =>
+    public static ServiceEvent.VersionBeacon ReadBeacon(JsonElement json, ulong sequence) =>
         new([.. json.Get("boundaries").EnumerateArray()
-            .Select(b => new VersionBoundary(new Height(b.Unsigned("blockHeight")), b.Text("version")))], sequence);
+            .Select(boundary => new VersionBoundary(new Height(boundary.Unsigned("blockHeight")),
+                boundary.Text("version")))], sequence);
 }
 
 /// <summary>Compares the ordering of semantic versions with flow-go's.</summary>
@@ -66,11 +69,12 @@ internal sealed class VersionOrder : IRecordings
 
     public void Replay(JsonElement file, Comparison comparison) => comparison.EachCase(file, testCase =>
     {
-        int order = Parsed(testCase, "a").CompareTo(Parsed(testCase, "b"));
-        comparison.Same("aLessThanB", testCase.Flag("aLessThanB"), order < 0);
-        comparison.Same("equal", testCase.Flag("equal"), order == 0);
+        int order = ReadVersion(testCase, "a").CompareTo(ReadVersion(testCase, "b"));
+        comparison.ExpectEqual("aLessThanB", testCase.Flag("aLessThanB"), order < 0);
+        comparison.ExpectEqual("equal", testCase.Flag("equal"), order == 0);
     });
 
-    private static SemanticVersion Parsed(JsonElement json, string field) => SemanticVersion.Parse(json.Text(field))
+    private static SemanticVersion ReadVersion(JsonElement json,
+        string field) => SemanticVersion.Parse(json.Text(field))
         ?? throw new RecordingException($"field {field} is not a semantic version");
 }

@@ -9,25 +9,25 @@ internal sealed class ViewLog : IProbe
 
     public void On(in TraceEvent entry)
     {
-        decimal at = entry.At.Nanoseconds / NanosecondsPerSecond;
+        decimal seconds = entry.At.Nanoseconds / NanosecondsPerSecond;
         switch (entry.Notice)
         {
             // Nodes that start with the run enter the first view without a notice.
             case Notice.Started when entry.At == SimTime.Zero:
-                this[1].Entered.Add(at);
+                this[1].EntryTimes.Add(seconds);
                 break;
             case Notice.EnteredView entered:
-                this[entered.View.Value].Entered.Add(at);
-                if (entered.ByTc) this[entered.View.Value].ByTc++;
+                this[entered.View.Value].EntryTimes.Add(seconds);
+                if (entered.ByTc) this[entered.View.Value].EntriesByTc++;
                 break;
             case Notice.Published { Block: var block }:
-                (this[block.View.Value].Block, this[block.View.Value].Published) = (block, at);
+                (this[block.View.Value].Block, this[block.View.Value].PublishedAt) = (block, seconds);
                 break;
             case Notice.TimedOut timedOut:
-                _ = this[timedOut.Timeout.View.Value].TimedOut.Add(entry.Node.Index);
+                _ = this[timedOut.Timeout.View.Value].TimedOutNodes.Add(entry.Node.Index);
                 break;
             case Notice.Finalized { Block: var block }:
-                this[block.View.Value].Finalized.Add(at);
+                this[block.View.Value].FinalizationTimes.Add(seconds);
                 break;
         }
     }
@@ -35,10 +35,10 @@ internal sealed class ViewLog : IProbe
     public Entry this[ulong view] => views.TryGetValue(view, out Entry? known) ? known : views[view] = new Entry();
 
     /// <summary>The seconds between the publications of consecutive finalized blocks, from a view on.</summary>
-    public double[] BlockIntervals(ulong from)
+    public double[] BlockIntervals(ulong firstView)
     {
-        decimal[] times = [.. views.Where(view => view.Key >= from && view.Value.Finalized.Count > 0)
-            .Select(view => view.Value.Published).OfType<decimal>()];
+        decimal[] times = [.. views.Where(view => view.Key >= firstView && view.Value.FinalizationTimes.Count > 0)
+            .Select(view => view.Value.PublishedAt).OfType<decimal>()];
         return [.. times.Zip(times.Skip(1), (first, next) => (double)(next - first))];
     }
 
@@ -48,18 +48,18 @@ internal sealed class ViewLog : IProbe
     {
         public Block? Block { get; set; }
 
-        public decimal? Published { get; set; }
+        public decimal? PublishedAt { get; set; }
 
-        public List<decimal> Entered { get; } = [];
+        public List<decimal> EntryTimes { get; } = [];
 
-        public int ByTc { get; set; }
+        public int EntriesByTc { get; set; }
 
-        public HashSet<int> TimedOut { get; } = [];
+        public HashSet<int> TimedOutNodes { get; } = [];
 
-        public List<decimal> Finalized { get; } = [];
+        public List<decimal> FinalizationTimes { get; } = [];
 
-        public decimal? MeanEntry => Entered.Count == 0 ? null : Entered.Average();
+        public decimal? MeanEntry => EntryTimes.Count == 0 ? null : EntryTimes.Average();
 
-        public decimal? MeanFinality => Finalized.Count == 0 ? null : Finalized.Average() - Published;
+        public decimal? MeanFinality => FinalizationTimes.Count == 0 ? null : FinalizationTimes.Average() - PublishedAt;
     }
 }

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Evidence.Validation;
 /// value).</summary>
 internal static class ClosedForms
 {
-    private static readonly Dictionary<string, double> Values = OwnFile.Rows("closed-forms.csv")
+    private static readonly Dictionary<string, double> Values = EmbeddedFile.Rows("closed-forms.csv")
         .ToDictionary(row => row[0].Text, row => double.Parse(row[2].Text, CultureInfo.InvariantCulture));
 
     public static double Value(string id) => Values[id];
@@ -72,19 +72,19 @@ internal static class IdealNetwork
     public static NetworkSpec Latency(Func<double, double> nanoseconds)
     {
         // The base must be nonzero, as jitter is relative to it.
-        const long Base = 1_000;
-        return Network(Base, Quantiles.Of(p => nanoseconds(p) / Base * 1e6));
+        const long BaseNanoseconds = 1_000;
+        return Network(BaseNanoseconds, Quantiles.Of(p => nanoseconds(p) / BaseNanoseconds * 1e6));
     }
 
     /// <summary>A fault that keeps the first <paramref name="offline"/> nodes permanently offline.</summary>
-    public static NodeFault Off(int nodes, int offline) => new NodeFault.Crash(
+    public static NodeFault KeepOffline(int nodes, int offline) => new NodeFault.Crash(
         new Window(SimTime.Zero, SimTime.Never), new NodeSet(nodes, Enumerable.Range(0, offline)));
 }
 
 /// <summary>Seconds from a block's publication until any node first finalizes it.</summary>
 internal sealed class FirstFinality : IProbe
 {
-    private readonly Dictionary<ulong, double> published = [];
+    private readonly Dictionary<ulong, double> publishedAtSeconds = [];
     private double sum;
     private long count;
     private Height finalizedHeight;
@@ -97,12 +97,12 @@ internal sealed class FirstFinality : IProbe
         switch (entry.Notice)
         {
             case Notice.Published { Block: var block }:
-                published.TryAdd(block.Id.Value, entry.At.TotalSeconds);
+                publishedAtSeconds.TryAdd(block.Id.Value, entry.At.TotalSeconds);
                 break;
             case Notice.Finalized { Block: var block } when block.Height > finalizedHeight:
                 finalizedHeight = block.Height;
                 if (block.View.Value <= ValidationQueue.WarmupViews) break;
-                sum += entry.At.TotalSeconds - published[block.Id.Value];
+                sum += entry.At.TotalSeconds - publishedAtSeconds[block.Id.Value];
                 count++;
                 break;
         }
@@ -112,8 +112,8 @@ internal sealed class FirstFinality : IProbe
 /// <summary>Compares the timeout backoff after failed rounds with its closed form.</summary>
 internal sealed class PacemakerTable : IPublishedFigures
 {
-    private static readonly int[] Rounds = [0, 1, 6, 7, 10, 20, 28, 29, 40];
-    private static readonly int[] Sums = [1, 2, 6, 10, 20, 29];
+    private static readonly int[] TimeoutRounds = [0, 1, 6, 7, 10, 20, 28, 29, 40];
+    private static readonly int[] SummedRounds = [1, 2, 6, 10, 20, 29];
 
     public string Id => "pacemaker";
 
@@ -139,15 +139,15 @@ internal sealed class PacemakerTable : IPublishedFigures
         }
 
         List<ValidationResult> findings = [];
-        foreach (int round in Rounds)
+        foreach (int round in TimeoutRounds)
             findings.Add(CreateResult($"PM-T-{round}", "timeout after failed rounds, s", rounds: 1, timeouts[round]));
-        foreach (int count in Sums)
+        foreach (int count in SummedRounds)
             findings.Add(
                 CreateResult($"PM-SUM-{count}", "time spent in failed rounds, s", count, timeouts[..count].Sum()));
         return new FamilyResult(findings, []);
     }
 
-    private static ValidationResult CreateResult(string row, string what, int rounds, double value) =>
+    private static ValidationResult CreateResult(string id, string description, int rounds, double value) =>
         ValidationResult.Exact(
-            new Target(row, what, "closed form", Expected: ClosedForms.Value(row), Margin: 0.001 * rounds), value);
+            new Target(id, description, "closed form", Expected: ClosedForms.Value(id), Margin: 0.001 * rounds), value);
 }

@@ -16,10 +16,10 @@ internal sealed class CoordinatedPause : IPublishedFigures
     /// The equivalence margin for upgrades with a ledger service, in minutes. It is half of mainnet's recorded pause,
     /// which is rounded to seconds and always the same.
     /// </summary>
-    private const double ServiceMargin = 0.065;
+    private const double ServiceMarginMinutes = 0.065;
 
     /// <summary>The closed form's equivalence margin, in minutes: 10 % of the median operator delay.</summary>
-    private const double ReturnMargin = 0.5;
+    private const double ClosedFormMarginMinutes = 0.5;
 
     public string Id => "hcu-pause";
 
@@ -43,19 +43,19 @@ internal sealed class CoordinatedPause : IPublishedFigures
         Func<double[]> serviceByHand = Minutes(queue, "service-by-hand");
         Func<double[]> serviceAtOnce = Minutes(queue, "service-at-once");
         return () => Compare(
-            new Swap("in-process-by-hand", BookedPauses.InProcess, loadByHand(), LoadMinutes, IsByHand: true),
-            new Swap("in-process-at-once", BookedPauses.InProcess, loadAtOnce(), LoadMinutes, IsByHand: false),
-            new Swap("service-by-hand", BookedPauses.Service, serviceByHand(), ConnectMinutes, IsByHand: true),
-            new Swap("service-at-once", BookedPauses.Service, serviceAtOnce(), ConnectMinutes, IsByHand: false));
+            new Swap("in-process-by-hand", RecordedPauses.InProcess, loadByHand(), LoadMinutes, IsByHand: true),
+            new Swap("in-process-at-once", RecordedPauses.InProcess, loadAtOnce(), LoadMinutes, IsByHand: false),
+            new Swap("service-by-hand", RecordedPauses.Service, serviceByHand(), ConnectMinutes, IsByHand: true),
+            new Swap("service-at-once", RecordedPauses.Service, serviceAtOnce(), ConnectMinutes, IsByHand: false));
     }
 
     /// <summary>Schedules a scenario of hcu-pause.yaml; the result gives its pauses by seed, in minutes.</summary>
     public static Func<double[]> Minutes(ValidationQueue queue, string scenario)
     {
         IEnumerable<PlannedRun> planned = Plan
-            .Of(ScenarioFile.Of("hcu-pause", OwnFile.Read("hcu-pause.yaml").Text))
+            .Of(ScenarioFile.Of("hcu-pause", EmbeddedFile.Read("hcu-pause.yaml").Text))
             .Where(run => run.Scenario.Name == scenario);
-        Func<double[]> seconds = queue.Each([.. planned.Select(run => run.Spec)],
+        Func<double[]> seconds = queue.Schedule([.. planned.Select(run => run.Spec)],
             measured => RunFigures.Of(measured)[ExecutionPauses.Pause]);
         return () => [.. seconds().Select(pause => pause / SecondsPerMinute)];
     }
@@ -70,10 +70,10 @@ internal sealed class CoordinatedPause : IPublishedFigures
             CreateResult(serviceAtOnce).AsFit(WhyServiceAtOnce),
             ValidationResult.Of(
                 new Target("pause-by-hand-more", "manual minus automatic restart, with the service, paired, min",
-                    "closed form HCU-RETURN-7", SecondShortestDelay(nodes: 7), ReturnMargin),
+                    "closed form HCU-RETURN-7", SecondShortestDelay(nodes: 7), ClosedFormMarginMinutes),
                 PairedDifferences(serviceByHand, serviceAtOnce)) with
             {
-                Against = ReferenceKind.Mathematics,
+                ReferenceOverride = ReferenceKind.Mathematics,
             },
         ];
         return new FamilyResult(findings, Notes([loadByHand, loadAtOnce, serviceByHand, serviceAtOnce]));
@@ -101,17 +101,19 @@ internal sealed class CoordinatedPause : IPublishedFigures
         "the 8 s to connect are the recorded pause itself. The model adds 2 s, because a node exits only once the "
         + "boundary is finalized";
 
-    private static ValidationResult CreateResult(Swap way) => CreateResult(way.Name, way.Booked, way.Minutes);
+    private static ValidationResult CreateResult(Swap procedure) =>
+        CreateResult(procedure.Name, procedure.Booked, procedure.Minutes);
 
     /// <summary>Compares simulated pauses, in minutes, with the recorded ones of one period.</summary>
-    public static ValidationResult CreateResult(string name, BookedPauses recorded, double[] minutes)
+    public static ValidationResult CreateResult(string name, RecordedPauses recorded, double[] minutes)
     {
         string label = name.Replace('-', ' ');
         string source = string.Create(CultureInfo.InvariantCulture, $"{SourcePrefix}{recorded.Minutes.Count}");
-        double margin = ReferenceEquals(recorded, BookedPauses.Service) ? ServiceMargin : recorded.StandardDeviation;
+        double margin =
+            ReferenceEquals(recorded, RecordedPauses.Service) ? ServiceMarginMinutes : recorded.StandardDeviation;
         Target target = new($"pause-{name}", $"execution pause, {label}, min", source, recorded.Mean, margin);
         return ValidationResult.Of(target, minutes)
-            .About(new MeasuredQuantity("mainnet", "execution pause of an HCU"), label);
+            .AsValueOf(new MeasuredQuantity("mainnet", "execution pause of an HCU"), label);
     }
 
     private static double[] PairedDifferences(Swap slower, Swap faster) =>
@@ -122,7 +124,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
     private static double SecondShortestDelay(int nodes) =>
         ClosedForms.Value(string.Create(CultureInfo.InvariantCulture, $"HCU-RETURN-{nodes}")) / SecondsPerMinute;
 
-    private static List<string> Notes(Swap[] ways)
+    private static List<string> Notes(Swap[] procedures)
     {
         List<string> notes =
         [
@@ -132,7 +134,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
             "| variant | recorded | simulated mean | median (range) | residual | closed form, 7 nodes | 5 nodes |",
             "|---|---|---|---|---|---|---|",
         ];
-        foreach (Swap way in ways) notes.Add(way.ToText());
+        foreach (Swap procedure in procedures) notes.Add(procedure.ToText());
         return notes;
     }
 
@@ -142,7 +144,7 @@ internal sealed class CoordinatedPause : IPublishedFigures
     /// <param name="Minutes">The simulated pauses, by seed.</param>
     /// <param name="Restart">What the restart itself takes, minutes.</param>
     /// <param name="IsByHand">Whether an operator delay precedes the restart.</param>
-    private sealed record Swap(string Name, BookedPauses Booked, double[] Minutes, double Restart, bool IsByHand)
+    private sealed record Swap(string Name, RecordedPauses Booked, double[] Minutes, double Restart, bool IsByHand)
     {
         public string ToText()
         {
@@ -150,11 +152,11 @@ internal sealed class CoordinatedPause : IPublishedFigures
             Estimate mean = Estimate.OfMean(Minutes, "")!;
             Estimate residual = Estimate.OfMean([.. Minutes.Select(minutes => minutes - Booked.Mean)], "")!;
             return string.Create(CultureInfo.InvariantCulture,
-                $"| {Name} | {Booked.ToText()} | {mean.ToText(2)} | {BookedPauses.Median(ascending):F2} "
-                + $"({ascending[0]:F2} to {ascending[^1]:F2}) | {residual.ToSignedText(2)} | {Expected(7):F2} "
-                + $"| {Expected(5):F2} |");
+                $"| {Name} | {Booked.ToText()} | {mean.ToText(2)} | {RecordedPauses.Median(ascending):F2} "
+                + $"({ascending[0]:F2} to {ascending[^1]:F2}) | {residual.ToSignedText(2)} | {ClosedFormMinutes(7):F2} "
+                + $"| {ClosedFormMinutes(5):F2} |");
         }
 
-        private double Expected(int nodes) => Restart + (IsByHand ? SecondShortestDelay(nodes) : 0);
+        private double ClosedFormMinutes(int nodes) => Restart + (IsByHand ? SecondShortestDelay(nodes) : 0);
     }
 }

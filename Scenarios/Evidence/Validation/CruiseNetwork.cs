@@ -14,16 +14,16 @@ namespace FlowSim.Scenarios.Evidence.Validation;
 internal static class CruiseNetwork
 {
     /// <summary>The simulated view that corresponds to view 0 of the plots.</summary>
-    public const ulong Origin = 500;
+    public const ulong FirstPlottedView = 500;
 
     /// <summary>The target view time τ0, in seconds.</summary>
-    public const double Tau = 604_800.0 / 483_000;
+    public const double TargetViewSeconds = 604_800.0 / 483_000;
 
-    public const double ShortestView = 0.47;
+    public const double MinViewSeconds = 0.47;
 
-    public const double Timeout = 2.5;
+    public const double TimeoutSeconds = 2.5;
 
-    public const string Text =
+    public const string SetupText =
         "τ0 = 1.252 s, KP 2, KD 3, N_ewma 5, N_itg 50, view duration limits 0.47 to 2.01 s, timeout 2.5 s. The "
         + "published plots do not state the limits; these are from flow-go's regression test. Views are numbered after "
         + "a warm-up of 500.";
@@ -33,7 +33,7 @@ internal static class CruiseNetwork
     {
         EpochTiming week = new(FirstView: default, FinalView: new View(482_999), TargetDurationSeconds: 604_800,
             TargetEndTimeSeconds: 604_800);
-        RunSpec spec = IdealNetwork.Build(nodes, seed, Origin + views, week);
+        RunSpec spec = IdealNetwork.Build(nodes, seed, FirstPlottedView + views, week);
         return spec with
         {
             Parameters = new Parameters(
@@ -52,13 +52,13 @@ internal static class CruiseNetwork
     /// <param name="node">The node whose controller is observed.</param>
     public static ErrorCurve Run(RunSpec spec, IReadOnlyList<(ulong View, long Milliseconds)> stretches, int node)
     {
-        var script = stretches.ToDictionary(
-            stretch => Origin + stretch.View,
+        var minDurationByView = stretches.ToDictionary(
+            stretch => FirstPlottedView + stretch.View,
             stretch => SimDuration.FromMilliseconds(stretch.Milliseconds));
         var curve = new ErrorCurve(node);
         TestHooks stretched = TestHooks.Default with
         {
-            Participant = start => new StretchedViews(new Replica(start), script),
+            MakeCore = start => new StretchedViews(new Replica(start), minDurationByView),
         };
         Simulation.Run(spec, [curve], stretched);
         return curve;
@@ -69,8 +69,8 @@ internal static class CruiseNetwork
 /// <remarks>
 /// A view lasts from one block's publication to the next, so the next view's leader applies the delay.
 /// </remarks>
-/// <param name="script">Views and their minimum durations.</param>
-internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, SimDuration> script)
+/// <param name="minDurationByView">Views and their minimum durations.</param>
+internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, SimDuration> minDurationByView)
     : ByzantineCore(honest)
 {
     private View newestView;
@@ -80,7 +80,8 @@ internal sealed class StretchedViews(ICore honest, IReadOnlyDictionary<ulong, Si
     {
         if (effect.Payload is Notice.Incorporated(var block) && block.View > newestView)
             (newestView, newestViewAt) = (block.View, now);
-        if (effect.Kind == EffectKind.Publish && script.TryGetValue(newestView.Value, out SimDuration length))
+        if (effect.Kind == EffectKind.Publish
+            && minDurationByView.TryGetValue(newestView.Value, out SimDuration length))
             into.Add(effect with { At = SimTime.Max(effect.At, newestViewAt + length) });
         else
             into.Add(effect);
@@ -139,8 +140,8 @@ internal sealed class CruiseDisturbance : IPublishedFigures
     /// <summary>The gain KI of the published plots, and flow-go's default.</summary>
     private const double PublishedKi = 0.06, DefaultKi = 0.6;
 
-    private const ulong From = CruiseNetwork.Origin + 27;
-    private const ulong To = CruiseNetwork.Origin + 60;
+    private const ulong FirstResponseView = CruiseNetwork.FirstPlottedView + 27;
+    private const ulong LastResponseView = CruiseNetwork.FirstPlottedView + 60;
 
     private static readonly (ulong View, long Milliseconds)[] Stretches =
         [(27, 1_510), (28, 2_480), (69, 1_330), (80, 1_365)];
@@ -152,7 +153,7 @@ internal sealed class CruiseDisturbance : IPublishedFigures
     public ReferenceKind ReferenceKind => ReferenceKind.Authors;
 
     public string Setup =>
-        $"Seven replicas without network latency. {CruiseNetwork.Text} Leaders stretch view 27 to 1.51 s, 28 to "
+        $"Seven replicas without network latency. {CruiseNetwork.SetupText} Leaders stretch view 27 to 1.51 s, 28 to "
         + "2.48 s, 69 to 1.33 s and 80 to 1.365 s. With noise: message delays are uniform from 0 to 200 ms; 20 seeds; "
         + "one node's error. Invariant checks are off, as the leaders deliberately ignore the controller.";
 
@@ -163,51 +164,54 @@ internal sealed class CruiseDisturbance : IPublishedFigures
             {
                 Network = IdealNetwork.Latency(p => p * 200 * SimDuration.NanosecondsPerMillisecond),
             })];
-        Func<Swing[]> noisy = queue.Each(specs, spec => Swing.Of(CruiseNetwork.Run(spec, Stretches, node: 0)));
+        Func<Swing[]> noisy = queue.Schedule(specs, spec => Swing.Of(CruiseNetwork.Run(spec, Stretches, node: 0)));
         return () => new FamilyResult(
             [.. CompareWithoutNoise(PublishedKi), .. CompareWithNoise(noisy()), .. CompareWithoutNoise(DefaultKi)], []);
     }
 
     private static IEnumerable<ValidationResult> CompareWithoutNoise(double ki)
     {
-        bool isPublished = ki == PublishedKi;
-        string set = ki.ToString("0.##", CultureInfo.InvariantCulture);
-        string why = isPublished
+        bool hasPublishedGain = ki == PublishedKi;
+        string kiText = ki.ToString("0.##", CultureInfo.InvariantCulture);
+        string explanation = hasPublishedGain
             ? ""
             : "the published plot used KI 0.06; flow-go's default of 0.6 overshoots more, so flow-go's plots do not "
                 + "show its default controller";
         RunSpec spec = CruiseNetwork.Build(nodes: 7, seed: 1, views: 200, ki);
         ErrorCurve curve = CruiseNetwork.Run(spec, Stretches, node: 0);
         yield return ValidationResult.Exact(
-            new Target($"030-peak-KI{set}", $"largest error, KI {set}, s", Figure030, Expected: 1.49, Margin: 0.05),
-            curve.Max(From, To))
+            new Target($"030-peak-KI{kiText}", $"largest error, KI {kiText}, s", Figure030, Expected: 1.49,
+                Margin: 0.05),
+            curve.Max(FirstResponseView, LastResponseView))
             .NotIndependent(WhyPeak);
         yield return ValidationResult.Exact(
-            new Target($"030-undershoot-KI{set}", $"smallest error, KI {set}, s", Figure030, Expected: -0.58,
+            new Target($"030-undershoot-KI{kiText}", $"smallest error, KI {kiText}, s", Figure030, Expected: -0.58,
                 Margin: 0.06),
-            curve.Min(From, To), why);
+            curve.Min(FirstResponseView, LastResponseView), explanation);
     }
 
-    private static IEnumerable<ValidationResult> CompareWithNoise(Swing[] swings)
+    private static IEnumerable<ValidationResult> CompareWithNoise(Swing[] responses)
     {
         yield return ValidationResult.Of(new Target("028-peak", "largest error, s", Figure028, Expected: 1.5,
             Margin: 0.2),
-            [.. swings.Select(run => run.Peak)],
+            [.. responses.Select(run => run.Peak)],
             "noise raises the peak, and the published plot does not state its noise level").NotIndependent(WhyPeak);
         yield return ValidationResult.Of(
             new Target("028-undershoot", "smallest error after it, s", Figure028, Expected: -0.6, Margin: 0.2),
-            [.. swings.Select(run => run.Undershoot)]);
+            [.. responses.Select(run => run.Undershoot)]);
         yield return ValidationResult.Of(
             new Target("028-steady", "share of views 100 to 390 with an error beyond 0.2 s", Figure028, Expected: 0,
                 Margin: 0.1),
-            [.. swings.Select(run => run.Unsteady)]);
+            [.. responses.Select(run => run.Unsteady)]);
     }
 
     /// <summary>The largest and smallest error after the long views, in seconds, and the share of later views whose
     /// error exceeds 0.2 s.</summary>
     internal sealed record Swing(double Peak, double Undershoot, double Unsteady)
     {
-        public static Swing Of(ErrorCurve curve) => new(curve.Max(From, To), curve.Min(From, To),
-            curve.Share(CruiseNetwork.Origin + 100, CruiseNetwork.Origin + 390, error => error is > 0.2 or < -0.2));
+        public static Swing Of(ErrorCurve curve) => new(curve.Max(FirstResponseView, LastResponseView),
+            curve.Min(FirstResponseView, LastResponseView),
+            curve.Share(CruiseNetwork.FirstPlottedView + 100, CruiseNetwork.FirstPlottedView
+                + 390, error => error is > 0.2 or < -0.2));
     }
 }

@@ -6,11 +6,11 @@ internal sealed class DeadlineClaim : IPublishedFigures
 {
     private const string Source = "working group, 2024-04-25";
 
-    private static readonly int[] Percents = [0, 5, 10, 15, 20, 25, 33];
+    private static readonly int[] FaultyPercents = [0, 5, 10, 15, 20, 25, 33];
 
-    private static readonly int[] Claimed = [10, 15];
+    private static readonly int[] ClaimedPercents = [10, 15];
 
-    private static readonly string[] Kinds = ["off", "late", "half and half"];
+    private static readonly string[] FaultKinds = ["off", "late", "half and half"];
 
     private static readonly string[] Header =
     [
@@ -37,12 +37,13 @@ internal sealed class DeadlineClaim : IPublishedFigures
     {
         Func<DeadlineRow> healthy = DeadlineRow.Schedule(queue, percent: 0, "off");
         Dictionary<string, Func<DeadlineRow>[]> faultyRows = [];
-        foreach (string fault in Kinds)
-            faultyRows[fault] = [.. Percents.Skip(1).Select(percent => DeadlineRow.Schedule(queue, percent, fault))];
+        foreach (string fault in FaultKinds)
+            faultyRows[fault] =
+                [.. FaultyPercents.Skip(1).Select(percent => DeadlineRow.Schedule(queue, percent, fault))];
         Func<DeadlineRow>[] claimed =
         [
-            .. from fault in Kinds
-               from percent in Claimed
+            .. from fault in FaultKinds
+               from percent in ClaimedPercents
                select DeadlineRow.Schedule(queue, percent, fault, hasGossip: true),
         ];
         return () =>
@@ -52,33 +53,33 @@ internal sealed class DeadlineClaim : IPublishedFigures
     private static FamilyResult Compare(
         DeadlineRow[] claimed, DeadlineRow healthy, Func<string, IEnumerable<DeadlineRow>> faultyRows)
     {
-        List<string> rows =
+        List<string> lines =
         [
             "With gossip:", "", .. Header, .. claimed.Select(row => row.ToText()),
             "", "A wider range, with direct delivery:", "", .. Header,
         ];
         List<string> answers = [];
-        foreach (string fault in Kinds)
+        foreach (string fault in FaultKinds)
         {
             List<DeadlineRow> series = [healthy, .. faultyRows(fault)];
             // All series share the healthy row, so only the first prints it.
-            rows.AddRange(series.Skip(answers.Count == 0 ? 0 : 1).Select(row => row.ToText()));
-            answers.Add(DeadlineRow.Answer(fault, series));
+            lines.AddRange(series.Skip(answers.Count == 0 ? 0 : 1).Select(row => row.ToText()));
+            answers.Add(DeadlineRow.DescribeTolerance(fault, series));
         }
 
-        return new FamilyResult([.. claimed.Select(CompareWithClaim)], [.. rows, "", Answer(answers)]);
+        return new FamilyResult([.. claimed.Select(CompareWithClaim)], [.. lines, "", Conclusion(answers)]);
     }
 
     private static ValidationResult CompareWithClaim(DeadlineRow row)
     {
         string percent = row.Percent.ToString(CultureInfo.InvariantCulture);
         return ValidationResult.OfShare(
-            new Target($"deadline-{row.How.Replace(' ', '-')}-{percent}",
-                $"share of epochs on time with {percent} % {row.How}", Source, Expected: 1, Margin: 0.2, Decimals: 2),
+            new Target($"deadline-{row.Fault.Replace(' ', '-')}-{percent}",
+                $"share of epochs on time with {percent} % {row.Fault}", Source, Expected: 1, Margin: 0.2, Decimals: 2),
                 row.OnTime, row.Runs);
     }
 
-    private static string Answer(List<string> answers) =>
+    private static string Conclusion(List<string> answers) =>
         $"Tolerated share by fault: {string.Join("; ", answers)}. The working group claims 10 % (conservative) to 15 "
         + "%. The table holds for this model: node placement and processing times are assumptions, faulty nodes are "
         + "spread over the committee, and there are no other faults. With offline nodes the deadline is missed because "

@@ -26,9 +26,9 @@ internal sealed class EpochLosses : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<RunFigures[]> healthy = Runs(queue, "", views: 1000, seeds: 10);
-        Func<RunFigures[]> ordinary = Runs(queue, "outages: ordinary", views: 3000, seeds: 20);
-        Func<RunFigures[]> tenOffline = Runs(queue,
+        Func<RunFigures[]> healthy = ScheduleRuns(queue, "", views: 1000, seeds: 10);
+        Func<RunFigures[]> ordinary = ScheduleRuns(queue, "outages: ordinary", views: 3000, seeds: 20);
+        Func<RunFigures[]> tenOffline = ScheduleRuns(queue,
             "faults: [ { crash: { role: consensus, count: 10 }, during: 0s.. } ]", views: 1000, seeds: 10);
         return () => Compare(healthy(), ordinary(), tenOffline());
     }
@@ -44,21 +44,21 @@ internal sealed class EpochLosses : IPublishedFigures
                     Margin: 1.4, Decimals: 2),
                 ValuesOf(healthy, FinalizedChain.LostViews))
                 .AsUnlike("this run has no outages, which is the default, and a real network always has some")
-                .About(failed, "without outages"),
+                .AsValueOf(failed, "without outages"),
             ValidationResult.Of(
                 new Target("lost-views-ordinary", "the same with ordinary outages", Source, Expected: 1.64, Margin: 0.3,
                     Decimals: 2),
                 ValuesOf(ordinary, FinalizedChain.LostViews)).AsFit("the outage rate is fitted on this value")
-                .About(failed, "with ordinary outages"),
+                .AsValueOf(failed, "with ordinary outages"),
             ValidationResult.Of(
                 new Target("march-2025-blocks", "blocks per second while an operator's nodes were offline",
                 March, Expected: 1, Margin: 0.05), ValuesOf(tenOffline, BlockRate.Rate))
                 .AsFit("the number of offline nodes is not published; 10 of 94 is fitted on this value")
-                .About(new MeasuredQuantity(March, "block rate")),
+                .AsValueOf(new MeasuredQuantity(March, "block rate")),
             ValidationResult.Of(
                 new Target("march-2025-view-time", "mean view time in that period, s", March, Expected: 0.8,
                     Margin: 0.001, Decimals: 4),
-                ValuesOf(tenOffline, ViewTimes.Mean)).About(new MeasuredQuantity(March, "view time")),
+                ValuesOf(tenOffline, ViewTimes.Mean)).AsValueOf(new MeasuredQuantity(March, "view time")),
         ], Table(healthy, ordinary, tenOffline));
     }
 
@@ -66,7 +66,7 @@ internal sealed class EpochLosses : IPublishedFigures
     {
         double failedIfOffline = ValuesOf(tenOffline, FinalizedChain.LostViews).Average();
         // The columns are the epoch, the date of its end, its views and its blocks.
-        (string Year, double Lost)[] epochs = [.. OwnFile.Rows("epochs-mainnet.csv")
+        (string Year, double Lost)[] epochs = [.. EmbeddedFile.Rows("epochs-mainnet.csv")
             .Select(row => (Year: row[1].Text[..4], FailedPerThousand(views: row[2].Text, blocks: row[3].Text)))];
         string share = (epochs.Max(epoch => epoch.Lost) / failedIfOffline).ToString("P0", CultureInfo.InvariantCulture);
         return
@@ -92,18 +92,19 @@ internal sealed class EpochLosses : IPublishedFigures
         return 1000 * (viewCount - double.Parse(blocks, CultureInfo.InvariantCulture)) / viewCount;
     }
 
-    private static string Row(string what, double[] lost)
+    private static string Row(string label, double[] failedPerThousand)
     {
-        double[] ascending = [.. lost.Order()];
-        return FormattableString.Invariant($"| {what} | {lost.Length} | {BookedPauses.Median(ascending):F1} ")
+        double[] ascending = [.. failedPerThousand.Order()];
+        return FormattableString
+            .Invariant($"| {label} | {failedPerThousand.Length} | {RecordedPauses.Median(ascending):F1} ")
             + FormattableString.Invariant($"| {ascending[0]:F1} | {ascending[^1]:F1} |");
     }
 
-    private static Func<RunFigures[]> Runs(ValidationQueue queue, string trouble, int views, int seeds) =>
-        queue.Each(WrittenRuns.Build(string.Create(CultureInfo.InvariantCulture, $$"""
+    private static Func<RunFigures[]> ScheduleRuns(ValidationQueue queue, string faultKeys, int views, int seeds) =>
+        queue.Schedule(WrittenRuns.Build(string.Create(CultureInfo.InvariantCulture, $$"""
             profile: mainnet-2024
             nodes: { consensus: 94, collection: 0, execution: 0, verification: 0, access: 0 }
-            {{trouble}}
+            {{faultKeys}}
             epoch: { views: {{views}}, target-view-time: 800ms }
             seeds: 1..{{seeds}}
             duration: { epochs: 1 }

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Evidence.Validation;
 /// <summary>Compares soft finality with mainnet's EVM probes, which do not wait for a collection fetch.</summary>
 internal sealed class EvmLatency : IPublishedFigures
 {
-    private const string Gateway =
+    private const string GatewayCaveat =
         "the simulated time leaves out the gateway's own delay, which is unknown and would make it later still";
 
     private static readonly MeasuredQuantity Receipt = new("mainnet", "time to an EVM receipt");
@@ -34,7 +34,7 @@ internal sealed class EvmLatency : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<double[][]> runs = queue.Each(WrittenRuns.Build($$"""
+        Func<double[][]> runs = queue.Schedule(WrittenRuns.Build($$"""
             profile: mainnet-2025
             pipeline: { workload: { rate: {{TransactionLatency.FittedLoad}} }, switches: { access-fetch-interval: 0s } }
             epoch: { views: 1000, target-view-time: 800ms }
@@ -51,11 +51,12 @@ internal sealed class EvmLatency : IPublishedFigures
 
     private static FamilyResult Compare(double[][] runs)
     {
-        Month[] months = [.. OwnFile.Rows("probe-evm.csv").Select(row => Month.Of([.. row.Select(cell => cell.Text)]))];
-        Month all = months.Single(month => month.Name is ProbeSample.Pooled);
-        ValidationResult[] findings = [.. Retries.Zip(all.Shares, CompareQuantile)];
+        Month[] months =
+            [.. EmbeddedFile.Rows("probe-evm.csv").Select(row => Month.Of([.. row.Select(cell => cell.Text)]))];
+        Month allMonths = months.Single(month => month.Name is ProbeSample.AllMonths);
+        ValidationResult[] findings = [.. Retries.Zip(allMonths.Shares, CompareQuantile)];
         IEnumerable<string> caveats = findings
-            .Select((finding, i) => (finding, retry: Retries[i], share: all.Shares[i]))
+            .Select((finding, i) => (finding, retry: Retries[i], share: allMonths.Shares[i]))
             .Where(entry => entry.finding.Verdict == FigureVerdict.Agrees)
             .Select(entry =>
                 $"**The switch to quantiles yields the `agrees` of {entry.finding.Target.Id}.** As a share, the model "
@@ -76,15 +77,15 @@ internal sealed class EvmLatency : IPublishedFigures
         double[] QuantilesAt(double share) => [.. runs.Select(run => run[(int)(share * (run.Length - 1))])];
 
         string MeasuredCell(Retry retry, double share) =>
-            $"{Percent(share)} ({QuantityVerdict.Error(QuantilesAt(share).Average(), retry.Seconds)})";
+            $"{Percent(share)} ({QuantityVerdict.FormatError(QuantilesAt(share).Average(), retry.Seconds)})";
 
         ValidationResult CompareQuantile(Retry retry, double share)
         {
             string quantile = Invariant($"p{100 * share:0.0}");
             Target target = new($"evm-{retry.Name}-retry", $"{Receipt.Name}, {quantile}, s",
-                Invariant($"mainnet's EVM probes, n={all.Probes}"), retry.Seconds, ProbedLatency.DefaultMargin,
+                Invariant($"mainnet's EVM probes, n={allMonths.Probes}"), retry.Seconds, ProbedLatency.DefaultMargin,
                 Decimals: 2);
-            return ValidationResult.Of(target, QuantilesAt(share), Gateway).About(Receipt, quantile);
+            return ValidationResult.Of(target, QuantilesAt(share), GatewayCaveat).AsValueOf(Receipt, quantile);
         }
     }
 
@@ -108,8 +109,8 @@ internal sealed class EvmLatency : IPublishedFigures
     }
 
     /// <summary>Measures the time from each transaction's acceptance until it is finalized and executed.</summary>
-    /// <param name="from">The end of the warm-up.</param>
-    private sealed class ReceiptTimes(SimTime from) : IProbe
+    /// <param name="warmupEnd">The end of the warm-up.</param>
+    private sealed class ReceiptTimes(SimTime warmupEnd) : IProbe
     {
         private readonly List<(TransactionId Id, SimTime At)> accepted = [];
         private readonly Dictionary<TransactionId, SimTime> executed = [];
@@ -120,7 +121,7 @@ internal sealed class EvmLatency : IPublishedFigures
 
         public void On(in TraceEvent entry)
         {
-            if (entry.Notice is not Notice.StatusChanged changed || entry.At < from) return;
+            if (entry.Notice is not Notice.StatusChanged changed || entry.At < warmupEnd) return;
             if (changed.Status is TransactionStatus.Pending) accepted.Add((changed.TransactionId, entry.At));
             if (changed.Status is TransactionStatus.Executed) executed.TryAdd(changed.TransactionId, entry.At);
         }

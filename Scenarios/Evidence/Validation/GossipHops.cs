@@ -16,13 +16,13 @@ internal sealed class GossipHops : IPublishedFigures
     /// In the measurement of the Waku network, the sender flood-publishes: 53 of the 999 receivers (5.3 %) got its
     /// messages directly.
     /// </summary>
-    private const int Flooded = 53;
+    private const int FloodedPeers = 53;
 
     /// <summary>Shares of Waku's receivers by hop count.</summary>
     private static readonly (int Hops, double Share)[] WakuShares = [(2, 0.281), (3, 0.563), (4, 0.103)];
 
     /// <summary>The mesh parameters of both measurements; flow-go's <c>LowDegree</c> is 5 instead.</summary>
-    private static readonly GossipSpec Measured = new() { Degree = 6, LowDegree = 4, HighDegree = 12 };
+    private static readonly GossipSpec MeasuredMesh = new() { Degree = 6, LowDegree = 4, HighDegree = 12 };
 
     private static readonly MeasuredQuantity LastHop = new("Whiteblock's testbed", "last delivery hop");
     private static readonly MeasuredQuantity Degree = new("Waku's testbed", "mesh degree");
@@ -50,26 +50,27 @@ internal sealed class GossipHops : IPublishedFigures
         // Per seed, the hops from each sender to its farthest receiver.
         int[][] lastHops = [.. Meshes(WhiteblockNodes).Select(hops => hops.Select(from => from.Max()).ToArray())];
         (double Degree, int[] Hops)[] wakuMeshes =
-            [.. Meshes(WakuNodes).Select(hops => (MeanDegree(hops), AfterFloodPublish(hops, Flooded)))];
+            [.. Meshes(WakuNodes).Select(hops => (MeanDegree(hops), AfterFloodPublish(hops, FloodedPeers)))];
         return new FamilyResult(
         [
             ValidationResult.Of(new Target("hops-95-last", "last delivery hop, 95 nodes, mean over senders", Whiteblock,
                 Expected: 4, Margin: 0.5, Decimals: 2),
-                [.. lastHops.Select(senders => senders.Average())]).AsUnlike(Sparse).About(LastHop, "mean"),
+                [.. lastHops.Select(senders => senders.Average())]).AsUnlike(WhySparse).AsValueOf(LastHop, "mean"),
             ValidationResult.Of(
                 new Target("hops-95-last-4", "share of senders whose last delivery hop is 4", Whiteblock,
-                Expected: 0.95, Margin: 0.05), [.. lastHops.Select(senders => Share(senders, 4))]).AsUnlike(Sparse)
-                .About(LastHop, "share of 4"),
+                Expected: 0.95, Margin: 0.05), [.. lastHops.Select(senders => ShareWithHops(senders, 4))])
+                    .AsUnlike(WhySparse)
+                .AsValueOf(LastHop, "share of 4"),
             ValidationResult.Of(
                 new Target("mesh-degree-1000", "mean mesh degree, 1,000 nodes", "Waku, 2023", Expected: 6.129,
                     Margin: 0.31, Decimals: 2),
-                [.. wakuMeshes.Select(mesh => mesh.Degree)]).AsUnlike(WhyOutbound).About(Degree),
+                [.. wakuMeshes.Select(mesh => mesh.Degree)]).AsUnlike(WhyOutbound).AsValueOf(Degree),
             .. WakuShares.Select(step => ValidationResult.Of(
                 new Target(FormattableString.Invariant($"hops-1000-{step.Hops}"),
                     FormattableString.Invariant($"share of 999 receivers reached in exactly {step.Hops} hops"), Waku,
                     step.Share, Margin: SamplingError(step.Share)),
-                [.. wakuMeshes.Select(mesh => Share(mesh.Hops, step.Hops))]).AsUnlike(WhyOutbound)
-                .About(ByHop, FormattableString.Invariant($"hop {step.Hops}"))),
+                [.. wakuMeshes.Select(mesh => ShareWithHops(mesh.Hops, step.Hops))]).AsUnlike(WhyOutbound)
+                .AsValueOf(ByHop, FormattableString.Invariant($"hop {step.Hops}"))),
         ], []);
     };
 
@@ -93,7 +94,7 @@ internal sealed class GossipHops : IPublishedFigures
         return [.. receivers.Select(node => 1 + direct.Min(relay => hops[relay][node]))];
     }
 
-    private const string Sparse =
+    private const string WhySparse =
         "Whiteblock connected each node to only some peers, in Barabási–Albert graphs. The model, like flow-go, "
         + "connects all";
 
@@ -103,7 +104,8 @@ internal sealed class GossipHops : IPublishedFigures
 
     /// <summary>Per seed, the hop counts from every node to every node.</summary>
     private static IEnumerable<int[][]> Meshes(int nodes) =>
-        Enumerable.Range(1, Seeds).Select(seed => GossipMesh.HopCounts(nodes, Measured, (ulong)seed));
+        Enumerable.Range(1, Seeds).Select(seed => GossipMesh.HopCounts(nodes, MeasuredMesh, (ulong)seed));
 
-    private static double Share(int[] hops, int count) => (double)hops.Count(hop => hop == count) / hops.Length;
+    private static double ShareWithHops(int[] hops, int hopCount) =>
+        (double)hops.Count(hop => hop == hopCount) / hops.Length;
 }

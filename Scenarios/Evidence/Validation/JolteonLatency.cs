@@ -15,22 +15,23 @@ internal sealed class JolteonLatency : IPublishedFigures
     /// <summary>
     /// Measured latency by committee size at 10,000 transactions per second, with the testbed's v0.3.0.
     /// </summary>
-    private static readonly (int Nodes, double Seconds)[] Measured = [(50, 0.515), (20, 0.609), (10, 0.845)];
+    private static readonly (int Nodes, double Seconds)[] ReleaseLatencies = [(50, 0.515), (20, 0.609), (10, 0.845)];
 
     /// <summary>
     /// Measured latency by committee size at 20,000 transactions per second, with the Jolteon paper's code branch.
     /// </summary>
-    private static readonly (int Nodes, double Seconds)[] OfPaper = [(20, 0.385), (10, 0.373)];
+    private static readonly (int Nodes, double Seconds)[] PaperLatencies = [(20, 0.385), (10, 0.373)];
 
     /// <summary>
     /// Latency of ten nodes with some offline, at 10,000 transactions per second: mean and standard deviation of five
     /// runs.
     /// </summary>
-    private static readonly (int Offline, double Seconds, double Deviation)[] WithFaults =
+    private static readonly (int Offline, double Seconds, double Deviation)[] LatenciesWithFaults =
         [(1, 1.58, 0.34), (3, 6.82, 2.13)];
 
-    private static readonly MeasuredQuantity OfRelease = new("Jolteon's testbed, v0.3.0", "time to first commit");
-    private static readonly MeasuredQuantity OfBranch = OfRelease with { Network = "Jolteon's testbed, the paper" };
+    private static readonly MeasuredQuantity ReleaseQuantity = new("Jolteon's testbed, v0.3.0", "time to first commit");
+    private static readonly MeasuredQuantity PaperQuantity =
+        ReleaseQuantity with { Network = "Jolteon's testbed, the paper" };
 
     public string Id => "jolteon";
 
@@ -53,42 +54,46 @@ internal sealed class JolteonLatency : IPublishedFigures
         foreach (int nodes in (int[])[10, 20, 50])
         {
             Add($"JOLTEON-NET-{Text(nodes)}", $"first commit, network only, {Text(nodes)} nodes, s",
-                "half round trips", seconds: 0.3155, margin: 0.003, ByNetworkAlone(queue, nodes),
-                finding => finding with { Against = ReferenceKind.Mathematics });
+                "half round trips", seconds: 0.3155, margin: 0.003, ScheduleNetworkOnlyRuns(queue, nodes),
+                finding => finding with { ReferenceOverride = ReferenceKind.Mathematics });
         }
 
-        foreach ((int nodes, double seconds) in Measured)
+        foreach ((int nodes, double seconds) in ReleaseLatencies)
         {
             Add($"JOLTEON-{Text(nodes)}", $"first commit, {Text(nodes)} nodes, s", Testbed, seconds, 0.05 * seconds,
-                Runs(queue, nodes, ""),
+                ScheduleTestbedRuns(queue, nodes, ""),
                 finding => (nodes == 50 ? finding.AsFit(FitOfRelease) : finding.AsUnlike(BatchTransfer))
-                    .About(OfRelease, $"{Text(nodes)} nodes"));
+                    .AsValueOf(ReleaseQuantity, $"{Text(nodes)} nodes"));
         }
 
-        foreach ((int nodes, double seconds) in OfPaper)
+        foreach ((int nodes, double seconds) in PaperLatencies)
         {
             Add($"JOLTEON-PAPER-{Text(nodes)}", $"first commit, {Text(nodes)} nodes, 20,000 transactions per second, s",
-                "the paper's branch", seconds, 0.05 * seconds, Runs(queue, nodes, "processing: { validate: 30ms }"),
+                "the paper's branch", seconds, 0.05 * seconds,
+                ScheduleTestbedRuns(queue, nodes, "processing: { validate: 30ms }"),
                 finding => (nodes == 10 ? finding.AsFit(FitOfPaper) : finding.AsUnlike(TransferOfPaper))
-                    .About(OfBranch, $"{Text(nodes)} nodes"));
+                    .AsValueOf(PaperQuantity, $"{Text(nodes)} nodes"));
         }
 
-        foreach ((int off, double seconds, double deviation) in WithFaults)
+        foreach ((int offline, double seconds, double deviation) in LatenciesWithFaults)
         {
             // The last nodes of the ten are offline.
-            string names = string.Join(", ", Enumerable.Range(11 - off, off).Select(i => $"consensus-{i:D3}"));
+            string names = string.Join(", ", Enumerable.Range(11 - offline, offline).Select(i => $"consensus-{i:D3}"));
             Func<double[]> runs =
-                Runs(queue, 10, $"faults: [ {{ crash: {{ nodes: [{names}] }}, during: 0s.. }} ]");
-            Add($"JOLTEON-10-OFF-{Text(off)}", $"first commit, 10 nodes, {Text(off)} of them offline, s", Testbed,
-                seconds, deviation, runs, finding => finding.AsUnlike(off == 1 ? Backlog : LeaderOrder(runs()))
-                    .About(OfRelease, $"{Text(off)} of 10 offline"));
+                ScheduleTestbedRuns(queue, 10, $"faults: [ {{ crash: {{ nodes: [{names}] }}, during: 0s.. }} ]");
+            Add($"JOLTEON-10-OFF-{Text(offline)}", $"first commit, 10 nodes, {Text(offline)} of them offline, s",
+                Testbed,
+                seconds, deviation, runs,
+                finding => finding.AsUnlike(offline == 1 ? Backlog : DescribeLeaderOrder(runs()))
+                    .AsValueOf(ReleaseQuantity, $"{Text(offline)} of 10 offline"));
         }
 
         return () => new FamilyResult([.. findings.Select(finding => finding())], []);
 
-        void Add(string id, string what, string source, double seconds, double margin, Func<double[]> runs,
+        void Add(string id, string description, string source, double seconds, double margin, Func<double[]> runs,
             Func<ValidationResult, ValidationResult> classify) =>
-            findings.Add(() => classify(ValidationResult.Of(new Target(id, what, source, seconds, margin, Decimals: 4),
+            findings.Add(() =>
+                classify(ValidationResult.Of(new Target(id, description, source, seconds, margin, Decimals: 4),
                 runs())));
     }
 
@@ -111,11 +116,11 @@ internal sealed class JolteonLatency : IPublishedFigures
         "includes batch transfer; 0.33 s of the gap are those of JOLTEON-10, and the first block after a stall "
         + "carries ten seconds of batches";
 
-    private static string LeaderOrder(double[] runs) =>
+    private static string DescribeLeaderOrder(double[] runs) =>
         "includes batch transfer, and depends on the offline nodes' positions in the leader rotation, which are not "
         + FormattableString.Invariant($"published. Simulated rotations give {runs.Min():F1} to {runs.Max():F1} s");
 
-    private static Func<double[]> ByNetworkAlone(ValidationQueue queue, int nodes) => queue.Each(
+    private static Func<double[]> ScheduleNetworkOnlyRuns(ValidationQueue queue, int nodes) => queue.Schedule(
         WrittenRuns.Build($$"""
             profile: jolteon-aws
             nodes: { consensus: {{Text(nodes)}} }
@@ -125,11 +130,12 @@ internal sealed class JolteonLatency : IPublishedFigures
             duration: { views: 1000 }
             """), measured => measured[FinalityTimes.FirstMean.Name]!.Value, WarmupViews);
 
-    private static Func<double[]> Runs(ValidationQueue queue, int nodes, string keys) => queue.Each(
+    private static Func<double[]> ScheduleTestbedRuns(ValidationQueue queue, int nodes,
+        string extraKeys) => queue.Schedule(
         WrittenRuns.Build($$"""
             profile: jolteon-aws
             nodes: { consensus: {{Text(nodes)}} }
-            {{keys}}
+            {{extraKeys}}
             seeds: 1..40
             duration: { views: 300 }
             """), spec =>

@@ -37,56 +37,58 @@ internal sealed class MainnetFigures : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<RunFigures[]> now = Runs(queue, "mainnet-2024", 94, 800, "");
-        Func<RunFigures[]> slowSignatures = Runs(queue, "mainnet-2024", 94, 800, "",
+        Func<RunFigures[]> current = ScheduleRuns(queue, "mainnet-2024", 94, 800, "");
+        Func<RunFigures[]> slowSignatures = ScheduleRuns(queue, "mainnet-2024", 94, 800, "",
             "processing: { check-signature: 6.6ms }");
-        Func<RunFigures[]> before = Runs(queue, "mainnet-2024", 94, 1250, FlagsBeforeCrescendo);
-        Func<RunFigures[]> lowKiBefore = Runs(queue, "mainnet-2024", 94, 1250, $"{FlagsBeforeCrescendo}, {LowKi}");
-        Func<RunFigures[]> lowKiNow = Runs(queue, "mainnet-2024", 94, 800, LowKi);
-        Func<RunFigures[]> april2023 = Runs(queue, "mainnet-2023-april", 122, 1250, "");
+        Func<RunFigures[]> beforeCrescendo = ScheduleRuns(queue, "mainnet-2024", 94, 1250, FlagsBeforeCrescendo);
+        Func<RunFigures[]> lowKiBefore =
+            ScheduleRuns(queue, "mainnet-2024", 94, 1250, $"{FlagsBeforeCrescendo}, {LowKi}");
+        Func<RunFigures[]> lowKiNow = ScheduleRuns(queue, "mainnet-2024", 94, 800, LowKi);
+        Func<RunFigures[]> april2023 = ScheduleRuns(queue, "mainnet-2023-april", 122, 1250, "");
         (string Variant, Func<RunFigures[]> Runs)[] predicted =
         [
             ("94 nodes, signature checks take no time",
-                Runs(queue, "mainnet-2024", 94, 800, "", "processing: { check-signature: 0ms }")),
-            ("7 nodes", Runs(queue, "mainnet-2024", 7, 800, "")),
-            ("202 nodes", Runs(queue, "mainnet-2024", 202, 800, "")),
+                ScheduleRuns(queue, "mainnet-2024", 94, 800, "", "processing: { check-signature: 0ms }")),
+            ("7 nodes", ScheduleRuns(queue, "mainnet-2024", 7, 800, "")),
+            ("202 nodes", ScheduleRuns(queue, "mainnet-2024", 202, 800, "")),
         ];
-        return () => Compare(now(), slowSignatures(), before(), Reduction(lowKiBefore(), lowKiNow()), april2023(),
-            [.. predicted.Select(each => (each.Variant, each.Runs()))]);
+        return () =>
+            Compare(current(), slowSignatures(), beforeCrescendo(), Reduction(lowKiBefore(), lowKiNow()), april2023(),
+            [.. predicted.Select(prediction => (prediction.Variant, prediction.Runs()))]);
     }
 
-    private static FamilyResult Compare(RunFigures[] now, RunFigures[] slowSignatures, RunFigures[] before,
+    private static FamilyResult Compare(RunFigures[] current, RunFigures[] slowSignatures, RunFigures[] before,
         double[] lowKiReduction, RunFigures[] april2023, (string Variant, RunFigures[] Runs)[] predicted)
     {
         ValidationResult[] findings =
         [
             ValidationResult.Of(new Target("runtime-2024", "protocol runtime, s", Source, Expected: 0.218,
                 Margin: 0.011),
-                ValuesOf(now, PublicationDelays.ProtocolRuntime)).AsFit(Fitted).About(Runtime, "2024"),
+                ValuesOf(current, PublicationDelays.ProtocolRuntime)).AsFit(WhyFitted).AsValueOf(Runtime, "2024"),
             ValidationResult.Of(new Target("runtime-before-february-2024",
                 "the same with the former signature library, s", "derived", Expected: 0.53, Margin: 0.027),
-                ValuesOf(slowSignatures, PublicationDelays.ProtocolRuntime)).AsFit(Fitted)
-                .About(Runtime, "January 2024"),
+                ValuesOf(slowSignatures, PublicationDelays.ProtocolRuntime)).AsFit(WhyFitted)
+                .AsValueOf(Runtime, "January 2024"),
             ValidationResult.Of(
                 new Target("runtime-2023", "protocol runtime in April and May 2023, 122 nodes, s", Source,
                 Expected: 0.827, Margin: 0.041), ValuesOf(april2023, PublicationDelays.ProtocolRuntime),
-                Why2023).About(Runtime, "2023"),
+                Why2023).AsValueOf(Runtime, "2023"),
             ValidationResult.Of(new Target("finality-gain",
                 "reduction of median finalization time from τ0 1,250 to 800 ms, share", Source,
-                Expected: 0.36, Margin: 0.03), Reduction(before, now),
-                WhyGain) with { Against = ReferenceKind.Authors },
+                Expected: 0.36, Margin: 0.03), Reduction(before, current),
+                WhyGain) with { ReferenceOverride = ReferenceKind.Authors },
             ValidationResult.Of(new Target("finality-gain-KI0.06", "the same with KI 0.06, share", Source,
                 Expected: 0.36, Margin: 0.03),
-                lowKiReduction) with { Against = ReferenceKind.Authors },
+                lowKiReduction) with { ReferenceOverride = ReferenceKind.Authors },
             ValidationResult.Of(new Target("finality-gain-mean",
                 "reduction of mean time to first finalization, with the default KI, share", Source, Expected: 0.36,
                 Margin: 0.03),
-                Reduction(before, now, FinalityTimes.FirstMean)) with { Against = ReferenceKind.Authors },
+                Reduction(before, current, FinalityTimes.FirstMean)) with { ReferenceOverride = ReferenceKind.Authors },
         ];
-        return new FamilyResult(findings, Predictions(predicted, now));
+        return new FamilyResult(findings, Predictions(predicted, current));
     }
 
-    private const string Fitted =
+    private const string WhyFitted =
         "`check-signature` (1.5 ms) was fitted on these two values";
 
     private const string Why2023 =
@@ -107,25 +109,26 @@ internal sealed class MainnetFigures : IPublishedFigures
             (slow, fast) => 1 - fast / slow),
     ];
 
-    private static List<string> Predictions((string Variant, RunFigures[] Runs)[] predicted, RunFigures[] now) =>
+    private static List<string> Predictions((string Variant, RunFigures[] Runs)[] predicted, RunFigures[] current) =>
     [
         "Predictions without a published value:", "",
-        .. predicted.Select(each =>
-            $"- protocol runtime, {each.Variant}: {Mean(ValuesOf(each.Runs, PublicationDelays.ProtocolRuntime), 3)} s"),
-        $"- local timeouts, 94 nodes: {Mean(ValuesOf(now, ViewTimes.LocalTimeouts), 1)} per 1000 views; "
-            + $"views left by a TC: {Mean(ValuesOf(now, ViewTimes.LeftByTc), 1)}",
+        .. predicted.Select(prediction =>
+            $"- protocol runtime, {prediction.Variant}: {Mean(ValuesOf(prediction.Runs, PublicationDelays.ProtocolRuntime), 3)} s"),
+        $"- local timeouts, 94 nodes: {Mean(ValuesOf(current, ViewTimes.LocalTimeouts), 1)} per 1000 views; "
+            + $"views left by a TC: {Mean(ValuesOf(current, ViewTimes.LeftByTc), 1)}",
     ];
 
-    private static Func<RunFigures[]> Runs(ValidationQueue queue, string profile, int nodes, int tau, string parameters,
+    private static Func<RunFigures[]> ScheduleRuns(ValidationQueue queue, string profile, int nodes,
+        int targetViewMilliseconds, string parameters,
         string processing = "")
     {
         bool isLarge = nodes > 94;
-        return queue.Each(WrittenRuns.Build($$"""
+        return queue.Schedule(WrittenRuns.Build($$"""
             profile: {{profile}}
             nodes: { consensus: {{Text(nodes)}}, collection: 0, execution: 0, verification: 0, access: 0 }
             {{processing}}
             parameters: { {{parameters}} }
-            epoch: { views: {{(isLarge ? "300" : "1000")}}, target-view-time: {{Text(tau)}}ms }
+            epoch: { views: {{(isLarge ? "300" : "1000")}}, target-view-time: {{Text(targetViewMilliseconds)}}ms }
             seeds: 1..{{(isLarge ? "6" : "10")}}
             duration: { epochs: 1 }
             """), RunFigures.Of, warmupViews: 100);
@@ -162,21 +165,21 @@ internal sealed class SevenNodes : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<double[]> early = Runs(queue, "at-construction");
-        Func<double[]> now = Runs(queue, "at-publication");
+        Func<double[]> observedWhenBuilt = ScheduleRuns(queue, "at-construction");
+        Func<double[]> current = ScheduleRuns(queue, "at-publication");
         return () => new FamilyResult(
         [
             ValidationResult.Of(
                 new Target("own-block-early", "share below own target, own block observed when built", Source,
-                    Expected: 0.075, Margin: 0.025), early()).About(Shortfall),
+                    Expected: 0.075, Margin: 0.025), observedWhenBuilt()).AsValueOf(Shortfall),
             ValidationResult.Of(
                 new Target("own-block-now", "the same, observed when published: not below, so 0 to 5 % above",
                     "flow-go since then", Expected: -0.025, Margin: 0.025),
-                now()) with { Against = ReferenceKind.Authors },
+                current()) with { ReferenceOverride = ReferenceKind.Authors },
         ], []);
     }
 
-    private static Func<double[]> Runs(ValidationQueue queue, string observed) => queue.Each(
+    private static Func<double[]> ScheduleRuns(ValidationQueue queue, string observed) => queue.Schedule(
         WrittenRuns.Build($$"""
             profile: testnet-2024
             parameters: { constants: { observe-own-block: {{observed}} } }

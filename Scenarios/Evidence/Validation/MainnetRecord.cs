@@ -21,14 +21,14 @@ internal static class MainnetRecord
 
     public static IReadOnlyList<RecordedUpgrade> Upgrades { get; } =
     [
-        .. OwnFile.Rows("hcu-mainnet.csv").Select(row => new RecordedUpgrade(Date: row[0].Text,
-            HasService: row[4].Text is "service", PauseMinutes: Number(row[5].Text), Mishap: row[6].Text)),
+        .. EmbeddedFile.Rows("hcu-mainnet.csv").Select(row => new RecordedUpgrade(Date: row[0].Text,
+            HasService: row[4].Text is "service", PauseMinutes: ParseOptional(row[5].Text), Mishap: row[6].Text)),
     ];
 
     public static IReadOnlyList<RecordedIncident> Incidents { get; } =
     [
-        .. OwnFile.Rows("incidents-mainnet.csv").Select(row => new RecordedIncident(Date: row[0].Text,
-            Cause: row[1].Text, Minutes: Number(row[2].Text), Hcu: row[3].Text, Outcome: row[4].Text)),
+        .. EmbeddedFile.Rows("incidents-mainnet.csv").Select(row => new RecordedIncident(Date: row[0].Text,
+            Cause: row[1].Text, Minutes: ParseOptional(row[2].Text), Hcu: row[3].Text, Outcome: row[4].Text)),
     ];
 
     /// <summary>The upgrades of the period whose incidents were collected.</summary>
@@ -44,13 +44,13 @@ internal static class MainnetRecord
         [.. Forks.Where(incident => incident.Outcome is "halt")];
 
     /// <summary>The number of surveyed upgrades without an incident, with or without a ledger service.</summary>
-    public static int Uneventful(bool hasService)
+    public static int CountUneventful(bool hasService)
     {
         int upgrades = Surveyed.Count(upgrade => upgrade.HasService == hasService);
         int forks = Forks.Count(fork => Surveyed.First(upgrade => upgrade.Date == fork.Hcu).HasService == hasService);
         return upgrades - forks;
     }
 
-    private static double? Number(string text) =>
+    private static double? ParseOptional(string text) =>
         text.Length == 0 ? null : double.Parse(text, CultureInfo.InvariantCulture);
 }

@@ -15,7 +15,7 @@ internal sealed class OfflineLeaders : IPublishedFigures
     /// <summary>The equivalence margin where the expected value is zero.</summary>
     private const double MinMargin = 0.001;
 
-    private static readonly int[] Offline = [0, 1, 2, 3, 4];
+    private static readonly int[] OfflineCounts = [0, 1, 2, 3, 4];
 
     public string Id => "offline-leaders";
 
@@ -31,14 +31,15 @@ internal sealed class OfflineLeaders : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        (int Offline, Func<Observed[]> Runs)[] cases = [.. Offline.Select(offline => (offline, Runs(queue, offline)))];
+        (int Offline, Func<Observed[]> Runs)[] cases =
+            [.. OfflineCounts.Select(offline => (offline, ScheduleRuns(queue, offline)))];
         return () => new FamilyResult([.. cases.SelectMany(entry => Compare(entry.Offline, entry.Runs()))], []);
     }
 
-    private static Func<Observed[]> Runs(ValidationQueue queue, int offline)
+    private static Func<Observed[]> ScheduleRuns(ValidationQueue queue, int offline)
     {
         RunSpec[] specs = [.. Enumerable.Range(1, Seeds).Select(seed => Spec((ulong)seed, offline))];
-        return queue.Each(specs, spec =>
+        return queue.Schedule(specs, spec =>
         {
             var observer = new RunObserver(new RunKey("", "", spec.Seed), spec, ValidationQueue.WarmupViews);
             var finality = new FirstFinality();
@@ -52,20 +53,24 @@ internal sealed class OfflineLeaders : IPublishedFigures
 
     private static IEnumerable<ValidationResult> Compare(int offline, Observed[] results)
     {
-        string p = ((double)offline / Nodes).ToString("0.##", CultureInfo.InvariantCulture);
-        yield return CreateResult("VIEW", "mean view time, s", p, 0.005, results.Select(run => run.ViewTime));
-        yield return CreateResult("RATE", "finalized blocks per second", p, 0.01, results.Select(run => run.BlockRate));
-        yield return CreateResult("FIN", "publication to finality, s", p, 0.02, results.Select(run => run.Finality));
-        yield return CreateResult("TO1000", "views left by TC, per 1000", p, 0.05, results.Select(run => run.Timeouts));
+        string offlineShare = ((double)offline / Nodes).ToString("0.##", CultureInfo.InvariantCulture);
+        yield return CreateResult("VIEW", "mean view time, s", offlineShare, 0.005,
+            results.Select(run => run.ViewTime));
+        yield return CreateResult("RATE", "finalized blocks per second", offlineShare, 0.01,
+            results.Select(run => run.BlockRate));
+        yield return CreateResult("FIN", "publication to finality, s", offlineShare, 0.02,
+            results.Select(run => run.Finality));
+        yield return CreateResult("TO1000", "views left by TC, per 1000", offlineShare, 0.05,
+            results.Select(run => run.Timeouts));
     }
 
-    private static ValidationResult CreateResult(string kind, string what, string p,
-        double margin, IEnumerable<double> runs)
+    private static ValidationResult CreateResult(string kind, string description, string offlineShare,
+        double relativeMargin, IEnumerable<double> runs)
     {
-        string row = $"LDR-{kind}-flow-cc-{p}";
-        double expected = ClosedForms.Value(row);
-        var target = new Target(row, $"{what}, {p} offline", "closed form", expected,
-            Math.Max(MinMargin, margin * expected), Decimals: 4);
+        string id = $"LDR-{kind}-flow-cc-{offlineShare}";
+        double expected = ClosedForms.Value(id);
+        var target = new Target(id, $"{description}, {offlineShare} offline", "closed form", expected,
+            Math.Max(MinMargin, relativeMargin * expected), Decimals: 4);
         return ValidationResult.Of(target, [.. runs]);
     }
 
@@ -79,14 +84,14 @@ internal sealed class OfflineLeaders : IPublishedFigures
         const ulong EpochSeconds = EpochViews * 4 / 5;
         RunSpec spec = IdealNetwork.Build(Nodes, seed, Views,
             new EpochTiming(FirstView: default, new View(EpochViews - 1), EpochSeconds, EpochSeconds));
-        SimDuration tau = SimDuration.FromMilliseconds(800);
+        SimDuration viewTime = SimDuration.FromMilliseconds(800);
         return spec with
         {
             Parameters = new Parameters(
                 // The timeout never backs off.
                 spec.Parameters.Pacemaker with { HappyPathMaxRoundFailures = 1_000_000 },
-                spec.Parameters.CruiseControl with { MinViewDuration = tau, MaxViewDuration = tau }),
-            NodeFaults = offline == 0 ? [] : [IdealNetwork.Off(Nodes, offline)],
+                spec.Parameters.CruiseControl with { MinViewDuration = viewTime, MaxViewDuration = viewTime }),
+            NodeFaults = offline == 0 ? [] : [IdealNetwork.KeepOffline(Nodes, offline)],
         };
     }
 

@@ -35,13 +35,14 @@ internal sealed class PauseBacktest : IPublishedFigures
             double[] manualPauses = byHand(), immediatePauses = atOnce();
             return Compare(
                 MedianRestartMinutes(manualPauses),
-                new Fit("loading", "time to load the state", BookedPauses.InProcess, Decimals: 0, Shifted(manualPauses),
+                new PauseModel("loading", "time to load the state", RecordedPauses.InProcess, Decimals: 0,
+                    Shifted(manualPauses),
                     "the pauses of 5 and 12 min are outside the interval: the time to load the state is not constant"),
-                new Fit("return", "median time until a node is back", BookedPauses.InProcess, Decimals: 0,
+                new PauseModel("return", "median time until a node is back", RecordedPauses.InProcess, Decimals: 0,
                     Scaled(manualPauses),
                     "all misses are recorded as 5 min, from October 2024 to April 2025. 17 of 22 is about 80 %, but "
                     + "the sample is too small to show that within the margin"),
-                new Fit("reach", "time to reach the service", BookedPauses.Service, Decimals: 2,
+                new PauseModel("reach", "time to reach the service", RecordedPauses.Service, Decimals: 2,
                     Shifted(immediatePauses), "identical values are no evidence"));
         };
     }
@@ -55,96 +56,99 @@ internal sealed class PauseBacktest : IPublishedFigures
         const ulong MedianDraw = 1UL << 63;
         double assumedMinutes =
             OperatorSpec.Assumed.SwapDelay.Value(MedianDraw) / (60.0 * SimDuration.NanosecondsPerSecond);
-        double recordedPause = BookedPauses.Median(BookedPauses.InProcess.Minutes);
-        double simulatedPause = BookedPauses.Median([.. byHand.Order()]);
+        double recordedPause = RecordedPauses.Median(RecordedPauses.InProcess.Minutes);
+        double simulatedPause = RecordedPauses.Median([.. byHand.Order()]);
         return assumedMinutes * recordedPause / simulatedPause;
     }
 
-    private static FamilyResult Compare(double restartMinutes, params Fit[] fits)
+    private static FamilyResult Compare(double restartMinutes, params PauseModel[] models)
     {
         List<string> notes =
         [
-            "| update | recorded, min | " + string.Join(" | ", fits.Select(fit => fit.Fitted)) + " |",
-            $"|---|---|{string.Concat(fits.Select(_ => "---|"))}",
+            "| update | recorded, min | " + string.Join(" | ", models.Select(model => model.FittedConstant)) + " |",
+            $"|---|---|{string.Concat(models.Select(_ => "---|"))}",
         ];
-        foreach (BookedPauses regime in fits.Select(fit => fit.Booked).Distinct())
+        foreach (RecordedPauses period in models.Select(model => model.Recorded).Distinct())
         {
-            for (int i = 0; i < regime.Updates.Count; i++)
+            for (int i = 0; i < period.Upgrades.Count; i++)
             {
-                string[] cells = [.. fits.Select(fit => fit.Booked == regime ? fit.Interval(regime, i).ToText() : "")];
+                string[] cells =
+                    [.. models.Select(model => model.Recorded == period ? model.Interval(period, i).ToText() : "")];
                 notes.Add(string.Create(CultureInfo.InvariantCulture,
-                    $"| {regime.Updates[i].Date} | {regime.Updates[i].Minutes} | {string.Join(" | ", cells)} |"));
+                    $"| {period.Upgrades[i].Date} | {period.Upgrades[i].Minutes} | {string.Join(" | ", cells)} |"));
             }
         }
 
         notes.Add("");
         notes.Add("Some values repeat: ten of the 22 are recorded as 9 min, and all with the service are equal, "
             + "so a pause is often predicted from itself. Excluding updates recorded with the previous one's value, "
-            + string.Join(", ", fits.Select(DescribeCoverageWithoutRepeats)) + ".");
+            + string.Join(", ", models.Select(DescribeCoverageWithoutRepeats)) + ".");
         notes.Add("");
         notes.Add(string.Create(CultureInfo.InvariantCulture,
             $"Fitted on all updates without the service, half of the nodes are back after {restartMinutes:F1} min. ")
             + "`flowsim brief` uses that value for manual restarts.");
-        return new FamilyResult([.. fits.Select(CreateResult)], notes);
+        return new FamilyResult([.. models.Select(CreateResult)], notes);
     }
 
-    private static string DescribeCoverageWithoutRepeats(Fit fit)
+    private static string DescribeCoverageWithoutRepeats(PauseModel model)
     {
-        BookedPauses distinct = fit.Booked.WithoutRepeats;
-        if (distinct.Updates.Count == 1) return $"nothing is left to predict `{fit.Name}` from";
+        RecordedPauses distinct = model.Recorded.WithoutRepeats;
+        if (distinct.Upgrades.Count == 1) return $"nothing is left to predict `{model.Name}` from";
         return string.Create(CultureInfo.InvariantCulture,
-            $"{fit.CountCovered(distinct)} of {distinct.Updates.Count} are covered by `{fit.Name}`");
+            $"{model.CountCovered(distinct)} of {distinct.Upgrades.Count} are covered by `{model.Name}`");
     }
 
-    private static ValidationResult CreateResult(Fit fit) => ValidationResult.OfShare(
-        new Target($"backtest-{fit.Name}", $"recorded pauses inside the 80 % interval; fitted: {fit.Fitted}",
-            string.Create(CultureInfo.InvariantCulture, $"agendas of onflow/flow, {fit.Booked.Updates.Count} updates"),
-            NominalCoverage, Margin, Decimals: 2), fit.CountCovered(fit.Booked), fit.Booked.Updates.Count,
-        fit.Explanation).About(new MeasuredQuantity("mainnet", "coverage of predicted HCU pauses"), fit.Name);
+    private static ValidationResult CreateResult(PauseModel model) => ValidationResult.OfShare(
+        new Target($"backtest-{model.Name}",
+            $"recorded pauses inside the 80 % interval; fitted: {model.FittedConstant}",
+            string.Create(CultureInfo.InvariantCulture,
+                $"agendas of onflow/flow, {model.Recorded.Upgrades.Count} updates"),
+            NominalCoverage, Margin, Decimals: 2), model.CountCovered(model.Recorded), model.Recorded.Upgrades.Count,
+        model.Explanation).AsValueOf(new MeasuredQuantity("mainnet", "coverage of predicted HCU pauses"), model.Name);
 
     /// <summary>Shifts the pauses by a constant to a given median.</summary>
     private static Func<double, double[]> Shifted(double[] pauses)
     {
-        double median = BookedPauses.Median([.. pauses.Order()]);
+        double median = RecordedPauses.Median([.. pauses.Order()]);
         return targetMedian => [.. pauses.Select(pause => pause + targetMedian - median)];
     }
 
     /// <summary>Scales the pauses to a given median.</summary>
     private static Func<double, double[]> Scaled(double[] pauses)
     {
-        double median = BookedPauses.Median([.. pauses.Order()]);
+        double median = RecordedPauses.Median([.. pauses.Order()]);
         return targetMedian => [.. pauses.Select(pause => pause * targetMedian / median)];
     }
 
     /// <summary>A model of the upgrade pause with one fitted constant.</summary>
-    /// <param name="Fitted">The fitted constant, in words.</param>
-    /// <param name="Booked">The upgrades that it applies to.</param>
+    /// <param name="FittedConstant">The fitted constant, in words.</param>
+    /// <param name="Recorded">The upgrades that it applies to.</param>
     /// <param name="Decimals">Decimal places of the recorded minutes.</param>
-    /// <param name="Pauses">The simulated pauses, fitted to a given median.</param>
+    /// <param name="PausesWithMedian">The simulated pauses, fitted to a given median.</param>
     /// <param name="Explanation">Why recorded pauses fall outside the prediction intervals.</param>
-    private sealed record Fit(string Name, string Fitted, BookedPauses Booked, int Decimals,
-        Func<double, double[]> Pauses, string Explanation)
+    private sealed record PauseModel(string Name, string FittedConstant, RecordedPauses Recorded, int Decimals,
+        Func<double, double[]> PausesWithMedian, string Explanation)
     {
         /// <summary>How many upgrades lie within their leave-one-out prediction interval.</summary>
-        public int CountCovered(BookedPauses updates) =>
-            Enumerable.Range(0, updates.Updates.Count).Count(i => Interval(updates, i).IsCovered);
+        public int CountCovered(RecordedPauses recorded) =>
+            Enumerable.Range(0, recorded.Upgrades.Count).Count(i => Interval(recorded, i).IsCovered);
 
         /// <summary>One upgrade's prediction interval, fitted on the others.</summary>
-        public Interval Interval(BookedPauses updates, int leftOut)
+        public Interval Interval(RecordedPauses recorded, int leftOut)
         {
             double[] others =
-                [.. updates.Updates.Where((_, i) => i != leftOut).Select(update => update.Minutes).Order()];
-            double[] pauses = Pauses(BookedPauses.Median(others));
+                [.. recorded.Upgrades.Where((_, i) => i != leftOut).Select(upgrade => upgrade.Minutes).Order()];
+            double[] pauses = PausesWithMedian(RecordedPauses.Median(others));
             double Quantile(double probability) => Math.Round(RunQuantile.Of(pauses, probability)!.Value, Decimals);
             return new Interval(Quantile((1 - NominalCoverage) / 2), Quantile((1 + NominalCoverage) / 2),
-                updates.Updates[leftOut].Minutes);
+                recorded.Upgrades[leftOut].Minutes);
         }
     }
 
     /// <summary>A prediction interval and the recorded value.</summary>
-    private readonly record struct Interval(double Low, double High, double Booked)
+    private readonly record struct Interval(double Low, double High, double Recorded)
     {
-        public bool IsCovered => Low <= Booked && Booked <= High;
+        public bool IsCovered => Low <= Recorded && Recorded <= High;
 
         public string ToText() =>
             string.Create(CultureInfo.InvariantCulture, $"{Low} to {High}{(IsCovered ? "" : ", missed")}");
@@ -154,20 +158,20 @@ internal sealed class PauseBacktest : IPublishedFigures
 /// <summary>A mainnet HCU and its recorded execution pause.</summary>
 /// <param name="Minutes">The pause, in whole minutes until execution nodes got a ledger service, and to 0.01 min
 /// afterwards.</param>
-internal sealed record BookedPause(string Date, double Minutes);
+internal sealed record RecordedPause(string Date, double Minutes);
 
 /// <summary>The recorded execution pauses of mainnet's HCUs, in minutes (Scenarios/Data).</summary>
-/// <param name="Updates">The upgrades, by date.</param>
-internal sealed record BookedPauses(IReadOnlyList<BookedPause> Updates)
+/// <param name="Upgrades">The upgrades, by date.</param>
+internal sealed record RecordedPauses(IReadOnlyList<RecordedPause> Upgrades)
 {
     /// <summary>Upgrades with in-process execution state, until 2026-02-13.</summary>
-    public static BookedPauses InProcess { get; } = Read(hasService: false);
+    public static RecordedPauses InProcess { get; } = Read(hasService: false);
 
     /// <summary>Upgrades with a ledger service, from 2026-02-24.</summary>
-    public static BookedPauses Service { get; } = Read(hasService: true);
+    public static RecordedPauses Service { get; } = Read(hasService: true);
 
     /// <summary>The pauses, ascending.</summary>
-    public IReadOnlyList<double> Minutes { get; } = [.. Updates.Select(update => update.Minutes).Order()];
+    public IReadOnlyList<double> Minutes { get; } = [.. Upgrades.Select(upgrade => upgrade.Minutes).Order()];
 
     public double Mean => Minutes.Average();
 
@@ -175,8 +179,8 @@ internal sealed record BookedPauses(IReadOnlyList<BookedPause> Updates)
         Math.Sqrt(Minutes.Sum(minutes => (minutes - Mean) * (minutes - Mean)) / (Minutes.Count - 1));
 
     /// <summary>Excludes pauses equal to the previous one: possibly a customary value, or a copied row.</summary>
-    public BookedPauses WithoutRepeats => new([.. Updates.Where((update, i) =>
-        i == 0 || update.Minutes != Updates[i - 1].Minutes)]);
+    public RecordedPauses WithoutRepeats => new([.. Upgrades.Where((upgrade, i) =>
+        i == 0 || upgrade.Minutes != Upgrades[i - 1].Minutes)]);
 
     /// <summary>Mean, median and range as text, as in <c>8.32; 9.00 (5.00 to 13.00, n=22)</c>.</summary>
     public string ToText() => string.Create(CultureInfo.InvariantCulture,
@@ -185,7 +189,7 @@ internal sealed record BookedPauses(IReadOnlyList<BookedPause> Updates)
     public static double Median(IReadOnlyList<double> ascending) =>
         (ascending[(ascending.Count - 1) / 2] + ascending[ascending.Count / 2]) / 2;
 
-    private static BookedPauses Read(bool hasService) => new([.. MainnetRecord.Upgrades
+    private static RecordedPauses Read(bool hasService) => new([.. MainnetRecord.Upgrades
         .Where(upgrade => upgrade.HasService == hasService && upgrade.PauseMinutes is not null)
-        .Select(upgrade => new BookedPause(upgrade.Date, upgrade.PauseMinutes!.Value))]);
+        .Select(upgrade => new RecordedPause(upgrade.Date, upgrade.PauseMinutes!.Value))]);
 }

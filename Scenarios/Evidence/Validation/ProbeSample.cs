@@ -30,17 +30,17 @@ internal sealed record ProbedLatency(string Id, string Name, IReadOnlyList<Metri
 /// <summary>A selection of one network's probes, whose quantiles are in Data/probe-quantiles.csv.</summary>
 /// <param name="Sample">Its name in that file.</param>
 /// <param name="Name">Its name in the report.</param>
-/// <param name="Prefix">Starts the ids of its values.</param>
-internal sealed record ProbeSample(string Network, string Sample, string Name, string Prefix)
+/// <param name="IdPrefix">Starts the ids of its values.</param>
+internal sealed record ProbeSample(string Network, string Sample, string Name, string IdPrefix)
 {
     /// <summary>The month of the rows that pool all months.</summary>
-    public const string Pooled = "all";
+    public const string AllMonths = "all";
 
     /// <summary>The equivalence margin of a 99th percentile, as a share of it.</summary>
     private const double TailMargin = 0.15;
 
     /// <summary>The measured quantiles of all months together.</summary>
-    public ProbedMonth Measured(ProbedLatency latency) => Months(latency).Single(month => month.Name is Pooled);
+    public ProbedMonth Measured(ProbedLatency latency) => Months(latency).Single(month => month.Name is AllMonths);
 
     /// <summary>One finding per quantile, against all months together.</summary>
     public IEnumerable<ValidationResult> Compare(ProbedLatency latency, RunFigures[] runs, string explanation = "")
@@ -48,35 +48,35 @@ internal sealed record ProbeSample(string Network, string Sample, string Name, s
         ProbedMonth measured = Measured(latency);
         foreach ((int i, double seconds) in measured.Quantiles.Index())
         {
-            string quantile = Invariant($"p{PipelineMetrics.Probabilities[i] * 100:0}");
-            Target target = new($"{Prefix}{latency.Id}-{quantile}", $"{latency.Name}, {quantile}, s",
+            string quantile = Invariant($"p{PipelineMetrics.QuantileLevels[i] * 100:0}");
+            Target target = new($"{IdPrefix}{latency.Id}-{quantile}", $"{latency.Name}, {quantile}, s",
                 Invariant($"{Name}, n={measured.Probes}"), seconds,
                 quantile is "p99" ? Math.Round(TailMargin * seconds, 2) : latency.Margin);
             yield return ValidationResult.Of(target, [.. runs.Select(run => run[latency.Metrics[i]])], explanation)
-                .About(new MeasuredQuantity(Name, latency.Name), quantile);
+                .AsValueOf(new MeasuredQuantity(Name, latency.Name), quantile);
         }
     }
 
     /// <summary>A Markdown table of each month's quantiles, and the error of the simulated ones.</summary>
-    public IEnumerable<string> ByMonth(RunFigures[] runs, params ProbedLatency[] latencies) =>
+    public IEnumerable<string> MonthlyTable(RunFigures[] runs, params ProbedLatency[] latencies) =>
     [
         $"By month, {Name}: measured seconds, and the error of the simulated value.", "",
         "| quantity | month | n | p10 | p50 | p90 | p99 |", "|---|---|---|---|---|---|---|",
         .. from latency in latencies
            from month in Months(latency)
            let cells = month.Quantiles.Zip(latency.Metrics, (seconds, metric) =>
-               Invariant($"{seconds:F2} ({QuantityVerdict.Error(runs.Average(run => run[metric]), seconds)})"))
+               Invariant($"{seconds:F2} ({QuantityVerdict.FormatError(runs.Average(run => run[metric]), seconds)})"))
            select Invariant($"| {latency.Name} | {month.Name} | {month.Probes} | {string.Join(" | ", cells)} |"),
     ];
 
     /// <summary>Reads a latency's rows. The columns are network, sample, quantity, month, n and the
     /// quantiles.</summary>
-    private IEnumerable<ProbedMonth> Months(ProbedLatency latency) => OwnFile.Rows("probe-quantiles.csv")
+    private IEnumerable<ProbedMonth> Months(ProbedLatency latency) => EmbeddedFile.Rows("probe-quantiles.csv")
         .Where(row => (row[0].Text, row[1].Text, row[2].Text).Equals((Network, Sample, latency.Id)))
         .Select(row => new ProbedMonth(row[3].Text, int.Parse(row[4].Text, CultureInfo.InvariantCulture),
             [.. row.Skip(5).Select(cell => double.Parse(cell.Text, CultureInfo.InvariantCulture))]));
 }
 
 /// <summary>The probes of one month.</summary>
-/// <param name="Quantiles">Seconds, at <see cref="PipelineMetrics.Probabilities"/>.</param>
+/// <param name="Quantiles">Seconds, at <see cref="PipelineMetrics.QuantileLevels"/>.</param>
 internal sealed record ProbedMonth(string Name, int Probes, IReadOnlyList<double> Quantiles);

@@ -24,15 +24,15 @@ internal sealed record QuantityVerdict(
     [
         .. from entry in families
            from finding in entry.Result.Findings
-           where (finding.Against ?? entry.Family.ReferenceKind) == ReferenceKind.Measurements
-           let quantity = finding.Quantity ?? new MeasuredQuantity(finding.Target.Source, finding.Target.What)
+           where (finding.ReferenceOverride ?? entry.Family.ReferenceKind) == ReferenceKind.Measurements
+           let quantity = finding.Quantity ?? new MeasuredQuantity(finding.Target.Source, finding.Target.Description)
            group (Finding: finding, Family: entry.Family.Id) by quantity into values
            select new QuantityVerdict(values.Key, [.. values.Select(value => value.Finding)],
                [.. values.Select(value => value.Family).Distinct()]),
     ];
 
     /// <summary>A simulated value's signed error in percent of the measured one; both values if that is 0.</summary>
-    public static string Error(double simulated, double measured)
+    public static string FormatError(double simulated, double measured)
     {
         if (double.IsNaN(simulated)) return "not simulated";
         if (measured == 0) return Invariant($"{simulated:0.##} vs 0");
@@ -40,9 +40,9 @@ internal sealed record QuantityVerdict(
     }
 
     /// <summary>Each value's error, with its own verdict where that is not the quantity's.</summary>
-    public string Errors() => string.Join("; ", Values.Select(value =>
+    public string FormatErrors() => string.Join("; ", Values.Select(value =>
     {
-        string error = $"{value.Label} {Error(value.Simulated.Value, value.Target.Expected)}".TrimStart();
-        return value.Verdict == Verdict ? error : $"{error} ({ValidationReport.Word(value.Verdict)})";
+        string error = $"{value.Label} {FormatError(value.Simulated.Value, value.Target.Expected)}".TrimStart();
+        return value.Verdict == Verdict ? error : $"{error} ({ValidationReport.FormatVerdict(value.Verdict)})";
     }));
 }

@@ -24,11 +24,11 @@ internal sealed class QuorumDelays : IPublishedFigures
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
         (int Nodes, Func<double[]> Runs)[] cases =
-            [.. ((int[])[4, 10, 50, 94]).Select(nodes => (nodes, Runs(queue, nodes)))];
+            [.. ((int[])[4, 10, 50, 94]).Select(nodes => (nodes, ScheduleRuns(queue, nodes)))];
         return () => Compare([.. cases.Select(entry => (entry.Nodes, entry.Runs()))]);
     }
 
-    private static Func<double[]> Runs(ValidationQueue queue, int nodes) => queue.Each(
+    private static Func<double[]> ScheduleRuns(ValidationQueue queue, int nodes) => queue.Schedule(
         [.. Enumerable.Range(1, Seeds).Select(seed => Spec(nodes, (ulong)seed))],
         measured => measured[ViewTimes.Mean.Name]!.Value);
 
@@ -37,13 +37,13 @@ internal sealed class QuorumDelays : IPublishedFigures
         List<ValidationResult> findings = [];
         foreach ((int nodes, double[] runs) in cases)
         {
-            string row = string.Create(CultureInfo.InvariantCulture, $"VIEW-ERL2-{nodes}");
-            double expected = ClosedForms.Value(row);
+            string id = string.Create(CultureInfo.InvariantCulture, $"VIEW-ERL2-{nodes}");
+            double expected = ClosedForms.Value(id);
             Target published =
-                new(row, $"mean view time, {nodes} nodes, s", "closed form", expected, Margin: 0.03 * expected);
+                new(id, $"mean view time, {nodes} nodes, s", "closed form", expected, Margin: 0.03 * expected);
             findings.Add(ValidationResult.Of(published, runs, WhyPublishedDiffers));
             double refined = RefinedViewTime(nodes);
-            Target withOwnLeg = new($"{row}-own-leg", "the same, including the delay to the next leader, s",
+            Target withOwnLeg = new($"{id}-own-leg", "the same, including the delay to the next leader, s",
                 "closed form", refined, Margin: 0.03 * refined);
             findings.Add(ValidationResult.Of(withOwnLeg, runs, WhyRefinedDiffers));
         }
@@ -72,8 +72,8 @@ internal sealed class QuorumDelays : IPublishedFigures
         for (double t = Step / 2; t < IntegrationLimit; t += Step)
         {
             double twoHopCdf = 1 - Math.Exp(-t) * (1 + t);
-            double otherLeaderCdf = (1 - Math.Exp(-t)) * AtLeast(quorum - 2, nodes - 2, twoHopCdf);
-            double sameLeaderCdf = AtLeast(quorum - 1, nodes - 1, twoHopCdf);
+            double otherLeaderCdf = (1 - Math.Exp(-t)) * BinomialTail(quorum - 2, nodes - 2, twoHopCdf);
+            double sameLeaderCdf = BinomialTail(quorum - 1, nodes - 1, twoHopCdf);
             // The mean is the integral of 1 - CDF. The next leader is the same node with probability 1/n.
             mean += Step * (1 - otherLeaderCdf + (otherLeaderCdf - sameLeaderCdf) / nodes);
         }
@@ -82,7 +82,7 @@ internal sealed class QuorumDelays : IPublishedFigures
     }
 
     /// <summary>The binomial upper tail probability.</summary>
-    private static double AtLeast(int successes, int trials, double chance)
+    private static double BinomialTail(int successes, int trials, double chance)
     {
         double sum = 0;
         double term = Math.Pow(chance, trials);

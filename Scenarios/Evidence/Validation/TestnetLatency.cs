@@ -6,19 +6,19 @@ namespace FlowSim.Scenarios.Evidence.Validation;
 /// <c>Executed</c>, <c>Sealed</c> and <c>Balance</c> are the kinds of <see cref="ProbedLatency"/>.</summary>
 internal sealed class TestnetLatency : IPublishedFigures
 {
-    private const string ServeCall =
+    private const string WhyNotIndependent =
         "this time includes the client's own requests, and `serve-call` is fitted on the same client's calls to "
         + "mainnet. So these values can miss, but a match is no evidence";
 
-    private const string Fetch =
+    private const string WhyLongTail =
         "the simulated tail is too long. The wait for a collection grows with the load, so a lower load than the "
         + "assumed one would explain it. The load was not adjusted";
 
-    private const string SlowDays = "FlowSim has no model of testnet's slow days, whose cause is unknown";
+    private const string WhySlowDaysDiffer = "FlowSim has no model of testnet's slow days, whose cause is unknown";
 
-    private static readonly ProbeSample All = new("testnet", "all", "testnet on all days", "testnet-");
-    private static readonly ProbeSample Calm = new("testnet", "calm", "testnet on calm days", "testnet-calm-");
-    private static readonly ProbeSample Slow = new("testnet", "slow", "testnet on slow days", "testnet-slow-");
+    private static readonly ProbeSample AllDays = new("testnet", "all", "testnet on all days", "testnet-");
+    private static readonly ProbeSample CalmDays = new("testnet", "calm", "testnet on calm days", "testnet-calm-");
+    private static readonly ProbeSample SlowDayProbes = new("testnet", "slow", "testnet on slow days", "testnet-slow-");
 
     public string Id => "testnet";
 
@@ -41,7 +41,7 @@ internal sealed class TestnetLatency : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<RunFigures[]> runs = queue.Each(WrittenRuns.Build($$"""
+        Func<RunFigures[]> runs = queue.Schedule(WrittenRuns.Build($$"""
             profile: testnet-2026
             pipeline: { switches: { access-fetch-interval: 1s } }
             epoch: { views: 2000, target-view-time: 500ms }
@@ -53,24 +53,25 @@ internal sealed class TestnetLatency : IPublishedFigures
 
     private static FamilyResult Compare(RunFigures[] runs) => new(
     [
-        .. Calm.Compare(Executed, runs, Fetch), .. Seals(Calm, runs),
-        .. All.Compare(Submission, runs, ServeCall).Select(finding => finding.NotIndependent(ServeCall)),
-        .. All.Compare(Executed, runs, SlowDays), .. Seals(All, runs, SlowDays),
+        .. CalmDays.Compare(Executed, runs, WhyLongTail), .. CompareSeals(CalmDays, runs),
+        .. AllDays.Compare(Submission, runs, WhyNotIndependent)
+            .Select(finding => finding.NotIndependent(WhyNotIndependent)),
+        .. AllDays.Compare(Executed, runs, WhySlowDaysDiffer), .. CompareSeals(AllDays, runs, WhySlowDaysDiffer),
     ],
     [
-        .. Calm.ByMonth(runs, Executed, Sealed, Balance), "",
+        .. CalmDays.MonthlyTable(runs, Executed, Sealed, Balance), "",
         "August had no calm day. A month's p99 rests on its few slowest probes. Calm days are not free of incidents: "
             + "on three of them in April, seven probes took from 45 s to 15 min.", "",
-        .. Slow.ByMonth(runs, Executed, Sealed),
+        .. SlowDayProbes.MonthlyTable(runs, Executed, Sealed),
     ]);
 
     /// <summary>The time to seal, as status requests and balances show it.</summary>
-    private static IEnumerable<ValidationResult> Seals(ProbeSample sample,
+    private static IEnumerable<ValidationResult> CompareSeals(ProbeSample sample,
         RunFigures[] runs, string explanation = "")
     {
         MeasuredQuantity timeToSeal = new(sample.Name, Sealed.Name);
         IEnumerable<ValidationResult> byBalance = sample.Compare(Balance, runs, explanation)
-            .Select(finding => finding.About(timeToSeal, $"balance {finding.Label}"));
+            .Select(finding => finding.AsValueOf(timeToSeal, $"balance {finding.Label}"));
         return sample.Compare(Sealed, runs, explanation).Concat(byBalance);
     }
 }

@@ -15,9 +15,9 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     private const string WorkingGroup = "working group, 2024";
 
-    private const string ByOperator = "role-placement=by-operator";
+    private const string ByOperatorVariant = "role-placement=by-operator";
 
-    private const string NoApprovals = "approvals=none-on-some-nodes";
+    private const string NoApprovalsVariant = "approvals=none-on-some-nodes";
 
     /// <summary>
     /// Transactions per second, fitted so that the median <c>told-executed</c> latency matches mainnet's
@@ -34,23 +34,24 @@ internal sealed class TransactionLatency : IPublishedFigures
     private const string LoadFit =
         $"the load ({FittedLoad} transactions per second) is fitted on the median of these probes, with the timeouts";
 
-    private const string LongTail =
+    private const string WhyLongTail =
         "the simulated tail is too long. It grows with the load (see below), so the load or the model may be wrong";
 
-    private const string LateSeals = "FlowSim lacks mainnet's fastest seals, for an unknown reason. Seals without "
+    private const string WhyLateSeals = "FlowSim lacks mainnet's fastest seals, for an unknown reason. Seals without "
         + "approvals may explain them, and node placement the median (see below). Execution and verification times "
         + "are assumed constants";
 
-    private const string ShareFit = $"in the variant `{NoApprovals}`, 30 % of the consensus nodes require no "
+    private const string ShareFit = $"in the variant `{NoApprovalsVariant}`, 30 % of the consensus nodes require no "
         + "approvals. That share has no source: it was chosen from 20, 30, 50 and 100 % on these same probes "
         + "(onflow/flow-latency-test, April to August 2025). So these rows do not show that mainnet sealed that way";
 
-    private const string Timeouts = "the simulated requests never hang, so a match here would be chance. The rows "
+    private const string WhyTimeoutsDiffer =
+        "the simulated requests never hang, so a match here would be chance. The rows "
         + "without timeouts have the verdict";
 
     private static readonly ProbeSample AllProbes = new("mainnet", "all", "mainnet, all probes", "");
 
-    private static readonly ProbeSample Answered =
+    private static readonly ProbeSample ProbesWithoutTimeouts =
         new("mainnet", "no-timeouts", "mainnet without client timeouts", "no-timeouts-");
 
     public string Id => "transactions";
@@ -73,11 +74,11 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
-        Func<RunFigures[]> current = Runs(queue, 800, "", load: "5");
-        Func<RunFigures[]> before = Runs(queue, 1250, FlagsBeforeCrescendo, load: "5");
-        Func<RunFigures[]> fitted = Runs(queue, 800, "", FittedLoad);
-        Func<RunFigures[]> byOperator = Runs(queue, 800, "", FittedLoad, ByOperator);
-        Func<RunFigures[]> noApprovals = Runs(queue, 800, "", FittedLoad, NoApprovals);
+        Func<RunFigures[]> current = ScheduleRuns(queue, 800, "", load: "5");
+        Func<RunFigures[]> before = ScheduleRuns(queue, 1250, FlagsBeforeCrescendo, load: "5");
+        Func<RunFigures[]> fitted = ScheduleRuns(queue, 800, "", FittedLoad);
+        Func<RunFigures[]> byOperator = ScheduleRuns(queue, 800, "", FittedLoad, ByOperatorVariant);
+        Func<RunFigures[]> noApprovals = ScheduleRuns(queue, 800, "", FittedLoad, NoApprovalsVariant);
         return () => Compare(before(), current(), fitted(), byOperator(), noApprovals());
     }
 
@@ -86,57 +87,61 @@ internal sealed class TransactionLatency : IPublishedFigures
     {
         List<ValidationResult> findings =
         [
-            .. FittedOnMedian(Answered.Compare(Executed, fitted, LongTail), LoadFit),
-            .. Answered.Compare(Sealed, fitted, LateSeals),
+            .. FittedOnMedian(ProbesWithoutTimeouts.Compare(Executed, fitted, WhyLongTail), LoadFit),
+            .. ProbesWithoutTimeouts.Compare(Sealed, fitted, WhyLateSeals),
             SealAfterExecution(fitted),
             .. WithoutApprovals(noApprovals),
             .. FittedOnMedian(AllProbes.Compare(Submission, fitted, ServeCallFit), ServeCallFit),
             .. AllProbes.Compare(Executed, fitted).Concat(AllProbes.Compare(Sealed, fitted))
-                .Select(finding => finding.AsUnlike(Timeouts)),
+                .Select(finding => finding.AsUnlike(WhyTimeoutsDiffer)),
         ];
         findings.Add(ValidationResult.Of(new Target("tx-finality-gain",
             "reduction of time to finality from τ0 1,250 to 800 ms, share; projected 15 to 18 %",
             WorkingGroup, Expected: 0.165, Margin: 0.015),
             Reduction(before, current, PipelineMetrics.TimeToFinality[P50])) with
-        { Against = ReferenceKind.Authors });
+        { ReferenceOverride = ReferenceKind.Authors });
         findings.Add(ValidationResult.Of(new Target("tx-consensus-finality-gain",
             "reduction of block finalization time in the same runs, share", WorkingGroup, Expected: 0.36, Margin: 0.03),
             Reduction(before, current, FinalityTimes.P50),
             "see finality-gain: the default KI of 0.6 oscillates at 800 ms") with
-        { Against = ReferenceKind.Authors });
+        { ReferenceOverride = ReferenceKind.Authors });
         return new FamilyResult(findings,
         [
-            DescribeClientTimeouts(), "", .. Answered.ByMonth(fitted, Executed, Sealed), "",
+            DescribeClientTimeouts(), "", .. ProbesWithoutTimeouts.MonthlyTable(fitted, Executed, Sealed), "",
             .. VariantTable(fitted, byOperator, current), .. MedianTable(before, current),
         ]);
     }
 
     /// <summary>Marks the median as fitted. The other quantiles can then refute the model, but not support it.
     /// </summary>
-    private static IEnumerable<ValidationResult> FittedOnMedian(IEnumerable<ValidationResult> quantiles, string fit) =>
-        quantiles.Select(finding => finding.Label is "p50" ? finding.AsFit(fit) : finding.NotIndependent(fit));
+    private static IEnumerable<ValidationResult> FittedOnMedian(IEnumerable<ValidationResult> quantiles,
+        string explanation) =>
+        quantiles.Select(finding => finding.Label is "p50" ? finding.AsFit(explanation)
+            : finding.NotIndependent(explanation));
 
     /// <summary>The time to seal as a quantity of its own, so that it cannot hide the miss of the defaults.</summary>
     private static IEnumerable<ValidationResult> WithoutApprovals(RunFigures[] runs)
     {
-        ProbeSample sample = Answered with { Prefix = "no-approvals-" };
+        ProbeSample sample = ProbesWithoutTimeouts with { IdPrefix = "no-approvals-" };
         ProbedLatency latency = Sealed with { Name = $"{Sealed.Name} if some nodes require no approvals" };
         return sample.Compare(latency, runs).Select(finding => finding.AsFit(ShareFit));
     }
 
     private static ValidationResult SealAfterExecution(RunFigures[] runs) => ValidationResult.Of(
-        new Target("told-sealed-after-executed", "median time to seal minus median time to execution, s", Answered.Name,
-            Answered.Measured(Sealed).Quantiles[P50] - Answered.Measured(Executed).Quantiles[P50], DefaultMargin),
+        new Target("told-sealed-after-executed", "median time to seal minus median time to execution, s",
+            ProbesWithoutTimeouts.Name,
+            ProbesWithoutTimeouts.Measured(Sealed).Quantiles[P50] - ProbesWithoutTimeouts
+                .Measured(Executed).Quantiles[P50], DefaultMargin),
         [.. runs.Select(run => run[Sealed.Metrics[P50]] - run[Executed.Metrics[P50]])],
         "the difference of two other rows, so no further evidence")
-        .About(new MeasuredQuantity(Answered.Name, Sealed.Name), "p50 after execution");
+        .AsValueOf(new MeasuredQuantity(ProbesWithoutTimeouts.Name, Sealed.Name), "p50 after execution");
 
     private static string DescribeClientTimeouts()
     {
-        int all = AllProbes.Measured(Sealed).Probes;
-        int slow = all - Answered.Measured(Sealed).Probes;
+        int probeCount = AllProbes.Measured(Sealed).Probes;
+        int timedOut = probeCount - ProbesWithoutTimeouts.Measured(Sealed).Probes;
         return string.Create(CultureInfo.InvariantCulture,
-                $"**Client timeouts.** {slow} of the {all:N0} probes ({100.0 * slow / all:F1} %) took over 30 s. ")
+                $"**Client timeouts.** {timedOut} of the {probeCount:N0} probes ({100.0 * timedOut / probeCount:F1} %) took over 30 s. ")
             + "The probe's library, FCL, aborts a request after 30 s and retries 1 s later. 74 of these probes ended "
             + "31.0 to 31.25 s after their first status request, and 17 one poll later. All learned of execution and "
             + "seal at once, and the EVM probes of the same hours were as fast as usual. So one status request hung, "
@@ -145,7 +150,7 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     private static string[] VariantTable(RunFigures[] fitted, RunFigures[] byOperator, RunFigures[] current) =>
     [
-        $"The variant `{ByOperator}` puts the largest operator's collection, verification and execution nodes in one "
+        $"The variant `{ByOperatorVariant}` puts the largest operator's collection, verification and execution nodes in one "
             + "region, at its shares of 2022. It is an assumption, chosen after the miss was known, so it has no "
             + "verdict.",
         "", "| latency, s | model | p10 | p50 | p90 | p99 |", "|---|---|---|---|---|---|",
@@ -183,13 +188,13 @@ internal sealed class TransactionLatency : IPublishedFigures
     private static double[] Reduction(RunFigures[] before, RunFigures[] after, MetricDefinition metric) =>
         [.. ValuesOf(before, metric).Zip(ValuesOf(after, metric), (slow, fast) => 1 - fast / slow)];
 
-    private static Func<RunFigures[]> Runs(
-        ValidationQueue queue, int tau, string parameters, string load, string? variant = null) =>
-        queue.Each(WrittenRuns.Build($$"""
+    private static Func<RunFigures[]> ScheduleRuns(
+        ValidationQueue queue, int targetViewMilliseconds, string parameters, string load, string? variant = null) =>
+        queue.Schedule(WrittenRuns.Build($$"""
             profile: mainnet-2025
             pipeline: { workload: { rate: {{load}} } }
             parameters: { {{parameters}} }
-            epoch: { views: 1000, target-view-time: {{tau.ToString(CultureInfo.InvariantCulture)}}ms }
+            epoch: { views: 1000, target-view-time: {{targetViewMilliseconds.ToString(CultureInfo.InvariantCulture)}}ms }
             seeds: 1..6
             duration: { views: 300 }
             """, variant), RunFigures.Of, warmupViews: 30);

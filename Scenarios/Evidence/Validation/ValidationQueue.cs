@@ -12,7 +12,7 @@ using FlowSim.Specs;
 namespace FlowSim.Scenarios.Evidence.Validation;
 
 /// <summary>Job queue for a validation family's runs, which execute in parallel. A family first schedules its runs, and
-/// gets for each batch a function that returns the values once <see cref="DoAll"/> has finished.</summary>
+/// gets for each batch a function that returns the values once <see cref="RunAll"/> has finished.</summary>
 /// <remarks>
 /// Jobs are delegates and cannot be serialized, so each worker process rebuilds the queue from the family.
 /// </remarks>
@@ -39,9 +39,9 @@ internal sealed partial class ValidationQueue : IWork
     /// <param name="extract">Extracts the value from a measured run.</param>
     /// <param name="warmupViews">Views at the start that no metric counts.</param>
     /// <returns>The values in spec order, once all runs are done.</returns>
-    public Func<T[]> Each<T>(
+    public Func<T[]> Schedule<T>(
         IReadOnlyList<RunSpec> specs, Func<Measurement, T> extract, ulong warmupViews = WarmupViews) =>
-        Each(specs, spec =>
+        Schedule(specs, spec =>
         {
             var observer = new RunObserver(new RunKey("validation", "", spec.Seed), spec, warmupViews);
             RunResult result = Run(spec, observer);
@@ -51,16 +51,16 @@ internal sealed partial class ValidationQueue : IWork
     /// <summary>Schedules the same work for every spec.</summary>
     /// <param name="work">Returns a value or a record of values, possibly from another process.</param>
     /// <returns>The values in spec order, once all work is done.</returns>
-    public Func<T[]> Each<T>(IReadOnlyList<RunSpec> specs, Func<RunSpec, T> work)
+    public Func<T[]> Schedule<T>(IReadOnlyList<RunSpec> specs, Func<RunSpec, T> work)
     {
-        int first = jobs.Count;
-        var json = (JsonTypeInfo<Boxed<T>>)FigureJson.Default.GetTypeInfo(typeof(Boxed<T>))!;
+        int firstJob = jobs.Count;
+        var typeInfo = (JsonTypeInfo<Boxed<T>>)FigureJson.Default.GetTypeInfo(typeof(Boxed<T>))!;
         jobs.AddRange(specs.Select(spec =>
-            (Func<string>)(() => JsonSerializer.Serialize(new Boxed<T>(work(spec)), json))));
+            (Func<string>)(() => JsonSerializer.Serialize(new Boxed<T>(work(spec)), typeInfo))));
         return () =>
         [
-            .. results.Skip(first).Take(specs.Count)
-                .Select(result => JsonSerializer.Deserialize(result, json)!.Value),
+            .. results.Skip(firstJob).Take(specs.Count)
+                .Select(result => JsonSerializer.Deserialize(result, typeInfo)!.Value),
         ];
     }
 
@@ -79,14 +79,14 @@ internal sealed partial class ValidationQueue : IWork
     /// <param name="family">The family that scheduled it.</param>
     /// <param name="workers">The number of parallel runs.</param>
     /// <exception cref="WorkFailedException">A work item failed.</exception>
-    public void DoAll(string family, int workers, CancellationToken cancel)
+    public void RunAll(string family, int workers, CancellationToken cancel)
     {
         results = new string[jobs.Count];
         using WorkerPool pool = new(WorkOrder.Of(Kind, family), this, workers);
-        pool.Share(jobs.Count, (slot, i, stop) =>
+        pool.Distribute(jobs.Count, (slot, job, stop) =>
         {
-            Reply reply = slot.Do(i.ToString(CultureInfo.InvariantCulture), $"a run for {family}", stop);
-            results[i] = reply.Result ?? throw new WorkFailedException(reply.Failure!);
+            Reply reply = slot.Do(job.ToString(CultureInfo.InvariantCulture), $"a run for {family}", stop);
+            results[job] = reply.Result ?? throw new WorkFailedException(reply.Failure!);
             return true;
         }, cancel);
     }
@@ -130,11 +130,11 @@ internal static class WrittenRuns
 }
 
 /// <summary>An embedded validation file: a scenario, or a table of published data.</summary>
-internal static class OwnFile
+internal static class EmbeddedFile
 {
     public static InputFile Read(string name)
     {
-        using Stream stream = typeof(OwnFile).Assembly.GetManifestResourceStream(name)!;
+        using Stream stream = typeof(EmbeddedFile).Assembly.GetManifestResourceStream(name)!;
         using MemoryStream copy = new();
         stream.CopyTo(copy);
         return InputFile.Of(name, copy.ToArray());

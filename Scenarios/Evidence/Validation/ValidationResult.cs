@@ -23,11 +23,12 @@ internal enum FigureVerdict
 
 /// <summary>A reference value, published or from a closed form.</summary>
 /// <param name="Id">A unique name.</param>
-/// <param name="What">The quantity, with its unit.</param>
+/// <param name="Description">The quantity, with its unit.</param>
 /// <param name="Expected">Its value.</param>
 /// <param name="Margin">The equivalence margin.</param>
 /// <param name="Decimals">Decimals to print.</param>
-internal sealed record Target(string Id, string What, string Source, double Expected, double Margin, int Decimals = 3);
+internal sealed record Target(string Id, string Description, string Source, double Expected, double Margin,
+    int Decimals = 3);
 
 /// <summary>A validation result: a reference value compared with FlowSim's.</summary>
 /// <param name="Target">The reference value.</param>
@@ -73,10 +74,10 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
     }
 
     /// <summary>The kind of reference; null to use the validation family's default.</summary>
-    public ReferenceKind? Against { get; init; }
+    public ReferenceKind? ReferenceOverride { get; init; }
 
     /// <summary>The test's verdict, which marking the value as fitted or not comparable leaves unchanged.</summary>
-    internal FigureVerdict Tested { get; } = Verdict;
+    internal FigureVerdict TestVerdict { get; } = Verdict;
 
     /// <summary>Whether it is a proportion, with an asymmetric CI.</summary>
     internal bool IsShare { get; init; }
@@ -106,8 +107,8 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
     public ValidationResult AsFit() => this with { Verdict = FigureVerdict.Fit };
 
     /// <summary>Marks a value that a model constant was fitted on.</summary>
-    /// <param name="constant">Names the constant and its data.</param>
-    internal ValidationResult AsFit(string constant) => AsFit() with { Explanation = constant };
+    /// <param name="explanation">Names the constant and its data.</param>
+    internal ValidationResult AsFit(string explanation) => AsFit() with { Explanation = explanation };
 
     /// <summary>
     /// Changes the verdict <c>Agrees</c> to <c>Fit</c>, for a value from the same data as a model input. Such a value
@@ -123,7 +124,7 @@ internal sealed record ValidationResult(Target Target, Estimate Simulated, Figur
 
     /// <summary>Assigns this value to a measured quantity, whose values share one verdict in the report's
     /// summary.</summary>
-    internal ValidationResult About(MeasuredQuantity quantity, string label = "") =>
+    internal ValidationResult AsValueOf(MeasuredQuantity quantity, string label = "") =>
         this with { Quantity = quantity, Label = label };
 
     private static FigureVerdict VerdictOf(Target target, double[] runs, Estimate estimate)

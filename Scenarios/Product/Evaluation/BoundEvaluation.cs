@@ -14,7 +14,7 @@ namespace FlowSim.Scenarios.Evaluation;
 internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
 {
     /// <summary>Every bound in each set and condition that has runs, the expectations first.</summary>
-    public IReadOnlyList<BoundResult> All => [.. OverAllRuns, .. JudgeInEachCondition(Limits)];
+    public IReadOnlyList<BoundResult> All => [.. ExpectationsOverAllRuns, .. JudgeInEachCondition(JudgeLimits)];
 
     /// <summary>The messages on the expectations that the command's own runs do not meet.</summary>
     public IReadOnlyList<string> FailureMessages
@@ -22,7 +22,8 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
         get
         {
             if (StatusOfMiss is ResultStatus.Ok) return [];
-            return [.. OverSelectedRuns.SelectMany(bound => Expected.Lines(scenarioRuns.Scenario, bound))
+            return [.. ExpectationsOverSelectedRuns
+                .SelectMany(bound => Expected.DescribeMiss(scenarioRuns.Scenario, bound))
                 .Select(line => line.Text)];
         }
     }
@@ -32,10 +33,11 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
     {
         get
         {
-            ILookup<int, SetCheck> checks = OverAllRuns.ToLookup(bound => bound.Entry, bound => bound.Check);
+            ILookup<int, SetCheck> checks =
+                ExpectationsOverAllRuns.ToLookup(bound => bound.Entry, bound => bound.Check);
             return scenarioRuns.Scenario.Expectations.Select((expectation, i) =>
             {
-                int runs = checks[i].Sum(set => set.Runs.Count), misses = checks[i].Sum(set => set.Failing.Count);
+                int runs = checks[i].Sum(set => set.Runs.Count), misses = checks[i].Sum(set => set.FailingRuns.Count);
                 return new ExpectationResult(
                     expectation.Metric, expectation.Set, expectation.Min, expectation.Max, runs, misses)
                 { Than = expectation.Than, HasConditions = expectation.HasConditions };
@@ -48,33 +50,37 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
     private ResultStatus StatusOfMiss =>
         scenarioRuns.Scenario.Grid is null || scenarioRuns.IsStudy ? ResultStatus.CheckFailed : ResultStatus.Ok;
 
-    private BoundResult[] OverAllRuns => field ??= JudgeInEachCondition(Expectations);
+    private BoundResult[] ExpectationsOverAllRuns => field ??= JudgeInEachCondition(JudgeExpectations);
 
-    private BoundResult[] OverSelectedRuns =>
-        field ??= JudgeInEachCondition(variant => Expectations(variant.OnlyRequested));
+    private BoundResult[] ExpectationsOverSelectedRuns =>
+        field ??= JudgeInEachCondition(variant => JudgeExpectations(variant.OnlyRequested));
 
     /// <summary>Judges a scenario's expectations in some of its runs.</summary>
-    /// <param name="paired">Given a reference set, returns the runs including that set's; null to use
+    /// <param name="runsWithReference">Given a reference set, returns the runs including that set's; null to use
     /// <paramref name="variant"/> as it is.</param>
-    public static IEnumerable<BoundResult> Expectations(
-        Scenario scenario, VariantRuns variant, Func<string, VariantRuns>? paired = null) =>
+    public static IEnumerable<BoundResult> JudgeExpectations(
+        Scenario scenario, VariantRuns variant, Func<string, VariantRuns>? runsWithReference = null) =>
         from entry in scenario.Expectations.Index()
         let bound = entry.Item.AsSetLimit
         from set in SetsJudgedBy(bound, variant)
-        let runs = bound.ReferenceOf(set) is { } reference && paired is not null ? paired(reference) : variant
+        let runs = bound.ReferenceOf(set) is { } reference && runsWithReference is not null
+            ? runsWithReference(reference) : variant
         let check = Expected.JudgeOf(scenario, set).Judge(bound, set, runs)
         select new BoundResult(BoundKey.Expect, entry.Index) { Check = check };
 
     /// <summary>A problem for each expectation, set and condition that is not met.</summary>
-    public IEnumerable<ResultProblem> Problems()
+    public IEnumerable<ResultProblem> FindProblems()
     {
-        var failing = OverSelectedRuns.Where(bound => bound.Verdict is not BoundVerdict.Met).ToDictionary(KeyOf);
-        foreach (BoundResult shown in OverAllRuns)
+        var failingInSelection =
+            ExpectationsOverSelectedRuns.Where(bound => bound.Verdict is not BoundVerdict.Met).ToDictionary(KeyOf);
+        foreach (BoundResult overAllRuns in ExpectationsOverAllRuns)
         {
             // A few selected pairs can miss a bound that the median of all pairs meets.
-            BoundResult? unmet = shown.Verdict is BoundVerdict.Met ? failing.GetValueOrDefault(KeyOf(shown)) : shown;
+            BoundResult? unmet = overAllRuns.Verdict is BoundVerdict.Met
+                ? failingInSelection.GetValueOrDefault(KeyOf(overAllRuns)) : overAllRuns;
             if (unmet is null) continue;
-            yield return ProblemOf(unmet) with { IsUnselected = !failing.ContainsKey(KeyOf(shown)) };
+            yield return ProblemOf(
+                unmet) with { IsOutsideSelection = !failingInSelection.ContainsKey(KeyOf(overAllRuns)) };
         }
 
         static (int, string, string) KeyOf(BoundResult bound) => (bound.Entry, bound.Set, bound.Condition);
@@ -96,28 +102,28 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
     {
         if (bound.Cause is not UnknownCause.NotMeasured) return bound;
         Requirement? lacking = variant.Completed.Where(completed => completed.Run.Set.Name == bound.Set)
-            .Select(completed => MetricCatalogue.Lacking(bound.Check.Bound.Limit.Metric, completed.Run.Spec))
+            .Select(completed => MetricCatalogue.UnmetRequirement(bound.Check.Bound.Limit.Metric, completed.Run.Spec))
             .FirstOrDefault();
-        return bound with { Requires = lacking?.Text };
+        return bound with { MissingRequirement = lacking?.Text };
     }
 
-    private IEnumerable<BoundResult> Expectations(ScenarioRuns variant) =>
-        Expectations(variant.Scenario, variant.AsRuns(variant.Measured), reference =>
-            variant.WithReference(reference).Paired);
+    private IEnumerable<BoundResult> JudgeExpectations(ScenarioRuns variant) =>
+        JudgeExpectations(variant.Scenario, variant.ToVariantRuns(variant.Measured), reference =>
+            variant.WithReference(reference).AsComparableRuns);
 
-    private IEnumerable<BoundResult> Limits(ScenarioRuns variant)
+    private IEnumerable<BoundResult> JudgeLimits(ScenarioRuns variant)
     {
         if (scenarioRuns.Scenario.Limits.Count == 0) return [];
-        VariantRuns runs = variant.Paired;
+        VariantRuns runs = variant.AsComparableRuns;
         return from entry in scenarioRuns.WrittenLimits.Index()
                from set in SetsJudgedBy(entry.Item, runs)
-               let check = BoundJudge.OfLimits.Judge(entry.Item, set, runs)
+               let check = BoundJudge.ForLimits.Judge(entry.Item, set, runs)
                select new BoundResult(BoundKey.Limits, entry.Index) { Check = check };
     }
 
     private ResultProblem ProblemOf(BoundResult bound)
     {
-        RunKey[] runs = [.. bound.Check.Failing.Select(run => run.Key)];
+        RunKey[] runs = [.. bound.Check.FailingRuns.Select(run => run.Key)];
         bool isBaseCase = bound.Condition == scenarioRuns.Scenario.Condition;
         return new ResultProblem(ProblemKind.ExpectationMissed, runs.Length, bound.Runs)
         {
@@ -125,7 +131,7 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
             Condition = isBaseCase ? null : bound.Condition,
             Status = StatusOfMiss,
             Example = runs is [var first, ..] ? first : null,
-            Affected = runs,
+            AffectedRuns = runs,
             Metric = bound.Metric,
             Min = bound.Min,
             Max = bound.Max,

@@ -16,20 +16,21 @@ internal static class DisturbanceHash
     {
         List<object?> inputs =
         [
-            .. spec.NodeFaults.Where(fault => Ends(fault.During)),
-            .. spec.LinkFaults.Where(fault => Ends(fault.During)),
-            .. (spec.Pipeline?.Workload.Steps ?? []).Where(step => Ends(step.During)),
+            .. spec.NodeFaults.Where(fault => IsTemporary(fault.During)),
+            .. spec.LinkFaults.Where(fault => IsTemporary(fault.During)),
+            .. (spec.Pipeline?.Workload.Steps ?? []).Where(step => IsTemporary(step.During)),
             .. spec.LiveChanges.Where(change => change.Until > change.At).Select(change => change with { Values = [] }),
         ];
-        if (spec.Upgrade is { } plan
-            && (plan.Rollouts.Count + plan.Acts.Count + plan.Releases.Count > 0 || plan.MaySpork))
+        if (spec.Upgrade is { } upgrade
+            && (upgrade.Rollouts.Count + upgrade.Acts.Count + upgrade.Releases.Count > 0 || upgrade.MaySpork))
         {
-            inputs.AddRange(plan.Rollouts.Select(rollout => rollout with { Image = 0 }));
-            inputs.AddRange([.. plan.Acts, .. plan.Releases, plan.Strategy, plan.Operators, plan.Late, plan.Drain]);
+            inputs.AddRange(upgrade.Rollouts.Select(rollout => rollout with { Image = 0 }));
+            inputs.AddRange([.. upgrade.Acts, .. upgrade.Releases, upgrade.Strategy, upgrade.Operators, upgrade.Late,
+                upgrade.Drain]);
         }
 
         return Convert.ToHexStringLower(SHA256.HashData(CanonicalForm.Json(inputs)));
 
-        static bool Ends(Window during) => during.Until != SimTime.Never;
+        static bool IsTemporary(Window during) => during.Until != SimTime.Never;
     }
 }

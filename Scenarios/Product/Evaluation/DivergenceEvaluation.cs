@@ -20,45 +20,47 @@ internal static class DivergenceEvaluation
     public static DivergenceResult? Evaluate(
         IReadOnlyList<PlannedRun> planned, IReadOnlyList<CompletedRun> runs)
     {
-        var bySet = runs.Where(run => run.Record.Measurement.Divergence is not null)
+        var byArm = runs.Where(run => run.Record.Measurement.Divergence is not null)
             .GroupBy(run => run.Run.Set.Name + VariantSuffixOf(run.Run, planned[0].Scenario))
             .ToArray();
-        if (bySet.Length == 0) return null;
+        if (byArm.Length == 0) return null;
         Scenario scenario = planned[0].Scenario;
         // Grid cells share their runs if they differ only in which process starts they report. Count such runs once.
-        var sets = bySet.DistinctBy(set => scenario.Grid is null ? set.Key : StrategyAndRunIds(set)).ToArray();
+        var distinctArms =
+            byArm.DistinctBy(armRuns => scenario.Grid is null ? armRuns.Key : StrategyAndRunIds(armRuns)).ToArray();
         // In a grid, an arm's name has the strategy, and each other part that varies.
         int[] namingParts =
             scenario.Grid is null ? [] : [StrategyPart, .. new[] { CasePart, SensitivityPart }.Where(Varies)];
-        ArmRuns[] arms = [.. sets.Select(CreateArm)];
+        ArmRuns[] arms = [.. distinctArms.Select(CreateArm)];
         var result = DivergenceResult.Of(scenario.Name, PlannedWindow.Compute(planned), scenario.Nodes, arms) with
         {
-            MainRole = scenario.Grid?.Text.Role ?? Role.Execution,
+            MainRole = scenario.Grid?.Grid.Role ?? Role.Execution,
             ComparesStrategies = namingParts is [StrategyPart],
             PlannedActivation = scenario.StudyActivation,
             Assumptions = scenario.IsStudy ? scenario.StudyAssumptions
-                : AssumptionsOf([.. sets.Select(set => set.First().Run)], "Assumes"),
-            Summarized = scenario.StudySummary,
+                : AssumptionsOf([.. distinctArms.Select(armRuns => armRuns.First().Run)], "Assumes"),
+            SummarizedAssumptions = scenario.StudySummary,
         };
         result = result.WithImpact(planned, arms);
         return scenario.Compression?.InRealTime(result) ?? result;
 
-        string StrategyAndRunIds(IEnumerable<CompletedRun> set) =>
-            $"{CellOf(set.First().Run)[StrategyPart]} {string.Join(' ', set.Select(run => run.Run.Id))}";
+        string StrategyAndRunIds(IEnumerable<CompletedRun> armRuns) =>
+            $"{CellOf(armRuns.First().Run)[StrategyPart]} {string.Join(' ', armRuns.Select(run => run.Run.Id))}";
 
-        bool Varies(int part) => sets.Select(set => CellOf(set.First().Run)[part]).Distinct().Skip(1).Any();
+        bool Varies(int part) =>
+            distinctArms.Select(armRuns => CellOf(armRuns.First().Run)[part]).Distinct().Skip(1).Any();
 
-        ArmRuns CreateArm(IEnumerable<CompletedRun> set)
+        ArmRuns CreateArm(IEnumerable<CompletedRun> armRuns)
         {
-            PlannedRun first = set.First().Run;
+            PlannedRun first = armRuns.First().Run;
             return new ArmRuns(NameOf(first) + VariantSuffixOf(first, scenario),
-                [.. set.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DrawbackOf(first))
+                [.. armRuns.Select(run => run.Record.Measurement)], scenario.Seeds.Count, DescribeIfNotInFlowGo(first))
             {
-                OwnName = NameOf(first),
+                NameWithoutCondition = NameOf(first),
                 Nodes = first.EffectiveScenario.Nodes,
-                Plans = [.. set.Select(run => run.Run.Spec)],
+                Plans = [.. armRuns.Select(run => run.Run.Spec)],
                 Change = ChangeOf(first),
-                Cell = SweptCellOf(first),
+                SweepCell = SweptCellOf(first),
             };
         }
 
@@ -71,19 +73,20 @@ internal static class DivergenceEvaluation
 
     /// <summary>A run's images as the scenario writes them, before time compression raises the shares of chunks that
     /// they affect.</summary>
-    private static IEnumerable<Image> RealImages(PlannedRun run) => run.Scenario.Compression is null
+    private static IEnumerable<Image> ImagesWithRealShares(PlannedRun run) => run.Scenario.Compression is null
         ? run.Spec.Upgrade!.Images
-        : run.EffectiveScenario.Upgrade!.ImageTexts.Select(text => text.Image);
+        : run.EffectiveScenario.Upgrade!.WrittenImages.Select(text => text.Image);
 
     /// <summary>The change of rules at its real scale. Null unless the run has one height-coordinated upgrade whose new
     /// image lacks the old rules.</summary>
     private static RealChange? ChangeOf(PlannedRun run)
     {
         if (run.Spec.Upgrade!.Strategy is not HeightCoordinatedUpgrade) return null;
-        if (RealImages(run).Select(image => image.ForEveryBlock).Distinct().ToArray() is not [var old, var next])
+        if (ImagesWithRealShares(run).Select(image => image.ForEveryBlock).Distinct().ToArray() is not [var oldRules,
+            var newRules])
             return null;
-        return new RealChange(Sensitivity.Between(old, next),
-            Sensitivity.Between(old.OnChunk(isSystem: true), next.OnChunk(isSystem: true)),
+        return new RealChange(Sensitivity.ChanceOfDifference(oldRules, newRules),
+            Sensitivity.ChanceOfDifference(oldRules.ForChunk(isSystem: true), newRules.ForChunk(isSystem: true)),
             run.Set.Epoch.TargetView.TotalSeconds, run.Spec.Pipeline?.Workload.CallsPerThousandSeconds ?? 0);
     }
 
@@ -91,17 +94,17 @@ internal static class DivergenceEvaluation
     private static string SweptCellOf(PlannedRun run) =>
         run.Scenario.ReportedArms.FirstOrDefault(arm => arm.Set == run.Set.Name) is { } studyArm
             ? string.Join('+', studyArm.Factors.Select(level => level.Text))
-            : SweepFormat.NameOf(run.Set.Swept);
+            : SweepFormat.NameOf(run.Set.SweptLevels);
 
     private static string VariantSuffixOf(PlannedRun run, Scenario scenario) =>
         run.Scenario == scenario ? "" : $"@{run.Scenario.Variant}";
 
     /// <summary>A sentence on each bug that has conditions.</summary>
     private static IEnumerable<string> DescribeBugConditions(PlannedRun run) =>
-        from bug in run.EffectiveScenario.Upgrade?.ImageTexts.SelectMany(image => image.Bugs) ?? []
+        from bug in run.EffectiveScenario.Upgrade?.WrittenImages.SelectMany(image => image.Bugs) ?? []
         where bug.Conditions is { Spec: not null }
         select $" Bug '{bug.Name.Text}' strikes{bug.Conditions!.Text.TrimStart(',')}; "
-            + $"{bug.Conditions.Verifiers(run.Spec.Nodes)}.";
+            + $"{bug.Conditions.DescribeVerifiers(run.Spec.Nodes)}.";
 
     /// <summary>Describes the assumed fraction of chunks on which images differ, because divergence rates scale with
     /// it.</summary>
@@ -109,7 +112,7 @@ internal static class DivergenceEvaluation
     /// <param name="opening">The words before the rules and bugs.</param>
     public static string[] AssumptionsOf(PlannedRun[] runs, string opening)
     {
-        Image[] images = [.. runs.SelectMany(RealImages)];
+        Image[] images = [.. runs.SelectMany(ImagesWithRealShares)];
         IEnumerable<string> conditions = runs.SelectMany(DescribeBugConditions).Distinct();
         string? rules = FormatShares(images.SelectMany(image => image.Behaviours)
             .Select(entry => (entry.Behaviour.SensitivityPerBillion, entry.Behaviour.Difference)));
@@ -123,16 +126,18 @@ internal static class DivergenceEvaluation
         string bugsText = string.Join(", and ", bugs.DefaultIfEmpty("no bug"));
         return [$"{opening} {rulesText}, and {bugsText}." + string.Concat(conditions)];
 
-        static string? FormatShares(IEnumerable<(long PerBillion, Difference Kind)> all) => all.Any()
-            ? string.Join(" or ", all.GroupBy(entry => entry.Kind, entry => entry.PerBillion).OrderBy(kind => kind.Key)
-                .Select(kind => $"{FormatPercents(kind)} of chunks{DifferenceFormat.Text(kind.Key)}"))
+        static string? FormatShares(IEnumerable<(long PerBillion, Difference Kind)> shares) => shares.Any()
+            ? string.Join(" or ", shares.GroupBy(entry => entry.Kind, entry => entry.PerBillion)
+                .OrderBy(kind => kind.Key)
+                .Select(kind => $"{FormatPercents(kind)} of chunks{DifferenceFormat.SentenceSuffix(kind.Key)}"))
             : null;
 
         static string FormatPercents(IEnumerable<long> perBillion) => string.Join(" or ", perBillion.Distinct()
             .OrderDescending().Select(share => FormattableString.Invariant($"{share / 1e7:0.#######}%")));
     }
 
-    private static string? DrawbackOf(PlannedRun run) => StrategyRules.Ahead(run) is var (_, name, missingFeature)
+    private static string? DescribeIfNotInFlowGo(PlannedRun run) => StrategyRules.FindFeatureNotInFlowGo(run) is var (_,
+        name, missingFeature)
         ? $"Drawback of {name}: it is not implemented in flow-go, {missingFeature}."
         : null;
 }

@@ -21,20 +21,20 @@ internal sealed record EvaluationPlan
     /// controls.</summary>
     private readonly Lazy<bool> hasControls;
 
-    private readonly Lazy<Dictionary<string, PlannedRun>> firstRuns;
+    private readonly Lazy<Dictionary<string, PlannedRun>> firstRunBySet;
 
-    /// <param name="planned">Returns at least one planned run of each set, the first seed first. Planning is slow, so
+    /// <param name="planRuns">Returns at least one planned run of each set, the first seed first. Planning is slow, so
     /// it is called only when needed.</param>
-    public EvaluationPlan(Scenario scenario, Func<IEnumerable<PlannedRun>> planned)
+    public EvaluationPlan(Scenario scenario, Func<IEnumerable<PlannedRun>> planRuns)
     {
         Scenario = scenario;
         HasWindowMetrics = scenario.ReportedArms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsWindowMetric)
             || scenario.Upgrade?.CountsCriticalChunks == true || scenario.MeasuresLiveness;
-        Lazy<PlannedRun[]> runs = new(() => [.. planned()]);
+        Lazy<PlannedRun[]> runs = new(() => [.. planRuns()]);
         window = new(() => PlannedWindow.Compute(runs.Value));
         hasControls = new(() => scenario.ComparesSets && scenario.NamedMetrics.Contains(Recovery.Time)
             && runs.Value.DistinctBy(run => run.Set.Name).Any(RecoversFromChange));
-        firstRuns = new(() => runs.Value.DistinctBy(run => run.Set.Name).ToDictionary(run => run.Set.Name));
+        firstRunBySet = new(() => runs.Value.DistinctBy(run => run.Set.Name).ToDictionary(run => run.Set.Name));
     }
 
     public Scenario Scenario { get; }
@@ -44,7 +44,7 @@ internal sealed record EvaluationPlan
     /// of the others.</summary>
     public bool HasWindowMetrics { get; init; }
 
-    public bool HasUpgrade => firstRuns.Value.Values.Any(run => run.Spec.Upgrade is not null);
+    public bool HasUpgrade => firstRunBySet.Value.Values.Any(run => run.Spec.Upgrade is not null);
 
     /// <summary>The period in which divergence is counted. It is the same for all sets.</summary>
     public DivergenceWindow Window => window.Value;
@@ -58,11 +58,11 @@ internal sealed record EvaluationPlan
 
     /// <summary>Whether a set's own value overrides that of the scenario's condition or model variant.</summary>
     public bool OverridesVariant(string set) =>
-        Scenario.Variant is not null && Scenario.Cancelled.Any(cancelled => cancelled.Set == set);
+        Scenario.Variant is not null && Scenario.CancelledOverrides.Any(cancelled => cancelled.Set == set);
 
     /// <summary>A set's run with the first seed. The seed chooses the faulty nodes, so sets can be told apart only by
     /// runs with the same one.</summary>
-    public RunSpec FirstRunOf(string set) => firstRuns.Value[set].Spec;
+    public RunSpec FirstRunOf(string set) => firstRunBySet.Value[set].Spec;
 
     /// <summary>Converts a run's times to real ones; null without time compression.</summary>
     public RealClock? ClockOf(PlannedRun run)

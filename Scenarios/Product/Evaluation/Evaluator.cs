@@ -19,7 +19,7 @@ internal static class Evaluator
     /// <param name="evaluateSets">Evaluates parameter sets; null for <see cref="EvaluateSets"/>.</param>
     public static ScenarioOutcome Evaluate(ScenarioRuns runs, Func<ScenarioRuns, ScenarioOutcome>? evaluateSets = null)
     {
-        if (runs.Completed.Count == 0) return CommonOutcome(runs);
+        if (runs.Completed.Count == 0) return CreateCommonOutcome(runs);
         switch (runs.Scenario)
         {
             case { Map: { } map }:
@@ -32,7 +32,7 @@ internal static class Evaluator
             case { Grid: { } grid }:
                 return Evaluate(runs, GridReport.Evaluate(runs, grid));
             default:
-                return CommonOutcome(runs);
+                return CreateCommonOutcome(runs);
         }
     }
 
@@ -45,14 +45,16 @@ internal static class Evaluator
         // In a study of an upgrade's cost in which no node can diverge, block finality is compared too.
         bool comparesLatencies = runs.Scenario is { Subject.Value: AnswerSubject.Price, Compression: null };
         string[] latencyMetrics = comparesLatencies ? [.. LatencySubject.BlockFinality.Except(namedMetrics)] : [];
-        ScenarioOutcome common = CommonOutcome(runs);
+        ScenarioOutcome common = CreateCommonOutcome(runs);
         ResultProblem[] reversals = [.. FindReversals(runs, comparison)];
-        ScenarioResult result = SetEvaluation.AddedTo(common.Result, comparison, [.. namedMetrics, .. latencyMetrics]);
+        ScenarioResult result =
+            SetEvaluation.AddEstimatesAndDecision(common.Result, comparison, [.. namedMetrics, .. latencyMetrics]);
         result = result with
         {
             HasStudyDefaults = runs.Scenario.HasStudyDefaults,
             // An upgrade study's overloads are among the common problems already.
-            Problems = [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.Overloads(comparison)],
+            Problems =
+                [.. result.Problems, .. reversals, .. runs.IsStudy ? [] : SetEvaluation.FindOverloads(comparison)],
         };
         if (runs.Scenario.ReportedArms is not [])
         {
@@ -61,15 +63,15 @@ internal static class Evaluator
         }
         else if (result.Subject.IsUpgrade())
         {
-            string[] implemented = [.. result.Sets.Where(IsInFlowGo)];
-            result = result with { BestInFlowGo = SetEvaluation.BestAmong(implemented, result.Decision, comparison) };
+            string[] setsInFlowGo = [.. result.Sets.Where(IsInFlowGo)];
+            result = result with { BestInFlowGo = SetEvaluation.BestAmong(setsInFlowGo, result.Decision, comparison) };
         }
         result = result with
         {
             HaltRisk = HaltRiskResult.Of(result, comparison),
             DivergedRuns = DivergedRuns.Of(result, comparison),
         };
-        result = SweepEvaluation.AddedTo(result, runs, comparison);
+        result = SweepEvaluation.AddTo(result, runs, comparison);
         // An upgrade study's main report is divergence.md, so that report gets the whole result.
         if (runs.IsStudy) common = common with { DivergenceReport = (result, common.Runs) };
         return common with
@@ -81,7 +83,7 @@ internal static class Evaluator
         };
 
         // Flow-go implements a set unless it has experimental rules, or a strategy that flow-go lacks.
-        bool IsInFlowGo(string set) => !common.Result.SetsWithRules.Contains(set)
+        bool IsInFlowGo(string set) => !common.Result.SetsWithCustomRules.Contains(set)
             && runs.Divergence?.Arms.FirstOrDefault(arm => arm.Set == set)?.Drawback is null;
     }
 
@@ -98,21 +100,21 @@ internal static class Evaluator
             sets = sets with { Decision = null, Contrasts = [], Drawbacks = [], Estimates = [] };
         }
 
-        sets = sets with { Problems = [.. ProblemSearch.OfUnplanned(runs), .. sets.Problems] };
+        sets = sets with { Problems = [.. ProblemSearch.FindInUnplannedRuns(runs), .. sets.Problems] };
         return new ScenarioOutcome(sets, runs) { Comparison = comparison };
     }
 
     public static ScenarioOutcome Evaluate(ScenarioRuns runs, MapStudy map)
     {
-        ScenarioOutcome common = CommonOutcome(runs);
-        WrittenMap written = runs.Scenario.Map!.Text;
+        ScenarioOutcome common = CreateCommonOutcome(runs);
+        WrittenMap written = runs.Scenario.Map!.Map;
         MapResult cells = MapResult.Of(map) with { IsXSets = written.X.IsSets, IsYSets = written.Y.IsSets };
         return common with { Result = common.Result with { Map = cells }, Map = map };
     }
 
     public static ScenarioOutcome Evaluate(ScenarioRuns runs, GridStudy grid)
     {
-        ScenarioOutcome common = CommonOutcome(runs);
+        ScenarioOutcome common = CreateCommonOutcome(runs);
         ScoreResult[] scores = [.. grid.Scoreboard.Select(score =>
             new ScoreResult(score.Criterion, score.Strategy, score.Verdict, score.Met, score.Seeds))];
         if (runs.Scenario.OrderingArms.Count > 0)
@@ -132,14 +134,14 @@ internal static class Evaluator
     }
 
     /// <summary>Builds the parts common to all kinds of outcome.</summary>
-    public static ScenarioOutcome CommonOutcome(ScenarioRuns runs)
+    public static ScenarioOutcome CreateCommonOutcome(ScenarioRuns runs)
     {
         BoundEvaluation bounds = new(runs);
         ScenarioResult result = CreateCommonResult(runs, bounds);
         Measurement[] measured = runs.Measured;
         ScenarioResult? divergenceResult =
             runs.Divergence is null ? null : result with { PlannedSubject = AnswerSubject.Risk };
-        RunKey? example = result.RareCause is { } risks ? risks.ExampleRun() : FindTroubledRun(runs);
+        RunKey? example = result.RareCause is { } risks ? risks.ExampleRun() : FindNotableRun(runs);
         return new ScenarioOutcome(result, measured)
         {
             Source = runs,
@@ -153,8 +155,9 @@ internal static class Evaluator
     private static ScenarioResult CreateCommonResult(ScenarioRuns runs, BoundEvaluation bounds)
     {
         Scenario scenario = runs.Scenario;
-        ScenarioRuns[] byCondition = [runs, .. runs.SelectVariants(scenario.Conditions)];
-        string[] conditions = [scenario.Condition, .. byCondition.Skip(1).Select(variant => variant.Scenario.Variant!)];
+        ScenarioRuns[] runsByCondition = [runs, .. runs.SelectVariants(scenario.Conditions)];
+        string[] conditions =
+            [scenario.Condition, .. runsByCondition.Skip(1).Select(variant => variant.Scenario.Variant!)];
         return RareCauseEvaluation.AddStrata(runs, new ScenarioResult
         {
             Scenario = scenario.Name,
@@ -162,34 +165,36 @@ internal static class Evaluator
             Descriptions = scenario.Descriptions,
             SetValues = scenario.DifferingValues?.Value,
             LargeOperators =
-                [.. byCondition.SelectMany(variant => LateSelection.Large(variant.Completed.Select(run => run.Run)))],
+                [.. runsByCondition
+                    .SelectMany(variant => LateSelection.FindLargeOperators(variant.Completed.Select(run => run.Run)))],
             AssumptionRows = ListAssumptions(runs),
             Levels = SimulatedLevels.List(scenario),
             NameParts = SweepFactors.NamePartsIn(scenario),
             PlannedSubject = scenario.Subject?.Value,
-            IsStudy = scenario.IsStudy,
-            HasByzantineNodes = byCondition.SelectMany(variant => variant.Completed, (_, run) => run.Run.Spec)
+            IsUpgradeStudy = scenario.IsStudy,
+            HasByzantineNodes = runsByCondition.SelectMany(variant => variant.Completed, (_, run) => run.Run.Spec)
                 .Any(spec => spec.Liars is not [] || spec.Nodes.Any(node => node.TwinOf is not null)),
             Nodes = scenario.Nodes.Count,
             Networks =
-                [.. byCondition.SelectMany(variant => variant.Scenario.NodeLists).Select(NetworkSize.From).Distinct()],
+                [.. runsByCondition.SelectMany(variant => variant.Scenario.NodeLists).Select(NetworkSize.From)
+                    .Distinct()],
             Seeds = runs.Completed.Select(run => run.Run.Spec.Seed).Distinct().Count(),
             SeedsWithOutage = CountSeedsWithOutage(runs),
-            Runs = byCondition.Sum(variant => variant.Completed.Count),
-            PlannedRuns = byCondition.Sum(variant => variant.Planned),
+            Runs = runsByCondition.Sum(variant => variant.Completed.Count),
+            PlannedRuns = runsByCondition.Sum(variant => variant.Planned),
             Sets = [.. scenario.Sets.Select(set => set.Name)],
             Conditions = conditions,
-            FaultPeriods = FaultPeriods.FindAll(conditions.Zip(byCondition)),
+            FaultPeriods = FaultPeriods.FindAll(conditions.Zip(runsByCondition)),
             Problems = ProblemSearch.FindAll(runs, bounds),
             Samples = [.. runs.Samples],
             Control = runs.Control is { } control ? EvaluateControl(control) : null,
             OverriddenConditions = [.. runs.OverriddenConditions],
             Unchanged = UnchangedSearch.Detect(runs),
-            Caveats = PlanCaveats.FindAll(byCondition.Concat(runs.SelectVariants(scenario.Challenge))
+            Caveats = PlanCaveats.FindAll(runsByCondition.Concat(runs.SelectVariants(scenario.Challenge))
                 .Select(variant => variant.Completed.Select(run => run.Run))),
-            IdleKeys = scenario.IdleKeys?.Value ?? [],
+            IneffectiveKeys = scenario.IdleKeys?.Value ?? [],
             IgnoredFlags = ListIgnoredFlags(runs),
-            SetsWithRules = RuleEvaluation.FindSetsWithRules(runs),
+            SetsWithCustomRules = RuleEvaluation.FindSetsWithRules(runs),
             SetsWithLeaderOnlyFinality = RuleEvaluation.FindSetsWithLeaderOnlyFinality(scenario),
             RuleRollouts = RuleEvaluation.FindRollouts(runs),
             Expectations = [.. bounds.Tallies],
@@ -246,7 +251,7 @@ internal static class Evaluator
     private static int? CountSeedsWithOutage(ScenarioRuns runs)
     {
         Scenario scenario = runs.Scenario;
-        if (scenario.Strata is not null || scenario.Sets.All(set => scenario.In(set).Outages is null)) return null;
+        if (scenario.Strata is not null || scenario.Sets.All(set => scenario.WithSet(set).Outages is null)) return null;
         return runs.Completed
             .Where(run => EventScreen.FirstOutage(run.Run.Spec)?.Nanoseconds < run.Record.EndedAtNanoseconds)
             .DistinctBy(run => run.Run.Spec.Seed).Count();
@@ -259,22 +264,22 @@ internal static class Evaluator
         IEnumerable<ScenarioRuns> studyChallenges = runs.SelectVariants(runs.Scenario.Challenge)
             .Where(variant => variant.Scenario.VariantLayers.Above.Any(layer => layer.Study is not null));
         IEnumerable<ScenarioRuns> variants = runs.SelectVariants(runs.Scenario.Conditions).Concat(studyChallenges);
-        PlannedRun[] scripted = runs.IsStudy ? [] : [.. runs.Completed.Select(run => run.Run)
+        PlannedRun[] scriptedUpgrades = runs.IsStudy ? [] : [.. runs.Completed.Select(run => run.Run)
             .DistinctBy(run => run.Set.Name).Where(run => run.Spec.Upgrade is not null)];
         return ScenarioAssumptions.List(runs.Scenario,
             [.. variants.Select(variant => variant.Scenario).DistinctBy(variant => variant.Name)],
-            scripted is [] ? [] : DivergenceEvaluation.AssumptionsOf(scripted, "The software has"));
+            scriptedUpgrades is [] ? [] : DivergenceEvaluation.AssumptionsOf(scriptedUpgrades, "The software has"));
     }
 
     /// <summary>Keeps one kind of problem from affecting the exit code. The problem is still reported.</summary>
-    public static ScenarioResult Tolerating(ScenarioResult result, ProblemKind kind) => result with
+    public static ScenarioResult Tolerate(ScenarioResult result, ProblemKind kind) => result with
     {
         Problems = [.. result.Problems.Select(problem =>
             problem.Kind == kind ? problem with { Status = ResultStatus.Ok } : problem)],
     };
 
     /// <summary>The first run that diverged, halted, got stuck or deviated from its plan; null for none.</summary>
-    private static RunKey? FindTroubledRun(ScenarioRuns runs)
+    private static RunKey? FindNotableRun(ScenarioRuns runs)
     {
         IEnumerable<WindowedCase> cases = runs.Divergence?.Arms.SelectMany(arm => arm.Cases) ?? [];
         IEnumerable<Measurement> allVariants = runs.Variants.Prepend(runs).SelectMany(variant => variant.Measured);
@@ -293,8 +298,8 @@ internal static class Evaluator
         {
             Metric = answer.Question.Metric.Name,
             Status = ResultStatus.CheckFailed,
-            Challenged = challenged,
-            Detail = SensitivityText.Change(runs.Scenario.Name, challenged).Text,
+            ReversedVerdict = challenged,
+            Detail = SensitivityText.DescribeChange(runs.Scenario.Name, challenged).Text,
         };
 
     /// <summary>Whether the verdict reverses in a challenge whose value some set overrides. That set is untested, so

@@ -16,7 +16,7 @@ internal static class FaultPeriods
 
     private static FaultPeriod? Find(string condition, ScenarioRuns variant)
     {
-        Window[] ended =
+        Window[] endedFaults =
         [
             .. from run in variant.Completed
                from during in run.Run.Spec.NodeFaults.Select(fault => fault.During)
@@ -24,10 +24,10 @@ internal static class FaultPeriods
                where during.Until.Nanoseconds < run.Record.EndedAtNanoseconds
                select during,
         ];
-        if (ended.Length == 0) return null;
+        if (endedFaults.Length == 0) return null;
         long[] lengths = [.. variant.Completed.Select(run => run.Record.EndedAtNanoseconds).Order()];
         double medianRunSeconds = Math.Round(new SimTime(lengths[lengths.Length / 2]).TotalSeconds);
         return new FaultPeriod(condition, medianRunSeconds,
-            ended.Min(window => window.From.TotalSeconds), ended.Max(window => window.Until.TotalSeconds));
+            endedFaults.Min(window => window.From.TotalSeconds), endedFaults.Max(window => window.Until.TotalSeconds));
     }
 }

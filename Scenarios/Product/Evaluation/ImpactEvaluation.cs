@@ -14,9 +14,9 @@ internal static class ImpactEvaluation
         this DivergenceResult result, IReadOnlyList<PlannedRun> planned, IReadOnlyList<ArmRuns> arms)
     {
         bool isMeasured = arms.Any(arm => arm.Runs.Any(run => run.Divergence!.Performance is not null));
-        if (!isMeasured || PlannedWindow.ImageChanges(planned) is not { } changes) return result;
-        ImpactPeriods periods = ImpactPeriods.Of(changes.From, result.Window);
-        bool overlapsRollout = periods.AfterFrom < changes.Until;
+        if (!isMeasured || PlannedWindow.ImageChanges(planned) is not { } rolloutPeriod) return result;
+        ImpactPeriods periods = ImpactPeriods.Of(rolloutPeriod.From, result.Window);
+        bool overlapsRollout = periods.AfterFrom < rolloutPeriod.Until;
         if (overlapsRollout)
         {
             return result with
@@ -24,7 +24,8 @@ internal static class ImpactEvaluation
                 Assumptions =
                 [
                     "The impact of the release is not shown: divergence-window must end at least a minute after the "
-                        + FormattableString.Invariant($"rollout, which lasts until {changes.Until.TotalSeconds:0} s."),
+                        + FormattableString
+                            .Invariant($"rollout, which lasts until {rolloutPeriod.Until.TotalSeconds:0} s."),
                     .. result.Assumptions,
                 ],
             };

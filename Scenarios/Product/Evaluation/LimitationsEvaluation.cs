@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Evaluation;
 /// overcomes, and which of the working group's three goals it meets. It uses orderings: runs that place an event, such
 /// as a restart or a restore, in each order relative to the activation. The grid's scoreboard judges the criteria that
 /// need no ordering.</summary>
-internal sealed class LimitationsEvaluation(GridStudy grid, string name)
+internal sealed class LimitationsEvaluation(GridStudy grid, string mechanismName)
 {
     /// <summary>The numbers of the limitations, named for what overcomes them: all roles are upgraded, no node stops
     /// although operators follow the plan, joining nodes learn of the upgrade, and a node refuses blocks for which it
@@ -29,11 +29,11 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
 
     public static LimitationsResult Evaluate(ScenarioRuns runs, GridStudy grid) => new(
         [.. grid.Strategies.Zip(runs.Scenario.OrderingArms,
-            (name, arm) => new LimitationsEvaluation(grid, name).Evaluate(arm))],
+            (mechanismName, arm) => new LimitationsEvaluation(grid, mechanismName).Evaluate(arm))],
         runs.Scenario.StudyAssumptions)
     {
-        MechanismOf = runs.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell[0]),
-        Summarized = runs.Scenario.StudySummary,
+        MechanismBySet = runs.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell[0]),
+        AssumptionsInAnswer = runs.Scenario.StudySummary,
     };
 
     private MechanismResult Evaluate(OrderingArm arm)
@@ -41,10 +41,10 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
         OrderingResult[] orderings = [.. Ordering.All.Select(ResultOf).OfType<OrderingResult>()];
         bool isComplete = Ordering.All.All(ordering => RunsOf(ordering.Name).Count == grid.Seeds);
         // A limitation is overcome if all orderings were simulated and none shows it.
-        CriterionResult JudgeByOrderings(int number, Ordering test) =>
+        CriterionResult JudgeByOrderings(int number, Ordering exampleOrdering) =>
             orderings.FirstOrDefault(ordering => ordering.Limitation == number) is { } counterexample
                 ? new CriterionResult(number, IsMet: false, counterexample.Run)
-                : new CriterionResult(number, IsMet: isComplete ? true : null, ResultOf(test)?.Run);
+                : new CriterionResult(number, IsMet: isComplete ? true : null, ResultOf(exampleOrdering)?.Run);
 
         CriterionResult allRolesByOrderings = JudgeByOrderings(AllRoles, PlanCriteria.LateJoin);
         CriterionResult allRoles = Combine(AllRoles, JudgeByScoreboard(PlanCriteria.AllRoles), allRolesByOrderings);
@@ -52,11 +52,11 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
         CriterionResult reachesJoiners = JudgeByOrderings(ReachesJoiners, PlanCriteria.LateJoin);
         CriterionResult refusesTooNew = JudgeByOrderings(RefusesTooNew, OldBackup);
         CriterionResult[] limitations = [allRoles, noStandby, reachesJoiners, refusesTooNew];
-        Measurement? planned = RunsOf(OrderingGrid.AsPlanned).MaxBy(PauseOf);
-        string[] assumes = [.. arm.Assumes];
+        Measurement? longestPauseAsPlanned = RunsOf(OrderingGrid.AsPlanned).MaxBy(ExecutionPauseSeconds);
+        string[] assumes = [.. arm.AssumptionsBeyondFlowGo];
         return new MechanismResult
         {
-            Name = name,
+            Name = mechanismName,
             Strategy = arm.Strategy.Name,
             InFlowGo = assumes.Length > 0 ? FlowGoSupport.No : FlowGoSupport.Yes,
             Assumes = assumes,
@@ -68,8 +68,9 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
                 Combine(HasUnambiguousRules, reachesJoiners, refusesTooNew, allRolesByOrderings,
                     JudgeByScoreboard(PlanCriteria.NoAmbiguity)),
             ],
-            ExecutionPausedSeconds = planned is null ? null : PauseOf(planned),
-            PlannedRun = planned is null ? null : FindExample(planned),
+            ExecutionPausedSeconds =
+                longestPauseAsPlanned is null ? null : ExecutionPauseSeconds(longestPauseAsPlanned),
+            PlannedRun = longestPauseAsPlanned is null ? null : ToExample(longestPauseAsPlanned),
             Orderings = orderings,
         };
     }
@@ -77,17 +78,17 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
     /// <summary>An ordering's worst outcome over its seeds; null if it has no runs.</summary>
     private OrderingResult? ResultOf(Ordering ordering)
     {
-        if (RunsOf(ordering.Name).MaxBy(run => OrderingOutcomes.In(run, ordering)) is not { } run) return null;
+        if (RunsOf(ordering.Name).MaxBy(run => OrderingOutcomes.ReadOutcome(run, ordering)) is not { } run) return null;
         int? limitation = FindLimitation(run, ordering);
-        return new OrderingResult(ordering, OrderingOutcomes.In(run, ordering), limitation,
-            FindExample(run, OrderingGrid.NodeOf(ordering.Role)));
+        return new OrderingResult(ordering, OrderingOutcomes.ReadOutcome(run, ordering), limitation,
+            ToExample(run, OrderingGrid.TestedNodeOf(ordering.Role)));
     }
 
     /// <summary>The number of the limitation that made a node diverge; null if none diverged.</summary>
     private int? FindLimitation(Measurement run, Ordering ordering)
     {
-        if (OrderingOutcomes.DivergedIn(run, ordering) is not { } diverged) return null;
-        if (ordering.IsImageNew && diverged.Image is OrderingGrid.New) return RefusesTooNew;
+        if (OrderingOutcomes.FindDivergence(run, ordering) is not { } diverged) return null;
+        if (ordering.IsImageNew && diverged.Image is OrderingGrid.NewImage) return RefusesTooNew;
         if (ordering.Event is not OrderingEvent.Join) return AllRoles;
         // Blame a joining node's divergence on a missed announcement only if a restart with the same image is safe.
         // Otherwise the strategy fails even for nodes of this role that received the announcement.
@@ -98,15 +99,15 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
     private CriterionResult JudgeByScoreboard(string criterion)
     {
         GridScore score =
-            grid.Scoreboard.First(gridScore => (gridScore.Criterion, gridScore.Strategy) == (criterion, name));
+            grid.Scoreboard.First(gridScore => (gridScore.Criterion, gridScore.Strategy) == (criterion, mechanismName));
         // The example is a run that fails the criterion, if there is one.
-        Measurement? shown = RunsOf(score.Conditions[0].Case).MinBy(run =>
-            score.Conditions.All(condition => condition.Outcome.IsMet(run.Find(condition.Outcome.Metric.Name))));
+        Measurement? example = RunsOf(score.Conditions[0].Case).MinBy(run =>
+            score.Conditions.All(condition => condition.Limit.IsMet(run.Find(condition.Limit.Metric.Name))));
         // While seeds are missing, a criterion that has not failed is undecided.
         bool? isMet = true;
         if (score.Met < score.Seeds) isMet = false;
         else if (score.Seeds < score.Planned) isMet = null;
-        return new CriterionResult(Number: 0, isMet, shown is null ? null : FindExample(shown));
+        return new CriterionResult(Number: 0, isMet, example is null ? null : ToExample(example));
     }
 
     /// <summary>
@@ -115,12 +116,12 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string name)
     private static CriterionResult Combine(int number, params CriterionResult[] parts) =>
         parts.MinBy(part => part.IsMet switch { false => 0, null => 1, true => 2 })! with { Number = number };
 
-    private static double PauseOf(Measurement run) => Outage.Total(
-        Outage.Union(run.Upgrade!.Layers.Single(layer => layer.Name is "execution").Standstills),
+    private static double ExecutionPauseSeconds(Measurement run) => Outage.Total(
+        Outage.Union(run.Upgrade!.Stages.Single(layer => layer.Name is "execution").Stalls),
         run.Upgrade.End).Value;
 
-    private static RunExample FindExample(Measurement run, string? node = null) => new(run.Key.Set, run.Key.Seed, node);
+    private static RunExample ToExample(Measurement run, string? node = null) => new(run.Key.Set, run.Key.Seed, node);
 
-    private IReadOnlyList<Measurement> RunsOf(string caseName) => grid.Cell(name,
-        grid.Cases.First(other => other.Name == caseName), grid.Sensitivities[0]).Measured;
+    private IReadOnlyList<Measurement> RunsOf(string caseName) => grid.Cell(mechanismName,
+        grid.Cases.First(other => other.Name == caseName), grid.Sensitivities[0]).Measurements;
 }

@@ -12,8 +12,8 @@ internal static class LiveChangeSearch
         from completed in runs.Completed
         where completed.Run.Spec.LiveChanges.Count > 0
         let name = completed.Run.Set.Name
-        group completed by runs.IsStudy ? name : ProblemSearch.GroupOf(runs.Scenario, name) into set
-        from problem in FindGaps([.. set.Select(run => run.Record.Measurement)]).Concat(Late([.. set]))
+        group completed by runs.IsStudy ? name : ProblemSearch.GroupKeyOf(runs.Scenario, name) into set
+        from problem in FindGaps([.. set.Select(run => run.Record.Measurement)]).Concat(FindLateChanges([.. set]))
         select problem with { Set = set.Key };
 
     private static IEnumerable<ResultProblem> FindGaps(Measurement[] runs) =>
@@ -24,28 +24,29 @@ internal static class LiveChangeSearch
     ];
 
     /// <summary>One problem for the runs in which any node has this kind of gap; empty if there are none.</summary>
-    private static ResultProblem[] FindGap(ProblemKind kind, Measurement[] runs, Func<Measurement, int> nodes)
+    private static ResultProblem[] FindGap(ProblemKind kind, Measurement[] runs, Func<Measurement, int> nodeCountOf)
     {
-        Measurement[] affected = [.. runs.Where(run => nodes(run) > 0)];
+        Measurement[] affected = [.. runs.Where(run => nodeCountOf(run) > 0)];
         if (affected.Length == 0) return [];
-        int max = affected.Max(nodes);
-        string detail = (affected.Min(nodes) < max ? "up to " : "") + Words.Count(max, "node");
-        return [Problem(kind, [.. affected.Select(run => run.Key)], runs.Length, detail) with { Nodes = max }];
+        int max = affected.Max(nodeCountOf);
+        string detail = (affected.Min(nodeCountOf) < max ? "up to " : "") + Words.Count(max, "node");
+        return [CreateProblem(kind, [.. affected.Select(run => run.Key)], runs.Length,
+            detail) with { NodesDueBack = max }];
     }
 
     /// <summary>Reports each run's first change that ends after the run. Runs with the same change share a
     /// problem.</summary>
-    private static IEnumerable<ResultProblem> Late(CompletedRun[] runs) =>
+    private static IEnumerable<ResultProblem> FindLateChanges(CompletedRun[] runs) =>
         from completed in runs
         let end = new SimTime(completed.Record.EndedAtNanoseconds)
         from change in LiveChangeRules.EndingAfter(completed.Run, end).Take(1)
-        let description = (Text: LiveChangeRules.TooLate(change), NeededEnd: LiveChangeRules.NeededEnd(change))
+        let description = (Text: LiveChangeRules.DescribeTooLate(change), NeededEnd: LiveChangeRules.NeededEnd(change))
         group completed.Run.Key by description into keys
-        select Problem(ProblemKind.ActionTooLate, [.. keys], runs.Length, keys.Key.Text) with
+        select CreateProblem(ProblemKind.ActionTooLate, [.. keys], runs.Length, keys.Key.Text) with
         {
             NeededSeconds = keys.Key.NeededEnd.TotalSeconds,
         };
 
-    private static ResultProblem Problem(ProblemKind kind, RunKey[] affected, int runs, string detail) =>
-        new(kind, affected.Length, runs) { Example = affected[0], Affected = affected, Detail = detail };
+    private static ResultProblem CreateProblem(ProblemKind kind, RunKey[] affected, int runs, string detail) =>
+        new(kind, affected.Length, runs) { Example = affected[0], AffectedRuns = affected, Detail = detail };
 }

@@ -17,7 +17,7 @@ internal static class OverloadSearch
     /// </summary>
     public static IEnumerable<ResultProblem> FindAll(ScenarioRuns runs, IReadOnlyList<DivergenceArm> arms)
     {
-        ResultProblem[] trends =
+        ResultProblem[] growingLags =
         [
             .. from arm in arms
                where arm.Impact?.LagTrend > 0
@@ -25,7 +25,7 @@ internal static class OverloadSearch
                    arm.Impact.Find(RolloutImpact.SealingLag)!.After.N)
                {
                    Set = arm.Set,
-                   Example = arm.Impact.Steepest,
+                   Example = arm.Impact.SteepestRun,
                    Detail = FormattableString.Invariant(
                        $"sealing does not keep up: its lag still grows by {arm.Impact.LagTrend:0} blocks a minute"),
                    // The divergence report shows this problem too, except in a 'rare-cause' study, where it omits the
@@ -34,13 +34,14 @@ internal static class OverloadSearch
                },
         ];
         bool isPlainComparison = runs.Scenario is { Map: null, Grid: null, Arms.Count: 0 };
-        if (isPlainComparison) return trends;
-        return trends.Concat(OfStages(runs).Where(stage => !trends.Any(trend => trend.Set == stage.Set)));
+        if (isPlainComparison) return growingLags;
+        return growingLags
+            .Concat(FindOverloadedStages(runs).Where(stage => !growingLags.Any(lag => lag.Set == stage.Set)));
     }
 
     /// <summary>The pipeline stages whose median load in a set exceeds 1, their capacity. Forked runs do not
     /// count.</summary>
-    private static IEnumerable<ResultProblem> OfStages(ScenarioRuns runs) =>
+    private static IEnumerable<ResultProblem> FindOverloadedStages(ScenarioRuns runs) =>
         from cell in runs.Measured.Where(run => run.ForkedSince is null)
             .GroupBy(run => run.Key.Set)
         from stage in StageLoads.All

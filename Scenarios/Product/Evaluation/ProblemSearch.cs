@@ -26,21 +26,22 @@ internal static class ProblemSearch
             from problem in FindInVariant(variant, runs.Divergence)
             select ReferenceEquals(variant, runs) ? problem : problem with { Condition = variant.Scenario.Variant };
         bounds ??= new BoundEvaluation(runs);
-        return [.. inRuns.Concat(bounds.Problems()).OrderBy(problem => problem.Kind)];
+        return [.. inRuns.Concat(bounds.FindProblems()).OrderBy(problem => problem.Kind)];
     }
 
     /// <summary>Finds violations, forks, halts and incorrect seals per set. A map or grid pools its sets.</summary>
     /// <param name="runs">The scenario's runs that have a result.</param>
-    /// <param name="broken">The set and message of each run that violated an invariant.</param>
+    /// <param name="violatingRuns">The set and message of each run that violated an invariant.</param>
     /// <param name="requested">The runs that affect the exit code.</param>
-    public static IEnumerable<ResultProblem> OfChains(Scenario scenario, IReadOnlyList<Measurement> runs,
-        IReadOnlyList<(string Set, string What)> broken, IReadOnlyList<Measurement> requested)
+    public static IEnumerable<ResultProblem> FindChainFailures(Scenario scenario, IReadOnlyList<Measurement> runs,
+        IReadOnlyList<(string Set, string What)> violatingRuns, IReadOnlyList<Measurement> requested)
     {
         HashSet<RunKey> requestedKeys = [.. requested.Select(run => run.Key)];
-        var bySet = runs.ToLookup(run => GroupOf(scenario, run.Key.Set));
-        foreach (string? set in scenario.Sets.Select(set => GroupOf(scenario, set.Name)).Distinct())
+        var bySet = runs.ToLookup(run => GroupKeyOf(scenario, run.Key.Set));
+        foreach (string? set in scenario.Sets.Select(set => GroupKeyOf(scenario, set.Name)).Distinct())
         {
-            string[] violations = [.. broken.Where(run => GroupOf(scenario, run.Set) == set).Select(run => run.What)];
+            string[] violations =
+                [.. violatingRuns.Where(run => GroupKeyOf(scenario, run.Set) == set).Select(run => run.What)];
             int runCount = bySet[set].Count() + violations.Length;
             if (violations.Length > 0)
             {
@@ -58,10 +59,11 @@ internal static class ProblemSearch
                 yield return CreateTimedProblem(kind.Key, [.. kind.Select(halt => halt.Since)], runCount) with
                 {
                     Set = set,
-                    Status = StatusOf(BrokenChains.FailByHalt(scenario, halted)),
-                    IsUnselected =
-                        !BrokenChains.FailByHalt(scenario, [.. halted.Where(run => requestedKeys.Contains(run.Key))]),
-                    Detail = DetailOf(scenario, kind.Key, halted),
+                    Status = StatusOf(BrokenChains.AnyFailsByHalt(scenario, halted)),
+                    IsOutsideSelection =
+                        !BrokenChains
+                            .AnyFailsByHalt(scenario, [.. halted.Where(run => requestedKeys.Contains(run.Key))]),
+                    Detail = DescribeHalt(scenario, kind.Key, halted),
                     UnreadableMessages = kind.Key is ProblemKind.Fork ? null
                         : NullIfZero(halted.Sum(RunHalt.UnreadableIn)),
                 };
@@ -74,31 +76,31 @@ internal static class ProblemSearch
             {
                 Set = set,
                 Status = ResultStatus.CheckFailed,
-                IsUnselected = !incorrect.Any(requestedKeys.Contains),
+                IsOutsideSelection = !incorrect.Any(requestedKeys.Contains),
             };
         }
     }
 
     /// <summary>Forks and halts by set, of runs whose scenario is unknown.</summary>
-    public static IEnumerable<ResultProblem> OfUnplanned(IReadOnlyList<Measurement> runs) =>
+    public static IEnumerable<ResultProblem> FindInUnplannedRuns(IReadOnlyList<Measurement> runs) =>
         from set in runs.GroupBy(run => run.Key.Set)
         from kind in set.SelectMany(FindHalts).GroupBy(halt => halt.Kind)
         orderby kind.Key
         select CreateTimedProblem(kind.Key, [.. kind.Select(halt => halt.Since)], set.Count()) with { Set = set.Key };
 
     /// <summary>Runs that exhausted their epochs or ended before a scheduled fault.</summary>
-    public static IEnumerable<ResultProblem> OfEarlyEnds(ScenarioRuns runs)
+    public static IEnumerable<ResultProblem> FindEarlyEndProblems(ScenarioRuns runs)
     {
-        IEnumerable<ResultProblem> found = FindEarlyEnds(ProblemKind.EpochsUsedUp, _ => true, CutShort.UsedUp);
+        IEnumerable<ResultProblem> found = FindEarlyEnds(ProblemKind.EpochsUsedUp, _ => true, CutShort.RanOutOfEpochs);
         // A map repeats one fault in several cells, so deduplicate by its position in the file.
-        foreach (WrittenFault fault in runs.Completed.SelectMany(run => CutShort.Missed(run.Run, run.Record))
+        foreach (WrittenFault fault in runs.Completed.SelectMany(run => CutShort.MissedFaults(run.Run, run.Record))
             .DistinctBy(fault => fault.At))
         {
             string detail =
                 $"the {fault.Name} is planned for {PlannedLength.Format(fault.During.From)}, after their end";
             found = found.Concat(FindEarlyEnds(ProblemKind.FaultNotReached,
                     run => run.EffectiveScenario.Faults.Any(IsThisFault),
-                    (run, record) => CutShort.Missed(run, record).Any(IsThisFault))
+                    (run, record) => CutShort.MissedFaults(run, record).Any(IsThisFault))
                 .Select(problem =>
                     problem with { Detail = detail, NeededSeconds = FaultRules.NeededEnd(fault).TotalSeconds }));
 
@@ -110,36 +112,37 @@ internal static class ProblemSearch
         IEnumerable<ResultProblem> FindEarlyEnds(
             ProblemKind kind, Predicate<PlannedRun> applies, Func<PlannedRun, RunRecord, bool> endsEarly) =>
             from set in runs.Completed.Where(run => applies(run.Run))
-                .GroupBy(run => GroupOf(runs.Scenario, run.Run.Set.Name))
+                .GroupBy(run => GroupKeyOf(runs.Scenario, run.Run.Set.Name))
             let early = set.Where(run => endsEarly(run.Run, run.Record)).ToArray()
             where early.Length > 0
             select new ResultProblem(kind, early.Length, set.Count())
             {
                 Set = set.Key,
                 Example = early[0].Run.Key,
-                Affected = [.. early.Select(run => run.Run.Key)],
+                AffectedRuns = [.. early.Select(run => run.Run.Key)],
                 Status = ResultStatus.CheckFailed,
-                IsUnselected = !early.Any(run => IsRequested(runs, run.Run.Key)),
+                IsOutsideSelection = !early.Any(run => IsRequested(runs, run.Run.Key)),
             };
     }
 
     private static IEnumerable<ResultProblem> FindInVariant(ScenarioRuns runs, DivergenceResult? divergence)
     {
-        ILookup<string?, RunKey> violated = runs.Failures.Where(failed => failed.Failure!.IsResult)
-            .Select(failed => failed.Run.Key).ToLookup(run => GroupOf(runs.Scenario, run.Set));
+        ILookup<string?, RunKey> violatingKeysBySet = runs.Failures.Where(failed => failed.Failure!.IsResult)
+            .Select(failed => failed.Run.Key).ToLookup(run => GroupKeyOf(runs.Scenario, run.Set));
         (string, string)[] violations = [.. runs.Failures.Where(failed => failed.Failure!.IsResult)
             .Select(failed => (failed.Run.Set.Name, failed.Failure!.Line))];
-        ResultProblem[] chains =
-            [.. OfChains(runs.Scenario, runs.Measured, violations, runs.OnlyRequested.Measured)
+        ResultProblem[] chainFailures =
+            [.. FindChainFailures(runs.Scenario, runs.Measured, violations, runs.OnlyRequested.Measured)
                 .Select(AddViolatingRuns)];
         DivergenceArm[] arms = [.. divergence?.Arms.Where(arm => arm.Scenario == runs.Scenario.Name) ?? []];
         return
         [
-            .. FindFailedRuns(runs), .. OfEarlyEnds(runs), .. arms.SelectMany(arm => FindHaltsOfArm(runs, arm)),
+            .. FindFailedRuns(runs), .. FindEarlyEndProblems(runs),
+            .. arms.SelectMany(arm => FindHaltsOfArm(runs, arm)),
             .. FindGossipProblems(runs), .. FindDivergedExecution(runs),
-            .. new UnfinishedSearch(runs, divergence).Problems(),
+            .. new UnfinishedSearch(runs, divergence).FindProblems(),
             .. OverloadSearch.FindAll(runs, arms), .. LiveChangeSearch.FindAll(runs),
-            .. chains.Where(problem => !IsHaltOfArm(problem)),
+            .. chainFailures.Where(problem => !IsHaltOfArm(problem)),
         ];
 
         // An arm reports its set's halts itself. It detects more, such as a stall that began during a rollout.
@@ -150,9 +153,9 @@ internal static class ProblemSearch
         ResultProblem AddViolatingRuns(ResultProblem problem) =>
             problem.Kind is not ProblemKind.ProtocolViolation ? problem : problem with
             {
-                Example = violated[problem.Set].First(),
-                Affected = [.. violated[problem.Set]],
-                IsUnselected = !violated[problem.Set].Any(run => IsRequested(runs, run)),
+                Example = violatingKeysBySet[problem.Set].First(),
+                AffectedRuns = [.. violatingKeysBySet[problem.Set]],
+                IsOutsideSelection = !violatingKeysBySet[problem.Set].Any(run => IsRequested(runs, run)),
             };
     }
 
@@ -164,7 +167,8 @@ internal static class ProblemSearch
         return
         [
             .. FindAll(ProblemKind.MessageTooLarge, run => run.Oversized?.Since,
-                run => $"nodes cannot publish {GossipText.Oversized(run.Oversized!.Kind, run.Oversized.Bytes)}"),
+                run =>
+                    $"nodes cannot publish {GossipText.DescribeOversized(run.Oversized!.Kind, run.Oversized.Bytes)}"),
             .. FindAll(ProblemKind.MeshSplit, run => run.SplitMesh?.Since, run =>
                 $"the mesh of {run.SplitMesh!.Topic} formed while nodes were cut off from each other. GossipSub does "
                 + "not rejoin it, so messages cross only by announcements at heartbeats, and latencies stay higher"),
@@ -172,7 +176,7 @@ internal static class ProblemSearch
 
         IEnumerable<ResultProblem> FindAll(
             ProblemKind kind, Func<Measurement, SimTime?> since, Func<Measurement, string> detail) =>
-            from set in runs.Measured.GroupBy(run => GroupOf(scenario, run.Key.Set))
+            from set in runs.Measured.GroupBy(run => GroupKeyOf(scenario, run.Key.Set))
             let times = set.Where(run => since(run) is not null)
                 .Select(run => RunClock.RealTime(run, since(run)!.Value)).ToArray()
             where times.Length > 0
@@ -188,7 +192,7 @@ internal static class ProblemSearch
     /// </summary>
     private static IEnumerable<ResultProblem> FindDivergedExecution(ScenarioRuns runs) =>
         from set in runs.Completed.Where(run => run.Run.Spec.Upgrade is null).Select(run => run.Record.Measurement)
-            .GroupBy(run => GroupOf(runs.Scenario, run.Key.Set))
+            .GroupBy(run => GroupKeyOf(runs.Scenario, run.Key.Set))
         let diverged = set.Where(run =>
             run[PipelineMetrics.DivergedExecutors.Name] > 0 || run[PipelineMetrics.ChunkFaults.Name] > 0).ToArray()
         where diverged.Length > 0
@@ -196,19 +200,19 @@ internal static class ProblemSearch
         {
             Set = set.Key,
             Example = diverged[0].Key,
-            Affected = [.. diverged.Select(run => run.Key)],
+            AffectedRuns = [.. diverged.Select(run => run.Key)],
         };
 
     private static IEnumerable<ResultProblem> FindHaltsOfArm(ScenarioRuns runs, DivergenceArm arm) =>
         from halts in arm.Halts.GroupBy(halt => KindOf(halt.Kind))
         let failing = runs.Measured.Where(run => run.Key.Set == arm.Set
-            && halts.Any(halt => halt.Seed == run.Key.Seed) && BrokenChains.FailByHalt(runs.Scenario, [run]))
+            && halts.Any(halt => halt.Seed == run.Key.Seed) && BrokenChains.AnyFailsByHalt(runs.Scenario, [run]))
             .ToArray()
         select CreateTimedProblem(halts.Key, [.. halts.Select(halt => halt.Since)], arm.Runs) with
         {
             Set = arm.Set,
             Status = StatusOf(failing.Length > 0),
-            IsUnselected = !failing.Any(run => IsRequested(runs, run.Key)),
+            IsOutsideSelection = !failing.Any(run => IsRequested(runs, run.Key)),
             UnreadableMessages = NullIfZero(halts.Sum(halt => halt.UnreadableMessages)),
             IsInDivergence = true,
         };
@@ -230,7 +234,7 @@ internal static class ProblemSearch
         select new ResultProblem(isLost ? ProblemKind.RunLost : ProblemKind.InternalError, alike.Count(), runs.Planned)
         {
             Status = isLost ? ResultStatus.Incomplete : ResultStatus.InternalError,
-            IsUnselected = alike.All(failed => failed.IsReused && !IsRequested(runs, failed.Run.Key)),
+            IsOutsideSelection = alike.All(failed => failed.IsReused && !IsRequested(runs, failed.Run.Key)),
             Detail = alike.First().Failure!.Line,
         };
 
@@ -242,15 +246,15 @@ internal static class ProblemSearch
             .Select(halt => (KindOf(RunHalt.KindOf(halt)), halt.Start!.Value, run));
     }
 
-    private static string? DetailOf(Scenario scenario, ProblemKind kind, Measurement[] runs)
+    private static string? DescribeHalt(Scenario scenario, ProblemKind kind, Measurement[] runs)
     {
         if (kind is ProblemKind.Halt && runs.Any(run => run[PipelineMetrics.SealPoolCrashes.Name] > 0))
             return "consensus nodes crashed because the sealing stall filled their pools of candidate seals";
         if (kind is ProblemKind.SealingStall)
         {
-            Scenario ownScenario = scenario.In(scenario.Sets.First(set => set.Name == runs[0].Key.Set));
+            Scenario scenarioOfSet = scenario.WithSet(scenario.Sets.First(set => set.Name == runs[0].Key.Set));
             return "emergency sealing was "
-                + PipelineSwitches.EmergencyText(ownScenario.Pipeline!, ownScenario.Upgrade);
+                + PipelineSwitches.EmergencyText(scenarioOfSet.Pipeline!, scenarioOfSet.Upgrade);
         }
 
         if (kind is not ProblemKind.Stall) return null;
@@ -269,7 +273,8 @@ internal static class ProblemSearch
     /// <summary>
     /// The key by which problems are grouped: the set's name, or null in a map or grid, which has too many cells.
     /// </summary>
-    public static string? GroupOf(Scenario scenario, string set) => scenario is { Map: null, Grid: null } ? set : null;
+    public static string? GroupKeyOf(Scenario scenario, string set) =>
+        scenario is { Map: null, Grid: null } ? set : null;
 
     private static bool IsRequested(ScenarioRuns runs, RunKey run) =>
         runs.Requested is null || runs.Requested.Contains(run);

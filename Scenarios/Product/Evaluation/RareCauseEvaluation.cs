@@ -20,31 +20,32 @@ internal static class RareCauseEvaluation
     public static ScenarioResult AddStrata(ScenarioRuns runs, ScenarioResult result)
     {
         if (runs.Scenario.Strata is not { Cause: var cause } strata) return result;
-        (Stratum? Stratum, NodeRange? Lost, ScenarioRuns Runs)[] parts =
+        (Stratum? Stratum, NodeRange? Lost, ScenarioRuns Runs)[] byStratum =
         [
             .. strata.All.Select(entry => (entry.Stratum, entry.LostNodes, runs.SelectSeeds(seed =>
                 strata.Find(seed) == entry.Stratum && strata.LostNodes.GetValueOrDefault(seed) == entry.LostNodes))),
         ];
-        StratumSample[] samples = [.. parts.Where(part => part.Runs.Divergence is not null).Select(part =>
-            new StratumSample(part.Stratum, part.Runs.Divergence!, [.. part.Runs.Completed.Select(run => run.Run.Key)])
-            { LostNodes = part.Lost })];
-        DivergenceResult? ordinary =
-            strata.Ordinary.Count == 0 ? null : runs.SelectSeeds(strata.Ordinary.Contains).Divergence;
+        StratumSample[] samples = [.. byStratum.Where(stratum => stratum.Runs.Divergence is not null).Select(stratum =>
+            new StratumSample(stratum.Stratum, stratum.Runs.Divergence!,
+                [.. stratum.Runs.Completed.Select(run => run.Run.Key)])
+            { LostNodes = stratum.Lost })];
+        DivergenceResult? ordinaryDivergence =
+            strata.UnscreenedSeeds.Count == 0 ? null : runs.SelectSeeds(strata.UnscreenedSeeds.Contains).Divergence;
         RareCauseResult? risks = null;
         if (samples.Length > 0)
         {
             risks = strata.Screening is { } screening
-                ? RareCauseResult.Of(screening, samples, ordinary)
+                ? RareCauseResult.Of(screening, samples, ordinaryDivergence)
                 : RareCauseResult.Of(cause.Event, cause.Role, strata.Probability, samples);
         }
 
         return result with
         {
-            Problems = [.. parts.SelectMany(part => ProblemSearch.FindAll(part.Runs)
-                .Select(problem => problem with { Stratum = part.Stratum, LostNodes = part.Lost }))
+            Problems = [.. byStratum.SelectMany(stratum => ProblemSearch.FindAll(stratum.Runs)
+                .Select(problem => problem with { Stratum = stratum.Stratum, LostNodes = stratum.Lost }))
                 .OrderBy(problem => problem.Kind)],
-            Samples = [.. parts.SelectMany(part => part.Runs.Samples.Select(sample =>
-                sample with { Scope = sample.Scope with { Stratum = part.Stratum, LostNodes = part.Lost } }))],
+            Samples = [.. byStratum.SelectMany(stratum => stratum.Runs.Samples.Select(sample =>
+                sample with { Scope = sample.Scope with { Stratum = stratum.Stratum, LostNodes = stratum.Lost } }))],
             RareCause = risks is null ? null : risks with
             {
                 IsTruncated = runs.Completed.DistinctBy(run => run.Run.Set.Name)
@@ -61,12 +62,13 @@ internal static class RareCauseEvaluation
     private static bool ExceedsWindow(WrittenRareCause cause, PlannedRun run)
     {
         DivergenceWindow window = run.Scenario.DivergenceWindow!;
-        SimDuration tail = cause.Event != CaseKind.Restart && run.Spec.Upgrade!.Operators.Restores is { } restores
+        SimDuration riskAfterActivation = cause.Event != CaseKind.Restart
+            && run.Spec.Upgrade!.Operators.Restores is { } restores
             ? restores.OldestBackup
             : SimDuration.Zero;
         // Allow one view of slack: the activation is rounded up to a view, but a study's window is not.
-        SimDuration view = PlannedLength.TimeOf(1, run.Set) - SimTime.Zero;
+        SimDuration viewTime = PlannedLength.TimeOf(1, run.Set) - SimTime.Zero;
         return PlannedWindow.ImageChanges([run])?.From < window.From
-            || PlannedWindow.ActivationOf(run) + tail > window.LastEntry + view;
+            || PlannedWindow.ActivationOf(run) + riskAfterActivation > window.LatestCountedStart + viewTime;
     }
 }

@@ -13,18 +13,20 @@ namespace FlowSim.Scenarios.Evaluation;
 internal static class RuleEvaluation
 {
     /// <summary>Whether any set of the scenario has experimental consensus rules.</summary>
-    public static bool Compares(Scenario scenario) => scenario.Sets.Any(set => set.Parameters.Rules is not null);
+    public static bool HasExperimentalRules(Scenario scenario) =>
+        scenario.Sets.Any(set => set.Parameters.Rules is not null);
 
     /// <summary>The extra metrics that a comparison of consensus rules always shows.</summary>
     /// <remarks>Finality latency ends when the first node finalizes. That favours <c>finalize-on-qc</c> if only the
     /// next leader has the QC, so the latency over all nodes is shown too.</remarks>
     public static string[] ListExtraMetrics(ScenarioRuns runs)
     {
-        if (!Compares(runs.Scenario) || runs.IsStudy) return [];
+        if (!HasExperimentalRules(runs.Scenario) || runs.IsStudy) return [];
         List<string> metrics = [PipelineMetrics.MessagesPerBlock.Name];
         bool hasLeaderRule = runs.Scenario.Sets.Any(set => set.Parameters.Rules is { ChoosesLeaders: true });
-        if (hasLeaderRule && runs.Completed.Any(run => run.Record.Measurement[BlockShares.Min.Name] is not null))
-            metrics.Add(BlockShares.Min.Name);
+        if (hasLeaderRule
+            && runs.Completed.Any(run => run.Record.Measurement[BlockShares.LowestShare.Name] is not null))
+            metrics.Add(BlockShares.LowestShare.Name);
         if (FindSetsWithLeaderOnlyFinality(runs.Scenario).Length > 0) metrics.Add(FinalityTimes.P50.Name);
         return [.. metrics];
     }
@@ -52,7 +54,7 @@ internal static class RuleEvaluation
     {
         bool hasScreenedSeeds = scenarioRuns.Scenario.Strata is not null;
         if (hasScreenedSeeds) return null;
-        RuleRollout[] all =
+        RuleRollout[] rollouts =
         [
             .. from set in scenarioRuns.Completed.GroupBy(completed => completed.Run.Set.Name)
                let spec = set.First().Run.Spec
@@ -68,10 +70,11 @@ internal static class RuleEvaluation
                        && spec.AllRules.Any(rules => rules.BroadcastsQc),
                    RunsWithDivergence = runs.Count(run => run[DivergenceMetrics.DivergedNodes.Name] > 0),
                    RunsWithStall = runs.Count(run =>
-                       run[DivergenceMetrics.FinalityLost.Name] > 0 || run[DivergenceMetrics.SealingLost.Name] > 0),
+                       run[DivergenceMetrics.FinalityDowntime.Name] > 0
+                           || run[DivergenceMetrics.SealingDowntime.Name] > 0),
                },
         ];
-        return all.Length == 0 ? null : all;
+        return rollouts.Length == 0 ? null : rollouts;
     }
 
     /// <summary>
@@ -80,10 +83,10 @@ internal static class RuleEvaluation
     /// </summary>
     private static bool ChangesRules(RunSpec spec, Measurement run)
     {
-        ConsensusRules?[] used = [.. spec.Upgrade!.Images.Zip(spec.ImageParameters)
+        ConsensusRules?[] usedRules = [.. spec.Upgrade!.Images.Zip(spec.ImageParameters)
             .Where(image => RanOnConsensusNode(image.First.Name)).Select(image => image.Second.Rules).Distinct()];
-        var afterActivation = used.Select(rules => (rules ?? ConsensusRules.FlowGo) with { Activation = null });
-        var beforeActivation = used.Select(rules => rules?.Activation?.Before).OfType<ConsensusRules>();
+        var afterActivation = usedRules.Select(rules => (rules ?? ConsensusRules.FlowGo) with { Activation = null });
+        var beforeActivation = usedRules.Select(rules => rules?.Activation?.Before).OfType<ConsensusRules>();
         return afterActivation.Union(beforeActivation).Count() > 1;
 
         bool RanOnConsensusNode(string image) =>
@@ -95,5 +98,5 @@ internal static class RuleEvaluation
     /// </summary>
     private static bool StaysInactive(RunSpec spec, Measurement run) =>
         spec.AllRules.Any(rules => rules.Activation is not null) && !Harm.Halt.IsIn(run)
-        && run.Upgrade?.Changes is [_, ..] changes && changes.All(change => change.PassedAt is null);
+        && run.Upgrade?.Changes is [_, ..] changes && changes.All(change => change.ActivatedAt is null);
 }

@@ -32,10 +32,11 @@ internal static class RunRows
         // the conditions too.
         IEnumerable<DivergenceResult?> results = runs.Variants.Prepend(runs).Select(variant => variant.Divergence)
             .Concat(rareCause?.Samples.Select(sample => sample.Result) ?? []);
-        ILookup<RunKey, CountedRun> counted = results.SelectMany(result => result?.Arms ?? [])
-            .SelectMany(arm => arm.Counted).ToLookup(run => run.Key);
+        ILookup<RunKey, CountedRun> divergenceCounts = results.SelectMany(result => result?.Arms ?? [])
+            .SelectMany(arm => arm.CountedRuns).ToLookup(run => run.Key);
         var weights = (rareCause is null ? [] : RunWeight.AllIn(rareCause)).ToDictionary(weight => weight.Run);
-        IReadOnlySet<ulong>? ordinarySeeds = runs.Scenario.Strata?.Ordinary is { Count: > 0 } seeds ? seeds : null;
+        IReadOnlySet<ulong>? ordinarySeeds =
+            runs.Scenario.Strata?.UnscreenedSeeds is { Count: > 0 } seeds ? seeds : null;
         return [.. runs.Variants.Prepend(runs).SelectMany(RowsOf)];
 
         IEnumerable<RunRow> RowsOf(ScenarioRuns variant)
@@ -47,9 +48,9 @@ internal static class RunRows
             {
                 Factors = factors(row.Key.Set),
                 Chance = ChanceOf(runs.Scenario.Chances, variant.Scenario.Condition),
-                Counted = counted[row.Key].FirstOrDefault(),
-                Weighted = weights.GetValueOrDefault(row.Key),
-                IsOrdinary = ordinarySeeds?.Contains(row.Key.Seed),
+                Counted = divergenceCounts[row.Key].FirstOrDefault(),
+                StratumWeight = weights.GetValueOrDefault(row.Key),
+                IsInRandomSample = ordinarySeeds?.Contains(row.Key.Seed),
             });
         }
     }
@@ -58,7 +59,7 @@ internal static class RunRows
     public static RunRow List(PlannedRun run, RunRecord? record) => new(run.Key, record?.Measurement)
     {
         Spec = run.Spec,
-        Length = record is null ? null : new SimTime(record.EndedAtNanoseconds).TotalSeconds,
+        LengthSeconds = record is null ? null : new SimTime(record.EndedAtNanoseconds).TotalSeconds,
     };
 
     /// <summary>The levels of a scenario's sets: those of its arms, sweep, map or grid.</summary>
@@ -71,7 +72,7 @@ internal static class RunRows
     }
 
     /// <summary>A level as it is written; it has a value if it is a number, a share or a duration.</summary>
-    public static FactorLevel Level(string factor, string text) =>
+    public static FactorLevel CreateLevel(string factor, string text) =>
         new(factor, text, SweepFactors.NumberOf(Yaml.Word(text)));
 
     /// <summary>Each set with its levels.</summary>
@@ -79,31 +80,33 @@ internal static class RunRows
     {
         { Arms.Count: > 0 } => scenario.Arms.Select(arm => (arm.Set, (FactorLevel[])
             [new("strategy", arm.Strategy, Value: null), new("series", arm.Series, Value: null), .. arm.Factors])),
-        { Map.Text: { X: var x, Y: var y } } =>
-            from down in y.Levels
-            from across in x.Levels
-            select (ScenarioMap.CellOf(across, down), (FactorLevel[])[OfAxis(x, across), OfAxis(y, down)]),
-        { OrderingArms.Count: > 0 } => OfCells(scenario, "mechanism", "ordering"),
-        { Grid: not null } => OfCells(scenario, "strategy", "case", "sensitivity"),
+        { Map.Map: { X: var x, Y: var y } } =>
+            from yLevel in y.Levels
+            from xLevel in x.Levels
+            select (ScenarioMap.CellName(xLevel, yLevel),
+                (FactorLevel[])[LevelOfAxis(x, xLevel), LevelOfAxis(y, yLevel)]),
+        { OrderingArms.Count: > 0 } => LevelsOfCells(scenario, "mechanism", "ordering"),
+        { Grid: not null } => LevelsOfCells(scenario, "strategy", "case", "sensitivity"),
         _ => scenario.Sets.Select(set => (set.Name, SweepFactors.LevelsOf(set))),
     };
 
-    private static FactorLevel OfAxis(WrittenAxis axis, WrittenLevel level)
+    private static FactorLevel LevelOfAxis(WrittenAxis axis, WrittenLevel level)
     {
         if (axis.IsSets) return new FactorLevel(axis.Name, level.Label, Value: null);
-        if (axis.Input is not { } input) return Level(axis.Name, level.Label.Replace(" ", ""));
+        if (axis.Input is not { } input) return CreateLevel(axis.Name, level.Label.Replace(" ", ""));
         return SweepFactors.LevelOf(new(input, level.Value!)) with { Factor = axis.Name };
     }
 
-    private static IEnumerable<(string, FactorLevel[])> OfCells(Scenario scenario, params string[] factors) =>
+    private static IEnumerable<(string, FactorLevel[])> LevelsOfCells(Scenario scenario, params string[] factors) =>
         scenario.Sets.Select(set => (set.Name, factors.Zip(set.Cell, (factor, part) =>
-            factor is "sensitivity" ? Level(factor, part) : new FactorLevel(factor, part, Value: null)).ToArray()));
+            factor is "sensitivity" ? CreateLevel(factor, part)
+                : new FactorLevel(factor, part, Value: null)).ToArray()));
 
     /// <summary>A condition's probability; the base case has what the others leave. Null if it has none.</summary>
     private static double? ChanceOf(Chances chances, string condition)
     {
         if (chances.All.Count == 0) return null;
-        if (condition is VariantComparison.BaseCase) return chances.Rest / 1e6;
+        if (condition is VariantComparison.BaseCase) return chances.BaseCaseShare / 1e6;
         return chances.All.Where(entry => entry.Condition == condition).Max(entry => (double?)(entry.Share / 1e6));
     }
 }

@@ -23,7 +23,7 @@ internal sealed class SameRuns
     {
         this.runs = [.. runs.OrderBy(completed => completed.Run.Spec.Seed)];
         Digests = string.Join(' ', this.runs.Select(run => run.Record.Digest));
-        otherSeedsInputs = new Lazy<string?>(InputsOfOtherSeeds);
+        otherSeedsInputs = new Lazy<string?>(HashInputsOfOtherSeeds);
     }
 
     public string Set => runs[0].Run.Set.Name;
@@ -40,36 +40,36 @@ internal sealed class SameRuns
     private Scenario Scenario => runs[0].Run.Scenario;
 
     /// <summary>The runs of each set, in the order of the sets' first runs.</summary>
-    public static SameRuns[] FindAll(IEnumerable<CompletedRun> runs) =>
+    public static SameRuns[] GroupBySet(IEnumerable<CompletedRun> runs) =>
         [.. runs.GroupBy(completed => completed.Run.Set.Name).Select(set => new SameRuns(set))];
 
     /// <summary>For each set that cannot differ from an earlier one, the first such set.</summary>
-    public static Dictionary<string, string> FindTwins(IEnumerable<CompletedRun> runs) => (
-        from same in FindAll(runs).GroupBy(set => set.Digests)
+    public static Dictionary<string, string> FindIdenticalSets(IEnumerable<CompletedRun> runs) => (
+        from same in GroupBySet(runs).GroupBy(set => set.Digests)
         from set in same.Skip(1)
         let first = same.TakeWhile(other => other != set)
-            .FirstOrDefault(other => set.Repeats(other) && set.MustRepeat(other))
+            .FirstOrDefault(other => set.HasSameResults(other) && set.CannotDifferFrom(other))
         where first is not null
         select (set.Set, Twin: first.Set)).ToDictionary();
 
     /// <summary>Whether every seed has the same trace and the same metrics in both.</summary>
-    public bool Repeats(SameRuns other) => Digests == other.Digests
+    public bool HasSameResults(SameRuns other) => Digests == other.Digests
         && runs.Zip(other.runs).All(pair => pair.First.Run.Spec.Seed == pair.Second.Run.Spec.Seed
             && ValuesOf(pair.First.Record).SequenceEqual(ValuesOf(pair.Second.Record)));
 
     /// <summary>Whether no seed can make the runs differ: their inputs are equal, or differ only in keys that take no
     /// effect.</summary>
-    public bool MustRepeat(SameRuns other)
+    public bool CannotDifferFrom(SameRuns other)
     {
         bool hasSameInputs = runs.Zip(other.runs).All(pair => pair.First.Run.InputHash == pair.Second.Run.InputHash)
             && otherSeedsInputs.Value is { } hashes && hashes == other.otherSeedsInputs.Value;
-        return hasSameInputs || DiffersInIdleKeys(other);
+        return hasSameInputs || DiffersOnlyInIneffectiveKeys(other);
     }
 
     /// <summary>The keys in which two sets differ; empty if the scenario does not list them.</summary>
-    public string[] KeysVersus(SameRuns other) =>
-        Scenario.DifferingValues?.Value is { } all && all.TryGetValue(Set, out var ours)
-        && all.TryGetValue(other.Set, out var theirs)
+    public string[] DifferingKeys(SameRuns other) =>
+        Scenario.DifferingValues?.Value is { } valuesBySet && valuesBySet.TryGetValue(Set, out var ours)
+        && valuesBySet.TryGetValue(other.Set, out var theirs)
             ? [.. ours.Keys.Where(key => ours[key] != theirs[key])]
             : [];
 
@@ -79,28 +79,28 @@ internal sealed class SameRuns
         record.Measurement.Values.Where(value => value.Name != WindowMetrics.Downtime.Name);
 
     private static string? FormatInjectedFaults(PlannedRun run) =>
-        (run.Set.InjectedFaults ?? run.Scenario.InjectedFaults) is { } all ? FlowText.Format(all.Keys) : null;
+        (run.Set.InjectedFaults ?? run.Scenario.InjectedFaults) is { } faults ? FlowText.Format(faults.Keys) : null;
 
-    private bool DiffersInIdleKeys(SameRuns other)
+    private bool DiffersOnlyInIneffectiveKeys(SameRuns other)
     {
         if (runs[0].Run.Set.Faults.Count != other.runs[0].Run.Set.Faults.Count) return false;
         if (FormatInjectedFaults(runs[0].Run) != FormatInjectedFaults(other.runs[0].Run)) return false;
-        if (IneffectiveDifference.IsBetween(runs[0].Run, other.runs[0].Run)) return true;
+        if (IneffectiveDifference.IsOnlyDifferenceBetween(runs[0].Run, other.runs[0].Run)) return true;
         if (Set == other.Set || Scenario.Map is not null) return false;
         // A set may also repeat a value that the other inherits.
-        IReadOnlyList<IneffectiveKey> idle = Scenario.IdleKeys?.Value ?? [];
-        return KeysVersus(other) is [_, ..] keys && keys.All(path => idle.Any(key => key.Covers(path)));
+        IReadOnlyList<IneffectiveKey> ineffective = Scenario.IdleKeys?.Value ?? [];
+        return DifferingKeys(other) is [_, ..] keys && keys.All(path => ineffective.Any(key => key.Covers(path)));
     }
 
     /// <summary>Hashes the inputs that other seeds would draw. Empty if the seed draws none, and null if such a seed
     /// cannot be planned.</summary>
-    private string? InputsOfOtherSeeds()
+    private string? HashInputsOfOtherSeeds()
     {
         PlannedRun first = runs[0].Run;
         try
         {
-            if (!ResolvedScenario.OfAnySeed(first.EffectiveScenario).IsDrawn) return "";
-            Func<ulong, PlannedRun> plan = Plan.BySeed(Scenario, first.Set, checksInvariants: false);
+            if (!ResolvedScenario.OfAnySeed(first.EffectiveScenario).DependsOnSeed) return "";
+            Func<ulong, PlannedRun> plan = Plan.CreatePlannerForSet(Scenario, first.Set, checksInvariants: false);
             // A rarely drawn node, or a small chance, may show in none of these seeds, so hash all candidates and
             // chances too.
             return RunId.HashInputs(Plan.CreateSpecForAnySeed(Scenario, first.Set), Scenario.WarmupViews)

@@ -88,7 +88,7 @@ internal sealed record ScenarioOutcome(ScenarioResult Result, IReadOnlyList<Meas
         { Source.Scenario.Map: not null } => "map.md",
         { Source.Scenario.OrderingArms: [_, ..] } => "limitations.md",
         { Source.Scenario.Grid: not null, Result.RareCause: null } => "grid.md",
-        _ => Result.IsStudy ? "divergence.md" : SummaryFile,
+        _ => Result.IsUpgradeStudy ? "divergence.md" : SummaryFile,
     };
 
     /// <summary>Whether the outcome's runs come from several model variants.</summary>

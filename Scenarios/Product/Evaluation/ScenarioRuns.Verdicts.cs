@@ -24,40 +24,41 @@ internal sealed partial record ScenarioRuns
     /// <summary>As <see cref="Comparison"/>, but the given metrics are also judged in each period of a
     /// disturbance.</summary>
     internal StudyComparison CompareWith(IEnumerable<string> metrics) =>
-        Judge(Scenario.Criteria with { Named = [.. metrics, .. Scenario.NamedMetrics.Select(metric => metric.Name)] });
+        CompareSets(Scenario.Criteria with { OtherNamedMetrics = [.. metrics, .. Scenario.NamedMetrics.Select(metric => metric.Name)] });
 
-    private StudyComparison Judge(Criteria criteria) => StudyComparison.Of(Comparable, criteria) with
+    private StudyComparison CompareSets(Criteria criteria) => StudyComparison.Of(Comparable, criteria) with
     {
-        Condition = Condition,
-        Violated = Violated,
+        Condition = ConditionName,
+        SetsWithViolation = SetsWithViolation,
         Challenged = JudgeChallenges(run => run),
-        Assumed = [.. Scenario.Assumed.Select(assumption => assumption.Name.Text)],
+        AssumptionNames = [.. Scenario.Assumed.Select(assumption => assumption.Name.Text)],
         Conditions =
         [
             .. from variant in SelectVariants(Scenario.Conditions)
                where variant.Completed.Count > 0
                select new VariantComparison(variant.Scenario.Variant!,
-                   StudyComparison.Of(variant.ConditionRuns, criteria.Deciding) with { Violated = variant.Violated }),
+                   StudyComparison.Of(variant.ConditionRuns,
+                       criteria.WithDefaultPrimary) with { SetsWithViolation = variant.SetsWithViolation }),
         ],
         Shortlist = Shortlist,
     };
 
     /// <summary>How each scenario condition changes each primary metric; empty without conditions and limits.</summary>
-    public IReadOnlyList<CostStudy> Costs => RunsByCondition.Count == 0 && Limits.Count == 0
+    public IReadOnlyList<CostStudy> Costs => RunsByCondition.Count == 0 && ApplicableLimits.Count == 0
         ? []
         : CostsOf([.. PrimaryMetrics, .. PrimaryMetrics.SelectMany(RankingPeriods)]);
 
     private IEnumerable<MetricDefinition> PrimaryMetrics =>
-        Scenario.Criteria.Deciding.Decides.Select(MetricCatalogue.Named);
+        Scenario.Criteria.WithDefaultPrimary.Decides.Select(MetricCatalogue.Named);
 
     /// <summary>The periods of a primary latency by which sets are ranked: after the recovery and during the
     /// disturbance, each only if some run has it.</summary>
     private IEnumerable<MetricDefinition> RankingPeriods(MetricDefinition metric)
     {
         Measurement[] runs = [.. Variants.Prepend(this).SelectMany(variant => variant.Measured)];
-        if (!Scenario.Criteria.Deciding.RanksByPeriod(metric.Name)) yield break;
+        if (!Scenario.Criteria.WithDefaultPrimary.RanksByPeriod(metric.Name)) yield break;
         if (runs.Any(run => run.IsDisturbed)) yield return PeriodMetrics.In(metric.Name, Period.After);
-        bool hasTemporaryDisturbance = runs.Any(run => run.Periods?.HasDuring is true);
+        bool hasTemporaryDisturbance = runs.Any(run => run.Periods?.HasTemporaryDisturbance is true);
         if (hasTemporaryDisturbance) yield return PeriodMetrics.In(metric.Name, Period.During);
     }
 
@@ -68,7 +69,8 @@ internal sealed partial record ScenarioRuns
         // which a median downtime would hide.
         .. metrics
             .Select(metric => Scenario.IsWeighted && metric == WindowMetrics.Downtime ? WindowMetrics.Halted : metric)
-            .Distinct().Select(metric => CostStudy.Of(new VariantRuns(Condition, Comparable), RunsByCondition, metric)),
+            .Distinct()
+            .Select(metric => CostStudy.Of(new VariantRuns(ConditionName, Comparable), RunsByCondition, metric)),
     ];
 
     /// <summary>The comparison of sets in the base case and every simulated model variant. It ranks by the first
@@ -78,7 +80,7 @@ internal sealed partial record ScenarioRuns
         [
             .. from variant in Variants.Prepend(this)
                where variant.Completed.Count > 0 && variant.VariantCriteria.Decides.Count > 0
-               orderby Scenario.Conditions.ToList().IndexOf(variant.Condition)
+               orderby Scenario.Conditions.ToList().IndexOf(variant.ConditionName)
                select variant.SetComparison,
         ]);
 
@@ -88,41 +90,44 @@ internal sealed partial record ScenarioRuns
     /// </summary>
     private Criteria VariantCriteria => Scenario.HasChance
         ? Scenario.Criteria with { Decides = [.. Scenario.Criteria.Decides.Except([WindowMetrics.Downtime.Name])] }
-        : Scenario.Criteria.Deciding;
+        : Scenario.Criteria.WithDefaultPrimary;
 
     /// <summary>The comparison of sets in this model variant alone.</summary>
     private VariantComparison SetComparison
     {
         get
         {
-            VariantRuns runs = AsRuns(ConditionRuns);
-            return new VariantComparison(Condition,
-                StudyComparison.Of(runs.Runs, VariantCriteria) with { Violated = Violated })
+            VariantRuns runs = ToVariantRuns(ConditionRuns);
+            return new VariantComparison(ConditionName,
+                StudyComparison.Of(runs.Runs, VariantCriteria) with { SetsWithViolation = SetsWithViolation })
             {
-                Instead = string.Join(", ", Scenario.Origin.Alternatives),
-                Out = [.. Scenario.Sets.Select(set => set.Name).Where(BreaksLimit)],
+                ModelVariant = string.Join(", ", Scenario.Origin.Alternatives),
+                SetsBreakingLimit = [.. Scenario.Sets.Select(set => set.Name).Where(BreaksLimit)],
             };
 
             bool BreaksLimit(string set) =>
-                Limits.Any(limit => limit.HoldsIn(Condition) && limit.FindBreach(set, runs) is { IsSignificant: true });
+                ApplicableLimits.Any(limit => limit.AppliesUnder(ConditionName)
+                    && limit.FindBreach(set, runs) is { IsSignificant: true });
         }
     }
 
     /// <summary>The sets that satisfy the scenario's limits; null without limits.</summary>
-    private Shortlist? Shortlist => Limits.Count == 0 ? null : Shortlist.Of(Limits, [Paired, .. RunsByCondition]);
+    private Shortlist? Shortlist =>
+        ApplicableLimits.Count == 0 ? null : Shortlist.Of(ApplicableLimits, [AsComparableRuns, .. RunsByCondition]);
 
-    private string Condition => Scenario.Condition;
+    private string ConditionName => Scenario.Condition;
 
     /// <summary>The scenario's <c>limits</c> that apply to this model variant or to a simulated condition.</summary>
-    private IReadOnlyList<SetLimit> Limits => [.. WrittenLimits
-        .Where(limit => limit.HoldsIn(Condition) || RunsByCondition.Any(runs => limit.HoldsIn(runs.Condition)))];
+    private IReadOnlyList<SetLimit> ApplicableLimits => [.. WrittenLimits
+        .Where(limit => limit.AppliesUnder(ConditionName)
+            || RunsByCondition.Any(runs => limit.AppliesUnder(runs.Condition)))];
 
     /// <summary>All of the scenario's <c>limits</c>. A limit on downtime is not checked in conditions that have a
     /// probability, as the base case's expected downtime includes those.</summary>
     internal IEnumerable<SetLimit> WrittenLimits => Scenario.Limits.Select(limit => limit.AsSetLimit)
         .Select(limit => limit.Limit.Metric != WindowMetrics.Downtime ? limit
-            : limit with { NotIn = [.. Scenario.Chances.All.Select(chance => chance.Condition)] });
+            : limit with { ExcludedConditions = [.. Scenario.Chances.All.Select(chance => chance.Condition)] });
 
     private IReadOnlyList<VariantRuns> RunsByCondition =>
-        [.. SelectVariants(Scenario.Conditions).Select(variant => variant.Paired)];
+        [.. SelectVariants(Scenario.Conditions).Select(variant => variant.AsComparableRuns)];
 }

@@ -22,7 +22,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
 {
     /// <summary>The number of planned runs above which timelines are dropped from memory. A report then reads those
     /// that it shows from the cache again.</summary>
-    private const int TimelineLimit = 1_000;
+    private const int MaxRunsWithTimelines = 1_000;
 
     internal EvaluationPlan EvaluationPlan
     {
@@ -36,7 +36,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     {
         IReadOnlyList<PlannedRun> plan = Plan.Of(file);
         PlannedRun[] runs = [.. plan.Where(run => run.Scenario == scenario)];
-        IReadOnlyList<PlannedRun> variantRuns = ScenarioVariants.FindAll(runs, plan);
+        IReadOnlyList<PlannedRun> variantRuns = ScenarioVariants.FindRepeatsUnderVariants(runs, plan);
         IReadOnlyList<FinishedRun> finished = source.Simulate(file, [.. runs, .. variantRuns], cancel);
         if (Controls.Derive(runs) is [_, ..] controls) source.Simulate(file, controls, cancel);
         return LoadWithVariants(scenario, variantRuns.Select(run => run.Scenario).Distinct(), plan, source.Find,
@@ -46,11 +46,11 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     /// <summary>Loads a scenario's runs in the base case and the given model variants.</summary>
     /// <param name="variantScenarios">The scenario's model variants.</param>
     /// <param name="plan">All runs of its file.</param>
-    /// <param name="find">Returns a run's record, or null.</param>
+    /// <param name="findRecord">Returns a run's record, or null.</param>
     /// <param name="finished">The runs that this command finished.</param>
     /// <param name="requested">The keys of the requested runs; null for all.</param>
     internal static ScenarioRuns LoadWithVariants(Scenario scenario, IEnumerable<Scenario> variantScenarios,
-        IReadOnlyList<PlannedRun> plan, Func<PlannedRun, RunRecord?> find, IReadOnlyList<FinishedRun> finished,
+        IReadOnlyList<PlannedRun> plan, Func<PlannedRun, RunRecord?> findRecord, IReadOnlyList<FinishedRun> finished,
         IReadOnlySet<RunKey>? requested)
     {
         string baseline = SweepRules.BaselineOf(scenario);
@@ -62,7 +62,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         return baseCase.AddVariantDivergence(plan);
 
         ScenarioRuns LoadWithFailures(Scenario variant, bool isBaseCase) => Load(variant,
-            baseline, plan, find, isBaseCase) with
+            baseline, plan, findRecord, isBaseCase) with
         {
             Requested = requested,
             Failures = [.. finished.Where(result => result.Failure is not null && result.Run.Scenario == variant)
@@ -71,15 +71,15 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     }
 
     private static ScenarioRuns Load(Scenario scenario, string baseline, IReadOnlyList<PlannedRun> plan,
-        Func<PlannedRun, RunRecord?> find, bool isBaseCase)
+        Func<PlannedRun, RunRecord?> findRecord, bool isBaseCase)
     {
         PlannedRun[] planned = [.. plan.Where(run => run.Scenario == scenario)];
-        bool keepsViews = isBaseCase && ShowsViews(scenario), keepsTimeline = plan.Count <= TimelineLimit;
+        bool keepsViews = isBaseCase && ShowsViews(scenario), keepsTimeline = plan.Count <= MaxRunsWithTimelines;
         List<(PlannedRun Run, RunRecord Record)> found = [];
         // The baseline's runs come first.
         foreach (PlannedRun run in planned.OrderBy(run => run.Set.Name != baseline))
         {
-            if (find(run) is { } record) found.Add((run, keepsViews ? record : record.Compact(keepsTimeline)));
+            if (findRecord(run) is { } record) found.Add((run, keepsViews ? record : record.Compact(keepsTimeline)));
         }
 
         // Shard records lack per-view data. Drop it from all runs, so that no report is based on a subset.
@@ -92,7 +92,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         return new ScenarioRuns(scenario, planned.Length, runs)
         {
             EvaluationPlan = evaluationPlan,
-            Find = find,
+            FindRecord = findRecord,
             Divergence = hasOwnDivergenceEvaluation ? null : DivergenceEvaluation.Evaluate(planned, runs),
         };
     }
@@ -111,13 +111,13 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
 
     /// <summary>Adds the control, but only if it has a cached run for every seed. Otherwise, it would also differ from
     /// the set by chance.</summary>
-    internal ScenarioRuns WithControl(Func<PlannedRun, RunRecord?> find)
+    internal ScenarioRuns WithControl(Func<PlannedRun, RunRecord?> findRecord)
     {
         List<(PlannedRun Run, RunRecord Record)> found = [];
         foreach (PlannedRun control in Controls.Derive(Completed.Select(run => run.Run)))
         {
-            if (find(control) is not { } record) return this;
-            found.Add((control, record.Compact(keepsTimeline: Planned <= TimelineLimit)));
+            if (findRecord(control) is not { } record) return this;
+            found.Add((control, record.Compact(keepsTimeline: Planned <= MaxRunsWithTimelines)));
         }
 
         if (found is []) return this;
@@ -171,13 +171,14 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     /// <param name="plan">All runs of its file.</param>
     private ScenarioRuns AddVariantDivergence(IReadOnlyList<PlannedRun> plan)
     {
-        ScenarioRuns[] all = [this, .. SelectVariants([.. Scenario.Conditions, .. Scenario.Challenge])];
-        if (all.Length == 1 || Divergence is null) return this;
+        ScenarioRuns[] variantsWithBaseCase =
+            [this, .. SelectVariants([.. Scenario.Conditions, .. Scenario.Challenge])];
+        if (variantsWithBaseCase.Length == 1 || Divergence is null) return this;
         return this with
         {
             Divergence = DivergenceEvaluation.Evaluate(
-                [.. all.SelectMany(variant => plan.Where(run => run.Scenario == variant.Scenario))],
-                [.. all.SelectMany(variant => variant.Completed)]),
+                [.. variantsWithBaseCase.SelectMany(variant => plan.Where(run => run.Scenario == variant.Scenario))],
+                [.. variantsWithBaseCase.SelectMany(variant => variant.Completed)]),
         };
     }
 
@@ -192,22 +193,22 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     /// apply to them.</summary>
     internal IEnumerable<CancelledOverride> OverriddenConditions =>
         (from variant in Variants.Prepend(this)
-         from cancelled in variant.Scenario.Variant is null ? [] : variant.Scenario.Cancelled
+         from cancelled in variant.Scenario.Variant is null ? [] : variant.Scenario.CancelledOverrides
          where variant.Completed.Any(run => run.Run.Set.Name == cancelled.Set)
          select cancelled with
          {
-             IsRanked = Scenario.Conditions.Concat(Scenario.Origin.Parts.Select(part => part.Text))
+             AffectsRanking = Scenario.Conditions.Concat(Scenario.Origin.Parts.Select(part => part.Text))
                  .Contains(cancelled.Variant),
          }).Distinct();
 
     /// <summary>Reads a run's whole record again.</summary>
-    internal Func<PlannedRun, RunRecord?>? Find { get; private init; }
+    internal Func<PlannedRun, RunRecord?>? FindRecord { get; private init; }
 
     /// <summary>The runs that failed during this command, and the stored violations of the others.</summary>
     internal IReadOnlyList<FinishedRun> Failures { get; init; } = [];
 
     /// <summary>The sets with a run in which more nodes were faulty than the protocol tolerates.</summary>
-    internal IReadOnlyList<string> Violated => [.. Failures.Where(result => result.Failure!.IsResult)
+    internal IReadOnlyList<string> SetsWithViolation => [.. Failures.Where(result => result.Failure!.IsResult)
         .Select(result => result.Run.Set.Name).Distinct()];
 
     /// <summary>The runs that this command requested; null for all.</summary>
@@ -234,10 +235,10 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     };
 
     /// <summary>The <see cref="Comparable"/> runs with the violations, as expectations and limits judge them.</summary>
-    internal VariantRuns Paired => AsRuns(Comparable);
+    internal VariantRuns AsComparableRuns => ToVariantRuns(Comparable);
 
     /// <summary>Combines some measurements with this variant's condition and violations.</summary>
-    internal VariantRuns AsRuns(Measurement[] measured) => new(Condition, measured)
+    internal VariantRuns ToVariantRuns(Measurement[] measured) => new(ConditionName, measured)
     {
         Violations = [.. Failures.Where(result => result.Failure!.IsResult).Select(result => result.Run.Key)],
     };
@@ -267,8 +268,8 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     public Measurement[] Comparable =>
         [.. Completed.Select(run => MissedSharedFault(run) ? run.Measurement with { Values = [] } : run.Measurement)];
 
-    private bool MissedSharedFault(CompletedRun run) => CutShort.Missed(run.Run, run.Record).Any(fault =>
-        Completed.Any(other => other.Run.Spec.Seed == run.Run.Spec.Seed && CutShort.Met(fault, other.Record)));
+    private bool MissedSharedFault(CompletedRun run) => CutShort.MissedFaults(run.Run, run.Record).Any(fault =>
+        Completed.Any(other => other.Run.Spec.Seed == run.Run.Spec.Seed && CutShort.WasReached(fault, other.Record)));
 
     /// <summary>
     /// This variant's measurements. If its condition has a probability (<c>chance</c>), downtime is removed, because
@@ -278,7 +279,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         Scenario.HasChance ? [.. Comparable.Select(WeightedDowntime.WithoutDowntime)] : Comparable;
 
     /// <summary>Adds a note on the run length if the table has maxima, since maxima grow with run length.</summary>
-    public SummaryTable WithLength(SummaryTable table)
+    public SummaryTable WithRunLengthNote(SummaryTable table)
     {
         string[] extremes = [.. MetricCatalogue.All.Where(metric => metric.IsExtreme).Select(metric => metric.Name)
             .Intersect(table.Rows.Select(row => row[0]))];

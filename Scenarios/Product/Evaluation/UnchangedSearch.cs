@@ -29,7 +29,7 @@ internal sealed class UnchangedSearch
         [
             .. baseCase.Variants.Where(variant => variant.Completed.Count > 0).Prepend(baseCase)
                 .Select(variant => (variant.Scenario.Origin.Parts,
-                    SameRuns.FindAll(variant.Completed).ToDictionary(set => set.Set))),
+                    SameRuns.GroupBySet(variant.Completed).ToDictionary(set => set.Set))),
         ];
         IEnumerable<(string Set, FactorLevel[] Levels)> levelsBySet = scenario.ReportedArms.Count > 0
             ? scenario.ReportedArms.Select(arm => (arm.Set, arm.Factors.ToArray()))
@@ -59,14 +59,14 @@ internal sealed class UnchangedSearch
     }
 
     private static bool AreAllEqual((SameRuns Own, SameRuns Reference)[] pairs) =>
-        pairs.Length > 0 && pairs.All(pair => pair.Own.Repeats(pair.Reference));
+        pairs.Length > 0 && pairs.All(pair => pair.Own.HasSameResults(pair.Reference));
 
     private static UnchangedInput? DescribeIfUnchanged(
         VariedKind kind, string name, string? reference, (SameRuns Own, SameRuns Reference)[] pairs) =>
         !AreAllEqual(pairs) ? null : new UnchangedInput(kind, name, reference, pairs.Min(pair => pair.Own.Seeds))
         {
-            CannotApply = pairs.All(pair => pair.Own.MustRepeat(pair.Reference)),
-            Keys = kind is VariedKind.Set ? pairs[0].Own.KeysVersus(pairs[0].Reference) : [],
+            CanNeverDiffer = pairs.All(pair => pair.Own.CannotDifferFrom(pair.Reference)),
+            Keys = kind is VariedKind.Set ? pairs[0].Own.DifferingKeys(pairs[0].Reference) : [],
         };
 
     /// <summary>Two sets' runs in every variant that has both.</summary>
@@ -82,10 +82,10 @@ internal sealed class UnchangedSearch
     private IEnumerable<UnchangedInput> FindUnchangedSets()
     {
         Dictionary<string, SameRuns> baseCase = variantRuns[0].Sets;
-        ILookup<string, string> alike = sets.ToLookup(set => baseCase[set].Digests);
+        ILookup<string, string> setsByDigests = sets.ToLookup(set => baseCase[set].Digests);
         foreach (string set in sets)
         {
-            UnchangedInput? unchanged = alike[baseCase[set].Digests].TakeWhile(other => other != set)
+            UnchangedInput? unchanged = setsByDigests[baseCase[set].Digests].TakeWhile(other => other != set)
                 .Where(other => IsBaselineOf(set, other))
                 .Select(other => DescribeIfUnchanged(VariedKind.Set, set, other, PairRuns(set, other)))
                 .FirstOrDefault(found => found is not null);
@@ -100,9 +100,9 @@ internal sealed class UnchangedSearch
     /// so a level counts only if all its cells equal those of the factor's first level.</summary>
     private IEnumerable<UnchangedInput> FindUnchangedLevels() =>
         from factor in levels[sets[0]].Index()
-        let first = sets.Where(set => levels[set][factor.Index] == factor.Item).ToArray()
-        from cells in sets.Except(first).GroupBy(set => levels[set][factor.Index])
-        let pairs = cells.SelectMany(cell => first.Where(other => DifferingLevels(cell, other).Length == 1)
+        let firstLevelCells = sets.Where(set => levels[set][factor.Index] == factor.Item).ToArray()
+        from cells in sets.Except(firstLevelCells).GroupBy(set => levels[set][factor.Index])
+        let pairs = cells.SelectMany(cell => firstLevelCells.Where(other => DifferingLevels(cell, other).Length == 1)
             .SelectMany(other => PairRuns(cell, other))).ToArray()
         select DescribeIfUnchanged(VariedKind.Level, $"{cells.Key.Factor} {cells.Key.Text}", factor.Item.Text,
             pairs) into found
@@ -117,20 +117,20 @@ internal sealed class UnchangedSearch
         (SameRuns Own, SameRuns Reference)[] pairs =
         [
             .. from variant in variantRuns
-               let rest = variant.Parts.Where(other => other != part).ToArray()
-               where rest.Length < variant.Parts.Count
-               from without in variantRuns.Where(other => other.Parts.SequenceEqual(rest))
+               let otherParts = variant.Parts.Where(other => other != part).ToArray()
+               where otherParts.Length < variant.Parts.Count
+               from variantWithoutPart in variantRuns.Where(other => other.Parts.SequenceEqual(otherParts))
                from set in variant.Sets.Values
-               where without.Sets.ContainsKey(set.Set)
-               select (set, without.Sets[set.Set]),
+               where variantWithoutPart.Sets.ContainsKey(set.Set)
+               select (set, variantWithoutPart.Sets[set.Set]),
         ];
         // A variant that every set overrides has a finding of its own.
         if (pairs.All(pair => pair.Own.EscapesVariant)) return null;
-        VariedKind kind = IsWritten(part) ? VariedKind.Variant : VariedKind.BuiltInVariant;
+        VariedKind kind = IsWrittenByUser(part) ? VariedKind.Variant : VariedKind.BuiltInVariant;
         return DescribeIfUnchanged(kind, part.Text, reference: null, pairs);
     }
 
-    private bool IsWritten(VariantPart part) =>
+    private bool IsWrittenByUser(VariantPart part) =>
         scenario.Conditions.Concat(scenario.Challenge).SelectMany(VariantPart.Decode).Contains(part)
         || scenario.Assumed.Any(assumption => !InputFile.IsBuiltIn(assumption.Name.At.File)
             && part.Name == assumption.Name.Text);

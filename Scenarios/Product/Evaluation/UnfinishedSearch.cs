@@ -14,7 +14,7 @@ namespace FlowSim.Scenarios.Evaluation;
 internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResult? divergence)
 {
     /// <summary>The draw that gives a distribution's 99th percentile.</summary>
-    private const ulong SlowDraw = ulong.MaxValue / 100 * 99;
+    private const ulong P99Draw = ulong.MaxValue / 100 * 99;
 
     private const ulong MedianDraw = 1UL << 63;
 
@@ -27,8 +27,8 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
         ?? (divergence is { Compression: null } ? divergence.Window
             : PlannedWindow.Compute([.. scenarioRuns.Completed.Select(run => run.Run)]));
 
-    public IEnumerable<ResultProblem> Problems() => scenarioRuns.Completed
-        .GroupBy(run => ProblemSearch.GroupOf(Scenario, run.Run.Set.Name))
+    public IEnumerable<ResultProblem> FindProblems() => scenarioRuns.Completed
+        .GroupBy(run => ProblemSearch.GroupKeyOf(Scenario, run.Run.Set.Name))
         .SelectMany(set => FindNodesDueBack([.. set]).Concat(FindLateActions([.. set])),
             (set, problem) => problem with { Set = set.Key });
 
@@ -37,17 +37,18 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
         (PlannedRun Run, UnobservedNode Node)[] unobserved =
             [.. runs.SelectMany(FindUnobservedNodes, (run, node) => (run.Run, node))];
         if (unobserved.Length == 0) yield break;
-        SimDuration needed = ToWrittenDuration(unobserved.Max(entry => EstimateReturn(entry.Run.Spec, entry.Node)));
+        SimDuration neededDuration =
+            ToWrittenDuration(unobserved.Max(entry => EstimateReturn(entry.Run.Spec, entry.Node)));
         var byRun = unobserved.ToLookup(entry => entry.Run.Key, entry => entry.Node.Spec.Role);
         string[] roles = [.. byRun.MaxBy(run => run.Count())!.CountBy(role => role).OrderBy(role => role.Key)
             .Select(role => Words.Count(role.Value, $"{NodesFormat.NameOf(role.Key)} node"))];
         yield return new ResultProblem(ProblemKind.NodesDueBack, byRun.Count, runs.Length)
         {
             Example = unobserved.MaxBy(entry => entry.Node.MayDiverge).Run.Key,
-            Affected = [.. byRun.Select(run => run.Key)],
-            Nodes = unobserved.Length,
-            Censors = unobserved.Any(entry => entry.Node.MayDiverge),
-            Value = needed.TotalSeconds,
+            AffectedRuns = [.. byRun.Select(run => run.Key)],
+            NodesDueBack = unobserved.Length,
+            MayHideDivergence = unobserved.Any(entry => entry.Node.MayDiverge),
+            Value = neededDuration.TotalSeconds,
             Detail = Words.List(roles) + (byRun.Count > 1 ? " in the worst run" : ""),
         };
     }
@@ -69,62 +70,64 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
     /// </summary>
     private SimTime EstimateReturn(RunSpec spec, UnobservedNode node)
     {
-        SimDuration length = TimeOffline(spec, node, SlowDraw);
+        SimDuration timeOffline = TimeOffline(spec, node, P99Draw);
         bool isRandom = node.Absence.Cause is StopCause.Crash or StopCause.Outage;
         if (spec.Upgrade is not { } upgrade)
-            return isRandom ? SimTime.Zero + length.Times(2) + Minute : node.Absence.Since + length + Minute;
+            return isRandom ? SimTime.Zero + timeOffline.Times(2) + Minute : node.Absence.Since + timeOffline + Minute;
 
         // In another run, a node may go offline just before the window closes.
-        SimTime since = isRandom ? SimTime.Max(Window.LastEntry, node.Absence.Since) : node.Absence.Since;
+        SimTime since = isRandom ? SimTime.Max(Window.LatestCountedStart, node.Absence.Since) : node.Absence.Since;
         bool awaitsSwap = upgrade.Releases.Count > 0 && node.Case?.Group is not { IsImageNew: true };
-        SimDuration swap = !awaitsSwap ? SimDuration.Zero
-            : new SimDuration(upgrade.Operators.SwapDelay.Value(SlowDraw)) + StartUp(spec, node.Spec.Role, SlowDraw);
-        return SimTime.Max(Window.ObservedUntil, since + length.Times(5, 4) + swap + DivergenceWindow.FollowUp);
+        SimDuration swapTime = !awaitsSwap ? SimDuration.Zero
+            : new SimDuration(upgrade.Operators.SwapDelay.Value(P99Draw)) + StartUpTime(spec, node.Spec.Role, P99Draw);
+        return SimTime.Max(Window.ObservedUntil, since + timeOffline.Times(5, 4) + swapTime
+            + DivergenceWindow.FollowUp);
     }
 
     /// <summary>The time from a node's stop until it can process blocks again.</summary>
     private static SimDuration TimeOffline(RunSpec spec, UnobservedNode node, ulong draw) =>
-        node.Absence.Start - node.Absence.Since + StartUp(spec, node.Spec.Role, draw,
+        node.Absence.Start - node.Absence.Since + StartUpTime(spec, node.Spec.Role, draw,
             spec.MayGetNewDisk(node.Absence.Node) ? StateReload.NewDisk : StateReload.None);
 
-    private static SimDuration StartUp(RunSpec spec, Role role, ulong draw, StateReload reload = StateReload.None)
+    private static SimDuration StartUpTime(RunSpec spec, Role role, ulong draw, StateReload reload = StateReload.None)
     {
         SimDuration launch = spec.Upgrade?.StartUpAt(draw) ?? SimDuration.Zero;
-        return role is Role.Execution && spec.Pipeline is not null ? launch + spec.LongestLoad(draw, reload) : launch;
+        return role is Role.Execution && spec.Pipeline is not null ? launch + spec.LongestLoadTime(draw, reload)
+            : launch;
     }
 
     /// <summary>Reports each run's first late action. Runs with the same one share a problem.</summary>
     private IEnumerable<ResultProblem> FindLateActions(CompletedRun[] runs) =>
         from run in runs
-        from late in UnsealedActions(run.Run, run.Record).Concat(UncountedFaults(run.Run, run.Record)).Take(1)
+        from late in FindUnsealedActions(run.Run, run.Record).Concat(FindUncountedFaults(run.Run, run.Record)).Take(1)
         group run.Run.Key by late into keys
         select new ResultProblem(ProblemKind.ActionTooLate, keys.Count(), runs.Length)
         {
             Example = keys.First(),
-            Affected = [.. keys],
+            AffectedRuns = [.. keys],
             Detail = keys.Key.Text,
             NeededSeconds = keys.Key.Needed,
         };
 
     /// <summary>A governance transaction that was still unsealed at the end, with the run length that it needs.
     /// </summary>
-    private IEnumerable<(string Text, double? Needed)> UnsealedActions(PlannedRun run, RunRecord record)
+    private IEnumerable<(string Text, double? Needed)> FindUnsealedActions(PlannedRun run, RunRecord record)
     {
         if (record.Measurement.Health?.UnsealedActions is not [_, ..] times) yield break;
         int[] lines = [.. (run.EffectiveScenario.Protocol?.Governance ?? []).Where(act => times.Contains(act.Time))
             .Select(act => act.Written.At.Line).Distinct()];
-        string place = lines.Length == 0 ? "" : $" in line {Words.List([.. lines.Select(Number)])}";
+        string place = lines.Length == 0 ? "" : $" in line {Words.List([.. lines.Select(FormatNumber)])}";
         yield return ($"governance's transaction{place}, sent at {PlannedLength.Format(times.Max())}, was not yet "
             + "sealed", ToWrittenDuration(times.Max() + Minute).TotalSeconds);
     }
 
     /// <summary>The faults that begin after a study's window has closed.</summary>
-    private IEnumerable<(string Text, double? Needed)> UncountedFaults(PlannedRun run, RunRecord record)
+    private IEnumerable<(string Text, double? Needed)> FindUncountedFaults(PlannedRun run, RunRecord record)
     {
         if (!Scenario.IsArmStudy) yield break;
         WrittenFault[] late =
             [.. run.EffectiveScenario.Faults.Where(fault =>
-                fault.During.From > Window.Until && CutShort.Met(fault, record))];
+                fault.During.From > Window.Until && CutShort.WasReached(fault, record))];
         if (late.Length == 0) yield break;
         SimTime last = late.Max(fault => fault.During.From);
         yield return ($"the {late[0].Name} begins after the divergence window, so no rate counts it; write an earlier "
@@ -140,5 +143,5 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
     private SimDuration ToRealTime(SimDuration simulated) =>
         simulated.Times(scenarioRuns.IsStudy ? Scenario.Compression?.Factor ?? 1 : 1);
 
-    private static string Number(int line) => line.ToString(CultureInfo.InvariantCulture);
+    private static string FormatNumber(int line) => line.ToString(CultureInfo.InvariantCulture);
 }

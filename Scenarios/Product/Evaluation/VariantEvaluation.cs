@@ -11,12 +11,12 @@ namespace FlowSim.Scenarios.Evaluation;
 /// I/O.</summary>
 internal static class VariantEvaluation
 {
-    public static ScenarioOutcome Sensitivity(ScenarioRuns runs, ModelVariants varied)
+    public static ScenarioOutcome Sensitivity(ScenarioRuns runs, ModelVariants modelVariants)
     {
-        SensitivityStudy study = varied.StudyOf(runs);
+        SensitivityStudy study = modelVariants.BuildStudy(runs);
         // Only the assumptions listed under 'assumed' affect the exit code, and not an upgrade study's own inputs.
-        IReadOnlyList<VariedAnswer> listed = varied.Listed(study).Answers;
-        ScenarioOutcome baseCase = EvaluateBaseCase(runs, listed);
+        IReadOnlyList<VariedAnswer> listedAnswers = modelVariants.KeepListed(study).Answers;
+        ScenarioOutcome baseCase = EvaluateBaseCase(runs, listedAnswers);
         IEnumerable<VariantComparison> variants = runs.Robustness.Variants.Skip(1);
         SensitivityResult effects = SensitivityResult.Of(study) with
         {
@@ -26,38 +26,39 @@ internal static class VariantEvaluation
                    let decision = Decision.Of([variant])
                    select new VariantDecision(variant.Name, decision.Outcome, decision.Winners),
             ],
-            NotVaried = varied.NotVaried,
-            Unfit = varied.Unfit,
-            Combined = varied.Combined,
-            Inputs = varied.Inputs,
+            NotVaried = modelVariants.NotVaried,
+            UnfitVariants = modelVariants.NotApplicable,
+            Combined = modelVariants.Combined,
+            Inputs = modelVariants.Inputs,
         };
         return baseCase with
         {
             Result = baseCase.Result with
             {
                 Sensitivity = effects,
-                ScheduleEstimates = StudyEstimates.Of(runs.Scenario).Ranked() is [_, ..] estimates ? estimates : null,
+                ScheduleEstimates =
+                    StudyEstimates.Of(runs.Scenario).WithInputEffects() is [_, ..] estimates ? estimates : null,
                 Problems = [.. baseCase.Result.Problems.Select(problem =>
-                    problem.Status is ResultStatus.CheckFailed && varied.VariesStudyInput(problem.Condition)
+                    problem.Status is ResultStatus.CheckFailed && modelVariants.VariesStudyInput(problem.Condition)
                         ? problem with { Status = ResultStatus.Ok }
                         : problem)],
             },
             Command = ReportingCommands.Sensitivity,
             Sensitivity = study,
-            FailureMessages = [.. listed.Where(answer => answer.IsReversed)
-                .Select(answer => SensitivityText.Change(study.Scenario, SensitivityAnswer.Of(answer)).Text)],
+            FailureMessages = [.. listedAnswers.Where(answer => answer.IsReversed)
+                .Select(answer => SensitivityText.DescribeChange(study.Scenario, SensitivityAnswer.Of(answer)).Text)],
         };
     }
 
-    public static ScenarioOutcome Robustness(ScenarioRuns runs, ModelVariants varied)
+    public static ScenarioOutcome Robustness(ScenarioRuns runs, ModelVariants modelVariants)
     {
         RobustnessStudy study = runs.Robustness;
         ScenarioOutcome baseCase = EvaluateBaseCase(runs, []);
         ScenarioResult result = baseCase.Result;
         RobustnessResult robustness = RobustnessResult.Of(study.Variants, result.Decision) with
         {
-            NotVaried = varied.NotVaried,
-            Unfit = varied.Unfit,
+            NotVaried = modelVariants.NotVaried,
+            UnfitVariants = modelVariants.NotApplicable,
         };
         // A verdict is reversed only if no set is robust. A scenario with a single set has no verdict to reverse.
         bool isReversed = robustness.Unbeaten.Count == 0 && result.Decision is not null
@@ -68,7 +69,8 @@ internal static class VariantEvaluation
             Result = result with { Robustness = robustness, Problems = [.. result.Problems, .. reversals] },
             Command = ReportingCommands.Robustness,
             Robustness = study,
-            Costs = runs.CostsOf([MetricCatalogue.Named(runs.Scenario.Criteria.Deciding.Decides[0]), study.Metric]),
+            Costs = runs
+                .CostsOf([MetricCatalogue.Named(runs.Scenario.Criteria.WithDefaultPrimary.Decides[0]), study.Metric]),
             FailureMessages = [.. reversals.Select(problem => $"{result.Scenario}: {problem.Set} {problem.Detail}")],
         };
 
@@ -95,10 +97,10 @@ internal static class VariantEvaluation
         return outcome with
         {
             Comparison = comparison,
-            Result = Evaluator.Tolerating(outcome.Result, ProblemKind.ExpectationMissed) with
+            Result = Evaluator.Tolerate(outcome.Result, ProblemKind.ExpectationMissed) with
             {
                 // Without a primary metric, the default one decides.
-                HasDefaultMetric = comparison.Decisive == 0,
+                HasDefaultMetric = comparison.RankingCount == 0,
                 Challenges = [],
                 Runs = runs.Variants.Append(runs).Sum(variant => variant.Completed.Count),
                 PlannedRuns = runs.Variants.Append(runs).Sum(variant => variant.Planned),

@@ -52,24 +52,25 @@ internal static class FirstNames
     };
 
     /// <summary>The current name for a legacy metric name; otherwise null.</summary>
-    public static string? MetricNow(string old)
+    public static string? CurrentMetricName(string legacyName)
     {
-        if (Metrics.TryGetValue(old, out string? now)) return now;
+        if (Metrics.TryGetValue(legacyName, out string? currentName)) return currentName;
         // The metric of a class, such as rj2-exposed.
-        int dash = old.LastIndexOf('-');
-        return dash > 0 && ClassNow(old[..dash]) is { } className ? className + old[dash..] : null;
+        int dash = legacyName.LastIndexOf('-');
+        return dash > 0 && CurrentClassName(legacyName[..dash]) is { } className ? className + legacyName[dash..]
+            : null;
     }
 
     /// <summary>The current name for a legacy category of process start; otherwise null.</summary>
-    public static string? ClassNow(string old) => Classes.GetValueOrDefault(old);
+    public static string? CurrentClassName(string legacyName) => Classes.GetValueOrDefault(legacyName);
 
     /// <summary>A metric's legacy name, or its current one if never renamed.</summary>
-    public static string MetricThen(string now) =>
-        Metrics.FirstOrDefault(name => name.Value == now).Key
-            ?? Classes.Where(name => now.StartsWith(name.Value + '-', StringComparison.Ordinal))
-                .Select(name => name.Key + now[name.Value.Length..]).FirstOrDefault(now);
+    public static string LegacyMetricName(string currentName) =>
+        Metrics.FirstOrDefault(pair => pair.Value == currentName).Key
+            ?? Classes.Where(pair => currentName.StartsWith(pair.Value + '-', StringComparison.Ordinal))
+                .Select(pair => pair.Key + currentName[pair.Value.Length..]).FirstOrDefault(currentName);
 
     /// <summary>A start class's legacy name, or its current one if never renamed.</summary>
-    public static string ClassThen(RejoinClass rejoin) => Classes.FirstOrDefault(name =>
-        name.Value == ClassMetrics.NameOf(rejoin)).Key ?? ClassMetrics.NameOf(rejoin);
+    public static string LegacyClassName(RejoinClass rejoin) => Classes.FirstOrDefault(pair =>
+        pair.Value == ClassMetrics.NameOf(rejoin)).Key ?? ClassMetrics.NameOf(rejoin);
 }

@@ -15,25 +15,27 @@ internal static class FirstRecord
         RunKey key = new((string)GetMember(run, "scenario")!, (string)GetMember(run, "set")!,
             (ulong)GetMember(run, "seed"));
         run["metrics"] = new JsonObject(GetMember(run, "metrics").AsObject().Select(metric =>
-            KeyValuePair.Create(FirstNames.MetricNow(metric.Key) ?? metric.Key, metric.Value?.DeepClone())));
+            KeyValuePair.Create(FirstNames.CurrentMetricName(metric.Key) ?? metric.Key, metric.Value?.DeepClone())));
         JsonNode views = GetMember(run, "views");
-        views["leader"] = new JsonArray([.. GetMember(views, "leader").AsArray().Select(Name)]);
+        views["leader"] = new JsonArray([.. GetMember(views, "leader").AsArray().Select(NumberAsName)]);
         if (run["starts"] is JsonArray starts) run["starts"] = new JsonArray([.. starts.Select(MigrateStart)]);
-        RunRecord record = run.Deserialize(RecordJson.Default.RunJson)!.Record(key);
-        return record with { IsNamed = true, Measurement = WithHalt(record.Measurement, record.EndedAtNanoseconds) };
+        RunRecord record = run.Deserialize(RecordJson.Default.RunJson)!.ToRecord(key);
+        return record with { HasStoredKey = true, Measurement = WithHalt(record.Measurement, record.EndedAtNanoseconds) };
     }
 
     /// <summary>That release stored no halts, and no value as censored. A run halted if its longest gap between
     /// finalizations is an outage, and nothing was finalized after it.</summary>
-    private static Measurement WithHalt(Measurement run, long end)
+    private static Measurement WithHalt(Measurement run, long endNanoseconds)
     {
-        if (run[FinalizedChain.LongestGap.Name] is not { } gap || gap < EndedOutages.Shortest.TotalSeconds) return run;
-        SimTime since = new(end - (long)Math.Round(gap * SimDuration.NanosecondsPerSecond));
+        if (run[FinalizedChain.LongestGap.Name] is not { } gapSeconds
+            || gapSeconds < EndedOutages.Shortest.TotalSeconds) return run;
+        SimTime haltStart = new(endNanoseconds - (long)Math.Round(gapSeconds * SimDuration.NanosecondsPerSecond));
         // A row has the time at which the last node finalized its block, so it may be a little later.
-        if (run.Views.Rows.Any(row => row.PublishedSeconds + row.FinalitySeconds > since.TotalSeconds + gap / 2))
+        if (run.Views.Rows.Any(row => row.PublishedSeconds + row.FinalitySeconds > haltStart.TotalSeconds
+            + gapSeconds / 2))
             return run;
 
-        return run with { Halted = new Halt(since, Timeout: null), Values = [.. run.Values.Select(Censor)] };
+        return run with { Halted = new Halt(haltStart, Timeout: null), Values = [.. run.Values.Select(Censor)] };
 
         // A halt censors each metric, except those that hold up to the end of a run. The gap itself is still open.
         static MetricValue Censor(MetricValue value)
@@ -41,7 +43,7 @@ internal static class FirstRecord
             if (MetricCatalogue.All.FirstOrDefault(known => known.Name == value.Name) is not { } metric) return value;
             bool coversWholeRun = metric.CensoringPolicy == CensoringPolicy.UpToTheEnd;
             if (coversWholeRun && metric != FinalizedChain.LongestGap) return value;
-            return value with { Censoring = metric.Criterion.OrWorse };
+            return value with { Censoring = metric.Criterion.CensoringIfWorse };
         }
     }
 
@@ -64,11 +66,12 @@ internal static class FirstRecord
         // Not stored either: when and why the process ended, since when it worked, and its incorrect blocks.
         JsonNode?[] endAndWorksSince = [null, null, null];
         JsonArray incorrectBlocks = [];
-        return new JsonArray([Name(node), Name(image), startClass, role, .. startTimeToIsNew, .. endAndWorksSince,
+        return new JsonArray([NumberAsName(node), NumberAsName(image), startClass, role, .. startTimeToIsNew,
+            .. endAndWorksSince,
             .. exposureToHeirs, repairedAt, incorrectBlocks, new JsonArray([.. firstDetection, .. ownDetection])]);
     }
 
-    private static JsonNode Name(JsonNode? number) => $"{number}";
+    private static JsonNode NumberAsName(JsonNode? number) => $"{number}";
 
     private static JsonNode GetMember(JsonNode json, string name) => json[name] ?? throw new KeyNotFoundException(name);
 }

@@ -22,7 +22,7 @@ internal static class HealthMigration
         return health with
         {
             Repairs = health.Repairs is [] ? [.. FindRepairs(run with { Health = health })] : health.Repairs,
-            WorstLoss = FindWorstLoss(health),
+            WorstTransactionLoss = FindWorstLoss(health),
             Crashes = health.Crashes is [] ? [.. FindCrashes(run)] : health.Crashes,
             ScheduleErrorSeconds = health.ScheduleErrorSeconds ?? health.ScheduleError * end.TotalSeconds,
         };
@@ -32,7 +32,7 @@ internal static class HealthMigration
     /// derive.</summary>
     public static IEnumerable<NotStored> FindGaps(Measurement run)
     {
-        Health health = HealthIndicators.Compute(run);
+        Health health = HealthIndicators.HealthOf(run);
         if (health is { UnsealedShare: not null, Fates: null }) yield return NotStored.TransactionFates;
         if (health is { UnsealedShare: not null, LateShare: null }) yield return NotStored.Overloads;
         if (MayHideBriefLoss(health) || run[DivergenceMetrics.ScriptsRefused.Name] > 0)
@@ -43,7 +43,7 @@ internal static class HealthMigration
             yield return NotStored.WrongClocks;
             // Releases before 0.10.0 included the time that was lost in temporary disturbances.
             if (error > 0 && run.Periods is { } periods
-                && periods.Disturbances.Any(disturbance => IsDelay(disturbance, periods.End)))
+                && periods.Disturbances.Any(disturbance => DelaysConsensusTemporarily(disturbance, periods.End)))
                 yield return NotStored.ScheduleError;
         }
 
@@ -51,7 +51,7 @@ internal static class HealthMigration
         // The remaining gaps are those of releases before 0.6.0, which stored no health.
         yield return NotStored.Symptoms;
         bool hasPipeline = run[PipelineMetrics.ChunkFaults.Name] is not null;
-        if (hasPipeline && run[CollectionWatch.Longest.Name] is null) yield return NotStored.CollectionStalls;
+        if (hasPipeline && run[CollectionWatch.LongestOutage.Name] is null) yield return NotStored.CollectionStalls;
         if (hasPipeline) yield return NotStored.ExecutionStalls;
         if (hasPipeline && run is { Upgrade: null, Outages: null, Disruptions: null })
             yield return NotStored.SealingStalls;
@@ -66,18 +66,19 @@ internal static class HealthMigration
     public static RunRecord AddFromPlan(RunRecord record, RunSpec spec)
     {
         Measurement run = record.Measurement;
-        if (run.Gaps is []) return record;
+        if (run.NotStoredParts is []) return record;
 
         Health health = run.Health!;
         // Without disruptions, the time in fallback mode includes that in which the run began.
         if (run.Lacks(NotStored.Causes) && spec.Protocol is { BeginsInFallback: true })
-            health = health with { Fallback = null };
+            health = health with { FallbackSeconds = null };
         if (run.Lacks(NotStored.WrongClocks) && health is { ScheduleError: { } error, End: { } end })
             health = health with { HasWrongClocks = ScheduleWatch.IsCausedByClocks(spec, error, end) };
         health = health with { RealTimeBlocks = health.RealTimeBlocks ?? RealTimeBlocks.Of(run, spec) };
         return record with
         {
-            Measurement = run with { Health = health, Gaps = [.. run.Gaps.Except([NotStored.WrongClocks])] },
+            Measurement =
+                run with { Health = health, NotStoredParts = [.. run.NotStoredParts.Except([NotStored.WrongClocks])] },
         };
     }
 
@@ -86,15 +87,17 @@ internal static class HealthMigration
     /// symptom.</summary>
     private static LossWindow? FindWorstLoss(Health health)
     {
-        if (health.UnsealedShare is not { } share || LossSymptom.IsIn(health.WorstLoss)) return health.WorstLoss;
-        return share > LossSymptom.LargestShare ? new LossWindow(share) : health.WorstLoss;
+        if (health.UnsealedShare is not { } share || LossSymptom.IsSymptom(health.WorstTransactionLoss))
+            return health.WorstTransactionLoss;
+        return share > LossSymptom.MaxToleratedShare ? new LossWindow(share) : health.WorstTransactionLoss;
     }
 
     /// <summary>Whether some transactions were late or lost that the stored worst two minutes do not include.</summary>
-    private static bool MayHideBriefLoss(Health health) => !LossSymptom.IsIn(FindWorstLoss(health))
-        && (health.LateShare > 0 || (health.WorstLoss is null && (health.Fates?.Failed ?? health.UnsealedShare) > 0));
+    private static bool MayHideBriefLoss(Health health) => !LossSymptom.IsSymptom(FindWorstLoss(health))
+        && (health.LateShare > 0
+            || (health.WorstTransactionLoss is null && (health.Fates?.Failed ?? health.UnsealedShare) > 0));
 
-    private static bool IsDelay(Disturbance disturbance, SimTime end) =>
+    private static bool DelaysConsensusTemporarily(Disturbance disturbance, SimTime end) =>
         disturbance is { IsTemporary: true, AffectsConsensus: true }
         && !(disturbance.Kind is DisturbanceKind.Fault
             && new Window(disturbance.From, disturbance.Until).LastsUntil(end));
@@ -106,10 +109,11 @@ internal static class HealthMigration
         int count = outages > 0 ? outages : (int)(run[ScriptedRecoveries.Count.Name] ?? 0);
         if (count == 0) return [];
 
-        double mean = (run[RecoveryMetrics.OutageTime.Name] ?? 0) / count;
+        double meanOutageSeconds = (run[RecoveryMetrics.OutageTime.Name] ?? 0) / count;
         // Take the sealing stalls closest to the runbook's mean outage, or else the longest.
         return MergedStalls.Merge(run).Where(stall => stall is { Stage: StalledStage.Sealing, From: not null })
-            .OrderBy(stall => outages > 0 ? Math.Abs(stall.Length.TotalSeconds - mean) : -stall.Length.TotalSeconds)
+            .OrderBy(stall => outages > 0 ? Math.Abs(stall.Length.TotalSeconds - meanOutageSeconds)
+                : -stall.Length.TotalSeconds)
             .Take(count).Select(stall => stall.During!.Value);
     }
 
@@ -118,7 +122,7 @@ internal static class HealthMigration
     {
         if (run[ChunkCrash.Kind.Name] is not > 1) return [];
         return run.Starts.Where(start =>
-                start is { EndedBy: StopCause.Failure, IsManifest: false, Role: Role.Execution or Role.Verification })
+                start is { EndedBy: StopCause.Failure, HasDiverged: false, Role: Role.Execution or Role.Verification })
             .GroupBy(start => start.Node)
             .Select(node => new NodeCrashes(node.Key, CrashCause.Bug, node.Count()));
     }
@@ -126,10 +130,10 @@ internal static class HealthMigration
     /// <summary>Releases before 0.6.0 stored no health, and only the lengths of the longest stalls.</summary>
     private static Health DeriveBefore060(Measurement run, SimTime end)
     {
-        Health health = HealthIndicators.Count(run) with { End = end };
+        Health health = HealthIndicators.FromMetrics(run) with { End = end };
         if (run.Disruptions is null && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0 } fallback)
-            health = health with { Fallback = fallback };
-        List<Stall> dated = MergedStalls.Merge(run with { Health = health });
+            health = health with { FallbackSeconds = fallback };
+        List<Stall> datedStalls = MergedStalls.Merge(run with { Health = health });
         return health with
         {
             Stalls = [.. FindLongestStalls(run).Where(stall => stall.Length >= EndedOutages.Shortest)
@@ -137,8 +141,8 @@ internal static class HealthMigration
         };
 
         SimTime? FindStart(Stall stall) => stall.Stage is StalledStage.Collection
-            ? SimTime.Zero + (run[CollectionWatch.Start.Name] is { } seconds ? DurationOf(seconds) : null)
-            : dated.Find(other => (other.Stage, other.IsOpen) == (stall.Stage, stall.IsOpen)
+            ? SimTime.Zero + (run[CollectionWatch.FirstOutageStart.Name] is { } seconds ? DurationOf(seconds) : null)
+            : datedStalls.Find(other => (other.Stage, other.IsOpen) == (stall.Stage, stall.IsOpen)
                 && Math.Abs((other.Length - stall.Length).TotalSeconds) < ToleranceSeconds)?.From;
     }
 
@@ -147,21 +151,21 @@ internal static class HealthMigration
 
     private static IEnumerable<Stall> FindLongestStalls(Measurement run)
     {
-        if (run.Find(CollectionWatch.Longest.Name) is { } uncollected)
+        if (run.Find(CollectionWatch.LongestOutage.Name) is { } uncollected)
             yield return CreateStall(StalledStage.Collection, uncollected.Value,
                 uncollected.Censoring is not CensoringKind.None);
         // These records do not say which stall operators had to repair, and that one is a halt.
         if (RecoveryMetrics.HasRecovered(run)) yield break;
-        (double finalization, double sealing) = (run.Outages, run.Disruptions) switch
+        (double finalizationSeconds, double sealingSeconds) = (run.Outages, run.Disruptions) switch
         {
             ({ } stalls, _) => (stalls.Finalization.TotalSeconds, stalls.Sealing.TotalSeconds),
             (null, null) => FindStallsBefore040(run),
             _ => (0, 0),
         };
-        yield return CreateStall(StalledStage.Finalization, finalization, isOpen: false);
-        yield return CreateStall(StalledStage.Sealing, sealing, isOpen: false);
+        yield return CreateStall(StalledStage.Finalization, finalizationSeconds, isOpen: false);
+        yield return CreateStall(StalledStage.Sealing, sealingSeconds, isOpen: false);
         if (run.Halted is null && run.Find(FinalizedChain.LongestGap.Name) is { Censoring: CensoringKind.AtLeast } gap
-            && gap.Value > finalization + 1)
+            && gap.Value > finalizationSeconds + 1)
             yield return CreateStall(StalledStage.Finalization, gap.Value, isOpen: true);
 
         static Stall CreateStall(StalledStage stage, double seconds, bool isOpen) =>
@@ -181,13 +185,14 @@ internal static class HealthMigration
             return (Finalization: gap is { Censoring: CensoringKind.None } ended ? ended.Value : 0, Sealing: 0);
         }
 
-        (double finalization, double sealing) = (Longest("finality"), Longest("sealing"));
-        double minute = EndedOutages.Shortest.TotalSeconds;
-        double finalizationOutage = finalization < minute ? 0 : finalization;
-        return (finalization, sealing - finalizationOutage < minute ? 0 : sealing);
+        (double finalizationSeconds, double sealingSeconds) =
+            (LongestStallSeconds("finality"), LongestStallSeconds("sealing"));
+        double shortestOutageSeconds = EndedOutages.Shortest.TotalSeconds;
+        double finalizationOutage = finalizationSeconds < shortestOutageSeconds ? 0 : finalizationSeconds;
+        return (finalizationSeconds, sealingSeconds - finalizationOutage < shortestOutageSeconds ? 0 : sealingSeconds);
 
-        double Longest(string layer) => run.Upgrade.Layers
-            .Where(timeline => timeline.Name == layer).SelectMany(timeline => timeline.Standstills)
+        double LongestStallSeconds(string layer) => run.Upgrade.Stages
+            .Where(timeline => timeline.Name == layer).SelectMany(timeline => timeline.Stalls)
             .Max(stall => (stall.Until - stall.From)?.TotalSeconds) ?? 0;
     }
 }

@@ -10,17 +10,18 @@ internal static class HistoryMigration
     /// <param name="stored">The checks in the order in which they ran.</param>
     public static PastCheck[] Migrate(PastCheck[] stored)
     {
-        ILookup<string, HistoryEntry.Checked> byText = stored.Select(check => check.Stored).Where(HasRunInputs)
+        ILookup<string, HistoryEntry.Checked> checksByTextHash = stored.Select(check => check.Stored)
+            .Where(HasRunInputs)
             .SelectMany(TextHashes, (check, hash) => (Hash: hash, Check: check))
             .ToLookup(entry => entry.Hash, entry => entry.Check);
-        return [.. stored.Select(check => check with { Stored = WithRunInputs(check.Stored, byText) })];
+        return [.. stored.Select(check => check with { Stored = WithRunInputs(check.Stored, checksByTextHash) })];
     }
 
     /// <summary>Gives a new check the text hash of an earlier one whose scenario differs only in the order of keys.
     /// Checks of release 0.3.0 have only that hash, and so stay in the pool.</summary>
-    public static HistoryEntry.Checked KeepHash(
+    public static HistoryEntry.Checked ReuseEarlierTextHash(
         HistoryEntry.Checked check, IEnumerable<HistoryEntry.Checked> earlier) =>
-        earlier.FirstOrDefault(scenario => scenario.SortedInputs?.Equals(check.SortedInputs) is true) is { } same
+        earlier.FirstOrDefault(other => other.SortedInputs?.Equals(check.SortedInputs) is true) is { } same
             ? check with { Inputs = same.Inputs }
             : check;
 
@@ -33,13 +34,13 @@ internal static class HistoryMigration
     /// with the same text, and so stay in its pools through later edits. Without one, the text stands for the inputs.
     /// </summary>
     private static HistoryEntry.Checked WithRunInputs(
-        HistoryEntry.Checked check, ILookup<string, HistoryEntry.Checked> byText)
+        HistoryEntry.Checked check, ILookup<string, HistoryEntry.Checked> checksByTextHash)
     {
         if (HasRunInputs(check)) return check;
-        HistoryEntry.Checked? later = TextHashes(check).SelectMany(hash => byText[hash]).FirstOrDefault();
-        return check with { Sets = [.. check.Sets.Select(Completed)] };
+        HistoryEntry.Checked? later = TextHashes(check).SelectMany(hash => checksByTextHash[hash]).FirstOrDefault();
+        return check with { Sets = [.. check.Sets.Select(WithHashes)] };
 
-        HistoryEntry.OfSet Completed(HistoryEntry.OfSet set) => later?.Find(set.Set) is { } same
+        HistoryEntry.OfSet WithHashes(HistoryEntry.OfSet set) => later?.Find(set.Set) is { } same
             ? set with { RunInputs = same.RunInputs, Expectations = same.Expectations }
             : set with { RunInputs = $"{check.Inputs} {set.Set}" };
     }

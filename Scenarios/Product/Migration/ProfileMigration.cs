@@ -7,20 +7,20 @@ namespace FlowSim.Scenarios;
 /// Those releases delivered messages directly, but by gossip in upgrade studies and in <c>mainnet-2026</c>.</summary>
 internal static class ProfileMigration
 {
-    /// <param name="isOwn">Whether it is a user's file, which is stored with the plan.</param>
+    /// <param name="isUserProfile">Whether it is a user's file, which is stored with the plan.</param>
     /// <param name="isForStudy">Whether an <c>upgrade-study</c> uses it.</param>
-    public static Profile Migrate(Profile profile, bool isOwn, bool isForStudy)
+    public static Profile Migrate(Profile profile, bool isUserProfile, bool isForStudy)
     {
         if (!OldPlanning.BroadcastsDirectly) return profile;
-        string[] path = [ModelFormat.Network.Key, NetworkFormat.Broadcast.Key];
+        string[] broadcastPath = [ModelFormat.Network.Key, NetworkFormat.Broadcast.Key];
         // Of the built-in profiles, only mainnet-2026 set the key itself.
-        bool setsBroadcast = isOwn ? KeyPath.Values(profile.Model, string.Join('.', path)).Any()
+        bool setsBroadcast = isUserProfile ? KeyPath.Values(profile.Model, string.Join('.', broadcastPath)).Any()
             : profile.Name is "mainnet-2026";
         if (setsBroadcast) return profile;
         return profile with
         {
-            Model = profile.Model.Put(Yaml.At(profile.Model.At, isForStudy ? "gossip" : "direct"), path),
-            Assumed = isOwn ? profile.Assumed : [.. profile.Assumed.Select(MigrateAssumption)],
+            Model = profile.Model.Put(Yaml.At(profile.Model.At, isForStudy ? "gossip" : "direct"), broadcastPath),
+            Assumed = isUserProfile ? profile.Assumed : [.. profile.Assumed.Select(MigrateAssumption)],
         };
 
         // The variants of a profile with direct delivery switched gossip on.
@@ -40,6 +40,6 @@ internal static class ProfileMigration
 
         ModelVariant WithGossip(ModelVariant variant, string name) => new(
             new YamlScalar(variant.Name.At, name, IsQuoted: false),
-            variant.Model.Put(Yaml.At(variant.Model.At, "gossip"), path), Faults: [], Liars: []);
+            variant.Model.Put(Yaml.At(variant.Model.At, "gossip"), broadcastPath), Faults: [], Liars: []);
     }
 }

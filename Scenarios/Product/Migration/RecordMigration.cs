@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios;
 internal static class RecordMigration
 {
     /// <summary>The formats of shard files with the rows of record formats 3 and 4.</summary>
-    public const string FirstShards = "flowsim-shard/1", SecondShards = "flowsim-shard/2";
+    public const string ShardFormat1 = "flowsim-shard/1", ShardFormat2 = "flowsim-shard/2";
 
     private const string Format1 = "flowsim-run/1", Format3 = "flowsim-run/3", Format4 = "flowsim-run/4";
 
@@ -23,17 +23,17 @@ internal static class RecordMigration
     {
         Format1 => Complete(FirstRecord.Read(JsonNode.Parse(bytes)!.AsObject())),
         Format3 or Format4 => Complete(
-            MigrateRows(JsonNode.Parse(bytes)!, format).Deserialize(RecordJson.Default.RunJson)!.Record(key)),
+            MigrateRows(JsonNode.Parse(bytes)!, format).Deserialize(RecordJson.Default.RunJson)!.ToRecord(key)),
         _ => null,
     });
 
     /// <summary>Decodes a run of a shard file.</summary>
     public static RunRecord Read(StoredRun run, RunKey key)
     {
-        if (run.Layout is not (FirstShards or SecondShards)) return run.Format.Read(run.Id, run.Packed, key);
+        if (run.FileFormat is not (ShardFormat1 or ShardFormat2)) return run.Decoder.Read(run.Id, run.Packed, key);
         JsonNode json = MigrateRows(
-            JsonNode.Parse(PackedRun.Unpacked(run.Packed))!, run.Layout is FirstShards ? Format3 : Format4);
-        return Complete(run.Format.Read(run.Id, json.Deserialize(RecordJson.Default.JsonElement), key));
+            JsonNode.Parse(PackedRun.Decompress(run.Packed))!, run.FileFormat is ShardFormat1 ? Format3 : Format4);
+        return Complete(run.Decoder.Read(run.Id, json.Deserialize(RecordJson.Default.JsonElement), key));
     }
 
     /// <summary>The text of a record with today's rows, so that it can be compared with one of this build.</summary>
@@ -52,11 +52,11 @@ internal static class RecordMigration
         // Releases before 0.9.0 stored this 0 for a schedule that they did not judge.
         if (run[ScheduleDrift.OffSchedule.Name] is 0 && run[ScheduleDrift.Drift.Name] is null)
             run = run with { Values = [.. run.Values.Where(value => value.Name != ScheduleDrift.OffSchedule.Name)] };
-        run = run.WithoutUnobservedZeros();
+        run = run.WithUnobservedZerosCensored();
         return run with
         {
             Health = HealthMigration.Migrate(run, end),
-            Gaps = [.. FindGaps(run), .. HealthMigration.FindGaps(run)],
+            NotStoredParts = [.. FindGaps(run), .. HealthMigration.FindGaps(run)],
         };
     }
 
@@ -72,9 +72,10 @@ internal static class RecordMigration
 
         // These formats stored the worst two minutes as their first second, and their failed and submitted
         // transactions.
-        (long from, long failed, long submitted) = ((long)loss[0]!, (long)loss[1]!, (long)loss[2]!);
+        (long fromSecond, long failed, long submitted) = ((long)loss[0]!, (long)loss[1]!, (long)loss[2]!);
         health["worstLoss"] = failed == 0 ? new JsonArray((JsonNode)0.0) : new JsonArray(failed / (double)submitted,
-            SimTime.FromSeconds(from).Nanoseconds, SimTime.FromSeconds(from + SecondRange.WindowLength).Nanoseconds);
+            SimTime.FromSeconds(fromSecond).Nanoseconds,
+            SimTime.FromSeconds(fromSecond + SecondRange.WindowSeconds).Nanoseconds);
         return run;
     }
 
@@ -99,8 +100,8 @@ internal static class RecordMigration
         const int OldestCellCount = 12, NestedDisruptionsCell = 13;
         foreach (JsonArray row in disruptions?.AsArray().Select(json => json!.AsArray()) ?? [])
         {
-            JsonNode?[] added = [nameof(FaultKinds.None), null, false];
-            foreach (JsonNode? cell in added[(row.Count - OldestCellCount)..]) row.Add(cell);
+            JsonNode?[] missingCells = [nameof(FaultKinds.None), null, false];
+            foreach (JsonNode? cell in missingCells[(row.Count - OldestCellCount)..]) row.Add(cell);
             PadDisruptions(row[NestedDisruptionsCell]);
         }
     }
@@ -112,18 +113,19 @@ internal static class RecordMigration
         if (run.Views.Rows is [_, ..] rows && rows.All(row => row.Timeouts is null))
             yield return NotStored.ControllerTerms;
         if (run.Disruptions is null) yield return NotStored.Causes;
-        if (run.Disruptions is null && run[BlockShares.Min.Name] is null) yield return NotStored.BlockShares;
+        if (run.Disruptions is null && run[BlockShares.LowestShare.Name] is null) yield return NotStored.BlockShares;
         if (run.Budget is null && run[PipelineMetrics.Unsealed.Name] is not null) yield return NotStored.LatencyBudget;
         if (run.Periods is null) yield return NotStored.Periods;
         if (run.IsDisturbed) yield return NotStored.WorstPeriod;
-        if (MixesInUnfinished(run)) yield return NotStored.UnfinishedWaits;
+        if (CountsUnfinishedAsLatency(run)) yield return NotStored.UnfinishedWaits;
     }
 
     /// <summary>Whether the run's latency curves include unfinished transactions at their age, as they did before
     /// 0.11.0.</summary>
-    private static bool MixesInUnfinished(Measurement run)
+    private static bool CountsUnfinishedAsLatency(Measurement run)
     {
-        if (WaitCurve.Of(run.Periods?.Curves, LatencyKind.ToFinality) is not { Unfinished: null }) return false;
+        if (WaitCurve.Of(run.Periods?.PackedCurves, LatencyKind.ToFinality) is not { UnfinishedShares: null })
+            return false;
         return run[PipelineMetrics.Unsealed.Name] > 0
             || run.Periods!.Values.Any(
                 value => value is { Censoring: not CensoringKind.None, Name: not RunPeriods.RecoveryLength });

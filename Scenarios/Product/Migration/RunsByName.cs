@@ -17,31 +17,32 @@ internal static class RunsByName
     public static IEnumerable<(UInt128 Id, RunKey Key)> Match(StoredBuild build, OlderNames names, PlannedRun[] plan)
     {
         if (!OldPlanning.HasUnknownRunIds) return [];
-        ILookup<RunKey, RunRecord> named = build.Records.SelectMany(names.FindAll, (record, key) => (record, key))
+        ILookup<RunKey, RunRecord> recordsByKey = build.Records.SelectMany(names.KeysOf, (record, key) => (record, key))
             .ToLookup(entry => entry.key, entry => entry.record);
         List<(UInt128, RunKey)> found = [];
-        foreach (PlannedRun run in plan.Where(run => named.Contains(run.Key)))
+        foreach (PlannedRun run in plan.Where(run => recordsByKey.Contains(run.Key)))
         {
             RunRecord[] fitting =
-                [.. named[run.Key].Where(record => Fits(record, run)).DistinctBy(record => record.Digest)];
+                [.. recordsByKey[run.Key].Where(record => MatchesPlan(record, run))
+                    .DistinctBy(record => record.Digest)];
             if (fitting is not [var only]) return [];
-            found.Add((RunId.Short(only.Id), run.Key));
+            found.Add((RunId.First128Bits(only.Id), run.Key));
         }
 
         return found;
     }
 
-    private static bool Fits(RunRecord record, PlannedRun planned)
+    private static bool MatchesPlan(RunRecord record, PlannedRun planned)
     {
         (Measurement run, RunSpec spec) = (record.Measurement, planned.Spec);
         bool recordHasUpgrade = run.Starts.Count > 0;
         bool recordHasPipeline = run[PipelineMetrics.ChunkFaults.Name] is not null;
         return recordHasUpgrade == (spec.Upgrade is not null) && recordHasPipeline == (spec.Pipeline is not null)
-            && HasLength(record, spec.Stop) && HasLeaders(run, spec);
+            && HasPlannedLength(record, spec.Stop) && HasPlannedLeaders(run, spec);
     }
 
     /// <summary>Whether a run ended at its planned view or time, or earlier after a halt.</summary>
-    private static bool HasLength(RunRecord record, StopCondition stop)
+    private static bool HasPlannedLength(RunRecord record, StopCondition stop)
     {
         if (record.Measurement.Halted is not null) return record.HighestView < stop.View.Value;
         return record.EndedAtNanoseconds == stop.Time.Nanoseconds ? record.HighestView <= stop.View.Value
@@ -51,7 +52,7 @@ internal static class RunsByName
     /// <summary>Whether a run's leaders are those that follow from the planned seed, nodes, weights and epochs. The
     /// first release stored their indexes instead of names, and neither stored one for a view without a
     /// proposal.</summary>
-    private static bool HasLeaders(Measurement run, RunSpec spec)
+    private static bool HasPlannedLeaders(Measurement run, RunSpec spec)
     {
         // A leader rule chooses during the run, so the plan cannot predict its leaders.
         if (spec.ChoosesLeaders) return false;

@@ -31,11 +31,11 @@ internal static class StoredPlanText
 
     /// <summary>A current run's plan, without the line on emergency sealing if the baseline has the first format, which
     /// lacks it.</summary>
-    public static IReadOnlyList<string> Comparable(BaselineRun now, BaselineRun before) => !before.IsDigestOld
-        ? now.Plan
-        : [.. now.Plan.Where(line => !line.StartsWith("emergency sealing: ", StringComparison.Ordinal))];
+    public static IReadOnlyList<string> Comparable(BaselineRun current, BaselineRun baseline) => !baseline.IsDigestOld
+        ? current.PlanLines
+        : [.. current.PlanLines.Where(line => !line.StartsWith("emergency sealing: ", StringComparison.Ordinal))];
 
     /// <summary>A stored line in the current wording.</summary>
-    public static string Current(string line) =>
+    public static string InCurrentWording(string line) =>
         Wordings.Aggregate(line, (text, wording) => Regex.Replace(text, wording.Older, wording.Current));
 }

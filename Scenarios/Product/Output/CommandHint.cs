@@ -33,30 +33,33 @@ internal static class CommandHint
         + Options(options.Selection, options.Out.Replace(Path.DirectorySeparatorChar, '/'), Quote.Shell);
 
     /// <summary>The options that differ from their defaults, each after a space.</summary>
-    public static string Options(Selection? selection, string results) => Options(selection, results, Quote.Argument);
+    public static string Options(Selection? selection, string resultsFolder) =>
+        Options(selection, resultsFolder, Quote.Argument);
 
     /// <summary>The arguments that select one run.</summary>
-    public static string OfRun(RunOptions options, RunKey run, bool hasFolder = true) => Quote.Argument(options.File)
+    public static string ArgumentsForRun(RunOptions options, RunKey run, bool includesResultsFolder =
+        true) => Quote.Argument(options.File)
         + Options(new Selection(run.Scenario, run.Set, run.Seed), ResultsFolder.Default)
-        + Option("--out", hasFolder ? options.Out : null, Quote.Argument);
+        + Option("--out", includesResultsFolder ? options.Out : null, Quote.Argument);
 
     /// <summary>A command that acts on one run.</summary>
-    public static string OnRun(string verb, RunOptions options, RunKey run) =>
+    public static string CommandForRun(string verb, RunOptions options, RunKey run) =>
         $"{Executable} {verb} {Arguments(options with { Selection = new Selection(run.Scenario, run.Set, run.Seed) })}";
 
     /// <summary>Lines with an <c>explain</c> command for a run of each warning or, without warnings, for an example
     /// run.</summary>
-    public static string Stories(RunOptions options, IEnumerable<FindingGroup> warnings, RunKey? example) =>
-        string.Concat(AffectedRuns.Hints(warnings, run => OnRun("explain", options, run)).Select(line => $"{line}\n")
-            .DefaultIfEmpty(example is { } any ? $"Story of a run: {OnRun("explain", options, any)}\n" : ""));
+    public static string ExplainHints(RunOptions options, IEnumerable<FindingGroup> warnings, RunKey? example) =>
+        string.Concat(AffectedRuns.ListExplainCommands(warnings, run => CommandForRun("explain", options, run))
+            .Select(line => $"{line}\n")
+            .DefaultIfEmpty(example is { } run ? $"Story of a run: {CommandForRun("explain", options, run)}\n" : ""));
 
     /// <summary>The program, file and options that the commands suggested in an answer share.</summary>
-    public static AnswerContext OfAnswer(RunOptions options) =>
+    public static AnswerContext CreateAnswerContext(RunOptions options) =>
         new(Quote.Argument(options.File), Options(selection: null, options.Out))
         { Executable = Executable, Seeds = SeedsOption(options.Selection.Seeds) };
 
     /// <summary>The arguments that the commands in a file's HTML report share.</summary>
-    public static PageCommand OfPage(RunOptions options) =>
+    public static PageCommand CreatePageCommand(RunOptions options) =>
         new(Quote.Argument(options.File), Options(selection: null, options.Out))
         { Seeds = SeedsOption(options.Selection.Seeds) };
 
@@ -70,13 +73,13 @@ internal static class CommandHint
         return Quote.Argument(relative.Length < path.Length ? relative : path);
     }
 
-    private static string Options(Selection? selection, string results, Func<string, string> quote) =>
+    private static string Options(Selection? selection, string resultsFolder, Func<string, string> quote) =>
         Option("--scenario", selection?.Scenario, quote)
         + Option("--tag", selection is { Scenario: null } ? selection.Tag : null, quote)
         + Option("--set", selection?.Set, quote)
         + Option("--seed", selection?.Seed?.ToString(CultureInfo.InvariantCulture), quote)
         + SeedsOption(selection?.Seeds)
-        + Option("--out", results is ResultsFolder.Default ? null : results, quote);
+        + Option("--out", resultsFolder is ResultsFolder.Default ? null : resultsFolder, quote);
 
     private static string Option(string name, string? value, Func<string, string> quote) =>
         value is null ? "" : $" {name} {quote(value)}";

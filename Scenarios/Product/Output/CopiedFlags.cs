@@ -19,25 +19,26 @@ internal static class CopiedFlags
             .Select(setting => (Role.Consensus, $"--{setting.Field.Key}={setting.TextIn(set.Parameters)}"));
         IEnumerable<(Role Role, string Text)> roleFlags =
             from flag in RoleFlag.All
-            let text = flag.ChangedIn(scenario.In(set), set)
-            where text is not null && (text != InBaseline(flag) || text != flag.InProfileOf(scenario))
+            let text = flag.FormatIfChanged(scenario.WithSet(set), set)
+            where text is not null && (text != InBaseline(flag) || text != flag.FormatFromProfile(scenario))
             from role in flag.Roles
             select (role, text);
         ILookup<Role, string> flags = consensusFlags.Concat(roleFlags).ToLookup(flag => flag.Role, flag => flag.Text);
-        string[] dropped = [.. RoleFlag.All.Where(flag => flag.ChangedIn(scenario.In(set), set) is null)
+        string[] flagsToRemove =
+            [.. RoleFlag.All.Where(flag => flag.FormatIfChanged(scenario.WithSet(set), set) is null)
             .Select(InBaseline).OfType<string>()];
         // Consensus nodes come first.
         List<string> lines = [.. flags.OrderBy(group => group.Key != Role.Consensus).ThenBy(group => group.Key)
             .Select(group => $"# For {NodesFormat.NameOf(group.Key)} nodes\n{string.Join(' ', group)}")];
-        lines.AddRange(dropped.Select(flag => $"# Remove the baseline's flag '{flag}'."));
+        lines.AddRange(flagsToRemove.Select(flag => $"# Remove the baseline's flag '{flag}'."));
         if (lines.Count == 0) lines.Add("# No flag changes.");
         lines.AddRange(ListUnreleased(scenario, set));
-        lines.AddRange((scenario.In(set).Pipeline?.NodeSwitches ?? [])
+        lines.AddRange((scenario.WithSet(set).Pipeline?.NodeSwitches ?? [])
             .Select(nodeSwitches => $"# On some nodes only: {OwnSwitchesFormat.TextOf(nodeSwitches.Switches)}"));
         return string.Concat(lines.Concat(DescribeEpochChange(scenario, set.Epoch.TargetView))
             .Select(line => $"{line}\n"));
 
-        string? InBaseline(RoleFlag flag) => flag.ChangedIn(scenario.In(baseline), baseline);
+        string? InBaseline(RoleFlag flag) => flag.FormatIfChanged(scenario.WithSet(baseline), baseline);
     }
 
     /// <summary>The comments on a set's changes that need a flow-go release.</summary>
@@ -49,8 +50,8 @@ internal static class CopiedFlags
             yield return $"# Constants that need a flow-go release: {string.Join(", ", constants)}";
         if (set.Parameters.Rules is not null)
             yield return $"# Rules that flow-go lacks: {RulesFormat.TextOf(set.Parameters)}";
-        if (scenario.In(set).Pipeline is { Spec.Verification.StartsWhenCertified: true })
-            yield return $"# A switch that flow-go lacks: {PipelineSwitches.WhenCertified}";
+        if (scenario.WithSet(set).Pipeline is { Spec.Verification.StartsWhenCertified: true })
+            yield return $"# A switch that flow-go lacks: {PipelineSwitches.VerifyWhenCertifiedKey}";
     }
 
     /// <summary>The settings whose value in a set differs from the baseline's, or from flow-go's default.</summary>
@@ -65,30 +66,32 @@ internal static class CopiedFlags
     /// duration by its views, so the views change, and the epoch and its phases keep their durations.</summary>
     private static IEnumerable<string> DescribeEpochChange(Scenario scenario, SimDuration viewTime)
     {
-        EpochPlan? epoch = scenario.OfProfile.Find(ModelFormat.Epoch.Key) is { } node && EpochFormat.Section.Takes(node)
+        EpochPlan? profileEpoch = scenario.ProfileSections.Find(ModelFormat.Epoch.Key) is { } node
+            && EpochFormat.Section.Accepts(node)
             ? EpochFormat.Section.Read(node)
             : null;
         SimDuration baselineViewTime = scenario.Sets[0].Epoch.TargetView;
-        if (viewTime == baselineViewTime && viewTime == (epoch?.TargetView ?? baselineViewTime)) yield break;
-        string head = $"# A target view time of {GoDuration.FormatFlag(viewTime)} has no flag:";
-        if (epoch is null)
+        if (viewTime == baselineViewTime && viewTime == (profileEpoch?.TargetView ?? baselineViewTime)) yield break;
+        string noFlagNote = $"# A target view time of {GoDuration.FormatFlag(viewTime)} has no flag:";
+        if (profileEpoch is null)
         {
-            yield return $"{head} it is the epoch's target duration divided by its views.";
+            yield return $"{noFlagNote} it is the epoch's target duration divided by its views.";
             yield break;
         }
 
-        SimDuration length = SimDuration.FromSeconds(epoch.TargetSeconds);
-        long views = (length.Nanoseconds + viewTime.Nanoseconds / 2) / viewTime.Nanoseconds;
-        yield return Invariant($"{head} an epoch of {epoch.TargetSeconds / 3600m:0.##} h needs {views:N0} views ")
-            + Invariant($"({scenario.Profile} has {epoch.Views:N0}).");
+        SimDuration epochDuration = SimDuration.FromSeconds(profileEpoch.TargetSeconds);
+        long views = (epochDuration.Nanoseconds + viewTime.Nanoseconds / 2) / viewTime.Nanoseconds;
+        yield return Invariant(
+            $"{noFlagNote} an epoch of {profileEpoch.TargetSeconds / 3600m:0.##} h needs {views:N0} views ")
+            + Invariant($"({scenario.Profile} has {profileEpoch.Views:N0}).");
         if (ScalePhase("dkg-phase-views") is not { } dkg || ScalePhase("staking-views") is not { } staking) yield break;
         yield return "# Governance sends update_epoch_config.cdc in a staking phase. It applies from the next epoch.";
         yield return Invariant($"# These arguments keep the durations of all phases: dkgPhaseLen={dkg}, ")
             + Invariant($"stakingLen={staking}, epochLen={views}");
 
         long? ScalePhase(string key) =>
-            (scenario.OfProfile.Find(ModelFormat.Protocol.Key) as YamlMapping)?.Find(key) is { } phase
-                ? (long)((Int128)Scalars.Whole(1, long.MaxValue).Read(phase) * views / epoch.Views)
+            (scenario.ProfileSections.Find(ModelFormat.Protocol.Key) as YamlMapping)?.Find(key) is { } phase
+                ? (long)((Int128)Scalars.WholeNumberIn(1, long.MaxValue).Read(phase) * views / profileEpoch.Views)
                 : null;
     }
 }

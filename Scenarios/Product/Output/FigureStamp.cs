@@ -19,7 +19,7 @@ internal sealed class FigureStamp
 
     private readonly XxHash128 inputs = new();
 
-    public FigureStamp(ScenarioFile file, ScenarioOutcome outcome, byte[] result)
+    public FigureStamp(ScenarioFile file, ScenarioOutcome outcome, byte[] resultJson)
     {
         ScenarioRuns runs = outcome.Source!;
         IEnumerable<ScenarioRuns> variants = runs.Variants.Prepend(runs).Append(runs.Control).OfType<ScenarioRuns>();
@@ -37,7 +37,7 @@ internal sealed class FigureStamp
             .. outcome.Comparison?.Metrics.Select(entry => $"{outcome.SelectedMetrics?.Invoke(entry.Metric)}") ?? [],
         ];
         inputs.Append(Encoding.UTF8.GetBytes(string.Join('\n', lines)));
-        inputs.Append(result);
+        inputs.Append(resultJson);
     }
 
     /// <summary>Writes a figure with its stamp.</summary>
@@ -46,19 +46,19 @@ internal sealed class FigureStamp
         bool isPng = figure.EndsWith(PngEnd);
         ReadOnlySpan<byte> content = isPng ? figure[..^PngEnd.Length] : figure;
         stream.Write(content);
-        stream.Write(EndOf(content, isPng));
+        stream.Write(TrailerFor(content, isPng));
     }
 
     /// <summary>Whether a file was drawn from these inputs, and has not been altered since.</summary>
-    public bool IsOn(string path)
+    public bool IsCurrentIn(string path)
     {
         if (!File.Exists(path)) return false;
         try
         {
             ReadOnlySpan<byte> figure = File.ReadAllBytes(path);
             bool isPng = figure.EndsWith(PngEnd);
-            int length = figure.Length - EndOf([], isPng).Length;
-            return length > 0 && figure.EndsWith(EndOf(figure[..length], isPng));
+            int contentLength = figure.Length - TrailerFor([], isPng).Length;
+            return contentLength > 0 && figure.EndsWith(TrailerFor(figure[..contentLength], isPng));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -68,15 +68,15 @@ internal sealed class FigureStamp
     }
 
     /// <summary>The stamp as a PNG's last chunks, or as a comment in XML.</summary>
-    private byte[] EndOf(ReadOnlySpan<byte> content, bool isPng)
+    private byte[] TrailerFor(ReadOnlySpan<byte> content, bool isPng)
     {
-        XxHash128 all = inputs.Clone();
-        all.Append(content);
-        string hash = Convert.ToHexStringLower(all.GetCurrentHash());
+        XxHash128 hasher = inputs.Clone();
+        hasher.Append(content);
+        string hash = Convert.ToHexStringLower(hasher.GetCurrentHash());
         if (!isPng) return Encoding.ASCII.GetBytes($"<!-- {Build.Executable} {hash} -->\n");
         // A PNG chunk is its data's length in four bytes, its type and data, and a CRC of those two.
-        byte[] text = Encoding.ASCII.GetBytes($"tEXt{Build.Executable}\0{hash}"), checksum = new byte[4];
-        BinaryPrimitives.WriteUInt32BigEndian(checksum, Crc32.HashToUInt32(text));
-        return [0, 0, 0, (byte)(text.Length - "tEXt".Length), .. text, .. checksum, .. PngEnd];
+        byte[] textChunk = Encoding.ASCII.GetBytes($"tEXt{Build.Executable}\0{hash}"), checksum = new byte[4];
+        BinaryPrimitives.WriteUInt32BigEndian(checksum, Crc32.HashToUInt32(textChunk));
+        return [0, 0, 0, (byte)(textChunk.Length - "tEXt".Length), .. textChunk, .. checksum, .. PngEnd];
     }
 }

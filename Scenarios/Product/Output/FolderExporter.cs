@@ -10,30 +10,30 @@ namespace FlowSim.Scenarios.Output;
 internal sealed class FolderExporter(ResultsFolder folder, ScenarioFile file, RunOptions options, TextWriter output)
     : IExporter
 {
-    private readonly List<NamedFiles> written = [];
+    private readonly List<NamedFiles> filesByScenario = [];
 
     /// <summary>The report folder that was written last.</summary>
-    public string Last { get; private set; } = "";
+    public string LastFolder { get; private set; } = "";
 
     /// <summary>Whether each outcome ends with the commands that explain its runs.</summary>
-    public bool PrintsExample { get; init; } = true;
+    public bool PrintsExplainHints { get; init; } = true;
 
     /// <summary>The line that names the files of all scenarios, to print after short answers; empty with
     /// <c>--details</c>.</summary>
-    public string Closing { get; private set; } = "";
+    public string ClosingLine { get; private set; } = "";
 
     public void Export(ScenarioOutcome outcome)
     {
-        Last = folder.Write(options.File, outcome, file);
+        LastFolder = folder.Write(options.File, outcome, file);
         options.OnResult?.Invoke(outcome.WithAnswer());
         // Print nothing without runs, or for a tune search, which prints the user's report folder itself.
         if (outcome.Runs.Count == 0 || outcome.Result.IsSearch) return;
-        var files = NamedFiles.In(Last, outcome);
-        if (options.IsShort)
+        var files = NamedFiles.FindIn(LastFolder, outcome);
+        if (options.PrintsOnlyAnswer)
         {
-            written.Add(files);
-            NamedFiles all = written.Count == 1 ? files : NamedFiles.Above(written);
-            Closing = $"Results: {all.Folder} (data: {all.Text}; --details prints more)\n";
+            filesByScenario.Add(files);
+            NamedFiles allFiles = filesByScenario.Count == 1 ? files : NamedFiles.Combine(filesByScenario);
+            ClosingLine = $"Results: {allFiles.Folder} (data: {allFiles.Text}; --details prints more)\n";
             return;
         }
 
@@ -46,9 +46,9 @@ internal sealed class FolderExporter(ResultsFolder folder, ScenarioFile file, Ru
         };
         bool couldDraw = files.Figures is [] && !options.HasFigures && !outcome.HasVariants;
         string hint = couldDraw ? "; --figures adds plots" : "";
-        output.Write($"Results: {Last} ({reports}, result.json, {files.Text}{hint})\n");
-        if (!PrintsExample) return;
-        output.Write(CommandHint.Stories(
-            options, ResultText.Of(outcome.Result).Diagnostics, outcome.HasVariants ? null : outcome.Example));
+        output.Write($"Results: {LastFolder} ({reports}, result.json, {files.Text}{hint})\n");
+        if (!PrintsExplainHints) return;
+        output.Write(CommandHint.ExplainHints(
+            options, ResultText.Of(outcome.Result).Findings, outcome.HasVariants ? null : outcome.Example));
     }
 }

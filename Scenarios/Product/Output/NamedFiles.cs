@@ -10,23 +10,24 @@ internal sealed record NamedFiles(string Folder, string[] Data, string[] Figures
 {
     private static readonly string[] MainFigures = ["map.png", "sweep.png", "decides.png", "divergence.png"];
 
-    public static NamedFiles In(string folder, ScenarioOutcome outcome)
+    public static NamedFiles FindIn(string folder, ScenarioOutcome outcome)
     {
-        string[] found = !Directory.Exists(folder) ? []
+        string[] fileNames = !Directory.Exists(folder) ? []
             : [.. new DirectoryInfo(folder).EnumerateFiles().Select(file => file.Name).Order(StringComparer.Ordinal)];
-        string[] main = outcome.Story is null ? MainFigures : ["run.png"];
-        IEnumerable<string> figures = main.Concat(found.Where(name => Path.GetExtension(name) is ".png"));
+        string[] leadingFigures = outcome.Story is null ? MainFigures : ["run.png"];
+        IEnumerable<string> figures = leadingFigures.Concat(fileNames.Where(name => Path.GetExtension(name) is ".png"));
         // Sensitivity and robustness, which have variants, draw nothing, so any plots are those of another command.
         return new NamedFiles(folder, [AllRunsCsv.File, .. Existing([EstimatesCsv.File])],
             outcome.HasVariants ? [] : Existing(figures));
 
-        string[] Existing(IEnumerable<string> names) => [.. names.Intersect(found)];
+        string[] Existing(IEnumerable<string> names) => [.. names.Intersect(fileNames)];
     }
 
     /// <summary>The files of several scenarios, as seen from the folder above theirs.</summary>
-    public static NamedFiles Above(IReadOnlyList<NamedFiles> all) => new(Path.GetDirectoryName(all[^1].Folder)!,
-        [.. all.SelectMany(files => files.Data, (_, name) => $"*/{name}").Distinct()],
-        [.. all.SelectMany(files => files.Figures, (files, name) => $"{Path.GetFileName(files.Folder)}/{name}")]);
+    public static NamedFiles Combine(
+        IReadOnlyList<NamedFiles> scenarios) => new(Path.GetDirectoryName(scenarios[^1].Folder)!,
+        [.. scenarios.SelectMany(files => files.Data, (_, name) => $"*/{name}").Distinct()],
+        [.. scenarios.SelectMany(files => files.Figures, (files, name) => $"{Path.GetFileName(files.Folder)}/{name}")]);
 
     /// <summary>For instance <c>all-runs.csv, estimates.csv; figures: decides.png and 7 more</c>.</summary>
     public string Text => string.Join(", ", Data) + Figures switch

@@ -17,7 +17,7 @@ internal static class OutcomeViews
             {
                 ulong[]? seeds = outcome.Source?.Requested?.Select(key => key.Seed).Distinct().ToArray();
                 ulong? onlySeed = seeds is [var only] ? only : null;
-                return ControllerRuns.Of(outcome.Cruise?.Recovering ?? outcome.RunsWithSpecs, onlySeed);
+                return ControllerRuns.Of(outcome.Cruise?.RunsShowingRecovery ?? outcome.RunsWithSpecs, onlySeed);
             }
         }
 
@@ -29,20 +29,21 @@ internal static class OutcomeViews
                 : null;
 
         /// <summary>The story of the only run, if that is what the scenario asks for; otherwise null.</summary>
-        public RunStory? Story => outcome.Source is not null && outcome.Result.IsStory
+        public RunStory? Story => outcome.Source is not null && outcome.Result.IsSingleUpgradeRun
             ? new PlayedRuns(outcome).First?.Story
             : null;
 
         /// <summary>The flags with which a real network runs a set; null if they are unknown, or the same in all
         /// sets.</summary>
-        public WinnerFlags? FindFlags(string name)
+        public WinnerFlags? FindFlags(string setName)
         {
             if (outcome.Source?.Scenario is not { } scenario) return null;
-            if (scenario.Sets.FirstOrDefault(set => set.Name == name) is not { } winner) return null;
-            string lines = CopiedFlags.Format(scenario, winner);
-            if (scenario.Sets.All(set => CopiedFlags.Format(scenario, set) == lines)) return null;
-            bool needsRelease = CopiedFlags.ListUnreleased(scenario, winner).Any() || !outcome.Result.IsInFlowGo(name);
-            return new WinnerFlags(name, lines, needsRelease);
+            if (scenario.Sets.FirstOrDefault(set => set.Name == setName) is not { } winner) return null;
+            string flagText = CopiedFlags.Format(scenario, winner);
+            if (scenario.Sets.All(set => CopiedFlags.Format(scenario, set) == flagText)) return null;
+            bool needsRelease =
+                CopiedFlags.ListUnreleased(scenario, winner).Any() || !outcome.Result.IsInFlowGo(setName);
+            return new WinnerFlags(setName, flagText, needsRelease);
         }
 
         /// <summary>The result with the Answer that the reports print.</summary>

@@ -14,7 +14,7 @@ internal sealed class PlayedRuns
 {
     /// <summary>Limits on the size of the packed timelines, in bytes. The first applies to each set's worst run and to
     /// the runs that the Problems tab links to, and the second to all others.</summary>
-    private const int MaxBytes = 2_000_000, MaxBytesOfOthers = 600_000;
+    private const int MaxBytesOfKeyRuns = 2_000_000, MaxBytesOfOtherRuns = 600_000;
 
     /// <summary>The number of seeds that are replayed even if nothing went wrong in them.</summary>
     private const int HealthySeeds = 2;
@@ -24,7 +24,7 @@ internal sealed class PlayedRuns
     private readonly ScenarioResult result;
 
     /// <summary>The base case's runs: those that the user asked for first, and among them the worst.</summary>
-    private readonly Measurement[] ranked;
+    private readonly Measurement[] runsWorstFirst;
 
     public PlayedRuns(ScenarioOutcome outcome)
     {
@@ -36,43 +36,46 @@ internal sealed class PlayedRuns
         }
 
         baseCaseRuns = [.. runs.Where(run => runsByKey.ContainsKey(run.Key)).Select(run => runsByKey[run.Key].Run)];
-        ranked = [.. baseCaseRuns.OrderByDescending(run => (IsRequested(run), Symptoms.Severity(run)))];
+        runsWorstFirst = [.. baseCaseRuns.OrderByDescending(run => (IsRequested(run), Symptoms.Severity(run)))];
 
         bool IsRequested(Measurement run) => scenarioRuns.Requested is null || scenarioRuns.Requested.Contains(run.Key);
     }
 
     /// <summary>The worst run of the base case, on which the Replay tab opens; null without runs.</summary>
-    public PlayedRun? First => ranked is [var first, ..] ? Play(first.Key) : null;
+    public PlayedRun? First => runsWorstFirst is [var first, ..] ? Load(first.Key) : null;
 
-    public RecordedRuns Recorded => new(() => First, key => runsByKey.ContainsKey(key) ? Play(key) : null);
+    public RecordedRuns Recorded => new(() => First, key => runsByKey.ContainsKey(key) ? Load(key) : null);
 
     /// <summary>The Replay tab's runs: the first one, those that the Problems tab links to, each set's worst, and
     /// others while there is room. Each comes with another set's run of the same seed. Null if none has events.
     /// </summary>
     /// <param name="selectors">The labels of the controls that choose a set.</param>
     /// <param name="valuesOf">Gives a set's value for each of those controls.</param>
-    public ReplayChart? Panel(RunKey[] problemRuns, IReadOnlyList<string> selectors,
+    public ReplayChart? CreateReplayChart(RunKey[] problemRuns, IReadOnlyList<string> selectors,
         Func<string, IReadOnlyList<string>> valuesOf)
     {
-        if (ranked.Length == 0) return null;
+        if (runsWorstFirst.Length == 0) return null;
         string[] sets = [.. baseCaseRuns.Select(run => run.Key.Set).Distinct()];
-        RunKey[] keys = [.. ranked.Select(run => run.Key)];
-        RunKey[] worst = [.. keys.DistinctBy(key => key.Set)];
-        ulong[] seeds = [.. keys.Select(key => key.Seed).Distinct().Order().Take(HealthySeeds)];
+        RunKey[] keys = [.. runsWorstFirst.Select(run => run.Key)];
+        RunKey[] worstOfEachSet = [.. keys.DistinctBy(key => key.Set)];
+        ulong[] healthySeeds = [.. keys.Select(key => key.Seed).Distinct().Order().Take(HealthySeeds)];
         OrderedDictionary<RunKey, PlayedRun> shown = [];
-        long bytes = 0;
+        long totalBytes = 0;
         RunKey first = keys[0];
-        RunKey[] keyRuns = [.. problemRuns, .. worst];
-        IEnumerable<RunKey> withSymptoms = ranked.Where(run => Symptoms.Label(run) is not null).Select(run => run.Key);
-        Add(WithOtherSets([first], setCount: 2), long.MaxValue);
-        Add([.. keyRuns, .. WithOtherSets(keyRuns, setCount: 2)], MaxBytes);
-        Add(InAllSets([first, .. withSymptoms, .. keys.Where(key => seeds.Contains(key.Seed))]), MaxBytesOfOthers);
-        foreach (Measurement run in ReplayChart.WithTimeline(baseCaseRuns).Where(run => !shown.ContainsKey(run.Key)))
-            shown.Add(run.Key, Play(run.Key, hasTimeline: false));
-        if (WithEvents(shown.Values) is not [_, ..] kept) return null;
-        return ReplayChart.Of(kept, sets, selectors, valuesOf, baseCase: first.Scenario) with
+        RunKey[] keyRuns = [.. problemRuns, .. worstOfEachSet];
+        IEnumerable<RunKey> withSymptoms =
+            runsWorstFirst.Where(run => Symptoms.Label(run) is not null).Select(run => run.Key);
+        AddWhileRoom(WithOtherSets([first], setCount: 2), long.MaxValue);
+        AddWhileRoom([.. keyRuns, .. WithOtherSets(keyRuns, setCount: 2)], MaxBytesOfKeyRuns);
+        AddWhileRoom(InAllSets([first, .. withSymptoms, .. keys.Where(key => healthySeeds.Contains(key.Seed))]),
+            MaxBytesOfOtherRuns);
+        foreach (Measurement run in ReplayChart.SelectUpgradeRuns(baseCaseRuns)
+            .Where(run => !shown.ContainsKey(run.Key)))
+            shown.Add(run.Key, Load(run.Key, hasTimeline: false));
+        if (WithEvents(shown.Values) is not [_, ..] eventfulRuns) return null;
+        return ReplayChart.Of(eventfulRuns, sets, selectors, valuesOf, baseCase: first.Scenario) with
         {
-            IsStored = shown[first].Course is not null,
+            IsStored = shown[first].Timeline is not null,
         };
 
         IEnumerable<RunKey> WithOtherSets(IEnumerable<RunKey> runs, int setCount) => runs.SelectMany(key =>
@@ -81,14 +84,14 @@ internal sealed class PlayedRuns
         IEnumerable<RunKey> InAllSets(RunKey[] runs) =>
             WithOtherSets(runs.DistinctBy(key => (key.Scenario, key.Seed)), sets.Length);
 
-        void Add(IEnumerable<RunKey> runs, long limit)
+        void AddWhileRoom(IEnumerable<RunKey> runs, long byteLimit)
         {
-            foreach (RunKey key in runs.TakeWhile(_ => bytes < limit))
+            foreach (RunKey key in runs.TakeWhile(_ => totalBytes < byteLimit))
             {
                 if (!runsByKey.ContainsKey(key) || shown.ContainsKey(key)) continue;
-                PlayedRun played = shown[key] = Play(key);
+                PlayedRun played = shown[key] = Load(key);
                 // A run without a timeline counts too, so that a sharded study is not read again in full.
-                bytes += played.Run.Course?.Length ?? MaxBytesOfOthers / 20;
+                totalBytes += played.Run.PackedTimeline?.Length ?? MaxBytesOfOtherRuns / 20;
             }
         }
     }
@@ -98,8 +101,8 @@ internal sealed class PlayedRuns
     private static PlayedRun[] WithEvents(IReadOnlyCollection<PlayedRun> runs)
     {
         PlayedRun[] withEvents = [.. runs.Where(run => !IsQuiet(run))];
-        HashSet<(string, ulong)> eventful = [.. withEvents.Select(SeedOf)];
-        return [.. withEvents, .. runs.Where(run => IsQuiet(run) && eventful.Contains(SeedOf(run)))];
+        HashSet<(string, ulong)> eventfulSeeds = [.. withEvents.Select(SeedOf)];
+        return [.. withEvents, .. runs.Where(run => IsQuiet(run) && eventfulSeeds.Contains(SeedOf(run)))];
 
         static bool IsQuiet(PlayedRun playedRun) => playedRun.Story is { HasEvents: false };
 
@@ -108,13 +111,15 @@ internal sealed class PlayedRuns
 
     /// <summary>A run for the report. Its timeline (course) is read again from the record if it is not in
     /// memory.</summary>
-    private PlayedRun Play(RunKey key, bool hasTimeline = true)
+    private PlayedRun Load(RunKey key, bool hasTimeline = true)
     {
         (ScenarioRuns scenarioRuns, PlannedRun plan, Measurement run) = runsByKey[key];
-        if (hasTimeline) run = run with { Course = run.Course ?? scenarioRuns.Find?.Invoke(plan)?.Measurement.Course };
+        if (hasTimeline)
+            run =
+                run with { PackedTimeline = run.PackedTimeline ?? scenarioRuns.FindRecord?.Invoke(plan)?.Measurement.PackedTimeline };
         var arm = result.Divergence?.Arms.FirstOrDefault(divergenceArm => divergenceArm.Set == key.Set);
         bool isMechanismMissing = result.Limitations is { } limitations && limitations.Mechanisms.Any(mechanism =>
-            mechanism.InFlowGo is FlowGoSupport.No && mechanism.Name == limitations.MechanismOf[key.Set]);
+            mechanism.InFlowGo is FlowGoSupport.No && mechanism.Name == limitations.MechanismBySet[key.Set]);
         return new PlayedRun(run, hasTimeline ? plan.Spec : null)
         {
             Label = arm?.Name,

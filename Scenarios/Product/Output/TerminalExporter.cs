@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Output;
 internal sealed class TerminalExporter(TextWriter output, int? columns) : IExporter
 {
     private readonly List<ScenarioResult> results = [];
-    private readonly Dictionary<string, RunKey?> examples = [];
+    private readonly Dictionary<string, RunKey?> exampleRunByScenario = [];
 
     /// <summary>Whether each result is printed as its answer, without the details.</summary>
     public bool IsShort { get; init; }
@@ -27,35 +27,38 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     {
         ComposedAnswer answer = ResultText.Of(outcome.Result, Context with { Story = outcome.Story });
         Print(outcome.Result, outcome.SelectedMetrics is null ? answer : answer with { Tables = [] });
-        if (outcome.Example is { } example) examples[outcome.Result.Scenario] = example;
-        ShowTables(outcome);
+        if (outcome.Example is { } example) exampleRunByScenario[outcome.Result.Scenario] = example;
+        PrintSelectedMetrics(outcome);
         output.Write(outcome.Remark);
     }
 
     /// <summary>Prints the tables of the metrics that a command chose; nothing if it chose none.</summary>
-    private void ShowTables(ScenarioOutcome outcome)
+    private void PrintSelectedMetrics(ScenarioOutcome outcome)
     {
-        if (outcome is not { SelectedMetrics: { } isShown, Comparison: { } judged, Source: { } runs }) return;
-        foreach (CostStudy cost in outcome.Costs) Show(CostTable.Build(cost, judged.Shortlist, isShort: true));
+        if (outcome is not { SelectedMetrics: { } isShown, Comparison: { } comparison, Source: { } runs }) return;
+        foreach (CostStudy cost in outcome.Costs)
+            PrintTable(CostTable.Build(cost, comparison.Shortlist, isShort: true));
         // A sweep that forms a curve compares the sets at each of its levels. With no such level, only the values
         // remain.
         if (outcome.Result.Curve is { Levels: [] })
         {
-            var selected = judged.Study with { Metrics = [.. judged.Study.Metrics.Where(row => isShown(row.Metric))] };
-            Show(runs.WithLength(SummaryTable.Of(selected)));
+            var selected =
+                comparison.Study with { Metrics = [.. comparison.Study.Metrics.Where(row => isShown(row.Metric))] };
+            PrintTable(runs.WithRunLengthNote(SummaryTable.Of(selected)));
         }
 
-        foreach (StudyComparison study in outcome.Result.Curve?.Levels.Select(level => level.Judged) ?? [judged])
+        foreach (StudyComparison study in outcome.Result.Curve?.Levels.Select(level => level.Comparison)
+            ?? [comparison])
         {
-            Show(runs.WithLength(StackedTable.Build(study, isShown)),
-                list: runs.WithLength(CompareTable.Build(study, isShown)));
+            PrintTable(runs.WithRunLengthNote(StackedTable.Build(study, isShown)),
+                listForm: runs.WithRunLengthNote(CompareTable.Build(study, isShown)));
         }
 
         output.Write("\n");
     }
 
     /// <summary>Prints the scenario's question and problems, for a command that prints its own conclusion.</summary>
-    public ComposedAnswer Head(ScenarioResult result)
+    public ComposedAnswer PrintQuestionAndProblems(ScenarioResult result)
     {
         var problems = result.Problems.Where(problem => problem.Kind != ProblemKind.ExpectationMissed);
         result = result with { Problems = [.. problems] };
@@ -72,10 +75,10 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     }
 
     /// <summary>Prints a table, or a list if the terminal is too narrow.</summary>
-    /// <param name="list">The table to print in list form; null for <paramref name="table"/>.</param>
-    public void Show(SummaryTable table, SummaryTable? list = null)
+    /// <param name="listForm">The table to print in list form; null for <paramref name="table"/>.</param>
+    public void PrintTable(SummaryTable table, SummaryTable? listForm = null)
     {
-        if (table.Width > columns) (list ?? table).WriteList(output);
+        if (table.Width > columns) (listForm ?? table).WriteList(output);
         else table.WriteText(output);
     }
 
@@ -83,22 +86,22 @@ internal sealed class TerminalExporter(TextWriter output, int? columns) : IExpor
     /// Prints the closing lines of <c>run</c>. If several scenarios were printed in full, lists them, most severe
     /// first. Then prints the report's path and, in full, a suggested command for the most severe scenario.
     /// </summary>
-    /// <param name="report">The line that names the report; empty for none.</param>
-    public void Summarize(string report, RunOptions options)
+    /// <param name="reportLine">The line that names the report; empty for none.</param>
+    public void Summarize(string reportLine, RunOptions options)
     {
         if (results.Count > 1 && !IsShort)
         {
             int width = results.Max(result => result.Scenario.Length);
             output.Write("\nSummary\n");
             foreach (ScenarioResult result in results.OrderBy(ResultText.Rank))
-                output.Write($"{result.Scenario.PadRight(width)}  {ResultText.Summary(result)}\n");
+                output.Write($"{result.Scenario.PadRight(width)}  {ResultText.SummaryLine(result)}\n");
             output.Write("\n");
         }
 
-        output.Write(report);
-        if (IsShort || results.MaxBy(result => result.Status) is not { } next) return;
-        output.Write(CommandHint.Stories(
-            options, ResultText.Of(next).Diagnostics, examples.GetValueOrDefault(next.Scenario)));
+        output.Write(reportLine);
+        if (IsShort || results.MaxBy(result => result.Status) is not { } mostSevere) return;
+        output.Write(CommandHint.ExplainHints(
+            options, ResultText.Of(mostSevere).Findings, exampleRunByScenario.GetValueOrDefault(mostSevere.Scenario)));
     }
 
     private void Print(ScenarioResult result, ComposedAnswer answer)

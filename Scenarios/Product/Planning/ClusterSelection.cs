@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class ClusterSelection(Scenario scenario, KeyedRandom random, IReadOnlyList<NodeGroup> groups)
 {
     /// <summary>The epochs whose members are being resolved, to detect a cluster that depends on itself.</summary>
-    private readonly HashSet<int> resolving = [];
+    private readonly HashSet<int> epochsBeingResolved = [];
 
     /// <summary>The epoch of a selector's cluster.</summary>
     /// <exception cref="ScenarioException">The scenario has no clusters.</exception>
@@ -23,7 +23,7 @@ internal sealed class ClusterSelection(Scenario scenario, KeyedRandom random, IR
 
     /// <summary>The entries of <c>members</c> up to the last one that keeps nodes out of an epoch. The earlier ones
     /// matter too, as no later entry selects their nodes.</summary>
-    public static WrittenMembership[] Deciding(int epoch, Scenario scenario)
+    public static WrittenMembership[] EntriesThatDecideMembers(int epoch, Scenario scenario)
     {
         WrittenMembership[] entries = [.. scenario.Protocol?.Members ?? []];
         int last = Array.FindLastIndex(entries, entry => entry.Joins > epoch || entry.LeavesAfter < epoch);
@@ -31,7 +31,7 @@ internal sealed class ClusterSelection(Scenario scenario, KeyedRandom random, IR
     }
 
     /// <summary>The error for a cluster whose members depend on themselves.</summary>
-    public static ScenarioException Circular(WrittenSelector selector) => selector.At.Error(
+    public static ScenarioException CircularError(WrittenSelector selector) => selector.At.Error(
         Invariant(
             $"cluster {selector.Cluster} is formed of the nodes that 'members' leaves in its epoch, so it cannot ")
         + "decide those; select these nodes by 'role' or 'nodes', or list their entry last");
@@ -40,18 +40,19 @@ internal sealed class ClusterSelection(Scenario scenario, KeyedRandom random, IR
     /// <exception cref="ScenarioException">The cluster cannot be formed.</exception>
     public HashSet<int> MembersOf(WrittenSelector selector)
     {
-        int epoch = EpochOf(selector, scenario), perEpoch = scenario.Pipeline!.Spec.Clusters.Count;
-        if (!resolving.Add(epoch)) throw Circular(selector);
+        int epoch = EpochOf(selector, scenario), clustersPerEpoch = scenario.Pipeline!.Spec.Clusters.Count;
+        if (!epochsBeingResolved.Add(epoch)) throw CircularError(selector);
         NodeSelection selection =
             new(scenario.Nodes, scenario.Network.Regions, random) { Groups = groups, Clusters = this };
-        List<NodeSpec> nodes = ResolvedScenario.Members(scenario.Nodes, Deciding(epoch, scenario), selection);
-        resolving.Remove(epoch);
+        List<NodeSpec> nodes =
+            ResolvedScenario.WithMemberships(scenario.Nodes, EntriesThatDecideMembers(epoch, scenario), selection);
+        epochsBeingResolved.Remove(epoch);
 
         Participant[] members = EpochTable.MembersOf(nodes, epoch);
-        if (Participants.WithWeight(members, Role.Collection).Length < perEpoch)
+        if (Participants.WithWeight(members, Role.Collection).Length < clustersPerEpoch)
             throw selector.At.Error(Invariant($"epoch {epoch} has too few collection nodes to form cluster ")
                 + Invariant($"{selector.Cluster}; write more nodes, or fewer 'clusters'"));
-        NodeId[][] clusters = EpochTable.Form(members, random, epoch, perEpoch);
-        return [.. clusters[selector.Cluster!.Value % perEpoch].Select(node => node.Index)];
+        NodeId[][] clusters = EpochTable.FormClusters(members, random, epoch, clustersPerEpoch);
+        return [.. clusters[selector.Cluster!.Value % clustersPerEpoch].Select(node => node.Index)];
     }
 }

@@ -13,28 +13,30 @@ internal static class Controls
     /// <summary>The controls of those runs whose scenario has one. Each has the key of its run.</summary>
     public static PlannedRun[] Derive(IEnumerable<PlannedRun> runs) =>
     [
-        .. from set in runs.Where(run => AsksWhatHappens(run.Scenario)).GroupBy(run => run.Scenario)
-           let controls = set.Select(Derive).ToArray()
+        .. from scenarioRuns in runs.Where(run => AsksWhatHappens(run.Scenario)).GroupBy(run => run.Scenario)
+           let controls = scenarioRuns.Select(Derive).ToArray()
            where controls.Any(control => control.RemovedMishaps is not [])
            from control in controls
            select control,
     ];
 
     /// <summary>The controls that a report simulates. A study that needed shards is too large to repeat.</summary>
-    public static PlannedRun[] ListDue(IEnumerable<PlannedRun> runs, Func<PlannedRun, bool> isOfShard) =>
-        Derive(runs.GroupBy(run => run.Scenario).Where(set => !set.Any(isOfShard)).SelectMany(set => set));
+    public static PlannedRun[] ListToSimulate(IEnumerable<PlannedRun> runs,
+        Func<PlannedRun, bool> wasSimulatedInShard) =>
+        Derive(runs.GroupBy(run => run.Scenario).Where(scenarioRuns => !scenarioRuns.Any(wasSimulatedInShard))
+            .SelectMany(scenarioRuns => scenarioRuns));
 
     /// <summary>A run without its faults and mishaps. If its seed drew none, that is the same run.</summary>
     public static PlannedRun Derive(PlannedRun run)
     {
         RunSpec spec = WithoutTwins(run);
         bool hadTwins = spec.Nodes.Count < run.Spec.Nodes.Count;
-        SortedSet<Mishap> without = hadTwins ? [Mishap.ByzantineNodes] : [];
-        without.UnionWith(Mishaps.In(run.Spec));
+        SortedSet<Mishap> removed = hadTwins ? [Mishap.ByzantineNodes] : [];
+        removed.UnionWith(Mishaps.FindIn(run.Spec));
         return new PlannedRun(run.Scenario, run.Set, Mishaps.Remove(spec), run.ChecksInvariants)
         {
-            Weight = run.Weight,
-            RemovedMishaps = [.. without],
+            RepresentedRuns = run.RepresentedRuns,
+            RemovedMishaps = [.. removed],
         };
     }
 
@@ -51,6 +53,6 @@ internal static class Controls
     {
         if (run.Spec.Nodes.All(node => node.TwinOf is null)) return run.Spec;
         Scenario honest = run.EffectiveScenario with { Liars = [], Faults = [] };
-        return Plan.CreateSpec(honest, run.Set, run.Spec.Seed, ResolvedScenario.Under(honest, run.Spec.Seed));
+        return Plan.CreateSpec(honest, run.Set, run.Spec.Seed, ResolvedScenario.ForSeed(honest, run.Spec.Seed));
     }
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <param name="files">The file and what it includes.</param>
 internal sealed class ErrorCollector(SourceFiles files)
 {
-    private const int Max = 20;
+    private const int MaxErrors = 20;
 
     /// <summary>The maximum number of grid cells examined, which keeps error reporting fast.</summary>
     private const int MaxCells = 400;
@@ -18,14 +18,14 @@ internal sealed class ErrorCollector(SourceFiles files)
     private readonly List<ScenarioException> found = [];
 
     /// <summary>Attaches to the first error a callback that finds the file's other errors.</summary>
-    public static void Offer(ScenarioException first, SourceFiles files) =>
-        first.FindAll = () => new ErrorCollector(files).ListErrors(first);
+    public static void AttachTo(ScenarioException first, SourceFiles files) =>
+        first.FindAllErrors = () => new ErrorCollector(files).ListErrors(first);
 
     private IReadOnlyList<string> ListErrors(ScenarioException first)
     {
         try
         {
-            Examine(SetTable.Applied(YamlText.Parse(files.Root), files));
+            Examine(SetTable.ReplaceTablePaths(YamlText.Parse(files.Root), files));
         }
         catch (ScenarioException)
         {
@@ -49,8 +49,8 @@ internal sealed class ErrorCollector(SourceFiles files)
                 .ThenBy(error => error.At?.File, StringComparer.Ordinal).ThenBy(error => error.At?.Line)
                 .ThenBy(error => error.At?.Column).Select(error => error.Message).Distinct(),
         ];
-        return lines.Length <= Max ? lines : [.. lines[..Max], ScenarioException.OneLine(
-            FormattableString.Invariant($"{files.Root.Name}: there are more errors; these are the first {Max}"))];
+        return lines.Length <= MaxErrors ? lines : [.. lines[..MaxErrors], ScenarioException.OneLine(
+            FormattableString.Invariant($"{files.Root.Name}: there are more errors; these are the first {MaxErrors}"))];
     }
 
     private void Examine(YamlNode written)
@@ -58,12 +58,12 @@ internal sealed class ErrorCollector(SourceFiles files)
         int format = ScenarioMigration.FormatOf(written);
         written = ScenarioMigration.Migrate(written);
         found.AddRange(ScenarioFormat.File.Mistakes(written, isComplete: true)
-            .Select(error => KeyHints.WithHome(error, written))
-            .DistinctBy(error => error.Message).Take(Max + 1));
+            .Select(error => KeyHints.WithCorrectSection(error, written))
+            .DistinctBy(error => error.Message).Take(MaxErrors + 1));
         if ((written as YamlMapping)?.Find("scenarios") is not { } list) return;
         bool isListItselfInvalid = list is YamlList && found.Exists(error => error.At == list.At.AsTuple);
         if (isListItselfInvalid) return;
-        YamlMapping[] scenarios = [.. list.Each.OfType<YamlMapping>()];
+        YamlMapping[] scenarios = [.. list.ItemsOrSelf.OfType<YamlMapping>()];
         try
         {
             ScenarioFormat.RejectSameNames(
@@ -77,7 +77,7 @@ internal sealed class ErrorCollector(SourceFiles files)
         foreach (YamlMapping scenario in scenarios.DistinctBy(mapping => mapping.At))
         {
             IEnumerable<ScenarioException> errorsAbove = found.Where(error => error.At?.Line < scenario.At.Line);
-            if (errorsAbove.DistinctBy(error => error.At).Count() > Max) break;
+            if (errorsAbove.DistinctBy(error => error.At).Count() > MaxErrors) break;
             // Check the whole grid too, since its strategies and cases can conflict with each other.
             if (scenario.Find("grid") is not null) RemoveFormatErrors(new Draft(scenario, []));
             ExamineCells(scenario, format);
@@ -89,13 +89,13 @@ internal sealed class ErrorCollector(SourceFiles files)
     /// </summary>
     private Draft? RemoveFormatErrors(Draft draft)
     {
-        for (int round = 0; round <= Max; round++)
+        for (int round = 0; round <= MaxErrors; round++)
         {
             ScenarioException[] errors =
-                [.. ScenarioFormat.Section.Mistakes(draft.Scenario, isComplete: true).Take(Max + 1)];
+                [.. ScenarioFormat.Section.Mistakes(draft.Scenario, isComplete: true).Take(MaxErrors + 1)];
             if (errors.Length == 0) return draft;
             found.AddRange(errors.Where(error => !IsKnown(error, found))
-                .Select(error => KeyHints.WithHome(error, draft.Scenario)).ToArray());
+                .Select(error => KeyHints.WithCorrectSection(error, draft.Scenario)).ToArray());
             Draft? next = draft;
             foreach (ScenarioException error in errors) next = next?.Without(error);
             if (next is null) return null;
@@ -114,28 +114,29 @@ internal sealed class ErrorCollector(SourceFiles files)
             if (RemoveFormatErrors(new Draft(cell.Scenario, [])) is not { } draft) continue;
             cells.Add(cell);
             errors.AddRange(ErrorsOf(draft, format).Select(error => (cell, error)));
-            if (errors.DistinctBy(entry => entry.Error.At).Count() > Max) break;
+            if (errors.DistinctBy(entry => entry.Error.At).Count() > MaxErrors) break;
         }
 
         // Group errors about a whole section by their text, since their position differs between grid cells.
-        foreach (var same in errors.GroupBy(entry =>
-            entry.Cell.BeginsSection(entry.Error) ? (null, TextOf(entry.Error)) : (entry.Error.At, entry.Error.Rule)))
+        foreach (var sameError in errors.GroupBy(entry =>
+            entry.Cell.PointsAtWholeSection(entry.Error) ? (null, TextOf(entry.Error))
+                : (entry.Error.At, entry.Error.Rule)))
         {
-            ScenarioException error = same.MinBy(entry => entry.Error.At?.Line).Error;
-            string where = DescribeCells([.. same.Select(entry => entry.Cell).Distinct()], [.. cells]);
-            found.Add(where.Length == 0 ? error : error.Reworded($"{error.Problem} ({where})"));
+            ScenarioException error = sameError.MinBy(entry => entry.Error.At?.Line).Error;
+            string cellsText = DescribeCells([.. sameError.Select(entry => entry.Cell).Distinct()], [.. cells]);
+            found.Add(cellsText.Length == 0 ? error : error.Reworded($"{error.Problem} ({cellsText})"));
         }
     }
 
     /// <summary>Plans a draft again and again, each time without the cause of the previous error.</summary>
-    private List<ScenarioException> ErrorsOf(Draft first, int format)
+    private List<ScenarioException> ErrorsOf(Draft draftToCheck, int format)
     {
         List<ScenarioException> errors = [];
-        for (Draft? draft = first; draft is not null && errors.Count <= Max;)
+        for (Draft? draft = draftToCheck; draft is not null && errors.Count <= MaxErrors;)
         {
             try
             {
-                Plan.Sample(ScenarioFile.ParseDraft(files, format, draft.Scenario, draft.Unchecked));
+                Plan.Sample(ScenarioFile.ParseDraft(files, format, draft.Scenario, draft.SkippedRules));
                 break;
             }
             catch (ScenarioException error)
@@ -157,15 +158,15 @@ internal sealed class ErrorCollector(SourceFiles files)
         known.Exists(other => other.At == error.At);
 
     /// <summary>Describes which grid cells have an error; empty if all do.</summary>
-    private static string DescribeCells(Cell[] cells, Cell[] all)
+    private static string DescribeCells(Cell[] cells, Cell[] allCells)
     {
-        if (cells.Length == all.Length) return "";
+        if (cells.Length == allCells.Length) return "";
         string?[] strategies = [.. cells.Select(cell => cell.Strategy).Distinct()];
         string?[] cases = [.. cells.Select(cell => cell.Case).Distinct()];
         string ofStrategies = FormatNames("strategy", "strategies", strategies);
         string ofCases = FormatNames("case", "cases", cases);
-        if (cells.Length == all.Count(cell => strategies.Contains(cell.Strategy))) return $"in {ofStrategies}";
-        if (cells.Length == all.Count(cell => cases.Contains(cell.Case))) return $"in {ofCases}";
+        if (cells.Length == allCells.Count(cell => strategies.Contains(cell.Strategy))) return $"in {ofStrategies}";
+        if (cells.Length == allCells.Count(cell => cases.Contains(cell.Case))) return $"in {ofCases}";
         if (cells.Length == strategies.Length * cases.Length) return $"in {ofStrategies} with {ofCases}";
         return FormattableString.Invariant($"in strategy '{cells[0].Strategy}' with case '{cells[0].Case}', and in ")
             + FormattableString.Invariant($"{cells.Length - 1} more of the grid's cells");
@@ -193,8 +194,8 @@ internal sealed class ErrorCollector(SourceFiles files)
         /// <summary>
         /// Whether an error points at a whole <c>protocol</c> or <c>upgrade</c> section of the scenario or its grid.
         /// </summary>
-        public bool BeginsSection(ScenarioException error) => Scenario.Find("grid") is YamlMapping grid
-            && grid.Entries.SelectMany(entry => entry.Value.Each).OfType<YamlMapping>().Append(Scenario)
+        public bool PointsAtWholeSection(ScenarioException error) => Scenario.Find("grid") is YamlMapping grid
+            && grid.Entries.SelectMany(entry => entry.Value.ItemsOrSelf).OfType<YamlMapping>().Append(Scenario)
                 .Any(layer => layer.Find("protocol")?.At.AsTuple == error.At
                     || layer.Find("upgrade")?.At.AsTuple == error.At);
 

@@ -10,15 +10,16 @@ internal static class HeightDelay
     /// <summary>The delay, if the chain stalls throughout each fault of consensus nodes that begins before the last
     /// such height.</summary>
     /// <exception cref="ScenarioException">Such a fault never ends, so only a run can tell.</exception>
-    public static SimDuration Estimate(PlannedRun run, SourcePosition scenario)
+    public static SimDuration Estimate(PlannedRun run, SourcePosition scenarioPosition)
     {
         SimTime planned = PlannedWindow.EndOfHeights(run);
         SimDuration delay = SimDuration.Zero;
-        foreach (Window fault in OfConsensus(run.Spec).Distinct().OrderBy(window => window.From))
+        foreach (Window fault in PeriodsThatMayStall(run.Spec).Distinct().OrderBy(window => window.From))
         {
             if (fault.From >= planned + delay) break;
             if (fault.Until == SimTime.Never)
-                throw scenario.Error("this scenario needs a 'duration': a step waits for a height or view, which "
+                throw scenarioPosition
+                    .Error("this scenario needs a 'duration': a step waits for a height or view, which "
                     + $"lasting faults of consensus nodes may delay beyond {PlannedLength.Format(planned)} in set "
                     + $"'{run.Set.Name}'; write an ample one, and check that no run has a 'plan-deviation'");
             delay += fault.Until - fault.From;
@@ -29,18 +30,20 @@ internal static class HeightDelay
 
     /// <summary>The periods of the faults at or between consensus nodes.</summary>
     public static IEnumerable<Window> FaultsOfConsensus(RunSpec spec) =>
-        spec.LinkFaults.Where(fault => HasConsensus(spec, fault.Senders) && HasConsensus(spec, fault.Receivers))
+        spec.LinkFaults.Where(fault => IncludesConsensusNode(spec, fault.Senders)
+            && IncludesConsensusNode(spec, fault.Receivers))
             .Select(fault => fault.During)
-            .Concat(spec.NodeFaults.Where(fault => HasConsensus(spec, fault.Nodes)).Select(fault => fault.During));
+            .Concat(spec.NodeFaults.Where(fault => IncludesConsensusNode(spec, fault.Nodes))
+                .Select(fault => fault.During));
 
-    public static bool HasConsensus(RunSpec spec, NodeSet nodes) =>
+    public static bool IncludesConsensusNode(RunSpec spec, NodeSet nodes) =>
         nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Consensus);
 
     /// <summary>The faults of consensus nodes, or the whole run if some are Byzantine or have random outages.</summary>
-    private static IEnumerable<Window> OfConsensus(RunSpec spec)
+    private static IEnumerable<Window> PeriodsThatMayStall(RunSpec spec)
     {
-        bool isLasting = spec.Liars.Any(behaviour => HasConsensus(spec, behaviour.Nodes))
-            || (spec.Outages is { } outages && HasConsensus(spec, outages.Nodes));
-        return isLasting ? [new Window(SimTime.Zero, SimTime.Never)] : FaultsOfConsensus(spec);
+        bool lastsAllRun = spec.Liars.Any(behaviour => IncludesConsensusNode(spec, behaviour.Nodes))
+            || (spec.Outages is { } outages && IncludesConsensusNode(spec, outages.Nodes));
+        return lastsAllRun ? [new Window(SimTime.Zero, SimTime.Never)] : FaultsOfConsensus(spec);
     }
 }

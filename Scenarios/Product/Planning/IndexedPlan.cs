@@ -7,29 +7,29 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class IndexedPlan
 {
     private readonly ScenarioFile file;
-    private readonly List<Block> blocks = [];
-    private readonly List<int> starts = [];
+    private readonly List<SetRuns> blocks = [];
+    private readonly List<int> firstIndexOfBlock = [];
 
     /// <summary>Indexes a file's selected runs.</summary>
     /// <exception cref="ScenarioException">The file has an error or too many runs, or nothing is selected.</exception>
     public IndexedPlan(ScenarioFile file, Selection selection, bool checksInvariants)
     {
         this.file = file;
-        IReadOnlyList<PlannedRun> all = Plan.Sample(file, selection.Seed, checksInvariants);
-        IReadOnlyList<PlannedRun> chosen = selection.Filter(all);
-        IReadOnlyList<PlannedRun> others = ScenarioVariants.FindAll(chosen, all);
-        Sample = [.. chosen, .. others];
+        IReadOnlyList<PlannedRun> sampledRuns = Plan.Sample(file, selection.Seed, checksInvariants);
+        IReadOnlyList<PlannedRun> chosen = selection.Filter(sampledRuns);
+        IReadOnlyList<PlannedRun> variantRuns = ScenarioVariants.FindRepeatsUnderVariants(chosen, sampledRuns);
+        Sample = [.. chosen, .. variantRuns];
         ILookup<(string, string), PlannedRun> variants =
-            OnePerSet(others).ToLookup(run => (run.Scenario.NameInFile, run.Set.Name));
+            OnePerSet(variantRuns).ToLookup(run => (run.Scenario.NameInFile, run.Set.Name));
         foreach ((Scenario scenario, ParameterSet set) in OnePerSet(chosen).Select(run => (run.Scenario, run.Set)))
         {
             IReadOnlyList<ulong> seeds = SelectSeeds(scenario, selection);
-            blocks.Add(new Block(seeds, [Plan.BySeed(scenario, set, checksInvariants),
+            blocks.Add(new SetRuns(seeds, [Plan.CreatePlannerForSet(scenario, set, checksInvariants),
                 .. variants[(scenario.Name, set.Name)].Select(
-                    run => Plan.BySeed(run.Scenario, run.Set, checksInvariants))]));
-            starts.Add(Count);
+                    run => Plan.CreatePlannerForSet(run.Scenario, run.Set, checksInvariants))]));
+            firstIndexOfBlock.Add(Count);
             Count += seeds.Count;
-            Total += seeds.Count * blocks[^1].Variants.Length;
+            CountWithVariants += seeds.Count * blocks[^1].Variants.Length;
         }
     }
 
@@ -37,21 +37,21 @@ internal sealed class IndexedPlan
     public int Count { get; }
 
     /// <summary>The number of selected runs, including their repeats under conditions and model variants.</summary>
-    public int Total { get; }
+    public int CountWithVariants { get; }
 
     /// <summary>A sample of runs that covers every selected set.</summary>
     public IReadOnlyList<PlannedRun> Sample { get; }
 
     /// <summary>All runs with their indexes, one at a time.</summary>
     public IEnumerable<(int Index, PlannedRun Run)> All =>
-        Enumerable.Range(0, Count).SelectMany(At, (index, run) => (index, run));
+        Enumerable.Range(0, Count).SelectMany(RunsAt, (index, run) => (index, run));
 
     /// <summary>A selected run, followed by the same set and seed under each condition and model variant.</summary>
-    public PlannedRun[] At(int index)
+    public PlannedRun[] RunsAt(int index)
     {
-        int found = starts.BinarySearch(index);
+        int found = firstIndexOfBlock.BinarySearch(index);
         int block = found >= 0 ? found : ~found - 1;
-        ulong seed = blocks[block].Seeds[index - starts[block]];
+        ulong seed = blocks[block].Seeds[index - firstIndexOfBlock[block]];
         return Array.ConvertAll(blocks[block].Variants, plan => plan(seed));
     }
 
@@ -59,9 +59,9 @@ internal sealed class IndexedPlan
     /// <exception cref="ScenarioException">The runs do not fit in memory.</exception>
     public PlannedRun[][] RunsOf(Shard shard)
     {
-        RunLimits.ValidateShard(file, Total / shard.Count);
+        RunLimits.ValidateShard(file, CountWithVariants / shard.Count);
         return [.. Enumerable.Range(0, Count).Where(index => Shard.NumberOf(index, shard.Count) == shard.Number)
-            .Select(At)];
+            .Select(RunsAt)];
     }
 
     private static IReadOnlyList<ulong> SelectSeeds(Scenario scenario, Selection selection)
@@ -75,5 +75,5 @@ internal sealed class IndexedPlan
 
     /// <summary>The runs of one set, which have consecutive indexes, one per seed.</summary>
     /// <param name="Variants">Plans a seed's run: first in the base case, then under each variant.</param>
-    private sealed record Block(IReadOnlyList<ulong> Seeds, Func<ulong, PlannedRun>[] Variants);
+    private sealed record SetRuns(IReadOnlyList<ulong> Seeds, Func<ulong, PlannedRun>[] Variants);
 }

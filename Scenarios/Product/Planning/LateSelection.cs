@@ -35,28 +35,29 @@ internal static class LateSelection
 
     /// <summary>For each set with late operators, the operators that are so large that each alone can cost the quorum.
     /// </summary>
-    public static IEnumerable<LargeOperators> Large(IEnumerable<PlannedRun> runs) =>
+    public static IEnumerable<LargeOperators> FindLargeOperators(IEnumerable<PlannedRun> runs) =>
         runs.Where(run => run.Spec.Upgrade?.Late is not null).GroupBy(run => run.Set.Name)
-            .Select(set => Large([.. set])).OfType<LargeOperators>();
+            .Select(set => FindLargeOperators([.. set])).OfType<LargeOperators>();
 
-    private static LargeOperators? Large(PlannedRun[] runs)
+    private static LargeOperators? FindLargeOperators(PlannedRun[] runs)
     {
         (WrittenLate late, IReadOnlyList<NodeSpec> nodes) =
             (runs[0].EffectiveScenario.Upgrade!.Late!, runs[0].Spec.Nodes);
         if (!late.Roles.Contains(Role.Consensus)) return null;
-        (string Name, double Share)[] large = [.. FindQuorumBlockers(nodes, isAbsent: _ => true)];
-        if (large.Length == 0) return null;
+        (string Name, double Share)[] largeOperators = [.. FindQuorumBlockers(nodes, isAbsent: _ => true)];
+        if (largeOperators.Length == 0) return null;
         PlannedRun[] withoutQuorum =
             [.. runs.Where(run => FindQuorumBlockers(run.Spec.Nodes, run.Spec.Upgrade!.Late!.Nodes.Contains).Any())];
         // The chance that a large operator is late: computed for a share, 0 or 1 for fixed nodes, and else unknown.
         double? chance = late.Selector switch
         {
-            null => ChanceOfAny(late, nodes, large.Length),
-            { Choice: var selector } when !Selectors.Vary(selector, runs[0].EffectiveScenario) =>
+            null => ChanceOfAny(late, nodes, largeOperators.Length),
+            { Selector: var selector } when !Selectors.DependsOnSeed(selector, runs[0].EffectiveScenario) =>
                 withoutQuorum.Length > 0 ? 1 : 0,
             _ => null,
         };
-        return new LargeOperators(runs[0].Set.Name, runs[0].Scenario.Variant, large, chance, withoutQuorum.Length,
+        return new LargeOperators(runs[0].Set.Name, runs[0].Scenario.Variant, largeOperators, chance,
+            withoutQuorum.Length,
             runs.Length)
         {
             Example = withoutQuorum.FirstOrDefault()?.Key,
@@ -70,12 +71,12 @@ internal static class LateSelection
     {
         (int Index, NodeSpec Item)[] committee =
             [.. nodes.Index().Where(node => node.Item is { Role: Role.Consensus, FirstEpoch: 0, TwinOf: null })];
-        ulong total = WeightOf(committee);
+        ulong totalWeight = WeightOf(committee);
         return from ofOperator in committee.GroupBy(node => node.Item.Operator)
-               let absent = WeightOf(ofOperator.Where(node => isAbsent(node.Index)))
-               where total - absent < Quorum.ToCertify(total)
-               orderby absent descending
-               select (ofOperator.Key, (double)absent / total);
+               let absentWeight = WeightOf(ofOperator.Where(node => isAbsent(node.Index)))
+               where totalWeight - absentWeight < Quorum.ToCertify(totalWeight)
+               orderby absentWeight descending
+               select (ofOperator.Key, (double)absentWeight / totalWeight);
 
         static ulong WeightOf(IEnumerable<(int Index, NodeSpec Item)> entries) =>
             entries.Aggregate(0UL, (sum, node) => sum + node.Item.Weight);
@@ -84,11 +85,11 @@ internal static class LateSelection
     /// <summary>The chance that a draw without replacement includes any of the large operators.</summary>
     private static double ChanceOfAny(WrittenLate late, IReadOnlyList<NodeSpec> nodes, int largeCount)
     {
-        int all = Pools(late, nodes)
+        int poolSize = Pools(late, nodes)
             .First(pool => pool.Any(group => group.Any(node => nodes[node].Role is Role.Consensus))).Length;
-        int drawn = CountDrawn(late, all);
+        int drawn = CountDrawn(late, poolSize);
         return 1 - Enumerable.Range(0, largeCount)
-            .Aggregate(1.0, (none, i) => none * Math.Max(0, all - drawn - i) / (all - i));
+            .Aggregate(1.0, (chanceOfNone, i) => chanceOfNone * Math.Max(0, poolSize - drawn - i) / (poolSize - i));
     }
 
     /// <summary>The pools from which the share is drawn: one with all operators, or without operators, one per role.
@@ -101,6 +102,6 @@ internal static class LateSelection
             .Select(pool => pool.GroupBy(node => nodes[node].Operator).ToArray());
     }
 
-    private static int CountDrawn(WrittenLate late, int operators) =>
-        (int)(operators * late.Share / StudyFormat.Everything);
+    private static int CountDrawn(WrittenLate late, int operatorCount) =>
+        (int)(operatorCount * late.Share / StudyFormat.OneInMillionths);
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class Mishaps
 {
     private const long AllPerMillion = 1_000_000;
-    private const int Never = int.MaxValue;
+    private const int NoEpoch = int.MaxValue;
 
     private static readonly Rule[] Rules =
     [
@@ -26,51 +26,51 @@ internal static class Mishaps
             {
                 Pipeline = spec.Pipeline! with { Workload = spec.Pipeline.Workload with { Steps = [] } },
             }),
-        OfUpgrade(Mishap.LateOperators, upgrade => upgrade.Late is not null, upgrade => upgrade with { Late = null }),
+        UpgradeRule(Mishap.LateOperators, upgrade => upgrade.Late is not null, upgrade => upgrade with { Late = null }),
         // Staging an image is no mistake: a spork's plan does it by such an action.
-        OfUpgrade(Mishap.Mistakes, upgrade => upgrade.Acts.Any(act => act is not OperatorAct.Stage),
+        UpgradeRule(Mishap.Mistakes, upgrade => upgrade.Acts.Any(act => act is not OperatorAct.Stage),
             upgrade => upgrade with { Acts = [.. upgrade.Acts.OfType<OperatorAct.Stage>()] }),
-        OfRollouts(Mishap.Mistakes, rollout => rollout.WrongPerMillion > 0,
+        RolloutRule(Mishap.Mistakes, rollout => rollout.WrongPerMillion > 0,
             rollout => rollout with { WrongPerMillion = 0, WrongImage = 0 }),
-        OfUpgrade(Mishap.Restarts, upgrade => upgrade.Operators is not { Crashes: [], Restarts: null },
+        UpgradeRule(Mishap.Restarts, upgrade => upgrade.Operators is not { Crashes: [], Restarts: null },
             upgrade => upgrade with { Operators = upgrade.Operators with { Crashes = [], Restarts = null } }),
-        OfUpgrade(Mishap.Restores, upgrade => upgrade.Operators.Restores is not null,
+        UpgradeRule(Mishap.Restores, upgrade => upgrade.Operators.Restores is not null,
             upgrade => upgrade with { Operators = upgrade.Operators with { Restores = null } }),
-        OfUpgrade(Mishap.Bugs, upgrade => upgrade.Images.Any(image => image.Bugs is not []),
+        UpgradeRule(Mishap.Bugs, upgrade => upgrade.Images.Any(image => image.Bugs is not []),
             upgrade => upgrade with { Images = [.. upgrade.Images.Select(image => image with { Bugs = [] })] }),
         // A rollout that no node follows is intended, as a control that does not upgrade.
-        OfRollouts(Mishap.OutdatedNodes, rollout => rollout.NeverPerMillion is > 0 and < AllPerMillion,
+        RolloutRule(Mishap.OutdatedNodes, rollout => rollout.NeverPerMillion is > 0 and < AllPerMillion,
             rollout => rollout with { NeverPerMillion = 0 }),
-        OfDeviants(Mishap.EarlyNodes, IsEarly),
-        OfDeviants(Mishap.OutdatedNodes, IsOutdated),
+        DeviatingNodesRule(Mishap.EarlyNodes, IsEarly),
+        DeviatingNodesRule(Mishap.OutdatedNodes, IsOutdated),
         // Joiners that replace leavers are needed, and without an upgrade they cannot have the wrong software.
         new(Mishap.JoiningNodes,
             spec => spec.Upgrade is not null && spec.Nodes.Any(Joins)
-                && spec.Nodes.All(node => node.LastEpoch is Never),
+                && spec.Nodes.All(node => node.LastEpoch is NoEpoch),
             spec => spec with
             {
-                Nodes = [.. spec.Nodes.Select(node => Joins(node) ? node with { FirstEpoch = Never } : node)],
+                Nodes = [.. spec.Nodes.Select(node => Joins(node) ? node with { FirstEpoch = NoEpoch } : node)],
             }),
     ];
 
-    public static IEnumerable<Mishap> In(RunSpec spec) =>
+    public static IEnumerable<Mishap> FindIn(RunSpec spec) =>
         Rules.Where(rule => rule.IsIn(spec)).Select(rule => rule.Kind);
 
     public static RunSpec Remove(RunSpec spec) =>
-        Rules.Aggregate(spec, (rest, rule) => rule.IsIn(rest) ? rule.Remove(rest) : rest);
+        Rules.Aggregate(spec, (remaining, rule) => rule.IsIn(remaining) ? rule.Remove(remaining) : remaining);
 
-    private static Rule OfUpgrade(Mishap kind, Predicate<UpgradeSpec> isIn, Func<UpgradeSpec, UpgradeSpec> remove) =>
+    private static Rule UpgradeRule(Mishap kind, Predicate<UpgradeSpec> isIn, Func<UpgradeSpec, UpgradeSpec> remove) =>
         new(kind, spec => spec.Upgrade is { } upgrade && isIn(upgrade),
             spec => spec with { Upgrade = remove(spec.Upgrade!) });
 
-    private static Rule OfRollouts(Mishap kind, Func<Rollout, bool> isIn, Func<Rollout, Rollout> remove) =>
-        OfUpgrade(kind, upgrade => upgrade.Rollouts.Any(isIn), upgrade => upgrade with
+    private static Rule RolloutRule(Mishap kind, Func<Rollout, bool> isIn, Func<Rollout, Rollout> remove) =>
+        UpgradeRule(kind, upgrade => upgrade.Rollouts.Any(isIn), upgrade => upgrade with
         {
             Rollouts = [.. upgrade.Rollouts.Select(rollout => isIn(rollout) ? remove(rollout) : rollout)],
         });
 
     /// <summary>A rule for nodes that deviate from the upgrade plan which the rest of their role follows.</summary>
-    private static Rule OfDeviants(Mishap kind, Func<RunSpec, int, bool> deviates) => new(kind,
+    private static Rule DeviatingNodesRule(Mishap kind, Func<RunSpec, int, bool> deviates) => new(kind,
         spec => spec.Upgrade is not null && PeersOf(spec, deviates).Count > 0,
         spec => spec with { Upgrade = FollowPeers(spec, PeersOf(spec, deviates)) });
 
@@ -78,11 +78,13 @@ internal static class Mishaps
     /// </summary>
     private static Dictionary<int, int> PeersOf(RunSpec spec, Func<RunSpec, int, bool> deviates)
     {
-        int[] founders = [.. Enumerable.Range(0, spec.Nodes.Count).Where(node => spec.Nodes[node].FirstEpoch == 0)];
-        ILookup<Role, int> regular = founders.Where(node => !IsEarly(spec, node) && !IsOutdated(spec, node))
+        int[] firstEpochNodes =
+            [.. Enumerable.Range(0, spec.Nodes.Count).Where(node => spec.Nodes[node].FirstEpoch == 0)];
+        ILookup<Role, int> compliantByRole = firstEpochNodes.Where(node => !IsEarly(spec, node)
+            && !IsOutdated(spec, node))
             .ToLookup(node => spec.Nodes[node].Role);
-        return founders.Where(node => deviates(spec, node) && regular.Contains(spec.Nodes[node].Role))
-            .ToDictionary(node => node, node => regular[spec.Nodes[node].Role].Last());
+        return firstEpochNodes.Where(node => deviates(spec, node) && compliantByRole.Contains(spec.Nodes[node].Role))
+            .ToDictionary(node => node, node => compliantByRole[spec.Nodes[node].Role].Last());
     }
 
     /// <summary>Gives some nodes the first image and the rollouts of their peers.</summary>
@@ -111,10 +113,10 @@ internal static class Mishaps
         static bool Recovers(GovernanceAct act) => act.Call is ContractCall.Recover or ContractCall.RecoverEpoch;
     }
 
-    private static bool Joins(NodeSpec node) => node.FirstEpoch is > 0 and < Never;
+    private static bool Joins(NodeSpec node) => node.FirstEpoch is > 0 and < NoEpoch;
 
     private static bool IsOutdated(RunSpec spec, int node) =>
-        spec.Upgrade!.FirstOf(node).Version?.CompareTo(spec.Upgrade.Images[0].Version) < 0;
+        spec.Upgrade!.InitialImageOf(node).Version?.CompareTo(spec.Upgrade.Images[0].Version) < 0;
 
     /// <summary>Whether a node is restarted at one height before the version boundary, with the software for after it.
     /// Verifiers' regular restarts may begin before it too, but they are spread over a window.</summary>
@@ -128,8 +130,8 @@ internal static class Mishaps
             && rollout is { Restarts: true, AddsSwapDelay: false, Waves: [], Procedure: null };
 
         bool PrecedesItsBoundary(Rollout rollout) => (spec.Protocol?.Governance ?? []).Any(act =>
-            act.Call is ContractCall.SetBoundary { Boundary: var limit }
-            && rollout.NotBefore < limit.Height && hcu.Images[rollout.Image].Meets(limit.Version));
+            act.Call is ContractCall.SetBoundary { Boundary: var boundary }
+            && rollout.NotBefore < boundary.Height && hcu.Images[rollout.Image].Meets(boundary.Version));
     }
 
     /// <summary>How to detect one kind of mishap in a run's inputs, and how to remove it.</summary>

@@ -12,7 +12,7 @@ public sealed record PlannedRun
     /// <summary>The run's hashes. Lazy, because hashing is slow and a shard needs only some of them.</summary>
     private readonly Lazy<(string Inputs, string Id)> hashes;
     private readonly Lazy<string> thirdReleaseHash;
-    private readonly Lazy<string?> writtenTimeoutHash;
+    private readonly Lazy<string?> hashWithWrittenTimeout;
 
     internal PlannedRun(Scenario scenario, ParameterSet set, RunSpec spec, bool checksInvariants)
     {
@@ -20,10 +20,10 @@ public sealed record PlannedRun
         hashes = new(() =>
         {
             string inputs = RunId.HashInputs(spec, scenario.WarmupViews);
-            return (inputs, RunId.Recorded(inputs, checksInvariants));
+            return (inputs, RunId.CacheKey(inputs, checksInvariants));
         });
         thirdReleaseHash = new(() => RunId.HashAsThirdRelease(spec, scenario.WarmupViews));
-        writtenTimeoutHash = new(() => RunId.HashWithWrittenTimeout(spec, scenario.WarmupViews));
+        hashWithWrittenTimeout = new(() => RunId.HashWithWrittenTimeout(spec, scenario.WarmupViews));
     }
 
     /// <summary>The scenario, which also defines the warm-up and expectations.</summary>
@@ -51,7 +51,7 @@ public sealed record PlannedRun
         get
         {
             yield return InputHash;
-            if (writtenTimeoutHash.Value is { } written) yield return written;
+            if (hashWithWrittenTimeout.Value is { } written) yield return written;
             yield return thirdReleaseHash.Value;
         }
     }
@@ -60,7 +60,7 @@ public sealed record PlannedRun
     /// The number of runs of the same parameter set that this run represents. It can exceed 1 when only a sample of the
     /// seeds is planned.
     /// </summary>
-    internal int Weight { get; init; } = 1;
+    internal int RepresentedRuns { get; init; } = 1;
 
     /// <summary>What was removed to make this run a <see cref="Controls">control</see>; null for any other.</summary>
     internal IReadOnlyList<Analysis.Result.Mishap>? RemovedMishaps { get; init; }
@@ -68,7 +68,7 @@ public sealed record PlannedRun
     internal bool IsControl => RemovedMishaps is not null;
 
     /// <summary>The scenario with this set's overrides applied.</summary>
-    internal Scenario EffectiveScenario => Scenario.In(Set);
+    internal Scenario EffectiveScenario => Scenario.WithSet(Set);
 
     /// <summary>The run's planned end time.</summary>
     internal SimTime End => PlannedLength.Of(Set, Scenario.Length).End;
@@ -112,7 +112,7 @@ public static class Plan
     internal static IReadOnlyList<PlannedRun> Sample(ScenarioFile file,
         ulong? seed = null, bool checksInvariants = true)
     {
-        if (RunLimits.Checked(file) <= SampleSize) return Of(file, checksInvariants);
+        if (RunLimits.CountAndValidateRuns(file) <= SampleSize) return Of(file, checksInvariants);
         int seedsPerSet = Math.Max(2, SampleSize / file.Scenarios.Sum(scenario => scenario.Sets.Count));
         List<PlannedRun> sample = Expand(file, checksInvariants, SampleSeeds);
         if (seed is not null) return sample;
@@ -125,12 +125,13 @@ public static class Plan
 
     /// <summary>Lets the sampled runs of one set represent all its seeds, as evenly as possible.</summary>
     private static IEnumerable<PlannedRun> SpreadWeight(PlannedRun[] runs) =>
-        runs.Select((run, i) => run with { Weight = (run.Scenario.Seeds.Count + i) / runs.Length });
+        runs.Select((run, i) => run with { RepresentedRuns = (run.Scenario.Seeds.Count + i) / runs.Length });
 
     /// <summary>Returns a function that plans one set's run for a given seed.</summary>
-    internal static Func<ulong, PlannedRun> BySeed(Scenario scenario, ParameterSet set, bool checksInvariants)
+    internal static Func<ulong, PlannedRun> CreatePlannerForSet(Scenario scenario, ParameterSet set,
+        bool checksInvariants)
     {
-        Scenario effective = scenario.In(set);
+        Scenario effective = scenario.WithSet(set);
         ResolvedScenario unseeded = ResolvedScenario.OfAnySeed(effective);
         return seed =>
             new(scenario, set, CreateSpec(effective, set, seed, ResolveForSeed(unseeded, seed)), checksInvariants);
@@ -140,13 +141,13 @@ public static class Plan
     /// </summary>
     internal static RunSpec CreateSpecForAnySeed(Scenario scenario, ParameterSet set)
     {
-        Scenario effective = scenario.In(set);
+        Scenario effective = scenario.WithSet(set);
         return CreateSpec(effective, set, scenario.Seeds[0], ResolvedScenario.OfAnySeed(effective));
     }
 
     /// <summary>Each set's run with the scenario's first seed.</summary>
     internal static PlannedRun[] OnePerSet(Scenario scenario) =>
-        [.. scenario.Sets.Select(set => BySeed(scenario, set, checksInvariants: true)(scenario.Seeds[0]))];
+        [.. scenario.Sets.Select(set => CreatePlannerForSet(scenario, set, checksInvariants: true)(scenario.Seeds[0]))];
 
     private static List<PlannedRun> Expand(
         ScenarioFile file, bool checksInvariants, Func<Scenario, IReadOnlyList<ulong>> seedsOf)
@@ -161,7 +162,7 @@ public static class Plan
         }
         catch (ScenarioException error)
         {
-            ErrorCollector.Offer(error, file.Files);
+            ErrorCollector.AttachTo(error, file.Files);
             throw;
         }
     }
@@ -173,7 +174,7 @@ public static class Plan
         List<ResolvedScenario> bySeed = [];
         foreach (ParameterSet set in scenario.Sets)
         {
-            Scenario effective = scenario.In(set);
+            Scenario effective = scenario.WithSet(set);
             // Sets that change only parameters have the same effective scenario, so resolve it only once.
             if (!ReferenceEquals(effective, previous)) bySeed = ResolveSelectors(effective, seeds);
             previous = effective;
@@ -194,7 +195,7 @@ public static class Plan
     }
 
     private static ResolvedScenario ResolveForSeed(ResolvedScenario unseeded, ulong seed) =>
-        unseeded.IsDrawn ? ResolvedScenario.Under(unseeded.Scenario, seed) : unseeded;
+        unseeded.DependsOnSeed ? ResolvedScenario.ForSeed(unseeded.Scenario, seed) : unseeded;
 
     internal static RunSpec CreateSpec(Scenario scenario, ParameterSet set, ulong seed, ResolvedScenario resolved) =>
         WithoutUnusedFailover(scenario, new RunSpec
@@ -205,7 +206,7 @@ public static class Plan
             Processing = scenario.Processing,
             Pipeline = resolved.Pipeline,
             Protocol = scenario.Protocol is { Spec: var protocol }
-                ? set.Epoch.Begin(protocol) with { Governance = resolved.Governance }
+                ? set.Epoch.ProtocolAtStart(protocol) with { Governance = resolved.Governance }
                 : null,
             Upgrade = resolved.Upgrade,
             Epochs = set.Timeline.Epochs,
@@ -213,7 +214,7 @@ public static class Plan
             Parameters = set.Parameters,
             Sync = set.Parameters.Sync ?? Sync.SyncConfig.FlowGo,
             ImageParameters = SettingParameters.OfImages(scenario.Upgrade, set.Parameters),
-            ImageProcessing = ImageCosts.OfImages(scenario.Upgrade, scenario.Processing),
+            ImageProcessing = ImageCosts.PerImage(scenario.Upgrade, scenario.Processing),
             AgreedParameters = SettingParameters.OfGovernance(scenario.Protocol, set.Parameters),
             Stop = StopOf(scenario, set),
             LinkFaults = resolved.LinkFaults,
@@ -228,8 +229,8 @@ public static class Plan
     private static StopCondition StopOf(Scenario scenario, ParameterSet set)
     {
         DivergenceWindow? window = scenario.DivergenceWindow?.Overtime ?? scenario.DivergenceWindow;
-        if (window?.LastHeight is not { } last) return set.Timeline.Stop;
-        return set.Timeline.Stop with { Awaited = new AwaitedBlocks(new Height(last), DivergenceWindow.FollowUp) };
+        if (window?.LastHeight is not { } lastHeight) return set.Timeline.Stop;
+        return set.Timeline.Stop with { Awaited = new AwaitedBlocks(new Height(lastHeight), DivergenceWindow.FollowUp) };
     }
 
     /// <summary>Leaves <c>access-failover</c> out of the ID of a run in which no call can change its access node.
@@ -256,7 +257,7 @@ internal sealed record Selection(string? Scenario, string? Set, ulong? Seed)
     /// <summary>
     /// Whether the other scenarios are only validated, which skips their <c>rare-cause</c> seed screening.
     /// </summary>
-    public bool IsAlone { get; init; }
+    public bool SkipsScreeningOfOthers { get; init; }
 
     /// <summary>Keeps only the scenarios with this tag; null for all.</summary>
     public string? Tag { get; init; }
@@ -274,12 +275,12 @@ internal sealed record Selection(string? Scenario, string? Set, ulong? Seed)
     {
         IReadOnlyList<PlannedRun> matching = Scenario is null
             ? [.. runs.Where(run => run.Scenario.Variant is null)]
-            : Keep(runs, "--scenario", Scenario, run => run.Scenario.Name);
-        matching = Keep(KeepTagged(matching), "--set", Set, NameOfSet);
+            : KeepMatching(runs, "--scenario", Scenario, run => run.Scenario.Name);
+        matching = KeepMatching(KeepTagged(matching), "--set", Set, NameOfSet);
         if (FirstSeeds is { } max)
             matching = [.. matching.Where(run => run.Scenario.Seeds.Take(max).Contains(run.Spec.Seed))];
         string? seed = Seed?.ToString(CultureInfo.InvariantCulture);
-        return Keep(matching, "--seed", seed, run => run.Spec.Seed.ToString(CultureInfo.InvariantCulture));
+        return KeepMatching(matching, "--seed", seed, run => run.Spec.Seed.ToString(CultureInfo.InvariantCulture));
     }
 
     /// <summary>The name that <c>--set</c> is compared with. A study's arm matches by its set's name or by its
@@ -293,20 +294,20 @@ internal sealed record Selection(string? Scenario, string? Set, ulong? Seed)
         if (runs.Where(run => IsTagged(run.Scenario)).ToArray() is [_, ..] kept) return kept;
         if (Scenario is not null)
             throw new ScenarioException($"--tag {Tag}: scenario {Scenario} does not have this tag");
-        string[] known = [.. runs.SelectMany(run => run.Scenario.Tags).Distinct()];
-        throw new ScenarioException($"--tag {Tag} matches no scenario; " + (known.Length > 0
-            ? Suggestions.Allowed(Tag, known)
+        string[] knownTags = [.. runs.SelectMany(run => run.Scenario.Tags).Distinct()];
+        throw new ScenarioException($"--tag {Tag} matches no scenario; " + (knownTags.Length > 0
+            ? Suggestions.ListAllowed(Tag, knownTags)
             : "the file has no 'tags', so add them to its scenarios or leave out --tag"));
     }
 
-    private static IReadOnlyList<PlannedRun> Keep(
-        IReadOnlyList<PlannedRun> runs, string option, string? wanted, Func<PlannedRun, string> name)
+    private static IReadOnlyList<PlannedRun> KeepMatching(
+        IReadOnlyList<PlannedRun> runs, string option, string? wanted, Func<PlannedRun, string> nameOf)
     {
         if (wanted is null) return runs;
-        PlannedRun[] kept = [.. runs.Where(run => name(run) == wanted)];
+        PlannedRun[] kept = [.. runs.Where(run => nameOf(run) == wanted)];
         return kept.Length > 0
             ? kept
             : throw new ScenarioException($"{option} {wanted} matches no run; "
-                + Suggestions.Allowed(wanted, [.. runs.Select(name).Distinct()], "flowsim plan"));
+                + Suggestions.ListAllowed(wanted, [.. runs.Select(nameOf).Distinct()], "flowsim plan"));
     }
 }

@@ -14,9 +14,9 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> variants)
 {
     /// <summary>A run of each set with an upgrade, under each condition and challenge.</summary>
-    private RunSpec[] Runs => field ??=
+    private RunSpec[] RunsWithUpgrade => field ??=
     [
-        .. variants.Where(IsCompared).Prepend(scenario).SelectMany(Plan.OnePerSet).Select(run => run.Spec)
+        .. variants.Where(IsConditionOrChallenge).Prepend(scenario).SelectMany(Plan.OnePerSet).Select(run => run.Spec)
             .Where(run => run.Upgrade is not null),
     ];
 
@@ -27,53 +27,59 @@ internal sealed class PlannedSubject(Scenario scenario, IReadOnlyList<Scenario> 
         if (scenario.ReportedArms.Count > 0) return DecideForWindowMetrics();
         if (scenario.Grid is not null) return AnswerSubject.Scores;
         if (scenario.Sets.All(set => (set.Upgrade ?? scenario.Upgrade) is null)) return AnswerSubject.Metrics;
-        MetricDefinition[] named = [.. scenario.Criteria.Decides.Select(MetricCatalogue.Named),
+        MetricDefinition[] namedMetrics = [.. scenario.Criteria.Decides.Select(MetricCatalogue.Named),
             .. scenario.Limits.Select(written => written.Limit.Metric)];
-        if (named is []) return DecideForScript();
-        return named.Any(metric => metric.IsWindowMetric) ? DecideForWindowMetrics() : AnswerSubject.Metrics;
+        if (namedMetrics is []) return DecideForScript();
+        return namedMetrics.Any(metric => metric.IsWindowMetric) ? DecideForWindowMetrics() : AnswerSubject.Metrics;
     }
 
     /// <summary>The subject if metrics of the divergence window decide. The default sets of metrics tell which kind of
     /// study it is.</summary>
     private AnswerSubject DecideForWindowMetrics()
     {
-        HashSet<string> primary = new(scenario.Criteria.Decides);
-        if (primary.SetEquals(WindowMetrics.PrimaryOfRules)) return AnswerSubject.Rules;
+        HashSet<string> primaryMetrics = new(scenario.Criteria.Decides);
+        if (primaryMetrics.SetEquals(WindowMetrics.PrimaryForRuleChange)) return AnswerSubject.Rules;
         if (scenario.Limits.Count > 0) return AnswerSubject.Risk;
-        if (primary.SetEquals(WindowMetrics.PrimaryOfLiveness(hasSwitchover: true))
-            || primary.SetEquals(WindowMetrics.PrimaryOfLiveness(hasSwitchover: false))) return AnswerSubject.Liveness;
-        if (!primary.SetEquals(WindowMetrics.Primary) || Runs.Any(CanDiverge)) return AnswerSubject.Risk;
+        if (primaryMetrics.SetEquals(WindowMetrics.PrimaryForLiveness(hasSwitchover: true))
+            || primaryMetrics
+                .SetEquals(WindowMetrics.PrimaryForLiveness(hasSwitchover: false))) return AnswerSubject.Liveness;
+        if (!primaryMetrics.SetEquals(WindowMetrics.Primary) || RunsWithUpgrade.Any(CanDiverge))
+            return AnswerSubject.Risk;
         if (scenario.MeasuresLiveness) return AnswerSubject.Liveness;
 
         // For a single plan that changes execution results, the answer is that it is safe.
-        return scenario.Sets.Count == 1 && Runs.Any(ChangesResults) ? AnswerSubject.Risk : AnswerSubject.Price;
+        return scenario.Sets.Count == 1 && RunsWithUpgrade.Any(ChangesResults) ? AnswerSubject.Risk
+            : AnswerSubject.Price;
     }
 
     /// <summary>The subject of a scripted upgrade that names no metric.</summary>
     private AnswerSubject DecideForScript()
     {
-        if (Runs.Any(CanDiverge)) return AnswerSubject.Risk;
+        if (RunsWithUpgrade.Any(CanDiverge)) return AnswerSubject.Risk;
         if (scenario.MeasuresLiveness) return AnswerSubject.Liveness;
-        if (Runs.Any(ChangesResults) || Runs.Any(HasOwnTopic)) return AnswerSubject.Risk;
+        if (RunsWithUpgrade.Any(ChangesResults) || RunsWithUpgrade.Any(HasOwnTopic)) return AnswerSubject.Risk;
 
         // With nothing to compare, the question is whether the upgrade activates, and which nodes it stops.
-        bool isOneActivation = Runs is [{ Upgrade.Strategy: not RollingUpgrade }];
+        bool isOneActivation = RunsWithUpgrade is [{ Upgrade.Strategy: not RollingUpgrade }];
         return isOneActivation ? AnswerSubject.Risk : AnswerSubject.Rollout;
     }
 
-    private bool IsCompared(Scenario variant) => scenario.Variant is null
+    private bool IsConditionOrChallenge(Scenario variant) => scenario.Variant is null
         && scenario.Conditions.Concat(scenario.Challenge).Contains(variant.Variant);
 
     /// <summary>Whether the release has its own processing times, consensus rules or message formats.</summary>
     private static bool HasOwnTopic(RunSpec run) =>
         run.HasImageCosts || run.AllRules.Skip(1).Any() || run.Upgrade!.Images.Any(image => image.Messages.Count > 0);
 
-    private static bool CanDiverge(RunSpec run) => run.MayDisputeLeaders || Zeros(run).Contains(null);
+    private static bool CanDiverge(RunSpec run) =>
+        run.MayDisputeLeaders || ReasonsAgainstDivergence(run).Contains(null);
 
-    private static bool ChangesResults(RunSpec run) => Zeros(run).Any(zero => zero is not StructuralZero.SameRules);
+    private static bool ChangesResults(RunSpec run) =>
+        ReasonsAgainstDivergence(run).Any(reason => reason is not StructuralZero.SameRules);
 
     /// <summary>For each of a run's roles that computes results, why it cannot diverge; null if it can.</summary>
-    private static IEnumerable<StructuralZero?> Zeros(RunSpec run) => run.Nodes.Select(node => node.Role)
+    private static IEnumerable<StructuralZero?> ReasonsAgainstDivergence(RunSpec run) => run.Nodes
+        .Select(node => node.Role)
         .Intersect([Role.Execution, Role.Verification])
         .Select(role => StructuralZeros.Find([run], role, kind: null, group: null));
 }

@@ -6,14 +6,15 @@ using FlowSim.Upgrades;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>An upgrade with the context that validation rules need.</summary>
-/// <param name="Text">The upgrade as written.</param>
-/// <param name="Spec">The upgrade with resolved nodes; its entries parallel those of <paramref name="Text"/>.</param>
-/// <param name="Starters">The nodes selected by each entry of <c>initial</c>.</param>
+/// <param name="Written">The upgrade as written.</param>
+/// <param name="Spec">The upgrade with resolved nodes; its entries parallel those of
+/// <paramref name="Written"/>.</param>
+/// <param name="InitialNodes">The nodes selected by each entry of <c>initial</c>.</param>
 /// <param name="Nodes">The population.</param>
 /// <param name="IsResolvedForSeed">Whether random selectors are resolved for one seed; otherwise they yield all
 /// candidates.</param>
 internal record PlannedUpgrade(
-    Scenario Scenario, WrittenUpgrade Text, UpgradeSpec Spec, IReadOnlyList<NodeSet> Starters,
+    Scenario Scenario, WrittenUpgrade Written, UpgradeSpec Spec, IReadOnlyList<NodeSet> InitialNodes,
     IReadOnlyList<NodeSpec> Nodes, bool IsResolvedForSeed)
 {
     public PlannedLength PlannedLength { get; } = PlannedLength.Of(Scenario);
@@ -23,20 +24,23 @@ internal record PlannedUpgrade(
         [.. (Scenario.Protocol?.Governance ?? []).OrderBy(act => act.Time)];
 
     /// <summary>Whether a selector's nodes are known.</summary>
-    public bool IsSettled(WrittenSelector? selector) => IsResolvedForSeed || !Selectors.Vary(selector, Scenario);
+    public bool AreNodesKnown(WrittenSelector? selector) =>
+        IsResolvedForSeed || !Selectors.DependsOnSeed(selector, Scenario);
 
     /// <summary>
     /// Whether to validate this node selector now. Fixed selectors are validated once, without a seed; random selectors
     /// are validated for each seed.
     /// </summary>
-    public bool IsDue(WrittenSelector? selector) => IsResolvedForSeed == Selectors.Vary(selector, Scenario);
+    public bool ShouldValidateNow(WrittenSelector? selector) =>
+        IsResolvedForSeed == Selectors.DependsOnSeed(selector, Scenario);
 
     /// <summary>
     /// Whether this seed draws the epoch members at random. Checks of who is a member are then skipped, so that an
     /// unlucky draw cannot invalidate the plan.
     /// </summary>
     public bool HasDrawnMembers =>
-        IsResolvedForSeed && (Scenario.Protocol?.Members ?? []).Any(entry => Selectors.Vary(entry.Selector, Scenario));
+        IsResolvedForSeed
+            && (Scenario.Protocol?.Members ?? []).Any(entry => Selectors.DependsOnSeed(entry.Selector, Scenario));
 
     /// <summary>Whether version beacons stop any node.</summary>
     public bool HasStops => Spec.Images.Any(image =>
@@ -69,20 +73,20 @@ internal sealed record SetsSharingNetwork(Scenario Scenario);
 /// <remarks>A run whose length is in views or epochs takes longer than planned if it stalls. To schedule events during
 /// a stall, the length must be given as a time.</remarks>
 /// <param name="End">The end time.</param>
-/// <param name="Last">The last view, which also bounds the block height.</param>
-internal sealed record PlannedLength(SimTime End, View Last)
+/// <param name="LastView">The last view, which also bounds the block height.</param>
+internal sealed record PlannedLength(SimTime End, View LastView)
 {
     public static PlannedLength Of(Scenario scenario)
     {
-        PlannedLength farthest = new(SimTime.Zero, default);
+        PlannedLength longest = new(SimTime.Zero, default);
         foreach (ParameterSet set in scenario.Sets)
         {
             PlannedLength length = Of(set, scenario.Length);
-            farthest = new PlannedLength(SimTime.Max(farthest.End, length.End),
-                new View(ulong.Max(farthest.Last.Value, length.Last.Value)));
+            longest = new PlannedLength(SimTime.Max(longest.End, length.End),
+                new View(ulong.Max(longest.LastView.Value, length.LastView.Value)));
         }
 
-        return farthest;
+        return longest;
     }
 
     /// <summary>When a view begins, at the target view time.</summary>
@@ -90,27 +94,29 @@ internal sealed record PlannedLength(SimTime End, View Last)
         (Int128)view * set.Epoch.TargetSeconds * SimDuration.NanosecondsPerSecond / set.Epoch.Views));
 
     /// <summary>The current view at an instant, at the target view time.</summary>
-    public static ulong ViewAt(SimTime at, ParameterSet set) => (ulong)((Int128)(at - SimTime.Zero).Nanoseconds
+    public static ulong ViewAt(SimTime time, ParameterSet set) => (ulong)((Int128)(time - SimTime.Zero).Nanoseconds
         * set.Epoch.Views / ((Int128)set.Epoch.TargetSeconds * SimDuration.NanosecondsPerSecond));
 
     /// <summary>An instant as users write it.</summary>
-    public static string Format(SimTime at) => GoDuration.Format(at - SimTime.Zero);
+    public static string Format(SimTime time) => GoDuration.Format(time - SimTime.Zero);
 
     /// <summary>Rejects a time outside the run.</summary>
     /// <exception cref="ScenarioException">The time is not before the run's planned end.</exception>
-    public void Validate(SourcePosition at, SimTime when)
+    public void Validate(SourcePosition position, SimTime when)
     {
         if (when < End) return;
-        throw at.Error($"the run is planned to end at {Format(End)}; choose an earlier time, or a longer 'duration'");
+        throw position
+            .Error($"the run is planned to end at {Format(End)}; choose an earlier time, or a longer 'duration'");
     }
 
     /// <summary>Rejects a height or view outside the run.</summary>
     /// <exception cref="ScenarioException">A height or view lies beyond the run.</exception>
-    public void Validate(SourcePosition at, string what, ulong number)
+    public void Validate(SourcePosition position, string heightOrView, ulong number)
     {
-        if (number <= Last.Value) return;
-        throw at.Error(
-            FormattableString.Invariant($"the run is planned to last {Last.Value} views, so the {what} must not be ")
+        if (number <= LastView.Value) return;
+        throw position.Error(
+            FormattableString
+                .Invariant($"the run is planned to last {LastView.Value} views, so the {heightOrView} must not be ")
             + "greater; reduce it, or write a longer 'duration'");
     }
 

@@ -17,14 +17,14 @@ internal static class PlannedWindow
     /// How long before the first upgrade step the observation window opens. If no step is planned, a step of this
     /// length is assumed.
     /// </summary>
-    private static readonly SimDuration Lead = SimDuration.FromSeconds(300);
+    private static readonly SimDuration TimeBeforeFirstStep = SimDuration.FromSeconds(300);
 
     /// <summary>The window's ends are rounded to multiples of this.</summary>
-    private static readonly SimDuration Grain = SimDuration.FromSeconds(10);
+    private static readonly SimDuration RoundingStep = SimDuration.FromSeconds(10);
 
     /// <summary>Rollout lengths are sampled with this many fixed seeds, so that the scenario's seeds cannot move the
     /// window.</summary>
-    private const ulong ReferenceSeeds = 20;
+    private const ulong ReferenceSeedCount = 20;
 
     /// <summary>How much later than planned, in percent, the chain may reach a height while nodes restart.</summary>
     private const int LatenessPercent = 15;
@@ -37,21 +37,24 @@ internal static class PlannedWindow
     public static DivergenceWindow Compute(IReadOnlyList<PlannedRun> runs)
     {
         if (runs[0].Scenario.DivergenceWindow is { } written) return written;
-        if (runs[0].Scenario.StoredWindows is var (window, joint))
-            return runs.All(run => ReferenceEquals(run.Scenario, runs[0].Scenario)) ? window : joint;
+        if (runs[0].Scenario.StoredWindows is var (ownWindow, sharedWindow))
+            return runs.All(run => ReferenceEquals(run.Scenario, runs[0].Scenario)) ? ownWindow : sharedWindow;
         if (runs.Select(run => run.Scenario.ScriptWindow)
-            .MaxBy(divergenceWindow => divergenceWindow?.Until) is { } derived) return derived;
+            .MaxBy(window => window?.Until) is { } derived) return derived;
         Window[] steps = [.. runs.DistinctBy(run => (run.Key.Scenario, run.Key.Set))
             .Where(run => run.Spec.Upgrade is not null).SelectMany(run => StepsOf(run))
-            .DefaultIfEmpty(new Window(SimTime.Zero, SimTime.Zero + Lead))];
-        long from = SimTime.Max(SimTime.Zero, steps.Min(step => step.From) - Lead).Nanoseconds / Grain.Nanoseconds;
-        SimDuration settling = runs.Any(run => run.Spec.MayChangeSpeed) ? ImpactPeriods.Settling : SimDuration.Zero;
-        return new DivergenceWindow(SimTime.Zero + Grain.Times(from), After(steps.Max(step => step.Until) + settling));
+            .DefaultIfEmpty(new Window(SimTime.Zero, SimTime.Zero + TimeBeforeFirstStep))];
+        long roundedStart = SimTime.Max(SimTime.Zero, steps.Min(step => step.From) - TimeBeforeFirstStep).Nanoseconds
+            / RoundingStep.Nanoseconds;
+        SimDuration settling = runs.Any(run => run.Spec.MayChangeSpeed) ? ImpactPeriods.SettlingTime : SimDuration.Zero;
+        return new DivergenceWindow(SimTime.Zero
+            + RoundingStep.Times(roundedStart), WindowEndAfter(steps.Max(step => step.Until) + settling));
     }
 
     /// <summary>The end of a window whose last step ends at the given time.</summary>
-    public static SimTime After(SimTime last) =>
-        SimTime.Zero + Grain.Times(last.Nanoseconds / Grain.Nanoseconds + 1) + DivergenceWindow.FollowUp;
+    public static SimTime WindowEndAfter(SimTime lastEnd) =>
+        SimTime.Zero + RoundingStep.Times(lastEnd.Nanoseconds / RoundingStep.Nanoseconds + 1)
+            + DivergenceWindow.FollowUp;
 
     /// <summary>When a run's rollouts end, with their waits for a height, each other, and nodes that load their state.
     /// </summary>
@@ -60,22 +63,22 @@ internal static class PlannedWindow
     /// <summary>When the last of the included rollouts ends.</summary>
     public static SimTime EndOfRollouts(PlannedRun run, Func<Rollout, bool> isIncluded)
     {
-        SimTime last = SimTime.Zero, previous = SimTime.Zero;
+        SimTime lastEnd = SimTime.Zero, previousSoakEnd = SimTime.Zero;
         foreach (Rollout rollout in run.Spec.Upgrade?.Rollouts ?? [])
         {
-            SimTime from = SimTime.Max(rollout.From, LateTimeOf(rollout.NotBefore?.Value ?? 0, run));
-            if (rollout.AwaitsPrevious) from = SimTime.Max(from, previous);
+            SimTime from = SimTime.Max(rollout.From, LatestTimeOf(rollout.NotBefore?.Value ?? 0, run));
+            if (rollout.AwaitsPrevious) from = SimTime.Max(from, previousSoakEnd);
             SimTime end = from + LengthWithWaits(rollout, run.Spec);
-            if (isIncluded(rollout)) last = SimTime.Max(last, end);
-            previous = end + (rollout.Waves is [.., var wave] ? wave.Soak : SimDuration.Zero);
+            if (isIncluded(rollout)) lastEnd = SimTime.Max(lastEnd, end);
+            previousSoakEnd = end + (rollout.Waves is [.., var wave] ? wave.Soak : SimDuration.Zero);
         }
 
-        return last;
+        return lastEnd;
     }
 
     /// <summary>When a healthy chain has reached every height or view that a step awaits; zero without one.</summary>
     public static SimTime EndOfHeights(PlannedRun run) => run.Spec.Upgrade is not { } upgrade ? SimTime.Zero
-        : LateTimeOf(upgrade.Rollouts.Select(rollout => rollout.NotBefore?.Value ?? 0).Concat(Activations(run))
+        : LatestTimeOf(upgrade.Rollouts.Select(rollout => rollout.NotBefore?.Value ?? 0).Concat(Activations(run))
             .DefaultIfEmpty().Max(), run);
 
     /// <summary>The longest that a scripted recovery is planned to take; zero without one.</summary>
@@ -112,7 +115,7 @@ internal static class PlannedWindow
     /// </summary>
     public static SimDuration RestoreTail(RestoreRate rate) => SimDuration.Min(rate.OldestBackup, LongestRestoreTail);
 
-    public static SimDuration LongestRestoreTail => OlderBackups.Young;
+    public static SimDuration LongestRestoreTail => OlderBackups.NegligibleAge;
 
     /// <summary>The planned time of the last activation of new rules.</summary>
     public static SimTime ActivationOf(PlannedRun run) => run.Scenario.StudyActivation
@@ -125,13 +128,13 @@ internal static class PlannedWindow
     private static IEnumerable<Window> StepsOf(PlannedRun run)
     {
         UpgradeSpec upgrade = run.Spec.Upgrade!;
-        SimDuration load = LoadTime(run.Spec);
+        SimDuration loadTime = LoadTime(run.Spec);
         SimDuration detour = upgrade.Strategy.InitialRange is null ? SimDuration.Zero
-            : (P99(upgrade.Operators.SwapDelay) + upgrade.StartUpAt(P99Draw) + load).Times(2);
-        return StepsOf(run, load).Select(step => new Window(step.From, step.Until + detour));
+            : (P99(upgrade.Operators.SwapDelay) + upgrade.StartUpAt(P99Draw) + loadTime).Times(2);
+        return StepsOf(run, loadTime).Select(step => new Window(step.From, step.Until + detour));
     }
 
-    private static IEnumerable<Window> StepsOf(PlannedRun run, SimDuration load)
+    private static IEnumerable<Window> StepsOf(PlannedRun run, SimDuration loadTime)
     {
         RunSpec spec = run.Spec;
         UpgradeSpec upgrade = spec.Upgrade!;
@@ -139,78 +142,80 @@ internal static class PlannedWindow
         SimDuration startUp = upgrade.StartUpAt(P99Draw);
         SimDuration migration =
             startUp + operators.Migrations.Select(role => P99(role.Time)).DefaultIfEmpty().Max();
-        SimDuration swap = P99(operators.SwapDelay) + migration + load;
+        SimDuration swapTime = P99(operators.SwapDelay) + migration + loadTime;
         // A node with a new disk loads its state and then catches up, which takes up to a quarter as long again.
-        SimDuration reload = spec.Pipeline is null || OldPlanning.RestoresWithoutLoading ? load
-            : spec.LongestLoad(P99Draw, StateReload.NewDisk).Times(5, 4);
+        SimDuration newDiskLoadTime = spec.Pipeline is null || OldPlanning.RestoresWithoutLoading ? loadTime
+            : spec.LongestLoadTime(P99Draw, StateReload.NewDisk).Times(5, 4);
         // If some nodes begin with another image or with a bug, the start of the run is a step too.
         if (upgrade.Initial.Any(image => image != 0) || upgrade.Images[0].Bugs.Count > 0)
-            yield return new Window(SimTime.Zero, SimTime.Zero + load);
+            yield return new Window(SimTime.Zero, SimTime.Zero + loadTime);
         foreach (Rollout rollout in upgrade.Rollouts)
         {
-            SimDuration length = AllowsForWaits(rollout)
+            SimDuration length = IncludesCatchUp(rollout)
                 ? LengthWithWaits(rollout, spec)
-                : LengthOf(rollout, spec) + Load(rollout.Nodes);
+                : LengthOf(rollout, spec) + LoadTimeOf(rollout.Nodes);
             yield return new Window(rollout.From - rollout.Lead, rollout.From + length);
             if (rollout is { Procedure: not null, NotBefore.Value: var height })
-                yield return new Window(rollout.From, LateTimeOf(height, run) + LengthOf(rollout, spec));
+                yield return new Window(rollout.From, LatestTimeOf(height, run) + LengthOf(rollout, spec));
         }
 
         foreach (OperatorAct act in upgrade.Acts)
         {
-            SimDuration down = act.Nodes.Members.ToArray().Select(node =>
+            SimDuration downtime = act.Nodes.Members.ToArray().Select(node =>
                 P99(operators.DowntimeOf(spec.Nodes[node].Role))).DefaultIfEmpty().Max();
-            SimDuration offlineTime = down + migration + Load(act.Nodes, act.ReplacesDisk);
+            SimDuration offlineTime = downtime + migration + LoadTimeOf(act.Nodes, act.ReplacesDisk);
             yield return new Window(act.At, act.Restarts ? act.At + offlineTime : act.At);
         }
 
         foreach (NodeFault fault in spec.NodeFaults)
         {
-            if (fault is { Effect.IsDown: true, During.Until: var back } && back != SimTime.Never)
+            if (fault is { Effect.IsDown: true, During.Until: var returnTime } && returnTime != SimTime.Never)
                 yield return new Window(
-                    back, back + startUp + Load(fault.Nodes, fault.Effect.Loses is DiskLoss.Everything));
+                    returnTime, returnTime + startUp
+                        + LoadTimeOf(fault.Nodes, fault.Effect.Loses is DiskLoss.Everything));
         }
 
         if (operators.Restarts is { Lasting: { } offline } restarts)
         {
             // The last outage that can span the upgrade, a quarter of it to catch up, and the swap at the height.
-            SimTime upgraded = restarts.UpgradeHeight is { Value: var height } ? LateTimeOf(height, run)
+            SimTime upgraded = restarts.UpgradeHeight is { Value: var height } ? LatestTimeOf(height, run)
                 : SimTime.Max(restarts.UpgradeTime, ActivationOf(run));
             bool isOncePerUpgrade = restarts.MeanUptime is null;
-            SimTime back = isOncePerUpgrade ? upgraded : upgraded + offline;
-            yield return new Window(upgraded, back + offline.Times(1, 4) + load + swap);
+            SimTime returnTime = isOncePerUpgrade ? upgraded : upgraded + offline;
+            yield return new Window(upgraded, returnTime + offline.Times(1, 4) + loadTime + swapTime);
         }
 
         if (upgrade.Late is { } late && ReturnOf(late, run) is var returned)
-            yield return new Window(returned, LateTimeOf(returned) + P99(operators.Downtime) + swap);
-        if (upgrade.Strategy.Spork is { } spork) yield return new Window(spork.At, spork.At + spork.Preparation + swap);
-        ulong stops = (upgrade.Strategy as HeightCoordinatedUpgrade)?.Others?.Farthest ?? 0;
-        SimDuration restores = operators.Restores is not { } rate ? SimDuration.Zero
+            yield return new Window(returned, LatestTimeOf(returned) + P99(operators.Downtime) + swapTime);
+        if (upgrade.Strategy.Spork is { } spork)
+            yield return new Window(spork.At, spork.At + spork.Preparation + swapTime);
+        ulong stopDelayBlocks = (upgrade.Strategy as HeightCoordinatedUpgrade)?.Others?.Farthest ?? 0;
+        SimDuration restoreTime = operators.Restores is not { } rate ? SimDuration.Zero
             : RestoreTail(rate) + P99(operators.DowntimeOf(Role.Execution)) + startUp
-                + SimDuration.Max(load, Load(rate.Nodes, hasNewDisk: true));
+                + SimDuration.Max(loadTime, LoadTimeOf(rate.Nodes, hasNewDisk: true));
         foreach (ulong activation in Activations(run))
         {
             yield return new Window(PlannedLength.TimeOf(activation, run.Set),
-                LateTimeOf(activation + stops, run) + (upgrade.Drain?.Length ?? SimDuration.Zero)
-                    + SimDuration.Max(restores, upgrade.Releases.Count > 0 ? swap : SimDuration.Zero));
+                LatestTimeOf(activation + stopDelayBlocks, run) + (upgrade.Drain?.Length ?? SimDuration.Zero)
+                    + SimDuration.Max(restoreTime, upgrade.Releases.Count > 0 ? swapTime : SimDuration.Zero));
         }
 
         foreach (SpecifiedChange.FromTime change in Specification.Of(spec).Changes.OfType<SpecifiedChange.FromTime>())
-            yield return new Window(change.Time, change.Time + restores);
+            yield return new Window(change.Time, change.Time + restoreTime);
         // If no image is specified as correct, the network may adopt the new execution rules at any time during the
         // rollout.
         foreach (Rollout rollout in upgrade.HasNetworkReference ? upgrade.Rollouts : [])
-            yield return new Window(rollout.From, rollout.From + LengthOf(rollout, spec) + restores);
+            yield return new Window(rollout.From, rollout.From + LengthOf(rollout, spec) + restoreTime);
         foreach (Bug bug in upgrade.Images.SelectMany(image => image.Bugs).Where(bug => bug.From.Value > 0))
-            yield return new Window(PlannedLength.TimeOf(bug.From.Value, run.Set), LateTimeOf(bug.From.Value, run));
+            yield return new Window(PlannedLength.TimeOf(bug.From.Value, run.Set), LatestTimeOf(bug.From.Value, run));
         foreach (int epoch in spec.Nodes.Select(node => node.FirstEpoch).Where(epoch => epoch > 0).Distinct())
-            yield return Joining(epoch, run, OldPlanning.IgnoresFirstEpochLength);
+            yield return JoinPeriod(epoch, run, OldPlanning.IgnoresFirstEpochLength);
 
         // Only execution nodes have a state to load.
-        SimDuration Load(NodeSet nodes, bool hasNewDisk = false)
+        SimDuration LoadTimeOf(NodeSet nodes, bool hasNewDisk = false)
         {
             if (!nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Execution)) return SimDuration.Zero;
-            return hasNewDisk ? reload : load;
+            return hasNewDisk ? newDiskLoadTime : loadTime;
         }
     }
 
@@ -231,7 +236,7 @@ internal static class PlannedWindow
     ];
 
     /// <summary>When the nodes that join an epoch bootstrap.</summary>
-    public static Window Joining(int epoch, PlannedRun run, bool ignoresFirstLength = false)
+    public static Window JoinPeriod(int epoch, PlannedRun run, bool ignoresFirstLength = false)
     {
         ProtocolSpec protocol = run.Spec.Protocol!;
         ulong view = protocol.Joining.Phase switch
@@ -240,7 +245,7 @@ internal static class PlannedWindow
             JoinPhase.Setup => FirstViewOf((ulong)epoch - 1) + protocol.StakingViewsOf(epoch - 1),
             _ => FirstViewOf((ulong)epoch),
         };
-        return new Window(PlannedLength.TimeOf(view, run.Set), LateTimeOf(view, run) + protocol.Joining.PollInterval);
+        return new Window(PlannedLength.TimeOf(view, run.Set), LatestTimeOf(view, run) + protocol.Joining.PollInterval);
 
         ulong FirstViewOf(ulong number) =>
             ignoresFirstLength ? number * run.Set.Epoch.Views : run.Set.Epoch.FirstViewOf(number);
@@ -252,12 +257,12 @@ internal static class PlannedWindow
     {
         if (rollout.Procedure is not null) return rollout.Pace.Everybody!.Value;
         SimDuration longest = SimDuration.Zero;
-        for (ulong seed = 1; seed <= ReferenceSeeds; seed++)
+        for (ulong seed = 1; seed <= ReferenceSeedCount; seed++)
         {
             RolloutPlan plan = new(rollout, spec.Upgrade!, spec.Nodes, new KeyedRandom(seed));
             SimDuration length = SimDuration.Zero;
-            for (int wave = 0; wave < plan.Waves; wave++)
-                length += plan.LengthOf(wave) + (wave + 1 < plan.Waves ? plan.SoakOf(wave) : SimDuration.Zero);
+            for (int wave = 0; wave < plan.WaveCount; wave++)
+                length += plan.LengthOf(wave) + (wave + 1 < plan.WaveCount ? plan.SoakOf(wave) : SimDuration.Zero);
             longest = SimDuration.Max(longest, length);
         }
 
@@ -267,20 +272,21 @@ internal static class PlannedWindow
     private static SimDuration LoadTime(RunSpec spec) =>
         spec.Pipeline is null ? SimDuration.Zero : spec.LoadTimes.Max(P99);
 
-    private static bool AllowsForWaits(Rollout rollout) => rollout.WaitsForCatchUp && !OldPlanning.WaitsOnlyForStarts;
+    private static bool IncludesCatchUp(Rollout rollout) => rollout.WaitsForCatchUp && !OldPlanning.WaitsOnlyForStarts;
 
     /// <summary>A rollout's length with the time that its nodes need to load their state and, if it waits for that, to
     /// catch up.</summary>
     private static SimDuration LengthWithWaits(Rollout rollout, RunSpec spec)
     {
         SimDuration loading = LoadTime(spec).Times(LoadsInTurn(rollout, spec));
-        if (!AllowsForWaits(rollout)) return LengthOf(rollout, spec) + loading;
-        int turns = CountBatches(rollout, spec);
-        SimDuration offline = P99(spec.Upgrade!.Operators.Downtime).Times(turns) + loading;
-        SimDuration busy = spec.Pipeline is not { Workload: var workload } ? SimDuration.Zero
+        if (!IncludesCatchUp(rollout)) return LengthOf(rollout, spec) + loading;
+        int batches = CountBatches(rollout, spec);
+        SimDuration offline = P99(spec.Upgrade!.Operators.Downtime).Times(batches) + loading;
+        SimDuration executionTimePerSecond = spec.Pipeline is not { Workload: var workload } ? SimDuration.Zero
             : StudyNetwork.ExecutionTime(workload, spec.Processing, SimDuration.FromSeconds(1));
-        return LengthOf(rollout, spec) + loading + RoleWaves.Replay(offline, busy, SimDuration.FromSeconds(1))
-            + RoleWaves.Synchronization.Times(turns);
+        return LengthOf(rollout, spec) + loading
+            + RoleWaves.ReplayTime(offline, executionTimePerSecond, SimDuration.FromSeconds(1))
+            + RoleWaves.SynchronizationTime.Times(batches);
     }
 
     /// <summary>The most batches of a rollout's nodes that wait for each other.</summary>
@@ -295,7 +301,7 @@ internal static class PlannedWindow
         int BatchesOfRole(IEnumerable<NodeSpec> role)
         {
             NodeSpec heaviest = role.MaxBy(node => node.Weight)!;
-            int atOnce = (int)(OfflineLimit.WeightOf(heaviest, spec.Nodes, limit) / heaviest.Weight);
+            int atOnce = (int)(OfflineLimit.MaxOfflineWeight(heaviest, spec.Nodes, limit) / heaviest.Weight);
             return (role.Count() + atOnce - 1) / atOnce;
         }
     }
@@ -305,14 +311,15 @@ internal static class PlannedWindow
     {
         int executors = rollout.Nodes.Members.ToArray().Count(node => spec.Nodes[node].Role == Role.Execution);
         if (!rollout.WaitsForCatchUp) return int.Min(executors, 1);
-        if (AllowsForWaits(rollout)) return int.Min(executors, CountBatches(rollout, spec));
+        if (IncludesCatchUp(rollout)) return int.Min(executors, CountBatches(rollout, spec));
         return rollout.MaxOfflinePerMillion is null ? int.Min(executors, rollout.Waves.Count) : executors;
     }
 
     /// <summary>When the chain reaches a view at the latest, allowing for the delay that restarts cause.</summary>
-    private static SimTime LateTimeOf(ulong view, PlannedRun run) => LateTimeOf(PlannedLength.TimeOf(view, run.Set));
+    private static SimTime LatestTimeOf(ulong view, PlannedRun run) =>
+        LatestTimeOf(PlannedLength.TimeOf(view, run.Set));
 
-    private static SimTime LateTimeOf(SimTime planned) =>
+    private static SimTime LatestTimeOf(SimTime planned) =>
         SimTime.Zero + (planned - SimTime.Zero).Times(100 + LatenessPercent, 100);
 
     private static SimDuration P99(Quantiles time) => new(time.Value(P99Draw));

@@ -13,21 +13,21 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     /// <summary>The conditions and model variants among the layers, the lowest first.</summary>
     public IReadOnlyList<ModelVariant> Variants { get; init; } = [];
 
-    public T Read<T>(YamlShape<T> shape, Field field, params IReadOnlyList<YamlNode?> top) => Layers.Read(
-        shape, scenario.At, [profile.Model.Find(field.Key), .. OverridesOf(field), .. top]);
+    public T Read<T>(YamlShape<T> shape, Field field, params IReadOnlyList<YamlNode?> higherLayers) => Layers.Read(
+        shape, scenario.At, [profile.Model.Find(field.Key), .. OverridesOf(field), .. higherLayers]);
 
     /// <summary>The values that a set inherits, as the keys of a set.</summary>
     public YamlMapping Inherited => field ??= MergeInherited();
 
     /// <summary>The position of the last override of a field, or of the scenario if there is none.</summary>
-    public SourcePosition PlaceOf(Field field) =>
+    public SourcePosition PositionOf(Field field) =>
         OverridesOf(field).OfType<YamlNode>().LastOrDefault()?.At ?? scenario.At;
 
     /// <summary>Processing times: the profile's, overridden by its calibrations and then by the scenario.</summary>
-    public ProcessingSpec Processing(params IReadOnlyList<YamlNode?> top) => Layers.Read(
+    public ProcessingSpec ReadProcessing(params IReadOnlyList<YamlNode?> higherLayers) => Layers.Read(
         ProcessingFormat.Section, scenario.At, [profile.Model.Find(ModelFormat.Processing.Key),
             .. profile.Calibrations.Select(calibration => calibration.Layer), .. OverridesOf(ModelFormat.Processing),
-            .. top]);
+            .. higherLayers]);
 
     /// <summary>
     /// The pipeline, if the profile or scenario has one. A consensus-only network ignores the profile's pipeline,
@@ -46,19 +46,21 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
 
     /// <summary>The <c>protocol</c> section, if the scenario or an override has one. The profile only supplies
     /// defaults.</summary>
-    public WrittenProtocol? Protocol(params IReadOnlyList<YamlNode?> top) =>
-        OverridesOf(ModelFormat.Protocol).Concat(top).All(layer => layer is null)
+    public WrittenProtocol? ReadProtocol(params IReadOnlyList<YamlNode?> higherLayers) =>
+        OverridesOf(ModelFormat.Protocol).Concat(higherLayers).All(layer => layer is null)
             ? null
-            : Read(ProtocolFormat.Section, ModelFormat.Protocol, top);
+            : Read(ProtocolFormat.Section, ModelFormat.Protocol, higherLayers);
 
     /// <summary>The <c>upgrade</c> section, if the scenario or an override has one.</summary>
-    public WrittenUpgrade? Upgrade(params IReadOnlyList<YamlNode?> top)
+    public WrittenUpgrade? ReadUpgrade(params IReadOnlyList<YamlNode?> higherLayers)
     {
-        YamlNode[] varied = [.. OverridesOf(OverrideLayer.Upgrade).OfType<YamlNode>()];
-        if (scenario.Upgrade is not null || top.Any(layer => layer is not null))
-            return Layers.Read(UpgradeFormat.Section, scenario.At, [scenario.Upgrade, .. varied, .. top]);
-        return varied is [] ? null
-            : throw varied[0].At.Error("a condition or variant can only change an 'upgrade' that every set has; write "
+        YamlNode[] variantLayers = [.. OverridesOf(OverrideLayer.Upgrade).OfType<YamlNode>()];
+        if (scenario.Upgrade is not null || higherLayers.Any(layer => layer is not null))
+            return Layers
+                .Read(UpgradeFormat.Section, scenario.At, [scenario.Upgrade, .. variantLayers, .. higherLayers]);
+        return variantLayers is [] ? null
+            : throw variantLayers[0].At
+                .Error("a condition or variant can only change an 'upgrade' that every set has; write "
                 + "one under the scenario");
     }
 
@@ -71,7 +73,7 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     ];
 
     /// <summary>The <c>network</c> and <c>processing</c> overrides as text.</summary>
-    public IReadOnlyList<string> Written =>
+    public IReadOnlyList<string> OverrideTexts =>
     [
         .. from section in (Field[])[ModelFormat.Network, ModelFormat.Processing]
            from layer in OverridesOf(section).OfType<YamlNode>()
@@ -82,9 +84,9 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     {
         IEnumerable<YamlMapping> calibrations = profile.Calibrations
             .Select(calibration => Yaml.Mapping((ModelFormat.Processing.Key, calibration.Layer)));
-        YamlMapping events = new SectionReader(scenario.Source ?? Yaml.Mapping())
+        YamlMapping scenarioEvents = new SectionReader(scenario.Source ?? Yaml.Mapping())
             .Only([OverrideLayer.Faults, OverrideLayer.Liars, OverrideLayer.Outages, OverrideLayer.Upgrade]);
-        YamlMapping[] layers = [profile.Model, .. calibrations, events, .. overrides];
+        YamlMapping[] layers = [profile.Model, .. calibrations, scenarioEvents, .. overrides];
         return Overrides.Merged(layers.Select(Overrides.AsSet))
             .With(SetConfigFormat.Name, scenario.Source?.Find(SetConfigFormat.Name));
     }
@@ -92,11 +94,11 @@ internal sealed class ProfileLayers(WrittenScenario scenario, Profile profile, I
     private IEnumerable<YamlNode?> OverridesOf(Field field) => overrides.Select(layer => layer.Find(field.Key));
 
     /// <summary>A set's consensus parameters over all layers, with relative durations resolved.</summary>
-    public Parameters Parameters(YamlMapping set, SimDuration targetView)
+    public Parameters ReadParameters(YamlMapping set, SimDuration targetView)
     {
-        var merged = (YamlMapping)Layers.Merged(ParameterFormat.Section, scenario.At,
+        var merged = (YamlMapping)Layers.Merge(ParameterFormat.Section, scenario.At,
             [ExpandFlags(profile.Model), .. overrides.Select(ExpandFlags), set]);
-        return ParameterFormat.Section.Read(RelativeDuration.In(merged, targetView));
+        return ParameterFormat.Section.Read(RelativeDuration.ResolveAll(merged, targetView));
     }
 
     private static YamlMapping? ExpandFlags(YamlMapping layer) =>

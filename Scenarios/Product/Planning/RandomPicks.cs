@@ -20,8 +20,9 @@ internal sealed record Pick(IReadOnlyList<int> Ranked, int Count)
 /// <param name="excludes">Whether two entries must not share a node.</param>
 internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool> excludes)
 {
-    private readonly HashSet<int>[] taken = [.. picks.Select(pick => pick.IsFixed ? pick.Ranked.ToHashSet() : [])];
-    private readonly IReadOnlyList<int>[] order = [.. picks.Select(pick => pick.Ranked)];
+    private readonly HashSet<int>[] nodesByEntry =
+        [.. picks.Select(pick => pick.IsFixed ? pick.Ranked.ToHashSet() : [])];
+    private readonly IReadOnlyList<int>[] candidatesByEntry = [.. picks.Select(pick => pick.Ranked)];
 
     /// <summary>Whether two plan entries should share a node only as a last resort.</summary>
     public Func<int, int, bool> Avoids { get; init; } = (_, _) => false;
@@ -30,53 +31,56 @@ internal sealed class RandomPicks(IReadOnlyList<Pick> picks, Func<int, int, bool
     public Func<int, IReadOnlyList<int>, bool> IsUnfit { get; init; } = (_, _) => false;
 
     /// <summary>Selects the nodes of each plan entry.</summary>
-    /// <param name="tooFew">The error for an entry for which too few nodes are left.</param>
-    public IReadOnlyList<IReadOnlySet<int>> Assign(Func<int, ScenarioException> tooFew)
+    /// <param name="tooFewError">The error for an entry for which too few nodes are left.</param>
+    public IReadOnlyList<IReadOnlySet<int>> Assign(Func<int, ScenarioException> tooFewError)
     {
         foreach (int entry in Enumerable.Range(0, picks.Count).Where(entry => !picks[entry].IsFixed))
         {
-            int[] first = [.. order[entry].Take(picks[entry].Count)];
-            bool isFirstChoiceBlocked = IsUnfit(entry, first)
-                || first.Any(node => Holders(entry, node, excludes).Length > 0 || IsUsed(node));
-            if (!isFirstChoiceBlocked) taken[entry].UnionWith(first);
+            int[] firstChoice = [.. candidatesByEntry[entry].Take(picks[entry].Count)];
+            bool isFirstChoiceBlocked = IsUnfit(entry, firstChoice)
+                || firstChoice.Any(node => ConflictingHolders(entry, node, excludes).Length > 0 || IsAvoided(node));
+            if (!isFirstChoiceBlocked) nodesByEntry[entry].UnionWith(firstChoice);
             // Otherwise try the unfit and the avoided nodes last.
-            else order[entry] = [.. order[entry].OrderBy(node => IsUnfit(entry, [node])).ThenBy(IsUsed)];
-            while (taken[entry].Count < picks[entry].Count)
+            else candidatesByEntry[entry] =
+                [.. candidatesByEntry[entry].OrderBy(node => IsUnfit(entry, [node])).ThenBy(IsAvoided)];
+            while (nodesByEntry[entry].Count < picks[entry].Count)
             {
-                if (!TryAdd(entry, [])) throw tooFew(entry);
+                if (!TryAdd(entry, [])) throw tooFewError(entry);
             }
 
-            bool IsUsed(int node) => Holders(entry, node, Avoids).Length > 0;
+            bool IsAvoided(int node) => ConflictingHolders(entry, node, Avoids).Length > 0;
         }
 
-        return taken;
+        return nodesByEntry;
     }
 
     /// <summary>Gives an entry one more node: a free one, or else one of another entry that can get a
     /// replacement.</summary>
     private bool TryAdd(int entry, HashSet<int> visited)
     {
-        foreach (int node in order[entry])
+        foreach (int node in candidatesByEntry[entry])
         {
-            if (!taken[entry].Contains(node)
-                && Holders(entry, node, excludes).Length == 0) return taken[entry].Add(node);
+            if (!nodesByEntry[entry].Contains(node)
+                && ConflictingHolders(entry, node, excludes).Length == 0) return nodesByEntry[entry].Add(node);
         }
 
-        foreach (int node in order[entry])
+        foreach (int node in candidatesByEntry[entry])
         {
-            if (Holders(entry, node, excludes) is not [var other] || picks[other].IsFixed || !visited.Add(node))
+            if (ConflictingHolders(entry, node, excludes) is not [var other] || picks[other].IsFixed
+                || !visited.Add(node))
                 continue;
-            taken[other].Remove(node);
-            taken[entry].Add(node);
+            nodesByEntry[other].Remove(node);
+            nodesByEntry[entry].Add(node);
             if (TryAdd(other, visited)) return true;
-            taken[entry].Remove(node);
-            taken[other].Add(node);
+            nodesByEntry[entry].Remove(node);
+            nodesByEntry[other].Add(node);
         }
 
         return false;
     }
 
     /// <summary>The other entries that have a node, and conflict with this entry.</summary>
-    private int[] Holders(int entry, int node, Func<int, int, bool> matters) => [.. Enumerable.Range(0, picks.Count)
-        .Where(other => other != entry && taken[other].Contains(node) && matters(entry, other))];
+    private int[] ConflictingHolders(int entry, int node,
+        Func<int, int, bool> conflicts) => [.. Enumerable.Range(0, picks.Count)
+        .Where(other => other != entry && nodesByEntry[other].Contains(node) && conflicts(entry, other))];
 }

@@ -11,12 +11,12 @@ namespace FlowSim.Scenarios.Planning;
 internal static class ReleasedMembers
 {
     /// <summary>The members, as <c>Type.Member</c>, of the third release (0.1.0 at commit f6adba19).</summary>
-    public static readonly IReadOnlySet<string> Third = Parse(OfThird);
+    public static readonly IReadOnlySet<string> OfThirdRelease = Parse(ThirdReleaseList);
 
     /// <summary>The members of release 0.2.0, which all later releases hash too.</summary>
-    public static readonly IReadOnlySet<string> Fourth = Parse($"{OfThird} {AddedByFourth}");
+    public static readonly IReadOnlySet<string> OfRelease020 = Parse($"{ThirdReleaseList} {AddedByRelease020}");
 
-    private const string AddedByFourth = """
+    private const string AddedByRelease020 = """
         GossipSpec: AnnouncedHeartbeats Degree GossipFactorPerMillion Heartbeat HighDegree HopCost LazyDegree LowDegree
         OperatorSpec: QuietDkg Restores
         ProtocolSpec: BeginsCommitted
@@ -25,7 +25,7 @@ internal static class ReleasedMembers
         SpecifiedChange.FromTime: Time
         """;
 
-    private const string OfThird = """
+    private const string ThirdReleaseList = """
         AccessSpec: Expiry FetchInterval FetchLongest FetchRetry MostNodes Patience Reference RequestInterval
             ScriptPatience Scripts StopControl
         Backoff: FirstWait JitterPercent LongestWait Retries

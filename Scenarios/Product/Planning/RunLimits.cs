@@ -18,28 +18,28 @@ internal static class RunLimits
     private const int MaxArms = 1_000;
 
     /// <summary>A lower bound on the memory per listed or swept set under one condition.</summary>
-    private const long SetBytes = 3_000;
+    private const long BytesPerSet = 3_000;
 
     /// <summary>A lower bound on the memory per comparison of two sets in one primary metric. Committees of
     /// different sizes are not paired, and take half.</summary>
-    private const long PairBytes = 450;
+    private const long BytesPerComparison = 450;
 
     /// <summary>A lower bound on the memory per planned run, including its id.</summary>
-    private const long PlannedBytes = 1_500;
+    private const long BytesPerPlannedRun = 1_500;
 
     /// <summary>A lower bound on the memory per run in a report; 7 KB were measured with four nodes.</summary>
-    private const long ReportedBytes = 6_000;
+    private const long BytesPerReportedRun = 6_000;
 
     private const string PlanFix = "use a machine with more memory, or fewer seeds";
 
     private const string ReportFix = "use fewer seeds, or simulate in shards ('flowsim shards --help') and write the "
         + "report on a machine with more memory";
 
-    private static long Memory => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+    private static long AvailableMemory => GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
     /// <summary>The number of runs of a file.</summary>
     /// <exception cref="ScenarioException">It exceeds the limit.</exception>
-    public static long Checked(ScenarioFile file)
+    public static long CountAndValidateRuns(ScenarioFile file)
     {
         long runs = file.Scenarios.Sum(scenario => (long)scenario.Sets.Count * scenario.Seeds.Count);
         ValidateRuns(file.Name, runs);
@@ -62,7 +62,7 @@ internal static class RunLimits
         if (sets > MaxSets)
             throw new ScenarioException(Invariant($"{file}: the file has {sets:N0} sets over all its scenarios, ")
                 + Invariant($"conditions and variants, and the limit is {MaxSets:N0}; {Fix}"));
-        Validate(file, (long)sets, "sets", SetBytes, memory ?? Memory, Fix);
+        RejectIfTooLarge(file, (long)sets, "sets", BytesPerSet, memory ?? AvailableMemory, Fix);
     }
 
     /// <summary>Refuses, for a command that plans them all, runs that do not fit in memory.</summary>
@@ -71,8 +71,9 @@ internal static class RunLimits
     public static void ValidateWhole(string file, long runs, Selection reported, long? memory = null)
     {
         bool reportsAllRuns = reported is { HasAllScenarios: true, Set: null, Seed: null, FirstSeeds: null };
-        if (reportsAllRuns) Validate(file, runs, "runs", ReportedBytes, memory ?? Memory, ReportFix);
-        Validate(file, runs, "runs", PlannedBytes, memory ?? Memory, PlanFix);
+        if (reportsAllRuns)
+            RejectIfTooLarge(file, runs, "runs", BytesPerReportedRun, memory ?? AvailableMemory, ReportFix);
+        RejectIfTooLarge(file, runs, "runs", BytesPerPlannedRun, memory ?? AvailableMemory, PlanFix);
     }
 
     /// <summary>Refuses runs whose verdicts do not fit in memory. A ranking compares every two sets.</summary>
@@ -84,13 +85,15 @@ internal static class RunLimits
         {
             if (group.Key is not { Map: null, Grid: null } scenario) continue;
             long sets = group.DistinctBy(run => run.Set.Name).Count();
-            int ranked = scenario.Criteria.Deciding.Decides.Count;
+            int rankedMetrics = scenario.Criteria.WithDefaultPrimary.Decides.Count;
             // There is one ranking per metric in the base case, and again under each condition.
-            long baseRankings = scenario.Limits.Count > 0 ? ranked : scenario.Criteria.Decides.Count;
-            long conditionRankings = scenario.Variant is null ? (long)ranked * scenario.Conditions.Count : 0;
+            long baseRankings = scenario.Limits.Count > 0 ? rankedMetrics : scenario.Criteria.Decides.Count;
+            long conditionRankings = scenario.Variant is null ? (long)rankedMetrics * scenario.Conditions.Count : 0;
             long rankings = baseRankings + conditionRankings;
-            Validate(scenario.Name, rankings * sets * (sets - 1) / 2, Invariant($"comparisons of its {sets:N0} sets"),
-                scenario.Criteria.VariesNodeCounts ? PairBytes / 2 : PairBytes, memory ?? Memory,
+            RejectIfTooLarge(scenario.Name, rankings * sets * (sets - 1) / 2,
+                Invariant($"comparisons of its {sets:N0} sets"),
+                scenario.Criteria.VariesNodeCounts ? BytesPerComparison / 2 : BytesPerComparison, memory
+                    ?? AvailableMemory,
                 "'decides', 'limits' and 'conditions' compare every two sets, so sweep fewer values or leave them out");
         }
     }
@@ -108,32 +111,33 @@ internal static class RunLimits
 
     /// <summary>Refuses a file whose whole plan does not fit in memory.</summary>
     public static void ValidatePlan(ScenarioFile file) =>
-        Validate(file.Name, Checked(file), "runs", PlannedBytes, Memory, PlanFix);
+        RejectIfTooLarge(file.Name, CountAndValidateRuns(file), "runs", BytesPerPlannedRun, AvailableMemory, PlanFix);
 
     /// <summary>Refuses a shard whose runs do not fit in memory.</summary>
     public static void ValidateShard(ScenarioFile file, long runs) =>
-        Validate(file.Name, runs, "runs", PlannedBytes, Memory, "use more shards");
+        RejectIfTooLarge(file.Name, runs, "runs", BytesPerPlannedRun, AvailableMemory, "use more shards");
 
     /// <summary>Refuses a selection whose results do not fit in memory.</summary>
     /// <param name="selection">The runs to report.</param>
     /// <param name="memory">Bytes available; null for what this process may use.</param>
     public static void ValidateReport(ScenarioFile file, Selection selection, long? memory = null)
     {
-        Checked(file);
+        CountAndValidateRuns(file);
         int maxSeeds = selection.Seed is null ? selection.FirstSeeds ?? MaxRuns : 1;
         long runs = file.Scenarios
             .Where(scenario => selection.MayMatch(scenario) || selection.Scenario == scenario.NameInFile)
             .Sum(scenario =>
                 (selection.Set is null ? scenario.Sets.Count : 1L) * Math.Min(scenario.Seeds.Count, maxSeeds));
-        Validate(file.Name, runs, "runs", ReportedBytes, memory ?? Memory, ReportFix);
+        RejectIfTooLarge(file.Name, runs, "runs", BytesPerReportedRun, memory ?? AvailableMemory, ReportFix);
     }
 
-    private static void Validate(string where, long count, string what, long bytesEach, long memory, string fix)
+    private static void RejectIfTooLarge(string subject, long count, string what, long bytesEach, long memory,
+        string fix)
     {
         double bytes = (double)count * bytesEach;
         if (bytes > memory)
             throw new ScenarioException(
-                Invariant($"{where}: {count:N0} {what} need at least {bytes / 1e9:0.0} GB of memory, ")
+                Invariant($"{subject}: {count:N0} {what} need at least {bytes / 1e9:0.0} GB of memory, ")
                 + Invariant($"and {memory / 1e9:0.0} GB are available; {fix}"));
     }
 }

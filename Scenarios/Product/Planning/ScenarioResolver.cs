@@ -12,25 +12,26 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
     /// <param name="variantName">The condition or model variant; null for the base case.</param>
     public Scenario Resolve(WrittenScenario written, string? variantName)
     {
-        written = ScriptLength.Applied(written, variantName, Resolve);
+        written = ScriptLength.WithDefaultLength(written, variantName, Resolve);
         if (written.ProfileWithFlags is { } profile) return Merge(written, profile, variantName);
         // Pasted flags change the profile, so apply them first, and then resolve again.
-        return new PastedFlags(written, ReadProfile(written), next => Resolve(next, variantName)).Resolved();
+        return new PastedFlags(written, ReadProfile(written), withFlagKeys => Resolve(withFlagKeys, variantName))
+            .Resolve();
     }
 
     private Profile ReadProfile(WrittenScenario written)
     {
         YamlScalar name = written.Profile;
-        bool isOwn = ProfileName.IsPath(name.Text) || files.IsPacked(name.Text);
-        Profile profile = isOwn ? Profile.Read(files.Include(name)) : Profile.Named(name.Text);
-        return ProfileMigration.Migrate(profile, isOwn, isForStudy: written.Study is not null);
+        bool isUserProfile = ProfileName.IsPath(name.Text) || files.IsPacked(name.Text);
+        Profile profile = isUserProfile ? Profile.Read(files.Include(name)) : Profile.Named(name.Text);
+        return ProfileMigration.Migrate(profile, isUserProfile, isForStudy: written.Study is not null);
     }
 
     private Scenario Merge(WrittenScenario written, Profile profile, string? variantName)
     {
         // The layers, from the lowest: the profile, a snapshot, variants of the profile's assumptions, the scenario,
         // and its own variants.
-        written = written with { State = written.State?.Read(files) };
+        written = written with { State = written.State?.LoadSnapshot(files) };
         WrittenScenario unexpanded = written;
         SnapshotLayer? snapshot = written.State is { Snapshot: { } saved, At: var position }
             ? new SnapshotLayer(saved, profile, position, written.Model)
@@ -46,21 +47,21 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
         IReadOnlyList<WrittenSet> writtenSets = written.Expanded is { Source: { } source, Arms: var arms }
             ? [.. source.Sets.Zip(arms, (set, arm) => set with { Name = arm.Set })]
             : written.Sets;
-        written = written with { Sets = [.. written.Sets.Select(set => Overrides.Under(set, above))] };
+        written = written with { Sets = [.. written.Sets.Select(set => Overrides.OverriddenByVariants(set, above))] };
         ProfileLayers layers = new(written, profile, [.. below.Select(layer => layer.Model), written.Model,
             .. above.Select(layer => layer.Model)])
         { Variants = [.. below, .. above] };
 
         SetResolver resolver = new(written, profile, layers, files);
-        CommitteeSize[] committees = written.Map is null ? CommitteeFormat.List(written.Sets, resolver.Nodes) : [];
-        CommitteeFormat.Check(written with { Sets = resolver.Written }, committees, resolver.Nodes);
-        SetPopulation population = resolver.PopulationOf(resolver.Written[0]);
+        CommitteeSize[] committees = written.Map is null ? CommitteeFormat.ListSizes(written.Sets, resolver.Nodes) : [];
+        CommitteeFormat.Check(written with { Sets = resolver.WrittenSets }, committees, resolver.Nodes);
+        SetPopulation population = resolver.PopulationOf(resolver.WrittenSets[0]);
         var faults = InjectedFaults.Of(written, profile, set: null, layers.Variants);
-        ScenarioGrid? grid = written.Grid is null ? null : ScenarioGrid.Of(written.Grid, layers.Upgrade);
-        IReadOnlyList<ParameterSet> sets = resolver.All(grid);
-        WrittenProtocol? protocol = written.Grid is null ? layers.Protocol() : null;
+        ScenarioGrid? grid = written.Grid is null ? null : ScenarioGrid.Of(written.Grid, layers.ReadUpgrade);
+        IReadOnlyList<ParameterSet> sets = resolver.ResolveAll(grid);
+        WrittenProtocol? protocol = written.Grid is null ? layers.ReadProtocol() : null;
         // The scenario's upgrade may be incomplete if every set overrides it, so read it only if used.
-        WrittenUpgrade? upgrade = sets.Any(set => set.Upgrade is null) ? layers.Upgrade() : null;
+        WrittenUpgrade? upgrade = sets.Any(set => set.Upgrade is null) ? layers.ReadUpgrade() : null;
         WrittenPipeline? pipeline = layers.PipelineFor(
             population.Nodes.Concat(sets.SelectMany(set => set.Population?.Nodes ?? [])),
             isNeeded: protocol is not null || grid is not null);
@@ -72,29 +73,29 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             Tags = written.Tags,
             Descriptions =
                 written.Expanded?.Descriptions ?? SetFormat.Descriptions(written.Sets.Select(set => (set.Name, set))),
-            DifferingValues = new(() => SetValues.List(written, writtenSets, sets, layers)),
+            DifferingValues = new(() => SetValues.FindDiffering(written, writtenSets, sets, layers)),
             Profile = profile.Name,
             ProfileHasSchedule = profile.HasSchedule,
             Nodes = population.Nodes,
-            IsResized = resolver.Written.Any(set => set.Counts.Entries.Count > 0),
-            NodesAt = layers.PlaceOf(ModelFormat.Nodes),
-            Notes = [.. YamlMistake.CutAt(files.Root, written.QuestionAt), .. resolver.Notes,
+            OverridesNodeCounts = resolver.WrittenSets.Any(set => set.NodeCounts.Entries.Count > 0),
+            NodesAt = layers.PositionOf(ModelFormat.Nodes),
+            Notes = [.. YamlMistake.WarnIfTruncated(files.Root, written.QuestionAt), .. resolver.Notes,
                 .. written.Expanded?.Notes ?? [], .. snapshot?.Notes ?? [], .. FindNotes(written, unexpanded)],
-            CommaNotes = unexpanded.CommaNotes,
+            AmbiguityWarnings = unexpanded.CommaNotes,
             Inputs = new WrittenInputs(unexpanded, written.Expanded?.Source?.Sets ?? unexpanded.Sets,
-                usesPlacement: resolver.List?.Nodes.Any(node => node.Region is null) ?? true),
+                usesPlacement: resolver.NodeList?.Nodes.Any(node => node.Region is null) ?? true),
             VariantLayers = (below, above),
             Network = population.Network,
             RegionsAt = population.RegionsAt,
-            Written = layers.Written,
+            OverrideTexts = layers.OverrideTexts,
             Inherited = layers.Inherited,
-            OfProfile = profile.Model,
-            Processing = layers.Processing(),
+            ProfileSections = profile.Model,
+            Processing = layers.ReadProcessing(),
             Pipeline = pipeline,
             Protocol = protocol,
             Calibrations = layers.Calibrations,
             Assumed = variants.Assumed,
-            Cancelled = [.. (variantName is null ? variants.Written : [variantName])
+            CancelledOverrides = [.. (variantName is null ? variants.WrittenNames : [variantName])
                 .SelectMany(variant => variants.CancelledIn(variant, writtenSets)).Distinct()],
             Conditions = [.. written.Conditions.Select(condition => condition.Name.Text)],
             Chances = Chances.Of(written.Conditions),
@@ -103,19 +104,19 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             Faults = faults.Faults,
             Outages = faults.Outages,
             Liars = faults.Liars,
-            OwnCell = new(() => resolver.OwnCell(sets)),
-            Upgrade = CompressionFormat.Raised(upgrade, written.Compression),
+            SetWithOwnValues = new(() => resolver.FindSetWithOwnValues(sets)),
+            Upgrade = CompressionFormat.ScaledForCompression(upgrade, written.Compression),
             Sets = [.. sets.Select(set => written.Compression is null ? set
-                : set with { Upgrade = CompressionFormat.Raised(set.Upgrade, written.Compression) })],
+                : set with { Upgrade = CompressionFormat.ScaledForCompression(set.Upgrade, written.Compression) })],
             Compression = written.Compression is not { } compression ? null : compression with
             {
-                ShortensLateness = sets.Any(set => WaitRules.ScaledWait(set.Upgrade ?? upgrade) is not null),
+                ShortensLateness = sets.Any(set => WaitRules.FindCompressedWait(set.Upgrade ?? upgrade) is not null),
                 KeepsBiasedValues = OldPlanning.MeasuresUnderCompression,
             },
             Map = written.Map is { } map ? new ScenarioMap(map) : null,
             Grid = grid,
             ExpandedFrom = grid is null && written is { Map: null, Decides: [_, ..] }
-                ? ExpansionFormat.Match(written.ExpandedFrom, sets)
+                ? ExpansionFormat.MatchToSets(written.ExpandedFrom, sets)
                 : null,
             DivergenceWindow = written.DivergenceWindow,
             ScriptWindow = written.ScriptWindow,
@@ -127,32 +128,34 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
             Format = format,
             MayHalt = written.MayHalt,
             Decides = written.Decides,
-            Limits = AmbiguousBound.Mark(written.Limits),
+            Limits = AmbiguousBound.AddWarnings(written.Limits),
             Criteria = written.Criteria with
             {
                 Committees = committees,
-                IsScripted = written.Expanded is null,
-                Choices = SetChoices.Describe(sets),
+                HasScriptedUpgrade = written.Expanded is null,
+                ChoicesBySet = SetChoices.Describe(sets),
                 Timings = sets.DistinctBy(set => set.Name).ToDictionary(
                     set => set.Name, set => new SetTiming(set.Epoch.TargetView, set.Parameters)),
             },
             Tune = written.Tune,
-            Unchecked = unexpanded.Unchecked,
+            SkippedRules = unexpanded.SkippedRules,
         };
         if (written.Expanded is { } study) scenario = AddStudy(scenario, study);
-        Check(scenario, written);
-        return written.Expanded is null ? scenario : ScenarioAssumptions.Described(scenario, written.Expanded.Details);
+        Validate(scenario, written);
+        return written.Expanded is null ? scenario
+            : ScenarioAssumptions.WithStudyAssumptions(scenario, written.Expanded.Details);
     }
 
     private static Expectation[] ResolveExpectations(WrittenScenario written) =>
     [
-        .. from bound in AmbiguousBound.Mark([.. written.Expectations.Select(expected => expected.Written!)])
-           select Expectation.Of(bound) with { NotIn = bound.HasConditions ? [] : [.. ListExempt(bound, written)] },
+        .. from bound in AmbiguousBound.AddWarnings([.. written.Expectations.Select(expected => expected.Written!)])
+           select Expectation
+               .Of(bound) with { NotIn = bound.HasConditions ? [] : [.. ListExemptConditions(bound, written)] },
     ];
 
     /// <summary>The conditions in which an expectation without <c>in</c> does not apply. Expected downtime is a
     /// weighted sum over the conditions with a probability, so its bound skips those.</summary>
-    private static IEnumerable<string> ListExempt(WrittenLimit bound, WrittenScenario written)
+    private static IEnumerable<string> ListExemptConditions(WrittenLimit bound, WrittenScenario written)
     {
         if (OldPlanning.ExpectsOnlyInBaseCase) return written.Conditions.Select(condition => condition.Name.Text);
         if (bound.Limit.Metric != WindowMetrics.Downtime) return [];
@@ -165,7 +168,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
         .. Flags.Notes(written.Model.Find(ModelFormat.Parameters.Key)), .. written.Sets.SelectMany(set => set.Notes),
         .. AmbiguousNumbers.Notes(written.Source), .. unexpanded.CommaNotes,
         .. written.Sets.Select(set => set.Description?.At).OfType<SourcePosition>().Distinct()
-            .SelectMany(at => YamlMistake.CutAt(files.Root, at)),
+            .SelectMany(position => YamlMistake.WarnIfTruncated(files.Root, position)),
     ];
 
     private static Scenario AddStudy(Scenario scenario, ExpandedStudy study) => scenario with
@@ -188,34 +191,34 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
         Clocks = study.Clocks,
     };
 
-    private static void Check(Scenario scenario, WrittenScenario written)
+    private static void Validate(Scenario scenario, WrittenScenario written)
     {
         PlanRules.Validate(scenario);
-        if (written.DivergenceWindow?.LastHeight is { } last
+        if (written.DivergenceWindow?.LastHeight is { } lastHeight
             && written.Source?.Find(DivergenceWindowFormat.Key.Key) is { } window)
-            PlannedLength.Of(scenario).Validate(window.At, "last height", last);
+            PlannedLength.Of(scenario).Validate(window.At, "last height", lastHeight);
         ParameterSet[] sharing = [.. scenario.Sets.Where(SharesNetwork)];
-        if (sharing.Length > 0) CheckSharedNetwork(scenario with { Sets = sharing });
+        if (sharing.Length > 0) ValidateSharedNetwork(scenario with { Sets = sharing });
         foreach (ParameterSet set in scenario.Sets)
         {
-            Scenario effective = scenario.In(set);
+            Scenario effective = scenario.WithSet(set);
             PlanRules.Validate((effective, set));
             // Resolving the node selectors validates them.
             if (SharesNetwork(set)) ResolvedScenario.OfAnySeed(effective);
-            else CheckSharedNetwork(effective with { Sets = [set] });
+            else ValidateSharedNetwork(effective with { Sets = [set] });
         }
 
         // Whether a set has the scenario's nodes, protocol, upgrade and faults, which then are validated only once.
-        bool SharesNetwork(ParameterSet set) => !NodeGroups.AreIn(scenario.In(set))
+        bool SharesNetwork(ParameterSet set) => !NodeGroups.AreUsedIn(scenario.WithSet(set))
             && set is { Protocol: null, Upgrade: null, Population: null, Pipeline: null, InjectedFaults: null };
     }
 
-    private static void CheckSharedNetwork(Scenario scenario)
+    private static void ValidateSharedNetwork(Scenario scenario)
     {
         PlanRules.Validate(new SetsSharingNetwork(scenario));
         ResolvedScenario.OfAnySeed(scenario);
         if (scenario.Protocol is not { Members.Count: > 0 }) return;
         // Check the first 1,000 seeds now; the others are checked when their runs are planned.
-        foreach (ulong seed in scenario.Seeds.Take(1_000)) ResolvedScenario.Under(scenario, seed);
+        foreach (ulong seed in scenario.Seeds.Take(1_000)) ResolvedScenario.ForSeed(scenario, seed);
     }
 }

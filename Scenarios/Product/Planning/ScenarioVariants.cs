@@ -11,10 +11,10 @@ namespace FlowSim.Scenarios.Planning;
 /// scenario named <c>SCENARIO@VARIANT</c>, which <c>--scenario</c> accepts.</remarks>
 internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile)
 {
-    private const string NotAssumed = "there is no assumption or alternative";
+    private const string UnknownAssumptionPrefix = "there is no assumption or alternative";
 
     /// <summary>The study's inputs that a sensitivity analysis varies, as assumptions; computed on demand.</summary>
-    private IReadOnlyList<Assumption>? inputs;
+    private IReadOnlyList<Assumption>? studyInputs;
 
     /// <summary>All assumptions; the scenario's override the profile's of the same name.</summary>
     public IReadOnlyList<Assumption> Assumed { get; } =
@@ -35,10 +35,10 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     public static string NameIn(string scenario, string? variant) => new ScenarioName(scenario, variant).Text;
 
     /// <summary>Splits a name into the scenario and its variant, if any.</summary>
-    public static (string Scenario, string? World) Parts(string name)
+    public static (string Scenario, string? World) SplitName(string name)
     {
         var decoded = ScenarioName.Decode(name);
-        return (decoded.InFile, decoded.Variant);
+        return (decoded.NameInFile, decoded.Variant);
     }
 
     /// <summary>
@@ -48,24 +48,25 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     /// <exception cref="ScenarioException">The variant is unknown.</exception>
     public (IReadOnlyList<ModelVariant> Below, IReadOnlyList<ModelVariant> Above) LayersOf(string? variantName)
     {
-        ModelVariant[] all = [.. VariantPart.Decode(variantName).Select(part => Variant(part, variantName))];
-        ModelVariant[] above = [.. all.Where(variant => !IsBelow(variant)).OrderBy(variant => variant.OverridesSets)];
-        YamlMapping[] mappings = [.. above.Select(variant => variant.Model), scenario.Model];
-        bool isPlaced =
-            mappings.Any(keys => NetworkOf(keys)?.Find(NetworkFormat.Placement.Key) is { SaysNothing: false });
-        IEnumerable<ModelVariant> below = all.Where(IsBelow)
-            .Select(variant => isPlaced ? WithoutRolePlacement(variant) : variant);
-        return ([.. below.Select(variant => WithoutNodeSwitchesSetIn(mappings, variant))], above);
+        ModelVariant[] variants = [.. VariantPart.Decode(variantName).Select(part => FindVariant(part, variantName))];
+        ModelVariant[] above =
+            [.. variants.Where(variant => !RanksBelowScenario(variant)).OrderBy(variant => variant.OverridesSets)];
+        YamlMapping[] higherLayers = [.. above.Select(variant => variant.Model), scenario.Model];
+        bool setsPlacement =
+            higherLayers.Any(keys => NetworkOf(keys)?.Find(NetworkFormat.Placement.Key) is { IsEmpty: false });
+        IEnumerable<ModelVariant> below = variants.Where(RanksBelowScenario)
+            .Select(variant => setsPlacement ? WithoutRolePlacement(variant) : variant);
+        return ([.. below.Select(variant => WithoutNodeSwitchesSetIn(higherLayers, variant))], above);
     }
 
     /// <summary>A scenario's switch covers every node, so it also overrides what a profile assumes of some.</summary>
-    private static ModelVariant WithoutNodeSwitchesSetIn(YamlMapping[] mappings, ModelVariant variant)
+    private static ModelVariant WithoutNodeSwitchesSetIn(YamlMapping[] higherLayers, ModelVariant variant)
     {
         (string section, string key) = (ModelFormat.Pipeline.Key, OwnSwitchesFormat.Key.Key);
         if (variant.Model.Find(section) is not YamlMapping pipeline
             || pipeline.Find(key) is not YamlList groups) return variant;
-        string[] written = [.. mappings.SelectMany(keys => SwitchesIn(keys.Find(section)))];
-        YamlNode[] remaining = [.. groups.Items.Where(group => SwitchesIn(group).Except(written).Any())];
+        string[] overriddenSwitches = [.. higherLayers.SelectMany(keys => SwitchesIn(keys.Find(section)))];
+        YamlNode[] remaining = [.. groups.Items.Where(group => SwitchesIn(group).Except(overriddenSwitches).Any())];
         YamlMapping rest = pipeline.With(key, remaining.Length > 0 ? groups with { Items = remaining } : null);
         return variant with { Model = variant.Model.With(section, rest) };
     }
@@ -86,71 +87,74 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
     /// <summary>The sets that override a value of a model variant, which therefore does not apply to them.</summary>
     internal IEnumerable<CancelledOverride> CancelledIn(string? variantName, IReadOnlyList<WrittenSet> sets) =>
         from part in VariantPart.Decode(variantName)
-        let variant = Variant(part, variantName)
-        from cancelled in Overrides.Cancelled(
-            part.Text, Overrides.WithImplied(scenario, variant), sets, IsBelow(variant) ? scenario.Model : null)
+        let variant = FindVariant(part, variantName)
+        from cancelled in Overrides.FindCancelled(
+            part.Text, Overrides.WithImpliedZeroShare(scenario, variant), sets, RanksBelowScenario(variant)
+                ? scenario.Model : null)
         select cancelled;
 
     /// <summary>The names of the variants that the scenario itself defines or lists.</summary>
-    internal IEnumerable<string> Written => scenario.Conditions.Select(variant => variant.Name)
+    internal IEnumerable<string> WrittenNames => scenario.Conditions.Select(variant => variant.Name)
         .Concat(scenario.Challenge).Select(name => name.Text).Concat(scenario.Assumed.SelectMany(assumption =>
             assumption.Instead.Select(other => NameOf((assumption.Name.Text, other.Name.Text)))));
 
-    private bool IsBelow(ModelVariant variant) =>
+    private bool RanksBelowScenario(ModelVariant variant) =>
         !variant.OverridesSets && profile.Assumed.Any(assumption => assumption.Instead.Contains(variant));
 
     /// <summary>The variant that one part of a name means: a condition, or for <c>NAME=VALUE</c>, an assumption's
     /// alternative, a level of a study's input, or any input with that value.</summary>
-    private ModelVariant Variant(VariantPart part, string? variantName)
+    private ModelVariant FindVariant(VariantPart part, string? variantName)
     {
-        SourcePosition? at = scenario.Challenge.FirstOrDefault(challenge => HasName(challenge, variantName))?.At;
+        SourcePosition? position = scenario.Challenge.FirstOrDefault(challenge => HasName(challenge, variantName))?.At;
         (string name, string? value) = part;
         if (value is null)
-            return FindByName(name, scenario.Conditions, variant => variant.Name, "there is no condition", at);
+            return FindByName(name, scenario.Conditions, variant => variant.Name, "there is no condition", position);
         IReadOnlyList<Assumption> known = Assumed;
         if (Files is not null && !Assumed.Any(candidate => HasName(candidate.Name, name)))
         {
-            known = [.. Assumed, .. inputs ??= StudyInputs.Select(scenario, profile, Files)];
+            known = [.. Assumed, .. studyInputs ??= StudyInputs.Select(scenario, profile, Files)];
             InputPath? input = InputList.FindByName(name);
-            if (inputs.Where(candidate => HasName(candidate.Name, input?.Field.Range?.Name))
+            if (studyInputs.Where(candidate => HasName(candidate.Name, input?.Field.Range?.Name))
                 .SelectMany(candidate => candidate.Instead.Concat(candidate.Unlisted))
                 .FirstOrDefault(variant => HasName(variant.Name, value)) is { } level) return level;
-            bool isListed = input?.Count is not null && inputs.Any(candidate => HasName(candidate.Name, name));
-            if (input is not null && !isListed && (!input.BelongsToStudy || scenario.Study is not null))
-                return CreateValueVariant(input, new YamlScalar(at ?? scenario.At, value, IsQuoted: false));
+            bool isStudyNodeCount =
+                input?.NodeCountKey is not null && studyInputs.Any(candidate => HasName(candidate.Name, name));
+            if (input is not null && !isStudyNodeCount && (!input.BelongsToStudy || scenario.Study is not null))
+                return CreateValueVariant(input, new YamlScalar(position ?? scenario.At, value, IsQuoted: false));
         }
 
-        Assumption assumption = FindByName(name, known, candidate => candidate.Name, NotAssumed, at);
-        return FindByName(value, assumption.Instead, variant => variant.Name, NotAssumed, at);
+        Assumption assumption = FindByName(name, known, candidate => candidate.Name, UnknownAssumptionPrefix, position);
+        return FindByName(value, assumption.Instead, variant => variant.Name, UnknownAssumptionPrefix, position);
     }
 
     /// <summary>The variant <c>INPUT=VALUE</c>.</summary>
     private ModelVariant CreateValueVariant(InputPath input, YamlScalar value)
     {
-        if (input.Refusal is { } why) throw value.At.Error($"a variant cannot set '{input.Path}'; {why}");
+        if (input.WhyNotSweepable is { } why) throw value.At.Error($"a variant cannot set '{input.Path}'; {why}");
         YamlMapping keys = input.PutInScenario(Yaml.Mapping(), value);
         VariantFormat.Section.Check(keys);
         if (scenario.Study is not null) StudyConflicts.ValidateInCondition(keys);
         // A study is planned again with an input that its schedule depends on.
-        return StudyInputs.Variant(value.Text, keys) with { IsInput = input.Entry is null };
+        return StudyInputs.CreateVariant(value.Text, keys) with { IsInput = input.Entry is null };
     }
 
     /// <summary>Finds the planned runs that repeat the given runs in a model variant.</summary>
-    public static IReadOnlyList<PlannedRun> FindAll(IReadOnlyList<PlannedRun> runs, IReadOnlyList<PlannedRun> plan)
+    public static IReadOnlyList<PlannedRun> FindRepeatsUnderVariants(IReadOnlyList<PlannedRun> runs,
+        IReadOnlyList<PlannedRun> plan)
     {
         HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];
         return [.. plan.Where(run => run.Scenario.Variant is not null && !keys.Contains(run.Key)
             && keys.Contains(run.Key with { Scenario = run.Scenario.NameInFile }))];
     }
 
-    private static T FindByName<T>(string wanted, IReadOnlyList<T> all, Func<T, YamlScalar> nameOf,
-        string errorPrefix, SourcePosition? at)
+    private static T FindByName<T>(string wanted, IReadOnlyList<T> candidates, Func<T, YamlScalar> nameOf,
+        string errorPrefix, SourcePosition? position)
     {
-        if (all.FirstOrDefault(entry => HasName(nameOf(entry), wanted)) is { } found) return found;
-        string problem = $"{errorPrefix} '{wanted}'; " + (all.Count > 0
-            ? Suggestions.Allowed(wanted, [.. all.Select(item => nameOf(item).Text)])
+        if (candidates.FirstOrDefault(entry => HasName(nameOf(entry), wanted)) is { } found) return found;
+        string problem = $"{errorPrefix} '{wanted}'; " + (candidates.Count > 0
+            ? Suggestions.ListAllowed(wanted, [.. candidates.Select(item => nameOf(item).Text)])
             : "define it under 'conditions', or write ASSUMPTION=ALTERNATIVE, as in placement=north-america");
-        throw at?.Error(problem) ?? new ScenarioException(problem);
+        throw position?.Error(problem) ?? new ScenarioException(problem);
     }
 
     private static bool HasName(YamlScalar name, string? text) => name.Text == text;

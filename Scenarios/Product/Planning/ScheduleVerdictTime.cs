@@ -8,15 +8,15 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Estimates how long a run must last before its drift from the epoch's schedule can be judged, if an image or
 /// a live change sets consensus parameters.</summary>
-/// <remarks>A verdict needs <see cref="DriftPeriods.JudgedViews"/> views after the last change, apart from those that
-/// are disturbed or make up lost time.</remarks>
+/// <remarks>A verdict needs <see cref="DriftPeriods.MinViewsToJudge"/> views after the last change, apart from those
+/// that are disturbed or make up lost time.</remarks>
 internal sealed class ScheduleVerdictTime(PlannedRun run)
 {
     /// <summary>The judged views, and as many again for timeouts to shrink and integrators to unwind.</summary>
-    private const int QuietViews = 2 * DriftPeriods.JudgedViews;
+    private const int QuietViews = 2 * DriftPeriods.MinViewsToJudge;
 
     /// <summary>A small drift, or one that comes in bursts, takes this many more views to show.</summary>
-    private const int ViewsToShowDrift = 4 * DriftPeriods.JudgedViews;
+    private const int ViewsToShowDrift = 4 * DriftPeriods.MinViewsToJudge;
 
     /// <summary>The length of an undelayed view, as a share of the target. ASSUMPTION.</summary>
     private const double UndelayedShare = 0.6;
@@ -36,49 +36,50 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
 
     private double TargetSeconds => spec.Epochs[0].TargetViewTimeSeconds;
 
-    private IEnumerable<Parameters> Settings =>
+    private IEnumerable<Parameters> AllParameters =>
         spec.ImageParameters.Append(spec.Parameters).SelectMany(spec.WithLiveExtremes);
 
-    private double TimeoutSeconds => Settings.Max(parameters => parameters.Pacemaker.MinTimeout.TotalSeconds);
+    private double TimeoutSeconds => AllParameters.Max(parameters => parameters.Pacemaker.MinTimeout.TotalSeconds);
 
-    private IEnumerable<SimTime> LiveChanges =>
+    private IEnumerable<SimTime> LiveChangeEnds =>
         spec.LiveChanges.Where(change => change.ChangesCruiseControl).Select(change => change.Until);
 
     /// <summary>Whether a run has a bound on its schedule, and an image or a live change sets its parameters.</summary>
     public static bool IsNeeded(PlannedRun run) => run.HasSchedule
         && (run.Spec.ImageParameters.Count > 0 || run.Spec.LiveChanges.Any(change => change.ChangesCruiseControl))
         && run.Scenario.BoundedMetrics.Any(metric => metric == HealthObserver.Symptoms
-            || ScheduleDrift.Has(metric.Name));
+            || ScheduleDrift.IsDriftMetric(metric.Name));
 
     /// <summary>The time at which the drift can be judged: after the last change and the catching up, and then a quiet
     /// period.</summary>
     /// <param name="stepsEnd">When the script's last step is over.</param>
     public SimTime Estimate(SimTime stepsEnd)
     {
-        SimTime? restarted = EndOfRestarts(stepsEnd);
-        SimTime lastChange = LiveChanges.Append(restarted ?? SimTime.Zero).Max();
+        SimTime? restartsEnd = EndOfRestarts(stepsEnd);
+        SimTime lastChange = LiveChangeEnds.Append(restartsEnd ?? SimTime.Zero).Max();
         SimTime caughtUp = SimTime.Zero;
-        double fastest = FastestViewSeconds();
+        double fastestViewSeconds = FastestViewSeconds();
         // The epoch drifts if cruise control cannot make views shorter than the target, or cannot make them longer.
-        bool mayDrift = fastest >= TargetSeconds
-            || Settings.Any(parameters => parameters.CruiseControl.MaxViewDuration.TotalSeconds <= TargetSeconds);
-        SimDuration quiet = Seconds((QuietViews + (mayDrift ? ViewsToShowDrift : 0)) * TargetSeconds);
-        foreach ((Window during, double lostSeconds) in Delays(restarted).OrderBy(entry => entry.During.From))
+        bool mayDrift = fastestViewSeconds >= TargetSeconds
+            || AllParameters.Any(parameters => parameters.CruiseControl.MaxViewDuration.TotalSeconds <= TargetSeconds);
+        SimDuration quietTime = RoundedUp((QuietViews + (mayDrift ? ViewsToShowDrift : 0)) * TargetSeconds);
+        foreach ((Window during, double lostSeconds) in Delays(restartsEnd).OrderBy(entry => entry.During.From))
         {
             // The drift can be judged before this delay begins, and a later fault does not change that verdict.
-            if (during.From >= SimTime.Max(lastChange, caughtUp) + quiet) break;
+            if (during.From >= SimTime.Max(lastChange, caughtUp) + quietTime) break;
             // Each fast view gains its difference from the target, so catching up takes lostSeconds / that difference
             // views. An epoch that drifts may never catch up, and gets the longer quiet period instead.
-            double catchUp = mayDrift ? 0 : lostSeconds * fastest / (TargetSeconds - fastest);
-            caughtUp = SimTime.Max(caughtUp, during.Until) + Seconds(Math.Min(catchUp, LongestCatchUpSeconds));
+            double catchUpSeconds =
+                mayDrift ? 0 : lostSeconds * fastestViewSeconds / (TargetSeconds - fastestViewSeconds);
+            caughtUp = SimTime.Max(caughtUp, during.Until) + RoundedUp(Math.Min(catchUpSeconds, LongestCatchUpSeconds));
         }
 
-        return SimTime.Max(lastChange, caughtUp) + quiet;
+        return SimTime.Max(lastChange, caughtUp) + quietTime;
     }
 
-    private static bool IsLasting(Window fault) => fault.Until - fault.From >= TemporaryDisturbances.Lasting;
+    private static bool IsLasting(Window fault) => fault.Until - fault.From >= TemporaryDisturbances.MinLastingDuration;
 
-    private static SimDuration Seconds(double seconds) => SimDuration.FromSeconds((long)Math.Ceiling(seconds));
+    private static SimDuration RoundedUp(double seconds) => SimDuration.FromSeconds((long)Math.Ceiling(seconds));
 
     /// <summary>When the last consensus node is back, or new rules activate; null if neither happens.</summary>
     private SimTime? EndOfRestarts(SimTime stepsEnd)
@@ -89,11 +90,11 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
         if (hasOtherSteps) return stepsEnd;
         return upgrade.Rollouts.Any(AffectsConsensus) ? PlannedWindow.EndOfRollouts(run, AffectsConsensus) : null;
 
-        bool AffectsConsensus(Rollout rollout) => HeightDelay.HasConsensus(spec, rollout.Nodes);
+        bool AffectsConsensus(Rollout rollout) => HeightDelay.IncludesConsensusNode(spec, rollout.Nodes);
     }
 
     /// <summary>The periods that put the epoch behind its schedule, each with the most seconds that it loses.</summary>
-    private IEnumerable<(Window During, double LostSeconds)> Delays(SimTime? restarted)
+    private IEnumerable<(Window During, double LostSeconds)> Delays(SimTime? restartsEnd)
     {
         foreach (Window fault in HeightDelay.FaultsOfConsensus(spec).Distinct())
         {
@@ -102,27 +103,29 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
             yield return (during, (during.Until - during.From).TotalSeconds);
         }
 
-        if (restarted is not { } back) yield break;
+        if (restartsEnd is not { } restartsEndTime) yield break;
         // In turn or at once, all leaders together are offline for one downtime, and each of their views times out.
         SimDuration downtime = new(spec.Upgrade!.Operators.DowntimeOf(Role.Consensus).Value(MedianDraw));
         // The time is already lost when the last node is back, so this period has no length.
-        yield return (new Window(back, back), downtime.TotalSeconds * Math.Max(1, TimeoutSeconds / TargetSeconds));
+        yield return (new Window(restartsEndTime, restartsEndTime),
+            downtime.TotalSeconds * Math.Max(1, TimeoutSeconds / TargetSeconds));
     }
 
     /// <summary>The mean view time while cruise control makes up time, under the slowest of the settings.</summary>
     private double FastestViewSeconds()
     {
-        double min = Settings.Max(parameters => parameters.CruiseControl.MinViewDuration.TotalSeconds);
-        double online = Math.Max(UndelayedShare * TargetSeconds, min + OverrunShare * TargetSeconds);
-        double offline = OfflineShare();
-        return (1 - offline) * online + offline * TimeoutsPerOfflineLeader * TimeoutSeconds;
+        double minViewSeconds = AllParameters.Max(parameters => parameters.CruiseControl.MinViewDuration.TotalSeconds);
+        double onlineViewSeconds =
+            Math.Max(UndelayedShare * TargetSeconds, minViewSeconds + OverrunShare * TargetSeconds);
+        double offlineShare = OfflineShare();
+        return (1 - offlineShare) * onlineViewSeconds + offlineShare * TimeoutsPerOfflineLeader * TimeoutSeconds;
     }
 
     /// <summary>The share of the consensus weight that lasting faults keep offline.</summary>
     private double OfflineShare()
     {
         NodeFault[] lasting =
-            [.. spec.NodeFaults.Where(fault => fault.Effect.KeepsAway && IsLasting(fault.During))];
+            [.. spec.NodeFaults.Where(fault => fault.Effect.IsOffline && IsLasting(fault.During))];
         var voters = spec.Nodes.Index().Where(node => node.Item.IsParticipant).ToArray();
         return voters.Where(node => lasting.Any(fault => fault.Nodes.Contains(node.Index)))
             .Sum(node => (double)node.Item.Weight) / voters.Sum(node => (double)node.Item.Weight);

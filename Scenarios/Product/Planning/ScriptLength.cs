@@ -25,41 +25,43 @@ internal static class ScriptLength
     /// <summary>Gives a script without a <c>duration</c> its default. Any other scenario is unchanged.</summary>
     /// <param name="variant">A model variant that must fit too; null for none.</param>
     /// <param name="resolve">Plans the scenario under a condition or variant.</param>
-    public static WrittenScenario Applied(
-        WrittenScenario text, string? variant, Func<WrittenScenario, string?, Scenario> resolve)
+    public static WrittenScenario WithDefaultLength(
+        WrittenScenario written, string? variant, Func<WrittenScenario, string?, Scenario> resolve)
     {
-        if (text is not { Study: null, Length: { Epochs: null, Views: null, Time: null } }) return text;
-        PlannedRun[] runs = PlanWithTrialLength(text, trial =>
+        if (written is not { Study: null, Length: { Epochs: null, Views: null, Time: null } }) return written;
+        PlannedRun[] runs = PlanWithTrialLength(written, trial =>
         [
-            .. from name in DefaultVariants(text).Union([variant])
+            .. from name in DefaultVariants(written).Union([variant])
                let scenario = resolve(trial, name)
                from run in Plan.OnePerSet(scenario with { DivergenceWindow = null })
                select run,
         ]);
         DivergenceWindow window = PlannedWindow.Compute(runs);
-        SimTime lastEvent = SimTime.Max(window.Until, PlannedWindow.After(runs.SelectMany(OtherEvents).Max()));
-        SimDuration delay = runs.Max(run => PlannedWindow.RecoveryTime(run.Spec) + HeightDelay.Estimate(run, text.At));
+        SimTime lastEvent = SimTime.Max(window.Until, PlannedWindow.WindowEndAfter(runs.SelectMany(OtherEvents).Max()));
+        SimDuration delay =
+            runs.Max(run => PlannedWindow.RecoveryTime(run.Spec) + HeightDelay.Estimate(run, written.At));
         SimTime end = lastEvent + delay;
-        SimTime judged = ScheduleJudgedAt(runs, end - DivergenceWindow.FollowUp, text.At);
-        end = RoundedUp(SimTime.Max(end, text.DivergenceWindow?.ObservedUntil ?? end));
+        SimTime scheduleJudgedAt = ScheduleJudgedAt(runs, end - DivergenceWindow.FollowUp, written.At);
+        end = RoundedUp(SimTime.Max(end, written.DivergenceWindow?.ObservedUntil ?? end));
         SimTime settled = runs.Any(NeedsToSettle) ? end + TimeToSettle : end;
-        SimDuration length = SimTime.Max(settled, RoundedUp(judged)) - SimTime.Zero;
+        SimDuration length = SimTime.Max(settled, RoundedUp(scheduleJudgedAt)) - SimTime.Zero;
         RunLength duration = new(Epochs: null, Views: null, length);
-        return text with { Length = duration, ScriptWindow = window with { Until = end } };
+        return written with { Length = duration, ScriptWindow = window with { Until = end } };
     }
 
     /// <summary>The base case, as null, and the variants that always run beside it.</summary>
-    public static string?[] DefaultVariants(WrittenScenario text) =>
-        [null, .. text.Conditions.Select(condition => condition.Name.Text), .. text.Challenge.Select(key => key.Text)];
+    public static string?[] DefaultVariants(WrittenScenario written) =>
+        [null, .. written.Conditions.Select(condition => condition.Name.Text),
+            .. written.Challenge.Select(key => key.Text)];
 
     /// <summary>A scenario's keys with its default length, for commands that change its sets.</summary>
-    public static YamlMapping WrittenOut(YamlMapping keys, Scenario scenario) =>
+    public static YamlMapping WithDurationKey(YamlMapping keys, Scenario scenario) =>
         scenario.ScriptWindow is null ? keys : keys.With("duration", Yaml.Mapping(("time", scenario.Length.Time)));
 
     /// <summary>The plan's line on a default length, or on a written one that is too short; otherwise null.</summary>
     /// <remarks>This is not a note of <see cref="PlanRules"/>, because a report judges the length from the runs
     /// themselves.</remarks>
-    public static string? Line(IReadOnlyList<PlannedRun> runs)
+    public static string? DescribeLength(IReadOnlyList<PlannedRun> runs)
     {
         PlannedRun[] sets = [.. runs.DistinctBy(run => run.Set)];
         Scenario scenario = sets[0].Scenario;
@@ -76,11 +78,12 @@ internal static class ScriptLength
     private static SimTime RoundedUp(SimTime time) => SimTime.FromSeconds((long)Math.Ceiling(time.TotalSeconds));
 
     /// <summary>When the bounds on the schedule can be judged in all runs; zero if none needs time for that.</summary>
-    private static SimTime ScheduleJudgedAt(PlannedRun[] runs, SimTime stepsEnd, SourcePosition scenario)
+    private static SimTime ScheduleJudgedAt(PlannedRun[] runs, SimTime stepsEnd, SourcePosition scenarioPosition)
     {
         if (OldPlanning.EndsScriptsEarly) return SimTime.Zero;
         return runs.Where(ScheduleVerdictTime.IsNeeded)
-            .Select(run => new ScheduleVerdictTime(run).Estimate(stepsEnd) + HeightDelay.Estimate(run, scenario))
+            .Select(run => new ScheduleVerdictTime(run).Estimate(stepsEnd)
+                + HeightDelay.Estimate(run, scenarioPosition))
             .DefaultIfEmpty(SimTime.Zero).Max();
     }
 
@@ -95,24 +98,24 @@ internal static class ScriptLength
     }
 
     /// <summary>Plans with the first trial length that is valid.</summary>
-    private static PlannedRun[] PlanWithTrialLength(WrittenScenario text, Func<WrittenScenario, PlannedRun[]> plan)
+    private static PlannedRun[] PlanWithTrialLength(WrittenScenario written, Func<WrittenScenario, PlannedRun[]> plan)
     {
-        ScenarioException? last = null;
+        ScenarioException? lastError = null;
         foreach (long hours in TrialHours)
         {
             try
             {
                 RunLength length = new(Epochs: null, Views: null, SimDuration.FromSeconds(hours * 3_600));
-                return plan(text with { Length = length, Seeds = [ReferenceSeed] });
+                return plan(written with { Length = length, Seeds = [ReferenceSeed] });
             }
-            catch (ScenarioException wrong) when (wrong.Message != last?.Message)
+            catch (ScenarioException error) when (error.Message != lastError?.Message)
             {
                 // An error that repeats has nothing to do with the length.
-                last = wrong;
+                lastError = error;
             }
         }
 
-        throw last!;
+        throw lastError!;
     }
 
     /// <summary>The times of other events that a run must reach, although they do not affect its divergence window.

@@ -16,24 +16,26 @@ internal sealed record SeedChoice(int Min, IReadOnlyList<ulong> More, int? Count
     {
         int count = Math.Max(Min, Count ?? listed.Count);
         return listed.Count >= count ? [.. listed.Take(count)]
-            : [.. listed, .. Enumerable.Range(0, count - listed.Count).Select(Following(listed))];
+            : [.. listed, .. Enumerable.Range(0, count - listed.Count).Select(CreateSeedSequence(listed))];
     }
 
     /// <summary>A function from 0, 1, … to the seeds after the largest listed one. If those run out at 2^64, they
     /// continue after the largest listed seed below 2^63.</summary>
-    public static Func<int, ulong> Following(IReadOnlyList<ulong> listed)
+    public static Func<int, ulong> CreateSeedSequence(IReadOnlyList<ulong> listed)
     {
-        (ulong last, ulong small) = (listed.Max(), listed.Where(seed => seed <= long.MaxValue).DefaultIfEmpty().Max());
-        ulong room = ulong.MaxValue - last;
-        return number => (ulong)number < room ? last + 1 + (ulong)number : small + 1 + ((ulong)number - room);
+        (ulong largest, ulong largestSmall) =
+            (listed.Max(), listed.Where(seed => seed <= long.MaxValue).DefaultIfEmpty().Max());
+        ulong seedsAboveLargest = ulong.MaxValue - largest;
+        return number => (ulong)number < seedsAboveLargest ? largest + 1 + (ulong)number : largestSmall + 1
+            + ((ulong)number - seedsAboveLargest);
     }
 
     /// <summary>A scenario of a file with the seeds of <c>--seeds</c> written out, for a file of its own.</summary>
-    public static YamlMapping WrittenOut(ScenarioFile file, YamlMapping scenario) =>
-        file.SeedCount is { } count ? WrittenOut(count, scenario) : scenario;
+    public static YamlMapping WithSeedsWritten(ScenarioFile file, YamlMapping scenario) =>
+        file.SeedCount is { } count ? WithSeedsWritten(count, scenario) : scenario;
 
     /// <summary>A scenario with a number of seeds, chosen as by <c>--seeds</c>.</summary>
-    public static YamlMapping WrittenOut(int count, YamlMapping scenario)
+    public static YamlMapping WithSeedsWritten(int count, YamlMapping scenario)
     {
         IReadOnlyList<ulong> seeds =
             new SeedChoice(Min: 0, More: [], count).Select(SeedsFormat.Shape.Read(scenario.Find("seeds")!));

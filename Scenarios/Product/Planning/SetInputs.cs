@@ -10,17 +10,17 @@ internal static class SetInputs
 {
     /// <summary>Without a seed, a random selector covers all its candidates, and so hides the entries that it may
     /// override. The runs of this many seeds show those.</summary>
-    private const ulong ReferenceSeeds = 20;
+    private const ulong ReferenceSeedCount = 20;
 
     /// <summary>Lines that are equal for two sets if every seed gives them the same run.</summary>
     public static IEnumerable<string> Describe(Scenario scenario, ParameterSet set)
     {
-        Scenario effective = scenario.In(set);
+        Scenario effective = scenario.WithSet(set);
         List<string> draws = [];
-        List<string> runs = [HashRun(effective, set, seed: null, draws)];
-        ulong lastSeed = draws.Count == 0 ? 1 : ReferenceSeeds;
-        for (ulong seed = 1; seed <= lastSeed; seed++) runs.Add(HashRun(effective, set, seed, draws));
-        return runs.Concat(draws.Distinct().Order(StringComparer.Ordinal));
+        List<string> runHashes = [HashRun(effective, set, seed: null, draws)];
+        ulong lastSeed = draws.Count == 0 ? 1 : ReferenceSeedCount;
+        for (ulong seed = 1; seed <= lastSeed; seed++) runHashes.Add(HashRun(effective, set, seed, draws));
+        return runHashes.Concat(draws.Distinct().Order(StringComparer.Ordinal));
     }
 
     private static string HashRun(Scenario effective, ParameterSet set, ulong? seed, List<string> draws)

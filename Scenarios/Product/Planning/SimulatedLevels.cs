@@ -13,21 +13,23 @@ internal static class SimulatedLevels
     /// <summary>Each set's level of each swept factor.</summary>
     public static (string Set, FactorLevel Level)[] List(Scenario scenario)
     {
-        (string Set, FactorLevel Level)[] all = [.. Written(scenario)];
+        (string Set, FactorLevel Level)[] levels = [.. WrittenLevels(scenario)];
         ILookup<string, ParameterSet> sets = scenario.Sets.ToLookup(set => set.Name);
-        HashSet<string> periods = [.. all.Select(entry => entry.Level).Distinct().GroupBy(level => level.Factor)
+        HashSet<string> periodFactors = [.. levels.Select(entry => entry.Level).Distinct()
+            .GroupBy(level => level.Factor)
             .Where(HasDistinctLengths).Select(factor => factor.Key)];
-        return [.. all.Select(
-            entry => (entry.Set, entry.Level with { Simulated = Simulated(entry.Set, entry.Level) }))];
+        return [.. levels.Select(
+            entry => (entry.Set, entry.Level with { Simulated = AsSimulated(entry.Set, entry.Level) }))];
 
-        FactorLevel? Simulated(string set, FactorLevel level) =>
-            periods.Contains(level.Factor) ? AsLength(level) : AsNodes(scenario, sets[set].FirstOrDefault(), level);
+        FactorLevel? AsSimulated(string set, FactorLevel level) =>
+            periodFactors.Contains(level.Factor) ? AsLength(level)
+                : AsNodes(scenario, sets[set].FirstOrDefault(), level);
     }
 
     /// <summary>The labels of a map's shares that whole nodes cannot give.</summary>
     public static MapLabels List(Scenario scenario, WrittenMap map) => new(
-        Labels(scenario, map.X, x => map.Y.Levels.Select(y => ScenarioMap.CellOf(x, y))),
-        Labels(scenario, map.Y, y => map.X.Levels.Select(x => ScenarioMap.CellOf(x, y))));
+        Labels(scenario, map.X, x => map.Y.Levels.Select(y => ScenarioMap.CellName(x, y))),
+        Labels(scenario, map.Y, y => map.X.Levels.Select(x => ScenarioMap.CellName(x, y))));
 
     private static Dictionary<string, string> Labels(
         Scenario scenario, WrittenAxis axis, Func<WrittenLevel, IEnumerable<string>> cellsOf)
@@ -48,14 +50,15 @@ internal static class SimulatedLevels
 
     private static NodeShare? ShareIn(Scenario scenario, ParameterSet cell, WrittenAxis axis, WrittenLevel level)
     {
-        if (axis.ValueAt(level) is [var (key, value)])
+        if (axis.InputAssignmentAt(level) is [var (key, value)])
             return AsNodes(scenario, cell, SweepFactors.LevelOf(new YamlEntry(key, value)))?.Nodes;
         if (level.Liar is { } byzantine)
-            return NodeSelection.ShareOf(byzantine.Who, scenario.In(cell), isByzantine: true);
-        return level.Fault is WrittenFault.AtNodes fault ? NodeSelection.ShareOf(fault.Who, scenario.In(cell)) : null;
+            return NodeSelection.ShareOf(byzantine.Selector, scenario.WithSet(cell), isByzantine: true);
+        return level.Fault is WrittenFault.AtNodes fault ? NodeSelection.ShareOf(fault.Selector, scenario.WithSet(cell))
+            : null;
     }
 
-    private static IEnumerable<(string, FactorLevel)> Written(Scenario scenario) => scenario.ReportedArms is []
+    private static IEnumerable<(string, FactorLevel)> WrittenLevels(Scenario scenario) => scenario.ReportedArms is []
         ? scenario.Sets.SelectMany(SweepFactors.LevelsOf, (set, level) => (set.Name, level))
         : scenario.ReportedArms.SelectMany(arm => arm.Factors, (arm, level) => (arm.Set, level));
 
@@ -69,14 +72,14 @@ internal static class SimulatedLevels
     /// <summary>The length of a level such as <c>60s..90s</c>; null unless it is a period that ends.</summary>
     private static SimDuration? LengthOf(FactorLevel level)
     {
-        if (!BelongsToKey(level, FaultFormat.During.Key)) return null;
+        if (!IsLevelOfKey(level, FaultFormat.During.Key)) return null;
         YamlScalar text = Yaml.Word(level.Text.Trim('"', '\''));
-        if (!WindowFormat.Shape.Takes(text)) return null;
+        if (!WindowFormat.Shape.Accepts(text)) return null;
         Window period = WindowFormat.Shape.Read(text);
         return period.Until == SimTime.Never ? null : period.Until - period.From;
     }
 
-    private static bool BelongsToKey(FactorLevel level, string key) =>
+    private static bool IsLevelOfKey(FactorLevel level, string key) =>
         level.IsExternal && InputList.FindByName(level.Factor)!.Path.Split('.')[^1] == key;
 
     private static FactorLevel AsLength(FactorLevel level)
@@ -94,24 +97,25 @@ internal static class SimulatedLevels
     /// <summary>A share as the whole nodes that it selects; null unless the level is a share of nodes.</summary>
     private static FactorLevel? AsNodes(Scenario scenario, ParameterSet? set, FactorLevel level)
     {
-        if (!BelongsToKey(level, "share") || set is null) return null;
+        if (!IsLevelOfKey(level, "share") || set is null) return null;
         EntryKey? key = InputList.FindByName(level.Factor)!.Entry;
-        WrittenSelector? selector = key is null ? set.InjectedFaults?.Outages?.Nodes : ChoiceOf(key, scenario, set);
+        WrittenSelector? selector =
+            key is null ? set.InjectedFaults?.Outages?.Nodes : FindSweptSelector(key, scenario, set);
         if (selector is null) return null;
         // The selector of the Byzantine nodes themselves draws only among the consensus committee.
         bool isByzantine = key?.Root == OverrideLayer.Liars && key.Steps[1].Field == key.Kind;
-        if (NodeSelection.ShareOf(selector, scenario.In(set), isByzantine) is not { } nodes) return null;
+        if (NodeSelection.ShareOf(selector, scenario.WithSet(set), isByzantine) is not { } nodes) return null;
         return level with { Text = nodes.Percent, Value = nodes.Value, IsPercent = true, Nodes = nodes };
     }
 
     /// <summary>The swept selector, which has the position of its level; null if its candidates are unknown.</summary>
-    private static WrittenSelector? ChoiceOf(EntryKey key, Scenario scenario, ParameterSet set)
+    private static WrittenSelector? FindSweptSelector(EntryKey key, Scenario scenario, ParameterSet set)
     {
-        SourcePosition? at = set.Written?.Environment.Find(key.Path)?.At;
+        SourcePosition? levelPosition = set.Written?.Environment.Find(key.Path)?.At;
         WrittenSelector[] swept =
-            [.. Selectors.In(scenario.In(set)).Where(candidate => candidate.At == at)
+            [.. Selectors.AllIn(scenario.WithSet(set)).Where(candidate => candidate.At == levelPosition)
                 .DistinctBy(candidate => candidate.Content)];
-        if (!key.IsSize || swept is not [var selector]) return null;
+        if (!key.IsSelectorSize || swept is not [var selector]) return null;
         // Other lists may draw only among some roles, or among the nodes that earlier entries have left.
         return key.IsFault || (selector.Role is not null && key.Root != ModelFormat.Protocol) ? selector : null;
     }

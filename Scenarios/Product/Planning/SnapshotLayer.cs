@@ -12,26 +12,26 @@ internal sealed class SnapshotLayer
 {
     private readonly ProtocolSnapshot snapshot;
     private readonly Profile original;
-    private readonly SourcePosition at;
+    private readonly SourcePosition position;
     private readonly YamlMapping scenarioKeys;
-    private readonly List<string> read = [];
-    private readonly List<string> assumed = [];
+    private readonly List<string> readValues = [];
+    private readonly List<string> assumedValues = [];
     private readonly List<string> conflicts = [];
-    private readonly List<string> overridden = [];
+    private readonly List<string> overriddenValues = [];
 
     /// <summary>Applies a snapshot to a profile.</summary>
-    /// <param name="at">Where the snapshot is named; errors about its values point there.</param>
+    /// <param name="position">Where the snapshot is named; errors about its values point there.</param>
     /// <param name="scenario">The scenario's own sections, if there is a scenario.</param>
     /// <param name="takesMembers">False if the command has its own node list.</param>
     public SnapshotLayer(
-        ProtocolSnapshot snapshot, Profile profile, SourcePosition at,
+        ProtocolSnapshot snapshot, Profile profile, SourcePosition position,
         YamlMapping? scenario = null, bool takesMembers = true)
     {
-        (this.snapshot, original, Profile, this.at) = (snapshot, profile, profile, at);
-        scenarioKeys = scenario ?? new YamlMapping(at, []);
+        (this.snapshot, original, Profile, this.position) = (snapshot, profile, profile, position);
+        scenarioKeys = scenario ?? new YamlMapping(position, []);
         ApplyLengths();
         if (takesMembers) ApplyMembers();
-        assumed.Add("latencies, processing times and node flags");
+        assumedValues.Add("latencies, processing times and node flags");
     }
 
     /// <summary>The profile with the snapshot's values.</summary>
@@ -44,10 +44,10 @@ internal sealed class SnapshotLayer
     public int? Clusters { get; private set; }
 
     /// <summary>Describes the epoch lengths and members read from the snapshot.</summary>
-    public IReadOnlyList<string> Read => read;
+    public IReadOnlyList<string> Read => readValues;
 
     /// <summary>The values assumed because the snapshot lacks them.</summary>
-    public IReadOnlyList<string> Assumed => assumed;
+    public IReadOnlyList<string> Assumed => assumedValues;
 
     /// <summary>Describes where the snapshot and the profile differ, with the snapshot's value first.</summary>
     public IReadOnlyList<string> Conflicts => conflicts;
@@ -55,31 +55,32 @@ internal sealed class SnapshotLayer
     /// <summary>What was read, assumed and overridden, as notes.</summary>
     public IReadOnlyList<string> Notes =>
     [
-        .. FormatNote($"read {Position(snapshot)}", read, "; "),
-        .. FormatNote($"assumed, with profile {original.Name}", assumed, ": "),
+        .. FormatNote($"read {DescribePosition(snapshot)}", readValues, "; "),
+        .. FormatNote($"assumed, with profile {original.Name}", assumedValues, ": "),
         .. FormatNote($"conflicts with profile {original.Name}; the snapshot's values (first) apply", conflicts, ": "),
-        .. FormatNote("the scenario's own values (first) override the snapshot's", overridden, ": "),
+        .. FormatNote("the scenario's own values (first) override the snapshot's", overriddenValues, ": "),
     ];
 
     /// <summary>Describes the snapshot's epoch, phase, view and time.</summary>
-    public static string Position(ProtocolSnapshot saved)
+    public static string DescribePosition(ProtocolSnapshot snapshot)
     {
-        string chain = saved.ChainId is { } id ? id + ", " : "";
-        string fallback = saved is { IsFallbackTriggered: true, Phase: not SnapshotPhase.Fallback }
+        string chain = snapshot.ChainId is { } id ? id + ", " : "";
+        string fallback = snapshot is { IsFallbackTriggered: true, Phase: not SnapshotPhase.Fallback }
             ? " with epoch fallback mode (EFM) triggered"
             : "";
-        DateTime time = DateTime.UnixEpoch.AddSeconds(saved.Seconds);
-        return FormattableString.Invariant($"{chain}epoch {saved.Epoch.Counter} in the {saved.PhaseName} phase")
-            + FormattableString.Invariant($"{fallback}, view {saved.View:N0} at {time:yyyy-MM-dd HH:mm:ss} UTC, ")
-            + FormattableString.Invariant($"final view {saved.Timing.FinalView.Value:N0}, {Lag(saved.SecondsBehind)}");
+        DateTime time = DateTime.UnixEpoch.AddSeconds(snapshot.Seconds);
+        return FormattableString.Invariant($"{chain}epoch {snapshot.Epoch.Counter} in the {snapshot.PhaseName} phase")
+            + FormattableString.Invariant($"{fallback}, view {snapshot.View:N0} at {time:yyyy-MM-dd HH:mm:ss} UTC, ")
+            + FormattableString
+                .Invariant($"final view {snapshot.Timing.FinalView.Value:N0}, {DescribeLag(snapshot.SecondsBehind)}");
     }
 
     /// <summary>Formats the schedule lag, as in <c>6 h behind schedule</c>.</summary>
-    public static string Lag(double secondsBehind) => Math.Abs(secondsBehind) < 5 ? "on schedule"
+    public static string DescribeLag(double secondsBehind) => Math.Abs(secondsBehind) < 5 ? "on schedule"
         : $"{Words.Time(Math.Abs(secondsBehind))} {(secondsBehind > 0 ? "behind" : "ahead of")} schedule";
 
     /// <summary>Formats node counts, as in <c>7 consensus, 2 access</c>.</summary>
-    public static string ByRole(Func<Role, int> count) => string.Join(", ", NodesFormat.Roles
+    public static string DescribeCounts(Func<Role, int> count) => string.Join(", ", NodesFormat.Roles
         .Where(role => count(role.Role) > 0)
         .Select(role => FormattableString.Invariant($"{count(role.Role)} {role.Name}")));
 
@@ -96,31 +97,32 @@ internal sealed class SnapshotLayer
             ("safety threshold", "views", snapshot.SafetyThreshold),
             ("extension length", "views", snapshot.ExtensionViews),
         ];
-        ulong?[] before = LengthsOf(original.Model);
+        ulong?[] inProfileLengths = LengthsOf(original.Model);
         Override(ModelFormat.Epoch, Yaml.Mapping(("views", epoch.Timing.Views),
             ("target-duration", FormattableString.Invariant($"{epoch.Timing.TargetDurationSeconds}s"))));
         Override(ModelFormat.Protocol, Yaml.Mapping(
             ("staking-views", epoch.StakingViews), ("dkg-phase-views", epoch.DkgPhaseViews),
             ("safety-threshold", snapshot.SafetyThreshold), ("extension-views", snapshot.ExtensionViews)));
-        ulong?[] used = LengthsOf(Profile.Model, scenarioKeys);
+        ulong?[] effectiveLengths = LengthsOf(Profile.Model, scenarioKeys);
         for (int i = 0; i < lengths.Length; i++)
         {
             (string name, string unit, ulong? value) = lengths[i];
             if (value is null)
             {
-                assumed.Add(FormattableString.Invariant($"{name} {used[i] ?? before[i]:N0} {unit} (not in the file)"));
+                assumedValues.Add(FormattableString
+                    .Invariant($"{name} {effectiveLengths[i] ?? inProfileLengths[i]:N0} {unit} (not in the file)"));
                 continue;
             }
 
-            read.Add(FormattableString.Invariant(
+            readValues.Add(FormattableString.Invariant(
                 $"{name} {value:N0} {(value == 1 && unit is "views" ? "view" : unit)}"));
-            if (used[i] is { } written && written != value)
-                overridden.Add(FormattableString.Invariant($"{name} {written:N0} vs {value:N0} {unit}"));
-            else if (before[i] is { } inProfile && inProfile != value)
+            if (effectiveLengths[i] is { } written && written != value)
+                overriddenValues.Add(FormattableString.Invariant($"{name} {written:N0} vs {value:N0} {unit}"));
+            else if (inProfileLengths[i] is { } inProfile && inProfile != value)
                 conflicts.Add(FormattableString.Invariant($"{name} {value:N0} vs {inProfile:N0} {unit}"));
         }
 
-        assumed.Add(snapshot.Next is { } next && next.Timing.Views != epoch.Timing.Views
+        assumedValues.Add(snapshot.Next is { } next && next.Timing.Views != epoch.Timing.Views
             ? FormattableString.Invariant(
                 $"regular epochs are like the current one (the committed next epoch has {next.Timing.Views:N0} views)")
             : "regular epochs are like the current one");
@@ -130,18 +132,18 @@ internal sealed class SnapshotLayer
     /// consensus-001 stay valid.</summary>
     private void ApplyMembers()
     {
-        if (snapshot.Active(Role.Consensus) == 0)
+        if (snapshot.CountActive(Role.Consensus) == 0)
         {
-            assumed.Add("the members (not in the file)");
+            assumedValues.Add("the members (not in the file)");
             return;
         }
 
-        string members = ByRole(snapshot.Active);
-        read.Add($"members {members}");
+        string membersText = DescribeCounts(snapshot.CountActive);
+        readValues.Add($"members {membersText}");
         WrittenNodes? inProfile = ReadSection(NodesFormat.Shape, ModelFormat.Nodes, original.Model);
         if (inProfile?.List is { } list)
         {
-            assumed.Add($"the members in {list.Text} instead of the snapshot's");
+            assumedValues.Add($"the members in {list.Text} instead of the snapshot's");
             return;
         }
 
@@ -151,18 +153,18 @@ internal sealed class SnapshotLayer
         {
             Clusters = clusters;
             Override(ModelFormat.Pipeline, Yaml.Mapping(("clusters", clusters)));
-            read.Add(Words.Count(clusters, "cluster"));
+            readValues.Add(Words.Count(clusters, "cluster"));
         }
 
         Dictionary<Role, int> counts =
-            NodesFormat.Roles.ToDictionary(role => role.Role, role => snapshot.Active(role.Role));
+            NodesFormat.Roles.ToDictionary(role => role.Role, role => snapshot.CountActive(role.Role));
         PipelineSpec? pipeline =
             ReadSection(PipelineFormat.Section, ModelFormat.Pipeline, Profile.Model, scenarioKeys)?.Spec;
         foreach ((Role role, int min, _) in pipeline is null ? [] : MemberRules.Needs(pipeline))
         {
             if (counts[role] >= min) continue;
             if (!hasOwnNodes)
-                assumed.Add($"{Words.Count(min, $"{NodesFormat.NameOf(role)} node")}, the pipeline's minimum");
+                assumedValues.Add($"{Words.Count(min, $"{NodesFormat.NameOf(role)} node")}, the pipeline's minimum");
             counts[role] = min;
         }
 
@@ -170,30 +172,30 @@ internal sealed class SnapshotLayer
         Override(ModelFormat.Nodes, Nodes);
         if (hasOwnNodes)
             NoteOverriddenMembers(ReadSection(NodesFormat.Shape, ModelFormat.Nodes, Profile.Model, scenarioKeys),
-                members);
-        else if (inProfile is not null && ByRole(inProfile) != members)
-            conflicts.Add($"members {members} vs {ByRole(inProfile)}");
+                membersText);
+        else if (inProfile is not null && DescribeCounts(inProfile) != membersText)
+            conflicts.Add($"members {membersText} vs {DescribeCounts(inProfile)}");
         bool weightsDiffer = snapshot.Members.Where(member => member is { Role: Role.Consensus, IsActive: true })
             .DistinctBy(member => member.Weight).Count() > 1;
         if (!hasOwnNodes && weightsDiffer)
-            assumed.Add("equal weights (the file's differ; to simulate them, also give it as 'nodes')");
+            assumedValues.Add("equal weights (the file's differ; to simulate them, also give it as 'nodes')");
     }
 
-    private void NoteOverriddenMembers(WrittenNodes? written, string members)
+    private void NoteOverriddenMembers(WrittenNodes? written, string membersText)
     {
         if (written?.List is { } list)
         {
             if (Path.GetFileName(list.Text) != Path.GetFileName(snapshot.File))
-                overridden.Add($"members in {list.Text} vs {members}");
+                overriddenValues.Add($"members in {list.Text} vs {membersText}");
         }
-        else if (written is not null && ByRole(written) != members)
+        else if (written is not null && DescribeCounts(written) != membersText)
         {
-            overridden.Add($"members {ByRole(written)} vs {members}");
+            overriddenValues.Add($"members {DescribeCounts(written)} vs {membersText}");
         }
     }
 
-    private static string ByRole(WrittenNodes nodes) =>
-        ByRole(role => nodes.Counts.Where(count => count.Role == role).Sum(entry => entry.Count));
+    private static string DescribeCounts(WrittenNodes nodes) =>
+        DescribeCounts(role => nodes.Counts.Where(count => count.Role == role).Sum(entry => entry.Count));
 
     /// <summary>The six lengths that some layers give, in the order in which <see cref="ApplyLengths"/> lists
     /// them.</summary>
@@ -215,7 +217,7 @@ internal sealed class SnapshotLayer
     {
         try
         {
-            return Layers.Read(shape, at, [.. layers.Select(layer => layer.Find(field.Key))]);
+            return Layers.Read(shape, position, [.. layers.Select(layer => layer.Find(field.Key))]);
         }
         catch (ScenarioException)
         {
@@ -225,7 +227,7 @@ internal sealed class SnapshotLayer
 
     private void Override(Field field, YamlMapping values)
     {
-        YamlNode merged = Layers.Merged(field.Shape, at, Profile.Model.Find(field.Key), Yaml.At(at, values));
+        YamlNode merged = Layers.Merge(field.Shape, position, Profile.Model.Find(field.Key), Yaml.At(position, values));
         Profile = Profile with { Model = Profile.Model.With(field.Key, merged) };
     }
 }

@@ -15,19 +15,21 @@ internal static class WrittenSize
 
     /// <summary>Rejects a file with too many sets, arms or runs.</summary>
     /// <param name="minSeeds">The minimum number of seeds per scenario.</param>
-    /// <param name="others">Additional model variants to load, as <c>SCENARIO@VARIANT</c>.</param>
+    /// <param name="extraVariants">Additional model variants to load, as <c>SCENARIO@VARIANT</c>.</param>
     /// <param name="reported">What a command that plans every run will report; null for other commands.</param>
     /// <param name="memory">Bytes available; null for what this process may use.</param>
     /// <param name="seedCount">The number of seeds that <c>--seeds</c> gave; null for those that are listed.</param>
     /// <exception cref="ScenarioException">The file exceeds a limit.</exception>
-    public static void Validate(YamlNode file, int minSeeds, IReadOnlyList<string> others, Selection? reported = null,
+    public static void Validate(YamlNode file, int minSeeds, IReadOnlyList<string> extraVariants, Selection? reported =
+        null,
         long? memory = null, int? seedCount = null)
     {
-        ILookup<string, string?> variants = others.Select(ScenarioVariants.Parts)
+        ILookup<string, string?> variants = extraVariants.Select(ScenarioVariants.SplitName)
             .Where(other => other.World is not null).ToLookup(other => other.Scenario, other => other.World);
         decimal runs = 0, sets = 0;
         // Cap the count: the parser rejects more scenarios anyway, and YAML aliases can make each large.
-        foreach (YamlMapping scenario in ItemsOf(file, "scenarios").Take(ScenarioFormat.Max).OfType<YamlMapping>())
+        foreach (YamlMapping scenario in ItemsOf(file, "scenarios").Take(ScenarioFormat.MaxScenarios)
+            .OfType<YamlMapping>())
         {
             long seeds = Math.Max(minSeeds, seedCount ?? SeedsFormat.Count(scenario.Find("seeds")));
             long setCount = Multiply(CountSets(scenario), CountVariants(scenario,
@@ -46,14 +48,14 @@ internal static class WrittenSize
     private static long CountVariants(YamlMapping scenario, IEnumerable<string?> requested)
     {
         IReadOnlyList<YamlNode> conditions = ItemsOf(scenario, "conditions");
-        string[] named = [.. conditions.Select(node => Scalars.CanonicalName(TextOf(Find(node, "name"))))
+        string[] variantNames = [.. conditions.Select(node => Scalars.CanonicalName(TextOf(Find(node, "name"))))
             .Concat(ItemsOf(scenario, "challenge").Select(TextOf)).Concat(requested.OfType<string>())
             .Distinct()];
         long variants =
-            named.Count(name => name.Contains('=') && Scenario.ConditionOf(name) is VariantComparison.BaseCase);
-        long combined = variants * conditions.Count(node => Find(node, "chance") is { SaysNothing: false });
+            variantNames.Count(name => name.Contains('=') && Scenario.ConditionOf(name) is VariantComparison.BaseCase);
+        long combinations = variants * conditions.Count(node => Find(node, "chance") is { IsEmpty: false });
         // A combination may also be named itself.
-        return 1 + named.Length + Math.Max(0, combined - named.Count(name => name.Contains(',')));
+        return 1 + variantNames.Length + Math.Max(0, combinations - variantNames.Count(name => name.Contains(',')));
     }
 
     /// <summary>The number of parameter sets in a scenario, including generated ones.</summary>
@@ -61,37 +63,39 @@ internal static class WrittenSize
     {
         IReadOnlyList<YamlNode> sets = ItemsOf(scenario, "sets");
         long cells = scenario.Find(SweepFormat.Sweep.Key) is YamlMapping { Entries: { Count: > 0 } factors }
-            ? Multiply([.. factors.Select(factor => ValuesIn(factor.Value))])
+            ? Multiply([.. factors.Select(factor => CountValues(factor.Value))])
             : 0;
         if (scenario.Find(StudyFormat.Key.Key) is YamlMapping study)
         {
             long arms = Multiply(Math.Max(1, cells), sets.DefaultIfEmpty().Sum(set =>
-                StrategiesIn(Find(set, StudyFormat.InSet.Key), study)));
+                CountStrategies(Find(set, StudyFormat.InSet.Key), study)));
             bool hasOrderings = OrderingFormat.Key.IsSetIn(study);
             RunLimits.ValidateArms(arms, hasOrderings, study.At);
             return hasOrderings ? arms * OrderingExpansion.Cases.Count : arms;
         }
 
         if (scenario.Find("grid") is { } grid)
-            return Multiply(Count(grid, "strategies"), Count(grid, "cases"), Count(grid, "sensitivities"));
-        if (scenario.Find("map") is { } map) return Multiply(Levels(Find(map, "x")), Levels(Find(map, "y")));
+            return Multiply(CountAtLeastOne(grid, "strategies"), CountAtLeastOne(grid, "cases"),
+                CountAtLeastOne(grid, "sensitivities"));
+        if (scenario.Find("map") is { } map) return Multiply(CountLevels(Find(map, "x")), CountLevels(Find(map, "y")));
         if (SweepFactors.AreCrossed(scenario)) return Multiply(Math.Max(1, sets.Count), Math.Max(1, cells));
         return Math.Max(1, sets.Count + cells);
 
-        static long Levels(YamlNode? axis) => ((string[])["sets", "share", "values"]).Max(key => Count(axis, key));
+        static long CountLevels(YamlNode? axis) =>
+            ((string[])["sets", "share", "values"]).Max(key => CountAtLeastOne(axis, key));
     }
 
     /// <summary>The length of a list, whose brackets are optional around words with commas.</summary>
-    private static long ValuesIn(YamlNode list) =>
-        list is YamlScalar { Text: var words } ? words.Split(',').Length : list.Each.Count;
+    private static long CountValues(YamlNode list) =>
+        list is YamlScalar { Text: var words } ? words.Split(',').Length : list.ItemsOrSelf.Count;
 
-    private static long StrategiesIn(YamlNode? node, YamlMapping study) =>
-        (Find(node, "strategies") ?? study.Find("strategies")) switch
+    private static long CountStrategies(YamlNode? setOverrides, YamlMapping study) =>
+        (Find(setOverrides, "strategies") ?? study.Find("strategies")) switch
         {
-            null when HasRules(node) || HasRules(study) => ReleaseRules.DefaultStrategies.Count,
-            null when HasSwitches(node) || HasSwitches(study) => 1,
+            null when HasRules(setOverrides) || HasRules(study) => ReleaseRules.DefaultStrategies.Count,
+            null when HasSwitches(setOverrides) || HasSwitches(study) => 1,
             null => StudyFormat.DefaultStrategies.Count,
-            var list => ValuesIn(list),
+            var list => CountValues(list),
         };
 
     private static bool HasSwitches(YamlNode? study) =>
@@ -102,10 +106,10 @@ internal static class WrittenSize
     private static long Multiply(params long[] counts) =>
         counts.Aggregate(1L, (product, count) => Math.Min(MaxCount, product * Math.Min(MaxCount, count)));
 
-    private static long Count(YamlNode? section, string key) => Math.Max(1, ItemsOf(section, key).Count);
+    private static long CountAtLeastOne(YamlNode? section, string key) => Math.Max(1, ItemsOf(section, key).Count);
 
     private static IReadOnlyList<YamlNode> ItemsOf(YamlNode? section, string key) =>
-        Find(section, key) is { SaysNothing: false } list ? list.Each : [];
+        Find(section, key) is { IsEmpty: false } list ? list.ItemsOrSelf : [];
 
     private static YamlNode? Find(YamlNode? section, string key) => (section as YamlMapping)?.Find(key);
 

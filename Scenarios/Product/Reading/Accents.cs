@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Reading;
 internal static class Accents
 {
     /// <summary>For each combining accent, the base letters and their composed forms.</summary>
-    private static readonly Dictionary<char, (string Letters, string Composed)> Marks = new()
+    private static readonly Dictionary<char, (string Letters, string Composed)> LettersByAccent = new()
     {
         ['\u0300'] = ("AEIOUaeiou", "ÀÈÌÒÙàèìòù"),
         ['\u0301'] = ("AEIOUYCLNRSZaeiouyclnrsz", "ÁÉÍÓÚÝĆĹŃŔŚŹáéíóúýćĺńŕśź"),
@@ -26,17 +26,18 @@ internal static class Accents
         ['\u0328'] = ("AEIUaeiu", "ĄĘĮŲąęįų"),
     };
 
-    public static string Composed(string text)
+    public static string Compose(string text)
     {
         if (!text.AsSpan().ContainsAnyInRange('\u0300', '\u0328')) return text;
         StringBuilder composed = new(text.Length);
-        foreach (char letter in text)
+        foreach (char character in text)
         {
-            int at = composed.Length > 0 && Marks.TryGetValue(letter, out (string Letters, string Composed) mark)
+            int baseLetterIndex = composed.Length > 0
+                && LettersByAccent.TryGetValue(character, out (string Letters, string Composed) mark)
                 ? mark.Letters.IndexOf(composed[^1])
                 : -1;
-            if (at < 0) composed.Append(letter);
-            else composed[^1] = Marks[letter].Composed[at];
+            if (baseLetterIndex < 0) composed.Append(character);
+            else composed[^1] = LettersByAccent[character].Composed[baseLetterIndex];
         }
 
         return composed.ToString();

@@ -9,17 +9,17 @@ internal static class CadenceRows
 {
     /// <summary>Matches <c>name: value</c>. Group 1 is the name, group 2 a quoted value, and group 3 an array or a bare
     /// value.</summary>
-    private const string Any = """(\w+): *(?:"((?:[^"\\]|\\.)*)"|(\[[^\]]*\]|[^,()"\[]+))""";
+    private const string FieldPattern = """(\w+): *(?:"((?:[^"\\]|\\.)*)"|(\[[^\]]*\]|[^,()"\[]+))""";
 
-    private static readonly Regex Field = new(Any);
-    private static readonly Regex Info = new($@"NodeInfo\((?>\s*{Any},?)*");
+    private static readonly Regex Field = new(FieldPattern);
+    private static readonly Regex NodeInfoStruct = new($@"NodeInfo\((?>\s*{FieldPattern},?)*");
 
     /// <summary>A file's rows, under a header with the first structure's field names.</summary>
     public static List<List<YamlScalar>> Read(InputFile file)
     {
         List<List<YamlScalar>> rows = [];
         (int line, int previousStart) = (1, 0);
-        foreach (Match info in Info.Matches(file.Text).Cast<Match>())
+        foreach (Match info in NodeInfoStruct.Matches(file.Text).Cast<Match>())
         {
             line += file.Text.AsSpan(previousStart, info.Index - previousStart).Count('\n');
             previousStart = info.Index;

@@ -13,28 +13,29 @@ internal static class InputPaths
 
     /// <summary>The files that the command has used, by real path: true for inputs and false for outputs. Null outside
     /// a command.</summary>
-    private static readonly AsyncLocal<ConcurrentDictionary<string, bool>?> IsInput = new();
+    private static readonly AsyncLocal<ConcurrentDictionary<string, bool>?> IsInputByPath = new();
 
     /// <summary>Runs a command with an empty record of files, and returns its exit code.</summary>
-    public static int During(Func<int> command)
+    public static int TrackDuring(Func<int> command)
     {
-        ConcurrentDictionary<string, bool>? outer = IsInput.Value;
-        IsInput.Value = new ConcurrentDictionary<string, bool>(FileNames.Comparer);
+        ConcurrentDictionary<string, bool>? outer = IsInputByPath.Value;
+        IsInputByPath.Value = new ConcurrentDictionary<string, bool>(FileNames.Comparer);
         try
         {
             return command();
         }
         finally
         {
-            IsInput.Value = outer;
+            IsInputByPath.Value = outer;
         }
     }
 
     /// <summary>Records that the command reads a file, unless that is already an output.</summary>
-    public static void Add(string path) => IsInput.Value?.TryAdd(Resolve(path, MaxLinks), true);
+    public static void Add(string path) => IsInputByPath.Value?.TryAdd(Resolve(path, MaxLinks), true);
 
     /// <summary>Declares an output; false if the command has read that file.</summary>
-    public static bool TryExclude(string path) => IsInput.Value?.GetOrAdd(Resolve(path, MaxLinks), false) is not true;
+    public static bool TryAddOutput(string path) =>
+        IsInputByPath.Value?.GetOrAdd(Resolve(path, MaxLinks), false) is not true;
 
     /// <summary>The full path without symbolic links, which is the same for every spelling.</summary>
     private static string Resolve(string path, int linksLeft)

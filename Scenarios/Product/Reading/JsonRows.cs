@@ -9,29 +9,31 @@ internal sealed class JsonRows(TableRows rows)
     private static readonly string[] PairHeader = ["from", "to", "ms"];
 
     // JSON is parsed as YAML, which forbids tabs in indentation.
-    public void Read(InputFile file) => Add(YamlText.Parse(file with { Text = file.Text.Replace('\t', ' ') }), []);
+    public void Read(InputFile file) =>
+        AddTablesIn(YamlText.Parse(file with { Text = file.Text.Replace('\t', ' ') }), []);
 
-    private void Add(YamlNode node, IReadOnlyList<YamlEntry> parentFields)
+    private void AddTablesIn(YamlNode node, IReadOnlyList<YamlEntry> parentFields)
     {
         YamlMapping[] records = [.. (node as YamlList)?.Items.OfType<YamlMapping>().Select(UnwrapCadence) ?? []];
         if (records.Length > 0) AddTable(records, parentFields);
         foreach (YamlMapping record in records)
         {
-            YamlEntry[] entries = [.. parentFields, .. record.Entries.Where(entry => entry.Value is YamlScalar)];
+            YamlEntry[] inheritedFields =
+                [.. parentFields, .. record.Entries.Where(entry => entry.Value is YamlScalar)];
             foreach (YamlEntry inner in record.Entries.Where(entry => entry.Value is not YamlScalar))
             {
                 bool isListOfObjects = inner.Value is YamlList { Items: [YamlMapping, ..] };
-                Add(inner.Value, isListOfObjects ? entries : []);
+                AddTablesIn(inner.Value, isListOfObjects ? inheritedFields : []);
             }
         }
 
-        if (node is not YamlMapping all) return;
-        YamlEntry[] objects = [.. all.Entries.Where(entry => entry.Value is YamlMapping)];
-        bool isMatrix = objects.Length > 0 && objects.Length == all.Entries.Count
+        if (node is not YamlMapping mapping) return;
+        YamlEntry[] objects = [.. mapping.Entries.Where(entry => entry.Value is YamlMapping)];
+        bool isMatrix = objects.Length > 0 && objects.Length == mapping.Entries.Count
             && objects.All(entry => ((YamlMapping)entry.Value).Entries.All(cell => cell.Value is YamlScalar));
         if (isMatrix)
         {
-            rows.Add([.. PairHeader.Select(word => new YamlScalar(all.At, word, IsQuoted: false))]);
+            rows.Add([.. PairHeader.Select(word => new YamlScalar(mapping.At, word, IsQuoted: false))]);
             foreach (YamlEntry from in objects)
             {
                 foreach (YamlEntry to in ((YamlMapping)from.Value).Entries)
@@ -40,7 +42,7 @@ internal sealed class JsonRows(TableRows rows)
         }
         else
         {
-            foreach (YamlEntry entry in all.Entries) Add(entry.Value, parentFields: []);
+            foreach (YamlEntry entry in mapping.Entries) AddTablesIn(entry.Value, parentFields: []);
         }
     }
 
@@ -55,7 +57,7 @@ internal sealed class JsonRows(TableRows rows)
             foreach (YamlEntry entry in parentFields.Concat(record.Entries).Where(entry => entry.Value is YamlScalar))
             {
                 if (columns.TryAdd(entry.Key.Text, header.Count)) header.Add(entry.Key);
-                rows.RejectWide(header);
+                rows.RejectIfTooWide(header);
                 while (row.Count < header.Count) row.Add(new YamlScalar(record.At, "", IsQuoted: true));
                 row[columns[entry.Key.Text]] = (YamlScalar)entry.Value;
             }

@@ -11,7 +11,7 @@ internal static class KeyPath
         foreach (string key in path.Split('.'))
         {
             nodes = nodes.OfType<YamlMapping>().Select(mapping => mapping.Find(key)).OfType<YamlNode>()
-                .Where(value => !value.SaysNothing).SelectMany(value => value.Each);
+                .Where(value => !value.IsEmpty).SelectMany(value => value.ItemsOrSelf);
         }
 
         return nodes;

@@ -9,29 +9,29 @@ internal static class Keyboard
 
     /// <summary>A value with ASCII spaces, dashes and dots, and without surrounding quotes. Not for free
     /// text.</summary>
-    public static string Typed(string text)
+    public static string Normalize(string text)
     {
         if (!text.AsSpan().ContainsAnyExceptInRange('!', '~') && !IsQuoted(text)) return text;
-        StringBuilder typed = new(text.Length);
-        foreach (char sign in text)
+        StringBuilder normalized = new(text.Length);
+        foreach (char character in text)
         {
-            if (sign is '…') typed.Append("...");
-            else if (sign is not ('\u200B' or '\uFEFF')) typed.Append(Plain(sign));
+            if (character is '…') normalized.Append("...");
+            else if (character is not ('\u200B' or '\uFEFF')) normalized.Append(ToAscii(character));
         }
 
-        string plain = typed.ToString().Trim();
-        while (IsQuoted(plain)) plain = plain[1..^1].Trim();
-        return plain;
+        string unquoted = normalized.ToString().Trim();
+        while (IsQuoted(unquoted)) unquoted = unquoted[1..^1].Trim();
+        return unquoted;
     }
 
     /// <summary>The ASCII form of a character.</summary>
-    public static char Plain(char sign) => sign switch
+    public static char ToAscii(char character) => character switch
     {
         '\u2212' or (>= '\u2010' and <= '\u2015') => '-',
         '’' => '\'',
         // Full-width letters and digits, from Japanese and Chinese keyboards.
-        >= '！' and <= '～' => (char)(sign - '！' + '!'),
-        _ => char.IsWhiteSpace(sign) ? ' ' : sign,
+        >= '！' and <= '～' => (char)(character - '！' + '!'),
+        _ => char.IsWhiteSpace(character) ? ' ' : character,
     };
 
     private static bool IsQuoted(string text) => text.Length > 1 && Quotes.Contains(text[0])

@@ -13,14 +13,14 @@ internal static class PortablePattern
     /// and only FlowSim's parser rejects. Exact ranges would make the schema 50 % larger.</summary>
     private const int MaxGap = 48;
 
-    private static readonly string Characters =
+    private static readonly string AllCharacters =
         new([.. Enumerable.Range(0, char.MaxValue + 1).Select(code => (char)code)]);
 
     /// <summary>The pattern for ASCII texts, which is short enough for an editor to quote.</summary>
-    public static string ForAscii(string pattern) => Translate(pattern, Characters[..AsciiEnd]);
+    public static string ForAscii(string pattern) => Translate(pattern, AllCharacters[..AsciiEnd]);
 
     /// <summary>The pattern for texts in any script.</summary>
-    public static string ForUnicode(string pattern) => Translate(pattern, Characters);
+    public static string ForUnicode(string pattern) => Translate(pattern, AllCharacters);
 
     private static string Translate(string pattern, string characters)
     {
@@ -40,7 +40,7 @@ internal static class PortablePattern
 
     /// <summary>Writes non-ASCII and special characters as <c>\uXXXX</c>. A backslash would not do, as <c>\-</c> cannot
     /// start a range in .NET.</summary>
-    private static string Escape(char sign) => sign >= AsciiEnd || @"-[\]^".Contains(sign)
-        ? FormattableString.Invariant($@"\u{(int)sign:x4}")
-        : $"{sign}";
+    private static string Escape(char character) => character >= AsciiEnd || @"-[\]^".Contains(character)
+        ? FormattableString.Invariant($@"\u{(int)character:x4}")
+        : $"{character}";
 }

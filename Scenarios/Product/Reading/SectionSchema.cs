@@ -21,11 +21,11 @@ internal static class SectionSchema
             schema["description"] = field.Description;
             properties[field.Key] = schema;
             if (!field.IsRequired) continue;
-            if (field.Unless.Count == 0) required.Add((JsonNode)field.Key);
-            else conditionallyRequired.Add((JsonNode)AnyOf(field));
+            if (field.OptionalWith.Count == 0) required.Add((JsonNode)field.Key);
+            else conditionallyRequired.Add((JsonNode)RequireKeyOrWaiver(field));
         }
 
-        JsonObject whole = new()
+        JsonObject sectionSchema = new()
         {
             ["type"] = "object",
             ["additionalProperties"] = false,
@@ -35,23 +35,23 @@ internal static class SectionSchema
         {
             // Strict validators reject a pattern that also matches a listed key.
             string pattern = $"^(?!(?:{string.Join('|', fields.Select(field => field.Key))})$).*(?:{others.Pattern()})";
-            whole["patternProperties"] = new JsonObject { [pattern] = new JsonObject() };
+            sectionSchema["patternProperties"] = new JsonObject { [pattern] = new JsonObject() };
         }
 
-        if (required.Count > 0 && !isPartial) whole["required"] = required;
-        if (conditionallyRequired.Count > 0 && !isPartial) whole["allOf"] = conditionallyRequired;
-        return whole;
+        if (required.Count > 0 && !isPartial) sectionSchema["required"] = required;
+        if (conditionallyRequired.Count > 0 && !isPartial) sectionSchema["allOf"] = conditionallyRequired;
+        return sectionSchema;
     }
 
     /// <summary>One alternative for each of the mutually exclusive keys.</summary>
-    public static JsonArray Choices(IReadOnlyList<Field> exactlyOne, bool orNone)
+    public static JsonArray Choices(IReadOnlyList<Field> exactlyOne, bool allowsNone)
     {
         JsonArray choices = [];
         foreach (Field field in exactlyOne)
         {
             JsonArray others = new([.. exactlyOne.Where(other => other != field)
                 .Select(other => new JsonObject { ["required"] = new JsonArray(other.Key) })]);
-            JsonObject choice = orNone ? [] : new() { ["required"] = new JsonArray(field.Key) };
+            JsonObject choice = allowsNone ? [] : new() { ["required"] = new JsonArray(field.Key) };
             if (others.Count > 0) choice["not"] = new JsonObject { ["anyOf"] = others };
             choices.Add((JsonNode)choice);
         }
@@ -69,13 +69,14 @@ internal static class SectionSchema
     }
 
     /// <summary>Requires the key, or one of the keys that make it optional.</summary>
-    private static JsonObject AnyOf(Field needed) => new()
+    private static JsonObject RequireKeyOrWaiver(Field field) => new()
     {
-        ["anyOf"] = new JsonArray([.. needed.Unless.Prepend(needed.Key).Select(path => Requiring(path.Split('.')))]),
+        ["anyOf"] =
+            new JsonArray([.. field.OptionalWith.Prepend(field.Key).Select(path => RequirePath(path.Split('.')))]),
     };
 
     /// <param name="path">A key, and any keys that an entry of its list must have.</param>
-    private static JsonObject Requiring(string[] path)
+    private static JsonObject RequirePath(string[] path)
     {
         JsonObject schema = new() { ["type"] = "object", ["required"] = new JsonArray(path[0]) };
         if (path.Length == 1) return schema;
@@ -84,7 +85,7 @@ internal static class SectionSchema
         JsonObject list = new()
         {
             ["if"] = new JsonObject { ["type"] = "array" },
-            ["then"] = new JsonObject { ["type"] = "array", ["contains"] = Requiring(path[1..]) },
+            ["then"] = new JsonObject { ["type"] = "array", ["contains"] = RequirePath(path[1..]) },
         };
         schema["properties"] = new JsonObject { [path[0]] = list };
         return schema;

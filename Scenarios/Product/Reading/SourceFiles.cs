@@ -11,22 +11,22 @@ internal sealed record PackedFiles(string Name, byte[] Root, IReadOnlyDictionary
 /// it.</summary>
 internal sealed class SourceFiles
 {
-    private readonly Dictionary<string, byte[]> included = [];
+    private readonly Dictionary<string, byte[]> loadedFiles = [];
 
     /// <summary>The functions that cut a file down to the part that is read. A null scenario means all
     /// scenarios.</summary>
-    private readonly Dictionary<(string Path, string? Scenario), Func<InputFile, byte[]>> excerpts = [];
+    private readonly Dictionary<(string Path, string? Scenario), Func<InputFile, byte[]>> excerptMakers = [];
 
-    private readonly IReadOnlyDictionary<string, byte[]> packed = new Dictionary<string, byte[]>();
+    private readonly IReadOnlyDictionary<string, byte[]> packedFiles = new Dictionary<string, byte[]>();
     private readonly string folder;
-    private readonly string shownFolder;
+    private readonly string displayFolder;
 
     /// <summary>Loads the scenario file.</summary>
     public SourceFiles(string path)
     {
         Root = InputFile.Read(path, path, problem => new ScenarioException(problem));
         folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
-        shownFolder = Path.GetDirectoryName(path) ?? "";
+        displayFolder = Path.GetDirectoryName(path) ?? "";
     }
 
     /// <summary>Takes an in-memory scenario; its references are relative to the working directory.</summary>
@@ -34,10 +34,10 @@ internal sealed class SourceFiles
     {
         Root = root;
         folder = Path.GetFullPath(".");
-        shownFolder = "";
+        displayFolder = "";
     }
 
-    private SourceFiles(PackedFiles files) : this(InputFile.Of(files.Name, files.Root)) => packed = files.Included;
+    private SourceFiles(PackedFiles files) : this(InputFile.Of(files.Name, files.Root)) => packedFiles = files.Included;
 
     public InputFile Root { get; }
 
@@ -49,41 +49,41 @@ internal sealed class SourceFiles
     /// <param name="scenario">The scenario that reads the file so; null if the excerpt serves every reader.</param>
     internal InputFile Include(YamlScalar reference, Func<InputFile, byte[]> excerpt, string? scenario = null)
     {
-        string shown = Path.Combine(shownFolder, reference.Text);
-        InputFile file = packed.TryGetValue(reference.Text, out byte[]? bytes)
-            ? InputFile.Of(shown, bytes)
-            : InputFile.Read(Path.Combine(folder, reference.Text), shown, reference.At.Error);
-        included[reference.Text] = file.Bytes;
-        excerpts[(reference.Text, scenario)] = excerpt;
+        string displayName = Path.Combine(displayFolder, reference.Text);
+        InputFile file = packedFiles.TryGetValue(reference.Text, out byte[]? bytes)
+            ? InputFile.Of(displayName, bytes)
+            : InputFile.Read(Path.Combine(folder, reference.Text), displayName, reference.At.Error);
+        loadedFiles[reference.Text] = file.Bytes;
+        excerptMakers[(reference.Text, scenario)] = excerpt;
         return file;
     }
 
     /// <summary>Streams a referenced file that is too large to pack, and keeps only a reduced form in its
     /// place.</summary>
     /// <param name="reduce">Makes that form from the file and its name in messages.</param>
-    internal byte[] Digest(YamlScalar reference, Func<Stream, string, byte[]> reduce)
+    internal byte[] IncludeReduced(YamlScalar reference, Func<Stream, string, byte[]> reduce)
     {
-        if (included.TryGetValue(reference.Text, out byte[]? known)) return known;
-        string shown = Path.Combine(shownFolder, reference.Text);
-        return included[reference.Text] = packed.GetValueOrDefault(reference.Text) ?? InputFile.Opened(
-            Path.Combine(folder, reference.Text), shown, reference.At.Error, file => reduce(file, shown));
+        if (loadedFiles.TryGetValue(reference.Text, out byte[]? loaded)) return loaded;
+        string displayName = Path.Combine(displayFolder, reference.Text);
+        return loadedFiles[reference.Text] = packedFiles.GetValueOrDefault(reference.Text) ?? InputFile.ReadStream(
+            Path.Combine(folder, reference.Text), displayName, reference.At.Error, file => reduce(file, displayName));
     }
 
     /// <summary>Whether the packed files have this name. A stored plan also packs its built-in profile.</summary>
-    internal bool IsPacked(string name) => packed.ContainsKey(name);
+    internal bool IsPacked(string name) => packedFiles.ContainsKey(name);
 
     /// <summary>Packs the user's files, so that another FlowSim process reads identical input.</summary>
-    public PackedFiles Pack() => new(Root.Name, Root.Bytes, included);
+    public PackedFiles Pack() => new(Root.Name, Root.Bytes, loadedFiles);
 
     /// <summary>What may be stored of a referenced file: the part that was read, without the user's other data.
     /// </summary>
     internal byte[] Excerpt(string reference, string scenario)
     {
         // A file that only other scenarios read gets the excerpt of the first of them.
-        Func<InputFile, byte[]>? excerpt = excerpts.GetValueOrDefault((reference, null))
-            ?? excerpts.GetValueOrDefault((reference, scenario))
-            ?? excerpts.FirstOrDefault(other => other.Key.Path == reference).Value;
-        return excerpt?.Invoke(InputFile.Of(reference, included[reference])) ?? included[reference];
+        Func<InputFile, byte[]>? excerpt = excerptMakers.GetValueOrDefault((reference, null))
+            ?? excerptMakers.GetValueOrDefault((reference, scenario))
+            ?? excerptMakers.FirstOrDefault(other => other.Key.Path == reference).Value;
+        return excerpt?.Invoke(InputFile.Of(reference, loadedFiles[reference])) ?? loadedFiles[reference];
     }
 
     /// <summary>Restores packed files without reading the disk.</summary>

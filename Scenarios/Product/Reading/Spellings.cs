@@ -18,12 +18,13 @@ internal static class Spellings
     public const string Number = $@"[-+]?{Numeral.Pattern}\.?(?:[eE][-+]?[0-9]+)?";
 
     /// <summary>What separates the ends of a range of whole numbers.</summary>
-    public const string Dash = @" *(?:-|\.{2,}| to ) *";
+    public const string RangeSeparator = @" *(?:-|\.{2,}| to ) *";
 
-    /// <summary>What <see cref="Suggestions.Same"/> ignores.</summary>
+    /// <summary>What <see cref="Suggestions.FindSame"/> ignores.</summary>
     private const string Punctuation = @"[\W_]*";
 
-    /// <summary>Matches any text that <see cref="Keyboard.Typed"/> rewrites, which only the parser can judge.</summary>
+    /// <summary>Matches any text that <see cref="Keyboard.Normalize"/> rewrites, which only the parser can
+    /// judge.</summary>
     private const string Typography = @"[\t\u00a0«»\u2000-\u205f\u2212\u3000\ufeff-\uff5e]|^[\s""']|\s$";
 
     public static string Percent { get; } = $@"\+?{Numeral.Pattern} *(?:%|{AnyCase("per ?cent|pct")})";
@@ -36,14 +37,14 @@ internal static class Spellings
 
     /// <summary>The start of a period with its separator, as in <c>10s..</c> or <c>10 to</c>. The start may omit the
     /// unit that the end has.</summary>
-    public static string Since { get; } =
+    public static string PeriodStart { get; } =
         $@"(?:{Duration}|{Number}) *(?:\.{{2,}}|-|{AnyCase("to|until|till")}) *";
 
     /// <summary>Adds other forms to a schema.</summary>
     public static JsonObject Also(this JsonObject schema, params IEnumerable<JsonObject> forms)
     {
-        if (schema[Keyword] is not JsonArray all) schema[Keyword] = all = [];
-        foreach (JsonObject form in forms) all.Add((JsonNode)form);
+        if (schema[Keyword] is not JsonArray otherForms) schema[Keyword] = otherForms = [];
+        foreach (JsonObject form in forms) otherForms.Add((JsonNode)form);
         return schema;
     }
 
@@ -63,17 +64,18 @@ internal static class Spellings
     public static string Words(IEnumerable<string> names) => Punctuation + Words(names, Punctuation);
 
     private static string Words(IEnumerable<string> names, string separator) =>
-        Tree(names.Select(SplitIntoWords), separator);
+        PrefixTreePattern(names.Select(SplitIntoWords), separator);
 
     private static string[] SplitIntoWords(string name) =>
         [.. Regex.Matches(name.ToLowerInvariant(), @"\p{L}+|[0-9]+").Select(word => word.Value)];
 
     /// <summary>An alternation of the names, in which those that begin with the same word share it, to keep the pattern
     /// short.</summary>
-    private static string Tree(IEnumerable<string[]> names, string separator)
+    private static string PrefixTreePattern(IEnumerable<string[]> names, string separator)
     {
         string[] branches = [.. names.GroupBy(words => words.FirstOrDefault(), words => words.Skip(1).ToArray())
-            .Select(same => same.Key is null ? "" : AnyCase(same.Key) + separator + Tree(same, separator))];
+            .Select(namesWithFirstWord => namesWithFirstWord.Key is null ? "" : AnyCase(namesWithFirstWord.Key)
+                + separator + PrefixTreePattern(namesWithFirstWord, separator))];
         return branches is [var only] ? only : $"(?:{string.Join('|', branches)})";
     }
 }

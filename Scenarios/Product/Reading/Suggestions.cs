@@ -5,41 +5,41 @@ namespace FlowSim.Scenarios.Reading;
 /// <summary>"Did you mean …?" by edit distance.</summary>
 internal static class Suggestions
 {
-    private const int LongestList = 32;
-    private const int MaxListed = 8;
-    private const int LongestName = 100;
+    private const int MaxFullListLength = 32;
+    private const int NearestCount = 8;
+    private const int MaxNameLength = 100;
 
     /// <summary>Lists the allowed words, with a suggestion if one is close.</summary>
     /// <param name="written">The user's word.</param>
     /// <param name="allowed">All allowed words; a long list is cut to the nearest.</param>
     /// <param name="listCommand">A command that prints a long list in full.</param>
-    public static string Allowed(string written, IReadOnlyList<string> allowed, string? listCommand = null)
+    public static string ListAllowed(string written, IReadOnlyList<string> allowed, string? listCommand = null)
     {
-        if (allowed.Count <= LongestList) return All(written, allowed);
+        if (allowed.Count <= MaxFullListLength) return ListAll(written, allowed);
         string all = listCommand is null ? "" : $" ({listCommand} lists all)";
-        return FormattableString.Invariant($"the {MaxListed} nearest of {allowed.Count} allowed{all}: ")
-            + $"{string.Join(", ", NearestOf(written, allowed))}{Suggestion(written, allowed)}";
+        return FormattableString.Invariant($"the {NearestCount} nearest of {allowed.Count} allowed{all}: ")
+            + $"{string.Join(", ", NearestOf(written, allowed))}{DidYouMean(written, allowed)}";
     }
 
     /// <summary>Lists all allowed words, however many, with a suggestion if one is close.</summary>
-    internal static string All(string written, IReadOnlyList<string> allowed) =>
-        $"allowed: {string.Join(", ", allowed)}{Suggestion(written, allowed)}";
+    internal static string ListAll(string written, IReadOnlyList<string> allowed) =>
+        $"allowed: {string.Join(", ", allowed)}{DidYouMean(written, allowed)}";
 
     /// <summary>
     /// Whether two words differ only in case and punctuation, as <c>minTimeout</c> and <c>min-timeout</c> do.
     /// </summary>
     public static bool IsSame(string a, string b) =>
-        a.Length <= LongestName && b.Length <= LongestName
-        && HasLetters(a, Letters(b));
+        a.Length <= MaxNameLength && b.Length <= MaxNameLength
+        && HasExactlyLetters(a, LowerCaseLetters(b));
 
     /// <summary>The unique word that matches, ignoring case and punctuation; null if there is none, or
     /// several.</summary>
-    public static string? Same(string written, IReadOnlyList<string> words)
+    public static string? FindSame(string written, IReadOnlyList<string> words)
     {
         if (words.Contains(written)) return written;
-        if (written.Length > LongestName) return null;
-        string letters = Letters(written);
-        string[] same = [.. words.Where(word => HasLetters(word, letters))];
+        if (written.Length > MaxNameLength) return null;
+        string letters = LowerCaseLetters(written);
+        string[] same = [.. words.Where(word => HasExactlyLetters(word, letters))];
         return letters.Length > 0 && same is [var only] ? only : null;
     }
 
@@ -48,9 +48,9 @@ internal static class Suggestions
     /// <c>timeout</c>. Null if several tie, or fewer than half of the words are shared. Two names of two words each
     /// that share one, such as <c>start-delay</c> and <c>swap-delay</c>, name different things.
     /// </summary>
-    public static string? ByWords(string written, IReadOnlyList<string> names)
+    public static string? FindBySharedWords(string written, IReadOnlyList<string> names)
     {
-        if (written.Length > LongestName) return null;
+        if (written.Length > MaxNameLength) return null;
         string[] words = WordsOf(written);
         string[]? bestNames = names.GroupBy(name => Similarity(words, WordsOf(name)))
             .Where(equallySimilar => equallySimilar.Key >= 0.5)
@@ -59,11 +59,11 @@ internal static class Suggestions
     }
 
     /// <summary>Returns " (did you mean 'x'?)", or nothing when no word is close.</summary>
-    public static string Suggestion(string written, IReadOnlyList<string> words) =>
-        Closest(written, words) is { } best ? $" (did you mean '{best}'?)" : "";
+    public static string DidYouMean(string written, IReadOnlyList<string> words) =>
+        FindClosest(written, words) is { } best ? $" (did you mean '{best}'?)" : "";
 
     /// <summary>The likely intended word; null if none is close.</summary>
-    internal static string? Closest(string written, IReadOnlyList<string> words)
+    internal static string? FindClosest(string written, IReadOnlyList<string> words)
     {
         string? best = null;
         int bestDistance = MaxTypos(written.Length) + 1;
@@ -77,7 +77,7 @@ internal static class Suggestions
             bestDistance = distance;
         }
 
-        return best ?? ByWords(written, words);
+        return best ?? FindBySharedWords(written, words);
     }
 
     private static int MaxTypos(int letters) => Math.Clamp((letters + 1) / 3, 1, 3);
@@ -92,7 +92,7 @@ internal static class Suggestions
 
     /// <summary>Whether a word's letters and digits, in lower case, are exactly these. It does not allocate, as each
     /// cell of a table may be looked up among all inputs.</summary>
-    private static bool HasLetters(string word, string letters)
+    private static bool HasExactlyLetters(string word, string letters)
     {
         int found = 0;
         foreach (char letter in word)
@@ -104,7 +104,7 @@ internal static class Suggestions
         return found == letters.Length;
     }
 
-    private static string Letters(string word) => string.Concat(
+    private static string LowerCaseLetters(string word) => string.Concat(
         word.Where(char.IsLetterOrDigit).Select(char.ToLowerInvariant));
 
     /// <summary>The Dice coefficient of two lists of words; 0 if both have several and share only one.</summary>
@@ -121,7 +121,7 @@ internal static class Suggestions
     private static IEnumerable<string> NearestOf(string written, IReadOnlyList<string> words)
     {
         string start = written[..Math.Min(written.Length, 100)].ToLowerInvariant();
-        return words.OrderBy(word => Distance(start, word.ToLowerInvariant())).Take(MaxListed);
+        return words.OrderBy(word => Distance(start, word.ToLowerInvariant())).Take(NearestCount);
     }
 
     /// <summary>The edit distance: insertions, deletions, substitutions and adjacent transpositions.</summary>
@@ -148,13 +148,13 @@ internal static class Suggestions
 /// <summary>Looks up names, ignoring differences in case and spacing.</summary>
 internal sealed class NameIndex
 {
-    private readonly Dictionary<string, int> exact = [];
+    private readonly Dictionary<string, int> indexByName = [];
     private readonly string[] names;
 
     public NameIndex(IReadOnlyList<string> names)
     {
         this.names = [.. names];
-        for (int i = 0; i < names.Count; i++) exact.TryAdd(names[i], i);
+        for (int i = 0; i < names.Count; i++) indexByName.TryAdd(names[i], i);
     }
 
     /// <summary>If two names differ only in case or spacing, each can be found only by its exact spelling.</summary>
@@ -164,7 +164,8 @@ internal sealed class NameIndex
 
     /// <summary>The index of a name, or -1.</summary>
     public int IndexOf(string written) =>
-        exact.TryGetValue(written, out int index) || IndexByKey.TryGetValue(KeyOf(written), out index) ? index : -1;
+        indexByName.TryGetValue(written, out int index) || IndexByKey.TryGetValue(KeyOf(written), out index) ? index
+            : -1;
 
     /// <summary>The normalized key of a name.</summary>
     public static string KeyOf(string name) =>

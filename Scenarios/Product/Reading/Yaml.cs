@@ -17,7 +17,7 @@ internal static class Yaml
         new(Nowhere, [.. items.Select(NodeOf).OfType<YamlNode>()]);
 
     public static YamlMapping Mapping(params IReadOnlyList<(string Key, object? Value)> entries) =>
-        entries.Aggregate(new YamlMapping(Nowhere, []), (all, entry) => all.With(entry.Key, entry.Value));
+        entries.Aggregate(new YamlMapping(Nowhere, []), (result, entry) => result.With(entry.Key, entry.Value));
 
     /// <summary>
     /// Converts a value to YAML nodes that all have the given source position, so that errors point there.
@@ -33,7 +33,7 @@ internal static class Yaml
 
     /// <summary>Copies a mapping and applies another's entries, which override existing keys or are appended.</summary>
     public static YamlMapping With(this YamlMapping mapping, YamlMapping overrides) =>
-        overrides.Entries.Aggregate(mapping, (all, entry) => all.With(entry.Key.Text, entry.Value));
+        overrides.Entries.Aggregate(mapping, (result, entry) => result.With(entry.Key.Text, entry.Value));
 
     /// <summary>
     /// A copy of a mapping with a key set to a value; null, false or an empty sequence removes the key.
@@ -65,9 +65,9 @@ internal static class Yaml
         null or false => null,
         true => Word("true"),
         YamlNode node => node,
-        double share => Word(share.ToString("0.#########", CultureInfo.InvariantCulture)),
+        double number => Word(number.ToString("0.#########", CultureInfo.InvariantCulture)),
         string or int or long or ulong or decimal => Word(Convert.ToString(value, CultureInfo.InvariantCulture)!),
-        SimDuration time => Word(Scalars.Short(GoDuration.Format(time))),
+        SimDuration time => Word(Scalars.DropZeroUnits(GoDuration.Format(time))),
         IEnumerable<object?> items => List(items) is { Items.Count: > 0 } list ? list : null,
         _ => throw new ArgumentOutOfRangeException(nameof(value)),
     };
@@ -75,17 +75,17 @@ internal static class Yaml
     /// <summary>Replaces every scalar value, recursively.</summary>
     /// <param name="reword">Returns the new text, given a path such as <c>/faults[]/crash/count</c> and the old
     /// text.</param>
-    public static YamlMapping Reworded(this YamlMapping mapping, Func<string, string, string> reword) =>
-        (YamlMapping)Reworded("", mapping, reword);
+    public static YamlMapping MapScalars(this YamlMapping mapping, Func<string, string, string> reword) =>
+        (YamlMapping)MapScalars("", mapping, reword);
 
-    private static YamlNode Reworded(string path, YamlNode node, Func<string, string, string> reword) => node switch
+    private static YamlNode MapScalars(string path, YamlNode node, Func<string, string, string> reword) => node switch
     {
         YamlScalar scalar => scalar with { Text = reword(path, scalar.Text) },
-        YamlList list => list with { Items = [.. list.Items.Select(item => Reworded($"{path}[]", item, reword))] },
+        YamlList list => list with { Items = [.. list.Items.Select(item => MapScalars($"{path}[]", item, reword))] },
         YamlMapping mapping => mapping with
         {
             Entries = [.. mapping.Entries.Select(entry =>
-                entry with { Value = Reworded($"{path}/{entry.Key.Text}", entry.Value, reword) })],
+                entry with { Value = MapScalars($"{path}/{entry.Key.Text}", entry.Value, reword) })],
         },
         _ => node,
     };

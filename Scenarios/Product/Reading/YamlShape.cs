@@ -73,7 +73,7 @@ internal abstract class YamlShape
             yield return mistake;
         }
 
-        if (areChildrenValid && MistakeOf(() => Examine(node, isComplete && !IsReadLater)) is { } exception)
+        if (areChildrenValid && ErrorOf(() => Examine(node, isComplete && !IsReadLater)) is { } exception)
             yield return exception;
     }
 
@@ -84,7 +84,7 @@ internal abstract class YamlShape
     internal virtual void Examine(YamlNode node, bool isComplete) => Check(node);
 
     /// <summary>The error that a check throws; null if it passes.</summary>
-    private protected static ScenarioException? MistakeOf(Action check)
+    private protected static ScenarioException? ErrorOf(Action check)
     {
         try
         {
@@ -98,16 +98,16 @@ internal abstract class YamlShape
     }
 
     /// <summary>The error for a node of the wrong kind, with a suggested fix if possible.</summary>
-    protected ScenarioException Unexpected(YamlNode node)
+    protected ScenarioException UnexpectedNodeError(YamlNode node)
     {
         string message = $"expected {Expected}, found {node.Found}";
         if (Advice?.Invoke(node) is { } advice) return node.At.Error($"{message}; {advice}");
         // If only some items are valid, suggesting one would mislead: the user may mean a word that covers them all.
-        if (node is YamlList { Items: { Count: >= 2 } items } && items.Any(Takes) && !items.All(Takes))
+        if (node is YamlList { Items: { Count: >= 2 } items } && items.Any(Accepts) && !items.All(Accepts))
             return node.At.Error($"{message}; allowed: {Allowed}");
         string[] corrections =
         [
-            .. Guesses(node).Where(Takes).Select(guess => WithDecimalPoint(guess).InOneLine).OfType<string>()
+            .. Guesses(node).Where(Accepts).Select(guess => WithDecimalPoint(guess).InOneLine).OfType<string>()
                 .Distinct(),
         ];
         return node.At.Error(message + (corrections.Length == 0 ? "" : $"; write {string.Join(" or ", corrections)}"));
@@ -119,7 +119,7 @@ internal abstract class YamlShape
         if (guess is not YamlList { Items: [YamlScalar only] } list) return guess;
         string text = Regex.Replace(only.Text, "(?<=[0-9]),(?=[0-9])", ".");
         YamlList corrected = list with { Items = [only with { Text = text }] };
-        return Takes(corrected) ? corrected : guess;
+        return Accepts(corrected) ? corrected : guess;
     }
 
     /// <summary>Possible corrections of a node of the wrong kind; the caller drops invalid ones. By default: a list's
@@ -133,7 +133,7 @@ internal abstract class YamlShape
     };
 
     /// <summary>Whether a node has this shape.</summary>
-    public bool Takes(YamlNode node) => MistakeOf(() => Check(node)) is null;
+    public bool Accepts(YamlNode node) => ErrorOf(() => Check(node)) is null;
 }
 
 /// <summary>A shape that reads into a typed value.</summary>
@@ -181,7 +181,7 @@ internal sealed class ScalarShape<T>(string expected, Func<string, T> parse,
     public override T Read(YamlNode node)
     {
         if (node is not YamlScalar scalar || (scalar.Text.Length == 0 && !scalar.IsQuoted))
-            throw Unexpected(node);
+            throw UnexpectedNodeError(node);
         try
         {
             return parse(scalar.Text);
@@ -196,16 +196,16 @@ internal sealed class ScalarShape<T>(string expected, Func<string, T> parse,
 
 /// <summary>A mapping whose keys are the user's own names.</summary>
 /// <param name="expected">Its name in messages.</param>
-/// <param name="value">The shape of the values.</param>
-/// <param name="key">The shape of the keys; null allows any.</param>
+/// <param name="valueShape">The shape of the values.</param>
+/// <param name="keyShape">The shape of the keys; null allows any.</param>
 /// <param name="mergesKeys">Whether another file adds to the table; otherwise it replaces it.</param>
-internal sealed class TableShape<T>(string expected, YamlShape<T> value, ScalarShape<string>? key = null,
+internal sealed class TableShape<T>(string expected, YamlShape<T> valueShape, ScalarShape<string>? keyShape = null,
     bool mergesKeys = false)
     : YamlShape<IReadOnlyList<(YamlScalar Key, T Value)>>
 {
     public override string Expected => expected;
 
-    public override IReadOnlyList<YamlShape> Inner => [value];
+    public override IReadOnlyList<YamlShape> Inner => [valueShape];
 
     internal override IEnumerable<YamlShape> Forms => [];
 
@@ -217,21 +217,21 @@ internal sealed class TableShape<T>(string expected, YamlShape<T> value, ScalarS
         {
             ["type"] = "object",
             ["minProperties"] = 1,
-            ["additionalProperties"] = value.Schema(isPartial: false),
+            ["additionalProperties"] = valueShape.Schema(isPartial: false),
         };
-        if (key is not null) schema["propertyNames"] = key.Schema(isPartial: false);
+        if (keyShape is not null) schema["propertyNames"] = keyShape.Schema(isPartial: false);
         return schema;
     }
 
     public override IReadOnlyList<(YamlScalar Key, T Value)> Read(YamlNode node)
     {
-        if (node is not YamlMapping mapping || mapping.Entries.Count == 0) throw Unexpected(node);
+        if (node is not YamlMapping mapping || mapping.Entries.Count == 0) throw UnexpectedNodeError(node);
         mapping.RejectDuplicates();
         List<(YamlScalar, T)> rows = [];
         foreach (YamlEntry entry in mapping.Entries)
         {
-            key?.Read(entry.Key);
-            rows.Add((entry.Key, value.Read(entry.Value)));
+            keyShape?.Read(entry.Key);
+            rows.Add((entry.Key, valueShape.Read(entry.Value)));
         }
 
         return rows;
@@ -239,7 +239,8 @@ internal sealed class TableShape<T>(string expected, YamlShape<T> value, ScalarS
 
     internal override IEnumerable<ScenarioException> MistakesInside(YamlNode node, bool isComplete) =>
         ((node as YamlMapping)?.Entries ?? []).SelectMany(entry =>
-            (key?.Mistakes(entry.Key, isComplete: true) ?? []).Concat(value.Mistakes(entry.Value, isComplete: true)));
+            (keyShape?.Mistakes(entry.Key, isComplete: true) ?? [])
+                .Concat(valueShape.Mistakes(entry.Value, isComplete: true)));
 
     public override YamlNode Merge(YamlNode lower, YamlNode upper) =>
         mergesKeys && lower is YamlMapping below && upper is YamlMapping above

@@ -24,9 +24,9 @@ internal static class DisruptionJson
     }
 
     public static IReadOnlyList<Disruption>? Read(JsonElement? rows) =>
-        rows is { } known ? [.. known.EnumerateArray().Select(One)] : null;
+        rows is { } array ? [.. array.EnumerateArray().Select(ReadRow)] : null;
 
-    private static Disruption One(JsonElement row)
+    private static Disruption ReadRow(JsonElement row)
     {
         SimTime? until = row[2].ValueKind is JsonValueKind.Null ? null : new SimTime(row[2].GetInt64());
         Blocker blocker = new(Enum.Parse<StallCause>(row[5].GetString()!), row[6].GetUInt64(),

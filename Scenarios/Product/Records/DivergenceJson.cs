@@ -34,7 +34,7 @@ internal static class DivergenceJson
     /// <summary>The length of a JSON array under the member <c>states</c> if it has no idle period.</summary>
     private const int NeverIdleRowLength = 3;
 
-    public static JsonObject? ToJson(DivergenceLog? log) => log is null ? null : WithOptional(log, new JsonObject
+    public static JsonObject? ToJson(DivergenceLog? log) => log is null ? null : AddOptionalMembers(log, new JsonObject
     {
         [Cases] = new JsonArray([.. log.Cases.Select(CaseRow)]),
         [Switchovers] = new JsonArray([.. log.Switchovers.Select(at => (JsonNode)at.Nanoseconds)]),
@@ -49,61 +49,63 @@ internal static class DivergenceJson
             : null,
     });
 
-    public static DivergenceLog? Log(JsonElement? stored) => stored is not { } log ? null : new DivergenceLog(
-        CasesOf(log),
+    public static DivergenceLog? Read(JsonElement? stored) => stored is not { } log ? null : new DivergenceLog(
+        ReadCases(log),
         [.. log.GetProperty(Switchovers).EnumerateArray().Select(at => new SimTime(at.GetInt64()))],
-        Time(log.GetProperty(Fallback)))
+        ReadTime(log.GetProperty(Fallback)))
     {
-        WrongSealAt = Time(log.GetProperty(WrongSeal)),
-        NextStarts = [.. Rows(log, NextStarts)
+        WrongSealAt = ReadTime(log.GetProperty(WrongSeal)),
+        NextStarts = [.. ReadRows(log, NextStarts)
             .Select(pair => WithState(ReadCase([.. pair[0].EnumerateArray()]), pair[1]))],
         Performance = log.TryGetProperty(Performance, out JsonElement bins)
             ? [.. bins.EnumerateArray().Chunk(NumbersPerBin).Select((bin, index) => new PerformanceBin(
-                bin[0].GetInt32(), bin[1].GetInt64(), bin[2].GetInt32(), bin[3].GetInt64(), Time(bin[4])!.Value)
-            { Transactions = TransactionsIn(log, index) })]
+                bin[0].GetInt32(), bin[1].GetInt64(), bin[2].GetInt32(), bin[3].GetInt64(), ReadTime(bin[4])!.Value)
+            { Transactions = ReadTransactions(log, index) })]
             : null,
-        Phases = [.. Rows(log, Phases).Select(row =>
-            new PhaseStart(row[0].GetUInt64(), (EpochPhase)row[1].GetByte(), Time(row[2])!.Value))],
-        Waves = [.. Rows(log, Waves).Select(row =>
-            new WavePeriod(row[0].GetInt32(), row[1].GetInt32(), Time(row[2])!.Value, Time(row[3])))],
-        Heights = Rows(log, Heights) is [var executed, var lastSealed, var incorrect, var unplanned]
-            ? new ChainHeights(executed.GetUInt64(), lastSealed.GetUInt64(), Height(incorrect), Height(unplanned))
+        Phases = [.. ReadRows(log, Phases).Select(row =>
+            new PhaseStart(row[0].GetUInt64(), (EpochPhase)row[1].GetByte(), ReadTime(row[2])!.Value))],
+        Waves = [.. ReadRows(log, Waves).Select(row =>
+            new WavePeriod(row[0].GetInt32(), row[1].GetInt32(), ReadTime(row[2])!.Value, ReadTime(row[3])))],
+        Heights = ReadRows(log, Heights) is [var executed, var lastSealed, var incorrect, var unplanned]
+            ? new ChainHeights(executed.GetUInt64(), lastSealed.GetUInt64(), ReadHeight(incorrect),
+                ReadHeight(unplanned))
             : null,
     };
 
-    private static JsonElement[] Rows(JsonElement log, string name) =>
+    private static JsonElement[] ReadRows(JsonElement log, string name) =>
         log.TryGetProperty(name, out JsonElement rows) && rows.ValueKind == JsonValueKind.Array
             ? [.. rows.EnumerateArray()]
             : [];
 
-    private static DivergenceCase[] CasesOf(JsonElement log)
+    private static DivergenceCase[] ReadCases(JsonElement log)
     {
-        DivergenceCase[] cases = [.. Rows(log, Cases).Select(row => ReadCase([.. row.EnumerateArray()]))];
+        DivergenceCase[] cases = [.. ReadRows(log, Cases).Select(row => ReadCase([.. row.EnumerateArray()]))];
         // If `states` is present, it has one row for each case.
-        return Rows(log, States) is [_, ..] states ? [.. cases.Zip(states, WithState)] : cases;
+        return ReadRows(log, States) is [_, ..] states ? [.. cases.Zip(states, WithState)] : cases;
     }
 
     /// <summary>Adds the optional members <c>states</c>, <c>nextStarts</c> and <c>performance</c>.</summary>
-    private static JsonObject WithOptional(DivergenceLog divergenceLog, JsonObject log)
+    private static JsonObject AddOptionalMembers(DivergenceLog divergenceLog, JsonObject json)
     {
         if (divergenceLog.Cases.Any(nodeCase => nodeCase.Group is not null))
-            log[States] = new JsonArray([.. divergenceLog.Cases.Select(StateRow)]);
+            json[States] = new JsonArray([.. divergenceLog.Cases.Select(StateRow)]);
         if (divergenceLog.NextStarts.Count > 0)
-            log[NextStarts] = new JsonArray(
+            json[NextStarts] = new JsonArray(
                 [.. divergenceLog.NextStarts.Select(nodeCase => new JsonArray(CaseRow(nodeCase), StateRow(nodeCase)))]);
         if (divergenceLog.Performance is { } bins)
-            log[Performance] = new JsonArray([.. bins.SelectMany(bin => (JsonNode[])
-                [bin.Timed, bin.FinalityMicroseconds, bin.Finalized, bin.SealingLag, bin.LastTimed.Nanoseconds])]);
+            json[Performance] = new JsonArray([.. bins.SelectMany(bin => (JsonNode[])
+                [bin.TimedBlocks, bin.FinalityMicroseconds, bin.FinalizedBlocks, bin.SealingLagSum,
+                    bin.LastTimed.Nanoseconds])]);
         if (divergenceLog.Performance?.Any(bin => bin.Transactions != default) is true)
-            log[Transactions] =
-                new JsonArray([.. divergenceLog.Performance.SelectMany(bin => Numbers(bin.Transactions))]);
-        return log;
+            json[Transactions] =
+                new JsonArray([.. divergenceLog.Performance.SelectMany(bin => ToNumbers(bin.Transactions))]);
+        return json;
     }
 
-    private static JsonNode[] Numbers(TransactionBin bin) =>
+    private static JsonNode[] ToNumbers(TransactionBin bin) =>
         [bin.Submitted, bin.Finalized.Count, bin.Finalized.Microseconds, bin.Sealed.Count, bin.Sealed.Microseconds];
 
-    private static TransactionBin TransactionsIn(JsonElement log, int bin)
+    private static TransactionBin ReadTransactions(JsonElement log, int bin)
     {
         if (!log.TryGetProperty(Transactions, out JsonElement numbers)) return default;
         LatencySum SumAt(int index) => new(numbers[index].GetInt32(), numbers[index + 1].GetInt64());
@@ -129,26 +131,27 @@ internal static class DivergenceJson
     }
 
     private static DivergenceCase ReadCase(JsonElement[] row) => new(string.Intern(row[0].GetString()!),
-        (Role)row[1].GetByte(), (CaseKind)row[2].GetByte(), string.Intern(row[3].GetString()!), Time(row[4])!.Value)
+        (Role)row[1].GetByte(), (CaseKind)row[2].GetByte(), string.Intern(row[3].GetString()!), ReadTime(row[4])!.Value)
     {
         WasDiverged = row[5].GetByte() != 0,
-        ObservedAt = Time(row[6]),
-        EndedAt = Time(row[7]),
-        Exposure = row.Length > PlainRowLength && Time(row[8]) is { } from ? new Outage(from, Time(row[9])) : null,
+        ObservedAt = ReadTime(row[6]),
+        EndedAt = ReadTime(row[7]),
+        Exposure =
+            row.Length > PlainRowLength && ReadTime(row[8]) is { } from ? new Outage(from, ReadTime(row[9])) : null,
         Divergence = row.Length > PlainRowLength ? ReadDivergence(row) : null,
     };
 
     private static NodeDivergence? ReadDivergence(JsonElement[] row)
     {
-        if (Time(row[10]) is not { } at) return null;
+        if (ReadTime(row[10]) is not { } at) return null;
         return new NodeDivergence(at, row[11].GetUInt64())
         {
-            DetectedAt = Time(row[12]),
+            DetectedAt = ReadTime(row[12]),
             DetectedBy = (Detector)row[13].GetByte(),
-            RepairedAt = Time(row[14]),
-            Trigger = row[15..] is [var when, var blocks, var memory, var isByChance, var isOfNode, ..]
+            RepairedAt = ReadTime(row[14]),
+            Trigger = row[15..] is [var when, var blocks, var memory, var isByChance, var isNodeSpecific, ..]
                 ? new BugTrigger((ProcessAge)when.GetByte(), blocks.GetUInt64(), memory.GetUInt64(),
-                    ReadFlag(isByChance) is true, ReadFlag(isOfNode) is true)
+                    ReadFlag(isByChance) is true, ReadFlag(isNodeSpecific) is true)
                 : null,
         };
     }
@@ -157,27 +160,28 @@ internal static class DivergenceJson
     {
         JsonNode?[] row =
         [
-            nodeCase.StateHeight, Cell(nodeCase.Group?.IsImageNew), Cell(nodeCase.Group?.IsStateOld),
-            nodeCase.Idle?.From.Nanoseconds, nodeCase.Idle?.Until?.Nanoseconds, Cell(nodeCase.IsStuck),
+            nodeCase.StateHeight, ToDigit(nodeCase.Group?.IsImageNew), ToDigit(nodeCase.Group?.IsStateOld),
+            nodeCase.Idle?.From.Nanoseconds, nodeCase.Idle?.Until?.Nanoseconds, ToDigit(nodeCase.IsStuck),
         ];
         return new JsonArray(nodeCase.Idle is null ? row[..NeverIdleRowLength] : row);
 
-        static int? Cell(bool? flag) => flag switch { true => 1, false => 0, null => null };
+        static int? ToDigit(bool? flag) => flag switch { true => 1, false => 0, null => null };
     }
 
     private static DivergenceCase WithState(DivergenceCase nodeCase, JsonElement row) => nodeCase with
     {
-        StateHeight = Height(row[0]),
+        StateHeight = ReadHeight(row[0]),
         Group = ReadFlag(row[1]) is { } isImageNew ? new CaseGroup(isImageNew, ReadFlag(row[2])) : null,
-        Idle = row.GetArrayLength() > NeverIdleRowLength ? new Outage(Time(row[3])!.Value, Time(row[4])) : null,
+        Idle = row.GetArrayLength() > NeverIdleRowLength ? new Outage(ReadTime(row[3])!.Value, ReadTime(row[4])) : null,
         IsStuck = row.GetArrayLength() > NeverIdleRowLength && ReadFlag(row[5]) == true,
     };
 
     private static bool? ReadFlag(JsonElement value) =>
         value.ValueKind == JsonValueKind.Null ? null : value.GetByte() != 0;
 
-    private static ulong? Height(JsonElement value) => value.ValueKind == JsonValueKind.Null ? null : value.GetUInt64();
+    private static ulong? ReadHeight(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Null ? null : value.GetUInt64();
 
-    private static SimTime? Time(JsonElement value) =>
+    private static SimTime? ReadTime(JsonElement value) =>
         value.ValueKind == JsonValueKind.Null ? null : new SimTime(value.GetInt64());
 }

@@ -9,18 +9,18 @@ namespace FlowSim.Scenarios.Records;
 /// of its fields in order.</summary>
 internal static class FatesJson
 {
-    public static JsonArray Write(TransactionFates fates) => new(fates.Sealed, fates.UnderWay,
-        new JsonArray([.. fates.Losses.Select(Row)]), new JsonArray([.. fates.Endless.Select(Row)]));
+    public static JsonArray ToJson(TransactionFates fates) => new(fates.Sealed, fates.UnderWay,
+        new JsonArray([.. fates.Losses.Select(ToRow)]), new JsonArray([.. fates.EndlessLatencies.Select(ToRow)]));
 
     public static TransactionFates Read(JsonElement row) =>
         new(row[0].GetInt64(), row[1].GetInt64(), [.. row[2].EnumerateArray().Select(ReadLoss)])
         {
-            Endless = [.. row[3].EnumerateArray().Select(ReadLatency)],
+            EndlessLatencies = [.. row[3].EnumerateArray().Select(ReadLatency)],
         };
 
-    private static JsonArray Row(Loss loss) => new(loss.Reason.ToString(), loss.Count);
+    private static JsonArray ToRow(Loss loss) => new(loss.Reason.ToString(), loss.Count);
 
-    private static JsonArray Row(EndlessLatency latency) =>
+    private static JsonArray ToRow(EndlessLatency latency) =>
         new((int)latency.Kind, (int?)latency.Period, latency.Waits.Total, latency.Waits.Refused, latency.Waits.Lost);
 
     private static Loss ReadLoss(JsonElement row) =>

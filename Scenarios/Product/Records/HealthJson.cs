@@ -26,40 +26,44 @@ internal static class HealthJson
             (Incorrect, health is { HasIncorrectSeal: false, IncorrectSeals: null } ? null
                 : new JsonArray(health.HasIncorrectSeal, health.IncorrectSeals)),
             (Unverified, health.UnverifiedSeals == 0 ? null : health.UnverifiedSeals),
-            (Stalls, Rows(health.Stalls, Row)),
-            (ShortStalls, Rows(health.ShortStalls, Row)),
-            (Waits, Rows(health.Waits, wait => new JsonArray(wait.Stage.ToString(), wait.Kind.ToString(),
+            (Stalls, ToRows(health.Stalls, ToRow)),
+            (ShortStalls, ToRows(health.ShortStalls, ToRow)),
+            (Waits, ToRows(health.OperatorWaits, wait => new JsonArray(wait.Stage.ToString(), wait.Kind.ToString(),
                 wait.Effect.ToString(), wait.From.Nanoseconds, wait.Until.Nanoseconds))),
-            (Fallback, health.Fallback is { } time ? new JsonArray(time.Value, time.Censoring.ToString()) : null),
+            (Fallback, health.FallbackSeconds is { } time ? new JsonArray(time.Value, time.Censoring.ToString())
+                : null),
             (Unsealed, health.UnsealedShare),
             (Late, health.LateShare),
             (Crashes,
-                Rows(health.Crashes, crashes => new JsonArray(crashes.Node, crashes.Cause.ToString(), crashes.Count))),
+                ToRows(health.Crashes,
+                    crashes => new JsonArray(crashes.Node, crashes.Cause.ToString(), crashes.Count))),
             (Keyless, health.Keyless is { } keyless ? new JsonArray(keyless.Nodes, keyless.Participants) : null),
-            (KeylessNames, Rows(health.Keyless?.Each ?? [], node => new JsonArray(node.Name, node.Why.ToString()))),
-            (Nodes, health.Nodes is { } nodes ? new JsonArray([.. nodes.Select(Row)]) : null),
-            (Overloads, Rows(health.Overloads, LoadJson.ToJson)),
+            (KeylessNames,
+                ToRows(health.Keyless?.Members ?? [], node => new JsonArray(node.Name, node.Why.ToString()))),
+            (Nodes, health.NodeFates is { } nodes ? new JsonArray([.. nodes.Select(ToRow)]) : null),
+            (Overloads, ToRows(health.Overloads, LoadJson.ToJson)),
             (Load, health.Load is { } load ? LoadJson.ToJson(load) : null),
-            (Drops, health.Drops is not { } drops ? null
+            (Drops, health.PoolDrops is not { } drops ? null
                 : new JsonArray(drops.Submitted, drops.ByTransactionPools, drops.ByGuaranteePools)),
-            (Fates, health.Fates is { } fates ? FatesJson.Write(fates) : null),
+            (Fates, health.Fates is { } fates ? FatesJson.ToJson(fates) : null),
             (Longest, health.LongestWaits is { } waits ? new JsonArray(waits.Seconds, waits.Overdue) : null),
-            (WorstLoss, Row(health.WorstLoss)),
-            (WorstScripts, Row(health.WorstScripts)),
-            (Stuck, Rows(health.Stuck, name => name)),
-            (Behind, Rows(health.Behind, node => new JsonArray(node.Name, node.Blocks, node.IsWithRole))),
-            (Held, Rows(health.HeldRollouts,
-                rollout => new JsonArray(rollout.Image, rollout.Restarted, rollout.Planned, rollout.IsOver))),
+            (WorstLoss, ToRow(health.WorstTransactionLoss)),
+            (WorstScripts, ToRow(health.WorstScriptLoss)),
+            (Stuck, ToRows(health.StuckNodes, name => name)),
+            (Behind,
+                ToRows(health.LaggingNodes, node => new JsonArray(node.Name, node.Blocks, node.IsWholeRoleBehind))),
+            (Held, ToRows(health.HeldRollouts,
+                rollout => new JsonArray(rollout.Image, rollout.Restarted, rollout.Planned, rollout.IsPermanent))),
             (Drift, health.Drift),
             (Error, health.ScheduleError),
             (ErrorSeconds, health.ScheduleErrorSeconds),
             (Clocks, health.HasWrongClocks ? true : null),
-            (Awaited, Rows(health.Awaited, awaitedNode =>
+            (Awaited, ToRows(health.AwaitedNodes, awaitedNode =>
                 new JsonArray(awaitedNode.Node, awaitedNode.Since.Nanoseconds, awaitedNode.Cause.ToString(),
                     awaitedNode.Start.Nanoseconds))),
-            (Actions, Rows(health.UnsealedActions, at => at.Nanoseconds)),
+            (Actions, ToRows(health.UnsealedActions, at => at.Nanoseconds)),
             (Repairs,
-                Rows(health.Repairs, outage => new JsonArray(outage.From.Nanoseconds, outage.Until?.Nanoseconds))),
+                ToRows(health.Repairs, outage => new JsonArray(outage.From.Nanoseconds, outage.Until?.Nanoseconds))),
             (RealTime, health.RealTimeBlocks is not { } blocks ? null
                 : new JsonArray(blocks.From.Nanoseconds, blocks.Activation.Nanoseconds, blocks.Until.Nanoseconds)),
         ];
@@ -79,106 +83,109 @@ internal static class HealthJson
             IncorrectSeals =
                 Member(Incorrect)?[1] is { ValueKind: JsonValueKind.Number } count ? count.GetInt32() : null,
             UnverifiedSeals = Member(Unverified)?.GetInt32() ?? 0,
-            Stalls = List(Stalls, StallOf),
-            ShortStalls = List(ShortStalls, StallOf),
-            Waits = List(Waits, row => new OperatorWait(ParseEnum<StalledStage>(row[0]), ParseEnum<WaitKind>(row[1]),
-                ParseEnum<WaitEffect>(row[2]), Time(row[3]), Time(row[4]))),
-            Fallback = Member(Fallback) is { } time
+            Stalls = ReadList(Stalls, ReadStall),
+            ShortStalls = ReadList(ShortStalls, ReadStall),
+            OperatorWaits =
+                ReadList(Waits, row => new OperatorWait(ParseEnum<StalledStage>(row[0]), ParseEnum<WaitKind>(row[1]),
+                ParseEnum<WaitEffect>(row[2]), ReadTime(row[3]), ReadTime(row[4]))),
+            FallbackSeconds = Member(Fallback) is { } time
                 ? new CensoredValue(time[0].GetDouble(), ParseEnum<CensoringKind>(time[1])) : null,
             UnsealedShare = Member(Unsealed)?.GetDouble(),
             LateShare = Member(Late)?.GetDouble(),
-            Crashes = List(Crashes, row =>
+            Crashes = ReadList(Crashes, row =>
                 new NodeCrashes(string.Intern(row[0].GetString()!), ParseEnum<CrashCause>(row[1]), row[2].GetInt32())),
             Keyless = Member(Keyless) is not { } keyless ? null : new(keyless[0].GetInt32(), keyless[1].GetInt32())
             {
-                Each = List(KeylessNames, row => (string.Intern(row[0].GetString()!), ParseEnum<KeyLack>(row[1]))),
+                Members =
+                    ReadList(KeylessNames, row => (string.Intern(row[0].GetString()!), ParseEnum<KeyLack>(row[1]))),
             },
-            Nodes = Member(Nodes) is null ? null : List(Nodes, FateOf),
-            Overloads = List(Overloads, LoadJson.OverloadOf),
-            Load = Member(Load) is { } load ? LoadJson.CourseOf(load) : null,
-            Drops = List(Drops, json => json.GetInt64()) is [var all, var transactions, var guaranteed]
-                ? new PoolDrops(all, transactions, guaranteed)
+            NodeFates = Member(Nodes) is null ? null : ReadList(Nodes, ReadNodeFate),
+            Overloads = ReadList(Overloads, LoadJson.ReadOverload),
+            Load = Member(Load) is { } load ? LoadJson.ReadTimeline(load) : null,
+            PoolDrops = ReadList(Drops, json => json.GetInt64()) is [var submitted, var transactions, var guaranteed]
+                ? new PoolDrops(submitted, transactions, guaranteed)
                 : null,
             Fates = Member(Fates) is { } fates ? FatesJson.Read(fates) : null,
             LongestWaits = Member(Longest) is { } waits ? new(waits[0].GetDouble(), waits[1].GetInt64()) : null,
-            WorstLoss = WindowOf(Member(WorstLoss)),
-            WorstScripts = WindowOf(Member(WorstScripts)),
-            Stuck = List(Stuck, name => string.Intern(name.GetString()!)),
-            Behind = List(Behind, row =>
+            WorstTransactionLoss = ReadLossWindow(Member(WorstLoss)),
+            WorstScriptLoss = ReadLossWindow(Member(WorstScripts)),
+            StuckNodes = ReadList(Stuck, name => string.Intern(name.GetString()!)),
+            LaggingNodes = ReadList(Behind, row =>
                 new LaggingNode(string.Intern(row[0].GetString()!), row[1].GetInt64(), row[2].GetBoolean())),
-            HeldRollouts = List(Held, row => new HeldRollout(
+            HeldRollouts = ReadList(Held, row => new HeldRollout(
                 string.Intern(row[0].GetString()!), row[1].GetInt32(), row[2].GetInt32(), row[3].GetBoolean())),
             Drift = Member(Drift)?.GetDouble(),
             ScheduleError = Member(Error)?.GetDouble(),
             ScheduleErrorSeconds = Member(ErrorSeconds)?.GetDouble(),
             HasWrongClocks = Member(Clocks)?.GetBoolean() ?? false,
-            Awaited = List(Awaited, row =>
-                new AwaitedNode(row[0].GetInt32(), Time(row[1]), ParseEnum<StopCause>(row[2]), Time(row[3]))),
-            UnsealedActions = List(Actions, Time),
-            Repairs = List(Repairs, row => new Outage(Time(row[0]), OptionalTime(row[1]))),
-            RealTimeBlocks = List(RealTime, Time) is [var from, var at, var until] ? new(from, at, until) : null,
+            AwaitedNodes = ReadList(Awaited, row =>
+                new AwaitedNode(row[0].GetInt32(), ReadTime(row[1]), ParseEnum<StopCause>(row[2]), ReadTime(row[3]))),
+            UnsealedActions = ReadList(Actions, ReadTime),
+            Repairs = ReadList(Repairs, row => new Outage(ReadTime(row[0]), ReadOptionalTime(row[1]))),
+            RealTimeBlocks = ReadList(RealTime, ReadTime) is [var from, var activation, var until]
+                ? new(from, activation, until) : null,
         };
 
         JsonElement? Member(string name) => health.TryGetProperty(name, out JsonElement value) ? value : null;
 
-        T[] List<T>(string name, Func<JsonElement, T> read) =>
+        T[] ReadList<T>(string name, Func<JsonElement, T> read) =>
             Member(name) is { } rows ? [.. rows.EnumerateArray().Select(read)] : [];
     }
 
-    private static JsonArray? Rows<T>(IReadOnlyList<T> all, Func<T, JsonNode?> row) =>
-        all.Count == 0 ? null : new JsonArray([.. all.Select(row)]);
+    private static JsonArray? ToRows<T>(IReadOnlyList<T> items, Func<T, JsonNode?> row) =>
+        items.Count == 0 ? null : new JsonArray([.. items.Select(row)]);
 
     /// <summary>Four fields, and three more if the stall was planned.</summary>
-    private static JsonArray Row(Stall stall) => new(
+    private static JsonArray ToRow(Stall stall) => new(
     [
         stall.Stage.ToString(), stall.From!.Value.Nanoseconds, stall.Length.Nanoseconds, stall.IsOpen,
         .. stall.Planned is { } plan
-            ? (JsonNode?[])[plan.Kind.ToString(), plan.Wait.Nanoseconds, plan.Rest.Nanoseconds]
+            ? (JsonNode?[])[plan.Kind.ToString(), plan.Wait.Nanoseconds, plan.FixedPart.Nanoseconds]
             : [],
     ]);
 
     /// <summary>The share, followed by the period if it has one that has ended.</summary>
-    private static JsonArray? Row(LossWindow? worst) => worst switch
+    private static JsonArray? ToRow(LossWindow? worst) => worst switch
     {
         null => null,
         (var share, { From: var from, Until: { } until }) => new(share, from.Nanoseconds, until.Nanoseconds),
         { Share: var share } => new JsonArray((JsonNode)share),
     };
 
-    private static LossWindow? WindowOf(JsonElement? stored)
+    private static LossWindow? ReadLossWindow(JsonElement? stored)
     {
         if (stored is not { } row) return null;
         bool hasPeriod = row.GetArrayLength() != 1;
-        return new LossWindow(row[0].GetDouble(), hasPeriod ? new(Time(row[1]), Time(row[2])) : null);
+        return new LossWindow(row[0].GetDouble(), hasPeriod ? new(ReadTime(row[1]), ReadTime(row[2])) : null);
     }
 
-    private static Stall StallOf(JsonElement row) =>
-        new(ParseEnum<StalledStage>(row[0]), Time(row[1]), Duration(row[2]), row[3].GetBoolean())
+    private static Stall ReadStall(JsonElement row) =>
+        new(ParseEnum<StalledStage>(row[0]), ReadTime(row[1]), ReadDuration(row[2]), row[3].GetBoolean())
         {
             Planned = row.GetArrayLength() == 4 ? null
-                : new PauseBudget(ParseEnum<WaitKind>(row[4]), Duration(row[5]), Duration(row[6])),
+                : new PauseBudget(ParseEnum<WaitKind>(row[4]), ReadDuration(row[5]), ReadDuration(row[6])),
         };
 
-    private static JsonArray Row(NodeFate fate) => new(fate.Node, fate.Role.ToString(), fate.Kind.ToString(),
+    private static JsonArray ToRow(NodeFate fate) => new(fate.Node, fate.Role.ToString(), fate.Kind.ToString(),
         fate.Ending.ToString(), fate.BackAt?.Nanoseconds, fate.EndedAt?.Nanoseconds, fate.SwitchedAt?.Nanoseconds,
         fate.IsRandom);
 
-    private static NodeFate FateOf(JsonElement row) =>
+    private static NodeFate ReadNodeFate(JsonElement row) =>
         new(string.Intern(row[0].GetString()!), ParseEnum<Role>(row[1]), ParseEnum<FateKind>(row[2]),
             ParseEnum<FateEnding>(row[3]))
         {
-            BackAt = OptionalTime(row[4]),
-            EndedAt = OptionalTime(row[5]),
-            SwitchedAt = OptionalTime(row[6]),
+            BackAt = ReadOptionalTime(row[4]),
+            EndedAt = ReadOptionalTime(row[5]),
+            SwitchedAt = ReadOptionalTime(row[6]),
             IsRandom = row[7].GetBoolean(),
         };
 
-    private static SimTime? OptionalTime(JsonElement value) =>
-        value.ValueKind is JsonValueKind.Null ? null : Time(value);
+    private static SimTime? ReadOptionalTime(JsonElement value) =>
+        value.ValueKind is JsonValueKind.Null ? null : ReadTime(value);
 
-    private static SimTime Time(JsonElement value) => new(value.GetInt64());
+    private static SimTime ReadTime(JsonElement value) => new(value.GetInt64());
 
-    private static SimDuration Duration(JsonElement value) => new(value.GetInt64());
+    private static SimDuration ReadDuration(JsonElement value) => new(value.GetInt64());
 
     private static T ParseEnum<T>(JsonElement name)
         where T : struct, Enum => Enum.Parse<T>(name.GetString()!);

@@ -2,11 +2,11 @@ namespace FlowSim.Scenarios.Records;
 
 /// <summary>The stored plans of one build, under <c>.plans</c> in a results folder: one file per version of a scenario.
 /// With them, a later build can evaluate this build's cached runs. Shard files contain their own plans.</summary>
-/// <param name="results">The results folder.</param>
+/// <param name="resultsFolder">The results folder.</param>
 /// <param name="build">The hash of the build that simulates the runs.</param>
-internal sealed class PlanFiles(string results, string build)
+internal sealed class PlanFiles(string resultsFolder, string build)
 {
-    private readonly string folder = Path.Combine(results, ".plans");
+    private readonly string folder = Path.Combine(resultsFolder, ".plans");
 
     /// <summary>The files, the most recently simulated first.</summary>
     public string[] Paths => !Directory.Exists(folder) ? [] :
@@ -27,12 +27,12 @@ internal sealed class PlanFiles(string results, string build)
             string path = PathOf(plan);
             StoredPlan? stored = ReadIfIntact(path);
             // Add merges the plan into the stored one, and returns whether anything was new.
-            bool needsWriting = stored is null ? !StoredFormat.IsNewer(path, StoredPlan.Format) : stored.Add(plan);
+            bool needsWriting = stored is null ? !StoredFormat.IsNewer(path, StoredPlan.Format) : stored.Merge(plan);
             if (needsWriting)
             {
                 Directory.CreateDirectory(folder);
                 NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
-                NewFile.Replace(path, stream => stream.Write((stored ?? plan).Bytes()));
+                NewFile.Replace(path, stream => stream.Write((stored ?? plan).Serialize()));
             }
 
             RecordStore.MarkUsed(path);

@@ -68,7 +68,8 @@ internal sealed class RunJson
             Id = record.Id,
             Build = record.Build,
             Digest = record.Digest,
-            Checkpoints = [.. record.Checkpoints.Select(mark => new MarkJson(mark.View.Value, mark.Digest))],
+            Checkpoints =
+                [.. record.Checkpoints.Select(checkpoint => new MarkJson(checkpoint.View.Value, checkpoint.Digest))],
             EndedAt_ns = record.EndedAtNanoseconds,
             HighestView = record.HighestView,
             HaltedSince_ns = run.Halted?.Since.Nanoseconds,
@@ -79,55 +80,56 @@ internal sealed class RunJson
             SealingOutage_ns = run.Outages?.Sealing.Nanoseconds,
             Deliveries = record.Deliveries,
             Events = record.Events,
-            Metrics = Element(new JsonObject(run.Values.Select(value =>
+            Metrics = ToElement(new JsonObject(run.Values.Select(value =>
                 KeyValuePair.Create(value.Name, ConvertMetric(value)))))!.Value,
             Finality = FinalityJson.Of(run.Finality),
             Views = ViewsJson.Of(run.Views),
-            Starts = Element(UpgradeJson.ToJson(run.Starts)),
-            Upgrade = Element(UpgradeJson.ToJson(run.Upgrade)),
-            Divergence = Element(DivergenceJson.ToJson(run.Divergence)),
+            Starts = ToElement(UpgradeJson.ToJson(run.Starts)),
+            Upgrade = ToElement(UpgradeJson.ToJson(run.Upgrade)),
+            Divergence = ToElement(DivergenceJson.ToJson(run.Divergence)),
             Latency_ms = run.LatencyQuantiles.Count == 0 ? null : run.LatencyQuantiles,
-            Disruptions = Element(DisruptionJson.ToJson(run.Disruptions)),
-            Gossip = Element(GossipJson.ToJson(run)),
+            Disruptions = ToElement(DisruptionJson.ToJson(run.Disruptions)),
+            Gossip = ToElement(GossipJson.ToJson(run)),
             FinalizedBlocks = run.FinalizedBlocks,
             RuleAnswers = run.RuleAnswers,
-            Clamps = run.Clamps?.Numbers,
-            SaturatedMs = run.Saturation?.Numbers,
-            Budget = run.Budget?.Numbers,
+            Clamps = run.Clamps?.StoredNumbers,
+            SaturatedMs = run.Saturation?.StoredNumbers,
+            Budget = run.Budget?.StoredNumbers,
             Gaps = run.ChangeGaps?.Numbers,
-            Course = run.Course,
-            Health = Element(HealthJson.ToJson(run.Health)),
-            Change = Element(ChangeJson.ToJson(run.Change)),
-            Periods = Element(PeriodJson.ToJson(run.Periods, hasCurves: true)),
+            Course = run.PackedTimeline,
+            Health = ToElement(HealthJson.ToJson(run.Health)),
+            Change = ToElement(ChangeJson.ToJson(run.Change)),
+            Periods = ToElement(PeriodJson.ToJson(run.Periods, hasCurves: true)),
         };
     }
 
     /// <summary>Converts to a record labelled with the caller's key.</summary>
-    public RunRecord Record(RunKey key) => new(Id, Build, Digest,
-        [.. Checkpoints.Select(mark => new Checkpoint(new View(mark.View), mark.Digest))],
+    public RunRecord ToRecord(RunKey key) => new(Id, Build, Digest,
+        [.. Checkpoints.Select(checkpoint => new Checkpoint(new View(checkpoint.View), checkpoint.Digest))],
         EndedAt_ns, HighestView, Deliveries, Events,
-        new Measurement(key, [.. Metrics.EnumerateObject().Select(ConvertMetric)], Finality.Histogram(), Views.Series())
+        new Measurement(key, [.. Metrics.EnumerateObject().Select(ConvertMetric)], Finality.ToHistogram(),
+            Views.ToSeries())
         {
             Digest = Digest,
             Halted = HaltSince(HaltedSince_ns, AwaitedTimeout_ns),
             UnsealedSince = Time(UnsealedSince_ns),
             ForkedSince = Time(ForkedSince_ns),
             Outages = OutagesOf(FinalizationOutage_ns, SealingOutage_ns),
-            Starts = UpgradeJson.Starts(Starts),
-            Upgrade = UpgradeJson.Course(Upgrade, new SimTime(EndedAt_ns)),
-            Divergence = DivergenceJson.Log(Divergence),
+            Starts = UpgradeJson.ReadStarts(Starts),
+            Upgrade = UpgradeJson.ReadTimeline(Upgrade, new SimTime(EndedAt_ns)),
+            Divergence = DivergenceJson.Read(Divergence),
             LatencyQuantiles = Latency_ms ?? [],
             Disruptions = DisruptionJson.Read(Disruptions),
-            SplitMesh = GossipJson.Mesh(Gossip),
-            ExceededUplink = GossipJson.Uplink(Gossip),
-            Oversized = GossipJson.Message(Gossip),
+            SplitMesh = GossipJson.ReadSplitMesh(Gossip),
+            ExceededUplink = GossipJson.ReadExceededUplink(Gossip),
+            Oversized = GossipJson.ReadOversizedMessage(Gossip),
             FinalizedBlocks = FinalizedBlocks,
             RuleAnswers = RuleAnswers,
             Clamps = RuleClamps.Of(Clamps),
             Saturation = Saturation.Of(SaturatedMs),
             Budget = LatencyBudget.Of(Budget),
             ChangeGaps = ChangeGaps.Of(Gaps),
-            Course = Course,
+            PackedTimeline = Course,
             Change = ChangeJson.Read(Change),
             Periods = PeriodJson.Read(Periods),
             Health = HealthJson.Read(Health, new SimTime(EndedAt_ns)),
@@ -150,7 +152,7 @@ internal sealed class RunJson
     /// <summary>
     /// Converts a JsonNode, which is easier to build, to a JsonElement, which is much faster to read.
     /// </summary>
-    private static JsonElement? Element(JsonNode? node) =>
+    private static JsonElement? ToElement(JsonNode? node) =>
         node is null ? null : JsonSerializer.SerializeToElement(node, RecordJson.Default.JsonNode);
 
     private static JsonNode? ConvertMetric(MetricValue value) => value.Censoring == CensoringKind.None
@@ -177,7 +179,7 @@ internal sealed record FinalityJson(long Shortest_ns, long Longest_ns, long Over
         finality.Longest.Nanoseconds, finality.Overflow,
         [.. Enumerable.Range(0, finality.UsedBins).Select(finality.CountAt)]);
 
-    public DurationHistogram Histogram() => DurationHistogram.Of(
+    public DurationHistogram ToHistogram() => DurationHistogram.Of(
         PerMillisecond, Overflow, new SimDuration(Shortest_ns), new SimDuration(Longest_ns));
 }
 
@@ -226,7 +228,7 @@ internal sealed record ViewsJson(
         List<T> Column<T>(Func<ViewRow, T> selector) => [.. views.Rows.Select(selector)];
     }
 
-    public ViewSeries Series()
+    public ViewSeries ToSeries()
     {
         var rows = new ViewRow[View.Count];
         for (int i = 0; i < rows.Length; i++)

@@ -20,18 +20,19 @@ internal sealed class RunRecorder(string id, RunSpec spec, ulong warmupViews)
     /// <summary>Simulates and measures the run.</summary>
     /// <param name="key">The run's label; not stored in the record.</param>
     /// <param name="checksInvariants">Whether invariants are checked.</param>
-    /// <param name="probes">Additional probes.</param>
+    /// <param name="extraProbes">Additional probes.</param>
     /// <param name="hooks">Injection points, such as the event queue.</param>
     public RunRecord Simulate(
-        RunKey key, bool checksInvariants, IReadOnlyList<IProbe> probes, TestHooks hooks, CancellationToken cancel)
+        RunKey key, bool checksInvariants, IReadOnlyList<IProbe> extraProbes, TestHooks hooks, CancellationToken cancel)
     {
         var observer = new RunObserver(key, spec, warmupViews) { Cancel = cancel };
         IReadOnlyList<IProbe> oracles = checksInvariants ? OracleCatalogue.All(spec) : [];
         try
         {
-            return CreateRecord(id, Simulation.Run(spec, [observer, .. oracles, .. probes], hooks, cancel), observer);
+            return CreateRecord(id, Simulation.Run(spec, [observer, .. oracles, .. extraProbes], hooks, cancel),
+                observer);
         }
-        catch (InvariantViolation violation) when (IsResult(violation, observer))
+        catch (InvariantViolation violation) when (IsExpectedOutcome(violation, observer))
         {
             violation.IsResult = true;
             throw;
@@ -40,7 +41,7 @@ internal sealed class RunRecorder(string id, RunSpec spec, ulong warmupViews)
 
     /// <summary>Whether a violation is a legitimate result and no bug in FlowSim: more nodes were faulty than the
     /// protocol tolerates, and no unrelated exception caused it.</summary>
-    public static bool IsResult(InvariantViolation violation, RunObserver observer) =>
+    public static bool IsExpectedOutcome(InvariantViolation violation, RunObserver observer) =>
         (violation.InnerException is null or ByzantineThresholdExceededException) && !observer.ToleratesFaults;
 
     public static RunRecord CreateRecord(string id, RunResult result, RunObserver observer) => new(

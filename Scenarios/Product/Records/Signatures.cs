@@ -13,7 +13,7 @@ internal static class Signatures
     private const int EndBytes = 32 * 1024;
 
     /// <summary>Files that FlowSim names by a hash or a date. They are its own even if they are damaged.</summary>
-    private const string StoredPath = """
+    private const string DataFilePath = """
         / (?: \.(?:names|plans) / [0-9a-f]+-[0-9a-f]+ \. (?:names|plan)
             | nights / [\d-]{10} \.baseline
             | history / (?: \.lock | [\d-]{10} \.json (?:\.damaged~*)? )
@@ -99,50 +99,52 @@ internal static class Signatures
     }
 
     /// <summary>Whether a path is that of a file which FlowSim names by a hash or a date.</summary>
-    public static bool IsStored(string path) =>
-        Regex.IsMatch(path.Replace('\\', '/'), StoredPath, RegexOptions.IgnorePatternWhitespace);
+    public static bool IsDataFile(string path) =>
+        Regex.IsMatch(path.Replace('\\', '/'), DataFilePath, RegexOptions.IgnorePatternWhitespace);
 
     private static bool IsOwn(FileInfo file)
     {
         if (file.LinkTarget is not null) return false;
-        if (!file.Exists || file.Length == 0 || IsStored(file.FullName)) return true;
-        string ends = ReadEnds(file);
+        if (!file.Exists || file.Length == 0 || IsDataFile(file.FullName)) return true;
+        string headAndTail = ReadHeadAndTail(file);
         // Text below a report's footer is the user's.
-        if (file.Extension is ".md" && Regex.IsMatch(ends, Footer + @"\s*\S")) return false;
+        if (file.Extension is ".md" && Regex.IsMatch(headAndTail, Footer + @"\s*\S")) return false;
         return Patterns.GetValueOrDefault(file.Extension, []).Append(EvidenceReport)
-            .Any(pattern => Regex.IsMatch(ends, pattern)) || IsRecognizedByNeighbour(file, ends);
+            .Any(pattern => Regex.IsMatch(headAndTail, pattern)) || IsRecognizedByNeighbour(file, headAndTail);
     }
 
     /// <summary>Whether a file without a signature has the content and the neighbour that FlowSim gives it.</summary>
-    private static bool IsRecognizedByNeighbour(FileInfo file, string ends) => file.Name switch
+    private static bool IsRecognizedByNeighbour(FileInfo file, string headAndTail) => file.Name switch
     {
         // A copy of the user's scenario file, in the user's encoding.
         "accepted.yaml" => file.Directory!.EnumerateDirectories().Any(folder => folder.Name is "nights" or "history")
             && File.ReadAllText(file.FullName).Contains("scenarios"),
         // An early release's runbook names neither FlowSim nor its build, unless it was simulated.
-        "brief.md" or "brief-draft.md" => Regex.IsMatch(ends, @"\A# (Up|Down)grade to \S+( on .* UTC)?\n\n")
+        "brief.md" or "brief-draft.md" => Regex.IsMatch(headAndTail, @"\A# (Up|Down)grade to \S+( on .* UTC)?\n\n")
             && ExistsAndIsOwn(Path.ChangeExtension(file.FullName, ".html")),
         // A bundle has a search's proposals without their heading.
         var name when name.EndsWith("-proposals.yaml", StringComparison.Ordinal) =>
-            ends.Contains("scenarios") && ExistsAndIsOwn($"{file.FullName[..^"proposals.yaml".Length]}search.txt"),
+            headAndTail.Contains("scenarios")
+                && ExistsAndIsOwn($"{file.FullName[..^"proposals.yaml".Length]}search.txt"),
         // Up to 0.12.0, 'fit' wrote the profiles of its scenario files without a heading.
         var name when Regex.IsMatch(name, @"-fit(-check)?-profile\.yaml\z") =>
-            Regex.IsMatch(ends, "(?m)^profile: ") && ExistsAndIsOwn($"{file.FullName[..^"-profile.yaml".Length]}.yaml"),
+            Regex.IsMatch(headAndTail, "(?m)^profile: ")
+                && ExistsAndIsOwn($"{file.FullName[..^"-profile.yaml".Length]}.yaml"),
         _ => false,
     };
 
     private static bool ExistsAndIsOwn(string path) => File.Exists(path) && IsOwn(path);
 
-    private static string ReadEnds(FileInfo file)
+    private static string ReadHeadAndTail(FileInfo file)
     {
         using FileStream stream = new(file.FullName, FileMode.Open, FileAccess.Read,
             FileShare.ReadWrite | FileShare.Delete);
-        byte[] ends = new byte[Math.Min(stream.Length, 2 * EndBytes)];
-        int head = Math.Min(ends.Length, EndBytes);
-        stream.ReadExactly(ends.AsSpan(0, head));
-        stream.Seek(head - ends.Length, SeekOrigin.End);
-        stream.ReadExactly(ends.AsSpan(head));
+        byte[] headAndTail = new byte[Math.Min(stream.Length, 2 * EndBytes)];
+        int head = Math.Min(headAndTail.Length, EndBytes);
+        stream.ReadExactly(headAndTail.AsSpan(0, head));
+        stream.Seek(head - headAndTail.Length, SeekOrigin.End);
+        stream.ReadExactly(headAndTail.AsSpan(head));
         // Git may have converted the line endings of committed results.
-        return Encoding.Latin1.GetString(ends).Replace("\r\n", "\n");
+        return Encoding.Latin1.GetString(headAndTail).Replace("\r\n", "\n");
     }
 }

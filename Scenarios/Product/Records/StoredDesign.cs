@@ -35,8 +35,8 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
                 Period.Of(PlannedWindow.Compute([.. runs, .. variants.SelectMany(Plan.OnePerSet)])),
             ],
             Activation: scenario.StudyActivation?.Nanoseconds,
-            Compression: scenario.Compression is { } time
-                ? new Clock(time.Factor, time.ShortensDowntimes, time.ExceedsRule) : null,
+            Compression: scenario.Compression is { } compression
+                ? new Clock(compression.Factor, compression.ShortensDowntimes, compression.ExceedsRule) : null,
             Assumptions: [.. scenario.StudyAssumptions],
             Strata: scenario.Strata is { } strata ? Sample.Of(strata) : null);
     }
@@ -49,20 +49,20 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
     }
 
     /// <summary>Replaces this build's decisions with the stored ones.</summary>
-    public Scenario Over(Scenario scenario) => scenario with
+    public Scenario ApplyTo(Scenario scenario) => scenario with
     {
         Seeds = Seeds ?? scenario.Seeds,
         HasBareSeed = Seeds is null && scenario.HasBareSeed,
         DivergenceWindow = Window?.Read(),
-        StoredWindows = Derived is [var period, var joint] ? (period.Read(), joint.Read()) : null,
+        StoredWindows = Derived is [var ownWindow, var sharedWindow] ? (ownWindow.Read(), sharedWindow.Read()) : null,
         StudyActivation = Activation is { } at ? new SimTime(at) : null,
-        Compression = Compression is var (factor, shortens, exceeds)
+        Compression = Compression is var (factor, shortensDowntimes, exceedsRule)
             ? new TimeCompression(factor)
             {
-                ShortensDowntimes = shortens,
+                ShortensDowntimes = shortensDowntimes,
                 ShortensLateness = scenario.Compression?.ShortensLateness is true,
                 RealDowntime = scenario.Compression?.RealDowntime,
-                ExceedsRule = exceeds,
+                ExceedsRule = exceedsRule,
                 KeepsBiasedValues = OldPlanning.MeasuresUnderCompression,
             }
             : null,
@@ -126,14 +126,15 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
                 let seeds = SeedsIn(entry.Stratum, entry.LostNodes)
                 select new Part(entry.Stratum!.Value, entry.LostNodes, schedules, seeds);
             return new(strata.Cause.Event, strata.Cause.Role, strata.Probability, strata.Screening?.Strategy,
-                [.. strata.Screening?.WithoutGain ?? []], [.. strata.Ordinary.Order()], [.. parts]);
+                [.. strata.Screening?.WithoutGain ?? []], [.. strata.UnscreenedSeeds.Order()], [.. parts]);
 
             ulong[] SeedsIn(Stratum? stratum, NodeRange? lostNodes) => [.. strata.BySeed.Keys.Order()
                 .Where(seed => strata.Find(seed) == stratum && strata.LostNodes.GetValueOrDefault(seed) == lostNodes)];
         }
 
         /// <summary>Whether both have the same seeds with the same weights.</summary>
-        public bool IsLike(Sample other) => Probability.Equals(other.Probability) && Parts.Length == other.Parts.Length
+        public bool HasSameSeedsAndWeights(Sample other) => Probability.Equals(other.Probability)
+            && Parts.Length == other.Parts.Length
             && Parts.Zip(other.Parts).All(pair =>
                 pair.First.Schedules == pair.Second.Schedules && pair.First.Seeds.SequenceEqual(pair.Second.Seeds));
 
@@ -143,15 +144,16 @@ internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window,
             WrittenRareCause cause = new(scenario.NodesAt, Event, Role, SeedsWithout: null);
             SeedStrata strata =
                 new(cause, Probability, seeds.ToDictionary(entry => entry.Seed, seed => seed.Part.Stratum));
-            int all = Parts.Sum(part => part.Schedules);
+            int totalSchedules = Parts.Sum(part => part.Schedules);
             // Only strata by the predicted number of diverged or stuck nodes have a screening.
-            if (!cause.IsOrderings) return strata;
+            if (!cause.IsUnsafeOrderings) return strata;
             return strata with
             {
-                Screening = new OrderingScreening(Strategy, all,
-                    [.. Parts.Select(part => ScreenedStratum.Of(part.LostNodes!, part.Schedules, all))], WithoutGain),
+                Screening = new OrderingScreening(Strategy, totalSchedules,
+                    [.. Parts.Select(part => ScreenedStratum.Of(part.LostNodes!, part.Schedules, totalSchedules))],
+                    WithoutGain),
                 LostNodes = seeds.ToDictionary(entry => entry.Seed, seed => seed.Part.LostNodes!),
-                Ordinary = Ordinary.ToHashSet(),
+                UnscreenedSeeds = Ordinary.ToHashSet(),
             };
         }
     }

@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Records;
 /// <remarks>Only the format's name is read, because a newer format may also have another checksum.</remarks>
 internal static partial class StoredFormat
 {
-    public const string Newer = "written by a newer version of FlowSim";
+    public const string NewerMessage = "written by a newer version of FlowSim";
 
     private const int HeadBytes = 256;
 
@@ -32,12 +32,12 @@ internal static partial class StoredFormat
     public static bool IsNewer(byte[] bytes, params string[] formats)
     {
         string head = Encoding.ASCII.GetString(bytes, 0, int.Min(bytes.Length, HeadBytes));
-        if (Parts(head) is not { } found) return false;
+        if (FindFormat(head) is not { } found) return false;
         return formats.Any(format =>
-            Parts(format) is { } known && known.Name == found.Name && found.Version > known.Version);
+            FindFormat(format) is { } known && known.Name == found.Name && found.Version > known.Version);
     }
 
-    private static (string Name, int Version)? Parts(string text) => Name().Match(text) is { Success: true } format
+    private static (string Name, int Version)? FindFormat(string text) => Name().Match(text) is { Success: true } format
         ? (format.Groups["name"].Value, int.Parse(format.Groups["version"].Value, CultureInfo.InvariantCulture))
         : null;
 

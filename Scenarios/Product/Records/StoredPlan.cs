@@ -14,7 +14,7 @@ namespace FlowSim.Scenarios.Records;
 /// <param name="Name">The scenario's name in its file.</param>
 /// <param name="Files">The scenario file, what was read of the files that it references, and its profile.</param>
 /// <param name="Designs">The planner's decisions for the base case and each variant, by name.</param>
-/// <param name="Runs">Each run's <see cref="RunId.Short"/>, seed, variant and set, separated by spaces.</param>
+/// <param name="Runs">Each run's <see cref="RunId.First128Bits"/>, seed, variant and set, separated by spaces.</param>
 /// <param name="IsSearch">Whether the sets are the proposals of a <c>tune</c> search.</param>
 /// <param name="Release">The release that planned the files, and whose defaults they therefore have.</param>
 internal sealed partial record StoredPlan(string Key, string Name, PackedFiles Files,
@@ -35,7 +35,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         PackedFiles files = Pack(file, name);
         return new StoredPlan(KeyOf(file, name, files), name, files,
             VariantsOf(file, name).ToDictionary(scenario => scenario.Name, scenario => StoredDesign.Of(file, scenario)),
-            runs.Select(run => FormattableString.Invariant($"{RunId.Short(run.Id):x32} {run.Key.Seed} ")
+            runs.Select(run => FormattableString.Invariant($"{RunId.First128Bits(run.Id):x32} {run.Key.Seed} ")
                     + $"{Uri.EscapeDataString(run.Key.Scenario)} {Uri.EscapeDataString(run.Key.Set)}")
                 .ToHashSet(), isSearch, StoredReading.Release);
     }
@@ -43,16 +43,16 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     /// <summary>The <see cref="Key"/> of a scenario's plan.</summary>
     public static string KeyOf(ScenarioFile file, string name) => KeyOf(file, name, Pack(file, name));
 
-    /// <summary>Parses what <see cref="Bytes"/> wrote.</summary>
+    /// <summary>Parses what <see cref="Serialize"/> wrote.</summary>
     /// <exception cref="InvalidDataException">The bytes are damaged or of a newer format.</exception>
     public static StoredPlan Read(byte[] bytes)
     {
-        if (StoredFormat.IsNewer(bytes, Format)) throw new InvalidDataException(StoredFormat.Newer);
+        if (StoredFormat.IsNewer(bytes, Format)) throw new InvalidDataException(StoredFormat.NewerMessage);
         try
         {
             // Git and file transfers may change or add line endings.
-            if (Encoding.ASCII.GetString(bytes).TrimEnd().Split(' ', 3) is [var format, var check, var json]
-                && check == Hash(Encoding.ASCII.GetBytes(json)) && PlanMigration.Migrate(format, json) is { } text
+            if (Encoding.ASCII.GetString(bytes).TrimEnd().Split(' ', 3) is [var format, var checksum, var json]
+                && checksum == Hash(Encoding.ASCII.GetBytes(json)) && PlanMigration.Migrate(format, json) is { } text
                 && JsonSerializer.Deserialize(text, PlanJson.Default.StoredPlan) is { } plan) return plan;
         }
         catch (JsonException)
@@ -64,7 +64,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     }
 
     /// <summary>One line: the format, a checksum and JSON.</summary>
-    public byte[] Bytes()
+    public byte[] Serialize()
     {
         byte[] json = JsonSerializer.SerializeToUtf8Bytes(this, PlanJson.Default.StoredPlan);
         return [.. Encoding.ASCII.GetBytes($"{Format} {Hash(json)} "), .. json, (byte)'\n'];
@@ -72,7 +72,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
 
     /// <summary>Adds the runs, variants and seeds of another part of this plan.</summary>
     /// <returns>Whether anything was new.</returns>
-    public bool Add(StoredPlan part)
+    public bool Merge(StoredPlan part)
     {
         bool isNew = !Runs.IsSupersetOf(part.Runs);
         Runs.UnionWith(part.Runs);
@@ -92,9 +92,10 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     {
         foreach (string run in Runs)
         {
-            if (run.Split(' ') is [var id, var number, var variant, var set]
-                && ulong.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed))
-                yield return (RunId.Short(id), new(Uri.UnescapeDataString(variant), Uri.UnescapeDataString(set), seed));
+            if (run.Split(' ') is [var id, var seedText, var variant, var set]
+                && ulong.TryParse(seedText, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed))
+                yield return (RunId.First128Bits(id),
+                    new(Uri.UnescapeDataString(variant), Uri.UnescapeDataString(set), seed));
         }
     }
 
@@ -102,7 +103,7 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     /// parts of referenced files that it reads.</summary>
     public bool Matches(ScenarioFile file)
     {
-        if (TextOf(file.Files.Root, Name) != TextOf(SourceFiles.Unpack(Files).Root, Name)) return false;
+        if (ScenarioTextOf(file.Files.Root, Name) != ScenarioTextOf(SourceFiles.Unpack(Files).Root, Name)) return false;
         return file.Files.Pack().Included.All(pair => !Files.Included.TryGetValue(pair.Key, out byte[]? stored)
             || stored.SequenceEqual(pair.Value) || stored.SequenceEqual(file.Files.Excerpt(pair.Key, Name)));
     }
@@ -110,11 +111,11 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     /// <summary>The scenario with its conditions and challenges, as it was planned.</summary>
     public ScenarioFile Load()
     {
-        var file = ScenarioFile.ParseUnscreened(SourceFiles.Unpack(Files), [], only: Name);
+        var file = ScenarioFile.ParseUnscreened(SourceFiles.Unpack(Files), [], onlyScenario: Name);
         return file with
         {
             Scenarios = [.. file.Scenarios.Select(
-                scenario => Designs.GetValueOrDefault(scenario.Name)?.Over(scenario) ?? scenario)],
+                scenario => Designs.GetValueOrDefault(scenario.Name)?.ApplyTo(scenario) ?? scenario)],
         };
     }
 
@@ -124,8 +125,8 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     private static PackedFiles Pack(ScenarioFile file, string name)
     {
         SortedDictionary<string, byte[]> included = new(StringComparer.Ordinal);
-        foreach (string mention in file.Files.Pack().Included.Keys)
-            included.Add(mention, file.Files.Excerpt(mention, name));
+        foreach (string reference in file.Files.Pack().Included.Keys)
+            included.Add(reference, file.Files.Excerpt(reference, name));
         string profile = VariantsOf(file, name)[0].Profile;
         if (Profile.BuiltIn.Contains(profile))
             included.TryAdd(profile, InputFile.BuiltIn("Profiles", $"{profile}.yaml").Bytes);
@@ -138,13 +139,14 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         string[] inputs =
         [
             Build.ProgramHash, files.Name, FormattableString.Invariant($"{variants[0].Format}"),
-            TextOf(file.Files.Root, name), .. files.Included.Values.Select(bytes => Hash(bytes)),
-            .. OwnRules.In(variants).Select(rule => rule.Code),
+            ScenarioTextOf(file.Files.Root, name), .. files.Included.Values.Select(bytes => Hash(bytes)),
+            .. OwnRules.UsedByScenarios(variants).Select(rule => rule.Code),
         ];
         return Hash(Encoding.UTF8.GetBytes(string.Join('\n', inputs)));
     }
 
-    private static string TextOf(InputFile file, string name) => BlockText.Format(LoneScenario.Read(file, name));
+    private static string ScenarioTextOf(InputFile file, string name) =>
+        BlockText.Format(LoneScenario.Read(file, name));
 
     private static string Hash(ReadOnlySpan<byte> bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes))[..16];
 

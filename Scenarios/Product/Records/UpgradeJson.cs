@@ -10,13 +10,13 @@ internal static class UpgradeJson
     private const string Changes = "changes";
 
     public static JsonArray? ToJson(IReadOnlyList<ProcessStart> starts) =>
-        starts.Count == 0 ? null : new JsonArray([.. starts.Select(Row)]);
+        starts.Count == 0 ? null : new JsonArray([.. starts.Select(ToRow)]);
 
-    public static IReadOnlyList<ProcessStart> Starts(JsonElement? rows) => rows is not { } json ? []
+    public static IReadOnlyList<ProcessStart> ReadStarts(JsonElement? rows) => rows is not { } json ? []
         : [.. json.EnumerateArray().Select(row => ReadStart([.. row.EnumerateArray()]))];
 
     /// <summary>Encodes a process start, without exposure and divergence columns if it had neither.</summary>
-    private static JsonArray Row(ProcessStart start)
+    private static JsonArray ToRow(ProcessStart start)
     {
         JsonNode?[] row =
         [
@@ -25,13 +25,13 @@ internal static class UpgradeJson
             /* 9 */ (int?)start.EndedBy, Real(start.WorksSinceSeconds),
         ];
         // A start is manifest if its process diverged.
-        if (start is { IsExposed: false, IsManifest: false, Wrong.Count: 0 }) return new JsonArray(row);
+        if (start is { IsExposed: false, HasDiverged: false, IncorrectBlocks.Count: 0 }) return new JsonArray(row);
         return new JsonArray(
         [
             .. row,
-            /* 11 */ start.ExposedBlocks, start.ExposedChunks, Real(start.ManifestChance), start.ManifestHeight,
-            /* 15 */ Real(start.ManifestAtSeconds), start.Heirs, Real(start.RepairedAtSeconds),
-            /* 18 */ new JsonArray([.. start.Wrong.SelectMany(wrong => (JsonNode?[])
+            /* 11 */ start.ExposedBlocks, start.ExposedChunks, Real(start.DivergenceChance), start.DivergenceHeight,
+            /* 15 */ Real(start.DivergedAtSeconds), start.InheritedResults, Real(start.RepairedAtSeconds),
+            /* 18 */ new JsonArray([.. start.IncorrectBlocks.SelectMany(wrong => (JsonNode?[])
                 [wrong.First, wrong.Last, Real(wrong.FromSeconds), Real(wrong.UntilSeconds)])]),
             /* 19 */ new JsonArray([.. start.Detections.SelectMany(detection => (JsonNode?[])
                 [detection.Node, (int)detection.By, Real(detection.AtSeconds)])]),
@@ -54,12 +54,12 @@ internal static class UpgradeJson
         {
             ExposedBlocks = (long)Real(row[11]),
             ExposedChunks = (long)Real(row[12]),
-            ManifestChance = Real(row[13]),
-            ManifestHeight = (ulong?)OptionalInteger(row[14]),
-            ManifestAtSeconds = Real(row[15]),
-            Heirs = (long)Real(row[16]),
+            DivergenceChance = Real(row[13]),
+            DivergenceHeight = (ulong?)OptionalInteger(row[14]),
+            DivergedAtSeconds = Real(row[15]),
+            InheritedResults = (long)Real(row[16]),
             RepairedAtSeconds = Real(row[17]),
-            Wrong = [.. row[18].EnumerateArray().Chunk(4).Select(wrong =>
+            IncorrectBlocks = [.. row[18].EnumerateArray().Chunk(4).Select(wrong =>
                 new WrongBlocks((ulong)Real(wrong[0]), (ulong)Real(wrong[1]), Real(wrong[2]), Real(wrong[3])))],
             Detections = [.. row[19].EnumerateArray().Chunk(3).Select(detection =>
                 new Detection((Detector)Real(detection[1]), detection[0].GetString()!, Real(detection[2])))],
@@ -71,33 +71,33 @@ internal static class UpgradeJson
     {
         if (timeline is null) return null;
         JsonObject json = new() { [Changes] = new JsonArray([.. timeline.Changes.Select(ChangeRow)]) };
-        foreach (StageTimeline layer in timeline.Layers)
-            json.Add(layer.Name, new JsonArray(Times(layer.Standstills), Times(layer.Outages)));
+        foreach (StageTimeline stage in timeline.Stages)
+            json.Add(stage.Name, new JsonArray(ToTimePairs(stage.Stalls), ToTimePairs(stage.DegradedPeriods)));
         return json;
     }
 
     /// <param name="end">When the run ended.</param>
-    public static UpgradeTimeline? Course(JsonElement? course, SimTime end)
+    public static UpgradeTimeline? ReadTimeline(JsonElement? stored, SimTime end)
     {
-        if (course is not { } json) return null;
+        if (stored is not { } json) return null;
         return new UpgradeTimeline(end, [.. json.GetProperty(Changes).EnumerateArray().Select(ReadChange)],
             [.. json.EnumerateObject().Where(member => !member.NameEquals(Changes)).Select(ReadStage)]);
     }
 
     private static JsonArray ChangeRow(RuleChange change) => new(change.Image, change.Height,
-        change.AnnouncedAt?.Nanoseconds, change.SealedAt?.Nanoseconds, change.PassedAt?.Nanoseconds);
+        change.AnnouncedAt?.Nanoseconds, change.SealedAt?.Nanoseconds, change.ActivatedAt?.Nanoseconds);
 
     private static RuleChange ReadChange(JsonElement row) =>
-        new(row[0].GetString()!, (ulong?)OptionalInteger(row[1]), Time(row[2]), Time(row[3]), Time(row[4]));
+        new(row[0].GetString()!, (ulong?)OptionalInteger(row[1]), ReadTime(row[2]), ReadTime(row[3]), ReadTime(row[4]));
 
     private static StageTimeline ReadStage(JsonProperty stage) =>
-        new(stage.Name, Outages(stage.Value[0]), Outages(stage.Value[1]));
+        new(stage.Name, ReadOutages(stage.Value[0]), ReadOutages(stage.Value[1]));
 
-    private static JsonArray Times(IReadOnlyList<Outage> outages) => new([.. outages.SelectMany(outage =>
+    private static JsonArray ToTimePairs(IReadOnlyList<Outage> outages) => new([.. outages.SelectMany(outage =>
         (JsonNode?[])[outage.From.Nanoseconds, outage.Until?.Nanoseconds])]);
 
-    private static IReadOnlyList<Outage> Outages(JsonElement times) =>
-        [.. times.EnumerateArray().Chunk(2).Select(pair => new Outage(Time(pair[0])!.Value, Time(pair[1])))];
+    private static IReadOnlyList<Outage> ReadOutages(JsonElement times) =>
+        [.. times.EnumerateArray().Chunk(2).Select(pair => new Outage(ReadTime(pair[0])!.Value, ReadTime(pair[1])))];
 
     private static double? Real(double value) => RunJson.Real(value);
 
@@ -106,5 +106,5 @@ internal static class UpgradeJson
     private static long? OptionalInteger(JsonElement value) =>
         value.ValueKind == JsonValueKind.Null ? null : value.GetInt64();
 
-    private static SimTime? Time(JsonElement value) => RunJson.Time(OptionalInteger(value));
+    private static SimTime? ReadTime(JsonElement value) => RunJson.Time(OptionalInteger(value));
 }

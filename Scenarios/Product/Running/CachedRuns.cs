@@ -16,18 +16,18 @@ internal sealed class CachedRuns(RecordStore store, RunOptions options, Progress
     public RunRecord? Find(PlannedRun run) => store.Find(run);
 
     public void Simulate(
-        ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel)
+        ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> onFinished, CancellationToken cancel)
     {
-        ParallelRunner execution = new(store, file, options.Workers, options.IsFresh,
+        ParallelRunner runner = new(store, file, options.Workers, options.IsFresh,
             options.ChecksInvariants, options.Engine)
         {
             AfterEachRun = AfterEachRun,
         };
-        execution.Run(runs, result =>
+        runner.Run(runs, result =>
         {
-            finished(result);
-            progress?.Finished(result);
-        }, share => progress?.Within(share), cancel);
-        WorkerCpu += execution.WorkerCpu;
+            onFinished(result);
+            progress?.CountFinished(result);
+        }, fractionOfRun => progress?.SetRunFraction(fractionOfRun), cancel);
+        WorkerCpu += runner.WorkerCpu;
     }
 }

@@ -20,12 +20,12 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
 
     /// <summary>A logical clock that orders the uses of entries, for eviction.</summary>
     private long useCount;
-    private int simulated;
+    private int simulatedCount;
 
     public RecordStore? Store => store;
 
     /// <summary>The number of runs simulated so far.</summary>
-    public int Simulated => simulated;
+    public int SimulatedCount => simulatedCount;
 
     public RunRecord? Find(PlannedRun run)
     {
@@ -41,24 +41,24 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
         entries.TryAdd(run.Id, MarkUsed(new Entry([], failure)));
 
     /// <summary>Copies a run's record to the store.</summary>
-    public void Cache(PlannedRun run)
+    public void CopyToStore(PlannedRun run)
     {
         if (entries.GetValueOrDefault(run.Id) is { Failure: null } entry) store?.Publish(run.Id, entry.Bytes);
     }
 
     public void Simulate(
-        ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, CancellationToken cancel)
+        ScenarioFile file, IReadOnlyList<PlannedRun> runs, Action<FinishedRun> onFinished, CancellationToken cancel)
     {
         Evict();
         // Simulate a run only once if several parameter sets share it.
-        IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id)];
+        IGrouping<string, PlannedRun>[] runsById = [.. runs.GroupBy(run => run.Id)];
         // Each array element is one thread's slot, which needs no state. A task returns whether its slot stays usable.
-        WorkerPool.Share(new int[threads], distinct.Length, (_, i, stop) =>
+        WorkerPool.Distribute(new int[threads], runsById.Length, (_, i, taskCancel) =>
         {
-            PlannedRun first = distinct[i].First();
+            PlannedRun first = runsById[i].First();
             bool isCached = entries.ContainsKey(first.Id) || store?.Find(first) is not null;
-            Failure? failure = isCached ? FailureOf(first) : Simulate(first, stop);
-            foreach (PlannedRun run in distinct[i]) finished(new FinishedRun(run, Deliveries: 0, failure, isCached));
+            Failure? failure = isCached ? FailureOf(first) : Simulate(first, taskCancel);
+            foreach (PlannedRun run in runsById[i]) onFinished(new FinishedRun(run, Deliveries: 0, failure, isCached));
             return true;
         }, cancel);
     }
@@ -77,10 +77,10 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
     private Failure? Simulate(PlannedRun run, CancellationToken cancel)
     {
         // Do what a worker process would: the reply has the serialized record or the failure.
-        var reply = Reply.Of(new RunWork([run], run.ChecksInvariants), RunWork.Piece(run), cancel);
+        var reply = Reply.Of(new RunWork([run], run.ChecksInvariants), RunWork.EncodeTask(run), cancel);
         // A failure in a user's rule is an input error, which ends the command.
-        reply.Failure?.ThrowIfOfRule(run.Name);
-        Interlocked.Increment(ref simulated);
+        reply.Failure?.ThrowIfUserRuleFailed(run.Name);
+        Interlocked.Increment(ref simulatedCount);
         // Do not cache a transient failure, such as running out of memory: a retry may succeed.
         if (reply.Failure is not { IsLost: true })
             entries[run.Id] = MarkUsed(new Entry(Encoding.ASCII.GetBytes(reply.Result + "\n"), reply.Failure));

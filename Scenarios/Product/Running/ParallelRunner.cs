@@ -21,7 +21,7 @@ internal sealed record FinishedRun(PlannedRun Run, long Deliveries, Failure? Fai
         new Failure(stored.Line, stored.Digest, Details: "", IsResult: !stored.IsInternalError), IsReused: true);
 
     /// <summary>A failed run for each of the given runs that has a stored violation instead of a record.</summary>
-    internal static IEnumerable<FinishedRun> Violations(IEnumerable<PlannedRun> runs, RecordStore store) =>
+    internal static IEnumerable<FinishedRun> FromStoredViolations(IEnumerable<PlannedRun> runs, RecordStore store) =>
         from run in runs
         let stored = store.FindViolation(run)
         where stored is not null
@@ -47,7 +47,7 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
     /// </summary>
     private const double ProfilingPaysOffSeconds = 60;
 
-    private readonly bool isRepeated = engine != QueueKind.Wheel;
+    private readonly bool isCrossChecked = engine != QueueKind.Wheel;
 
     /// <summary>The CPU time that the worker processes spent on runs.</summary>
     public TimeSpan WorkerCpu { get; private set; }
@@ -58,30 +58,30 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
     /// <summary>Simulates each uncached run once, even if it is listed several times. A cancelled run stores nothing.
     /// </summary>
     /// <param name="runs">The runs, in order.</param>
-    /// <param name="finished">Called for every run, serially, in order of completion.</param>
+    /// <param name="onFinished">Called for every run, serially, in order of completion.</param>
     /// <param name="onProgress">Receives the completed fraction of this process's current run.</param>
     /// <param name="cancel">Cancels the simulation; finished runs stay cached.</param>
     /// <exception cref="OperationCanceledException">Cancelled before the last run was done.</exception>
     /// <exception cref="System.IO.IOException">A record could not be written.</exception>
-    public void Run(IReadOnlyList<PlannedRun> runs, Action<FinishedRun> finished, Action<double> onProgress,
+    public void Run(IReadOnlyList<PlannedRun> runs, Action<FinishedRun> onFinished, Action<double> onProgress,
         CancellationToken cancel)
     {
-        SavedSearch.Note(runs);
-        IGrouping<string, PlannedRun>[] distinct = [.. runs.GroupBy(run => run.Id)];
+        SavedSearch.MarkUsed(runs);
+        IGrouping<string, PlannedRun>[] runsById = [.. runs.GroupBy(run => run.Id)];
         PlannedRun[] toSimulate =
-            [.. distinct.Where(run => isFresh || isRepeated || !store.Has(run.Key)).Select(run => run.First())];
+            [.. runsById.Where(run => isFresh || isCrossChecked || !store.Has(run.Key)).Select(run => run.First())];
         object gate = new();
-        WorkOrder order = RunWork.Order(file, checksInvariants) with { IsLong = IsLong(toSimulate, workers) };
+        WorkOrder order = RunWork.CreateOrder(file, checksInvariants) with { IsLong = IsLong(toSimulate, workers) };
         RunWork localWork = new(runs, checksInvariants, onProgress);
         using WorkerPool pool = new(order, localWork, Math.Clamp(toSimulate.Length, 1, workers));
-        pool.Share(distinct.Length, (slot, i, stop) =>
+        pool.Distribute(runsById.Length, (slot, i, stop) =>
         {
-            FinishedRun done = Finish(distinct[i].First(), slot, stop);
+            FinishedRun done = LoadOrSimulate(runsById[i].First(), slot, stop);
             lock (gate)
             {
-                finished(done);
-                foreach (PlannedRun same in distinct[i].Skip(1))
-                    finished(done with { Run = same, Deliveries = 0, IsReused = true });
+                onFinished(done);
+                foreach (PlannedRun duplicate in runsById[i].Skip(1))
+                    onFinished(done with { Run = duplicate, Deliveries = 0, IsReused = true });
             }
 
             AfterEachRun?.Invoke();
@@ -96,38 +96,39 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
     internal static bool IsLong(IEnumerable<PlannedRun> runs, int workers) =>
         LikelyTime.Seconds(runs) > ProfilingPaysOffSeconds * workers;
 
-    private FinishedRun Finish(PlannedRun run, WorkSlot slot, CancellationToken cancel)
+    private FinishedRun LoadOrSimulate(PlannedRun run, WorkSlot slot, CancellationToken cancel)
     {
         // Records from shards were validated when their files were read.
-        if (!isFresh && !isRepeated && store.IsPacked(run.Id))
+        if (!isFresh && !isCrossChecked && store.IsPacked(run.Id))
             return new FinishedRun(run, Deliveries: 0, Failure: null, IsReused: true);
         RunRecord? cached = isFresh ? null : store.Find(run);
-        (byte[]? fresh, Failure? failure) = cached is null ? Simulate(run, QueueKind.Wheel, slot, cancel)
+        (byte[]? wheelRecord, Failure? failure) = cached is null ? Simulate(run, QueueKind.Wheel, slot, cancel)
             : (null, null);
-        if (fresh is not null) failure = Publish(run, fresh, cancel);
+        if (wheelRecord is not null) failure = Publish(run, wheelRecord, cancel);
         byte[]? repeated = null;
-        if (isRepeated && failure is null)
+        if (isCrossChecked && failure is null)
         {
             (repeated, failure) = Simulate(run, engine, slot, cancel);
             if (repeated is not null)
             {
-                RunRecord[] both = [cached ?? RecordText.Read(fresh!, run.Key), RecordText.Read(repeated, run.Key)];
+                RunRecord[] both =
+                    [cached ?? RecordText.Read(wheelRecord!, run.Key), RecordText.Read(repeated, run.Key)];
                 failure = QueueDifference.Between(run, both[0], both[1]);
-                if (failure is not null) UnrepeatableRules.Check(run, both, cancel);
+                if (failure is not null) UnrepeatableRules.ThrowIfCause(run, both, cancel);
             }
         }
 
-        return new FinishedRun(run, DeliveriesIn(fresh) + DeliveriesIn(repeated), failure,
-            IsReused: cached is not null && !isRepeated);
+        return new FinishedRun(run, DeliveriesIn(wheelRecord) + DeliveriesIn(repeated), failure,
+            IsReused: cached is not null && !isCrossChecked);
     }
 
     /// <summary>Returns the serialized record, or the failure.</summary>
     private static (byte[]? Record, Failure? Failure) Simulate(
         PlannedRun run, QueueKind queue, WorkSlot slot, CancellationToken cancel)
     {
-        Reply reply = slot.Do(RunWork.Piece(run, queue), run.Name, cancel);
+        Reply reply = slot.Do(RunWork.EncodeTask(run, queue), run.Name, cancel);
         // A failure in a user's rule is an input error, which ends the command.
-        reply.Failure?.ThrowIfOfRule(run.Name);
+        reply.Failure?.ThrowIfUserRuleFailed(run.Name);
         return (reply.Result is { } text ? Encoding.ASCII.GetBytes(text + "\n") : null, reply.Failure);
     }
 
@@ -140,7 +141,7 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
         }
         catch (InvariantViolation conflict)
         {
-            UnrepeatableRules.Check(run, [store.Find(run), RecordText.Read(record, run.Key)], cancel);
+            UnrepeatableRules.ThrowIfCause(run, [store.Find(run), RecordText.Read(record, run.Key)], cancel);
             return Failure.Of(conflict);
         }
     }
@@ -152,25 +153,29 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
 internal static class QueueDifference
 {
     /// <summary>Describes the first difference between two records of one run; null if they agree.</summary>
-    /// <param name="fresh">The record from the timing wheel.</param>
+    /// <param name="wheelRecord">The record from the timing wheel.</param>
     /// <param name="repeated">The record from the other queue.</param>
-    public static Failure? Between(PlannedRun run, RunRecord fresh, RunRecord repeated)
+    public static Failure? Between(PlannedRun run, RunRecord wheelRecord, RunRecord repeated)
     {
-        if (fresh.Digest == repeated.Digest
-            && fresh.Checkpoints.SequenceEqual(repeated.Checkpoints))
+        if (wheelRecord.Digest == repeated.Digest
+            && wheelRecord.Checkpoints.SequenceEqual(repeated.Checkpoints))
         {
-            string[] differing = [.. fresh.Measurement.Values.Except(repeated.Measurement.Values)
-                .Concat(repeated.Measurement.Values.Except(fresh.Measurement.Values)).Select(value => value.Name)];
+            string[] differing = [.. wheelRecord.Measurement.Values.Except(repeated.Measurement.Values)
+                .Concat(repeated.Measurement.Values.Except(wheelRecord.Measurement.Values))
+                .Select(value => value.Name)];
             return differing.Length == 0 ? null : new Failure(
                 $"the engines differ: {run.Name}: {differing[0]} is not the same, although the digests are",
                 Digest: null, Details: "");
         }
 
-        int same = fresh.Checkpoints.Zip(repeated.Checkpoints).TakeWhile(pair => pair.First == pair.Second).Count();
-        string where = same < fresh.Checkpoints.Count
-            ? FormattableString.Invariant($"first at the checkpoint of view {fresh.Checkpoints[same].View.Value}")
+        int matchingCheckpoints =
+            wheelRecord.Checkpoints.Zip(repeated.Checkpoints).TakeWhile(pair => pair.First == pair.Second).Count();
+        string where = matchingCheckpoints < wheelRecord.Checkpoints.Count
+            ? FormattableString
+                .Invariant($"first at the checkpoint of view {wheelRecord.Checkpoints[matchingCheckpoints].View.Value}")
             : "after the last checkpoint";
-        return new Failure($"the engines differ: {run.Name}: {where}; the digest is {fresh.Digest} on the wheel and "
+        return new Failure(
+            $"the engines differ: {run.Name}: {where}; the digest is {wheelRecord.Digest} on the wheel and "
             + $"{repeated.Digest} on the other engine", Digest: null, Details: "");
     }
 }
@@ -196,9 +201,9 @@ internal sealed partial class RunWork(
     private ScenarioFile? File { get; init; }
 
     /// <summary>Packs the scenario file into a work order from which workers plan its runs.</summary>
-    public static WorkOrder Order(ScenarioFile file, bool checksInvariants) =>
+    public static WorkOrder CreateOrder(ScenarioFile file, bool checksInvariants) =>
         WorkOrder.Of(Kind, JsonSerializer.Serialize(
-            new Source(file.Files.Pack(), file.Others, checksInvariants),
+            new Source(file.Files.Pack(), file.ExtraVariants, checksInvariants),
             RunsJson.Default.Source));
 
     /// <summary>Reconstructs the work from a work order.</summary>
@@ -210,7 +215,7 @@ internal sealed partial class RunWork(
     }
 
     /// <summary>Encodes a run and its event queue as a task: "ID ENGINE SEED SCENARIO SET".</summary>
-    public static string Piece(PlannedRun run, QueueKind engine = QueueKind.Wheel) =>
+    public static string EncodeTask(PlannedRun run, QueueKind engine = QueueKind.Wheel) =>
         FormattableString.Invariant($"{run.Id} {engine} {run.Spec.Seed} ")
         + $"{Uri.EscapeDataString(run.Scenario.Name)} {Uri.EscapeDataString(run.Set.Name)}";
 
@@ -221,20 +226,21 @@ internal sealed partial class RunWork(
             ? PlanRun(File, id, new RunKey(Uri.UnescapeDataString(scenario), Uri.UnescapeDataString(set),
                 ulong.Parse(seed, CultureInfo.InvariantCulture)))
             : byId[words[0]];
-        IProbe[] probes = onProgress is null ? [] : [new RunShare(run, onProgress)];
+        IProbe[] probes = onProgress is null ? [] : [new RunProgressProbe(run, onProgress)];
         QueueKind engine = Enum.Parse<QueueKind>(words[1]);
-        RunRecord record = RecorderOf(run).Simulate(run.Key, checksInvariants, probes, TestHooks.On(engine), cancel);
+        RunRecord record =
+            RecorderOf(run).Simulate(run.Key, checksInvariants, probes, TestHooks.WithQueue(engine), cancel);
         return Encoding.ASCII.GetString(RecordText.Write(record)).TrimEnd();
     }
 
     /// <summary>Simulates and measures one run.</summary>
-    /// <param name="others">Additional trace probes.</param>
+    /// <param name="extraProbes">Additional trace probes.</param>
     /// <param name="hooks">Injection points, such as the event queue.</param>
     /// <exception cref="InvariantViolation">An internal error, or more faulty nodes than the protocol tolerates.
     /// </exception>
     public static RunRecord Simulate(
-        PlannedRun run, IReadOnlyList<IProbe> others, TestHooks hooks, CancellationToken cancel) =>
-        RecorderOf(run).Simulate(run.Key, checksInvariants: false, others, hooks, cancel);
+        PlannedRun run, IReadOnlyList<IProbe> extraProbes, TestHooks hooks, CancellationToken cancel) =>
+        RecorderOf(run).Simulate(run.Key, checksInvariants: false, extraProbes, hooks, cancel);
 
     private static RunRecorder RecorderOf(PlannedRun run) => new(run.Id, run.Spec, run.Scenario.WarmupViews);
 
@@ -242,7 +248,7 @@ internal sealed partial class RunWork(
     {
         Scenario scenario = file.Scenarios.First(candidate => candidate.Name == key.Scenario);
         ParameterSet set = scenario.Sets.First(parameterSet => parameterSet.Name == key.Set);
-        PlannedRun run = Plan.BySeed(scenario, set, checksInvariants)(key.Seed);
+        PlannedRun run = Plan.CreatePlannerForSet(scenario, set, checksInvariants)(key.Seed);
         // A control, which is the run without its faults, has the same key but another id.
         if (run.Id != id) run = Controls.Derive(run);
         return run.Id == id
@@ -260,20 +266,20 @@ internal sealed partial class RunWork(
 
 /// <summary>Reports progress at every 1 % of a run's planned simulated time.</summary>
 /// <param name="report">Receives the completed fraction; the last 1 % may take longer than planned.</param>
-internal sealed class RunShare(PlannedRun run, Action<double> report) : IProbe
+internal sealed class RunProgressProbe(PlannedRun run, Action<double> report) : IProbe
 {
     private const int Steps = 100;
 
-    private readonly long step =
+    private readonly long stepNanoseconds =
         Math.Max(1, (run.End - SimTime.Zero).Nanoseconds / Steps);
 
-    private SimTime next;
+    private SimTime nextReportAt;
 
     public void On(in TraceEvent entry)
     {
-        if (entry.At < next) return;
-        long reached = (entry.At - SimTime.Zero).Nanoseconds / step;
-        next = SimTime.Zero + new SimDuration((reached + 1) * step);
+        if (entry.At < nextReportAt) return;
+        long reached = (entry.At - SimTime.Zero).Nanoseconds / stepNanoseconds;
+        nextReportAt = SimTime.Zero + new SimDuration((reached + 1) * stepNanoseconds);
         if (reached is > 0 and < Steps) report((double)reached / Steps);
     }
 }

@@ -37,24 +37,24 @@ internal sealed record SavedSearch(
     public IReadOnlyList<PlannedRun> Runs => field ??= Plan.Of(Proposals);
 
     /// <summary>The name of the scenario file with a search's proposals.</summary>
-    public static string ProposalsOf(Scenario scenario) => $"{scenario.Name}-proposals.yaml";
+    public static string ProposalsFileName(Scenario scenario) => $"{scenario.Name}-proposals.yaml";
 
-    private static string FileOf(Scenario scenario) => $"{scenario.Name}-search.txt";
+    private static string SearchFileName(Scenario scenario) => $"{scenario.Name}-search.txt";
 
     /// <summary>Checks, before searching, that FlowSim may write the search's files and the reports on its
     /// proposals.</summary>
     public static void Reserve(ResultsFolder folder, string scenarioFile, Scenario scenario)
     {
         string[] reports = [.. ResultsFolder.FilesIn([scenario], ReportFiles.NamesOf(ReportingCommands.Run))];
-        folder.Reserve(scenarioFile, [ProposalsOf(scenario), FileOf(scenario), .. reports]);
-        folder.Reserve(System.IO.Path.Combine(folder.FolderOf(scenarioFile), ProposalsOf(scenario)), reports);
+        folder.Reserve(scenarioFile, [ProposalsFileName(scenario), SearchFileName(scenario), .. reports]);
+        folder.Reserve(System.IO.Path.Combine(folder.FolderOf(scenarioFile), ProposalsFileName(scenario)), reports);
     }
 
     /// <summary>Performs a search and, if it finishes, saves which runs it used.</summary>
     /// <param name="file">The user's file.</param>
     /// <param name="error">Receives write errors.</param>
     /// <param name="search">Searches, writes the proposals and the report, and returns the exit code.</param>
-    public static int Record(
+    public static int RunAndSave(
         RunOptions options, ScenarioFile file, Scenario scenario, TextWriter error, Func<int> search)
     {
         HashSet<string> ids = UsedRunIds.Value = new HashSet<string>();
@@ -72,33 +72,34 @@ internal sealed record SavedSearch(
         if (code > ExitCode.ExpectationMissed) return code;
         ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
         string page = $"{folder.FolderOf(options.File)}.html";
-        string? key = PageBlock.In(File.Exists(page) ? File.ReadAllText(page) : "")
+        string? key = PageBlock.ExtractFrom(File.Exists(page) ? File.ReadAllText(page) : "")
             .FirstOrDefault(block => block.Scenario == scenario.Name)?.Key;
         string[] lines = [FormatHeader(file, scenario), key ?? "-", .. ids.Order(StringComparer.Ordinal)];
-        folder.Write(options.File, FileOf(scenario),
+        folder.Write(options.File, SearchFileName(scenario),
             stream => stream.Write(Encoding.ASCII.GetBytes(string.Join('\n', lines) + "\n")));
         return folder.HasFailed ? ExitCode.InputOutputFailure : code;
     }
 
     /// <summary>Records that the current <c>tune</c> search, if any, used these runs.</summary>
-    public static void Note(IEnumerable<PlannedRun> runs) => UsedRunIds.Value?.UnionWith(runs.Select(run => run.Id));
+    public static void MarkUsed(IEnumerable<PlannedRun> runs) =>
+        UsedRunIds.Value?.UnionWith(runs.Select(run => run.Id));
 
     /// <summary>The scenarios of a file that have a <c>tune</c> section, excluding their model variants.</summary>
-    public static IEnumerable<Scenario> Scenarios(ScenarioFile file) =>
+    public static IEnumerable<Scenario> ScenariosWithSearch(ScenarioFile file) =>
         file.Scenarios.Where(scenario => scenario is { Tune: not null, Variant: null });
 
     /// <summary>The saved <c>tune</c> search for the current scenario text and build; null if there is none.</summary>
-    public static SavedSearch? Find(string results, ScenarioFile file, Scenario scenario)
+    public static SavedSearch? Find(string resultsFolder, ScenarioFile file, Scenario scenario)
     {
-        if (scenario.Tune is null || ResultsFolder.Find(results, file.Name) is not { } folder) return null;
-        string path = System.IO.Path.Combine(folder, FileOf(scenario));
-        if (!File.Exists(path) || File.ReadAllLines(path) is not [var head, var key, .. var ids]
-            || head != FormatHeader(file, scenario)
+        if (scenario.Tune is null || ResultsFolder.Find(resultsFolder, file.Name) is not { } folder) return null;
+        string path = System.IO.Path.Combine(folder, SearchFileName(scenario));
+        if (!File.Exists(path) || File.ReadAllLines(path) is not [var header, var key, .. var ids]
+            || header != FormatHeader(file, scenario)
             || !ids.All(StoredFile.IsHash)) return null;
         try
         {
             return new SavedSearch(scenario.Name, path, key, ids,
-                ScenarioFile.Load(System.IO.Path.Combine(folder, ProposalsOf(scenario))));
+                ScenarioFile.Load(System.IO.Path.Combine(folder, ProposalsFileName(scenario))));
         }
         catch (ScenarioException)
         {
@@ -108,25 +109,26 @@ internal sealed record SavedSearch(
     }
 
     /// <summary>The message that a scenario has no cached <c>tune</c> search, with the command to run one.</summary>
-    public static string Missing(string results, ScenarioFile file, Scenario scenario) =>
+    public static string DescribeMissing(string resultsFolder, ScenarioFile file, Scenario scenario) =>
         $"{scenario.Name}: no 'tune' search is cached for this scenario and build, so only the sets in the file are "
         + $"included. To search: {CommandHint.Executable} run {Quote.Argument(file.Name)}"
-        + CommandHint.Options(new Selection(scenario.Name, Set: null, Seed: null) { Seeds = file.SeedCount }, results);
+        + CommandHint.Options(new Selection(scenario.Name, Set: null, Seed: null) { Seeds = file.SeedCount },
+            resultsFolder);
 
     /// <summary>Loads the cached runs of the proposed and original parameter sets.</summary>
-    public ScenarioRuns In(RecordStore store) =>
+    public ScenarioRuns LoadRuns(RecordStore store) =>
         // The proposals file has one scenario, followed by its variants.
         ScenarioRuns.LoadWithVariants(Proposals.Scenarios[0], Proposals.Scenarios.Skip(1), Runs, store.Find,
-            [.. FinishedRun.Violations(Runs, store)], requested: null);
+            [.. FinishedRun.FromStoredViolations(Runs, store)], requested: null);
 
     /// <summary>The file's first line: format and input hash. The hash ignores comments and other scenarios.</summary>
     private static string FormatHeader(ScenarioFile file, Scenario scenario)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         hash.AppendData(Encoding.UTF8.GetBytes(Build.ProgramHash
-            + BlockText.Format(SeedChoice.WrittenOut(file, LoneScenario.Read(file.Files.Root, scenario.Name)))));
-        foreach (string mention in file.Files.Pack().Included.Keys.Order(StringComparer.Ordinal))
-            hash.AppendData(file.Files.Excerpt(mention, scenario.NameInFile));
+            + BlockText.Format(SeedChoice.WithSeedsWritten(file, LoneScenario.Read(file.Files.Root, scenario.Name)))));
+        foreach (string reference in file.Files.Pack().Included.Keys.Order(StringComparer.Ordinal))
+            hash.AppendData(file.Files.Excerpt(reference, scenario.NameInFile));
         return $"{Format} {Convert.ToHexStringLower(hash.GetHashAndReset())}";
     }
 }

@@ -8,23 +8,24 @@ namespace FlowSim.Scenarios.Running;
 /// <remarks>Evaluation uses every cached run in a scenario's plan. A scenario therefore also waits for shared runs that
 /// only another scenario requested; otherwise its result would depend on worker timing.</remarks>
 /// <param name="plan">All runs of the file.</param>
-/// <param name="due">The runs that the batch will simulate or find in the cache.</param>
+/// <param name="runsToSimulate">The runs that the batch will simulate or find in the cache.</param>
 internal sealed class ScenarioQueue(
-    IEnumerable<Scenario> scenarios, IReadOnlyList<PlannedRun> plan, IEnumerable<PlannedRun> due)
+    IEnumerable<Scenario> scenarios, IReadOnlyList<PlannedRun> plan, IEnumerable<PlannedRun> runsToSimulate)
 {
     private readonly Lock gate = new();
     private readonly Queue<Scenario> waiting = new(scenarios);
 
-    private readonly ILookup<string, string> ids = plan.ToLookup(run => run.Scenario.NameInFile, run => run.Id);
+    private readonly ILookup<string, string> runIdsByScenario =
+        plan.ToLookup(run => run.Scenario.NameInFile, run => run.Id);
 
     /// <summary>The number of unfinished runs per run id.</summary>
-    private readonly Dictionary<string, int> unfinished = new(due.CountBy(run => run.Id));
+    private readonly Dictionary<string, int> unfinished = new(runsToSimulate.CountBy(run => run.Id));
 
     /// <summary>The run ids that the first waiting scenario may still need.</summary>
-    private Queue<string>? awaited;
+    private Queue<string>? awaitedRunIds;
 
     /// <summary>Whether some thread is evaluating a scenario; only one may at a time.</summary>
-    private bool isServing;
+    private bool isEvaluating;
 
     public void MarkFinished(PlannedRun run)
     {
@@ -38,9 +39,10 @@ internal sealed class ScenarioQueue(
     /// Evaluates completed scenarios while other runs are in progress. If another thread is already evaluating, returns
     /// at once and leaves the newly completed scenarios to that thread.
     /// </summary>
-    public void Serve(Action<Scenario> evaluate)
+    public void EvaluateCompleted(Action<Scenario> evaluate)
     {
-        for (Scenario? next = Take(isCallerServing: false); next is not null; next = Take(isCallerServing: true))
+        for (Scenario? next = TakeCompleted(isCallerEvaluating: false); next is not null; next =
+            TakeCompleted(isCallerEvaluating: true))
             evaluate(next);
     }
 
@@ -49,17 +51,17 @@ internal sealed class ScenarioQueue(
 
     /// <summary>The first waiting scenario, if its runs have finished. Null once all runs have, as the rest is then
     /// left to <see cref="Remaining"/>.</summary>
-    private Scenario? Take(bool isCallerServing)
+    private Scenario? TakeCompleted(bool isCallerEvaluating)
     {
         lock (gate)
         {
-            if (isServing && !isCallerServing) return null;
-            isServing = false;
+            if (isEvaluating && !isCallerEvaluating) return null;
+            isEvaluating = false;
             if (unfinished.Count == 0 || !waiting.TryPeek(out Scenario? first)) return null;
-            awaited ??= new Queue<string>(ids[first.NameInFile]);
-            while (awaited.TryPeek(out string? id) && !unfinished.ContainsKey(id)) awaited.Dequeue();
-            if (awaited.Count > 0) return null;
-            (awaited, isServing) = (null, true);
+            awaitedRunIds ??= new Queue<string>(runIdsByScenario[first.NameInFile]);
+            while (awaitedRunIds.TryPeek(out string? id) && !unfinished.ContainsKey(id)) awaitedRunIds.Dequeue();
+            if (awaitedRunIds.Count > 0) return null;
+            (awaitedRunIds, isEvaluating) = (null, true);
             return waiting.Dequeue();
         }
     }

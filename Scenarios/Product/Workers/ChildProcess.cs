@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Workers;
 /// <summary>Starts FlowSim child processes.</summary>
 internal static class ChildProcess
 {
-    private const string Host = "dotnet";
+    private const string DotnetCommand = "dotnet";
 
     /// <summary>Starts this executable as a child with the same environment and redirected streams.</summary>
     /// <remarks>
@@ -14,29 +14,31 @@ internal static class ChildProcess
     /// process or FlowSim is used as a library. A program with custom rules starts another instance of itself.
     /// </remarks>
     /// <param name="isProfiled">Whether to enable profile-guided optimization, unless the environment sets it.</param>
-    public static Process Start(IReadOnlyList<string> words, bool isProfiled)
+    public static Process Start(IReadOnlyList<string> arguments, bool isProfiled)
     {
-        if (RuleRegistry.Host is { } host) return Start(host, words, isProfiled);
-        bool isItself = !IsHosted && Build.IsRunning;
+        if (RuleRegistry.Host is { } host) return Start(host, arguments, isProfiled);
+        bool isOwnExecutable = !IsRunByDotnet && Build.IsFlowSimExecutable;
         string program =
-            isItself ? Environment.ProcessPath! : Path.Combine(AppContext.BaseDirectory, $"{Build.Executable}.dll");
-        return Start(program, words, isProfiled);
+            isOwnExecutable ? Environment.ProcessPath!
+                : Path.Combine(AppContext.BaseDirectory, $"{Build.Executable}.dll");
+        return Start(program, arguments, isProfiled);
     }
 
-    private static bool IsHosted => Path.GetFileNameWithoutExtension(Environment.ProcessPath!) is Host;
+    private static bool IsRunByDotnet => Path.GetFileNameWithoutExtension(Environment.ProcessPath!) is DotnetCommand;
 
     /// <summary>Starts any FlowSim build.</summary>
     /// <param name="program">The executable or DLL.</param>
-    public static Process Start(string program, IReadOnlyList<string> words, bool isProfiled = false)
+    public static Process Start(string program, IReadOnlyList<string> arguments, bool isProfiled = false)
     {
-        if (Path.GetExtension(program) is not ".dll") return Process.Start(Prepare(program, words, isProfiled))!;
-        string dotnet = IsHosted ? Environment.ProcessPath! : Host;
-        return Process.Start(Prepare(dotnet, ["exec", program, .. words], isProfiled))!;
+        if (Path.GetExtension(program) is not ".dll")
+            return Process.Start(CreateStartInfo(program, arguments, isProfiled))!;
+        string dotnet = IsRunByDotnet ? Environment.ProcessPath! : DotnetCommand;
+        return Process.Start(CreateStartInfo(dotnet, ["exec", program, .. arguments], isProfiled))!;
     }
 
-    internal static ProcessStartInfo Prepare(string path, IReadOnlyList<string> words, bool isProfiled)
+    internal static ProcessStartInfo CreateStartInfo(string path, IReadOnlyList<string> arguments, bool isProfiled)
     {
-        ProcessStartInfo start = new(path, words)
+        ProcessStartInfo start = new(path, arguments)
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

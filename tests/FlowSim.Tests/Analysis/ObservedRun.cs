@@ -116,7 +116,7 @@ internal sealed class ObservedRun
         if (blocks.TryGetValue(view * 10 + salt, out Block? known)) return known;
         var root = Block.Root(default);
         var qc = QuorumCertificate.Trusted(root.View, root.Id);
-        return blocks[view * 10 + salt] = Block.On(new View(view), root, qc, new NodeId(0), salt);
+        return blocks[view * 10 + salt] = Block.ChildOf(new View(view), root, qc, new NodeId(0), salt);
     }
 
     private static SimTime At(double seconds) => new((long)System.Math.Round(seconds * 1e9));

@@ -14,7 +14,8 @@ public sealed class RecordSourceTests
 
     private static readonly string[] Hashed =
     [
-        .. SourceHashes.Listed(SourceHashes.OfRecords).Select(line => line.Split(' ', 2)[1].Replace('\\', '/'))
+        .. SourceHashes.ReadLines(SourceHashes.RecordSourcesResource)
+            .Select(line => line.Split(' ', 2)[1].Replace('\\', '/'))
             .Select(path => Path.Combine(Repository.Root, "Scenarios", "Sources", path))
             .Select(path => Path.GetRelativePath(Repository.Root, path).Replace('\\', '/')),
     ];
@@ -66,8 +67,9 @@ public sealed class RecordSourceTests
     [Test]
     public void The_build_lists_the_hash_of_each_source_once()
     {
-        string[] ofRecords = [.. SourceHashes.Listed(SourceHashes.OfRecords).Select(line => line.Split(' ')[0])];
-        string[] ofProgram = SourceHashes.Listed(SourceHashes.OfProgram);
+        string[] ofRecords =
+            [.. SourceHashes.ReadLines(SourceHashes.RecordSourcesResource).Select(line => line.Split(' ')[0])];
+        string[] ofProgram = SourceHashes.ReadLines(SourceHashes.AllSourcesResource);
         Assert.That(ofRecords, Is.EqualTo(Hashed.Select(HashOf)));
         Assert.That(ofProgram, Is.Unique.And.SupersetOf(Sources.Union(Hashed).Select(HashOf)));
 

@@ -70,7 +70,8 @@ public sealed class FirstScreenTests
             Is.EqualTo((string[])[problems.Caption, .. problems.Sentences, .. problems.Notes]));
 
         await report.ChooseTab("Details");
-        Assert.That(await report.Texts(BlockParts), Is.Not.Empty.And.EqualTo(said.Appendix.Blocks.SelectMany(TextsOf)));
+        Assert.That(await report.Texts(BlockParts),
+            Is.Not.Empty.And.EqualTo(said.DetailParts.Blocks.SelectMany(TextsOf)));
     }
 
     [Test]

@@ -40,7 +40,8 @@ public sealed class LimitationsTests
         foreach ((Ordering ordering, string row) in Ordering.All.Zip(rows)
             .Where(pair => pair.First.Event == OrderingEvent.Join))
             Assert.That(row,
-                Does.Contain($",{Ordering.NameOf(OrderingOutcomes.Run(arm, ordering))},").And.Contain(ordering.Name));
+                Does.Contain($",{Ordering.NameOf(OrderingOutcomes.SimulateOutcome(arm, ordering))},").And
+                    .Contain(ordering.Name));
     }
 
     [Test]

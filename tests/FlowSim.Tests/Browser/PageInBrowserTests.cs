@@ -193,7 +193,7 @@ public sealed class PageInBrowserTests
         Assert.That(await report.Text("#answer .whole"), Is.EqualTo("1.5 s"), "no line breaks before a unit");
 
         Task Show(PageScenario scenario) => report.Page.EvaluateFunctionAsync("data => FlowSim.show(JSON.parse(data))",
-            ResultPage.Data([PageBlock.Of(scenario, "key")]));
+            ResultPage.ToJson([PageBlock.Of(scenario, "key")]));
     }
 
     [Test]

@@ -107,7 +107,7 @@ public sealed class RunTabTests
             [.. Plan.Of(ScenarioFile.Load(eventful.Scenario)).Select(run => new TracedStates(run.Spec))];
         Random random = new(82);
         (int At, string[] Lines)[] moments = [.. Enumerable.Range(0, 10).Select(i => 18_000 * i + random.Next(18_000))
-            .Select(at => (at, traces.SelectMany(trace => trace.At(StepSeries.Time(at))).ToArray()))];
+            .Select(at => (at, traces.SelectMany(trace => trace.At(StepSeries.FromMilliseconds(at))).ToArray()))];
         foreach ((int at, string[] lines) in moments.Concat(Enumerable.Reverse(moments)))
         {
             await report.Page.EvaluateFunctionAsync(
@@ -242,17 +242,18 @@ public sealed class RunTabTests
         for (long view = 0; view < seconds * 1.25; view++)
         {
             foreach (StepSeries series in course.Series)
-                series.Add(StepSeries.Time(800 * view + random.Next(800)),
+                series.Add(StepSeries.FromMilliseconds(800 * view + random.Next(800)),
                     series == course.Leaders ? random.Next(94) : view);
             // A node changes its state in each of the first views.
             if (view < 7_500)
-                course.Events.Add(new TimelineEvent(StepSeries.Time(800 * view + random.Next(800)),
+                course.Events.Add(new TimelineEvent(StepSeries.FromMilliseconds(800 * view + random.Next(800)),
                     view / 409 % 2 == 0 ? TimelineEventKind.Started : TimelineEventKind.Stopped,
                     (int)(view % 409), 0, 0));
         }
 
         Measurement run = new(new RunKey("tiny", "base", 1), [], new DurationHistogram(), new ViewSeries(1, []));
-        Assert.That(PageOf(new PlayedRun(run with { Course = course.Pack() }, spec)).Length - SomePage.Of([]).Length,
+        Assert.That(PageOf(new PlayedRun(run with { PackedTimeline = course.Pack() }, spec)).Length - SomePage
+            .Of([]).Length,
             Is.InRange(10_000, mostBytes));
     }
 

@@ -51,7 +51,7 @@ internal static class SomePage
             {
                 Changes = [.. Enumerable.Range(1, 5).Select(line => $"some, set late: change {line} {Hostile}")],
                 Pictures = [new BeforeAfterChart(Hostile, ViewTimes.Mean, [0.8, 0.9], [1.1, 1.1, 1.3])],
-                Opens = scenarios[^1].Name,
+                FirstScenario = scenarios[^1].Name,
             });
         return page.ToArray();
     }
@@ -110,7 +110,8 @@ internal static class SomePage
                 new(RejoinClass.UpgradedEarly, $"{role}-{i}", role, Hostile, 30 + i, 20, true)
                 {
                     WorksSinceSeconds = 40 + i,
-                    Wrong = role == Role.Execution && (i == 1 || i > 100) ? [new WrongBlocks(60, 80, 45, 60)] : [],
+                    IncorrectBlocks =
+                        role == Role.Execution && (i == 1 || i > 100) ? [new WrongBlocks(60, 80, 45, 60)] : [],
                     Detections = role == Role.Execution && i == 1
                         ? [new Detection(Detector.ChunkFault, "Verification-3", 50)]
                         : [],

@@ -52,7 +52,7 @@ public sealed class WatchSessionInBrowserTests
         await meeting.Type("seeds", "1");
         Scenario saved = ScenarioFile.Load(await meeting.Download("#download", "s-live.yaml")).Scenarios[0];
         InputPath load = InputList.FindByName("pipeline.workload.rate")!;
-        Assert.That(saved.Sets.Select(set => (load.TextIn(set), saved.In(set).Faults.Count)),
+        Assert.That(saved.Sets.Select(set => (load.TextIn(set), saved.WithSet(set).Faults.Count)),
             Is.EqualTo(Enumerable.Repeat(("1", 2), 3)));
         Assert.That(saved.Seeds, Has.Count.EqualTo(1));
 

@@ -177,5 +177,5 @@ public sealed class ExampleTests
     }
 
     private static IEnumerable<string> Warnings(Scenario scenario) =>
-        PlanNotes.Warnings(scenario).Concat(AmbiguousBound.Notes(scenario).Select(note => note.Text));
+        PlanNotes.IneffectiveKeyWarnings(scenario).Concat(AmbiguousBound.Notes(scenario).Select(note => note.Text));
 }

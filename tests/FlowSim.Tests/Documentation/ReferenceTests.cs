@@ -22,7 +22,7 @@ public sealed class ReferenceTests
     [Test]
     public void The_families_of_metrics_expand_to_exactly_their_members()
     {
-        MetricDefinition[] metrics = [.. MetricCatalogue.Known];
+        MetricDefinition[] metrics = [.. MetricCatalogue.Nameable];
         string[][] rows = [.. MetricFamilies.Rows(metrics)];
         Assert.That(rows.SelectMany(NamesIn), Is.EquivalentTo(metrics.Select(metric => metric.Name)));
         Assert.That(rows.Select(row => row[0]),
@@ -50,9 +50,9 @@ public sealed class ReferenceTests
     {
         FlowSim.Scenarios.Reference.Page page = new("Title", "Text.");
         SharedRows shared = new(page, "All", minUses: 2);
-        shared.Section("column", "Text.");
-        shared.Table("column", [("a", "A."), ("b", "B."), ("c", "C.")]);
-        shared.Table("column", [("a", "A."), ("c", "Other."), ("b", "B.")]);
+        shared.AddSharedSection("column", "Text.");
+        shared.AddTable("column", [("a", "A."), ("b", "B."), ("c", "C.")]);
+        shared.AddTable("column", [("a", "A."), ("c", "Other."), ("b", "B.")]);
         Assert.That(page.ToString(), Does.Contain("| `a` | A. |\n| `b` | B. |\n\n")
             .And.Contain("--- |\n| `c` | C. |\n\n[Shared](#all): `a`, `b`.\n")
             .And.Contain("--- |\n| `c` | Other. |\n\n[Shared](#all): `a`, `b`.\n"));
@@ -60,7 +60,8 @@ public sealed class ReferenceTests
 
     private static IEnumerable<string> NamesIn(string[] row) => Quoted(row[0]).SelectMany(name => name.Split('-') switch
     {
-        ["CLASS", var count] => MetricFamilies.Classes.SelectMany(one => Quoted(one[0])).Select(of => $"{of}-{count}"),
+        ["CLASS", var count] =>
+            MetricFamilies.ClassRows.SelectMany(one => Quoted(one[0])).Select(of => $"{of}-{count}"),
         ["messages", "KIND"] => Quoted(row[2]).Select(kind => $"messages-{kind}"),
         _ => [name],
     });

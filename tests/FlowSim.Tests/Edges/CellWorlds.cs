@@ -17,7 +17,7 @@ internal static class CellWorlds
         }
 
         JsonObject map = worlds.First(world => world.ContainsKey("map") && world["sets"]!.AsArray().Count == 1);
-        string[] varied = [.. FaultFormat.AtNodes.Select(kind => kind.Field.Key)];
+        string[] varied = [.. FaultFormat.NodeKinds.Select(kind => kind.Field.Key)];
         foreach (JsonObject world in worlds)
         {
             foreach (JsonNode? fault in world["faults"] as JsonArray ?? [])

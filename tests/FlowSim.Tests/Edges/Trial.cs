@@ -67,9 +67,9 @@ internal sealed record Trial(int? Code, string Says)
         CompareCsv.Write(TextWriter.Null, judged);
         RunsCsv.Write(TextWriter.Null, measured);
         ViewsCsv.Write(TextWriter.Null, measured);
-        return BrokenChains.FailByHalt(scenario, measured)
+        return BrokenChains.AnyFailsByHalt(scenario, measured)
             || measured.Any(run => BrokenChains.FailsBySeal(scenario, run))
-            || (scenario.Grid is null && Expected.Missed(scenario, measured).Count > 0);
+            || (scenario.Grid is null && Expected.DescribeMisses(scenario, measured).Count > 0);
     }
 
     private static Measurement Measure(PlannedRun run)

@@ -21,7 +21,7 @@ internal sealed partial class FormatAgreement
         (this.fresh, this.cached) = (fresh, cached);
         document = JsonDocument.Parse(fresh.Output).RootElement;
         result = document.All("scenarios").Single();
-        html = Reported.Unpacked(PageBlock.In(fresh.Files["s.html"]).Single().Data);
+        html = Reported.Unpacked(PageBlock.ExtractFrom(fresh.Files["s.html"]).Single().Data);
         terminal = ("the terminal", Flat(cached.Output));
         markdown = ("Markdown", Flat(string.Join('\n', FilesOf(".md").Select(file => file.Value)).Replace("\\", "")));
         report = ("the HTML report", Flat(html.Strings()));

@@ -26,7 +26,7 @@ public sealed class FirstFormatTests
         string[] bounds =
         [
             .. from metric in MetricCatalogue.All
-               where MetricCatalogue.Lacking(metric, spec) is not null
+               where MetricCatalogue.UnmetRequirement(metric, spec) is not null
                select $"{{ metric: {metric.Name}, max: {(metric.Unit is "s" ? "0s" : "0")} }}",
         ];
         BoundVerdict[] verdicts =

@@ -16,7 +16,8 @@ public sealed class OlderRunsTests
             .Single(line => line.Contains("flowsim records"));
         Assert.That(then.Call(Example.Words(hint.Split("flowsim ")[1])).Code, Is.Zero);
         Assert.That(Names(then.PathOf($"un/results/by-{build}")), Is.EquivalentTo(
-            CheckSnapshots.RunsOf(then.PathOf("un/nightly.baseline")).Where(run => !run.Is(RunFailureCode.Broken))
+            CheckSnapshots.RunsOf(then.PathOf("un/nightly.baseline"))
+                .Where(run => !run.HasFailure(RunFailureCode.InvariantViolated))
                 .Select(run => $"{run.Key.Scenario},{run.Key.Set},{run.Key.Seed}")).And.Not.Empty);
     }
 
@@ -107,7 +108,8 @@ public sealed class OlderRunsTests
 
     [Test]
     public void A_reworded_profile_is_no_edit_of_the_file() => Assert.That(
-        CheckText.PlanChange(["calibrated: as worded then", "--a=1 --b=1"], ["calibrated: as now", "--a=1 --b=2"]),
+        CheckText.DescribePlanChange(["calibrated: as worded then", "--a=1 --b=1"],
+            ["calibrated: as now", "--a=1 --b=2"]),
         Is.EqualTo("the file has --b=2 instead of --b=1"));
 
     private static void Call(params string[] words) =>

@@ -13,11 +13,11 @@ public sealed class ReleasedPlanTests
     {
         using Release then = new(archive);
         string build = RecordStore.In(then.PathOf("results"), Assert.Fail).Files().First().Build;
-        (UInt128 Id, RunKey Key)[] released = [.. new NameFiles(then.PathOf("plans/results")).Parse(build)];
+        (UInt128 Id, RunKey Key)[] released = [.. new NameFiles(then.PathOf("plans/results")).ReadAll(build)];
         string[] variants = [.. released.Select(run => run.Key.Scenario).Distinct()];
         (UInt128 Id, RunKey Key)[] planned = StoredReading.ReadAs(build, () => Directory.GetFiles(then.PathOf("plans"))
-            .SelectMany(path => Plan.Of(ScenarioFile.Of(new SourceFiles(path), others: variants)))
-            .Select(run => (RunId.Short(RunId.Recorded(build, run.InputHash, checksInvariants: true)), run.Key))
+            .SelectMany(path => Plan.Of(ScenarioFile.Of(new SourceFiles(path), extraVariants: variants)))
+            .Select(run => (RunId.First128Bits(RunId.CacheKey(build, run.InputHash, checksInvariants: true)), run.Key))
             .ToArray());
         Assert.That(released, Has.Length.GreaterThan(500));
         Assert.That(released.Except(planned).Select(run => run.Key.Scenario).Distinct(), Is.Empty,

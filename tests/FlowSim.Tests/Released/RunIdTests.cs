@@ -18,7 +18,8 @@ public sealed class RunIdTests
     [TestCase("0.2.0", "fb972ac37694b1fa")]
     public void Every_released_type_has_its_released_text(string release, string hash)
     {
-        IReadOnlySet<string> members = release is "0.2.0" ? ReleasedMembers.Fourth : ReleasedMembers.Third;
+        IReadOnlySet<string> members =
+            release is "0.2.0" ? ReleasedMembers.OfRelease020 : ReleasedMembers.OfThirdRelease;
         HashSet<string> names = new(members.Select(name => name[..name.LastIndexOf('.')]));
         byte[] texts = [.. Inputs().Where(type => !type.IsAbstract && names.Contains(ReleasedMembers.NameOf(type)))
             .OrderBy(ReleasedMembers.NameOf, StringComparer.Ordinal).Select(RuntimeHelpers.GetUninitializedObject)
@@ -65,7 +66,7 @@ public sealed class RunIdTests
             from field in Fields(type)
             where ItemOf(field) is not null && context.Create(field).ReadState is NullabilityState.Nullable
             let name = $"{ReleasedMembers.NameOf(type)}.{StoredAsAttribute.NameOf(field)}"
-            where !ReleasedMembers.Fourth.Contains(name)
+            where !ReleasedMembers.OfRelease020.Contains(name)
             select name, Is.EqualTo(["RunSpec.ImageProcessing"]),
             "null and an empty list would share a run id: make the list's default empty");
     }

@@ -65,7 +65,7 @@ public sealed class StoredLayoutTests
         const string Older = """{"format":"flowsim-run/3","periods":[[],9,0,[],null,null,true,"a+b="]}""";
         byte[] newer = """{"format":"flowsim-run/5","periods":[[],9,0,[],null,null,"a+b=",null,[]]}"""u8.ToArray();
 
-        Assert.That(ChangedRecordField.KnownToBoth(RecordMigration.MigrateText(Older), newer), Is.Empty);
+        Assert.That(ChangedRecordField.CompareKnownFields(RecordMigration.MigrateText(Older), newer), Is.Empty);
     }
 
     [Test]
@@ -102,8 +102,8 @@ public sealed class StoredLayoutTests
     {
         BaselineRun before =
             new(default, "", "", [], [], new Dictionary<string, CensoredValue> { ["off-schedule"] = 0 }, []);
-        BaselineRun now = before with { Figures = new Dictionary<string, CensoredValue>() };
+        BaselineRun now = before with { MetricValues = new Dictionary<string, CensoredValue>() };
 
-        Assert.That(RedefinedMetrics.Has("off-schedule", before, now), Is.False);
+        Assert.That(RedefinedMetrics.WasRedefined("off-schedule", before, now), Is.False);
     }
 }

@@ -50,7 +50,7 @@ public sealed class StoredPlanTests
         ScenarioFile file = StoredReading.ReadAs(build, () => ScenarioFile.Load(path));
         IReadOnlyList<PlannedRun> planned = StoredReading.ReadAs(build, () => Plan.Of(file));
         (string Id, RunKey Key)[] runs =
-            [.. planned.Select(run => (RunId.Recorded(build, run.InputHash, checksInvariants: true), run.Key))];
+            [.. planned.Select(run => (RunId.CacheKey(build, run.InputHash, checksInvariants: true), run.Key))];
         foreach ((string id, _) in runs)
             RecordStore.In(then.PathOf("own"), Assert.Fail).Publish(id, File.ReadAllBytes(all.PathOf(id)));
         var plan = StoredReading.ReadAs(build, () => StoredPlan.Of(file, name, runs, isSearch: false));
@@ -142,7 +142,7 @@ public sealed class StoredPlanTests
         string baseline = Baseline.PathOf(tiny.Scenario);
         if (acceptedBy is "other build") Edit(baseline, Build.Id, "0123456789ab");
         File.WriteAllLines(baseline, File.ReadAllLines(baseline)
-            .Where(line => acceptedBy is not "0.4.0" || !line.Contains(HostChange.Mark)));
+            .Where(line => acceptedBy is not "0.4.0" || !line.Contains(HostChange.PlanLinePrefix)));
         Assert.That(Host<Patient>(tiny, "check", "--workers", "1"),
             Does.Contain(cause).And.Not.Contain("the cause is the FlowSim build"));
     }

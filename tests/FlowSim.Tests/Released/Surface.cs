@@ -30,7 +30,7 @@ internal static class Surface
             .. Words<CensoringKind>("figure", censoring => CsvFormat.FormatValue(new CensoredValue(1.5, censoring))),
             .. ((int[][])[[2, 2, 0], [1, 2, 0], [0, 2, 0], [0, 2, 2], [1, 1, 0]]).Select(seeds =>
                 $"word scoreboard met, run, idle {string.Join(", ", seeds)} of 2 = "
-                + new GridScore("", [], "", seeds[0], seeds[1], 2) { Idle = seeds[2] }.Verdict),
+                + new GridScore("", [], "", seeds[0], seeds[1], 2) { VacuousSeeds = seeds[2] }.Verdict),
         ]).Order(StringComparer.Ordinal);
     }
 

@@ -71,7 +71,7 @@ public sealed class ThirdReleaseTests
             [.. lines.SelectMany(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))];
 
         static string Reworded(string line) => line.StartsWith("plan: ", StringComparison.Ordinal)
-            ? "plan: " + StoredPlanText.Current(line["plan: ".Length..])
+            ? "plan: " + StoredPlanText.InCurrentWording(line["plan: ".Length..])
             : line;
     }
 

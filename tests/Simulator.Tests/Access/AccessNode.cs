@@ -82,7 +82,7 @@ internal sealed class AccessNode
         Seal[]? seals = null)
     {
         foreach (Seal seal in seals ?? []) lastSeal = seal;
-        tip = Block.On(tip.View.Next, tip, QuorumCertificate.Trusted(tip.View, tip.Id), new NodeId(0), 0,
+        tip = Block.ChildOf(tip.View.Next, tip, QuorumCertificate.Trusted(tip.View, tip.Id), new NodeId(0), 0,
             new Payload.Main(guarantees ?? [], receipts ?? [], seals ?? [], lastSeal, state));
         Block block = tip;
         Do((node, into) => node.Finalized(At(seconds), block, into));

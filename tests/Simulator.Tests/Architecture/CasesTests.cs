@@ -166,7 +166,7 @@ public sealed class CasesTests
         ProcessingSpec spec = Some.FreeProcessing with { Cores = cores, VerifyVote = Quantiles.Constant(100) };
         var processing = new Processing([spec], [], Pair, [1, 2], new KeyedRandom(1));
         Message vote = Messages.First(message => message is Message.Vote);
-        SimTime?[] done = [.. Enumerable.Range(0, 3).Select(_ => processing.Checked(SimTime.Zero, 1, 0, vote))];
+        SimTime?[] done = [.. Enumerable.Range(0, 3).Select(_ => processing.SubmitForCheck(SimTime.Zero, 1, 0, vote))];
         Assert.That(done[..atOnce], Is.All.EqualTo(new SimTime(100)));
         Assert.That(done[atOnce..], Is.All.Null, "they wait");
     }

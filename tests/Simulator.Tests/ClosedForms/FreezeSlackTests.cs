@@ -75,14 +75,14 @@ public sealed class FreezeSlackTests
         {
             if (!control.MayExecute(new Height((ulong)height), out control)) return;
             Executed = height;
-            control = control.Executed(Id(height), new Height((ulong)height)).Control;
+            control = control.OnExecuted(Id(height), new Height((ulong)height)).Control;
         }
 
         public void Finalize(int height, IReadOnlyList<ServiceEvent> events)
         {
             final = height;
             beacons.AddLastOf(new Height((ulong)height), events);
-            control = control.Finalized(new Height((ulong)height), Id(height - 1), this).Control;
+            control = control.OnFinalized(new Height((ulong)height), Id(height - 1), this).Control;
         }
 
         public SealedBeacon? Highest(Height height) => beacons.Highest(height);

@@ -38,7 +38,7 @@ public sealed class ClusterPlanTests
     [Test]
     public void A_block_belongs_to_the_epoch_of_its_protocol_state_if_it_has_one()
     {
-        Block Of(ulong view, CommittedState? state) => Block.On(new View(view), Block.Root(default),
+        Block Of(ulong view, CommittedState? state) => Block.ChildOf(new View(view), Block.Root(default),
             QuorumCertificate.Trusted(default, default), new NodeId(0), 0,
             new Payload.Main([], [], [], Seal.OfRoot(Block.Root(default)), state));
         Assert.That(Plan.EpochOf(Of(70, null)), Is.EqualTo(1));

@@ -28,7 +28,7 @@ internal static class ClusterWorld
     /// <summary>What the collection nodes of a run share.</summary>
     public static SharedClusterState Commons(RunSpec run, ClusterPlan plan) =>
         new(run.Nodes, run.Seed, run.Sync, run.Pipeline!.Clusters, plan, RosterOf(run),
-            heedsEjections: false);
+            refusesEjectedProposers: false);
 
     public static Roster RosterOf(RunSpec run) => new(run.Nodes, NodeSpec.Keys(run.Nodes));
 

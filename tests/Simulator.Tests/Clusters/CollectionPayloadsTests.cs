@@ -215,7 +215,7 @@ public sealed class CollectionPayloadsTests
             lowest?.ReferenceHeight ?? new Height(100));
     }
 
-    private Block On(Block parent, Collection collection) => Block.On(new View(++view), parent,
+    private Block On(Block parent, Collection collection) => Block.ChildOf(new View(++view), parent,
         QuorumCertificate.Trusted(parent.View, parent.Id), new NodeId(4), 0, new Payload.OfCluster(collection));
 
     private static IEnumerable<ulong> Ids(Collection collection) =>

@@ -30,7 +30,7 @@ internal sealed class SomeMain
         new(new TransactionId(id), this[reference].Id, new Height(reference), bytes, gas);
 
     /// <summary>The block after another with some blocks sealed.</summary>
-    public Block Next(Block parent, ulong @sealed = 0) => Block.On(parent.View.Next, parent,
+    public Block Next(Block parent, ulong @sealed = 0) => Block.ChildOf(parent.View.Next, parent,
         QuorumCertificate.Trusted(parent.View, parent.Id), new NodeId(0), 0, new Payload.Main([], [], [],
             @sealed == 0 ? sealOfRoot : sealOfRoot with { BlockId = this[@sealed].Id, Height = new Height(@sealed) }));
 }

@@ -70,8 +70,8 @@ public sealed class ContractPropertyTests
         {
             (VersionTable before, VersionTable after) = (pair.First.After.Versions, pair.Second.After.Versions);
             ulong at = pair.Second.At;
-            bool isPast = after.Boundaries.Take(after.Upcoming).All(b => b.Height.Value <= at)
-                && after.Boundaries.Skip(after.Upcoming).All(b => b.Height.Value > at);
+            bool isPast = after.Boundaries.Take(after.UpcomingIndex).All(b => b.Height.Value <= at)
+                && after.Boundaries.Skip(after.UpcomingIndex).All(b => b.Height.Value > at);
             ulong frozen = at + ulong.Min(before.FreezePeriod, after.FreezePeriod);
             return isPast && before.Boundaries.Where(b => b.Height.Value <= frozen)
                 .SequenceEqual(after.Boundaries.Where(b => b.Height.Value <= frozen));

@@ -57,7 +57,7 @@ public sealed class EpochContractTests
         Assert.That(late.Clock.Phase, Is.EqualTo(ContractPhase.Setup));
         late = late.After(End + 2, Preparation);
         Assert.That(late.Clock.Phase, Is.EqualTo(ContractPhase.Committed));
-        Assert.That(late.After(End + 3).Clock, Is.EqualTo(EpochClock.In(late.Clock.Next!)));
+        Assert.That(late.After(End + 3).Clock, Is.EqualTo(EpochClock.AtStartOf(late.Clock.Next!)));
     }
 
     [Test]

@@ -5,7 +5,7 @@ namespace FlowSim.Tests.Contracts;
 /// <summary>The whiteboard of the key generation and its results (FlowDKG.cdc).</summary>
 public sealed class KeyGenerationTests
 {
-    private static KeyGeneration Fresh => InSetup.Dkg!;
+    private static DkgContract Fresh => InSetup.Dkg!;
 
     [TestCase(1, 0, 0)]
     [TestCase(2, 0, 1)]
@@ -19,12 +19,12 @@ public sealed class KeyGenerationTests
     [TestCase(120, 85, 102)]
     [TestCase(10, 70, 7)]
     public void More_than_the_threshold_must_agree(int members, int percent, int threshold) =>
-        Assert.That(KeyGeneration.ThresholdOf(members, percent * 10_000), Is.EqualTo(threshold));
+        Assert.That(DkgContract.ThresholdOf(members, percent * 10_000), Is.EqualTo(threshold));
 
     [Test]
     public void Of_two_both_must_agree()
     {
-        KeyGeneration two = RootOf(Planned([.. Nodes.Skip(2)])).After(StakingEnd).Dkg!;
+        DkgContract two = RootOf(Planned([.. Nodes.Skip(2)])).After(StakingEnd).Dkg!;
         Assert.That(Stated(two, (0, 7)).GroupKey, Is.Zero);
         Assert.That(Stated(two, (0, 7), (1, 7)).GroupKey, Is.EqualTo(7));
     }
@@ -32,7 +32,7 @@ public sealed class KeyGenerationTests
     [Test]
     public void A_key_is_found_when_more_than_the_threshold_came_to_it()
     {
-        KeyGeneration dkg = Stated(Fresh, (0, 7), (1, 8), (2, 0), (3, 0));
+        DkgContract dkg = Stated(Fresh, (0, 7), (1, 8), (2, 0), (3, 0));
         Assert.That(dkg.GroupKey, Is.Zero, "one each, and two came to none");
         Assert.That(Stated(Fresh, (0, 7), (1, 8), (2, 7)).GroupKey, Is.EqualTo(7));
         Assert.That(Stated(Fresh, (0, 7), (2, 7), (1, 8), (3, 8)).GroupKey, Is.EqualTo(7), "the first one stays");
@@ -42,7 +42,7 @@ public sealed class KeyGenerationTests
     public void A_safe_share_asks_for_more()
     {
         ContractsSpec asking = Spec with { DkgAgreementPerMillion = 600_000 };
-        KeyGeneration safe = RootOf(Planned(Nodes, asking)).After(StakingEnd).Dkg!;
+        DkgContract safe = RootOf(Planned(Nodes, asking)).After(StakingEnd).Dkg!;
         Assert.That(Stated(safe, (0, 7), (2, 7)).GroupKey, Is.Zero);
         Assert.That(Stated(safe, (0, 7), (2, 7), (3, 7)).GroupKey, Is.EqualTo(7));
     }
@@ -50,7 +50,7 @@ public sealed class KeyGenerationTests
     [Test]
     public void A_participant_states_one_result()
     {
-        KeyGeneration dkg = Stated(Fresh, (0, 7));
+        DkgContract dkg = Stated(Fresh, (0, 7));
         Assert.That(Stated(dkg, (0, 8)), Is.SameAs(dkg));
         Assert.That(dkg.HasResultOf(new NodeId(0)), Is.True);
         Assert.That(dkg.HasResultOf(new NodeId(1)), Is.False);
@@ -85,11 +85,11 @@ public sealed class KeyGenerationTests
     {
         NodeSpec[] nodes = [.. Nodes];
         nodes[2] = nodes[2] with { Weight = 0 };
-        KeyGeneration dkg = RootOf(Planned(nodes)).After(StakingEnd).Dkg!;
+        DkgContract dkg = RootOf(Planned(nodes)).After(StakingEnd).Dkg!;
         Assert.That(dkg.Members.Select(m => m.Index), Is.EqualTo(new[] { 0, 1, 3 }));
         Assert.That(Stated(dkg, (2, 7)), Is.SameAs(dkg));
     }
 
-    private static KeyGeneration Stated(KeyGeneration dkg, params (int From, ulong Key)[] results) => results.Aggregate(
+    private static DkgContract Stated(DkgContract dkg, params (int From, ulong Key)[] results) => results.Aggregate(
         dkg, (before, result) => before.With((ContractCall.DkgResult)Result(result.From, result.Key)));
 }

@@ -82,7 +82,7 @@ public sealed class RecoveryContractTests
     public void The_ejection_of_a_whole_cluster_leaves_even_clusters()
     {
         NodeId[] ejected = [.. Recovery().Setup.Clusters[0]];
-        ServiceEvent.EpochSetup[] setups = [Recovery(ejected).Setup, Planner.After(Root.Clock.Current, ejected)!];
+        ServiceEvent.EpochSetup[] setups = [Recovery(ejected).Setup, Planner.NextSetup(Root.Clock.Current, ejected)!];
         foreach (ServiceEvent.EpochSetup setup in setups)
         {
             Assert.That(EpochValidity.Validate(setup), Is.EqualTo(EpochEventFault.None));

@@ -42,7 +42,7 @@ internal static class SomeContracts
         new(new EpochTable(nodes, new KeyedRandom(1), epochs, 2), spec ?? Spec);
 
     public static SystemContracts RootOf(EpochPlanner planner) =>
-        SystemContracts.Root(planner, planner.Root(default, new View(End), 80, 80, planner.Spec.StakingViews));
+        SystemContracts.Root(planner, planner.RootSetup(default, new View(End), 80, 80, planner.Spec.StakingViews));
 
     public static (SystemContracts Next, IReadOnlyList<ServiceEvent> Events) At(
         this SystemContracts contracts, ulong view, params ContractCall[] calls) =>

@@ -26,14 +26,14 @@ internal sealed class BeaconKeyTests
     [TestCase(Completed, Old, Failed)]
     [TestCase(Committed, New, Committed)]
     public void A_commit_confirms_only_a_completed_key_that_matches(DkgProgress? from, ulong key, DkgProgress? to) =>
-        Assert.That(In(from).Confirmed(Commit(key), Holder).Find(2)?.Progress, Is.EqualTo(to));
+        Assert.That(In(from).AfterCommit(Commit(key), Holder).Find(2)?.Progress, Is.EqualTo(to));
 
     [Test]
     public void A_commit_confirms_no_key_without_a_share_or_a_place_in_the_committee()
     {
         BeaconKeys shareless = Before.With(new BeaconKey(2, Completed, New, false));
-        Assert.That(shareless.Confirmed(Commit(New), Holder).Find(2)?.Progress, Is.EqualTo(Failed));
-        Assert.That(In(Completed).Confirmed(Commit(New), Outsider).Find(2)?.Progress, Is.EqualTo(Failed));
+        Assert.That(shareless.AfterCommit(Commit(New), Holder).Find(2)?.Progress, Is.EqualTo(Failed));
+        Assert.That(In(Completed).AfterCommit(Commit(New), Outsider).Find(2)?.Progress, Is.EqualTo(Failed));
     }
 
     [TestCase(null, Old)]
@@ -42,7 +42,7 @@ internal sealed class BeaconKeyTests
     [TestCase(Completed, Old)]
     [TestCase(Committed, New)]
     public void A_recovery_replaces_every_key_but_a_committed_one(DkgProgress? from, ulong kept) =>
-        Assert.That(In(from).Recovered(1, Commit(Old), Holder).Find(2),
+        Assert.That(In(from).AfterRecovery(1, Commit(Old), Holder).Find(2),
             Is.EqualTo(new BeaconKey(2, Committed, kept, true)));
 
     [Test]
@@ -51,8 +51,8 @@ internal sealed class BeaconKeyTests
         BeaconKeys unconfirmed = BeaconKeys.None.With(new BeaconKey(1, Completed, Old, true));
         BeaconKeys[] after =
         [
-            BeaconKeys.None.Recovered(1, Commit(Old), Holder), unconfirmed.Recovered(1, Commit(Old), Holder),
-            Before.Recovered(1, Commit(New), Holder), Before.Recovered(1, Commit(Old), Outsider),
+            BeaconKeys.None.AfterRecovery(1, Commit(Old), Holder), unconfirmed.AfterRecovery(1, Commit(Old), Holder),
+            Before.AfterRecovery(1, Commit(New), Holder), Before.AfterRecovery(1, Commit(Old), Outsider),
         ];
         Assert.That(after.Select(keys => keys.Find(2)), Is.All.Null);
     }

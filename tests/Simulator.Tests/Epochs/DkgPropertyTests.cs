@@ -65,7 +65,7 @@ public sealed class DkgPropertyTests
             {
                 at += gap;
                 List<DkgStep> steps = [];
-                schedule.Reached(new View(at), steps);
+                schedule.AddStepsDueAt(new View(at), steps);
                 var due = registered.Where(r => r.View > before && r.View <= at).ToArray();
                 if (!steps.Where(s => s != DkgStep.Poll).SequenceEqual(
                     due.Where(r => r.Step != DkgStep.Poll).Select(r => r.Step))) return false;

@@ -181,11 +181,11 @@ internal sealed class EpochNet : IEndpoints
         KeyValueSnapshot state = StateTransition.Next(State, new View(view), events, VersionSupport.FlowGo).Snapshot;
         Block last = chain[int.Max(0, chain.Count - 5)];
         var seal = new Seal(last.Id, last.Height, ExecutionResult.OfRoot(last));
-        Block block = Block.On(new View(view), parent, QuorumCertificate.Trusted(parent.View, parent.Id),
+        Block block = Block.ChildOf(new View(view), parent, QuorumCertificate.Trusted(parent.View, parent.Id),
             new NodeId(0), 0, new Payload.Main([], [], [], seal, state));
         chain.Add(block);
         executed.Add(block.Id, contracts);
-        if (view == Forgets.At) Part(Forgets.Node).Forget();
+        if (view == Forgets.At) Part(Forgets.Node).DeleteKeys();
         for (int node = 0; node < specs.Length; node++)
         {
             if (IsDown(node, view)) Stop(node);

@@ -46,7 +46,7 @@ public sealed class GoldenDigestTests
     {
         TestHooks broken = TestHooks.Default with
         {
-            Participant = start => new Replica(start with { Constants = new SafetyConstants(2) }),
+            MakeCore = start => new Replica(start with { Constants = new SafetyConstants(2) }),
         };
         string outcome;
         try

@@ -21,7 +21,8 @@ public sealed class GossipStormTests
             spec = spec with { LinkFaults = [.. spec.LinkFaults, .. Links(spec, world.CalmFrom(), chance)] };
             Check(spec, world);
             var stabilization = new Stabilization(new CheckedNodes(spec));
-            if (stabilization.IsLivenessOwed && stabilization.OwedFrom + stabilization.LongestView < spec.Stop.Time)
+            if (stabilization.IsLivenessRequired && stabilization.LivenessRequiredFrom
+                + stabilization.LongestView < spec.Stop.Time)
                 judged++;
         }
 
@@ -56,7 +57,7 @@ public sealed class GossipStormTests
         string digest = "";
         Assert.That(() => digest = Simulation.Run(spec, [.. OracleCatalogue.All(spec)]).Digest, Throws.Nothing,
             world.ToString());
-        Assert.That(Simulation.Run(spec, [], TestHooks.On(QueueKind.SimSharp)).Digest, Is.EqualTo(digest),
+        Assert.That(Simulation.Run(spec, [], TestHooks.WithQueue(QueueKind.SimSharp)).Digest, Is.EqualTo(digest),
             world.ToString());
     }
 

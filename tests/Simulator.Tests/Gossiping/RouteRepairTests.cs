@@ -56,7 +56,8 @@ public sealed class RouteRepairTests
             [new LinkFault.Cut(new Window(SimTime.Zero, SimTime.Never), nodes, nodes)], []);
 
         Assert.That(plain.Repair.CanRepair(plain.Search(0), plain.Query(1)), Is.False);
-        Assert.That(plain.Repair.CanRepair(plain.Search(0), plain.Query(0) with { Wire = 1 << 16 }), Is.False);
+        Assert.That(plain.Repair.CanRepair(plain.Search(0), plain.Query(0) with { WireNanoseconds = 1 << 16 }),
+            Is.False);
         Assert.That(plain.Repair.CanRepair(plain.Search(0), plain.Query(0) with { FirstHop = nodes }), Is.False);
         Assert.That(withFreeHops.Repair.CanRepair(withFreeHops.Search(0), withFreeHops.Query(0)), Is.False);
         Assert.That(withCut.Repair.CanRepair(withCut.Search(0), withCut.Query(0)), Is.False);

@@ -28,7 +28,8 @@ public sealed class CatchingUpTests
     {
         var block = new Block(new BlockId(12), new View(12), new Height(1), Qc(9), new NodeId(1));
         Disk disk = New with { Proposals = [new Message.Proposal(block, Tc)] };
-        Assert.That(disk.Recovered(Spec.Parameters.Pacemaker), Is.EqualTo(new LivenessData(new View(12), Qc(9), Tc)));
+        Assert.That(disk.RecoverLiveness(Spec.Parameters.Pacemaker),
+            Is.EqualTo(new LivenessData(new View(12), Qc(9), Tc)));
     }
 
     private static QuorumCertificate Qc(ulong view) => QuorumCertificate.Trusted(new View(view), new BlockId(view));

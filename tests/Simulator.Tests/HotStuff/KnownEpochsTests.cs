@@ -13,7 +13,7 @@ public sealed class KnownEpochsTests
         foreach (ulong view in new ulong[] { 0, 9, 10, 29, 9, 0 })
         {
             CommittedEpoch expected = view < 10 ? First : Second;
-            Assert.That(epochs.At(new View(view)), Is.SameAs(expected.Committee));
+            Assert.That(epochs.CommitteeAt(new View(view)), Is.SameAs(expected.Committee));
             Assert.That(expected.Committee.IndexOf(epochs.Leader(new View(view))!.Value), Is.GreaterThanOrEqualTo(0));
         }
 
@@ -27,7 +27,7 @@ public sealed class KnownEpochsTests
         var epochs = new KnownEpochs([Second]);
         foreach (ulong view in new ulong[] { 9, 30 })
         {
-            Assert.That(epochs.At(new View(view)), Is.Null);
+            Assert.That(epochs.CommitteeAt(new View(view)), Is.Null);
             Assert.That(epochs.Leader(new View(view)), Is.Null);
         }
     }
@@ -38,8 +38,8 @@ public sealed class KnownEpochsTests
         KnownEpochs told = new([First]);
         KnownEpochs other = new([First]);
         told.Add(Second);
-        Assert.That(told.At(new View(10)), Is.SameAs(Second.Committee));
-        Assert.That(other.At(new View(10)), Is.Null);
+        Assert.That(told.CommitteeAt(new View(10)), Is.SameAs(Second.Committee));
+        Assert.That(other.CommitteeAt(new View(10)), Is.Null);
         Assert.That(told.After(First.Timing), Is.SameAs(Second));
         Assert.That(told.After(Second.Timing), Is.Null);
     }
@@ -70,13 +70,13 @@ public sealed class KnownEpochsTests
         {
             epochs.Add(Second);
             epochs.Add(Epoch(30, 39, 3, [1]));
-            Assert.That(epochs.At(new View(9)), Is.SameAs(First.Committee));
+            Assert.That(epochs.CommitteeAt(new View(9)), Is.SameAs(First.Committee));
             epochs.Add(Epoch(40, 49, 4, [0]));
         }
 
-        Assert.That(few.At(new View(9)), Is.Null);
-        Assert.That(few.At(new View(10)), Is.SameAs(Second.Committee));
-        Assert.That(all.At(new View(9)), Is.SameAs(First.Committee));
+        Assert.That(few.CommitteeAt(new View(9)), Is.Null);
+        Assert.That(few.CommitteeAt(new View(10)), Is.SameAs(Second.Committee));
+        Assert.That(all.CommitteeAt(new View(9)), Is.SameAs(First.Committee));
     }
 
     [Test]
@@ -99,9 +99,11 @@ public sealed class KnownEpochsTests
         nodes = [nodes[0], nodes[1], nodes[2] with { LastEpoch = 1 }, nodes[3] with { FirstEpoch = 2 }];
         EpochTiming[] timings = [First.Timing, Second.Timing, new EpochTiming(new View(30), new View(39), 10, 40)];
         var epochs = KnownEpochs.Planned(nodes, timings, new KeyedRandom(1));
-        Assert.That(epochs.At(new View(10)), Is.SameAs(epochs.At(new View(9))));
-        Assert.That(epochs.At(new View(9))!.Members.ToArray().Select(id => id.Index), Is.EqualTo(new[] { 0, 1, 2 }));
-        Assert.That(epochs.At(new View(30))!.Members.ToArray().Select(id => id.Index), Is.EqualTo(new[] { 0, 1, 3 }));
+        Assert.That(epochs.CommitteeAt(new View(10)), Is.SameAs(epochs.CommitteeAt(new View(9))));
+        Assert.That(epochs.CommitteeAt(new View(9))!.Members.ToArray().Select(id => id.Index),
+            Is.EqualTo(new[] { 0, 1, 2 }));
+        Assert.That(epochs.CommitteeAt(new View(30))!.Members.ToArray().Select(id => id.Index),
+            Is.EqualTo(new[] { 0, 1, 3 }));
         Assert.That(epochs.IsComplete);
     }
 

@@ -93,7 +93,7 @@ public sealed class ReplicaEpochsTests
     private static Replica Replica(
         int self, KnownEpochs epochs, IChainListener? listener = null, IEjectionStatus? standings = null) =>
         new(new ReplicaStart(new NodeId(self), Disk.Bootstrapped(Root), epochs, Spec.Parameters,
-            SafetyConstants.FlowGo, Listener: listener, Standings: standings));
+            SafetyConstants.FlowGo, Listener: listener, Ejections: standings));
 
     private static Message.Proposal[] ChainOf(IEnumerable<CommittedEpoch> known, int length)
     {
@@ -103,7 +103,7 @@ public sealed class ReplicaEpochsTests
         for (int i = 0; i < length; i++)
         {
             View view = at.View.Next;
-            at = Block.On(view, at, QuorumCertificate.Trusted(at.View, at.Id), epochs.Leader(view)!.Value);
+            at = Block.ChildOf(view, at, QuorumCertificate.Trusted(at.View, at.Id), epochs.Leader(view)!.Value);
             chain[i] = new Message.Proposal(at, null);
         }
 

@@ -9,7 +9,7 @@ public sealed class WorthTests
     private static readonly QuorumCertificate RootQc = QuorumCertificate.Trusted(Root.View, Root.Id);
 
     private static readonly Message.Proposal First =
-        new(Block.On(new View(1), Root, RootQc, Members.Leader(new View(1))!.Value), null);
+        new(Block.ChildOf(new View(1), Root, RootQc, Members.Leader(new View(1))!.Value), null);
 
     [Test]
     public void A_timeout_object_of_a_past_view_is_worth_nothing_ever() =>

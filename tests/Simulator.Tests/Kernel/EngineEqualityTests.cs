@@ -59,7 +59,7 @@ public sealed class EngineEqualityTests
     {
         Watched queue = new(sortsInsertions);
         RunResult wheel = Simulation.Run(spec, [], TestHooks.Default with { Queue = () => queue });
-        RunResult simSharp = Simulation.Run(spec, [], TestHooks.On(QueueKind.SimSharp));
+        RunResult simSharp = Simulation.Run(spec, [], TestHooks.WithQueue(QueueKind.SimSharp));
         Assert.That(simSharp.Digest, Is.EqualTo(wheel.Digest));
         Assert.That(simSharp.Checkpoints, Is.EqualTo(wheel.Checkpoints));
         Assert.That((simSharp.EndedAt, simSharp.Deliveries), Is.EqualTo((wheel.EndedAt, wheel.Deliveries)));

@@ -78,8 +78,8 @@ public sealed class SmallCollectionTests
         for (int i = 0; i < 600; i++)
         {
             var key = (new Height((ulong)((i / 2) + chance.Next(10))), new BlockId((ulong)chance.Next(3)));
-            table.At(key.Item1, key.Item2) = all[key] = i;
-            table.Keep(50);
+            table.GetOrAdd(key.Item1, key.Item2) = all[key] = i;
+            table.PruneTo(50);
         }
 
         Assert.That(table.KeptFrom.Value, Is.InRange(200, 260));

@@ -9,8 +9,8 @@ public sealed class TimersTests
         var timers = new Timers(1);
         Assert.That(timers.Set(0, new SimTime(10)), Is.True);
         Assert.That(timers.Set(0, new SimTime(30)), Is.False);
-        Assert.That(timers.Wake(0, timers.GenerationOf(0), new SimTime(10)), Is.EqualTo(Timers.EntryState.Early));
-        Assert.That(timers.Wake(0, timers.GenerationOf(0), new SimTime(30)), Is.EqualTo(Timers.EntryState.Due));
+        Assert.That(timers.Classify(0, timers.GenerationOf(0), new SimTime(10)), Is.EqualTo(Timers.EntryState.Early));
+        Assert.That(timers.Classify(0, timers.GenerationOf(0), new SimTime(30)), Is.EqualTo(Timers.EntryState.Due));
     }
 
     [Test]
@@ -20,7 +20,7 @@ public sealed class TimersTests
         timers.Set(0, new SimTime(30));
         int first = timers.GenerationOf(0);
         Assert.That(timers.Set(0, new SimTime(10)), Is.True);
-        Assert.That(timers.Wake(0, timers.GenerationOf(0), new SimTime(10)), Is.EqualTo(Timers.EntryState.Due));
-        Assert.That(timers.Wake(0, first, new SimTime(30)), Is.EqualTo(Timers.EntryState.Stale));
+        Assert.That(timers.Classify(0, timers.GenerationOf(0), new SimTime(10)), Is.EqualTo(Timers.EntryState.Due));
+        Assert.That(timers.Classify(0, first, new SimTime(30)), Is.EqualTo(Timers.EntryState.Stale));
     }
 }

@@ -52,7 +52,7 @@ public sealed class CommitmentTests
     /// <summary>The first consensus nodes commit to a wrong state from some view on, and accept any.</summary>
     private static TestHooks Wrong(int liars) => TestHooks.Default with
     {
-        Participant = start => new Replica(start.Self.Index < liars
+        MakeCore = start => new Replica(start.Self.Index < liars
             ? start with { Payloads = new Altered(start.Payloads!) }
             : start),
     };

@@ -36,15 +36,15 @@ public sealed class DeferredDeliveryTests
     public void Mail_that_spans_days_is_taken_in_order_of_arrival()
     {
         var mailboxes = new Mailboxes(new EventScheduler(new TimingWheel()), 1);
-        mailboxes.Limit(0, new Height(1));
+        mailboxes.SetLimit(0, new Height(1));
         long[] seconds = [900_000, 5, 400_000, 5, 1, 2_000_000];
         for (int from = 0; from < seconds.Length; from++)
             mailboxes.TryAdd(SimTime.FromSeconds(seconds[from]), 0, from, new Message.SyncRequest(default, 0), default);
 
         List<int> senders = [];
         var until = new Event(SimTime.FromSeconds(1_000_000), EventClass.Timer, 0, 0, 0, null);
-        while (mailboxes.Take(0, until) is var count and > 0)
-            senders.AddRange(Enumerable.Range(0, count).Select(number => mailboxes.Taken(number).From));
+        while (mailboxes.TakeBatch(0, until) is var count and > 0)
+            senders.AddRange(Enumerable.Range(0, count).Select(number => mailboxes.BatchItem(number).From));
 
         Assert.That(senders, Is.EqualTo((int[])[4, 1, 3, 2, 0]));
         Assert.That(mailboxes.CountOf(0), Is.EqualTo(1));

@@ -99,7 +99,7 @@ public sealed class EpochCrossingTests
         EpochTiming shorter = whole with { FinalView = new View(finalBefore) };
         return TestHooks.Default with
         {
-            Participant = start =>
+            MakeCore = start =>
             {
                 var epochs = new KnownEpochs([all[0] with { Timing = shorter }]);
                 return new Replica(start with

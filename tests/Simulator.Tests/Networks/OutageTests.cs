@@ -54,7 +54,7 @@ public sealed class OutageTests
     public void Calm_does_not_wait_for_their_end()
     {
         Stabilization calm = new(new CheckedNodes(World(Usual)));
-        Assert.That((calm.From, calm.OwedFrom), Is.EqualTo((SimTime.Zero, SimTime.Zero)));
+        Assert.That((calm.StableFrom, calm.LivenessRequiredFrom), Is.EqualTo((SimTime.Zero, SimTime.Zero)));
     }
 
     private static RunSpec World(Outages outages, long tauMs = 800) =>

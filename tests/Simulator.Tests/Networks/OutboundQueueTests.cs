@@ -88,7 +88,7 @@ public sealed class OutboundQueueTests
     private static Message Spoken(string kind, ulong view) => kind switch
     {
         "proposal" => new Message.Proposal(
-            Block.On(new View(view), Block.Root(new View(0)), RootQc, new NodeId(0)), null),
+            Block.ChildOf(new View(view), Block.Root(new View(0)), RootQc, new NodeId(0)), null),
         "vote" => new Message.Vote(new View(view), default, new NodeId(0), true),
         _ => new Message.Timeout(new View(view), RootQc, null, new NodeId(0), 0),
     };

@@ -29,7 +29,7 @@ public sealed class PipelineStormTests
             if (world.IsRight && seen.Complaints > 0)
                 throw new InvalidOperationException("nobody was wrong, and somebody complained");
             if (!world.MustSeal) return;
-            if (new Stabilization(new CheckedNodes(spec)).OwedFrom > StormyPipeline.CalmFrom
+            if (new Stabilization(new CheckedNodes(spec)).LivenessRequiredFrom > StormyPipeline.CalmFrom
                 || once.EndedAt < StormyPipeline.CalmFrom + Enough) return;
             Interlocked.Increment(ref owed);
             if (seen.LastSealed.Value + 30 < seen.LastFinal.Value)

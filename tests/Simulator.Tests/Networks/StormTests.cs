@@ -25,7 +25,7 @@ public sealed class StormTests
             var cast = new CheckedNodes(world.Declared());
             var calm = new Stabilization(cast);
             var laggards = new LaggardsCatchUp(cast, calm);
-            var owed = new FinalSince(calm.OwedFrom);
+            var owed = new FinalSince(calm.LivenessRequiredFrom);
             RunResult once = Simulation.Run(spec, [new OneChain(), late, owed, new OracleDispatcher(cast, [laggards]),
                 .. OracleCatalogue.All(cast.Spec)], world.Seams());
             if (world.Seed % 8 == 0
@@ -33,7 +33,7 @@ public sealed class StormTests
                 && !again.Equals(once.Digest, StringComparison.Ordinal))
                 throw new InvalidOperationException("equal specs gave different runs");
             judged.Count(calm, laggards, once.EndedAt);
-            if (calm.IsLivenessOwed && once.EndedAt > calm.OwedFrom + Enough) EnsureFinal(world, owed);
+            if (calm.IsLivenessRequired && once.EndedAt > calm.LivenessRequiredFrom + Enough) EnsureFinal(world, owed);
             int[] sound = world.Sound();
             if (3 * sound.Length <= 2 * world.Members) return;
             Interlocked.Increment(ref ofProgress);
@@ -116,9 +116,9 @@ public sealed class StormTests
 
         public void Count(Stabilization calm, LaggardsCatchUp oracle, SimTime end)
         {
-            bool isOwed = calm.IsLivenessOwed && end > calm.OwedFrom + calm.LongestView;
+            bool isOwed = calm.IsLivenessRequired && end > calm.LivenessRequiredFrom + calm.LongestView;
             if (isOwed) Interlocked.Increment(ref views);
-            if (isOwed && calm.OwedFrom > calm.From) Interlocked.Increment(ref back);
+            if (isOwed && calm.LivenessRequiredFrom > calm.StableFrom) Interlocked.Increment(ref back);
             if (oracle.JudgedAfterAbsence > 0) Interlocked.Increment(ref laggards);
         }
     }

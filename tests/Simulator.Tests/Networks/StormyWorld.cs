@@ -77,7 +77,7 @@ internal sealed record StormyWorld(
 
     public TestHooks Seams(System.Func<ReplicaStart, ICore>? participant = null) => FlowSim.TestHooks.Default with
     {
-        Participant = participant ?? FlowSim.TestHooks.Default.Participant,
+        MakeCore = participant ?? FlowSim.TestHooks.Default.MakeCore,
         Schedule = Adversary.Schedule,
     };
 

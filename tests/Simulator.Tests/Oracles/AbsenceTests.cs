@@ -54,9 +54,9 @@ public sealed class AbsenceTests
     public void Without_those_who_were_away_nothing_would_be_owed_here()
     {
         Stabilization calm = CalmOf(AllAway);
-        Assert.That(calm.OwedFrom, Is.EqualTo(calm.BackFrom).And.GreaterThan(calm.From));
-        Assert.That(CalmOf(AllAway with { Sync = null }).IsLivenessOwed, Is.False);
-        Assert.That(CalmOf(TwoAway).OwedFrom, Is.EqualTo(CalmOf(TwoAway).From));
+        Assert.That(calm.LivenessRequiredFrom, Is.EqualTo(calm.CaughtUpFrom).And.GreaterThan(calm.StableFrom));
+        Assert.That(CalmOf(AllAway with { Sync = null }).IsLivenessRequired, Is.False);
+        Assert.That(CalmOf(TwoAway).LivenessRequiredFrom, Is.EqualTo(CalmOf(TwoAway).StableFrom));
     }
 
     /// <summary>The terms of the bound, for flow-go's limits, a ten-minute crash and free checks.</summary>
@@ -74,7 +74,7 @@ public sealed class AbsenceTests
         Assert.That(one.Fixed.TotalSeconds, Is.EqualTo(view + attempts).Within(1e-6));
         Assert.That(one.PerHeight.TotalSeconds, Is.EqualTo(perHeight).Within(1e-6));
         Assert.That(one.MaxHeights, Is.EqualTo(600 / 0.125));
-        Assert.That(one.Longest(750).TotalSeconds, Is.EqualTo(view + attempts + 750 * perHeight).Within(1e-3));
+        Assert.That(one.TimeFor(750).TotalSeconds, Is.EqualTo(view + attempts + 750 * perHeight).Within(1e-3));
         RunSpec most = spec with
         {
             NodeFaults = [new NodeFault.Crash(CorrectRuns.During(100, 700), CorrectRuns.Of(7, 1, 2, 3))],
@@ -88,7 +88,7 @@ public sealed class AbsenceTests
         Assert.That(CalmOf(AllAway with
         {
             Processing = Some.FreeProcessing with { ValidateProposal = Quantiles.Constant(130_000_000) },
-        }).IsLivenessOwed, Is.False);
+        }).IsLivenessRequired, Is.False);
 
     [Test]
     public void FinalizationAdvances_holds_those_who_were_away() =>
@@ -110,7 +110,7 @@ public sealed class AbsenceTests
     {
         TestHooks planted = TestHooks.Default with
         {
-            Participant = start => start.Self.Index != 3 ? new Replica(start)
+            MakeCore = start => start.Self.Index != 3 ? new Replica(start)
                 : new Planted(new Replica(start), (_, effect, into) =>
                 {
                     if (effect.Payload is not (Message.SyncRequest or Message.RangeRequest or Message.BatchRequest))

@@ -66,7 +66,7 @@ public sealed class ClusterOracleTests
         int said = 0;
         Assert.That(Watched.Break<ClusterChains>(World, Saying(notice =>
             notice is Notice.OfCluster { Inner: Notice.Finalized { Block: var block } } whole && ++said == 50
-                ? [whole with { Inner = new Notice.Finalized(block.Version(1)) }] : [notice])),
+                ? [whole with { Inner = new Notice.Finalized(block.ConflictingVersion(1)) }] : [notice])),
             Does.Contain("another member finalized"));
     }
 
@@ -111,5 +111,6 @@ public sealed class ClusterOracleTests
         };
 
     private static void Watch(RunSpec spec, TestHooks seams) => Simulation.Run(spec,
-        [OracleCatalogue.Watching(spec, OracleCatalogue.Select(spec), oracle => oracle is CollectedOnce)], seams);
+        [OracleCatalogue.CreateDispatcher(spec, OracleCatalogue.Select(spec), oracle => oracle is CollectedOnce)],
+        seams);
 }

@@ -58,7 +58,8 @@ public sealed class ExecutionOracleTests
     {
         var cast = new CheckedNodes(ExecutionWorld.Spec);
         var oracle = new ExecutionFollowsTheChain(cast);
-        var node = new NodeId(Enumerable.Range(0, cast.Nodes).First(i => cast.Spec.Nodes[i].Role == Role.Execution));
+        var node =
+            new NodeId(Enumerable.Range(0, cast.NodeCount).First(i => cast.Spec.Nodes[i].Role == Role.Execution));
         void Tell(Notice notice) => oracle.On(new TraceEvent(SimTime.Zero, node, notice));
 
         List<Block> chain = [cast.Root];

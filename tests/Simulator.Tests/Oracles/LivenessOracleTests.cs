@@ -75,7 +75,7 @@ public sealed class LivenessOracleTests
     {
         TestHooks planted = TestHooks.Default with
         {
-            Participant = start => start.Self.Index != 3 ? new Replica(start)
+            MakeCore = start => start.Self.Index != 3 ? new Replica(start)
                 : new Planted(new Replica(start), (_, effect, into) => into.Add(effect),
                     input => input.Payload is not Message.Proposal { Block.View.Value: > 50 }),
         };

@@ -27,7 +27,7 @@ internal static class Plant
 {
     /// <summary>Every replica has the bug.</summary>
     public static TestHooks Everywhere(Action<SimTime, Effect, Effects> edit, Predicate<Input>? hears = null) =>
-        TestHooks.Default with { Participant = start => new Planted(new Replica(start), edit, hears) };
+        TestHooks.Default with { MakeCore = start => new Planted(new Replica(start), edit, hears) };
 
     /// <summary>Every replica says something else than it does.</summary>
     public static TestHooks Saying(Func<Notice, IEnumerable<Notice>> say) => Everywhere((_, effect, into) =>
@@ -43,5 +43,5 @@ internal static class Plant
 
     /// <summary>Every replica starts from something else than it should.</summary>
     public static TestHooks Starting(Func<ReplicaStart, ReplicaStart> altered) =>
-        TestHooks.Default with { Participant = start => new Replica(altered(start)) };
+        TestHooks.Default with { MakeCore = start => new Replica(altered(start)) };
 }

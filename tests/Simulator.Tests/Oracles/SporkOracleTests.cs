@@ -30,7 +30,7 @@ public sealed class SporkOracleTests
     public void ViewsAdvance_holds_those_who_have_begun_anew() => Assert.That(Watched.Break<ViewsAdvance>(
         World, TestHooks.Default with
         {
-            Participant = start => start.Disk.Finalized.Height.Value == 0
+            MakeCore = start => start.Disk.Finalized.Height.Value == 0
                 ? new Replica(start)
                 : new Planted(new Replica(start), (_, effect, into) => into.Add(effect),
                     input => input.Kind != InputKind.TimerFired),
@@ -39,7 +39,7 @@ public sealed class SporkOracleTests
     [Test]
     public void Agreement_is_broken_by_another_chain_above_the_root() => Assert.That(Watched.Break<Agreement>(World,
         Plant.Saying(notice => notice is Notice.Finalized { Block: { View.Value: > Later } block }
-            ? [new Notice.Finalized(block.Version(1))] : [notice])), Does.Contain("another node finalized"));
+            ? [new Notice.Finalized(block.ConflictingVersion(1))] : [notice])), Does.Contain("another node finalized"));
 
     [Test]
     public void FallbackEndsByRecovery_is_broken_by_fallback_above_the_root() => Assert.That(
@@ -54,11 +54,12 @@ public sealed class SporkOracleTests
         var oracle = new NoConflictingSeals(new CheckedNodes(World));
         Block parent = Block.Root(new View(1));
         Payload.Main payload = Sealing(parent, 1);
-        Block last = Block.On(new View(2), parent, QuorumCertificate.Trusted(parent.View, parent.Id), new NodeId(0), 0,
+        Block last = Block.ChildOf(new View(2), parent, QuorumCertificate.Trusted(parent.View, parent.Id),
+            new NodeId(0), 0,
             payload);
         Block root = Block.RootOn(last, new View(5), new Payload.Main([], [], [], payload.LastSeal));
         oracle.On(new TraceEvent(SimTime.Zero, new NodeId(0), new Notice.Finalized(last)));
-        Block next = Block.On(new View(6), root, QuorumCertificate.Trusted(root.View, root.Id), new NodeId(0), 0,
+        Block next = Block.ChildOf(new View(6), root, QuorumCertificate.Trusted(root.View, root.Id), new NodeId(0), 0,
             Sealing(parent, 2));
         oracle.On(new TraceEvent(SimTime.Zero, new NodeId(0), new Notice.Bootstrapped(root)));
         Assert.That(() => oracle.On(new TraceEvent(SimTime.Zero, new NodeId(0), new Notice.Finalized(next))),

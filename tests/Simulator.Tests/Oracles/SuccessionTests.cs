@@ -27,11 +27,11 @@ public sealed class SuccessionTests
     {
         var cast = new CheckedNodes(NextIsDown);
         var calm = new Stabilization(cast);
-        Assert.That(calm.IsLivenessOwed);
-        calm.Succeed(cast.CommitteeAt(new View(Old))!, SimTime.FromSeconds(32));
-        Assert.That(calm.IsLivenessOwed, Is.False, "two of four are down");
-        calm.Succeed(cast.CommitteeAt(new View(0))!, SimTime.FromSeconds(33));
-        Assert.That(calm.OwedFrom, Is.EqualTo(SimTime.FromSeconds(33)));
+        Assert.That(calm.IsLivenessRequired);
+        calm.SetCommittee(cast.CommitteeAt(new View(Old))!, SimTime.FromSeconds(32));
+        Assert.That(calm.IsLivenessRequired, Is.False, "two of four are down");
+        calm.SetCommittee(cast.CommitteeAt(new View(0))!, SimTime.FromSeconds(33));
+        Assert.That(calm.LivenessRequiredFrom, Is.EqualTo(SimTime.FromSeconds(33)));
     }
 
     [Test]
@@ -79,7 +79,7 @@ public sealed class SuccessionTests
     {
         RunSpec spec = World with { Liars = [new ByzantineBehaviour.VoteWithholder(CorrectRuns.Of(8, 5, 6))] };
         var cast = new CheckedNodes(spec);
-        Assert.That(cast.IsSafetyOwed(new View(Old - 1)));
-        Assert.That(cast.IsSafetyOwed(new View(Old)), Is.False);
+        Assert.That(cast.IsSafetyGuaranteed(new View(Old - 1)));
+        Assert.That(cast.IsSafetyGuaranteed(new View(Old)), Is.False);
     }
 }

@@ -7,7 +7,8 @@ internal static class Watched
     public static string Break<T>(RunSpec spec, TestHooks planted)
         where T : Oracle
     {
-        OracleDispatcher alone = OracleCatalogue.Watching(spec, OracleCatalogue.Select(spec), oracle => oracle is T);
+        OracleDispatcher alone =
+            OracleCatalogue.CreateDispatcher(spec, OracleCatalogue.Select(spec), oracle => oracle is T);
         InvariantViolation? broken =
             Assert.Throws<InvariantViolation>(() => Simulation.Run(spec, [alone], planted));
         Assert.That(broken!.Message, Does.StartWith(Oracle.NameOf(typeof(T)) + " at ").And.Contain(", but "));

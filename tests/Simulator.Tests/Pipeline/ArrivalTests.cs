@@ -59,7 +59,7 @@ internal sealed class ArrivalTests
         {
             var call = (ClientCall)due.Payload!;
             calls.Add((due.At.TotalSeconds, due.Node, call.Id));
-            arrivals.Came(call);
+            arrivals.OnCallArrived(call);
         }
 
         return calls;

@@ -30,7 +30,7 @@ public sealed class ChunkQueueTests
                     break;
             }
 
-            while (queue.Next() is { } next) active.Add(next);
+            while (queue.StartNext() is { } next) active.Add(next);
             Assert.That(queue.Active.ToArray(), Is.EqualTo(active));
             Assert.That(queue.IsFetching, Is.EqualTo(active.Exists(chunkJob => !chunkJob.HasData)));
         }

@@ -80,7 +80,7 @@ public sealed class CollectionFetcherTests
             Assert.That(arrived, Is.EqualTo(new[] { collection }));
             Assert.That(fetcher.IsAwaited(response), Is.False);
             Assert.That(fetcher.Deadline, Is.EqualTo(SimTime.Never));
-            Assert.That(fetcher.Missing, Is.Zero);
+            Assert.That(fetcher.MissingCount, Is.Zero);
         });
     }
 
@@ -120,12 +120,12 @@ public sealed class CollectionFetcherTests
         var alarm = new EngineAlarm();
         var effects = new Effects();
 
-        alarm.Within(SimTime.FromSeconds(5), effects);
-        alarm.Within(SimTime.FromSeconds(3), effects);
-        alarm.Within(SimTime.FromSeconds(4), effects);
-        alarm.Within(SimTime.Never, effects);
+        alarm.FireBy(SimTime.FromSeconds(5), effects);
+        alarm.FireBy(SimTime.FromSeconds(3), effects);
+        alarm.FireBy(SimTime.FromSeconds(4), effects);
+        alarm.FireBy(SimTime.Never, effects);
         alarm.Fired();
-        alarm.Within(SimTime.FromSeconds(5), effects);
+        alarm.FireBy(SimTime.FromSeconds(5), effects);
 
         Assert.That(Enumerable.Range(0, effects.Count).Select(i => effects[i].At.TotalSeconds),
             Is.EqualTo(new[] { 5.0, 3, 5 }));

@@ -135,7 +135,7 @@ public sealed class ExecutedContractsTests
         On(parent, state, Seal.OfRoot(Root), collections);
 
     private static Block On(Block parent, KeyValueSnapshot state, Seal lastSeal, params Collection[] collections) =>
-        Block.On(parent.View.Next, parent, QuorumCertificate.Trusted(parent.View, parent.Id), new NodeId(0), 0,
+        Block.ChildOf(parent.View.Next, parent, QuorumCertificate.Trusted(parent.View, parent.Id), new NodeId(0), 0,
             new Payload.Main(
                 [.. collections.Select(c => new Guarantee(c, default, default, [new NodeId(4)]))],
                 [], [], lastSeal, state));

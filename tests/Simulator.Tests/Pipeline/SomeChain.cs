@@ -30,7 +30,7 @@ internal static class SomeChain
         return chain;
     }
 
-    public static Block On(Block parent, Payload.Main? payload = null, ulong salt = 0) => Block.On(
+    public static Block On(Block parent, Payload.Main? payload = null, ulong salt = 0) => Block.ChildOf(
         parent.View.Next, parent, QuorumCertificate.Trusted(parent.View, parent.Id), new NodeId(0), salt,
         payload ?? Payload(parent));
 

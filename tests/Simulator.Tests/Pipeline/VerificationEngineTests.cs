@@ -144,10 +144,10 @@ public sealed class VerificationEngineTests
         Driven node = Verifier(Busy).Finalize(Executing, First);
         var backup = (VerificationDisk)node.Engine.Saved!;
         Driven restored = Verifier(Busy, written: backup);
-        Assert.That(((VerificationDisk)restored.Engine.Saved!).Files.Single(), Is.SameAs(backup.Files.Single()));
+        Assert.That(((VerificationDisk)restored.Engine.Saved!).Records.Single(), Is.SameAs(backup.Records.Single()));
         Assert.That(node.Serve().Said<Notice.Approved>(), Is.Not.Empty);
         Assert.That(restored.Serve().Said<Notice.Approved>(), Is.Not.Empty);
-        Assert.That(backup.Files.Single().Approvals, Is.Empty);
+        Assert.That(backup.Records.Single().Approvals, Is.Empty);
     }
 
     [Test]
@@ -178,7 +178,7 @@ public sealed class VerificationEngineTests
 
         Driven second = Verifier(Busy, written: first.Engine.Saved).Serve();
         Assert.That(second.Said<Notice.Approved>().Select(one => one.Approval.Chunk), Is.EquivalentTo(chunks[1..]));
-        Assert.That(((VerificationDisk)second.Engine.Saved!).Files.Single().Approvals.Select(one => one.Chunk),
+        Assert.That(((VerificationDisk)second.Engine.Saved!).Records.Single().Approvals.Select(one => one.Chunk),
             Is.EquivalentTo(chunks), "each approval is stored once");
     }
 

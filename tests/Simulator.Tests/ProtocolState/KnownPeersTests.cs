@@ -33,7 +33,7 @@ internal sealed class KnownPeersTests
     public void A_process_that_runs_hears_of_it(EjectionRule rule, EpochChange change, bool isHeard)
     {
         var peers = new KnownPeers(rule, Before);
-        peers.Renew(After, [change]);
+        peers.Refresh(After, [change]);
         Assert.That(peers.Admits(Ejected, Said), Is.EqualTo(isHeard));
     }
 }

@@ -48,7 +48,7 @@ internal sealed class Bench
         CommittedState? state = null)
     {
         Seal last = seals?.Count > 0 ? seals[^1] : Seal.LastAsOf(parent, Seal.OfRoot(Root));
-        return Block.On(new View(parent.View.Value + 1 + skip), parent,
+        return Block.ChildOf(new View(parent.View.Value + 1 + skip), parent,
             QuorumCertificate.Trusted(parent.View, parent.Id), new NodeId(0), 0,
             new Payload.Main(guarantees ?? [], receipts ?? [], seals ?? [], last, state));
     }

@@ -66,10 +66,10 @@ public sealed class EligibilityTests
         ExecutionResult result =
             Bench.Execute(Bench.On(Bench.Root, state: Membership.OfExecutors([10])), Bench.RootResult);
         var requester = new ChunkRequester(SomeChain.Start(12), VerificationSpec.FlowGo);
-        var files = new ResultFiles([], SomeChain.RootSeal);
-        files.Take(ReceiptGroup.Split([new ExecutionReceipt(new NodeId(9), result)])[0], SomeChain.Root.Id);
+        var files = new VerifierResults([], SomeChain.RootSeal);
+        files.AddFinalized(ReceiptGroup.Split([new ExecutionReceipt(new NodeId(9), result)])[0], SomeChain.Root.Id);
         var into = new Effects();
-        requester.Ask(SimTime.Zero, new ChunkJob(result, 0), files, into);
+        requester.RequestIfDue(SimTime.Zero, new ChunkJob(result, 0), files, into);
         Assert.That(Enumerable.Range(0, into.Count).Select(i => into[i].To.Index), Is.EqualTo(new[] { 10 }));
     }
 }

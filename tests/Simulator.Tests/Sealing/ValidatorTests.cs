@@ -86,12 +86,13 @@ public sealed class ValidatorTests
     public void Last_seal_is_not_the_last_one()
     {
         var payload = new Payload.Main([], [], [], Bench.SealOf(ofA));
-        Assert.That(Refuses(Block.On(d.View.Next, d, QuorumCertificate.Trusted(d.View, d.Id), d.Proposer, 0, payload)));
+        Assert.That(
+            Refuses(Block.ChildOf(d.View.Next, d, QuorumCertificate.Trusted(d.View, d.Id), d.Proposer, 0, payload)));
     }
 
     [Test]
     public void Block_without_a_payload_is_refused() => Assert.That(Refuses(
-        Block.On(d.View.Next, d, QuorumCertificate.Trusted(d.View, d.Id), d.Proposer)));
+        Block.ChildOf(d.View.Next, d, QuorumCertificate.Trusted(d.View, d.Id), d.Proposer)));
 
     [Test]
     public void Receipt_comes_twice()

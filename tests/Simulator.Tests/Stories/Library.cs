@@ -100,7 +100,7 @@ internal sealed class Library(Setting setting)
         if (proposals.TryGetValue(name, out Message.Proposal? known))
             return evidence.Length == 0 ? known : throw new FormatException($"{name} is described twice");
         (QuorumCertificate qc, TimeoutCertificate? tc) = EvidenceOf(evidence);
-        Block block = Block.On(ViewOf(name), BlockOf(NameOf(qc.BlockId)), qc, by, name.EndsWith('\'') ? 1UL : 0);
+        Block block = Block.ChildOf(ViewOf(name), BlockOf(NameOf(qc.BlockId)), qc, by, name.EndsWith('\'') ? 1UL : 0);
         return proposals[name] = new Message.Proposal(block, tc);
     }
 

@@ -53,19 +53,19 @@ public sealed class BacklogTests
         var processing = new Processing([costs], [], nodes, [1], new KeyedRandom(1));
         Message message = MessageOf(kind);
         int taken = 0;
-        while (processing.Checked(SimTime.Zero, 0, 0, message) != SimTime.Never) taken++;
+        while (processing.SubmitForCheck(SimTime.Zero, 0, 0, message) != SimTime.Never) taken++;
         int workers = kind switch { 'v' => 8, 't' => 4, _ => 1 };
         Assert.That(taken, Is.EqualTo(capacity + workers));
-        Assert.That(processing.TryGoOn(0, message, out _, out _), Is.True);
-        Assert.That(processing.Checked(new SimTime(64), 0, 0, message), Is.Null, "it waits");
-        Assert.That(processing.Checked(new SimTime(64), 0, 0, message), Is.EqualTo(SimTime.Never));
-        processing.Forget(0);
-        Assert.That(processing.Checked(new SimTime(64), 0, 0, message), Is.LessThanOrEqualTo(new SimTime(128)));
+        Assert.That(processing.TryTakeNext(0, message, out _, out _), Is.True);
+        Assert.That(processing.SubmitForCheck(new SimTime(64), 0, 0, message), Is.Null, "it waits");
+        Assert.That(processing.SubmitForCheck(new SimTime(64), 0, 0, message), Is.EqualTo(SimTime.Never));
+        processing.ClearWorkers(0);
+        Assert.That(processing.SubmitForCheck(new SimTime(64), 0, 0, message), Is.LessThanOrEqualTo(new SimTime(128)));
     }
 
     private static Message MessageOf(char kind)
     {
-        Block block = Block.On(new View(1), Block.Root(default), Certificate(Block.Root(default)), new NodeId(0));
+        Block block = Block.ChildOf(new View(1), Block.Root(default), Certificate(Block.Root(default)), new NodeId(0));
         return kind switch
         {
             'v' => new Message.Vote(block.View, block.Id, new NodeId(0), true),
@@ -87,7 +87,7 @@ public sealed class BacklogTests
         for (int i = 0; i < Blocks; i++)
         {
             View view = at.View.Next;
-            at = Block.On(view, at, Certificate(at), epochs.Leader(view)!.Value);
+            at = Block.ChildOf(view, at, Certificate(at), epochs.Leader(view)!.Value);
             chain[i] = new Message.Proposal(at, null);
         }
 

@@ -71,7 +71,7 @@ public sealed class BlockSyncTests
         Block at = Block.Root(default);
         for (int i = 0; i < blocks; i++)
         {
-            at = Block.On(at.View.Next, at, QuorumCertificate.Trusted(at.View, at.Id), Peer);
+            at = Block.ChildOf(at.View.Next, at, QuorumCertificate.Trusted(at.View, at.Id), Peer);
             chain[i] = new Message.Proposal(at, null);
         }
 
@@ -82,7 +82,7 @@ public sealed class BlockSyncTests
     private static Message[] Said(BlockSync sync, Message message)
     {
         var effects = new Effects();
-        sync.On(Peer, message, effects);
+        sync.OnMessage(Peer, message, effects);
         return Messages(effects);
     }
 

@@ -18,7 +18,7 @@ public sealed class ChainSyncTests
     {
         var sync = new ChainSync(Config);
         Assert.That(sync.IsWithinTolerance(At(own), At(peer)), Is.EqualTo(isTolerated));
-        sync.HearOf(At(own), At(peer));
+        sync.QueueUpToPeerHeight(At(own), At(peer));
         Assert.That(sync.Count, Is.EqualTo(!isTolerated && peer > own ? peer - own : 0));
     }
 
@@ -31,7 +31,7 @@ public sealed class ChainSyncTests
     {
         var sync = new ChainSync(Config);
         for (int i = 0; i < batched; i++) sync.Request(new BlockId((ulong)i), At(i + 1));
-        sync.HearOf(At(0), At(peer));
+        sync.QueueUpToPeerHeight(At(0), At(peer));
         ScanResult scan = sync.Scan(SimTime.Zero, At(0));
         Assert.That(Text(scan.Ranges), Is.EqualTo(expected));
         Assert.That(scan.Batches, Has.Count.EqualTo(scan.Ranges.Count < Config.MaxRequests ? 1 : 0));
@@ -41,7 +41,7 @@ public sealed class ChainSyncTests
     public void Four_scans_take_the_whole_queue_and_the_fifth_finds_it_empty_until_the_first_retry()
     {
         var sync = new ChainSync(Config);
-        sync.HearOf(At(0), At(1_000_000));
+        sync.QueueUpToPeerHeight(At(0), At(1_000_000));
         Assert.That(sync.Count, Is.EqualTo(768));
         int[] asked = [.. Enumerable.Range(0, 5).Select(i =>
             sync.Scan(SimTime.FromSeconds(i), At(0)).Ranges.Sum(r => (int)(r.To.Value - r.From.Value) + 1))];
@@ -54,7 +54,7 @@ public sealed class ChainSyncTests
         bool isByHeight)
     {
         var sync = new ChainSync(Config);
-        if (isByHeight) sync.HearOf(At(0), At(20));
+        if (isByHeight) sync.QueueUpToPeerHeight(At(0), At(20));
         else sync.Request(new BlockId(7), At(3));
         List<int> asked = [];
         int forgotten = 0;
@@ -75,7 +75,7 @@ public sealed class ChainSyncTests
         var sync = new ChainSync(Config);
         Block block = BlockAt(3);
         Assert.That(sync.Receive(block), Is.False);
-        sync.HearOf(At(0), At(20));
+        sync.QueueUpToPeerHeight(At(0), At(20));
         Assert.That(sync.Receive(block), Is.True);
         Assert.That(sync.Receive(block), Is.False);
         Assert.That(Text(sync.Scan(SimTime.Zero, At(0)).Ranges), Is.EqualTo("1-2 4-20"));
@@ -85,10 +85,10 @@ public sealed class ChainSyncTests
     public void A_block_that_came_but_is_not_final_is_asked_for_again_once_a_height_is_heard()
     {
         var sync = new ChainSync(Config);
-        sync.HearOf(At(0), At(20));
+        sync.QueueUpToPeerHeight(At(0), At(20));
         sync.Scan(SimTime.Zero, At(0));
         sync.Receive(BlockAt(3));
-        sync.HearOf(At(0), At(20));
+        sync.QueueUpToPeerHeight(At(0), At(20));
         Assert.That(Text(sync.Scan(SimTime.FromSeconds(2), At(0)).Ranges), Is.EqualTo("3-3"));
     }
 
@@ -96,7 +96,7 @@ public sealed class ChainSyncTests
     public void Finality_forgets_what_is_at_or_below_it()
     {
         var sync = new ChainSync(Config);
-        sync.HearOf(At(0), At(20));
+        sync.QueueUpToPeerHeight(At(0), At(20));
         sync.Request(new BlockId(77), At(5));
         sync.Request(new BlockId(99), At(15));
         sync.Receive(BlockAt(4));
@@ -136,7 +136,7 @@ public sealed class ChainSyncTests
             int second = 0;
             foreach ((int act, int height, int advance) in history)
             {
-                if (act == 0) sync.HearOf(At(final), At(height));
+                if (act == 0) sync.QueueUpToPeerHeight(At(final), At(height));
                 if (act == 1) sync.Request(BlockAt(height).Id, At(height));
                 if (act == 2) sync.Receive(BlockAt(height));
                 if (act != 3) continue;

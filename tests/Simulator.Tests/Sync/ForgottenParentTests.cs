@@ -18,7 +18,7 @@ public sealed class ForgottenParentTests
     {
         RunSpec spec = Stormy(seconds);
         Assert.That(FinalAfter(spec, SimTime.FromSeconds(700)), recovers ? Is.GreaterThan(20) : Is.Zero);
-        Assert.That(new Stabilization(new CheckedNodes(spec)).IsLivenessOwed, Is.EqualTo(recovers), "oracles know");
+        Assert.That(new Stabilization(new CheckedNodes(spec)).IsLivenessRequired, Is.EqualTo(recovers), "oracles know");
     }
 
     [Test]

@@ -122,7 +122,7 @@ public sealed class LedgerTests
         Block at = from ?? Root;
         for (int i = 0; i < blocks; i++)
         {
-            at = Block.On(at.View.Next, at, QuorumCertificate.Trusted(at.View, at.Id), new NodeId(0), salt);
+            at = Block.ChildOf(at.View.Next, at, QuorumCertificate.Trusted(at.View, at.Id), new NodeId(0), salt);
             chain.Add(new Message.Proposal(at, null));
         }
 

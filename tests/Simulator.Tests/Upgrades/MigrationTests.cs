@@ -75,7 +75,8 @@ public sealed class MigrationTests
             MaxOfflinePerMillion = 250_000,
         };
         Assert.That(
-            new RolloutPlan(rollout, Slow, nodes, new KeyedRandom(1)).Wave(0).Select(step => step.After.TotalSeconds),
+            new RolloutPlan(rollout, Slow, nodes, new KeyedRandom(1)).StepsOf(0)
+                .Select(step => step.After.TotalSeconds),
             Is.EqualTo(new[] { 0.0, 30, 60, 90 }));
     }
 

@@ -71,19 +71,19 @@ internal sealed class Operated
     private void Install(SimTime at, int node, int image)
     {
         Installations.Install(node, image);
-        operations.Installed(at, node);
+        operations.OnInstalled(at, node);
     }
 
     private void Start(SimTime at, int node)
     {
-        Installations.Run(node);
+        Installations.RecordStart(node);
         Starts.Add((at, node, Installations.Running(node)));
-        operations.Started(at, node);
+        operations.OnStarted(at, node);
     }
 
     private void Stop(SimTime at, int node, StopCause cause)
     {
         Stops.Add((at, node, cause));
-        operations.Stopped(at, node, cause);
+        operations.OnStopped(at, node, cause);
     }
 }

@@ -237,5 +237,5 @@ public sealed class OperationsTests
 
     /// <summary>The canary among the consensus nodes.</summary>
     private static int FirstOf(Rollout rollout) => new RolloutPlan(rollout, SomeUpgrade.Spec, SomeChain.Nodes,
-        new KeyedRandom(1)).Wave(0).Select(s => s.Node).Min();
+        new KeyedRandom(1)).StepsOf(0).Select(s => s.Node).Min();
 }

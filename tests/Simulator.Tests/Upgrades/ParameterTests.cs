@@ -65,7 +65,7 @@ public sealed class ParameterTests
         foreach (int number in (int[])[first, second])
             state = StateTransition.Next(state, new View(110), [new ServiceEvent.SetParameters(number, from[number])],
                 VersionSupport.FlowGo).Snapshot;
-        Assert.That(new ulong[] { 149, 150, 189, 190 }.Select(view => state.Parameters!.In(new View(view))),
+        Assert.That(new ulong[] { 149, 150, 189, 190 }.Select(view => state.Parameters!.NumberAt(new View(view))),
             Is.EqualTo(new int?[] { null, 0, 0, 1 }));
     }
 

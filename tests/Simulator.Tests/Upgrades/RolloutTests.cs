@@ -46,7 +46,7 @@ public sealed class RolloutTests
         var plan = Plan(nodes, SomeUpgrade.Rollout(new Wave.Share(250_000, Minute), new Wave.Share(300_000, Minute),
             new Wave.Share(100_000, Minute)) with
         { Nodes = All(nodes) });
-        Assert.That(Enumerable.Range(0, plan.Waves).Select(wave => plan.Wave(wave).Count),
+        Assert.That(Enumerable.Range(0, plan.WaveCount).Select(wave => plan.StepsOf(wave).Count),
             Is.EqualTo(new[] { 25, 30, 10 }));
     }
 
@@ -84,9 +84,9 @@ public sealed class RolloutTests
             Pace = new Pace.Habits(
                 [new AdoptionClass(500_000, Quantiles.Constant(1)), new AdoptionClass(300_000, Quantiles.Constant(2))]),
         });
-        Assert.That(plan.Wave(0).Count(s => s.After.Nanoseconds == 1), Is.EqualTo(1_000).Within(100));
-        Assert.That(plan.Wave(0).Count(s => s.After.Nanoseconds == 2), Is.EqualTo(600).Within(100));
-        Assert.That(plan.Wave(0).Count, Is.EqualTo(1_600).Within(100));
+        Assert.That(plan.StepsOf(0).Count(s => s.After.Nanoseconds == 1), Is.EqualTo(1_000).Within(100));
+        Assert.That(plan.StepsOf(0).Count(s => s.After.Nanoseconds == 2), Is.EqualTo(600).Within(100));
+        Assert.That(plan.StepsOf(0).Count, Is.EqualTo(1_600).Within(100));
     }
 
     [Test]
@@ -100,8 +100,8 @@ public sealed class RolloutTests
             WrongPerMillion = 500_000,
             WrongImage = 2,
         });
-        Assert.That(plan.Wave(0).Count, Is.EqualTo(1_600).Within(100));
-        Assert.That(plan.Wave(0).Count(s => s.Image == 2), Is.EqualTo(800).Within(100));
+        Assert.That(plan.StepsOf(0).Count, Is.EqualTo(1_600).Within(100));
+        Assert.That(plan.StepsOf(0).Count(s => s.Image == 2), Is.EqualTo(800).Within(100));
     }
 
     [Test]
@@ -116,8 +116,8 @@ public sealed class RolloutTests
             };
             NodeSpec[] more = Population(count + 1);
             NodeSpec[] fewer = more[..^1];
-            var before = Plan(fewer, rollout with { Nodes = All(fewer) }, seed).Wave(0);
-            var after = Plan(more, rollout with { Nodes = All(more) }, seed).Wave(0);
+            var before = Plan(fewer, rollout with { Nodes = All(fewer) }, seed).StepsOf(0);
+            var after = Plan(more, rollout with { Nodes = All(more) }, seed).StepsOf(0);
             return after.Where(s => s.Node < count).SequenceEqual(before);
         }, iter: 100);
 
@@ -128,8 +128,9 @@ public sealed class RolloutTests
             Rollout rollout = SomeUpgrade.Rollout(new Wave.Share(300_000, Minute), new Wave.Rest(Minute));
             NodeSpec[] more = Population(count + 1);
             NodeSpec[] fewer = more[..^1];
-            var before = Plan(fewer, rollout with { Nodes = All(fewer) }, seed).Wave(0).Select(s => s.Node).ToHashSet();
-            var after = Plan(more, rollout with { Nodes = All(more) }, seed).Wave(0).Select(s => s.Node);
+            var before =
+                Plan(fewer, rollout with { Nodes = All(fewer) }, seed).StepsOf(0).Select(s => s.Node).ToHashSet();
+            var after = Plan(more, rollout with { Nodes = All(more) }, seed).StepsOf(0).Select(s => s.Node);
             before.SymmetricExceptWith(after.Where(node => node < count));
             return before.Count <= 1;
         }, iter: 100);
@@ -145,8 +146,8 @@ public sealed class RolloutTests
          select (seed, nodes, total, limit)).Sample(world =>
         {
             Rollout rollout = SomeUpgrade.Rollout() with { Pace = new Pace.Window(Minute), Nodes = All(world.nodes) };
-            var free = Plan(world.nodes, rollout, world.seed).Wave(0).ToDictionary(s => s.Node);
-            var kept = Plan(world.nodes, rollout with { MaxOfflinePerMillion = world.limit }, world.seed).Wave(0);
+            var free = Plan(world.nodes, rollout, world.seed).StepsOf(0).ToDictionary(s => s.Node);
+            var kept = Plan(world.nodes, rollout with { MaxOfflinePerMillion = world.limit }, world.seed).StepsOf(0);
             bool isKept = kept.All(s => (UInt128)1_000_000 * Down(kept, world.nodes, s.After)
                 <= (UInt128)world.total * (UInt128)world.limit);
             return isKept && kept.Count == free.Count && kept.All(s => s.After >= free[s.Node].After)
@@ -158,9 +159,10 @@ public sealed class RolloutTests
     {
         NodeSpec[] nodes = Population(4);
         IReadOnlyList<RolloutStep> steps =
-            Plan(nodes, SomeUpgrade.Rollout() with { Nodes = All(nodes), MaxOfflinePerMillion = 1 }).Wave(0);
+            Plan(nodes, SomeUpgrade.Rollout() with { Nodes = All(nodes), MaxOfflinePerMillion = 1 }).StepsOf(0);
         Assert.That(steps, Has.Count.EqualTo(4));
-        Assert.That(steps.Skip(1).Select(step => step.After), Is.EqualTo(steps.SkipLast(1).Select(step => step.Back)));
+        Assert.That(steps.Skip(1).Select(step => step.After),
+            Is.EqualTo(steps.SkipLast(1).Select(step => step.BackAfter)));
     }
 
     [Test]
@@ -173,7 +175,7 @@ public sealed class RolloutTests
     }
 
     private static ulong Down(IReadOnlyList<RolloutStep> swaps, NodeSpec[] nodes, SimDuration at) => swaps
-        .Where(s => s.After <= at && at < s.Back).Aggregate(0UL, (sum, s) => sum + nodes[s.Node].Weight);
+        .Where(s => s.After <= at && at < s.BackAfter).Aggregate(0UL, (sum, s) => sum + nodes[s.Node].Weight);
 
     private static UpgradeSpec With(Rollout rollout) => SomeUpgrade.Spec with { Rollouts = [rollout] };
 

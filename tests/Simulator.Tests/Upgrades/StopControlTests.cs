@@ -31,12 +31,12 @@ public sealed class StopControlTests
     public void After_a_restart_with_the_required_version_nothing_stops()
     {
         var old = new Knowledge(boundary: 20, executed: [19]);
-        StopStep stopped = new StopControl(Version).Finalized(new Height(20), Id(19), old);
+        StopStep stopped = new StopControl(Version).OnFinalized(new Height(20), Id(19), old);
         Assert.That((stopped.Effect, stopped.Control.IsStopped), Is.EqualTo((StopEffect.Exit, true)));
-        Assert.That(new StopControl(Version).Finalized(new Height(20), Id(19), old).Effect,
+        Assert.That(new StopControl(Version).OnFinalized(new Height(20), Id(19), old).Effect,
             Is.EqualTo(StopEffect.Exit), "the old software stops again at once");
 
-        StopStep renewed = new StopControl(SemanticVersion.Parse("2.0.0")).Finalized(new Height(20), Id(19), old);
+        StopStep renewed = new StopControl(SemanticVersion.Parse("2.0.0")).OnFinalized(new Height(20), Id(19), old);
         Assert.That((renewed.Effect, renewed.Control.Boundary.BeforeHeight),
             Is.EqualTo((StopEffect.None, (Height?)null)));
     }
@@ -45,14 +45,14 @@ public sealed class StopControlTests
     public void Restarted_beyond_the_stop_the_old_software_idles()
     {
         var beyond = new Knowledge(boundary: 20, executed: [19]);
-        StopStep step = new StopControl(Version).Finalized(new Height(25), Id(24), beyond);
+        StopStep step = new StopControl(Version).OnFinalized(new Height(25), Id(24), beyond);
         Assert.That((step.Effect, step.Control.IsStopped, step.Control.Boundary.LastBlock),
             Is.EqualTo((StopEffect.None, false, (BlockId?)Id(19))));
         Assert.That(step.Control.MayExecute(new Height(20), out _), Is.False);
     }
 
     private static StopControl AfterBeacon(StopControl control, ulong boundary) =>
-        control.Finalized(new Height(10), Id(9), new Knowledge(boundary, [])).Control;
+        control.OnFinalized(new Height(10), Id(9), new Knowledge(boundary, [])).Control;
 
     private static BlockId Id(ulong height) => new(height);
 

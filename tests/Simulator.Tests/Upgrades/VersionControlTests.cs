@@ -31,12 +31,12 @@ public sealed class VersionControlTests
         var early = new VersionControl(Of("2.0.0"), beacons, new Height(5));
         var old = new VersionControl(Of("1.0.0"), beacons, new Height(5));
         beacons.Add(Known[0]);
-        early.Finalized(new Height(10));
-        old.Finalized(new Height(10));
+        early.OnFinalized(new Height(10));
+        old.OnFinalized(new Height(10));
         AssertRange(early, 0, null);
         AssertRange(old, 0, 99);
         beacons.Add(Beacon(12, (0, "0.0.0")));
-        old.Finalized(new Height(12));
+        old.OnFinalized(new Height(12));
         AssertRange(old, 0, null);
     }
 
@@ -53,7 +53,7 @@ public sealed class VersionControlTests
         SealedBeacons beacons = new();
         var running = new VersionControl(image, beacons, new Height(5));
         beacons.Add(Known[0]);
-        running.Finalized(new Height(10));
+        running.OnFinalized(new Height(10));
         AssertRange(running, 0, null);
     }
 
@@ -62,11 +62,11 @@ public sealed class VersionControlTests
     public void A_process_that_starts_beyond_its_last_height_hears_of_no_end()
     {
         var below = new VersionControl(Of("1.0.0"), Indexed(Known), new Height(98));
-        below.Finalized(new Height(99));
-        Assert.That(below.Announced, Is.EqualTo(new Height(100)));
+        below.OnFinalized(new Height(99));
+        Assert.That(below.AnnouncedEnd, Is.EqualTo(new Height(100)));
         var beyond = new VersionControl(Of("1.0.0"), Indexed(Known), new Height(110));
-        beyond.Finalized(new Height(111));
-        Assert.That(beyond.Announced, Is.Null);
+        beyond.OnFinalized(new Height(111));
+        Assert.That(beyond.AnnouncedEnd, Is.Null);
     }
 
     private static Image Of(string? version) =>

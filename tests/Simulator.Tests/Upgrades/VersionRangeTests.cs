@@ -54,13 +54,13 @@ public sealed class VersionRangeTests
             Images = [Old, New, Of("0.42.1"), Of("0.43.0")],
             Releases = [new Release(SimTime.Zero, 1), new Release(SimTime.FromSeconds(90), 3)],
         });
-        available.Installed(SimTime.FromSeconds(10), node: 0, image: 2);
+        available.OnInstalled(SimTime.FromSeconds(10), node: 0, image: 2);
         SimTime now = SimTime.FromSeconds(50);
-        Assert.That(available.For(0, Start, now)!.Image, Is.Zero);
-        Assert.That(available.For(0, First, now)!.Image, Is.EqualTo(2));
-        Assert.That(available.For(1, First, SimTime.FromSeconds(99))!.Image, Is.EqualTo(1));
-        Assert.That(available.For(0, Second, now)!.Since, Is.EqualTo(SimTime.FromSeconds(90)));
-        Assert.That(available.For(0, Second with { Version = "0.44.0" }, now), Is.Null);
+        Assert.That(available.Choose(0, Start, now)!.Image, Is.Zero);
+        Assert.That(available.Choose(0, First, now)!.Image, Is.EqualTo(2));
+        Assert.That(available.Choose(1, First, SimTime.FromSeconds(99))!.Image, Is.EqualTo(1));
+        Assert.That(available.Choose(0, Second, now)!.Since, Is.EqualTo(SimTime.FromSeconds(90)));
+        Assert.That(available.Choose(0, Second with { Version = "0.44.0" }, now), Is.Null);
     }
 
     private static Image Of(string version) => Old with { Version = SemanticVersion.Parse(version) };

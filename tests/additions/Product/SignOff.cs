@@ -9,10 +9,11 @@ internal static class SignOff
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(3_600)), "Added to every downtime.", "0s")
     {
         Label = "Wait for sign-off",
-        Stops = "0s 3s 9s",
+        SliderStops = "0s 3s 9s",
         Range = new("sign-off", "the wait for a sign-off", 3),
     };
 
     public static YamlMapping Added(SectionReader study, YamlMapping operators) => operators.With("downtime",
-        InputPath.Scaled(operators.Find("downtime")!, time => time + study.Or(Key, SimDuration.Zero)));
+        InputPath.WithDurationsScaled(operators.Find("downtime")!, time => time
+            + study.GetOrDefault(Key, SimDuration.Zero)));
 }

@@ -13,11 +13,11 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
 
     /// <summary>The fields that hold a non-negative integer.</summary>
     /// <exception cref="FormatException">The data is not one complete map with text keys.</exception>
-    public static Dictionary<string, ulong> Integers(ReadOnlySpan<byte> data)
+    public static Dictionary<string, ulong> ReadIntegers(ReadOnlySpan<byte> data)
     {
         KvStoreData reader = new(data);
         Dictionary<string, ulong> fields = [];
-        for (long left = reader.ReadMapLength(); left > 0; left--)
+        for (long entriesLeft = reader.ReadMapLength(); entriesLeft > 0; entriesLeft--)
         {
             string key = reader.ReadKey();
             if (reader.ReadValue() is { } number) fields[key] = number;
@@ -28,10 +28,10 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
 
     /// <summary>The encoded value of a field; empty if the field is missing or nil.</summary>
     /// <exception cref="FormatException">The data is not a map with text keys.</exception>
-    public static ReadOnlySpan<byte> Field(ReadOnlySpan<byte> data, string name)
+    public static ReadOnlySpan<byte> FindField(ReadOnlySpan<byte> data, string name)
     {
         KvStoreData reader = new(data);
-        for (long left = reader.ReadMapLength(); left > 0; left--)
+        for (long entriesLeft = reader.ReadMapLength(); entriesLeft > 0; entriesLeft--)
         {
             bool isWanted = reader.ReadKey() == name;
             ReadOnlySpan<byte> value = reader.rest;
@@ -45,8 +45,8 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
     private long ReadMapLength() => Take(1)[0] switch
     {
         >= 0x80 and <= 0x8f and var code => code & 0x0f, // fixmap
-        0xde => Length(bytes: 2), // map 16
-        0xdf => Length(bytes: 4), // map 32
+        0xde => ReadLength(bytes: 2), // map 16
+        0xdf => ReadLength(bytes: 4), // map 32
         _ => throw new FormatException("it is not a map"),
     };
 
@@ -56,7 +56,7 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
         long length = code switch
         {
             >= 0xa0 and <= 0xbf => code & 0x1f, // fixstr
-            >= 0xd9 and <= 0xdb => Length(1 << (code - 0xd9)), // str 8 to 32
+            >= 0xd9 and <= 0xdb => ReadLength(1 << (code - 0xd9)), // str 8 to 32
             _ => throw new FormatException("a key is not text"),
         };
         return Encoding.UTF8.GetString(Take(length));
@@ -67,11 +67,11 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
     {
         byte code = Take(1)[0];
         if (code <= 0x7f) return code; // positive fixint
-        if (code is >= 0xcc and <= 0xcf) return Unsigned(1 << (code - 0xcc)); // uint 8 to 64
+        if (code is >= 0xcc and <= 0xcf) return ReadUnsigned(1 << (code - 0xcc)); // uint 8 to 64
         if (code is >= 0xd0 and <= 0xd3) // int 8 to 64
         {
             bool isNegative = rest is [>= 0x80, ..];
-            ulong number = Unsigned(1 << (code - 0xd0));
+            ulong number = ReadUnsigned(1 << (code - 0xd0));
             return isNegative ? null : number;
         }
 
@@ -91,22 +91,22 @@ internal ref struct KvStoreData(ReadOnlySpan<byte> data)
             <= 0x9f => (0, code & 0x0f), // fixarray
             <= 0xbf => (code & 0x1f, 0), // fixstr
             0xc1 => throw new FormatException("it has the unused type code 0xc1"),
-            <= 0xc6 => (Length(1 << (code - 0xc4)), 0), // bin
-            <= 0xc9 => (Length(1 << (code - 0xc7)) + 1, 0), // ext
+            <= 0xc6 => (ReadLength(1 << (code - 0xc4)), 0), // bin
+            <= 0xc9 => (ReadLength(1 << (code - 0xc7)) + 1, 0), // ext
             <= 0xcb => (4 << (code - 0xca), 0), // float
             <= 0xd3 => (1 << (code & 3), 0), // uint and int
             <= 0xd8 => ((1 << (code - 0xd4)) + 1, 0), // fixext
-            <= 0xdb => (Length(1 << (code - 0xd9)), 0), // str
-            <= 0xdd => (0, Length(2 << (code - 0xdc))), // array
-            _ => (0, 2 * Length(2 << (code - 0xde))), // map
+            <= 0xdb => (ReadLength(1 << (code - 0xd9)), 0), // str
+            <= 0xdd => (0, ReadLength(2 << (code - 0xdc))), // array
+            _ => (0, 2 * ReadLength(2 << (code - 0xde))), // map
         };
         Take(bytes);
         return values;
     }
 
-    private long Length(int bytes) => (long)Unsigned(bytes);
+    private long ReadLength(int bytes) => (long)ReadUnsigned(bytes);
 
-    private ulong Unsigned(int bytes)
+    private ulong ReadUnsigned(int bytes)
     {
         ulong number = 0;
         foreach (byte part in Take(bytes)) number = number << 8 | part;

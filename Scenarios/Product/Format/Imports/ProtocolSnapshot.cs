@@ -38,7 +38,7 @@ internal sealed record ProtocolSnapshot(string File, ulong View, long Seconds, S
     public string? ChainId { get; init; }
 
     /// <summary>The final view of each epoch extension, in order.</summary>
-    public IReadOnlyList<ulong> Extensions { get; init; } = [];
+    public IReadOnlyList<ulong> ExtensionFinalViews { get; init; } = [];
 
     /// <summary>
     /// Whether epoch fallback mode is triggered. It may not have begun yet if the next epoch is committed.
@@ -67,7 +67,7 @@ internal sealed record ProtocolSnapshot(string File, ulong View, long Seconds, S
 
     /// <summary>The current epoch's views and targets, with extensions.</summary>
     public EpochTiming Timing =>
-        Extensions.Count == 0 ? Epoch.Timing : Epoch.Timing.Extended(new View(Extensions[^1]));
+        ExtensionFinalViews.Count == 0 ? Epoch.Timing : Epoch.Timing.Extended(new View(ExtensionFinalViews[^1]));
 
     /// <summary>How far the network is behind the epoch's schedule; negative if it is ahead.</summary>
     public double SecondsBehind =>
@@ -77,5 +77,5 @@ internal sealed record ProtocolSnapshot(string File, ulong View, long Seconds, S
     public string PhaseName => Phase.ToString().ToLowerInvariant();
 
     /// <summary>The number of members of a role that are not ejected and have weight.</summary>
-    public int Active(Role role) => Members.Count(member => member.IsActive && member.Role == role);
+    public int CountActive(Role role) => Members.Count(member => member.IsActive && member.Role == role);
 }

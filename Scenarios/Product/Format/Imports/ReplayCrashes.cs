@@ -14,12 +14,12 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="name">The log's name, for messages.</param>
 internal sealed partial class ReplayCrashes(string name)
 {
-    private const int MaxNamed = 5;
+    private const int MaxListedBlocks = 5;
 
-    private readonly SortedSet<long> failed = [];
+    private readonly SortedSet<long> failedBlocks = [];
 
     /// <summary>The blocks that workers have begun and not finished.</summary>
-    private readonly SortedSet<long> open = [];
+    private readonly SortedSet<long> openBlocks = [];
 
     private (int Line, string Error)? firstFailure;
 
@@ -34,14 +34,14 @@ internal sealed partial class ReplayCrashes(string name)
             if (firstFailure is { } failure)
             {
                 return Error(failure.Line,
-                    $"the release fails to execute {Named([.. failed], "and")} ({failure.Error})",
+                    $"the release fails to execute {FormatBlocks([.. failedBlocks], "and")} ({failure.Error})",
                     "A register that the chunk data lacks can cause this too, so execute the block with the full "
                         + "state. If that works, replay the other blocks with "
                         + "'util verify-execution-result --from_to'");
             }
 
             if (firstWithoutBlock is not { } crash) return null;
-            string place = crash.Blocks.Length > 0 ? $" in {Named(crash.Blocks, "or")}" : "";
+            string place = crash.Blocks.Length > 0 ? $" in {FormatBlocks(crash.Blocks, "or")}" : "";
             return Error(crash.Line, $"the release crashed{place} ({crash.Error})",
                 "If the machine or the data was at fault, replay again");
         }
@@ -54,7 +54,7 @@ internal sealed partial class ReplayCrashes(string name)
         (?<error>(?:failed\ to\ (?:execute|create\ system\ chunk|merge|calculate)|cannot\ (?:calculate|create\ ledger)
             |error\ while\ comparing|could\ not\ construct\ system)[^"]{0,160})
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
-    private static partial Regex Failure { get; }
+    private static partial Regex ExecutionFailure { get; }
 
     /// <summary>What the Go runtime prints when it dies, and the virtual machine when it fails.</summary>
     [GeneratedRegex("(?:panic: |fatal error(?:: | when handling)|SIG(?:SEGV|ABRT|BUS|FPE|ILL): ).{0,160}")]
@@ -62,47 +62,47 @@ internal sealed partial class ReplayCrashes(string name)
 
     /// <param name="message">The line up to its field <c>error</c>.</param>
     /// <param name="error">The rest, which may quote a transaction's own text.</param>
-    public void Take(ReadOnlySpan<char> message, ReadOnlySpan<char> error, int line)
+    public void ReadLine(ReadOnlySpan<char> message, ReadOnlySpan<char> error, int line)
     {
-        if (Has(message, "could not verify ") || Has(message, "error encountered"))
+        if (Contains(message, "could not verify ") || Contains(message, "error encountered"))
         {
             // The system chunk's first transaction reports a missing register through the same error.
-            if (!Failure.IsMatch(error) || Has(error, "register touch was missing")) return;
-            string text = Failure.Match(error.ToString()).Groups["error"].Value;
-            if ((After(message, ") at block ", " (") ?? After(error, ") at block ", " (")) is { } height)
+            if (!ExecutionFailure.IsMatch(error) || Contains(error, "register touch was missing")) return;
+            string text = ExecutionFailure.Match(error.ToString()).Groups["error"].Value;
+            if ((NumberAfter(message, ") at block ", " (") ?? NumberAfter(error, ") at block ", " (")) is { } height)
             {
-                failed.Add(height);
+                failedBlocks.Add(height);
                 firstFailure ??= (line, text);
             }
             else
             {
-                firstWithoutBlock ??= (line, text, [.. open]);
+                firstWithoutBlock ??= (line, text, [.. openBlocks]);
             }
         }
-        else if (After(message, "verifying height height=") is { } begun)
+        else if (NumberAfter(message, "verifying height height=") is { } begun)
         {
-            open.Add(begun);
+            openBlocks.Add(begun);
         }
-        else if (After(message, "verified height successfully height=") is { } ended)
+        else if (NumberAfter(message, "verified height successfully height=") is { } ended)
         {
-            open.Remove(ended);
+            openBlocks.Remove(ended);
         }
         else if (FatalError.IsMatch(message))
         {
-            firstWithoutBlock ??= (line, FatalError.Match(message.ToString()).Value.TrimEnd(), [.. open]);
+            firstWithoutBlock ??= (line, FatalError.Match(message.ToString()).Value.TrimEnd(), [.. openBlocks]);
         }
     }
 
     /// <summary>Lists heights, as in "block 7", "blocks 7 and 9" or "block 7 or 9".</summary>
-    private static string Named(long[] blocks, string conjunction)
+    private static string FormatBlocks(long[] blocks, string conjunction)
     {
-        string[] names = [.. blocks.Take(MaxNamed).Select(height => Invariant($"{height}"))];
-        if (blocks.Length > MaxNamed) names = [.. names, Invariant($"{blocks.Length - MaxNamed} more")];
+        string[] names = [.. blocks.Take(MaxListedBlocks).Select(height => Invariant($"{height}"))];
+        if (blocks.Length > MaxListedBlocks) names = [.. names, Invariant($"{blocks.Length - MaxListedBlocks} more")];
         return names.Length == 1 ? $"block {names[0]}"
             : $"block{(conjunction is "and" ? "s" : "")} {string.Join(", ", names[..^1])} {conjunction} {names[^1]}";
     }
 
-    private ScenarioException Error(int line, string what, string advice) => new SourcePosition(name, line, 1).Error(
-        $"{what}. That would crash execution nodes, and no upgrade procedure helps: fix the release first. "
+    private ScenarioException Error(int line, string problem, string advice) => new SourcePosition(name, line, 1).Error(
+        $"{problem}. That would crash execution nodes, and no upgrade procedure helps: fix the release first. "
             + advice);
 }

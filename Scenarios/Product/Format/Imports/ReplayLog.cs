@@ -10,15 +10,15 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="High">Its upper end; a one-sided bound if no chunk changed.</param>
 internal sealed record ChangedChunks(long Changed, long Total, long Low, long High)
 {
-    private const long All = StudyFormat.Everything;
-    private const int Batches = 20;
+    private const long Million = StudyFormat.OneInMillionths;
+    private const int BatchCount = 20;
 
     /// <summary>Independent blocks exceed this ratio of variances in 1% of logs (chi-squared, 19 degrees of freedom).
     /// </summary>
-    private const double Overdispersion = 36.2 / Batches;
+    private const double MaxVarianceRatio = 36.2 / BatchCount;
 
     /// <summary>The share to simulate, rounded up: the measured one, or its upper bound if no chunk changed.</summary>
-    public long Share => Changed == 0 ? High : ((Changed * All) + Total - 1) / Total;
+    public long Share => Changed == 0 ? High : ((Changed * Million) + Total - 1) / Total;
 
     /// <summary>
     /// Estimates the share from each block's counts. The sampling unit is the block, as its chunks often change
@@ -32,21 +32,22 @@ internal sealed record ChangedChunks(long Changed, long Total, long Low, long Hi
             entries.Sum(block => (long)block.Total));
         if (changed == 0)
         {
-            long ruleOfThree = entries.Length < 3 ? All : ((3 * All) + entries.Length - 1) / entries.Length;
+            long ruleOfThree = entries.Length < 3 ? Million : ((3 * Million) + entries.Length - 1) / entries.Length;
             return new(Changed: 0, total, Low: 0, High: ruleOfThree);
         }
 
-        (int Changed, int Total)[] batches = [.. entries.Chunk((entries.Length + Batches - 1) / Batches)
+        (int Changed, int Total)[] batches = [.. entries.Chunk((entries.Length + BatchCount - 1) / BatchCount)
             .Select(batch => (batch.Sum(block => block.Changed), batch.Sum(block => block.Total)))];
-        bool hasBursts = SumOfSquares(batches) > Overdispersion * SumOfSquares(entries);
+        bool hasBursts = SumOfSquares(batches) > MaxVarianceRatio * SumOfSquares(entries);
         Estimate rate = ClusteredRate.Compute(hasBursts ? batches : entries)!;
-        return new(changed, total, (long)(rate.Low * All), (long)Math.Ceiling(rate.High * All));
+        return new(changed, total, (long)(rate.Low * Million), (long)Math.Ceiling(rate.High * Million));
 
         double SumOfSquares((int Changed, int Total)[] units) =>
-            units.Select(unit => unit.Changed - ((double)unit.Total * changed / total)).Sum(off => off * off);
+            units.Select(unit => unit.Changed - ((double)unit.Total * changed / total))
+                .Sum(residual => residual * residual);
     }
 
-    public string Text(string kind)
+    public string Describe(string kind)
     {
         string counts = Invariant($"{Changed:N0} of {Total:N0} {kind} chunks");
         if (Total == 0) return $"{counts} (none was replayed, so all may change)";
@@ -54,7 +55,7 @@ internal sealed record ChangedChunks(long Changed, long Total, long Low, long Hi
         return $"{counts} ({Percent(Share)}; 95 % CI: {Percent(Low)} to {Percent(High)})";
     }
 
-    private static string Percent(long share) => share is >= All / 100 and <= All / 100 * 99
+    private static string Percent(long share) => share is >= Million / 100 and <= Million / 100 * 99
         ? Invariant($"{share / 10_000m:0.#} %")
         : Invariant($"{share / 10_000m:0.####} %");
 }
@@ -65,12 +66,12 @@ internal sealed record ChangedChunks(long Changed, long Total, long Low, long Hi
 internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
 {
     /// <summary>Begins the <see cref="Digest"/>, which replaces the log in workers, stored plans and bundles.</summary>
-    public const string Mark = "flowsim-replay/1 ";
+    public const string DigestPrefix = "flowsim-replay/1 ";
 
     public static readonly Field<string> Key = new("replay-log", Applies.Always, Scalars.Text,
         "A file with the output of flow-go's 'util verify-execution-result', built from the release. It sets "
             + "'chunks-affected' and 'system-chunk', unless they are written beside it.")
-    { OnlyInSets = "it names a file; write one of 'sets' for each log" };
+    { SweepRefusalAdvice = "it names a file; write one of 'sets' for each log" };
 
     /// <summary>Whether to simulate every system chunk as changed: at least half were.</summary>
     public bool ChangesSystemChunk => 2 * System.Changed >= System.Total;
@@ -79,34 +80,35 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
     public long Share => ChangesSystemChunk ? User.Share : Math.Max(System.Share, User.Share);
 
     /// <summary>The counts as a line that <see cref="ReplayLogReader"/> reads like the log.</summary>
-    public byte[] Digest => Encoding.UTF8.GetBytes(Mark + string.Join(' ', ((ChangedChunks[])[System, User])
+    public byte[] Digest => Encoding.UTF8.GetBytes(DigestPrefix + string.Join(' ', ((ChangedChunks[])[System, User])
         .Select(chunks => Invariant($"{chunks.Changed} {chunks.Total} {chunks.Low} {chunks.High}"))) + "\n");
 
     /// <summary>The log that a scenario names. Each is read from disk once.</summary>
     public static ReplayLog Of(YamlScalar path, SourceFiles files)
     {
-        using MemoryStream digest = new(files.Digest(path, (log, name) => ReplayLogReader.Read(log, name).Digest));
+        using MemoryStream digest =
+            new(files.IncludeReduced(path, (log, name) => ReplayLogReader.Read(log, name).Digest));
         return ReplayLogReader.Read(digest, path.Text);
     }
 
     /// <summary>Finds each <c>replay-log</c> in a file or scenario, and writes the values that it measures beside it,
     /// so that they override and vary like typed ones.</summary>
-    public static YamlNode Applied(YamlNode node, SourceFiles files) => Applied(node, parentKey: "", files);
+    public static YamlNode ApplyLogs(YamlNode node, SourceFiles files) => ApplyLogs(node, parentKey: "", files);
 
-    public string Text(string name) =>
-        $"Measured in {name}: the release changed {System.Text("system")} and {User.Text("user")}.";
+    public string Describe(string name) =>
+        $"Measured in {name}: the release changed {System.Describe("system")} and {User.Describe("user")}.";
 
     /// <summary>Whether a key lies on a path from the file's root to a study's <c>change</c>.</summary>
     private static bool MayLeadToLog(string parentKey, string key) => (parentKey, key)
         is ("", "scenarios") or ("" or "scenarios", "sets" or "conditions" or "assumed") or ("assumed", "instead")
         or (not ("upgrade-study" or "change"), "upgrade-study") or ("upgrade-study", "change");
 
-    private static YamlNode Applied(YamlNode node, string parentKey, SourceFiles files)
+    private static YamlNode ApplyLogs(YamlNode node, string parentKey, SourceFiles files)
     {
         if (node is YamlList list)
         {
             YamlNode[] items =
-                [.. list.Items.Select(yaml => yaml is YamlMapping ? Applied(yaml, parentKey, files) : yaml)];
+                [.. list.Items.Select(child => child is YamlMapping ? ApplyLogs(child, parentKey, files) : child)];
             return items.SequenceEqual(list.Items) ? node : list with { Items = items };
         }
 
@@ -115,19 +117,20 @@ internal sealed record ReplayLog(ChangedChunks System, ChangedChunks User)
         bool isOverride = parentKey is "sets" or "conditions" or "instead";
         if (isOverride && keys.Entries.Any(entry => entry.Key.Text.EndsWith(Key.Key, StringComparison.Ordinal)
             || entry.Key.Text.EndsWith("change", StringComparison.Ordinal)))
-            node = keys = parentKey is "sets" ? OverrideLayer.OfSet(keys) : OverrideLayer.OfVariant(keys);
-        if (parentKey is "change" && keys.Find(Key.Key) is YamlScalar { SaysNothing: false } path)
+            node = keys =
+                parentKey is "sets" ? OverrideLayer.NestSetOverrides(keys) : OverrideLayer.NestVariantOverrides(keys);
+        if (parentKey is "change" && keys.Find(Key.Key) is YamlScalar { IsEmpty: false } path)
         {
-            ReplayLog log = Of(new SectionReader(keys).Placed(Key), files);
+            ReplayLog log = Of(new SectionReader(keys).GetWithPosition(Key), files);
             YamlNode WrittenOr(string key, string value) =>
-                keys.Find(key) is { SaysNothing: false } yaml ? yaml : Yaml.At(path.At, value)!;
-            (string share, string system) = (StudyFormat.Changed.Key, ImageFormat.SystemChunk.Key);
+                keys.Find(key) is { IsEmpty: false } child ? child : Yaml.At(path.At, value)!;
+            (string share, string system) = (StudyFormat.ChunksAffected.Key, ImageFormat.SystemChunk.Key);
             return keys.With(share, WrittenOr(share, Scalars.Percent.TextOf(log.Share)))
                 .With(system, WrittenOr(system, log.ChangesSystemChunk ? "true" : "false"));
         }
 
         YamlEntry[] entries = [.. keys.Entries.Select(entry => MayLeadToLog(parentKey, entry.Key.Text)
-            ? entry with { Value = Applied(entry.Value, entry.Key.Text, files) }
+            ? entry with { Value = ApplyLogs(entry.Value, entry.Key.Text, files) }
             : entry)];
         return entries.SequenceEqual(keys.Entries) ? node : keys with { Entries = entries };
     }

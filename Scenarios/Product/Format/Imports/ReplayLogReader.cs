@@ -13,14 +13,14 @@ internal sealed class ReplayLogReader
     /// <summary>How much of a line is read. The rest lists registers or events.</summary>
     private const int MaxLineLength = 2_048;
 
-    private const string WholeLog = "give the log unfiltered and unwrapped, as '2> FILE' saves it";
+    private const string WholeLogAdvice = "give the log unfiltered and unwrapped, as '2> FILE' saves it";
 
     private readonly string name;
     private readonly Dictionary<long, Block> blocks = [];
     private readonly ReplayCrashes crashes;
     private int line = 1;
-    private long mismatches;
-    private ReplayLog? digested;
+    private long mismatchesSinceSummary;
+    private ReplayLog? fromDigest;
 
     /// <summary>
     /// The error for a truncated chunk line. It is thrown only if more follow, as a log may end mid-line.
@@ -44,20 +44,20 @@ internal sealed class ReplayLogReader
         using StreamReader text = new(log, leaveOpen: true);
         reader.ReadLines(text);
         if ((reader.crashes.Refusal ?? reader.refusal) is { } refused) throw refused;
-        Block[] all = [.. reader.blocks.OrderBy(block => block.Key).Select(block => block.Value)];
-        if (reader.digested is { } known && all.Length == 0) return known;
-        if (reader.digested is not null || !reader.HasVerifiedBlock)
+        Block[] inOrder = [.. reader.blocks.OrderBy(block => block.Key).Select(block => block.Value)];
+        if (reader.fromDigest is { } known && inOrder.Length == 0) return known;
+        if (reader.fromDigest is not null || !reader.HasVerifiedBlock)
             throw new ScenarioException($"{name}: no block was verified to its end in this file; save the standard "
                 + "error of 'util verify-execution-result' at its default --loglevel, unfiltered and uncompressed");
         return new ReplayLog(
-            ChangedChunks.Of(all.Select(block => block.IsSystemChanged).OfType<bool>()
+            ChangedChunks.Of(inOrder.Select(block => block.IsSystemChanged).OfType<bool>()
                 .Select(isChanged => (isChanged ? 1 : 0, 1))),
-            ChangedChunks.Of(all.Select(block => (block.ChangedUserChunks, block.UserChunks))));
+            ChangedChunks.Of(inOrder.Select(block => (block.ChangedUserChunks, block.UserChunks))));
     }
 
     /// <summary>The number after a label; null if there is none.</summary>
     /// <param name="end">What must follow, to show that the number is complete.</param>
-    internal static long? After(ReadOnlySpan<char> text, string label, string end = "")
+    internal static long? NumberAfter(ReadOnlySpan<char> text, string label, string end = "")
     {
         int at = text.IndexOf(label, StringComparison.Ordinal);
         if (at < 0) return null;
@@ -68,7 +68,8 @@ internal sealed class ReplayLogReader
             && long.TryParse(text[..digits], CultureInfo.InvariantCulture, out long number) ? number : null;
     }
 
-    internal static bool Has(ReadOnlySpan<char> text, string part) => text.Contains(part, StringComparison.Ordinal);
+    internal static bool Contains(ReadOnlySpan<char> text, string part) =>
+        text.Contains(part, StringComparison.Ordinal);
 
     /// <summary>Splits the text into lines, without a terminal's colour codes.</summary>
     private void ReadLines(StreamReader text)
@@ -77,21 +78,21 @@ internal sealed class ReplayLogReader
         (int length, bool isInEscapeCode) = (0, false);
         for (int read = text.Read(buffer); read > 0; read = text.Read(buffer))
         {
-            foreach (char letter in buffer.AsSpan(0, read))
+            foreach (char character in buffer.AsSpan(0, read))
             {
-                if (letter is '\n' or '\r')
+                if (character is '\n' or '\r')
                 {
                     ReadLine(lineBuffer.AsSpan(0, length));
                     (length, isInEscapeCode) = (0, false);
-                    if (letter is '\n') line++;
+                    if (character is '\n') line++;
                 }
-                else if (isInEscapeCode || letter is '\e')
+                else if (isInEscapeCode || character is '\e')
                 {
-                    isInEscapeCode = !char.IsAsciiLetter(letter);
+                    isInEscapeCode = !char.IsAsciiLetter(character);
                 }
                 else if (length < MaxLineLength)
                 {
-                    lineBuffer[length++] = letter < 128 ? letter : Keyboard.Plain(letter);
+                    lineBuffer[length++] = character < 128 ? character : Keyboard.ToAscii(character);
                 }
             }
         }
@@ -101,9 +102,9 @@ internal sealed class ReplayLogReader
 
     private void ReadLine(ReadOnlySpan<char> text)
     {
-        int error = text.IndexOf(" error=", StringComparison.Ordinal);
-        ReadOnlySpan<char> message = error < 0 ? text : text[..error];
-        crashes.Take(message, text[message.Length..], line);
+        int errorStart = text.IndexOf(" error=", StringComparison.Ordinal);
+        ReadOnlySpan<char> message = errorStart < 0 ? text : text[..errorStart];
+        crashes.ReadLine(message, text[message.Length..], line);
         try
         {
             if (refusal is null) Interpret(message, text);
@@ -116,36 +117,38 @@ internal sealed class ReplayLogReader
 
     private void Interpret(ReadOnlySpan<char> message, ReadOnlySpan<char> text)
     {
-        if (Has(message, "verified chunk (")) CountChunk(message, isChanged: false, isSystem: false);
-        else if (Has(message, "could not verify chunk (")) CountChunk(message, isChanged: true, isSystem: false);
-        else if (Has(message, "could not verify system chunk (")) CountChunk(message, isChanged: true, isSystem: true);
-        else if (Has(message, "error encountered") || (Has(message, "could not verify ")
-            && Has(text, "could not verify height"))) throw Error(AbortReason(text));
-        else if (After(message, "verifying height height=") is { } begun) BeginBlock(begun);
-        else if (After(message, "verified height successfully height=") is { } ended) EndBlock(ended);
-        else if (Has(message, "execution result not found") && After(text, " height=") is { } skipped)
+        if (Contains(message, "verified chunk (")) CountChunk(message, isChanged: false, isSystem: false);
+        else if (Contains(message, "could not verify chunk (")) CountChunk(message, isChanged: true, isSystem: false);
+        else if (Contains(message, "could not verify system chunk ("))
+            CountChunk(message, isChanged: true, isSystem: true);
+        else if (Contains(message, "error encountered") || (Contains(message, "could not verify ")
+            && Contains(text, "could not verify height"))) throw Error(AbortReason(text));
+        else if (NumberAfter(message, "verifying height height=") is { } begun) BeginBlock(begun);
+        else if (NumberAfter(message, "verified height successfully height=") is { } ended) EndBlock(ended);
+        else if (Contains(message, "execution result not found") && NumberAfter(text, " height=") is { } skipped)
             DropUnfinished(skipped);
-        else if (Has(message, "matching chunks: ")) CheckSummary(message);
-        else if (text.StartsWith("flowsim-replay/", StringComparison.Ordinal)) digested = ParseDigest(text.ToString());
+        else if (Contains(message, "matching chunks: ")) CheckSummary(message);
+        else if (text.StartsWith("flowsim-replay/", StringComparison.Ordinal))
+            fromDigest = ParseDigest(text.ToString());
     }
 
     /// <summary>Why the replay ended at a block. Executing a chunk never ends it, unless a flag says so.</summary>
     private string AbortReason(ReadOnlySpan<char> text)
     {
-        if (Has(text, "could not verify chunk ("))
+        if (Contains(text, "could not verify chunk ("))
         {
             return "the replay stopped at its first mismatch, so it measures no share; repeat it without "
                 + "--stop_on_mismatch";
         }
 
-        string block = (After(text, " height=") ?? After(text, "verify height ")) is { } height
+        string block = (NumberAfter(text, " height=") ?? NumberAfter(text, "verify height ")) is { } height
             ? Invariant($"block {height}")
             : "a block";
         const string Again = "repeat 'util verify-execution-result'";
         string orCut = HasVerifiedBlock ? ", or cut the log before this line" : "";
-        if (!Has(text, "not found"))
+        if (!Contains(text, "not found"))
             return $"the replay could not read the node's data for {block}; check that copy and {Again}{orCut}";
-        return Has(text, "chunk data pack")
+        return Contains(text, "chunk data pack")
             ? $"the chunk data of {block} is pruned or missing, which says nothing about the release; {Again} on "
                 + $"newer blocks, with a smaller --lastk or with --from_to{orCut}"
             : $"the node's data lacks {block}, which says nothing about the release; {Again} on blocks that it has, "
@@ -167,9 +170,10 @@ internal sealed class ReplayLogReader
     private void CountChunk(ReadOnlySpan<char> message, bool isChanged, bool isSystem)
     {
         if (truncatedLine is not null) throw truncatedLine;
-        if ((After(message, "(index: "), After(message, ") at block ", " (")) is not ({ } index, { } height))
+        if ((NumberAfter(message, "(index: "), NumberAfter(message, ") at block ", " (")) is not ({ } index,
+            { } height))
         {
-            truncatedLine = Error($"this line is incomplete; {WholeLog}");
+            truncatedLine = Error($"this line is incomplete; {WholeLogAdvice}");
             return;
         }
 
@@ -181,7 +185,7 @@ internal sealed class ReplayLogReader
         if (block.LastChunkMatched) block.UserChunks++;
         (block.NextIndex, block.LastChunkMatched) = (index + 1, !isChanged);
         if (!isChanged) return;
-        mismatches++;
+        mismatchesSinceSummary++;
         if (isSystem) block.IsSystemChanged = true;
         else (block.UserChunks, block.ChangedUserChunks) = (block.UserChunks + 1, block.ChangedUserChunks + 1);
     }
@@ -199,11 +203,12 @@ internal sealed class ReplayLogReader
     private void CheckSummary(ReadOnlySpan<char> message)
     {
         message = message[message.IndexOf("matching chunks: ", StringComparison.Ordinal)..];
-        long? matching = After(message, ": "), total = After(message, "/", end: ".");
-        if (total - matching is { } counted && counted > mismatches)
-            throw Error(Invariant($"the summary counts {counted} mismatched chunks, but only {mismatches} are listed ")
-                + $"above it; {WholeLog}");
-        mismatches = 0;
+        long? matching = NumberAfter(message, ": "), total = NumberAfter(message, "/", end: ".");
+        if (total - matching is { } counted && counted > mismatchesSinceSummary)
+            throw Error(Invariant(
+                $"the summary counts {counted} mismatched chunks, but only {mismatchesSinceSummary} are listed ")
+                + $"above it; {WholeLogAdvice}");
+        mismatchesSinceSummary = 0;
     }
 
     /// <summary>Parses a digest: four counts of the system chunks, then four of the user chunks.</summary>
@@ -212,22 +217,23 @@ internal sealed class ReplayLogReader
         long[] numbers = [.. text.TrimEnd().Split(' ').Skip(1).Select(word =>
             int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : -1L)];
         bool isExpected =
-            text.StartsWith(ReplayLog.Mark, StringComparison.Ordinal) && numbers.Length == 8 && digested is null;
-        if (isExpected && Counts(from: 0) is { Total: > 0 } system && Counts(from: 4) is { } user)
+            text.StartsWith(ReplayLog.DigestPrefix, StringComparison.Ordinal) && numbers.Length == 8
+                && fromDigest is null;
+        if (isExpected && ReadCounts(from: 0) is { Total: > 0 } system && ReadCounts(from: 4) is { } user)
             return new ReplayLog(system, user);
         throw Error("these counts are damaged or from a newer FlowSim; give the replay's own log");
 
-        ChangedChunks? Counts(int from)
+        ChangedChunks? ReadCounts(int from)
         {
             ChangedChunks chunks = new(numbers[from], numbers[from + 1], numbers[from + 2], numbers[from + 3]);
-            bool isValid = chunks is { Changed: >= 0, Low: >= 0, High: > 0 and <= StudyFormat.Everything }
+            bool isValid = chunks is { Changed: >= 0, Low: >= 0, High: > 0 and <= StudyFormat.OneInMillionths }
                 && chunks.Changed <= chunks.Total && chunks.Low <= chunks.High;
             return isValid ? chunks : null;
         }
     }
 
     private ScenarioException MissingChunkError(long height) =>
-        Error(Invariant($"a chunk of block {height} is missing; {WholeLog}") + ", at the default --loglevel");
+        Error(Invariant($"a chunk of block {height} is missing; {WholeLogAdvice}") + ", at the default --loglevel");
 
     private ScenarioException Error(string message) => new SourcePosition(name, line, 1).Error(message);
 

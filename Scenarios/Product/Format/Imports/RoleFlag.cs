@@ -11,18 +11,18 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="Field">The key.</param>
 internal sealed record RoleFlag(string Name, string[] Section, Field Field)
 {
-    private const string Emergency = "emergency-sealing-active";
+    private const string EmergencySealingFlag = "emergency-sealing-active";
 
     public static readonly IReadOnlyList<RoleFlag> All =
     [
         .. RoleSettings.Switches.Select(setting => OfPipeline(setting.Field.Key)),
-        OfPipeline(Emergency, "emergency-sealing") with { IsBoolean = true },
+        OfPipeline(EmergencySealingFlag, "emergency-sealing") with { IsBoolean = true },
         OfPipeline("stop-control-enabled") with { IsBoolean = true },
         OfPipeline("script-execution-mode", "script-execution"),
         OfPipeline("ledger-service-addr", "ledger") with
         {
             ToKeyValue = address => address.Length > 0 ? "service" : "in-process",
-            Words = ["", "HOST:PORT"],
+            FlagSpellings = ["", "HOST:PORT"],
         },
         OfProtocol("require-beacon-key") with { IsBoolean = true },
         OfProtocol("dkg-messaging-engine-retry-base-wait", "dkg-retry-wait"),
@@ -31,7 +31,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
         OfProtocol("dynamic-startup-sleep-interval", "join-poll-interval"),
         OfProtocol("dynamic-startup-epoch-phase", "join-phase") with
         {
-            Words = ["EpochPhaseStaking", "EpochPhaseSetup", "EpochPhaseCommitted"],
+            FlagSpellings = ["EpochPhaseStaking", "EpochPhaseSetup", "EpochPhaseCommitted"],
             ToKeyValue = phase => phase switch
             {
                 "EpochPhaseStaking" => "at-once",
@@ -72,7 +72,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
     private Func<string, string> ToKeyValue { get; init; } = value => value;
 
     /// <summary>The values of the flag that the key spells differently.</summary>
-    public string[] Words { get; private init; } = [];
+    public string[] FlagSpellings { get; private init; } = [];
 
     /// <summary>The roles that define the flag. Other nodes refuse to start with it.</summary>
     public Role[] Roles => Name.Split('-') switch
@@ -88,37 +88,38 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
 
     /// <summary>The flag with the value that a set simulates, as in <c>--chunk-alpha=5</c>; null if that is the
     /// default.</summary>
-    public string? ChangedIn(Scenario scenario, ParameterSet set)
+    public string? FormatIfChanged(Scenario scenario, ParameterSet set)
     {
         string? value;
-        if (Name is Emergency)
+        if (Name is EmergencySealingFlag)
         {
             value = scenario.Pipeline?.Spec.Sealing.EmergencySealing is true ? "true" : null;
         }
         else
         {
-            value = ValueIn(RoleSettings.Switches.Concat(PipelineSwitches.OfOthers), scenario.Pipeline?.Spec)
-                ?? ValueIn(ProtocolFormat.Protocol, scenario.Protocol?.Spec)
+            value = ValueIn(RoleSettings.Switches.Concat(PipelineSwitches.OtherSwitches), scenario.Pipeline?.Spec)
+                ?? ValueIn(ProtocolFormat.ScalarSettings, scenario.Protocol?.Spec)
                 ?? ValueIn(RoleSettings.SyncSettings, set.Parameters.Sync);
         }
 
-        return value is null || Scalars.Short(value) == Field.Default ? null : AsFlag(value);
+        return value is null || Scalars.DropZeroUnits(value) == Field.Default ? null : FormatFlag(value);
 
         string? ValueIn<T>(IEnumerable<Setting<T>> settings, T? spec) =>
             spec is null ? null : settings.FirstOrDefault(setting => setting.Field == Field)?.TextIn(spec);
     }
 
     /// <summary>The flag as a scenario's profile sets it; null if it does not.</summary>
-    public string? InProfileOf(Scenario scenario)
+    public string? FormatFromProfile(Scenario scenario)
     {
-        YamlNode? node = scenario.OfProfile;
+        YamlNode? node = scenario.ProfileSections;
         foreach (string key in Section.Append(Field.Key)) node = (node as YamlMapping)?.Find(key);
-        return node is YamlScalar value ? AsFlag(value.Text) : null;
+        return node is YamlScalar value ? FormatFlag(value.Text) : null;
     }
 
-    private string AsFlag(string value) => $"--{Name}={Words.FirstOrDefault(word => ToKeyValue(word) == value, value)}";
+    private string FormatFlag(string value) =>
+        $"--{Name}={FlagSpellings.FirstOrDefault(word => ToKeyValue(word) == value, value)}";
 
-    public static RoleFlag? Named(string name) => All.FirstOrDefault(flag => flag.Name == name);
+    public static RoleFlag? FindByName(string name) => All.FirstOrDefault(flag => flag.Name == name);
 
     /// <summary>Whether a node with this flag behaves differently from the model.</summary>
     public static bool IsUnmodelled(string name, string value) =>
@@ -127,7 +128,7 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
             && !value.Equals(flag.ElementAtOrDefault(1), StringComparison.OrdinalIgnoreCase));
 
     /// <summary>The flag that an unknown name probably misspells; null if none.</summary>
-    public static RoleFlag? Meant(string name) => name.Length > 100 ? null
+    public static RoleFlag? FindIntended(string name) => name.Length > 100 ? null
         : All.FirstOrDefault(flag => Suggestions.Distance(flag.Name, name) <= 2 || Suggestions.IsSame(flag.Name, name)
             || (flag.Name.StartsWith(name, StringComparison.Ordinal) && Suggestions.IsSame(flag.Field.Key, name)));
 
@@ -160,15 +161,15 @@ internal sealed record RoleFlag(string Name, string[] Section, Field Field)
         new(name, ["pipeline", "switches"], FieldNamed(PipelineSwitches.Section.Fields, key ?? name));
 
     private static RoleFlag OfProtocol(string name, string? key = null) =>
-        new(name, ["protocol"], FieldNamed(ProtocolFormat.Single, key ?? name));
+        new(name, ["protocol"], FieldNamed(ProtocolFormat.ScalarFields, key ?? name));
 
     private static Field FieldNamed(IEnumerable<Field> fields, string key) => fields.First(field => field.Key == key);
 
     private object ParsedValue(YamlNode value) => Field.Shape switch
     {
-        _ when IsBoolean && Scalars.Truth.Takes(value) => Scalars.Truth.Read(value),
-        YamlShape<long> whole when whole.Takes(value) => whole.Read(value),
-        YamlShape<SimDuration> time when time.Takes(value) => time.Read(value),
+        _ when IsBoolean && Scalars.Truth.Accepts(value) => Scalars.Truth.Read(value),
+        YamlShape<long> whole when whole.Accepts(value) => whole.Read(value),
+        YamlShape<SimDuration> time when time.Accepts(value) => time.Read(value),
         _ => FlowText.Format(value),
     };
 }

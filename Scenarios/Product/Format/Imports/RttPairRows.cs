@@ -4,12 +4,12 @@ using static FlowSim.Scenarios.Format.RttTable;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>Recognizes a table of round-trip times with one pair of regions per row, such as
-/// <c>frankfurt,tokyo,230</c>, by its rows alone, whatever its headings. <see cref="RttPairs.ByHeadings"/> reads those
-/// whose headings say "from" and "to".</summary>
+/// <c>frankfurt,tokyo,230</c>, by its rows alone, whatever its headings. <see cref="RttPairs.FindByHeadings"/> reads
+/// those whose headings say "from" and "to".</summary>
 /// <param name="rows">The rows of a whole file.</param>
-/// <param name="first">The column of the first region's name.</param>
+/// <param name="firstColumn">The column of the first region's name.</param>
 /// <param name="second">The column of the second region's name.</param>
-internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows, int first, int second)
+internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows, int firstColumn, int second)
 {
     /// <summary>The file's one table of pairs; null if it has a matrix, or headings that name both ends.</summary>
     public static RttPairs? Find(IReadOnlyList<IReadOnlyList<YamlScalar>> rows)
@@ -17,32 +17,36 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
         if (rows.Any(RttPairs.NamesBothEnds)) return null;
         (int, int)?[] layouts = [.. rows.Where(row => row.Any(IsNumber) && !IsNumbering(row)).Select(NameColumns)];
         if (layouts.Length == 0) return null;
-        IGrouping<(int, int)?, (int, int)?> common = layouts.GroupBy(layout => layout).MaxBy(alike => alike.Count())!;
+        IGrouping<(int, int)?, (int, int)?> commonestLayout =
+            layouts.GroupBy(layout => layout).MaxBy(alike => alike.Count())!;
         // Most rows must have their names in the same two columns. A matrix can have a few such rows too: a title, or a
         // row with a word on the diagonal.
-        if (common.Key is not var (first, second) || 2 * common.Count() <= layouts.Length) return null;
-        return new RttPairRows(rows, first, second).Table();
+        if (commonestLayout.Key is not var (firstColumn, second) || 2 * commonestLayout.Count() <= layouts.Length)
+            return null;
+        return new RttPairRows(rows, firstColumn, second).ReadLayout();
     }
 
-    private RttPairs? Table()
+    private RttPairs? ReadLayout()
     {
         if (HasMatrixHeader()) return null;
         int header = FindHeader();
-        int[] numeric = NumericColumns(header);
-        if (numeric.Length == 0 || rows.Skip(header + 1).Any(HasNumberForName)) return null;
-        if (header < 0) return new(header, first, second, numeric is [var only] ? only : throw Ambiguous(row: 0));
+        int[] numericColumns = NumericColumns(header);
+        if (numericColumns.Length == 0 || rows.Skip(header + 1).Any(HasNumberForName)) return null;
+        if (header < 0) return new(header, firstColumn, second, numericColumns is [var only] ? only
+            : throw AmbiguousColumnError(row: 0));
 
         IReadOnlyList<YamlScalar> names = rows[header];
         // Data frames number their rows under an empty heading. A cell beyond the header is reported with its row.
-        int[] headed = [.. RttPairs.WithoutOtherQuantities(
-            numeric.Where(column => column < names.Count && (column > 0 || names[0].Text.Length > 0)), names)];
-        int time = headed is [var sole] ? sole : RttPairs.TypicalOf(headed, names) ?? throw Ambiguous(header);
-        return RttPairs.AreReversed(names[first], names[second])
-            ? new(header, second, first, time)
-            : new(header, first, second, time);
+        int[] candidates = [.. RttPairs.WithoutOtherQuantities(
+            numericColumns.Where(column => column < names.Count && (column > 0 || names[0].Text.Length > 0)), names)];
+        int timeColumn = candidates is [var sole] ? sole : RttPairs.FindTypicalRtt(candidates, names)
+            ?? throw AmbiguousColumnError(header);
+        return RttPairs.AreReversed(names[firstColumn], names[second])
+            ? new(header, second, firstColumn, timeColumn)
+            : new(header, firstColumn, second, timeColumn);
     }
 
-    private ScenarioException Ambiguous(int row) => rows[row][0].At.Error(
+    private ScenarioException AmbiguousColumnError(int row) => rows[row][0].At.Error(
         "cannot tell which column has the round-trip times; give it the heading 'ms', as in 'from,to,ms'");
 
     /// <summary>The columns of a row's first two names; null if it has fewer.</summary>
@@ -59,14 +63,14 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
     private static bool IsName(YamlScalar cell) => !IsNumber(cell) && !IsPlaceholder(cell);
 
     /// <summary>Whether a row has both names, and a number or a placeholder for one.</summary>
-    private bool IsPair(IReadOnlyList<YamlScalar> row) => row.Count > second && IsName(row[first])
+    private bool IsPair(IReadOnlyList<YamlScalar> row) => row.Count > second && IsName(row[firstColumn])
         && IsName(row[second]) && row.Any(cell => cell.Text.Length > 0 && !IsName(cell));
 
     /// <summary>The first row of headings directly above a pair; -1 for none.</summary>
     private int FindHeader()
     {
         HashSet<string> places =
-            [.. rows.Where(IsPair).SelectMany(row => (string[])[KeyOf(row[first]), KeyOf(row[second])])];
+            [.. rows.Where(IsPair).SelectMany(row => (string[])[KeyOf(row[firstColumn]), KeyOf(row[second])])];
         bool followsPair = false;
         for (int row = 0; row + 1 < rows.Count; row++)
         {
@@ -75,7 +79,7 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
             if (!IsPair(rows[row + 1]) || !MayBeHeader(cells)) continue;
             // A row such as 'lisbon,osaka,timeout' among the pairs is a mistake. Taking it for the header would hide
             // the rows above it.
-            if (!followsPair || !places.Contains(KeyOf(cells[first]))) return row;
+            if (!followsPair || !places.Contains(KeyOf(cells[firstColumn]))) return row;
         }
 
         return -1;
@@ -85,7 +89,7 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
     {
         if (row.Count <= second) return false;
         if (IsNumbering(row)) return true;
-        return !row.Any(IsNumber) && row.Where((_, column) => column != first && column != second).Any(IsName);
+        return !row.Any(IsNumber) && row.Where((_, column) => column != firstColumn && column != second).Any(IsName);
     }
 
     private int[] NumericColumns(int header) =>
@@ -94,7 +98,7 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
             .Distinct().Order()];
 
     private bool HasNumberForName(IReadOnlyList<YamlScalar> row) =>
-        row.Count > second && (IsNumber(row[first]) || IsNumber(row[second])) && !IsNumbering(row);
+        row.Count > second && (IsNumber(row[firstColumn]) || IsNumber(row[second])) && !IsNumbering(row);
 
     /// <summary>
     /// Whether the table is a matrix with two labels per row, such as continent and city. A matrix's headings also
@@ -105,7 +109,7 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
         ILookup<string, int> columnsOf = rows.SelectMany(row => row.Index()).Where(cell => IsName(cell.Item))
             .ToLookup(cell => KeyOf(cell.Item), cell => cell.Index);
         return rows.Where(row => !IsPair(row)).SelectMany(row => row.Index())
-            .Where(cell => cell.Index != first && cell.Index != second && IsName(cell.Item))
+            .Where(cell => cell.Index != firstColumn && cell.Index != second && IsName(cell.Item))
             .Any(heading => columnsOf[KeyOf(heading.Item)].Any(column => column != heading.Index));
     }
 }

@@ -18,14 +18,14 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
     private const string CountWords = @"count(?![a-z])|cnt|samples|pings\z|stamp";
     private const string DurationWords = "rtt|latency|ping|delay|ms|milli|sec", TimingWords = DurationWords + "|time";
 
-    private static readonly Regex Source =
+    private static readonly Regex SourceHeading =
         new($"^((from|source|src|origin|sending|sender)({PlaceSuffix})|region\\z)", AnyCase);
-    private static readonly Regex Destination =
+    private static readonly Regex DestinationHeading =
         new($"^(to|dest|destination|dst|target|receiving|receiver|regionto){PlaceSuffix}", AnyCase);
 
     /// <summary>Patterns for the heading of the column with the typical RTT, in order of preference: a median, a mean,
     /// any duration that is no spread or count, and last a "time", which may also be when it was measured.</summary>
-    private static readonly Regex[] Typical =
+    private static readonly Regex[] TypicalRttHeadings =
     [
         new("median|p_?50|50th", AnyCase), new("avg|average|mean", AnyCase),
         new($"^(?!.*({SpreadWords}|{CountWords})).*({DurationWords})", AnyCase),
@@ -48,23 +48,24 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
         AnyCase);
 
     /// <summary>A heading such as "pings", which means times only if no other does.</summary>
-    private static readonly Regex Doubtful = new($"^(?!.*({SpreadWords})).*({TimingWords})", AnyCase);
+    private static readonly Regex DoubtfulRttHeading = new($"^(?!.*({SpreadWords})).*({TimingWords})", AnyCase);
 
     public static bool NamesBothEnds(IReadOnlyList<YamlScalar> row) =>
-        IndexOf(row, Source) >= 0 && IndexOf(row, Destination) >= 0;
+        IndexOf(row, SourceHeading) >= 0 && IndexOf(row, DestinationHeading) >= 0;
 
     /// <summary>The table whose header is in this row and has words such as "from" and "to"; otherwise null.</summary>
-    public static RttPairs? ByHeadings(IReadOnlyList<IReadOnlyList<YamlScalar>> rows, int header)
+    public static RttPairs? FindByHeadings(IReadOnlyList<IReadOnlyList<YamlScalar>> rows, int header)
     {
-        IReadOnlyList<YamlScalar> names = rows[header];
-        (int from, int to) = (IndexOf(names, Source), IndexOf(names, Destination));
+        IReadOnlyList<YamlScalar> headings = rows[header];
+        (int from, int to) = (IndexOf(headings, SourceHeading), IndexOf(headings, DestinationHeading));
         if (from < 0 || to < 0 || from == to) return null;
-        int[] others = [.. WithoutOtherQuantities(Enumerable.Range(0, names.Count).Except([from, to]), names)];
-        if (others.Length == 0) throw names[^1].At.Error("the header has no column of times, such as 'ms'");
-        int[] withDigits = others.Any(HasDigits) ? Array.FindAll(others, HasDigits) : others;
-        int time = NamedRtt(others.Where(IsNumeric), names)
-            ?? BestOf(withDigits, names, [.. Typical, Doubtful])
-            ?? MayBeTimes(withDigits, names).FirstOrDefault(withDigits[0]);
+        int[] candidates =
+            [.. WithoutOtherQuantities(Enumerable.Range(0, headings.Count).Except([from, to]), headings)];
+        if (candidates.Length == 0) throw headings[^1].At.Error("the header has no column of times, such as 'ms'");
+        int[] withDigits = candidates.Any(HasDigits) ? Array.FindAll(candidates, HasDigits) : candidates;
+        int time = FindColumnNamedRtt(candidates.Where(IsNumeric), headings)
+            ?? FindByPatterns(withDigits, headings, [.. TypicalRttHeadings, DoubtfulRttHeading])
+            ?? WithoutDeviationsAndCounts(withDigits, headings).FirstOrDefault(withDigits[0]);
         return new(header, from, to, time);
 
         bool IsNumeric(int column) => Cells(column).Any() && Cells(column).All(RttTable.IsNumber);
@@ -75,39 +76,41 @@ internal sealed record RttPairs(int Header, int From, int To, int Time)
             .SelectMany(row => row.Skip(column).Take(1)).Where(cell => !RttTable.IsPlaceholder(cell));
     }
 
-    public static IEnumerable<int> WithoutOtherQuantities(IEnumerable<int> columns, IReadOnlyList<YamlScalar> names) =>
-        columns.Where(column => !IsOtherQuantity(names[column].Text));
+    public static IEnumerable<int> WithoutOtherQuantities(IEnumerable<int> columns,
+        IReadOnlyList<YamlScalar> headings) =>
+        columns.Where(column => !IsOtherQuantity(headings[column].Text));
 
     private static bool IsOtherQuantity(string heading) =>
         OtherQuantity.Match(heading) is { Success: true } word && !RttWithRemark.IsMatch(heading[..word.Index]);
 
     /// <summary>The one of the numeric columns whose heading names a typical RTT; null for none.</summary>
-    public static int? TypicalOf(int[] columns, IReadOnlyList<YamlScalar> names) =>
-        NamedRtt(columns, names) ?? BestOf(columns, names, Typical);
+    public static int? FindTypicalRtt(int[] columns, IReadOnlyList<YamlScalar> headings) =>
+        FindColumnNamedRtt(columns, headings) ?? FindByPatterns(columns, headings, TypicalRttHeadings);
 
     /// <summary>Whether one of two headings says that the destination comes first.</summary>
     public static bool AreReversed(YamlScalar first, YamlScalar second) =>
-        Destination.IsMatch(first.Text) || Source.IsMatch(second.Text);
+        DestinationHeading.IsMatch(first.Text) || SourceHeading.IsMatch(second.Text);
 
-    private static int? NamedRtt(IEnumerable<int> columns, IReadOnlyList<YamlScalar> names) => columns
-        .Where(column => names[column].Text.Equals("rtt", StringComparison.OrdinalIgnoreCase))
+    private static int? FindColumnNamedRtt(IEnumerable<int> columns, IReadOnlyList<YamlScalar> headings) => columns
+        .Where(column => headings[column].Text.Equals("rtt", StringComparison.OrdinalIgnoreCase))
         .Select(int? (column) => column).FirstOrDefault();
 
-    private static IEnumerable<int> MayBeTimes(int[] columns, IReadOnlyList<YamlScalar> names) =>
-        columns.Where(column => !DeviationOrCount.IsMatch(names[column].Text));
+    private static IEnumerable<int> WithoutDeviationsAndCounts(int[] columns, IReadOnlyList<YamlScalar> headings) =>
+        columns.Where(column => !DeviationOrCount.IsMatch(headings[column].Text));
 
     /// <summary>The first of the columns whose heading matches the earliest pattern; null for none.</summary>
-    private static int? BestOf(int[] columns, IReadOnlyList<YamlScalar> names, Regex[] patterns)
+    private static int? FindByPatterns(int[] columns, IReadOnlyList<YamlScalar> headings, Regex[] patterns)
     {
         foreach (Regex pattern in patterns)
         {
-            int found = MayBeTimes(columns, names).FirstOrDefault(column => pattern.IsMatch(names[column].Text), -1);
+            int found = WithoutDeviationsAndCounts(columns, headings)
+                .FirstOrDefault(column => pattern.IsMatch(headings[column].Text), -1);
             if (found >= 0) return found;
         }
 
         return null;
     }
 
-    private static int IndexOf(IReadOnlyList<YamlScalar> names, Regex word) =>
-        names.ToList().FindIndex(name => word.IsMatch(name.Text));
+    private static int IndexOf(IReadOnlyList<YamlScalar> headings, Regex word) =>
+        headings.ToList().FindIndex(heading => word.IsMatch(heading.Text));
 }

@@ -15,8 +15,8 @@ namespace FlowSim.Scenarios.Format;
 internal sealed class RttTable
 {
     private const int MaxRegions = 1_000;
-    private const long Millisecond = 1_000_000;
-    private const long MaxRtt = 1_000_000 * Millisecond;
+    private const long NanosecondsPerMillisecond = 1_000_000;
+    private const long MaxRttNanoseconds = 1_000_000 * NanosecondsPerMillisecond;
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
 
     /// <summary>Matches a corner cell such as <c>to\from</c>, which says that the columns are the sources.</summary>
@@ -41,7 +41,7 @@ internal sealed class RttTable
     private readonly InputFile file;
     private readonly TableText sheet;
     private readonly DecimalSign decimalSign;
-    private readonly long unit;
+    private readonly long defaultUnitNanoseconds;
     private readonly bool isOneWay;
     private readonly List<string> notes = [];
     private readonly List<YamlScalar> regions = [];
@@ -52,14 +52,15 @@ internal sealed class RttTable
     {
         this.file = file;
         sheet = TableText.Read(file);
-        decimalSign = TableText.SignIn(sheet.Rows.SelectMany(row => row));
+        decimalSign = TableText.DecimalSeparatorIn(sheet.Rows.SelectMany(row => row));
         // Default to a decimal point unless semicolons separate the cells.
         if (decimalSign == DecimalSign.Unknown && sheet.Separator is not ";") decimalSign = DecimalSign.Point;
         string[] words = [.. sheet.Rows.Take(3).SelectMany(row => row).Select(cell => cell.Text)];
-        unit = words.Select(UnitIn).FirstOrDefault(scale => scale > 0, Millisecond);
+        defaultUnitNanoseconds = words.Select(UnitIn).FirstOrDefault(scale => scale > 0, NanosecondsPerMillisecond);
         isOneWay = words.Any(word => Regex.IsMatch(word, "(?<![a-z])(one[ _-]?way|owd)(?![a-z])", AnyCase));
-        string unitName = unit > Millisecond ? "seconds" : "microseconds";
-        if (unit != Millisecond) notes.Add($"{file.Name}: times are read as {unitName}, as its header says");
+        string unitName = defaultUnitNanoseconds > NanosecondsPerMillisecond ? "seconds" : "microseconds";
+        if (defaultUnitNanoseconds != NanosecondsPerMillisecond)
+            notes.Add($"{file.Name}: times are read as {unitName}, as its header says");
         if (isOneWay) notes.Add(
             $"{file.Name}: its header says that times are one-way, so they are doubled to round trips");
     }
@@ -73,51 +74,54 @@ internal sealed class RttTable
 
     /// <summary>Reads all tables of the file, and returns their one-way delays. A missing direction takes the time of
     /// the opposite one.</summary>
-    public RttMatrix Matrix()
+    public RttMatrix ReadMatrixOfFile()
     {
         ReadTables();
         if (regions.Count == 0)
             throw sheet.Rows[0][0].At.Error("the header is missing; the first line must have the regions, as in "
                 + "'from\\to_rtt_ms,frankfurt,tokyo', or be 'from,to,ms' with a pair in each line below");
         List<IReadOnlyList<long>> rows = [];
-        (int mirrored, int assumed, long longest) = (0, 0, 0);
+        (int mirroredCount, int assumedCount, long longest) = (0, 0, 0);
         for (int from = 0; from < regions.Count; from++)
         {
-            long[] delays = new long[regions.Count];
+            long[] oneWayDelays = new long[regions.Count];
             for (int to = 0; to < regions.Count; to++)
             {
                 long? measured = MedianTime(from, to);
-                long? time = measured ?? (from == to ? Millisecond : MedianTime(to, from));
-                if (measured is null && from == to) assumed++;
-                else if (measured is null && time is not null) mirrored++;
+                long? time = measured ?? (from == to ? NanosecondsPerMillisecond : MedianTime(to, from));
+                if (measured is null && from == to) assumedCount++;
+                else if (measured is null && time is not null) mirroredCount++;
                 if (from != to) longest = Math.Max(longest, time ?? 0);
-                delays[to] = time / 2 ?? NetworkSpec.Unmeasured;
+                oneWayDelays[to] = time / 2 ?? NetworkSpec.Unmeasured;
             }
 
-            rows.Add(delays);
+            rows.Add(oneWayDelays);
         }
 
-        int repeated = times.Values.Count(all => all.Distinct().Count() > 1);
-        if (repeated > 0) notes.Add(FormattableString.Invariant($"{file.Name}: {repeated} of its region pairs have ")
+        int repeatedCount = times.Values.Count(pairTimes => pairTimes.Distinct().Count() > 1);
+        if (repeatedCount > 0)
+            notes.Add(FormattableString.Invariant($"{file.Name}: {repeatedCount} of its region pairs have ")
             + "several times; the median is used (of two, the greater)");
-        if (mirrored > 0) notes.Add(FormattableString.Invariant($"{file.Name}: {mirrored} of its times are given in ")
+        if (mirroredCount > 0)
+            notes.Add(FormattableString.Invariant($"{file.Name}: {mirroredCount} of its times are given in ")
             + "one direction only, and are used for both");
-        if (assumed > 0) notes.Add(FormattableString.Invariant($"{file.Name}: {assumed} of its regions have no ")
+        if (assumedCount > 0)
+            notes.Add(FormattableString.Invariant($"{file.Name}: {assumedCount} of its regions have no ")
             + "intra-region time; 1 ms is assumed");
-        if (times.Keys.Any(pair => pair.From != pair.To) && longest < Millisecond) notes.Add(
+        if (times.Keys.Any(pair => pair.From != pair.To) && longest < NanosecondsPerMillisecond) notes.Add(
             $"{file.Name}: all times between regions are below 1 ms; if they are in seconds, append 's' to them");
         return new RttMatrix(file.Name, [.. regions.Select(region => region.Text)], rows, notes)
         {
-            Places = [.. regions.Select(region => region.At)],
+            RegionPositions = [.. regions.Select(region => region.At)],
         };
     }
 
     /// <summary>The median time listed for a pair of regions; null if there is none.</summary>
     private long? MedianTime(int from, int to)
     {
-        if (!times.TryGetValue((from, to), out List<long>? all)) return null;
-        all.Sort();
-        return all[all.Count / 2];
+        if (!times.TryGetValue((from, to), out List<long>? pairTimes)) return null;
+        pairTimes.Sort();
+        return pairTimes[pairTimes.Count / 2];
     }
 
     private void ReadTables()
@@ -131,7 +135,7 @@ internal sealed class RttTable
         int row = 0;
         while (row < sheet.Rows.Count)
         {
-            if (RttPairs.ByHeadings(sheet.Rows, row) is { } pairs) row = ReadPairs(pairs);
+            if (RttPairs.FindByHeadings(sheet.Rows, row) is { } pairs) row = ReadPairs(pairs);
             else row = TryReadMatrix(row) ?? row + 1;
         }
     }
@@ -140,10 +144,10 @@ internal sealed class RttTable
     private int ReadPairs(RttPairs table)
     {
         (int header, int from, int to, int timeColumn) = table;
-        IReadOnlyList<YamlScalar>? names = header < 0 ? null : sheet.Rows[header];
-        long columnUnit = names is null ? 0 : UnitIn(names[timeColumn].Text);
-        long scale = columnUnit > 0 ? columnUnit : unit;
-        if (names is not null) NoteChoice(names[timeColumn], sheet.Rows.ElementAtOrDefault(header + 1) ?? []);
+        IReadOnlyList<YamlScalar>? headings = header < 0 ? null : sheet.Rows[header];
+        long columnUnit = headings is null ? 0 : UnitIn(headings[timeColumn].Text);
+        long scale = columnUnit > 0 ? columnUnit : defaultUnitNanoseconds;
+        if (headings is not null) NoteChoice(headings[timeColumn], sheet.Rows.ElementAtOrDefault(header + 1) ?? []);
         int row = header + 1;
         for (; row < sheet.Rows.Count; row++)
         {
@@ -152,9 +156,9 @@ internal sealed class RttTable
             if (RttPairs.NamesBothEnds(cells)) break;
             if (Summary.IsMatch(cells[0].Text) && (cells[from].Text.Length == 0 || cells[to].Text.Length == 0))
                 continue;
-            if (names is not null) RejectWider(cells, names.Count);
+            if (headings is not null) RejectWider(cells, headings.Count);
             if (timeColumn >= cells.Count || RepeatsHeader(cells)) continue;
-            if (Nanoseconds(cells[timeColumn], scale) is { } time)
+            if (ParseNanoseconds(cells[timeColumn], scale) is { } time)
                 Add(RegisterRegion(cells[from]), RegisterRegion(cells[to]), time);
         }
 
@@ -162,7 +166,7 @@ internal sealed class RttTable
 
         // Concatenated files repeat their header.
         bool RepeatsHeader(IReadOnlyList<YamlScalar> cells) =>
-            names is not null && cells.Select(cell => cell.Text).SequenceEqual(names.Select(name => name.Text));
+            headings is not null && cells.Select(cell => cell.Text).SequenceEqual(headings.Select(name => name.Text));
     }
 
     /// <summary>Notes which column is read if rows have several numbers, since the heading may be misjudged.</summary>
@@ -179,22 +183,23 @@ internal sealed class RttTable
     /// <returns>The next unread row.</returns>
     private int? TryReadMatrix(int header)
     {
-        IReadOnlyList<YamlScalar> names = sheet.Rows[header];
-        if (names.Count < 2 || names.All(name => name.Text.Length == 0 || IsNumber(name))) return null;
-        HashSet<string> columns = [.. names.Select(KeyOf)];
-        for (int labelColumn = 0; labelColumn < names.Count; labelColumn++)
+        IReadOnlyList<YamlScalar> headings = sheet.Rows[header];
+        if (headings.Count < 2 || headings.All(name => name.Text.Length == 0 || IsNumber(name))) return null;
+        HashSet<string> columns = [.. headings.Select(KeyOf)];
+        for (int labelColumn = 0; labelColumn < headings.Count; labelColumn++)
         {
             if (sheet.Rows.Skip(header + 1).Take(3).Any(row => IsLabelledWithHeading(row, labelColumn)))
                 return ReadMatrix(header, labelColumn, columns);
         }
 
-        bool isGroup = names.Skip(1).Any(name => Sources.Contains(KeyOf(name)) && !Summary.IsMatch(name.Text))
-            && sheet.Rows.ElementAtOrDefault(header + 1) is { } next && HasTimes(next) && !HasTimes(names);
-        return isGroup ? ReadMatrix(header, labelColumn: 0, columns) : null;
+        bool continuesLargerMatrix = headings.Skip(1)
+            .Any(name => Sources.Contains(KeyOf(name)) && !Summary.IsMatch(name.Text))
+            && sheet.Rows.ElementAtOrDefault(header + 1) is { } next && HasTimes(next) && !HasTimes(headings);
+        return continuesLargerMatrix ? ReadMatrix(header, labelColumn: 0, columns) : null;
 
         bool IsLabelledWithHeading(IReadOnlyList<YamlScalar> row, int labelColumn) => row.Count > labelColumn
             && row[labelColumn].Text.Length > 0 && columns.Contains(KeyOf(row[labelColumn]))
-            && KeyOf(row[labelColumn]) != KeyOf(names[labelColumn]);
+            && KeyOf(row[labelColumn]) != KeyOf(headings[labelColumn]);
     }
 
     /// <summary>Whether a row is a label followed only by numbers or placeholders.</summary>
@@ -208,7 +213,7 @@ internal sealed class RttTable
     /// <param name="columns">The names in the header.</param>
     private int ReadMatrix(int header, int labelColumn, HashSet<string> columns)
     {
-        IReadOnlyList<YamlScalar> names = sheet.Rows[header];
+        IReadOnlyList<YamlScalar> headings = sheet.Rows[header];
         int end = header + 1;
         while (end < sheet.Rows.Count && !IsHeader(sheet.Rows[end], labelColumn) && !RepeatsCorner(sheet.Rows[end]))
             end++;
@@ -216,38 +221,39 @@ internal sealed class RttTable
         [
             .. sheet.Rows.Skip(header + 1).Take(end - header - 1).Where(row => row.Count > labelColumn
                 && (columns.Contains(KeyOf(row[labelColumn])) || BelongsToOtherGroup(row)
-                    || !IsRemark(row, names.Count))),
+                    || !IsRemark(row, headings.Count))),
         ];
         HashSet<string> rowLabels = [.. rows.Select(row => KeyOf(row[labelColumn]))];
         // If the label column is not first, the columns were rearranged, so number the regions in row order.
-        if (labelColumn > 0 && rowLabels.Contains(KeyOf(names[0])))
+        if (labelColumn > 0 && rowLabels.Contains(KeyOf(headings[0])))
             Array.ForEach(rows, row => RegisterRegion(row[labelColumn]));
-        int[] to = [.. names.Select(_ => -1)];
+        int[] regionOfColumn = [.. headings.Select(_ => -1)];
         HashSet<int> seen = [];
-        for (int i = 0; i < names.Count; i++)
+        for (int i = 0; i < headings.Count; i++)
         {
             // Skip row numbers left of the labels, and text-only columns.
-            bool isRegion = rowLabels.Contains(KeyOf(names[i])) || (i > labelColumn && names[i].Text.Length > 0
-                && !Summary.IsMatch(names[i].Text) && rows.Any(row => row.Count > i && IsNumber(row[i])));
+            bool isRegion = rowLabels.Contains(KeyOf(headings[i])) || (i > labelColumn && headings[i].Text.Length > 0
+                && !Summary.IsMatch(headings[i].Text) && rows.Any(row => row.Count > i && IsNumber(row[i])));
             if (i == labelColumn || !isRegion) continue;
-            to[i] = RegisterRegion(names[i]);
-            if (!seen.Add(to[i])) throw names[i].At.Error($"region '{names[i].Text}' is listed twice");
+            regionOfColumn[i] = RegisterRegion(headings[i]);
+            if (!seen.Add(regionOfColumn[i]))
+                throw headings[i].At.Error($"region '{headings[i].Text}' is listed twice");
         }
 
         seen.Clear();
-        bool isTransposed = TransposedCorner.IsMatch(names[labelColumn].Text);
+        bool isTransposed = TransposedCorner.IsMatch(headings[labelColumn].Text);
         foreach (IReadOnlyList<YamlScalar> row in rows)
         {
-            RejectWider(row, names.Count);
+            RejectWider(row, headings.Count);
             int from = RegisterRegion(row[labelColumn]);
             if (!seen.Add(from)) throw row[labelColumn].At.Error($"region '{row[labelColumn].Text}' is listed twice");
-            for (int i = 0; i < Math.Min(row.Count, names.Count); i++)
+            for (int i = 0; i < Math.Min(row.Count, headings.Count); i++)
             {
                 // Text on the diagonal means no measurement.
-                if (to[i] < 0 || (from == to[i] && !row[i].Text.Any(char.IsDigit))) continue;
-                if (Nanoseconds(row[i], unit) is not { } time) continue;
-                if (isTransposed) Add(to[i], from, time);
-                else Add(from, to[i], time);
+                if (regionOfColumn[i] < 0 || (from == regionOfColumn[i] && !row[i].Text.Any(char.IsDigit))) continue;
+                if (ParseNanoseconds(row[i], defaultUnitNanoseconds) is not { } time) continue;
+                if (isTransposed) Add(regionOfColumn[i], from, time);
+                else Add(from, regionOfColumn[i], time);
             }
         }
 
@@ -255,7 +261,7 @@ internal sealed class RttTable
 
         // Finds the header of a last group with a single column, which IsHeader misses.
         bool RepeatsCorner(IReadOnlyList<YamlScalar> row) => labelColumn == 0 && row is [var corner, var only]
-            && KeyOf(corner) == KeyOf(names[0]) && Sources.Contains(KeyOf(only));
+            && KeyOf(corner) == KeyOf(headings[0]) && Sources.Contains(KeyOf(only));
 
         bool BelongsToOtherGroup(IReadOnlyList<YamlScalar> row) =>
             labelColumn == 0 && HasTimes(row) && Destinations.Contains(KeyOf(row[0])) && !Summary.IsMatch(row[0].Text);
@@ -264,7 +270,7 @@ internal sealed class RttTable
     public static string KeyOf(YamlScalar name) => NameIndex.KeyOf(name.Text);
 
     public static bool IsNumber(YamlScalar cell) =>
-        Numeral.IsPlain(cell.Text) || NumberWithUnit.IsMatch(Keyboard.Typed(cell.Text));
+        Numeral.IsPlain(cell.Text) || NumberWithUnit.IsMatch(Keyboard.Normalize(cell.Text));
 
     /// <summary>Whether a cell is empty, or says that nothing was measured.</summary>
     public static bool IsPlaceholder(YamlScalar cell) => NoValue.IsMatch(cell.Text);
@@ -300,18 +306,18 @@ internal sealed class RttTable
 
     private void Add(int from, int to, long time)
     {
-        if (!times.TryGetValue((from, to), out List<long>? all)) times.Add((from, to), all = []);
-        all.Add(isOneWay ? 2 * time : time);
+        if (!times.TryGetValue((from, to), out List<long>? pairTimes)) times.Add((from, to), pairTimes = []);
+        pairTimes.Add(isOneWay ? 2 * time : time);
     }
 
     /// <summary>Parses a cell's time; null for a placeholder such as "n/a".</summary>
-    private long? Nanoseconds(YamlScalar cell, long defaultUnit)
+    private long? ParseNanoseconds(YamlScalar cell, long defaultUnit)
     {
         (string number, long scale) = (cell.Text, defaultUnit);
         if (!Numeral.IsPlain(number))
         {
             if (NoValue.IsMatch(number)) return null;
-            if (NumberWithUnit.Match(Keyboard.Typed(number)) is not { Success: true, Groups: var parts })
+            if (NumberWithUnit.Match(Keyboard.Normalize(number)) is not { Success: true, Groups: var parts })
                 throw cell.At.Error($"'{cell.Text}' is not a number; write for instance 0.25");
             number = parts[1].Value.Trim();
             if (parts[2].Length > 0) scale = NanosecondsPer(parts[2].Value);
@@ -320,8 +326,9 @@ internal sealed class RttTable
 
         try
         {
-            long time = Quantity.Scaled(number, scale, decimalSign);
-            return time <= MaxRtt ? time : throw new FormatException($"{cell.Text} is out of range; at most 1000 s");
+            long time = Quantity.ParseScaled(number, scale, decimalSign);
+            return time <= MaxRttNanoseconds ? time
+                : throw new FormatException($"{cell.Text} is out of range; at most 1000 s");
         }
         catch (FormatException e)
         {
@@ -334,9 +341,9 @@ internal sealed class RttTable
 
     private static long NanosecondsPer(string name) => name.ToLowerInvariant() switch
     {
-        "ms" or "msec" or "millis" or "millisecond" or "milliseconds" => Millisecond,
-        "s" or "sec" or "second" or "seconds" => 1_000 * Millisecond,
-        "us" or "µs" or "μs" or "usec" or "microsecond" or "microseconds" => Millisecond / 1_000,
+        "ms" or "msec" or "millis" or "millisecond" or "milliseconds" => NanosecondsPerMillisecond,
+        "s" or "sec" or "second" or "seconds" => 1_000 * NanosecondsPerMillisecond,
+        "us" or "µs" or "μs" or "usec" or "microsecond" or "microseconds" => NanosecondsPerMillisecond / 1_000,
         _ => 0,
     };
 }

@@ -37,11 +37,11 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
     {
         if (Find(name) is not { } list) return [];
         if (list.Value.ValueKind != JsonValueKind.Array) throw list.Invalid("a list");
-        JsonArray kept = list.Excerpt!.AsArray();
+        JsonArray excerpts = list.Excerpt!.AsArray();
         SnapshotJson[] items = [.. list.Value.EnumerateArray().Select(
             (item, i) => new SnapshotJson(item, FormattableString.Invariant($"{list.Path}[{i}]")))];
-        foreach (SnapshotJson item in items.Skip(kept.Count)) kept.Add(item.Excerpt);
-        return [.. items.Zip(kept, (item, excerpt) => item with { Excerpt = excerpt })];
+        foreach (SnapshotJson item in items.Skip(excerpts.Count)) excerpts.Add(item.Excerpt);
+        return [.. items.Zip(excerpts, (item, excerpt) => item with { Excerpt = excerpt })];
     }
 
     public string[] Keys()
@@ -61,7 +61,7 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
     /// <summary>
     /// Reads an integer, also in the forms <c>1.8e+09</c> and <c>"1800000000"</c> that JSON tools produce.
     /// </summary>
-    public ulong Whole(ulong min, ulong max)
+    public ulong ReadInteger(ulong min, ulong max)
     {
         string text = Value.ValueKind switch
         {
@@ -76,11 +76,11 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
     }
 
     /// <summary>Copies this JSON value with another path for error messages.</summary>
-    public SnapshotJson Named(string path) => this with { Path = path };
+    public SnapshotJson WithPath(string path) => this with { Path = path };
 
     public FormatException Invalid(string expected)
     {
-        const int Longest = 40;
+        const int MaxShownLength = 40;
         string found = Value.ValueKind switch
         {
             JsonValueKind.Object => "an object",
@@ -88,7 +88,7 @@ internal readonly record struct SnapshotJson(JsonElement Value, string Path)
             _ => Value.GetRawText(),
         };
         return new FormatException($"{(Path.Length == 0 ? "the file" : Path)} must be {expected}, but is "
-            + (found.Length > Longest ? found[..Longest] + "…" : found));
+            + (found.Length > MaxShownLength ? found[..MaxShownLength] + "…" : found));
     }
 
     private string PathTo(string name) => Path.Length == 0 ? name : $"{Path}.{name}";

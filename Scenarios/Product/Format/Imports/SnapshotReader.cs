@@ -14,12 +14,12 @@ namespace FlowSim.Scenarios.Format;
 internal static class SnapshotReader
 {
     private const ulong MaxViews = 1_000_000_000_000;
-    private const ulong LongestEpoch = 100_000_000;
-    private const ulong ShortestEpoch = 20;
+    private const ulong MaxEpochViews = 100_000_000;
+    private const ulong MinEpochViews = 20;
     private const ulong SecondsPerYear = 366 * 86_400;
 
     /// <summary>2200-01-01 in UNIX seconds.</summary>
-    private const ulong LatestTime = 7_258_118_400;
+    private const ulong MaxUnixSeconds = 7_258_118_400;
 
     private const string Advice = "save a new one with 'flow snapshot save'";
 
@@ -44,18 +44,18 @@ internal static class SnapshotReader
     /// The participants of the current epoch, also from snapshots in the format from before mid-2024.
     /// </summary>
     /// <exception cref="ScenarioException">The file is damaged or not a snapshot.</exception>
-    public static (ulong Counter, IReadOnlyList<SnapshotMember> Members) Members(InputFile file) =>
+    public static (ulong Counter, IReadOnlyList<SnapshotMember> Members) ReadMembers(InputFile file) =>
         Parse(file, CurrentMembers);
 
     /// <summary>A snapshot with only the fields that <see cref="Read(InputFile)"/> reads, members included.</summary>
     public static byte[] StateExcerpt(InputFile file) => Excerpt(file, root => ReadSnapshot(file.Name, root));
 
-    /// <summary>A snapshot with only the fields that <see cref="Members"/> reads.</summary>
+    /// <summary>A snapshot with only the fields that <see cref="ReadMembers"/> reads.</summary>
     public static byte[] MembersExcerpt(InputFile file) => Excerpt(file, CurrentMembers);
 
     /// <summary>Reads a snapshot's protocol versions and version boundaries from disk.</summary>
     /// <exception cref="ScenarioException">The file is missing, damaged or not a snapshot.</exception>
-    public static SnapshotVersions Versions(string path) => Parse(
+    public static SnapshotVersions ReadVersions(string path) => Parse(
         InputFile.Read(path, path, problem => new ScenarioException(problem)),
         root => SnapshotVersions.Of(root, NewestBlock(root), ReadSnapshot(path, root),
             FromStore(NewestBlock(root).State, UpgradeIn)));
@@ -68,7 +68,7 @@ internal static class SnapshotReader
             ? MembersOf(setup.Items("Participants"), entry["CurrentEpoch"].Items("ActiveIdentities"))
             : MembersOf(setup.Items("InitialIdentities"), root.Items("Identities"));
         return members.Count > 0
-            ? (setup["Counter"].Whole(0, MaxViews), members)
+            ? (setup["Counter"].ReadInteger(0, MaxViews), members)
             : throw new FormatException($"{setup.Path} lists no participants");
     }
 
@@ -87,8 +87,8 @@ internal static class SnapshotReader
             bool isObject = root.Value.ValueKind == JsonValueKind.Object;
             if (isObject && root.Find("SealingSegment") is not null) return read(root);
             // The Access API's gRPC response has the same JSON in base64.
-            if (!isObject || root.Find("serializedSnapshot") is not { } wrapped) throw NoSnapshot(file);
-            using JsonDocument inner = JsonDocument.Parse(Bytes(wrapped), Lenient);
+            if (!isObject || root.Find("serializedSnapshot") is not { } wrapped) throw NotASnapshotError(file);
+            using JsonDocument inner = JsonDocument.Parse(DecodeBase64(wrapped), Lenient);
             return read(new SnapshotJson(inner.RootElement, ""));
         }
         catch (JsonException error)
@@ -97,7 +97,7 @@ internal static class SnapshotReader
                 ? new ScenarioException(FormattableString.Invariant(
                     $"{file.Name}: the snapshot is truncated or not valid JSON at line {error.LineNumber + 1}, ")
                     + FormattableString.Invariant($"column {error.BytePositionInLine + 1}; {Advice}"))
-                : NoSnapshot(file);
+                : NotASnapshotError(file);
         }
         // System.Text.Json reports an escaped lone surrogate as an invalid operation.
         catch (Exception error) when (error is FormatException or InvalidOperationException)
@@ -106,7 +106,8 @@ internal static class SnapshotReader
         }
     }
 
-    private static ScenarioException NoSnapshot(InputFile file) => new($"{file.Name}: not a protocol snapshot (JSON "
+    private static ScenarioException NotASnapshotError(
+        InputFile file) => new($"{file.Name}: not a protocol snapshot (JSON "
         + "with a SealingSegment); 'flow snapshot save' writes one");
 
     private static bool IsLegacy(SnapshotJson root) => root["SealingSegment"] is var segment
@@ -133,11 +134,11 @@ internal static class SnapshotReader
         (ulong? threshold, ulong? extension) = ParametersOf(state, root.Find("Params"));
         ulong finalView = extensions.Length > 0 ? extensions[^1] : epoch.Timing.FinalView.Value;
         string? chain = (header.Find("ChainID") ?? root.Find("Params")?.Find("ChainID"))?.Text();
-        return new ProtocolSnapshot(file, header["View"].Whole(epoch.Timing.FirstView.Value, finalView),
+        return new ProtocolSnapshot(file, header["View"].ReadInteger(epoch.Timing.FirstView.Value, finalView),
             SecondsOf(header["Timestamp"]), epoch, phase)
         {
             ChainId = IsShellSafe(chain) ? chain : null,
-            Extensions = extensions,
+            ExtensionFinalViews = extensions,
             IsFallbackTriggered = isTriggered,
             Next = phase == SnapshotPhase.Committed && epochs.Find("NextEpochSetup") is { } next
                 && next.Find("FinalView") is not null ? EpochOf(next) : null,
@@ -158,7 +159,7 @@ internal static class SnapshotReader
 
     /// <summary>Whether a chain ID has only safe characters, since the runbook prints it in a shell command.</summary>
     private static bool IsShellSafe(string? chainId) => chainId is { Length: > 0 and <= 64 }
-        && chainId.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-');
+        && chainId.All(character => char.IsAsciiLetterOrDigit(character) || character == '-');
 
     /// <summary>The header of the newest block, and the protocol state entry that it commits to.</summary>
     /// <remarks>Also accepts flow-go's layouts from 2025: blocks wrapped in proposals, and blocks without a nested
@@ -168,29 +169,29 @@ internal static class SnapshotReader
         SnapshotJson segment = root["SealingSegment"];
         SnapshotJson[] blocks = [.. segment.Items("Blocks").Select(item => item.Find("Block") ?? item)];
         if (blocks.Length == 0) throw new FormatException("SealingSegment.Blocks is empty");
-        SnapshotJson newest = blocks.MaxBy(block => HeaderOf(block)["View"].Whole(0, MaxViews));
+        SnapshotJson newest = blocks.MaxBy(block => HeaderOf(block)["View"].ReadInteger(0, MaxViews));
         SnapshotJson id = newest["Payload"]["ProtocolStateID"];
         SnapshotJson state = segment["ProtocolStateEntries"].Find(id.Text())
             ?? throw id.Invalid("a key of ProtocolStateEntries");
-        return (HeaderOf(newest), state.Named("ProtocolStateEntries[…]"));
+        return (HeaderOf(newest), state.WithPath("ProtocolStateEntries[…]"));
 
         static SnapshotJson HeaderOf(SnapshotJson block) => block.Find("Header") ?? block;
     }
 
-    private static SnapshotJson EpochsOf(SnapshotJson state) => state["EpochEntry"].Named("EpochEntry");
+    private static SnapshotJson EpochsOf(SnapshotJson state) => state["EpochEntry"].WithPath("EpochEntry");
 
     private static SnapshotEpoch EpochOf(SnapshotJson setup)
     {
-        ulong firstView = setup["FirstView"].Whole(0, MaxViews);
-        ulong finalView = setup["FinalView"].Whole(firstView + ShortestEpoch - 1, firstView + LongestEpoch - 1);
-        ulong phase1End = setup["DKGPhase1FinalView"].Whole(firstView + 1, finalView - 1);
-        ulong phaseLength = setup["DKGPhase2FinalView"].Whole(phase1End + 1, finalView) - phase1End;
+        ulong firstView = setup["FirstView"].ReadInteger(0, MaxViews);
+        ulong finalView = setup["FinalView"].ReadInteger(firstView + MinEpochViews - 1, firstView + MaxEpochViews - 1);
+        ulong phase1End = setup["DKGPhase1FinalView"].ReadInteger(firstView + 1, finalView - 1);
+        ulong phaseLength = setup["DKGPhase2FinalView"].ReadInteger(phase1End + 1, finalView) - phase1End;
         // The target view time must be at least a millisecond.
-        ulong duration = setup["TargetDuration"].Whole((finalView - firstView) / 1000 + 1, SecondsPerYear);
+        ulong duration = setup["TargetDuration"].ReadInteger((finalView - firstView) / 1000 + 1, SecondsPerYear);
         // The EpochSetup event lacks the end of the staking phase. Derive it, as DKG phases have equal lengths.
         ulong stakingEnd = phase1End - ulong.Min(phaseLength, phase1End - firstView);
-        ulong counter = setup["Counter"].Whole(0, MaxViews);
-        ulong targetEnd = setup["TargetEndTime"].Whole(0, LatestTime);
+        ulong counter = setup["Counter"].ReadInteger(0, MaxViews);
+        ulong targetEnd = setup["TargetEndTime"].ReadInteger(0, MaxUnixSeconds);
         EpochTiming timing = new(new View(firstView), new View(finalView), duration, targetEnd);
         return new SnapshotEpoch(counter, timing, stakingEnd, phaseLength);
     }
@@ -201,9 +202,9 @@ internal static class SnapshotReader
         (ulong finalView, ulong? length) = (epoch.Timing.FinalView.Value, null);
         foreach (SnapshotJson extension in current.Items("EpochExtensions"))
         {
-            if (extension["FirstView"].Whole(0, 2 * MaxViews) != finalView + 1)
+            if (extension["FirstView"].ReadInteger(0, 2 * MaxViews) != finalView + 1)
                 throw extension["FirstView"].Invalid(FormattableString.Invariant($"{finalView + 1}, the next view"));
-            length = extension["FinalView"].Whole(finalView + 1, finalView + LongestEpoch) - finalView;
+            length = extension["FinalView"].ReadInteger(finalView + 1, finalView + MaxEpochViews) - finalView;
             finalViews.Add(finalView += length.Value);
         }
 
@@ -218,25 +219,26 @@ internal static class SnapshotReader
     /// </summary>
     private static (ulong? Threshold, ulong? Extension) ParametersOf(SnapshotJson state, SnapshotJson? legacyParameters)
     {
-        Dictionary<string, ulong> store = FromStore(state, data => KvStoreData.Integers(data)) ?? [];
-        return (Views("FinalizationSafetyThreshold") ?? Views("EpochCommitSafetyThreshold"),
-            Views("EpochExtensionViewCount"));
+        Dictionary<string, ulong> store = FromStore(state, data => KvStoreData.ReadIntegers(data)) ?? [];
+        return (ReadViews("FinalizationSafetyThreshold") ?? ReadViews("EpochCommitSafetyThreshold"),
+            ReadViews("EpochExtensionViewCount"));
 
-        ulong? Views(string name)
+        ulong? ReadViews(string name)
         {
-            if (!store.TryGetValue(name, out ulong views)) return legacyParameters?.Find(name)?.Whole(1, LongestEpoch);
-            if (views is >= 1 and <= LongestEpoch) return views;
+            if (!store.TryGetValue(name, out ulong views))
+                return legacyParameters?.Find(name)?.ReadInteger(1, MaxEpochViews);
+            if (views is >= 1 and <= MaxEpochViews) return views;
             throw new FormatException(FormattableString.Invariant(
-                $"{name} in KVStore.Data must be from 1 to {LongestEpoch}, but is {views}"));
+                $"{name} in KVStore.Data must be from 1 to {MaxEpochViews}, but is {views}"));
         }
     }
 
     /// <summary>The last accepted protocol version upgrade (kvstore/models.go, UpgradableModel).</summary>
     private static VersionUpgrade? UpgradeIn(byte[] store)
     {
-        ReadOnlySpan<byte> activator = KvStoreData.Field(store, "VersionUpgrade");
+        ReadOnlySpan<byte> activator = KvStoreData.FindField(store, "VersionUpgrade");
         if (activator.IsEmpty) return null;
-        Dictionary<string, ulong> fields = KvStoreData.Integers(activator);
+        Dictionary<string, ulong> fields = KvStoreData.ReadIntegers(activator);
         return fields.TryGetValue("Data", out ulong version) && fields.TryGetValue("ActivationView", out ulong view)
             ? new VersionUpgrade(version, new View(view))
             : throw new FormatException("VersionUpgrade lacks its version or its view");
@@ -245,8 +247,8 @@ internal static class SnapshotReader
     /// <summary>Decodes part of the key-value store; null if the snapshot has no store.</summary>
     private static T? FromStore<T>(SnapshotJson state, Func<byte[], T?> decode)
     {
-        if (state.Find("KVStore")?.Named("KVStore").Find("Data") is not { } data) return default;
-        byte[] bytes = Bytes(data);
+        if (state.Find("KVStore")?.WithPath("KVStore").Find("Data") is not { } data) return default;
+        byte[] bytes = DecodeBase64(data);
         try
         {
             return decode(bytes);
@@ -268,7 +270,7 @@ internal static class SnapshotReader
             string id = node["NodeID"].Text();
             if (!seen.Add(id)) throw node["NodeID"].Invalid("unique");
             SnapshotJson weight = node.Find("Weight") ?? node.Find("Stake") ?? node["InitialWeight"];
-            members.Add(new SnapshotMember(id, RoleOf(node["Role"]), weight.Whole(0, long.MaxValue),
+            members.Add(new SnapshotMember(id, RoleOf(node["Role"]), weight.ReadInteger(0, long.MaxValue),
                 node.Find("Address")?.Text() ?? "", ejected.Contains(id)));
         }
 
@@ -291,17 +293,18 @@ internal static class SnapshotReader
         if (time.Value.ValueKind != JsonValueKind.String || !time.Text().Contains('-'))
         {
             // A number that would be a valid time in seconds is too small for milliseconds.
-            ulong milliseconds = time.Whole(0, LatestTime * 1000);
-            return milliseconds > LatestTime ? (long)(milliseconds / 1000) : throw time.Invalid("in UNIX milliseconds");
+            ulong milliseconds = time.ReadInteger(0, MaxUnixSeconds * 1000);
+            return milliseconds > MaxUnixSeconds ? (long)(milliseconds / 1000)
+                : throw time.Invalid("in UNIX milliseconds");
         }
 
         return DateTimeOffset.TryParse(time.Text(), CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal,
-                out DateTimeOffset at) && at.ToUnixTimeSeconds() is >= 0 and <= (long)LatestTime and var seconds
+                out DateTimeOffset at) && at.ToUnixTimeSeconds() is >= 0 and <= (long)MaxUnixSeconds and var seconds
             ? seconds
             : throw time.Invalid("a time between 1970 and 2200");
     }
 
-    private static byte[] Bytes(SnapshotJson text) =>
+    private static byte[] DecodeBase64(SnapshotJson text) =>
         text.Value.ValueKind == JsonValueKind.String && text.Value.TryGetBytesFromBase64(out byte[]? bytes)
             ? bytes
             : throw text.Invalid("base64");

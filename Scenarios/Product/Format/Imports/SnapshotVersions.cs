@@ -41,8 +41,8 @@ internal sealed record SnapshotVersions(ulong? Protocol, ulong? Height, IReadOnl
     {
         SnapshotJson[] boundaries = root.Find("SealedVersionBeacon")?.Items("VersionBoundaries") ?? [];
         return new(
-            Protocol: head.State.Find("KVStore")?.Find("Version")?.Whole(0, int.MaxValue),
-            Height: head.Header.Find("Height")?.Whole(0, long.MaxValue),
+            Protocol: head.State.Find("KVStore")?.Find("Version")?.ReadInteger(0, int.MaxValue),
+            Height: head.Header.Find("Height")?.ReadInteger(0, long.MaxValue),
             [.. boundaries.Select(BoundaryOf).OrderBy(boundary => boundary.Height)])
         {
             View = snapshot.View,
@@ -57,7 +57,7 @@ internal sealed record SnapshotVersions(ulong? Protocol, ulong? Height, IReadOnl
     public double? SecondsUntil(DateTime? time) => (time - Time)?.TotalSeconds;
 
     private static VersionBoundary BoundaryOf(SnapshotJson boundary) =>
-        new(new Height(boundary["BlockHeight"].Whole(0, ulong.MaxValue)),
+        new(new Height(boundary["BlockHeight"].ReadInteger(0, ulong.MaxValue)),
             SemanticVersion.Parse(boundary["Version"].Text())?.ToString()
                 ?? throw boundary["Version"].Invalid("a version such as 0.50.0"));
 }

@@ -24,7 +24,7 @@ internal static partial class Applies
         use => use.Run.HasClientTransactions);
 
     /// <summary>With a protocol state, governance and the DKG send transactions too.</summary>
-    public static RunCondition WithTransactions => On(Role.Execution).And(new("there are transactions",
+    public static RunCondition WithTransactions => ForRole(Role.Execution).And(new("there are transactions",
         reason: "clients send no transactions",
         remedy: "write a 'rate' above 0 and 'scripts' below 1 under 'pipeline.workload'",
         use => use.Run.HasClientTransactions || use.Spec.Protocol is not null));
@@ -71,7 +71,8 @@ internal static partial class Applies
     public static RunCondition WithBoundary => new("governance sets a version boundary",
         reason: "there is no version boundary",
         remedy: "use the strategy hcu, or write a 'version-boundary' under 'protocol.governance'",
-        use => use.Run.Governance.Any(call => call is ContractCall.SetBoundary) || use.Run.Operations.AreUnplanned);
+        use => use.Run.Governance.Any(call => call is ContractCall.SetBoundary)
+            || use.Run.Operations.AreDecidedDuringRun);
 
     public static RunCondition WithExecutionRestart => WithPipeline.And(new("an execution node may restart",
         reason: "no execution node restarts", remedy: "add a 'crash' of execution nodes under 'faults'",
@@ -82,7 +83,8 @@ internal static partial class Applies
         Reason: "the ledger is a service, so execution nodes load no state",
         Remedy: "write 'ledger: in-process' under 'pipeline.switches'",
         use => HasLedger(use.Run, LedgerPlace.InProcess) || use.Run.Operations.MayRollBack
-            || use.Spec.Nodes.Where((_, at) => use.Spec.MayGetNewDisk(at)).Any(node => node.Role is Role.Execution)));
+            || use.Spec.Nodes.Where((_, node) => use.Spec.MayGetNewDisk(node))
+                .Any(node => node.Role is Role.Execution)));
 
     public static RunCondition WithLedgerService => WithLedger(new("the ledger is a service",
         Reason: "the ledger is in-process",
@@ -99,7 +101,8 @@ internal static partial class Applies
 
     /// <summary>The condition of a key that concerns one role's work in the pipeline: some node of that role gets the
     /// value.</summary>
-    public static RunCondition On(Role role) => WithPipeline.And(new($"{NodesFormat.NameOf(role)} nodes get this value",
+    public static RunCondition ForRole(Role role) => WithPipeline
+        .And(new($"{NodesFormat.NameOf(role)} nodes get this value",
         reason: $"no {NodesFormat.NameOf(role)} node gets this value",
-        remedy: $"add {NodesFormat.NameOf(role)} nodes, or roll the image out to them", use => RunsOn(use, role)));
+        remedy: $"add {NodesFormat.NameOf(role)} nodes, or roll the image out to them", use => ReachesRole(use, role)));
 }

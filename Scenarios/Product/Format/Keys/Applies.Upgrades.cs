@@ -14,7 +14,7 @@ internal static partial class Applies
     public static RunCondition WithSwaps => new("operators replace the image of a node that has stopped",
         "no node waits for its operator to replace its image",
         "use a strategy that stops outdated nodes, or write 'downtime' for ordinary restarts",
-        use => use.Run.Operations.MaySwap);
+        use => use.Run.Operations.MayUseSwapDelay);
 
     public static RunCondition WithDowntime => new("operators may restart a node whose role has no downtime of its own",
         "no restart takes this downtime: a fault has its own length, an outdated node its 'swap-delay', and a role may "
@@ -32,15 +32,15 @@ internal static partial class Applies
 
     public static RunCondition InExecutingImage => new("a node that executes or verifies runs the image",
         "no node that executes or verifies gets that image", "roll it out to execution or verification nodes",
-        use => RunsOn(use, Role.Execution) || RunsOn(use, Role.Verification)
-            || (use.Run.HasLocalScripts && RunsOn(use, Role.Access)) || use.Spec.Upgrade!.CountsCriticalChunks
-            || (use.BelongsToStudy && use.Run.Study is not { Change.Bug.IsInBoth: false }));
+        use => ReachesRole(use, Role.Execution) || ReachesRole(use, Role.Verification)
+            || (use.Run.HasLocalScripts && ReachesRole(use, Role.Access)) || use.Spec.Upgrade!.CountsCriticalChunks
+            || (use.BelongsToStudy && use.Run.Study is not { Change.Bug.IsInBothImages: false }));
 
     public static RunCondition WithVersionControl => new(
         "an access node with the image executes scripts, or has 'stop-control-enabled'",
         "no access node with that image heeds version boundaries",
         "roll it out to access nodes, with 'stop-control-enabled' or scripts that they execute",
-        use => RunsOn(use, Role.Access) && (use.Run.HasLocalScripts || use.Run.HasAccessStops));
+        use => ReachesRole(use, Role.Access) && (use.Run.HasLocalScripts || use.Run.HasAccessStopControl));
 
     public static RunCondition WithExecutionVersion => new("governance sets an execution version",
         "the execution version stays 0", "write an 'execution-version' under 'protocol.governance'",
@@ -50,7 +50,7 @@ internal static partial class Applies
     public static RunCondition WithSenders => new("a node with the image sends or reads such messages",
         "no node with that image sends or reads such messages", "roll it out to the role that does",
         use => use.Spec.Upgrade!.Images[use.Image!.Value].Messages
-            .Any(format => RolesWith(format.Kind).Any(role => RunsOn(use, role))));
+            .Any(format => RolesThatExchange(format.Kind).Any(role => ReachesRole(use, role))));
 
     public static RunCondition WithBehaviours => new("an image has 'behaviours'",
         "no image has 'behaviours', so all execute identically",
@@ -69,26 +69,29 @@ internal static partial class Applies
 
     /// <summary>The condition of a processing time that an image overrides. If the value is a factor, there must also
     /// be a time above zero to multiply.</summary>
-    public static RunCondition InImage(Setting<ProcessingSpec, Quantiles> cost)
+    public static RunCondition InImage(Setting<ProcessingSpec, Quantiles> processingTime)
     {
-        RunCondition scales = new("a factor has a time to multiply",
+        RunCondition hasTimeToScale = new("a factor has a time to multiply",
             "that step takes no time in this scenario, and a factor cannot change that", "write a duration such as 5ms",
-            use => !ImageCosts.IsFactor(use.Value) || cost.In(use.Spec.Processing).Tail[^1] > 0 || use.Others.Any());
-        return cost.Field.Condition is RunCondition condition ? condition.And(scales) : scales;
+            use => !ImageCosts.IsFactor(use.Value) || processingTime.ValueIn(use.Spec.Processing).Tail[^1] > 0
+                || use.OtherValues.Any());
+        return processingTime.Field.Condition is RunCondition condition ? condition.And(hasTimeToScale)
+            : hasTimeToScale;
     }
 
     /// <summary>Whether it may matter which version beacons a joining node learns. It may even without joiners, as the
     /// metrics of history count what a new node would be told.</summary>
-    private static bool MayLearnBeacons(KeyUse use) => use.Run.HasJoiners || use.Run.Operations.AreUnplanned
-        || use.AnyValue<BeaconKnowledge>(known => known == BeaconKnowledge.ProtocolState)
+    private static bool MayLearnBeacons(KeyUse use) => use.Run.HasJoiners || use.Run.Operations.AreDecidedDuringRun
+        || use.AnyValue<BeaconKnowledge>(knowledge => knowledge == BeaconKnowledge.ProtocolState)
         || use.Run.Governance.OfType<ContractCall.SetBoundary>().Skip(1).Any() || use.Spec.Upgrade!.Specified.Count > 0;
 
     /// <summary>Whether some restart may take the general <c>downtime</c>, rather than that of its role.</summary>
-    private static bool TakesCommonDowntime(KeyUse use) => use.Run.Operations.MayRespond || RolesFormat.All.Any(role =>
+    private static bool TakesCommonDowntime(KeyUse use) => use.Run.Operations.MayRunProcedure
+        || RolesFormat.All.Any(role =>
         use.Run.CountOf(role) > 0 && use.Run.Operations.MayTakeDowntime(role)
         && use.Spec.Upgrade?.Operators.Downtimes.Any(downtime => downtime.Role == role) != true);
 
-    private static IReadOnlyList<Role> RolesWith(MessageKind kind) => kind switch
+    private static IReadOnlyList<Role> RolesThatExchange(MessageKind kind) => kind switch
     {
         MessageKind.Vote or MessageKind.Timeout => [Role.Consensus],
         MessageKind.ClusterProposal or MessageKind.ClusterVote or MessageKind.ClusterTimeout => [Role.Collection],

@@ -27,7 +27,7 @@ internal static partial class Applies
 
     public static RunCondition WithoutCruiseControl => new RunCondition("cruise control is disabled",
         "cruise control is enabled", "write 'cruise-ctl-enabled: false', or leave the value out",
-        use => IsTuned(use, ParameterFormat.Enabled.Key) || IsTuned(use, "controller")
+        use => IsVariedBySearch(use, ParameterFormat.Enabled.Key) || IsVariedBySearch(use, "controller")
             || use.Run.ParametersWith(use.Image)
                 .Any(parameters => !parameters.CruiseControl.Enabled || parameters.Rules?.Controller is not null))
         .And(InConsensusImage);
@@ -35,7 +35,7 @@ internal static partial class Applies
     /// <summary>For a parameter or rule that other roles do not follow.</summary>
     public static RunCondition InConsensusImage => new("a consensus node has it, in its set or its image",
         "no consensus node gets that image", "roll the image out to consensus nodes",
-        use => RunsOn(use, Role.Consensus));
+        use => ReachesRole(use, Role.Consensus));
 
     public static RunCondition WithSchedule => new("cruise control is enabled, or an epoch may end",
         "cruise control is disabled and no epoch ends", "write 'cruise-ctl-enabled: true', or a longer 'duration'",
@@ -71,31 +71,32 @@ internal static partial class Applies
         "write 'joiners' in a study, or else 'joins' under 'protocol.members'", use => use.Run.HasJoiners);
 
     public static RunCondition WithEjection => new("governance ejects a node", "no node is ejected",
-        "write 'eject' under 'protocol.governance'", use => use.Spec.MayEject || use.Run.Operations.AreUnplanned);
+        "write 'eject' under 'protocol.governance'", use => use.Spec.MayEject
+            || use.Run.Operations.AreDecidedDuringRun);
 
     /// <summary>For a setting under <c>set-config</c>. A search may give the nodes any value.</summary>
     public static RunCondition WithNewValue(LiveSetting setting) => new("a node may have another value",
         "the nodes already have that value", "write another value",
-        use => IsTuned(use, use.Field.Key) || use.Spec.LiveValues.Any(value =>
+        use => IsVariedBySearch(use, use.Field.Key) || use.Spec.LiveValues.Any(value =>
             value.Setting == setting && use.Run.DiffersFromFlags(value)));
 
-    private static bool HasCruiseControl(KeyUse use) => IsTuned(use, ParameterFormat.Enabled.Key)
+    private static bool HasCruiseControl(KeyUse use) => IsVariedBySearch(use, ParameterFormat.Enabled.Key)
         || use.Run.ParametersWith(use.Image).Any(parameters => parameters.CruiseControl.Enabled);
 
     /// <summary>Whether the scenario's <c>tune</c> search varies a key, so that it may have any value.</summary>
-    private static bool IsTuned(KeyUse use, string key) => use.Run.Scenario.Tune?.Ranges
+    private static bool IsVariedBySearch(KeyUse use, string key) => use.Run.Scenario.Tune?.Ranges
         .Any(range => range.Setting.Field.Key == key) == true;
 
     /// <summary>Whether a node of a role has the key: any node, or for an image's key, one with that image.</summary>
-    private static bool RunsOn(KeyUse use, Role role) =>
+    private static bool ReachesRole(KeyUse use, Role role) =>
         use.Image is { } image ? use.Run.Operations.MayRun(role, image) : use.Run.CountOf(role) > 0;
 
     private static bool ReachesConsensus(KeyUse use)
     {
-        if (use.Image is not null) return RunsOn(use, Role.Consensus);
+        if (use.Image is not null) return ReachesRole(use, Role.Consensus);
         // Governance starts from the set's values, whatever the image.
         if (use.Spec.ImageParameters.Count == 0 || use.Spec.AgreedParameters.Count > 0) return true;
-        return use.Run.Scenario.Upgrade!.ImageTexts.Index().Any(image =>
+        return use.Run.Scenario.Upgrade!.WrittenImages.Index().Any(image =>
             use.Run.Operations.MayRun(Role.Consensus, image.Index) && !image.Item.Overrides(use.Field));
     }
 

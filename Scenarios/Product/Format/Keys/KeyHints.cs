@@ -18,24 +18,25 @@ internal static class KeyHints
     /// Extends an unknown-key error with the section where the key belongs, if the scenario allows that section.
     /// </summary>
     /// <param name="written">The enclosing file or scenario.</param>
-    public static ScenarioException WithHome(ScenarioException wrong, YamlNode written)
+    public static ScenarioException WithCorrectSection(ScenarioException error, YamlNode written)
     {
-        if (wrong is not { Unknown: { } unknown, At: var (_, line, column) }) return wrong;
+        if (error is not { Unknown: { } unknown, At: var (_, line, column) }) return error;
         // The scenario with the error is the last one that begins before it.
-        YamlMapping? scenario = ((written as YamlMapping)?.Find("scenarios")?.Each ?? [written]).OfType<YamlMapping>()
+        YamlMapping? scenario = ((written as YamlMapping)?.Find("scenarios")?.ItemsOrSelf ?? [written])
+            .OfType<YamlMapping>()
             .LastOrDefault(mapping => (mapping.At.Line, mapping.At.Column).CompareTo((line, column)) <= 0);
         string? home = KeyLocator.Describe(ScenarioFormat.Section, unknown.Key,
             (parentKey, key) => scenario is null || StudyConflicts.Allows(scenario, parentKey, key));
-        if (home is null) return wrong;
-        string alternative = unknown.Near is { } near ? $" (or did you mean '{near}'?)" : "";
-        return wrong.Reworded($"{unknown.Said}; it belongs {home}{alternative}");
+        if (home is null) return error;
+        string alternative = unknown.SimilarKey is { } near ? $" (or did you mean '{near}'?)" : "";
+        return error.Reworded($"{unknown.Problem}; it belongs {home}{alternative}");
     }
 
     /// <summary>Why a <c>sweep</c> cannot vary a key, or the paths that it may mean; null to list near names.</summary>
     public static string? InSweep(string key)
     {
         if (key is "chance") return "changing it needs no new runs; the HTML report has a slider for it";
-        if (CountKey.MeantBy(key) is { } count) return HintForCount(count, key);
+        if (CountKey.FindIntended(key) is { } count) return HintForCount(count, key);
         if (key is "nodes") return $"name the count of a role: {CountKeyList}";
         if (key is "delay" or "latency" or "network.delay" or "network.latency" or "network-delay")
             return "vary 'faults.slow-link.extra' for all links, or 'network.extra-rtt.REGION' for one region";
@@ -44,24 +45,25 @@ internal static class KeyHints
         if (InputList.WhyShared(key) is { } reason) return reason;
 
         // The path may lead into a list, or into an input that cannot vary.
-        if (EnclosingInput(key) is { Field.Shape.EntryForm: not null } list && !list.Parts.Any())
+        if (EnclosingInput(key) is { Field.Shape.EntryForm: not null } list && !list.VariableParts.Any())
             return HintForListEntry(key, list);
-        if (EnclosingInput(key) is { Refusal: { } outerRefusal } outer && !outer.Parts.Any())
+        if (EnclosingInput(key) is { WhyNotSweepable: { } outerRefusal } outer && !outer.VariableParts.Any())
             return $"as for '{outer.Path}', {outerRefusal}";
         if (FindInInnerList(key) is { } inner) return $"did you mean '{inner.Path}'?";
-        if (OwnProcedureFormat.HintFor(key) is { } setting) return setting;
+        if (OwnProcedureFormat.AdviceOnUnknownParameter(key) is { } setting) return setting;
 
         // Otherwise it may be the end of an input's path, or a synonym.
         key = key.Replace($"{ModelFormat.Parameters.Key}.", "");
         if (IsNonInputKey(key.Split('.')[0])) return "it changes no run; write a scenario for each value";
-        InputPath[] meant = [.. InputList.All.Where(input =>
+        InputPath[] candidates = [.. InputList.All.Where(input =>
             $".{input.Path}".EndsWith($".{key}", StringComparison.Ordinal)
             || input.Field.Synonyms.Contains(key))
-            .OrderBy(input => (input.IsCopy, input.Path.Length))];
-        if (meant is [{ Refusal: { } why }, ..]) return why;
-        IEnumerable<InputPath> longer = InputList.InStudies
-            .Where(input => !input.IsCopy && input.Path.EndsWith($"-{key}", StringComparison.Ordinal));
-        if (meant.Length > 0) return DidYouMean([.. meant.Where(path => path.IsCopy == meant[0].IsCopy), .. longer]);
+            .OrderBy(input => (input.RepeatsOtherInput, input.Path.Length))];
+        if (candidates is [{ WhyNotSweepable: { } refusal }, ..]) return refusal;
+        IEnumerable<InputPath> withLongerName = InputList.InStudies
+            .Where(input => !input.RepeatsOtherInput && input.Path.EndsWith($"-{key}", StringComparison.Ordinal));
+        if (candidates.Length > 0) return DidYouMean([.. candidates
+            .Where(path => path.RepeatsOtherInput == candidates[0].RepeatsOtherInput), .. withLongerName]);
         return key.Length < 200 && key.Contains('.') ? HintForPath(key.Split('.')) : null;
     }
 
@@ -70,11 +72,12 @@ internal static class KeyHints
     {
         int dot = path.LastIndexOf('.') + 1;
         (string entry, string last) = (path[..dot], path[dot..]);
-        string[] tails = [.. list.EntryKeys.Select(key => key.Path.Split('.'))
+        string[] endings = [.. list.EntryKeys.Select(key => key.Path.Split('.'))
             .SelectMany(words => (string[])[words[^1], $"{words[^2]}.{words[^1]}"]).Distinct()
-            .Where(tail => !tail.Contains('.') || tail.EndsWith($".{last}", StringComparison.Ordinal))
-            .Where(tail => EntryPaths.FindByName(entry + tail) is not null)];
-        if ((Array.Find(tails, tail => tail.Contains('.')) ?? Suggestions.Closest(last, tails)) is { } meant)
+            .Where(ending => !ending.Contains('.') || ending.EndsWith($".{last}", StringComparison.Ordinal))
+            .Where(ending => EntryPaths.FindByName(entry + ending) is not null)];
+        if ((Array.Find(endings, ending => ending.Contains('.'))
+            ?? Suggestions.FindClosest(last, endings)) is { } meant)
             return $"did you mean '{entry}{meant}'?";
         return $"after '{list.Path}' come an entry's name, kind or number, and then one of its keys: "
             + string.Join(", ", list.Field.Shape.EntryForm!.Fields.Select(field => field.Key));
@@ -82,7 +85,7 @@ internal static class KeyHints
 
     /// <summary>The key meant by a path that begins inside a script's entry, as <c>bugs.chance</c> does.</summary>
     private static EntryKey? FindInInnerList(string path) => InputList.All
-        .Where(list => list.IsScripted && list.Field.Shape.EntryForm?.Fields.Any(inner =>
+        .Where(list => list.IsInScriptedUpgrade && list.Field.Shape.EntryForm?.Fields.Any(inner =>
             inner.Shape.EntryForm is not null && path.StartsWith($"{inner.Key}.", StringComparison.Ordinal)) is true)
         .Select(list => EntryPaths.FindByName($"{list.Path}.{path}")).OfType<EntryKey>().FirstOrDefault();
 
@@ -96,7 +99,7 @@ internal static class KeyHints
 
     /// <summary>Whether a scenario has a key that holds no input.</summary>
     private static bool IsNonInputKey(string key) => ScenarioFormat.Section.Fields.Select(field => field.Key)
-        .Except(OverrideLayer.Inputs.Select(root => OverrideLayer.HomeOf(root).Key))
+        .Except(OverrideLayer.Inputs.Select(root => OverrideLayer.ScenarioKeyOf(root).Key))
         .Contains(key);
 
     /// <summary>
@@ -104,14 +107,16 @@ internal static class KeyHints
     /// </summary>
     private static string HintForPath(string[] steps)
     {
-        InputPath[] alike = [.. InputList.All.Where(input => input.Refusal is null && Resembles(steps, input))
+        InputPath[] similar = [.. InputList.All.Where(input => input.WhyNotSweepable is null && Resembles(steps, input))
             .OrderBy(input => Suggestions.Distance(steps[^1], input.Field.Key))
-            .ThenBy(input => (input.IsCopy, input.Path.Length))];
-        if (alike.Length > 0) return DidYouMean(alike[..1]);
+            .ThenBy(input => (input.RepeatsOtherInput, input.Path.Length))];
+        if (similar.Length > 0) return DidYouMean(similar[..1]);
         InputPath[] siblings = [.. InputList.All.Where(section => Resembles(steps[..^1], section))
-            .OrderBy(section => (section.IsCopy, section.Path.Length)).Take(1).SelectMany(section => section.Parts)];
+            .OrderBy(section => (section.RepeatsOtherInput, section.Path.Length)).Take(1)
+            .SelectMany(section => section.VariableParts)];
         return siblings.Length == 0 ? "no parameter has such a path ('flowsim schema' lists all)"
-            : Suggestions.Allowed(string.Join('.', steps), [.. siblings.Select(input => input.Path)], "flowsim schema");
+            : Suggestions.ListAllowed(string.Join('.', steps), [.. siblings.Select(input => input.Path)],
+                "flowsim schema");
     }
 
     private static bool Resembles(string[] steps, InputPath input)
@@ -121,18 +126,18 @@ internal static class KeyHints
 
         // A step that names another section is no typo.
         static bool IsAmong(string step, string[] keys) => keys.Contains(step)
-            || (Suggestions.Closest(step, keys) is not null
+            || (Suggestions.FindClosest(step, keys) is not null
                 && !InputList.All.Any(other => other.Field.Key == step));
     }
 
     private static string DidYouMean(InputPath[] meant)
     {
-        var paths = meant.Where(input => input.Refusal is null).Take(3).Select(input => $"'{input.Path}'");
+        var paths = meant.Where(input => input.WhyNotSweepable is null).Take(3).Select(input => $"'{input.Path}'");
         return $"did you mean {string.Join(" or ", paths)}?";
     }
 
     /// <summary>The hint for an empty section whose keys all have defaults.</summary>
-    public static string? Empty(YamlNode node) => node.SaysNothing ? "write {} for the defaults" : null;
+    public static string? ForEmptySection(YamlNode node) => node.IsEmpty ? "write {} for the defaults" : null;
 
     public static string? InStudy(YamlEntry entry) => entry.Key.Text is CrashEvery
         ? $"write 'restarts: {{ every: {IntervalOf(entry)} }}' directly under 'upgrade-study'"
@@ -147,7 +152,7 @@ internal static class KeyHints
 
     public static string? InImage(YamlEntry entry) => entry.Key.Text is "chunks-affected" or "sensitivity"
         ? "for an intended change, write 'behaviours: [ { name: new-rules, sensitivity: "
-            + $"{(entry.Value is YamlScalar { SaysNothing: false } share ? share.Text : "1%")} }} ]'; "
+            + $"{(entry.Value is YamlScalar { IsEmpty: false } share ? share.Text : "1%")} }} ]'; "
             + "for an unintended one, 'bugs' with a 'chance'"
         : null;
 
@@ -161,7 +166,7 @@ internal static class KeyHints
     {
         if (entry.Key.Text is "nodes")
             return $"all sets share a node list, as their runs are paired node by node; a set can give {CountKeyList}";
-        if (CountKey.MeantBy(entry.Key.Text) is { } count && count.Field.Shape.Takes(entry.Value))
+        if (CountKey.FindIntended(entry.Key.Text) is { } count && count.Field.Shape.Accepts(entry.Value))
             return $"did you mean '{count.Key}'?";
         return InLayer(entry);
     }
@@ -170,8 +175,9 @@ internal static class KeyHints
     public static string? InLayer(YamlEntry entry)
     {
         string key = entry.Key.Text;
-        if ((InputList.WhyShared(key) ?? InputList.FindByName(key)?.Refusal) is { } why) return why;
-        if (InputList.Spelt(key) is { } name) return InputList.FindByName(name)!.Depth > 1 ? $"write '{name}'" : null;
+        if ((InputList.WhyShared(key) ?? InputList.FindByName(key)?.WhyNotSweepable) is { } refusal) return refusal;
+        if (InputList.CanonicalName(key) is { } name)
+            return InputList.FindByName(name)!.Depth > 1 ? $"write '{name}'" : null;
         bool isAmbiguous = InputList.All.Count(input => input.Endings.Contains(key)) > 1;
         return key.Contains('.') || (isAmbiguous && key is not "chance") ? InSweep(key) : null;
     }
@@ -180,5 +186,5 @@ internal static class KeyHints
     /// none.</summary>
     private static string IntervalOf(YamlEntry entry) =>
         ((entry.Value as YamlMapping)?.Find("every") ?? entry.Value) is YamlScalar every
-            && RestoreFormat.Interval.Takes(every) ? every.Text : "30m";
+            && RestoreFormat.Interval.Accepts(every) ? every.Text : "30m";
 }

@@ -30,7 +30,8 @@ internal static class ModelFormat
     public static readonly Field<YamlNode> Epoch = new("epoch", Applies.Always,
         new UnreadShape(EpochFormat.Section), "Epoch length and target timing.");
 
-    public static readonly Field<YamlNode> Parameters = new("parameters", Applies.Always, ParameterFormat.Layer,
+    public static readonly Field<YamlNode> Parameters = new("parameters", Applies.Always,
+        ParameterFormat.UnsplitSection,
         "Base parameters of every set; unset ones have flow-go's defaults.");
 
     public static readonly IReadOnlyList<Field<YamlNode>> Fields =
@@ -74,7 +75,7 @@ internal sealed record Profile(string Name, YamlMapping Model, IReadOnlyList<Pro
 /// <summary>A profile file.</summary>
 internal static class ProfileFormat
 {
-    private static readonly Field<long> Version = new("format", Applies.Always, Scalars.Whole(2, 2),
+    private static readonly Field<long> Version = new("format", Applies.Always, Scalars.WholeNumberIn(2, 2),
         "Version of the format.", isRequired: true);
 
     private static readonly Field<string> Name = new("profile", Applies.Always, Scalars.Name, "The profile's name.",
@@ -92,7 +93,7 @@ internal static class ProfileFormat
 
     private static readonly Field<IReadOnlyList<Role>> AssumedCounts = new("assumed-counts", Applies.Always,
         new ListShape<Role>("a list of roles", Choices.Define("a role", NodesFormat.Roles),
-            min: 0, max: NodesFormat.Roles.Count),
+            minItems: 0, maxItems: NodesFormat.Roles.Count),
         "The roles whose number of nodes is an assumption. Upgrade studies say so.");
 
     public static readonly Section<Profile> Section = new("a profile",
@@ -102,12 +103,12 @@ internal static class ProfileFormat
         ],
         Build);
 
-    private static Profile Build(SectionReader at)
+    private static Profile Build(SectionReader reader)
     {
         // Layer validates a section, although it is parsed only later.
-        foreach (Field<YamlNode> field in ModelFormat.Fields) at.Layer(field);
-        YamlMapping sections = at.Only(ModelFormat.Fields);
-        IReadOnlyList<ProfileCalibration> calibrations = at.Or(CalibrationField, []);
+        foreach (Field<YamlNode> field in ModelFormat.Fields) reader.Layer(field);
+        YamlMapping sections = reader.Only(ModelFormat.Fields);
+        IReadOnlyList<ProfileCalibration> calibrations = reader.GetOrDefault(CalibrationField, []);
         foreach (ProfileCalibration calibration in calibrations)
         {
             if (sections.Find(ModelFormat.Processing.Key) is YamlMapping processing
@@ -116,14 +117,14 @@ internal static class ProfileFormat
                     $"'{calibration.Constant.Text}' is already set under 'calibration'; remove it here");
         }
 
-        if (at.Or(AssumptionFormat.Assumed, []).SelectMany(assumption => assumption.Instead)
+        if (reader.GetOrDefault(AssumptionFormat.Assumed, []).SelectMany(assumption => assumption.Instead)
             .FirstOrDefault(variant => variant.Study is not null) is { Study.At: var study })
             throw study.Error("a profile has no 'upgrade-study'; move this assumption to the scenario");
-        return new Profile(at.Get(Name), sections, calibrations, at.Or(AssumptionFormat.Assumed, []))
+        return new Profile(reader.Get(Name), sections, calibrations, reader.GetOrDefault(AssumptionFormat.Assumed, []))
         {
-            Outages = at.Or(Outages, null!),
-            OutageKeys = at.Node(Outages),
-            AssumedCounts = at.Or(AssumedCounts, []),
+            Outages = reader.GetOrDefault(Outages, null!),
+            OutageKeys = reader.Node(Outages),
+            AssumedCounts = reader.GetOrDefault(AssumedCounts, []),
             HasSchedule = HasCruiseControl(sections),
         };
     }
@@ -152,9 +153,9 @@ internal static class ProfileName
 
     /// <summary>Looks up a built-in profile name, ignoring case.</summary>
     /// <exception cref="FormatException">There is no such profile.</exception>
-    private static string BuiltInOf(string text) => Suggestions.Same(text, Profile.BuiltIn)
+    private static string BuiltInOf(string text) => Suggestions.FindSame(text, Profile.BuiltIn)
         ?? throw new FormatException($"'{text}' is not a profile; "
-            + Suggestions.Allowed(text, Profile.BuiltIn, "flowsim schema"));
+            + Suggestions.ListAllowed(text, Profile.BuiltIn, "flowsim schema"));
 }
 
 /// <summary>A processing cost of a profile that was fitted to a measurement.</summary>
@@ -176,8 +177,8 @@ internal sealed record ProfileCalibration(YamlScalar Constant, YamlNode Cost, st
 /// <summary>The <c>calibration</c> section of a profile.</summary>
 internal static class CalibrationFormat
 {
-    private static readonly Field<YamlScalar> Constant = new("constant", Applies.Always, Scalars.Placed(
-        Scalars.OneOf("a processing step", ProcessingFormat.Keys)),
+    private static readonly Field<YamlScalar> Constant = new("constant", Applies.Always, Scalars.WithPosition(
+        Scalars.OneOf("a processing step", ProcessingFormat.CostKeys)),
         "The key of 'processing' that was fitted. Do not also set it there.", isRequired: true);
 
     private static readonly Field<YamlNode> Cost = new("cost", Applies.Always,
@@ -191,14 +192,15 @@ internal static class CalibrationFormat
 
     public static readonly Section<ProfileCalibration> Section = new("calibration",
         [Constant, Cost, FittedOn, Predicts],
-        at => new ProfileCalibration(at.Get(Constant), at.Get(Cost), at.Get(FittedOn), at.Get(Predicts)));
+        reader =>
+            new ProfileCalibration(reader.Get(Constant), reader.Get(Cost), reader.Get(FittedOn), reader.Get(Predicts)));
 
     /// <summary>One calibration, or a list of them.</summary>
     public static readonly YamlShape<IReadOnlyList<ProfileCalibration>> Shape =
         new EitherShape<IReadOnlyList<ProfileCalibration>>(
             "a calibration, or a list of calibrations",
             scalar: null,
-            list: new ListShape<ProfileCalibration>("a list of calibrations", Section, min: 1, max: 10),
+            list: new ListShape<ProfileCalibration>("a list of calibrations", Section, minItems: 1, maxItems: 10),
             mapping: new MappedShape<ProfileCalibration, IReadOnlyList<ProfileCalibration>>(Section,
                 (calibration, _) => [calibration]));
 }
@@ -223,7 +225,7 @@ internal sealed record Assumption(YamlScalar Name, string Because, IReadOnlyList
 internal static class AssumptionFormat
 {
     private static readonly Field<YamlScalar> Name = new("name", Applies.Always,
-        Scalars.Placed(Scalars.Name),
+        Scalars.WithPosition(Scalars.Name),
         "The name of the assumption. A scenario's entry replaces the profile's entry with the same name.",
         isRequired: true);
 
@@ -231,26 +233,28 @@ internal static class AssumptionFormat
         "Why the assumption is uncertain, and why the alternatives cover the plausible range.", isRequired: true);
 
     private static readonly Field<IReadOnlyList<ModelVariant>> Instead = new("instead", Applies.Always,
-        new ListShape<ModelVariant>("a list of at least one model variant", VariantFormat.Section, min: 1, max: 20),
+        new ListShape<ModelVariant>("a list of at least one model variant", VariantFormat.Section, minItems: 1,
+            maxItems: 20),
         "Alternatives to the assumption: both ends of a range, or any other model variants.", isRequired: true);
 
     private static readonly Section<Assumption> Section = new("an assumption",
-        [Name, Because, Instead, VariantFormat.OverridesSets], at =>
+        [Name, Because, Instead, VariantFormat.OverridesSets], reader =>
     {
-        Assumption assumption = new(at.Get(Name), at.Get(Because), [.. at.Get(Instead).Select(other =>
-            at.Or(VariantFormat.OverridesSets, false) ? other with { OverridesSets = true } : other)]);
-        ScenarioFormat.RejectSameNames("variant", assumption.Instead, other => other.Name);
-        if (assumption.Instead.FirstOrDefault(other => other.Chance is not null) is { Chance.At: var chance })
+        Assumption assumption = new(reader.Get(Name), reader.Get(Because), [.. reader.Get(Instead).Select(variant =>
+            reader.GetOrDefault(VariantFormat.OverridesSets, false) ? variant with { OverridesSets = true }
+                : variant)]);
+        ScenarioFormat.RejectSameNames("variant", assumption.Instead, variant => variant.Name);
+        if (assumption.Instead.FirstOrDefault(variant => variant.Chance is not null) is { Chance.At: var chance })
             throw chance.Error("only a condition has a 'chance'; remove it, or move this entry under 'conditions'");
         return assumption;
     });
 
     public static readonly Field<IReadOnlyList<Assumption>> Assumed = new("assumed", Applies.Always,
         new MappedShape<IReadOnlyList<Assumption>, IReadOnlyList<Assumption>>(
-            new ListShape<Assumption>("a list of assumptions", Section, min: 0, max: 100), (all, _) =>
+            new ListShape<Assumption>("a list of assumptions", Section, minItems: 0, maxItems: 100), (assumptions, _) =>
             {
-                ScenarioFormat.RejectSameNames("assumption", all, assumption => assumption.Name);
-                return all;
+                ScenarioFormat.RejectSameNames("assumption", assumptions, assumption => assumption.Name);
+                return assumptions;
             }),
         "Assumed or fitted model inputs and their alternatives; 'flowsim sensitivity' varies them.");
 }
@@ -280,20 +284,20 @@ internal sealed record ModelVariant(
 
     /// <summary>The <see cref="Additions"/> that are <c>[]</c>, and so remove the entries of the lower
     /// layers.</summary>
-    internal IEnumerable<string> Cleared =>
-        Additions.Where(entry => entry.Value.SaysNothing).Select(entry => entry.Key.Text);
+    internal IEnumerable<string> ClearedKeys =>
+        Additions.Where(entry => entry.Value.IsEmpty).Select(entry => entry.Key.Text);
 
     /// <summary>The <c>faults</c> or <c>liars</c> under this variant, given those of the lower layers.</summary>
-    internal IEnumerable<YamlMapping> Over(string key, IEnumerable<YamlMapping> lower)
+    internal IEnumerable<YamlMapping> ApplyTo(string key, IEnumerable<YamlMapping> lowerLayers)
     {
-        if (Cleared.Contains(key)) return [];
+        if (ClearedKeys.Contains(key)) return [];
         YamlNode? added = (Model with { Entries = Additions }).Find(key);
-        return lower.Concat(added?.Each.OfType<YamlMapping>() ?? []);
+        return lowerLayers.Concat(added?.ItemsOrSelf.OfType<YamlMapping>() ?? []);
     }
 
     /// <summary>The live changes under this variant, given those of the lower layers.</summary>
-    internal IReadOnlyList<WrittenLiveChange> Over(IReadOnlyList<WrittenLiveChange> lower) =>
-        Cleared.Contains(SetConfigFormat.Name) ? [] : [.. lower, .. LiveChanges];
+    internal IReadOnlyList<WrittenLiveChange> ApplyTo(IReadOnlyList<WrittenLiveChange> lowerLayers) =>
+        ClearedKeys.Contains(SetConfigFormat.Name) ? [] : [.. lowerLayers, .. LiveChanges];
 
     /// <summary>Whether the variant was generated by varying a study input, rather than written in a file.</summary>
     internal bool IsInput { get; init; }

@@ -17,24 +17,24 @@ internal sealed record KeyNeed(string OnlyIf, string Reason, string Remedy, Func
 }
 
 /// <summary>The requirements that must all hold for a key to take effect.</summary>
-internal sealed class RunCondition(IReadOnlyList<KeyNeed> all)
-    : KeyCondition(string.Join(", and ", all.Select(need => need.OnlyIf)))
+internal sealed class RunCondition(IReadOnlyList<KeyNeed> needs)
+    : KeyCondition(string.Join(", and ", needs.Select(need => need.OnlyIf)))
 {
     public RunCondition(string onlyIf, string reason, string remedy, Func<KeyUse, bool> holds)
         : this([new KeyNeed(onlyIf, reason, remedy, holds)])
     {
     }
 
-    public IReadOnlyList<KeyNeed> All => all;
+    public IReadOnlyList<KeyNeed> Needs => needs;
 
     /// <summary>Whether the key is a table whose rows are judged one by one.</summary>
     public bool IsPerRow { get; init; }
 
-    public RunCondition And(RunCondition other) => new([.. all, .. other.All]);
+    public RunCondition And(RunCondition other) => new([.. needs, .. other.Needs]);
 
     /// <summary>This condition, except where the key has an effect merely by being written.</summary>
     public RunCondition Unless(Func<KeyUse, bool> isExempt) =>
-        new([.. all.Select(need => need with { Holds = use => isExempt(use) || need.Holds(use) })]);
+        new([.. needs.Select(need => need with { Holds = use => isExempt(use) || need.Holds(use) })]);
 }
 
 /// <summary>
@@ -55,10 +55,10 @@ internal sealed record KeyUse(PlannedFacts Run, Field Field, YamlNode Value)
     public bool IsCompared { get; init; }
 
     /// <summary>The values that the profile and the run's other layers have for the key.</summary>
-    public IEnumerable<YamlNode> Others { get; init; } = [];
+    public IEnumerable<YamlNode> OtherValues { get; init; } = [];
 
     public RunSpec Spec => Run.Spec;
 
     /// <summary>Whether the key's value, or one that it may replace, meets a test.</summary>
-    public bool AnyValue<T>(Func<T, bool> test) => Others.Prepend(Value).Select(((Field<T>)Field).Read).Any(test);
+    public bool AnyValue<T>(Func<T, bool> test) => OtherValues.Prepend(Value).Select(((Field<T>)Field).Read).Any(test);
 }

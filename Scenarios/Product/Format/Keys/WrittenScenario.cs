@@ -35,7 +35,7 @@ internal sealed record WrittenScenario(
     public required IReadOnlyList<Assumption> Assumed { get; init; }
 
     /// <summary>The validation rules to skip while searching an invalid file for further errors.</summary>
-    internal IReadOnlyList<string> Unchecked { get; init; } = [];
+    internal IReadOnlyList<string> SkippedRules { get; init; } = [];
 
     /// <summary>Warnings about input that may be misread, such as decimal commas.</summary>
     internal IReadOnlyList<string> CommaNotes { get; init; } = [];
@@ -63,7 +63,8 @@ internal sealed record WrittenScenario(
 
     /// <summary>The conditions and assumption variants that override the study.</summary>
     internal IEnumerable<ModelVariant> StudyOverrides =>
-        Conditions.Concat(Assumed.SelectMany(assumption => assumption.Instead)).Where(other => other.Study is not null);
+        Conditions.Concat(Assumed.SelectMany(assumption => assumption.Instead))
+            .Where(variant => variant.Study is not null);
 
     /// <summary>The profile after planning has turned the pasted flags of other roles (<see cref="RoleFlag"/>) into
     /// keys of the scenario or the profile; null before that.</summary>

@@ -10,7 +10,7 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Sour
     public static readonly Chances None = new([]);
 
     /// <summary>The share of upgrades that meet none of the conditions, in millionths.</summary>
-    public long Rest => StudyFormat.Everything - All.Sum(entry => entry.Share);
+    public long BaseCaseShare => StudyFormat.OneInMillionths - All.Sum(entry => entry.Share);
 
     public static Chances Of(IEnumerable<ModelVariant> conditions) => new(
     [
@@ -23,7 +23,8 @@ internal sealed record Chances(IReadOnlyList<(string Condition, long Share, Sour
     public string? TextOf(string condition)
     {
         if (All.Count == 0) return null;
-        if (condition is VariantComparison.BaseCase) return $"{Scalars.Percent.TextOf(Rest)} for the base case";
+        if (condition is VariantComparison.BaseCase)
+            return $"{Scalars.Percent.TextOf(BaseCaseShare)} for the base case";
         return All.Where(entry => entry.Condition == condition)
             .Select(entry => $"{Scalars.Percent.TextOf(entry.Share)} for '{condition}'")
             .FirstOrDefault("none, so the expected downtime leaves this condition out");

@@ -30,7 +30,7 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     public bool SwapsVerifiers { get; init; }
 
     /// <summary>What this strategy assumes beyond flow-go, as clauses for reports.</summary>
-    public IEnumerable<string> Assumes
+    public IEnumerable<string> AssumptionsBeyondFlowGo
     {
         get
         {
@@ -40,8 +40,8 @@ internal sealed record OrderingArm(StrategySetup Strategy)
             if (Strategy == StrategySetup.Hcu && !SwapsVerifiers) yield return "verification nodes stop by themselves";
             if (Strategy == StrategySetup.WhenReady) yield return "blocks signal readiness";
             StrategyKind kind = StrategyFormat.Kinds.First(candidate => candidate.Name == Strategy.Name);
-            bool isInFlowGo = kind.Ahead is null;
-            if (!isInFlowGo && kind.Condition is { } condition)
+            bool isInFlowGo = kind.NotInFlowGoClause is null;
+            if (!isInFlowGo && kind.BlockConditionKey is { } condition)
                 yield return $"each block's rules follow from '{condition.Key}'";
         }
     }
@@ -49,11 +49,11 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     /// <summary>One strategy of a study, with the study's safeguards and options.</summary>
     public static OrderingArm Of(WrittenStudy study, StrategySetup strategy) => new(strategy)
     {
-        Cap = strategy == StrategySetup.Hcu ? study.Cap : VersionCap.None,
+        Cap = strategy == StrategySetup.Hcu ? study.MaxVersionCap : VersionCap.None,
         IsPatch = study.Change.IsPatch,
         ForgetsBeacons = strategy == StrategySetup.Hcu && study.Orderings is { ForgetsBeacons: true },
         SwapsVerifiers = strategy == StrategySetup.Hcu && study.SwapsVerifiers,
-        StopsLate = study.StopsLate,
+        StopsLate = study.OldImageStopsLate,
         Difference = study.Change.Difference,
     };
 }

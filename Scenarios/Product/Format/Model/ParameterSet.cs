@@ -39,7 +39,7 @@ internal sealed record ParameterSet(
     internal SetPopulation? Population { get; init; }
 
     /// <summary>This set's value of each swept parameter; empty outside a sweep.</summary>
-    internal IReadOnlyList<YamlEntry> Swept => Written?.Levels ?? [];
+    internal IReadOnlyList<YamlEntry> SweptLevels => Written?.Levels ?? [];
 
     /// <summary>This set's faults, Byzantine nodes and outages; null for the scenario's.</summary>
     internal InjectedFaults? InjectedFaults { get; init; }

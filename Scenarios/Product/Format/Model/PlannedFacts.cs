@@ -15,7 +15,7 @@ namespace FlowSim.Scenarios.Format;
 internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy? study)
 {
     /// <summary>An offline leader delays the chain by this multiple of its downtime.</summary>
-    private const int HeightLag = 3;
+    private const int ChainDelayPerDowntime = 3;
 
     public Scenario Scenario => scenario;
 
@@ -32,10 +32,10 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     public bool HasLocalScripts =>
         HasScripts && AnyNode(pipeline => pipeline.Access.Scripts != ScriptExecution.ExecutionNodesOnly);
 
-    public bool HasAccessStops => AnyNode(pipeline => pipeline.Access.StopControl);
+    public bool HasAccessStopControl => AnyNode(pipeline => pipeline.Access.StopControl);
 
     public bool HasClientTransactions =>
-        HasRequests && spec.Pipeline!.Workload.ScriptsPerMillion < StudyFormat.Everything;
+        HasRequests && spec.Pipeline!.Workload.ScriptsPerMillion < StudyFormat.OneInMillionths;
 
     public bool HasJoiners => scenario.Protocol?.Members.Any(entry => entry.Joins > 0) == true;
 
@@ -63,17 +63,17 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
             {
                 // A study keeps to the target view time, but its run continues until the chain has made up for the
                 // waves.
-                SimDuration lag = new(spec.Upgrade!.Operators.Downtime.Tail[^1]);
-                time += (lag + spec.Upgrade.StartUpAt(ulong.MaxValue)).Times(HeightLag);
+                SimDuration longestDowntime = new(spec.Upgrade!.Operators.Downtime.Tail[^1]);
+                time += (longestDowntime + spec.Upgrade.StartUpAt(ulong.MaxValue)).Times(ChainDelayPerDowntime);
                 return (ulong)(time.TotalSeconds / spec.Epochs[0].TargetViewTimeSeconds);
             }
 
             // A leader that has not seen the parent block arrive publishes at once, so allow for twice the view rate.
-            long shortest = ParametersWith(image: null).Select(parameters => parameters.CruiseControl)
+            long shortestViewNanoseconds = ParametersWith(image: null).Select(parameters => parameters.CruiseControl)
                 .Min(config => config.Enabled
                     ? config.MinViewDuration.Nanoseconds / 2 : config.FallbackProposalDelay.Nanoseconds);
-            bool isUnbounded = spec.Stop.Awaited is not null || shortest == 0 || spec.Liars.Count > 0;
-            return isUnbounded ? ulong.MaxValue : (ulong)(time.Nanoseconds / shortest) + 1;
+            bool isUnbounded = spec.Stop.Awaited is not null || shortestViewNanoseconds == 0 || spec.Liars.Count > 0;
+            return isUnbounded ? ulong.MaxValue : (ulong)(time.Nanoseconds / shortestViewNanoseconds) + 1;
         }
     }
 
@@ -105,16 +105,16 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     }
 
     /// <summary>Whether any node's pipeline settings may meet a test.</summary>
-    public bool AnyNode(Func<PipelineSpec, bool> test) => spec.Pipeline?.Anywhere(test) is true;
+    public bool AnyNode(Func<PipelineSpec, bool> test) => spec.Pipeline?.HoldsForAnyNode(test) is true;
 
     public int CountOf(Role role) => spec.Nodes.Count(node => node.Role == role);
 
-    public bool Includes(NodeSet nodes, Role role) =>
+    public bool IncludesRole(NodeSet nodes, Role role) =>
         nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == role);
 
     /// <summary>Whether a node of a role may start again. Joiners and all nodes of an upgrade count.</summary>
     public bool MayRestart(Role role) => spec.Upgrade is not null || HasJoiners
-        || (spec.Outages is { } outages && Includes(outages.Nodes, role))
+        || (spec.Outages is { } outages && IncludesRole(outages.Nodes, role))
         || spec.NodeFaults.Any(fault =>
-            fault.Effect.IsDown && fault.During.Until != SimTime.Never && Includes(fault.Nodes, role));
+            fault.Effect.IsDown && fault.During.Until != SimTime.Never && IncludesRole(fault.Nodes, role));
 }

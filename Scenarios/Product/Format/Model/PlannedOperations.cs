@@ -15,21 +15,22 @@ internal sealed class PlannedOperations(PlannedFacts facts)
 
     /// <summary>Whether a runbook or a user's procedure decides during the run, so that nothing is ruled out.
     /// </summary>
-    public bool AreUnplanned => upgrade.Runbook is not null || upgrade.Procedures.Any();
+    public bool AreDecidedDuringRun => upgrade.Runbook is not null || upgrade.Procedures.Any();
 
-    public bool MayRollBack => AreUnplanned
+    public bool MayRollBack => AreDecidedDuringRun
         || upgrade.Recoveries.SelectMany(recovery => recovery.Steps).Any(step => step.What is Remedy.RollBack);
 
     /// <summary>Whether the run may last longer than planned, to wait for operators.</summary>
-    public bool MayExtendRun => AreUnplanned || upgrade.Drain is not null || upgrade.Late is not null;
+    public bool MayExtendRun => AreDecidedDuringRun || upgrade.Drain is not null || upgrade.Late is not null;
 
     /// <summary>Whether the operators' swap delay may affect a run, or the length of its divergence window.</summary>
-    public bool MaySwap => MayRespond || upgrade.Releases.Count > 0 || upgrade.Operators.Restarts?.Lasting is not null
+    public bool MayUseSwapDelay => MayRunProcedure || upgrade.Releases.Count > 0
+        || upgrade.Operators.Restarts?.Lasting is not null
         || upgrade.Rollouts.Any(rollout => rollout.AddsSwapDelay);
 
     /// <summary>Whether operators react to more than a node's exit, for example with a recovery, a drain or a
     /// spork.</summary>
-    public bool MayRespond => MayExtendRun || upgrade.Recoveries.Count > 0
+    public bool MayRunProcedure => MayExtendRun || upgrade.Recoveries.Count > 0
         || upgrade.Strategy.Spork is not null || upgrade.Strategy.InitialRange is not null;
 
     /// <summary>Whether a node may exit with an error, or for a reason that a new image does not remove.</summary>
@@ -37,7 +38,8 @@ internal sealed class PlannedOperations(PlannedFacts facts)
         || facts.AnyNode(pipeline => pipeline.Sealing.SealPool < SealingSpec.FlowGo.SealPool)
         || (facts.Spec.Protocol is not null && (facts.HasFaults || facts.MayHaveDkg && !IsPlainHcu))
         || facts.Scenario.Protocol?.Members.Count > 0 || facts.Spec.MayEject
-        || (!IsPlainHcu && (upgrade.Images.Any(image => image.Behaviours.Count > 0) || RolesFormat.All.Any(MayStop)));
+        || (!IsPlainHcu
+            && (upgrade.Images.Any(image => image.Behaviours.Count > 0) || RolesFormat.All.Any(MayExitAsOutdated)));
 
     /// <summary>Whether all nodes that execute stop at one boundary and get a sufficient release, and nothing else
     /// happens. No node then diverges, and each restart follows a swap delay.</summary>
@@ -57,74 +59,75 @@ internal sealed class PlannedOperations(PlannedFacts facts)
             if (acts is not [{ Call: ContractCall.SetBoundary call } announcement]) return false;
             Release release = upgrade.Releases[0];
             return release.At <= announcement.At && upgrade.Images[release.Image].Meets(call.Boundary.Version)
-                && upgrade.Images.All(SupportsFirstVersions) && !facts.Scenario.MeasuresDowntime
+                && upgrade.Images.All(SupportsInitialVersions) && !facts.Scenario.MeasuresDowntime
                 && !upgrade.CountsCriticalChunks;
         }
     }
 
     /// <summary>Whether a node of a role may run an image.</summary>
     public bool MayRun(Role role, int image) =>
-        facts.CountOf(role) > 0 && (AreUnplanned || ImagesOf(role).Contains(image));
+        facts.CountOf(role) > 0 && (AreDecidedDuringRun || ImagesOf(role).Contains(image));
 
     /// <summary>Whether a node of a role may be offline for the operators' downtime.</summary>
-    public bool MayTakeDowntime(Role role) => MayRespond || MayFail
-        || upgrade.Rollouts.Any(rollout => rollout.Restarts && facts.Includes(rollout.Nodes, role))
+    public bool MayTakeDowntime(Role role) => MayRunProcedure || MayFail
+        || upgrade.Rollouts.Any(rollout => rollout.Restarts && facts.IncludesRole(rollout.Nodes, role))
         || upgrade.Acts.Select(act => act.Nodes).Append(upgrade.Operators.Restores?.Nodes)
-            .Append(upgrade.Operators.Restarts?.Nodes).OfType<NodeSet>().Any(nodes => facts.Includes(nodes, role))
+            .Append(upgrade.Operators.Restarts?.Nodes).OfType<NodeSet>().Any(nodes => facts.IncludesRole(nodes, role))
         || upgrade.Operators.Crashes.Any(rate => rate.Role == role);
 
     /// <summary>The indexes of the images that the selected nodes may get. Releases and sporks apply to all nodes.
     /// </summary>
-    public static SortedSet<int> Given(UpgradeSpec upgrade, Func<int, bool> isSelected)
+    public static SortedSet<int> PossibleImages(UpgradeSpec upgrade, Func<int, bool> isSelected)
     {
-        SortedSet<int> given = [.. upgrade.Initial.Where((_, node) => isSelected(node))];
-        given.UnionWith(upgrade.Releases.Select(release => release.Image));
-        if (upgrade.Strategy.Spork is { } spork) given.Add(spork.Image);
-        if (upgrade.Strategy.InitialRange is not null) given.Add(0);
-        if (upgrade.Runbook?.Fix is { } fix) given.Add(fix);
-        if (upgrade.Runbook?.PreviousFix is { } previous) given.Add(previous);
+        SortedSet<int> images = [.. upgrade.Initial.Where((_, node) => isSelected(node))];
+        images.UnionWith(upgrade.Releases.Select(release => release.Image));
+        if (upgrade.Strategy.Spork is { } spork) images.Add(spork.Image);
+        if (upgrade.Strategy.InitialRange is not null) images.Add(0);
+        if (upgrade.Runbook?.Fix is { } fix) images.Add(fix);
+        if (upgrade.Runbook?.PreviousFix is { } previous) images.Add(previous);
         bool AnySelected(NodeSet nodes) => nodes.Members.ToArray().Any(isSelected);
         foreach (Rollout rollout in upgrade.Rollouts.Where(rollout => AnySelected(rollout.Nodes)))
         {
-            given.Add(rollout.Image);
-            if (rollout.WrongPerMillion > 0) given.Add(rollout.WrongImage);
+            images.Add(rollout.Image);
+            if (rollout.WrongPerMillion > 0) images.Add(rollout.WrongImage);
         }
 
-        given.UnionWith(upgrade.Recoveries.SelectMany(recovery => recovery.Steps)
+        images.UnionWith(upgrade.Recoveries.SelectMany(recovery => recovery.Steps)
             .Where(step => AnySelected(step.Nodes)).Select(step => step.Image).OfType<int>());
         foreach (OperatorAct act in upgrade.Acts.Where(act => AnySelected(act.Nodes)))
         {
-            if (act is OperatorAct.Swap swap) given.Add(swap.Image);
-            if (act is OperatorAct.Stage stage) given.Add(stage.Image);
-            if (act is OperatorAct.ForgetMigration forget) given.Add(forget.Image);
-            if (act is OperatorAct.Restore { Image: { } image }) given.Add(image);
-            if (act is OperatorAct.CopyDisk { Image: { } copied }) given.Add(copied);
+            if (act is OperatorAct.Swap swap) images.Add(swap.Image);
+            if (act is OperatorAct.Stage stage) images.Add(stage.Image);
+            if (act is OperatorAct.ForgetMigration forget) images.Add(forget.Image);
+            if (act is OperatorAct.Restore { Image: { } image }) images.Add(image);
+            if (act is OperatorAct.CopyDisk { Image: { } copied }) images.Add(copied);
         }
 
-        return given;
+        return images;
     }
 
     private SortedSet<int> ImagesOf(Role role)
     {
         // Only a node that stops as outdated gets a release.
-        SortedSet<int> given = Given(MayStop(role) ? upgrade : upgrade with { Releases = [] },
+        SortedSet<int> images = PossibleImages(MayExitAsOutdated(role) ? upgrade : upgrade with { Releases = [] },
             node => facts.Spec.Nodes[node].Role == role);
         // The planned spec puts all candidates of a random 'initial' entry on its image. Under a real seed, they may
         // have that of another entry, or the first image.
         IReadOnlyList<WrittenInitial> initial = facts.Scenario.Upgrade?.Initial ?? [];
-        if (initial.Any(entry => Selectors.Vary(entry.Nodes, facts.Scenario) || entry.ChancePerMillion is not null))
-            given.UnionWith(initial.Select(entry => ImageName.IndexOf(entry.Image, upgrade.Images)).Append(0));
-        return given;
+        if (initial.Any(entry => Selectors.DependsOnSeed(entry.Nodes, facts.Scenario)
+            || entry.ChancePerMillion is not null))
+            images.UnionWith(initial.Select(entry => ImageName.IndexOf(entry.Image, upgrade.Images)).Append(0));
+        return images;
     }
 
     /// <summary>Whether a node of a role may exit as outdated.</summary>
-    private bool MayStop(Role role) =>
-        upgrade.Strategy.Readiness is not null || !upgrade.Images.All(SupportsFirstVersions)
+    private bool MayExitAsOutdated(Role role) =>
+        upgrade.Strategy.Readiness is not null || !upgrade.Images.All(SupportsInitialVersions)
         || facts.Governance.Any(call => call is ContractCall.Emit { Event: ServiceEvent.Activation })
         || (role == Role.Verification && upgrade.Strategy.VerifierStop(isFirst: true) is not null)
-        || (role == Role.Access && facts.HasAccessStops)
+        || (role == Role.Access && facts.HasAccessStopControl)
         || upgrade.Images.Any(image => upgrade.Strategy.StopOf(role, image, default) is not null);
 
-    private bool SupportsFirstVersions(Image image) =>
+    private bool SupportsInitialVersions(Image image) =>
         facts.Spec.Protocol is not { } protocol || (image.Protocol.Reads(protocol.Version) && image.Execution.Reads(0));
 }

@@ -34,13 +34,13 @@ public sealed record Scenario
     internal NetworkSpec Network { get; init; } = null!;
 
     /// <summary>The scenario's overrides of the profile's network and processing settings, as text.</summary>
-    internal IReadOnlyList<string> Written { get; init; } = [];
+    internal IReadOnlyList<string> OverrideTexts { get; init; } = [];
 
     /// <summary>The values that a set inherits, as the keys of a set, without the <c>upgrade-study</c>.</summary>
     internal YamlMapping Inherited { get; init; } = Yaml.Mapping();
 
     /// <summary>The profile's sections, which describe the real network before the scenario scales it down.</summary>
-    internal YamlMapping OfProfile { get; init; } = Yaml.Mapping();
+    internal YamlMapping ProfileSections { get; init; } = Yaml.Mapping();
 
     /// <summary>Notes on assumed values and ignored input.</summary>
     internal IReadOnlyList<string> Notes { get; init; } = [];
@@ -49,7 +49,7 @@ public sealed record Scenario
     /// Warnings about input that may be misread, such as decimal commas. Commands show these even when they hide notes
     /// that the user has already seen.
     /// </summary>
-    internal IReadOnlyList<string> CommaNotes { get; init; } = [];
+    internal IReadOnlyList<string> AmbiguityWarnings { get; init; } = [];
 
     /// <summary>The notes on an <c>upgrade-study</c> that change what its answer means.</summary>
     internal IReadOnlyList<Analysis.Result.PlanCaveat> Caveats { get; init; } = [];
@@ -121,7 +121,7 @@ public sealed record Scenario
 
     /// <summary>Whether only a study's default metrics rank its sets, so that it asks for no verdict.</summary>
     internal bool HasStudyDefaults => ReportedArms is not [] && Limits is []
-        && Criteria.Written.SequenceEqual(ExpandedFrom?.DefaultMetrics ?? []);
+        && Criteria.PrimaryAsWritten.SequenceEqual(ExpandedFrom?.DefaultMetrics ?? []);
 
     /// <summary>Whether the study's release changes consensus rules but no execution result.</summary>
     internal bool ChangesOnlyRules { get; init; }
@@ -183,7 +183,7 @@ public sealed record Scenario
 
     /// <summary>This variant's overrides that a set's own keys cancel. The base case has those of all
     /// variants.</summary>
-    internal IReadOnlyList<Analysis.Result.CancelledOverride> Cancelled { get; init; } = [];
+    internal IReadOnlyList<Analysis.Result.CancelledOverride> CancelledOverrides { get; init; } = [];
 
     /// <summary>The conditions' probabilities.</summary>
     internal Chances Chances { get; init; } = Chances.None;
@@ -216,16 +216,17 @@ public sealed record Scenario
     }
 
     /// <summary>The name in the file, without the variant suffix.</summary>
-    internal string NameInFile => Origin.InFile;
+    internal string NameInFile => Origin.NameInFile;
 
     /// <summary>The profile's fitted processing times.</summary>
     internal IReadOnlyList<CalibrationInForce> Calibrations { get; init; } = [];
 
     /// <summary>The swept set that has the scenario's own values; null for none.</summary>
-    internal Lazy<string?>? OwnCell { get; init; }
+    internal Lazy<string?>? SetWithOwnValues { get; init; }
 
     /// <summary>The inputs that the sweep varies; none in an upgrade study, whose arms have them.</summary>
-    internal IEnumerable<InputPath> Factors => Sets[^1].Swept.Select(level => InputList.FindByName(level.Key.Text)!);
+    internal IEnumerable<InputPath> SweptInputs =>
+        Sets[^1].SweptLevels.Select(level => InputList.FindByName(level.Key.Text)!);
 
     /// <summary>The source of <see cref="Faults"/>, <see cref="Liars"/> and <see cref="Outages"/>.</summary>
     internal InjectedFaults? InjectedFaults { get; init; }
@@ -233,7 +234,7 @@ public sealed record Scenario
     /// <summary>The faults of the sets that have none of their own.</summary>
     internal IReadOnlyList<WrittenFault> Faults { get; init; } = [];
 
-    /// <summary>The live changes of the set that <see cref="In"/> has applied.</summary>
+    /// <summary>The live changes of the set that <see cref="WithSet"/> has applied.</summary>
     internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; private init; } = [];
 
     /// <summary>Random node outages; null for none.</summary>
@@ -285,14 +286,14 @@ public sealed record Scenario
     internal DivergenceWindow? ScriptWindow { get; init; }
 
     /// <summary>Whether any set overrides a node count.</summary>
-    internal bool IsResized { get; init; }
+    internal bool OverridesNodeCounts { get; init; }
 
     /// <summary>The nodes of its sets. Sets that share them have one entry.</summary>
     internal IEnumerable<IReadOnlyList<NodeSpec>> NodeLists =>
         Sets.Select(set => set.Population?.Nodes ?? Nodes).Distinct();
 
     /// <summary>The scenario with a set's overrides applied.</summary>
-    internal Scenario In(ParameterSet set)
+    internal Scenario WithSet(ParameterSet set)
     {
         bool overridesNothing = set is { Faults.Count: 0, Liars.Count: 0, LiveChanges.Count: 0, InjectedFaults: null }
             and { Processing: null, Protocol: null, Upgrade: null, Population: null, Pipeline: null };
@@ -320,7 +321,7 @@ public sealed record Scenario
     internal IReadOnlyList<SourcePosition> RegionsAt { get; init; } = [];
 
     /// <summary>The validation rules to skip while searching an invalid file for further errors.</summary>
-    internal IReadOnlyList<string> Unchecked { get; init; } = [];
+    internal IReadOnlyList<string> SkippedRules { get; init; } = [];
 
     /// <summary>Constraints that disqualify sets.</summary>
     internal IReadOnlyList<WrittenLimit> Limits { get; init; } = [];
@@ -343,7 +344,7 @@ public sealed record Scenario
 
         string ExpectedValueOf(string metric)
         {
-            if (metric == SealingLost && HasRunbook) return WindowMetrics.Downtime.Name;
+            if (metric == SealingLostName && HasRunbook) return WindowMetrics.Downtime.Name;
             bool hasHaltRisk = metric == WindowMetrics.Halted.Name
                 && Sets.All(set => (set.Upgrade ?? Upgrade)?.CountsCriticalChunks == true);
             return hasHaltRisk ? WindowMetrics.HaltRisk.Name : metric;
@@ -355,21 +356,21 @@ public sealed record Scenario
 
     /// <summary>The primary metrics, those of limits and expectations, and the map's outcome.</summary>
     internal IEnumerable<MetricDefinition> NamedMetrics => Criteria.Decides.Select(MetricCatalogue.Named)
-        .Concat(BoundedMetrics).Concat(Map is null ? [] : [Map.Text.Outcome.Metric]);
+        .Concat(BoundedMetrics).Concat(Map is null ? [] : [Map.Map.Outcome.Metric]);
 
     /// <summary>The metrics of <c>expect</c> and <c>limits</c>.</summary>
     internal IEnumerable<MetricDefinition> BoundedMetrics => Expectations
         .Select(expectation => MetricCatalogue.Named(expectation.Metric))
         .Concat(Limits.Select(limit => limit.Limit.Metric));
 
-    private static string SealingLost => Analysis.Divergence.DivergenceMetrics.SealingLost.Name;
+    private static string SealingLostName => Analysis.Divergence.DivergenceMetrics.SealingDowntime.Name;
 
     /// <summary>The default primary metrics of a study.</summary>
     internal static IReadOnlyList<string> DefaultDecides(bool hasRunbook, IReadOnlyList<string>? studyDefaults) =>
         hasRunbook ? [WindowMetrics.Downtime.Name] : studyDefaults ?? WindowMetrics.Primary;
 
     internal bool MeasuresLiveness => TestsLiveness || Sets.Any(set => (set.Upgrade ?? Upgrade)?.Late is not null)
-        || NamedMetrics.Any(WindowMetrics.OfLiveness.Contains);
+        || NamedMetrics.Any(WindowMetrics.LivenessMetrics.Contains);
 
     internal bool MeasuresDowntime => (IsArmStudy && HasRunbook) || NamedMetrics.Contains(WindowMetrics.Downtime);
 

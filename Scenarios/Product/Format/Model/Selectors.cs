@@ -6,29 +6,30 @@ namespace FlowSim.Scenarios.Format;
 /// <summary>Lists the node selectors of a scenario to which a set has been applied.</summary>
 internal static class Selectors
 {
-    public static IEnumerable<WrittenSelector> In(Scenario scenario) => OfSteps(scenario.Upgrade)
+    public static IEnumerable<WrittenSelector> AllIn(Scenario scenario) => OfOperatorSteps(scenario.Upgrade)
         .Concat(OfBugs(scenario.Upgrade)).Concat(OutsideUpgrade(scenario));
 
     /// <summary>The selectors of what operators do in an upgrade.</summary>
-    public static IEnumerable<WrittenSelector> OfSteps(WrittenUpgrade? upgrade) => upgrade is null ? [] : NonNull(
+    public static IEnumerable<WrittenSelector> OfOperatorSteps(WrittenUpgrade? upgrade) => upgrade is null ? []
+        : NonNull(
     [
         .. upgrade.Initial.Select(entry => entry.Nodes),
         .. upgrade.Rollouts.Select(entry => entry.Nodes),
         .. upgrade.Acts.Select(entry => entry.Nodes),
         .. upgrade.Recoveries.SelectMany(entry => entry.Steps).Select(step => step.Nodes),
-        upgrade.Late?.Selector?.Choice, upgrade.WrittenOperator.Restores?.Nodes,
+        upgrade.Late?.Selector?.Selector, upgrade.WrittenOperator.Restores?.Nodes,
         upgrade.WrittenOperator.Restarts?.Nodes,
     ]);
 
     /// <summary>Whether a selector's nodes may depend on the seed, also through a group that it excludes.</summary>
-    public static bool Vary(WrittenSelector? selector, Scenario scenario) => selector is not null
+    public static bool DependsOnSeed(WrittenSelector? selector, Scenario scenario) => selector is not null
         && (selector.IsDrawn || selector.Except.Any(name => IsGroup(name, scenario)));
 
     private static bool IsGroup(YamlScalar name, Scenario scenario) =>
-        In(scenario).Any(selector => selector.Group is { } group && Suggestions.IsSame(group.Text, name.Text));
+        AllIn(scenario).Any(selector => selector.Group is { } group && Suggestions.IsSame(group.Text, name.Text));
 
     private static IEnumerable<WrittenSelector> OfBugs(WrittenUpgrade? upgrade) =>
-        NonNull(upgrade?.ImageTexts.SelectMany(image => image.Bugs).Select(bug => bug.Conditions?.Selector) ?? []);
+        NonNull(upgrade?.WrittenImages.SelectMany(image => image.Bugs).Select(bug => bug.Conditions?.Selector) ?? []);
 
     private static IEnumerable<WrittenSelector> OutsideUpgrade(Scenario scenario) => NonNull(
     [
@@ -47,7 +48,7 @@ internal static class Selectors
     {
         WrittenFault.Link link => [link.From, link.To],
         WrittenFault.Partition partition => partition.Sides,
-        WrittenFault.AtNodes nodeFault => [nodeFault.Who],
+        WrittenFault.AtNodes nodeFault => [nodeFault.Selector],
         _ => [],
     };
 
@@ -55,16 +56,16 @@ internal static class Selectors
     /// the behaviour with a resolver that records each selector.</summary>
     private static List<WrittenSelector> OfByzantine(WrittenByzantine byzantine)
     {
-        List<WrittenSelector> all = [byzantine.Who];
+        List<WrittenSelector> selectors = [byzantine.Selector];
         NodeSet nobody = new(0, []);
         byzantine.Make?.Invoke(nobody, selector =>
         {
-            all.Add(selector);
+            selectors.Add(selector);
             return nobody;
         });
-        return all;
+        return selectors;
     }
 
-    private static IEnumerable<WrittenSelector> NonNull(IEnumerable<WrittenSelector?> all) =>
-        all.OfType<WrittenSelector>();
+    private static IEnumerable<WrittenSelector> NonNull(IEnumerable<WrittenSelector?> selectors) =>
+        selectors.OfType<WrittenSelector>();
 }

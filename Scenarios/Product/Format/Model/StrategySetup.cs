@@ -7,8 +7,8 @@ namespace FlowSim.Scenarios.Format;
 /// <see cref="UpgradePlan"/> with scenario YAML: the strategy's options, the governance actions, and the keys of the
 /// old and the new image.</summary>
 /// <param name="Name">The strategy's name in scenarios.</param>
-/// <param name="Complete">Fills an empty plan for a change.</param>
-internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChange, UpgradePlan> Complete)
+/// <param name="FillPlan">Fills an empty plan for a change.</param>
+internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChange, UpgradePlan> FillPlan)
 {
     /// <summary>The protocol version that a study's new image brings.</summary>
     public const int NewProtocolVersion = 3;
@@ -17,9 +17,9 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
 
     public static readonly StrategySetup Hcu = new("hcu", (plan, change) => plan with
     {
-        Options = Mapping(("verifiers", change.SwapsVerifiers ? null : "like-execution")),
-        Governance = Boundary(change, MaxVersionFormat.Written(change.Cap, change.Version)),
-        New = change.Rules(),
+        StrategyOptions = Mapping(("verifiers", change.SwapsVerifiers ? null : "like-execution")),
+        Governance = BoundaryGovernance(change, MaxVersionFormat.ToYaml(change.Cap, change.Version)),
+        NewImageKeys = change.BehavioursKey(),
     })
     {
         StopsAtActivation = [Role.Execution, Role.Verification],
@@ -28,10 +28,10 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
 
     public static readonly StrategySetup ProtocolVersion = new("protocol-version", (plan, change) => plan with
     {
-        Governance = Activation("protocol-version", NewProtocolVersion, change),
-        Old = Mapping(("protocol-versions", List(0, 2))),
-        New = Mapping(("protocol-versions", List(0, NewProtocolVersion)))
-            .With(change.Rules(("protocol-version", NewProtocolVersion))),
+        Governance = ActivationGovernance("protocol-version", NewProtocolVersion, change),
+        OldImageKeys = Mapping(("protocol-versions", List(0, 2))),
+        NewImageKeys = Mapping(("protocol-versions", List(0, NewProtocolVersion)))
+            .With(change.BehavioursKey(("protocol-version", NewProtocolVersion))),
     })
     {
         ActivatesAt = ActivationPoint.View,
@@ -39,22 +39,24 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     };
 
     public static readonly StrategySetup WhenReady = new("when-ready",
-        (plan, change) => ProtocolVersion.Complete(plan, change) with { Governance = [], ActivatesItself = true })
+        (plan, change) => ProtocolVersion.FillPlan(plan, change) with { Governance = [], ActivatesItself = true })
     { ActivatesAt = ActivationPoint.None, Needs = ProtocolVersion.Needs };
 
-    public static readonly StrategySetup Rolling = new("rolling", (plan, change) => plan with { New = change.Rules() })
-    { HasActivation = false, ActivatesAt = ActivationPoint.None, Needs = ([], "") };
+    public static readonly StrategySetup Rolling = new("rolling", (plan,
+        change) => plan with { NewImageKeys = change.BehavioursKey() })
+    { HasActivationPoint = false, ActivatesAt = ActivationPoint.None, Needs = ([], "") };
 
     /// <summary>
     /// The rolling strategy as FlowSim 0.2.0 planned it: from the planned activation height on, the new image defines
     /// the correct execution result.
     /// </summary>
     public static readonly StrategySetup RollingOfRelease020 = new(Rolling.Name, (plan, change) =>
-        Rolling.Complete(plan, change)
+        Rolling.FillPlan(plan, change)
             .With("specified", List(Mapping(("image", "new"), ("from-height", change.Activation)))));
 
     public static readonly StrategySetup Spork = new("spork",
-        (plan, change) => plan with { Options = SporkFormat.Written(change), New = change.Rules() })
+        (plan, change) =>
+            plan with { StrategyOptions = SporkFormat.ToYaml(change), NewImageKeys = change.BehavioursKey() })
     {
         StopsAtActivation = RolesFormat.All,
         ActivatesAt = ActivationPoint.Time,
@@ -67,19 +69,22 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
         Hcu, ProtocolVersion, Rolling,
         new("component-versions", (plan, change) => plan with
         {
-            Governance = Activation("execution-version", 1, change),
-            New = Mapping(("execution-versions", List(0, 1))).With(change.Rules(("execution-version", 1))),
+            Governance = ActivationGovernance("execution-version", 1, change),
+            NewImageKeys =
+                Mapping(("execution-versions", List(0, 1))).With(change.BehavioursKey(("execution-version", 1))),
         })
         { ActivatesAt = ActivationPoint.View },
         new("beacon-flag", (plan, change) => plan with
         {
-            Options = Mapping(("flips", "at-height")),
-            Governance = Boundary(change),
-            New = change.Rules(("from-version", change.Version)),
+            StrategyOptions = Mapping(("flips", "at-height")),
+            Governance = BoundaryGovernance(change),
+            NewImageKeys = change.BehavioursKey(("from-version", change.Version)),
         }),
-        new("compiled-height", (plan, change) => plan with { New = change.Rules(("from-height", change.Activation)) }),
+        new("compiled-height", (plan,
+            change) => plan with { NewImageKeys = change.BehavioursKey(("from-height", change.Activation)) }),
         new("compiled-time",
-            (plan, change) => plan with { New = change.Rules(("from-time", GoDuration.Format(change.Time))) })
+            (plan, change) =>
+                plan with { NewImageKeys = change.BehavioursKey(("from-time", GoDuration.Format(change.Time))) })
         { ActivatesAt = ActivationPoint.Time },
         WhenReady, Spork,
     ];
@@ -91,7 +96,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
     public bool RollsOutExecution => !StopsAtActivation.Contains(Role.Execution);
 
     /// <summary>Whether the chain or the image defines an activation point for the new rules.</summary>
-    public bool HasActivation { get; private init; } = true;
+    public bool HasActivationPoint { get; private init; } = true;
 
     /// <summary>Whether the activation is planned as a height, a view or a time.</summary>
     public ActivationPoint ActivatesAt { get; private init; } = ActivationPoint.Height;
@@ -102,20 +107,20 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
 
     /// <summary>The plan for a change, without its rollouts.</summary>
     public UpgradePlan PlanFor(PlannedChange change) =>
-        Complete(new UpgradePlan(Name) { UsesNetworkReference = !HasActivation }, change);
+        FillPlan(new UpgradePlan(Name) { UsesNetworkReference = !HasActivationPoint }, change);
 
-    private static YamlNode[] Activation(string kind, int version, PlannedChange change) =>
+    private static YamlNode[] ActivationGovernance(string kind, int version, PlannedChange change) =>
         [Mapping(("at", AnnouncedAt), (kind, Mapping(("version", version), ("view", change.Activation))))];
 
     /// <summary>
     /// The governance actions that set a version boundary. They shorten mainnet's freeze period of 1,000 blocks to fit
     /// a short run.
     /// </summary>
-    private static YamlNode[] Boundary(PlannedChange change, string? maximum = null) =>
+    private static YamlNode[] BoundaryGovernance(PlannedChange change, string? maximum = null) =>
     [
         Mapping(("at", "1s"), ("freeze-period", 10)),
         Mapping(("at", AnnouncedAt), ("version-boundary", Mapping(
-            ("height", change.Activation), ("version", change.Version), (MaxVersionFormat.OfBoundary.Key, maximum)))),
+            ("height", change.Activation), ("version", change.Version), (MaxVersionFormat.BoundaryKey.Key, maximum)))),
     ];
 }
 
@@ -150,7 +155,8 @@ internal sealed record PlannedChange(
     public static string NewVersion(bool isPatch) => isPatch ? "0.41.1" : "0.42.0";
 
     /// <summary>The new image's <c>behaviours</c> key, optionally restricted to some blocks.</summary>
-    public YamlMapping Rules(params IReadOnlyList<(string, object?)> condition) => Mapping(("behaviours", List(Mapping(
+    public YamlMapping BehavioursKey(
+        params IReadOnlyList<(string, object?)> condition) => Mapping(("behaviours", List(Mapping(
     [
         ("name", "new-rules"), ("sensitivity", ChunksAffected),
         (ImageFormat.SystemChunk.Key, ChangesSystemChunk ? true : null), DifferenceFormat.Entry(Difference),

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record UpgradePlan(string Strategy)
 {
     /// <summary>The YAML keys of <c>strategy</c> other than its name.</summary>
-    public YamlMapping Options { get; init; } = Mapping();
+    public YamlMapping StrategyOptions { get; init; } = Mapping();
 
     public IReadOnlyList<YamlNode> Governance { get; init; } = [];
 
@@ -22,10 +22,10 @@ internal sealed record UpgradePlan(string Strategy)
     public bool ActivatesItself { get; init; }
 
     /// <summary>The old images' YAML keys, other than name and version.</summary>
-    public YamlMapping Old { get; init; } = Mapping();
+    public YamlMapping OldImageKeys { get; init; } = Mapping();
 
     /// <summary>The new images' YAML keys, other than name and version.</summary>
-    public YamlMapping New { get; init; } = Mapping();
+    public YamlMapping NewImageKeys { get; init; } = Mapping();
 
     /// <summary>The time from which nodes that stop as outdated get the new image.</summary>
     public SimDuration ReleaseAt { get; init; }
@@ -43,29 +43,30 @@ internal sealed record UpgradePlan(string Strategy)
 
     private YamlMapping ExtraKeys { get; init; } = Mapping();
 
-    public static YamlMapping Named(IEnumerable<string> nodes) => Mapping(("nodes", List(nodes.Select(Quoted))));
+    public static YamlMapping SelectorOfNames(IEnumerable<string> nodes) =>
+        Mapping(("nodes", List(nodes.Select(Quoted))));
 
     /// <summary>The plan with a further key of <c>upgrade</c>.</summary>
     public UpgradePlan With(string key, object? value) => this with { ExtraKeys = ExtraKeys.With(key, value) };
 
     /// <summary>The plan with a bug in the new images, which affects a share of chunks.</summary>
     public UpgradePlan WithBug(string name, double share, params IReadOnlyList<(string, object?)> keys) =>
-        this with { New = New.With("bugs", List(Mapping([("name", name), ("chance", share), .. keys]))) };
+        this with { NewImageKeys = NewImageKeys.With("bugs", List(Mapping([("name", name), ("chance", share), .. keys]))) };
 
     /// <summary>An entry of <c>images</c>.</summary>
     public YamlMapping Image(string name, string version, bool isNew) =>
-        Mapping(("name", name), ("version", version)).With(isNew ? New : Old);
+        Mapping(("name", name), ("version", version)).With(isNew ? NewImageKeys : OldImageKeys);
 
     /// <summary>The <c>upgrade</c> section's YAML, given the images and the released one's name.</summary>
-    public YamlMapping Written(IEnumerable<YamlNode> images, string released, Func<SimDuration, string> formatTime)
+    public YamlMapping ToYaml(IEnumerable<YamlNode> images, string released, Func<SimDuration, string> formatTime)
     {
         bool stopsOutdatedNodes = Governance.Count > 0 || ActivatesItself;
         YamlMapping upgrade = Mapping(
-            ("strategy", Mapping(("name", Strategy)).With(Options)),
+            ("strategy", Mapping(("name", Strategy)).With(StrategyOptions)),
             ("images", images),
             ("releases", stopsOutdatedNodes ? List(Mapping(("image", released), ("at", formatTime(ReleaseAt)))) : null),
             ("reference", UsesNetworkReference ? "network" : null),
-            ("rollouts", Rollouts.Select(rollout => rollout.Written(formatTime))));
+            ("rollouts", Rollouts.Select(rollout => rollout.ToYaml(formatTime))));
         return upgrade.With(ExtraKeys).With("drain", Drain);
     }
 }
@@ -76,16 +77,16 @@ internal sealed record UpgradePlan(string Strategy)
 /// <param name="From">When it begins.</param>
 /// <param name="Window">The period over which a wave's nodes restart; null if the image is only staged.</param>
 /// <param name="MaxOffline">The share of a role's weight that may be offline; null for no limit.</param>
-/// <param name="Never">The probability that a node misses its wave.</param>
+/// <param name="MissedWaveChance">The probability that a node misses its wave.</param>
 /// <param name="WaveTime">The minimum duration of a wave; null for none.</param>
 internal sealed record PlannedRollout(string Image, YamlMapping Nodes, SimDuration From, SimDuration? Window,
-    long? MaxOffline = null, long Never = 0, SimDuration? WaveTime = null)
+    long? MaxOffline = null, long MissedWaveChance = 0, SimDuration? WaveTime = null)
 {
     /// <summary>The waves; empty for one unlisted wave with all nodes.</summary>
     public IReadOnlyList<Wave> Waves { get; init; } = [];
 
     /// <summary>A height that must be finalized before the rollout starts; null for none.</summary>
-    public long? NotBefore { get; init; }
+    public long? NotBeforeHeight { get; init; }
 
     /// <summary>Whether the first wave also waits until the previous rollout has finished.</summary>
     public bool AwaitsPrevious { get; init; }
@@ -113,7 +114,7 @@ internal sealed record PlannedRollout(string Image, YamlMapping Nodes, SimDurati
     }
 
     /// <summary>The entry's YAML, which omits the keys with a null value.</summary>
-    public YamlMapping Written(Func<SimDuration, string> formatTime)
+    public YamlMapping ToYaml(Func<SimDuration, string> formatTime)
     {
         string? Time(SimDuration? length) => length is { } knownLength ? formatTime(knownLength) : null;
         string? Share(long? share) => share is { } knownShare ? Scalars.Percent.TextOf(knownShare) : null;
@@ -125,11 +126,12 @@ internal sealed record PlannedRollout(string Image, YamlMapping Nodes, SimDurati
             _ => throw new ArgumentOutOfRangeException(nameof(wave)),
         }, ("soak", wave.Soak > SimDuration.Zero ? formatTime(wave.Soak) : null));
 
-        return Mapping(("image", Image), ("of", Nodes), ("from", formatTime(From)), ("not-before-height", NotBefore),
+        return Mapping(("image", Image), ("of", Nodes), ("from", formatTime(From)),
+            ("not-before-height", NotBeforeHeight),
             ("after-previous", AwaitsPrevious ? true : null), ("window", Time(Window)), ("procedure", Procedure),
             (RolloutFormat.AddSwapDelay.Key, AddsSwapDelay ? true : null),
             ("restart", Window is null ? "false" : null), ("max-offline", Share(MaxOffline)),
-            ("wait-for", WaitFor), ("never", Never > 0 ? Share(Never) : null),
+            ("wait-for", WaitFor), ("never", MissedWaveChance > 0 ? Share(MissedWaveChance) : null),
             ("wave-time", Time(WaveTime)), ("waves", Waves.Count > 0 ? List(Waves.Select(WaveOf)) : null),
             ("gate", Gate?.Word));
     }

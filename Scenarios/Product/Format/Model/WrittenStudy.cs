@@ -14,13 +14,13 @@ internal sealed record WrittenStudy(
 {
     /// <summary>The study's YAML under the key <c>upgrade-study</c>, in which an <see cref="InputPath"/> finds its
     /// value.</summary>
-    public required YamlMapping Keys { get; init; }
+    public required YamlMapping ScenarioKeys { get; init; }
 
     /// <summary>A node's mean time online between two random restarts; null for none.</summary>
     public SimDuration? RestartsEvery => Restarts?.Every;
 
     /// <summary>The real time observed after the planned activation; null for the default.</summary>
-    public SimDuration? Observe { get; init; }
+    public SimDuration? ObservationTime { get; init; }
 
     /// <summary>The rare event by which seeds are stratified; null for unstratified seeds.</summary>
     public WrittenRareCause? RareCause { get; init; }
@@ -35,7 +35,7 @@ internal sealed record WrittenStudy(
     /// Whether the old image stops one block late: it still executes the first block of a new protocol version, under
     /// the old rules.
     /// </summary>
-    public bool StopsLate { get; init; }
+    public bool OldImageStopsLate { get; init; }
 
     /// <summary>Whether time may be compressed everywhere but around the verifiers' restarts.</summary>
     public bool IsRealAroundHeight { get => field && SwapsVerifiers; init; }
@@ -44,10 +44,10 @@ internal sealed record WrittenStudy(
     public bool CountsCriticalChunks { get; init; }
 
     /// <summary>The kind of maximum version on the <c>hcu</c> boundary.</summary>
-    public VersionCap Cap { get; init; }
+    public VersionCap MaxVersionCap { get; init; }
 
     /// <summary>Whether the study includes <c>hcu</c> with a maximum version.</summary>
-    public bool IsCapped => Cap != VersionCap.None && Strategies.Contains(StrategySetup.Hcu);
+    public bool HasMaxVersion => MaxVersionCap != VersionCap.None && Strategies.Contains(StrategySetup.Hcu);
 
     public bool HasSpork => Strategies.Contains(StrategySetup.Spork);
 
@@ -62,20 +62,22 @@ internal sealed record WrittenStudy(
     /// <summary>
     /// Whether the study includes <c>hcu</c> with verification nodes that operators restart, as in flow-go.
     /// </summary>
-    public bool SwapsVerifiers => TimesVerifiers || Drain is not null || OwnAtHeight is not null;
+    public bool SwapsVerifiers => HasTimedVerifierRestarts || Drain is not null || UserProcedureAtHeight is not null;
 
     /// <summary>The user's procedure, if the study includes <c>hcu</c>.</summary>
-    public WrittenProcedure? OwnAtHeight => Strategies.Contains(StrategySetup.Hcu) ? Procedure.Own : null;
+    public WrittenProcedure? UserProcedureAtHeight =>
+        Strategies.Contains(StrategySetup.Hcu) ? Procedure.UserProcedure : null;
 
     /// <summary>The user's procedure, if it replaces the waves of another strategy.</summary>
-    public WrittenProcedure? OwnWaves => Strategies.Any(setup => setup.RollsOutExecution) ? Procedure.Own : null;
+    public WrittenProcedure? UserProcedureForWaves =>
+        Strategies.Any(strategy => strategy.RollsOutExecution) ? Procedure.UserProcedure : null;
 
     /// <summary>
     /// Whether operators restart verification nodes at the times of <c>verifier-restarts</c>, rather than by a drain or
     /// a user's procedure.
     /// </summary>
-    public bool TimesVerifiers => (Orderings?.SwapsVerifiers ?? Procedure.IsByOperator)
-        && Procedure is { Drain: null, Own: null } && Strategies.Contains(StrategySetup.Hcu);
+    public bool HasTimedVerifierRestarts => (Orderings?.SwapsVerifiers ?? Procedure.OperatorsRestartVerifiers)
+        && Procedure is { Drain: null, UserProcedure: null } && Strategies.Contains(StrategySetup.Hcu);
 
     /// <summary>The drain, if the study includes <c>hcu</c>.</summary>
     public Upgrades.Drain? Drain => Strategies.Contains(StrategySetup.Hcu) ? Procedure.Drain?.Spec : null;
@@ -89,20 +91,21 @@ internal sealed record WrittenStudy(
     public bool HasWaves => RolesFormat.All.Any(HasWavesOf);
 
     /// <summary>Whether any strategy upgrades a role in waves.</summary>
-    public bool HasWavesOf(Role role) => Strategies.Any(setup =>
-        (Procedure.Own is null || setup == StrategySetup.Hcu) && Rollout.RolesInWaves(setup).Contains(role));
+    public bool HasWavesOf(Role role) => Strategies.Any(strategy =>
+        (Procedure.UserProcedure is null || strategy == StrategySetup.Hcu)
+            && Rollout.RolesInWaves(strategy).Contains(role));
 
     /// <summary>Whether any strategy upgrades execution nodes one by one.</summary>
-    public bool GoesOneByOne => Rollout.IsOneByOne && HasWavesOf(Role.Execution);
+    public bool UpgradesExecutionOneByOne => Rollout.IsOneByOne && HasWavesOf(Role.Execution);
 
     /// <summary>
     /// Whether execution nodes go one by one, and all verification nodes are upgraded before or after them.
     /// </summary>
     public bool OrdersVerifiers =>
-        GoesOneByOne && Rollout.Order != VerifierOrder.Alongside && HasWavesOf(Role.Verification);
+        UpgradesExecutionOneByOne && Rollout.Order != VerifierOrder.Alongside && HasWavesOf(Role.Verification);
 
     /// <summary>Whether <c>returns-with</c> decides a returning node's image.</summary>
-    public bool ChoosesImage => Strategies.Contains(StrategySetup.Hcu) && Restarts is { For: not null } restarts
+    public bool UsesReturnsWith => Strategies.Contains(StrategySetup.Hcu) && Restarts is { For: not null } restarts
         && restarts.Nodes?.Choice.Role is (null or Role.Execution or Role.Verification);
 
     /// <summary>Whether the release can make a node diverge.</summary>
@@ -149,22 +152,23 @@ internal sealed record StudyChange(long ChunksAffected, StudyBug? Bug)
 }
 
 /// <summary>How a study's release reaches the nodes.</summary>
-/// <param name="Due">The cumulative share of each role after each wave; the last is 100%.</param>
+/// <param name="CumulativeShares">The cumulative share of each role after each wave; the last is 100%.</param>
 /// <param name="Over">The time for all waves, and where it is written; null for the default.</param>
 /// <param name="CrossesSwitchover">Whether an epoch ends halfway through the rollout.</param>
 /// <param name="MaxOffline">The share of a role that the rollout may take offline; null for the default.</param>
-/// <param name="Never">The probability that a node misses its wave.</param>
+/// <param name="MissedWaveChance">The probability that a node misses its wave.</param>
 internal sealed record StudyRollout(
-    IReadOnlyList<long> Due, (SimDuration Time, SourcePosition At)? Over,
-    bool CrossesSwitchover, long? MaxOffline, long Never)
+    IReadOnlyList<long> CumulativeShares, (SimDuration Time, SourcePosition At)? Over,
+    bool CrossesSwitchover, long? MaxOffline, long MissedWaveChance)
 {
     /// <summary>How long before activation the new image is on every disk; null if it comes with the restart.</summary>
-    public SimDuration? Staged { get; init; }
+    public SimDuration? StagedFor { get; init; }
 
     /// <summary>The nodes upgraded before the first wave; null for none.</summary>
     public StudyCanary? Canary { get; init; }
 
-    /// <summary>Whether each execution node has its own wave. <see cref="Due"/> then holds for the other roles.
+    /// <summary>Whether each execution node has its own wave. <see cref="CumulativeShares"/> then holds for the other
+    /// roles.
     /// </summary>
     public bool IsOneByOne { get; init; }
 
@@ -172,7 +176,7 @@ internal sealed record StudyRollout(
     /// With <see cref="IsOneByOne"/>: how many execution nodes each of the first waves has, and where that is written.
     /// Null if each wave has one.
     /// </summary>
-    public (IReadOnlyList<long> Sizes, SourcePosition At)? Together { get; init; }
+    public (IReadOnlyList<long> Sizes, SourcePosition At)? FirstWaveSizes { get; init; }
 
     public VerifierOrder Order { get; init; }
 
@@ -182,7 +186,7 @@ internal sealed record StudyRollout(
     /// <summary>The check after every wave, which all roles share; null for none.</summary>
     public RolloutGate? Gate { get; init; }
 
-    public StudyRoles Roles { get; init; } = RolesFormat.Everybody;
+    public StudyRoles Roles { get; init; } = RolesFormat.AllRoles;
 
     public RolloutPhase Phase { get; init; }
 

@@ -20,35 +20,35 @@ internal sealed record EntryAddress(Field? Kind, string Text = "")
         int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;
 
     /// <summary>The indexes of the entries that match.</summary>
-    public int[] In(IReadOnlyList<YamlNode> items)
+    public int[] MatchingIndexes(IReadOnlyList<YamlNode> items)
     {
-        int[] all = OfKind(items);
-        if (Text is "") return all;
+        int[] ofKind = IndexesOfKind(items);
+        if (Text is "") return ofKind;
         if (Named(Text) is [_, ..] named) return named;
         int dot = Text.LastIndexOf('.');
         int number = NumberOf(Text[(dot + 1)..]) ?? 0;
         if (number == 0) return [];
-        int[] counted = dot >= 0 ? Named(Text[..dot]) : NumberedEntries(items);
-        return [.. counted.Skip(number - 1).Take(1).Intersect(all)];
+        int[] counted = dot >= 0 ? Named(Text[..dot]) : CountedIndexes(items);
+        return [.. counted.Skip(number - 1).Take(1).Intersect(ofKind)];
 
-        int[] Named(string name) => [.. all.Where(index =>
+        int[] Named(string name) => [.. ofKind.Where(index =>
             NamesOf(items[index]).Contains(name, StringComparer.OrdinalIgnoreCase))];
     }
 
-    public int[] OfKind(IReadOnlyList<YamlNode> items) => [.. Enumerable.Range(0, items.Count)
+    public int[] IndexesOfKind(IReadOnlyList<YamlNode> items) => [.. Enumerable.Range(0, items.Count)
         .Where(index => items[index] is YamlMapping keys && (Kind is null || keys.Find(Kind.Key) is not null))];
 
     /// <summary>The simplest address of one entry of this kind.</summary>
-    public EntryAddress Resolve(IReadOnlyList<YamlNode> items, int index)
+    public EntryAddress SimplestFor(IReadOnlyList<YamlNode> items, int index)
     {
-        string number = FormattableString.Invariant($"{Array.IndexOf(NumberedEntries(items), index) + 1}");
+        string number = FormattableString.Invariant($"{Array.IndexOf(CountedIndexes(items), index) + 1}");
         // Try no text, then each of the entry's names, and fall back on its number.
         return NamesOf(items[index]).Prepend("").Select(text => this with { Text = text })
-            .FirstOrDefault(address => address.In(items).Length == 1, this with { Text = number });
+            .FirstOrDefault(address => address.MatchingIndexes(items).Length == 1, this with { Text = number });
     }
 
     /// <summary>Whether both mean one entry in every list in which both are valid.</summary>
-    public bool IsLike(EntryAddress other) =>
+    public bool AlwaysMatchesSameEntryAs(EntryAddress other) =>
         IsEmpty || other.IsEmpty || (Kind == other.Kind && TextOrFirst == other.TextOrFirst);
 
     /// <summary>Whether the address says nothing, which is valid only in a list with one entry.</summary>
@@ -56,11 +56,11 @@ internal sealed record EntryAddress(Field? Kind, string Text = "")
 
     private string TextOrFirst => Text is "" ? "1" : Text;
 
-    private int[] NumberedEntries(IReadOnlyList<YamlNode> items) =>
-        Kind is null ? [.. Enumerable.Range(0, items.Count)] : OfKind(items);
+    private int[] CountedIndexes(IReadOnlyList<YamlNode> items) =>
+        Kind is null ? [.. Enumerable.Range(0, items.Count)] : IndexesOfKind(items);
 
     /// <summary>An entry's names, both as results spell them and as written.</summary>
     private static IEnumerable<string> NamesOf(YamlNode entry) => NameKeys.Select(((YamlMapping)entry).Find)
-        .OfType<YamlScalar>().Where(Scalars.Name.Takes)
+        .OfType<YamlScalar>().Where(Scalars.Name.Accepts)
         .SelectMany(scalar => (string[])[Scalars.Name.Read(scalar), scalar.Text]);
 }

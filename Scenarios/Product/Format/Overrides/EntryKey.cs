@@ -42,15 +42,15 @@ internal sealed class EntryKey(EntryStep[] steps)
 
     public bool IsFault => InjectedFaults.Lists.Contains(Root);
 
-    public bool IsHappening => steps.Any(step => EnvironmentKeys.Contains(step.Field.Key));
+    public bool DescribesEnvironment => steps.Any(step => EnvironmentKeys.Contains(step.Field.Key));
 
     /// <summary>Whether it is the count or share of a node selector.</summary>
-    public bool IsSize => Leaf.Key is Count or Share && steps[^2].IsSelector;
+    public bool IsSelectorSize => Leaf.Key is Count or Share && steps[^2].IsSelector;
 
-    public string Path => field ??= string.Join('.', WordsFrom(0));
+    public string Path => field ??= string.Join('.', PathWordsFrom(0));
 
     /// <summary>Unlike the scenario's own entry, an override may select no node.</summary>
-    public YamlShape Shape => IsSize && Leaf.Key is Count ? Scalars.Whole(0, 10_000) : Leaf.Shape;
+    public YamlShape Shape => IsSelectorSize && Leaf.Key is Count ? Scalars.WholeNumberIn(0, 10_000) : Leaf.Shape;
 
     /// <summary>The key's name on axes and sliders.</summary>
     public string Label
@@ -58,8 +58,8 @@ internal sealed class EntryKey(EntryStep[] steps)
         get
         {
             if (steps[0].Entry is not { Kind: { } kind, Text: var number })
-                return MetricFormatter.Capitalized(AdoptionLabel ?? string.Join('.', WordsFrom(ListDepth)));
-            return MetricFormatter.Capitalized(LabelOf(kind) + (number is "" ? "" : $" of entry {number}"));
+                return MetricFormatter.Capitalized(AdoptionLabel ?? string.Join('.', PathWordsFrom(ListDepth)));
+            return MetricFormatter.Capitalized(LabelForKind(kind) + (number is "" ? "" : $" of entry {number}"));
         }
     }
 
@@ -68,9 +68,9 @@ internal sealed class EntryKey(EntryStep[] steps)
     {
         get
         {
-            if (!IsSize || steps[ListDepth..] is not [{ Field.Key: "set-config" or "rollouts" } list, _, _])
+            if (!IsSelectorSize || steps[ListDepth..] is not [{ Field.Key: "set-config" or "rollouts" } list, _, _])
                 return null;
-            bool isLiveChange = Root == SetConfigFormat.InSet;
+            bool isLiveChange = Root == SetConfigFormat.SetKey;
             if (list.Entry!.Text is "") return isLiveChange ? "adoption" : "rollout size";
             return $"{(isLiveChange ? "adoption of change" : "size of rollout")} {list.Entry.Text}";
         }
@@ -80,22 +80,26 @@ internal sealed class EntryKey(EntryStep[] steps)
     private int ListDepth => Array.FindIndex(steps, step => step.Entry is not null);
 
     /// <summary>Whether a value of either key would replace that of the other, whatever the lists.</summary>
-    public bool Overlaps(EntryKey other) => HasKeysOf(other) && steps.Zip(other.Steps).All(pair =>
-        pair.First.Entry is null || pair.Second.Entry is null || pair.First.Entry.IsLike(pair.Second.Entry));
+    public bool Overlaps(EntryKey other) => HasSameKeysAs(other) && steps.Zip(other.Steps).All(pair =>
+        pair.First.Entry is null || pair.Second.Entry is null
+            || pair.First.Entry.AlwaysMatchesSameEntryAs(pair.Second.Entry));
 
     /// <summary>Whether this key is a selector's count and the named input its share, or the reverse.</summary>
-    public bool IsOtherSize(string name) =>
-        IsSize && InputList.FindByName(name)?.Entry is { IsSize: true } other && other.Leaf != Leaf && Overlaps(other);
+    public bool IsCountOrShareCounterpart(string name) =>
+        IsSelectorSize && InputList.FindByName(name)?.Entry is { IsSelectorSize: true } other && other.Leaf != Leaf
+            && Overlaps(other);
 
     /// <summary>
     /// Whether both paths have the same keys, whichever entries they pick. Count and share are one key.
     /// </summary>
-    public bool HasKeysOf(EntryKey other) => steps.Zip(other.Steps).All(pair => pair.First.Field == pair.Second.Field
-        || (IsSize && other.IsSize && (pair.First.Field, pair.Second.Field) == (Leaf, other.Leaf)));
+    public bool HasSameKeysAs(EntryKey other) => steps.Zip(other.Steps)
+        .All(pair => pair.First.Field == pair.Second.Field
+        || (IsSelectorSize && other.IsSelectorSize && (pair.First.Field, pair.Second.Field) == (Leaf, other.Leaf)));
 
     /// <summary>This key once for each entry of its kind in a layer's top-level list, with that entry's
     /// address.</summary>
-    public IEnumerable<EntryKey> EachIn(YamlMapping keys) => steps[0].Entry!.OfKind(steps[0].ItemsIn(keys))
+    public IEnumerable<EntryKey> ForEachEntryIn(YamlMapping keys) => steps[0].Entry!
+        .IndexesOfKind(steps[0].ItemsIn(keys))
         .Select(index => ForEntry(depth: 0, steps[0].ItemsIn(keys), index));
 
     /// <summary>The value in a layer's own list; null if that lacks the key, or a single such entry.</summary>
@@ -107,22 +111,23 @@ internal sealed class EntryKey(EntryStep[] steps)
     /// <summary>For each step, the index of its entry in a layer; null where the step has no list.</summary>
     /// <param name="owner">Whose list it is, for messages.</param>
     /// <exception cref="ScenarioException">A list has no such entry, or several.</exception>
-    public int?[] PlacesIn(YamlMapping keys, SourcePosition at, string owner)
+    public int?[] EntryIndexesIn(YamlMapping keys, SourcePosition position, string owner)
     {
-        int?[] places = new int?[steps.Length];
+        int?[] entryIndexes = new int?[steps.Length];
         YamlMapping? section = keys;
         foreach ((int depth, EntryStep step) in steps.Index())
         {
-            if (step.Entry?.In(step.ItemsIn(section)) is { } found)
-                places[depth] = found is [var only] ? only : throw at.Error(MissingEntryMessage(depth, section, owner));
+            if (step.Entry?.MatchingIndexes(step.ItemsIn(section)) is { } found)
+                entryIndexes[depth] =
+                    found is [var only] ? only : throw position.Error(MissingEntryMessage(depth, section, owner));
             section = Descend(section, step);
         }
 
-        return places;
+        return entryIndexes;
     }
 
     /// <summary>A layer with another value in its own list. A share replaces a count, and the reverse.</summary>
-    public YamlMapping Put(YamlMapping keys, YamlNode value, int?[] places)
+    public YamlMapping Put(YamlMapping keys, YamlNode value, int?[] entryIndexes)
     {
         return PutFrom(0, keys);
 
@@ -131,15 +136,15 @@ internal sealed class EntryKey(EntryStep[] steps)
             string key = steps[depth].Field.Key;
             if (depth == steps.Length - 1)
             {
-                if (!IsSize) return section.With(key, value);
+                if (!IsSelectorSize) return section.With(key, value);
                 string counterpart = key is Count ? Share : Count;
                 return section.With(key, value).With(counterpart, null) with { At = value.At };
             }
 
-            if (places[depth] is not { } place)
+            if (entryIndexes[depth] is not { } entryIndex)
                 return section.With(key, PutFrom(depth + 1, section.Find(key) as YamlMapping ?? new(value.At, [])));
             return section.With(key, new YamlList(section.Find(key)!.At, [.. steps[depth].ItemsIn(section)
-                .Select((item, index) => index == place ? PutFrom(depth + 1, (YamlMapping)item) : item)]));
+                .Select((item, index) => index == entryIndex ? PutFrom(depth + 1, (YamlMapping)item) : item)]));
         }
     }
 
@@ -147,40 +152,40 @@ internal sealed class EntryKey(EntryStep[] steps)
     {
         if (step.Entry is not { } address) return keys?.Find(step.Field.Key) as YamlMapping;
         IReadOnlyList<YamlNode> items = step.ItemsIn(keys);
-        return address.In(items) is [var only] ? (YamlMapping)items[only] : null;
+        return address.MatchingIndexes(items) is [var only] ? (YamlMapping)items[only] : null;
     }
 
     /// <remarks>A kind's key is written once, although it both picks the entry and leads into it.</remarks>
-    private IEnumerable<string> WordsFrom(int first)
+    private IEnumerable<string> PathWordsFrom(int firstDepth)
     {
-        for (int depth = first; depth < steps.Length; depth++)
+        for (int depth = firstDepth; depth < steps.Length; depth++)
         {
             (Field key, EntryAddress? entry) = steps[depth];
-            EntryAddress? above = depth > 0 ? steps[depth - 1].Entry : null;
-            if (above?.Kind != key) yield return key.Key;
+            EntryAddress? addressAbove = depth > 0 ? steps[depth - 1].Entry : null;
+            if (addressAbove?.Kind != key) yield return key.Key;
             // Write the implied 1, or the number of a partition's side would read as the partition's own number.
-            else if (above.Text is "" && entry is { Text: not "" }) yield return "1";
+            else if (addressAbove.Text is "" && entry is { Text: not "" }) yield return "1";
             if (entry?.Kind is { } kind) yield return kind.Key;
             if (entry is { Text: not "" }) yield return entry.Text;
         }
     }
 
-    private string LabelOf(Field kind) => FaultFormat.EntryFor(kind)?.LabelFor(string.Join(' ', WordsFrom(1)))
-        ?? string.Join(' ', WordsFrom(1).Prepend(kind.Key));
+    private string LabelForKind(Field kind) => FaultFormat.EntryFor(kind)?.LabelFor(string.Join(' ', PathWordsFrom(1)))
+        ?? string.Join(' ', PathWordsFrom(1).Prepend(kind.Key));
 
     private EntryKey ForEntry(int depth, IReadOnlyList<YamlNode> items, int index) =>
         new([.. steps.Select((step, i) => i == depth
-            ? step with { Entry = step.Entry!.Resolve(items, index) } : step)]);
+            ? step with { Entry = step.Entry!.SimplestFor(items, index) } : step)]);
 
     private string MissingEntryMessage(int depth, YamlMapping? section, string owner)
     {
         (string list, EntryAddress address) = (steps[depth].Field.Key, steps[depth].Entry!);
         IReadOnlyList<YamlNode> items = steps[depth].ItemsIn(section);
-        int[] found = address.In(items);
-        int[] suggested = found is [] ? address.OfKind(items) : found;
+        int[] found = address.MatchingIndexes(items);
+        int[] suggested = found is [] ? address.IndexesOfKind(items) : found;
         string start = $"'{Path}' changes an entry of '{list}', and {owner} has";
         if (suggested is [])
-            return $"{start} {(address.Kind is { } kind ? $"no '{kind.Key}'" : "none")} there; add one{Example(depth)}";
+            return $"{start} {(address.Kind is { } kind ? $"no '{kind.Key}'" : "none")} there; add one{ExampleEntry(depth)}";
         string has = (address.Kind, found.Length) switch
         {
             (not null, _) => Invariant($"{suggested.Length} with '{address.Kind.Key}'"),
@@ -191,7 +196,7 @@ internal sealed class EntryKey(EntryStep[] steps)
             .Select(index => Invariant($"'{ForEntry(depth, items, index).Path}' for line {items[index].At.Line}")));
     }
 
-    private string Example(int depth)
+    private string ExampleEntry(int depth)
     {
         if (!IsFault || steps[depth].Entry!.Kind is not { } kind) return "";
         string value = FaultFormat.EntryFor(kind)?.Example

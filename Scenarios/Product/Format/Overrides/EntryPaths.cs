@@ -11,9 +11,9 @@ internal static class EntryPaths
 
     /// <summary>The keys of each kind of fault and Byzantine behaviour, outside nested lists. They are listed among the
     /// inputs, so that the ends of their paths serve as short names.</summary>
-    public static IReadOnlyList<EntryKey> OfTroubles => field ??=
+    public static IReadOnlyList<EntryKey> FaultAndLiarKeys => field ??=
     [
-        .. InjectedFaults.Lists.SelectMany(list => Inside([new(list)]))
+        .. InjectedFaults.Lists.SelectMany(list => KeysInside([new(list)]))
             .Where(key => key.Steps.Count(step => step.Entry is not null) == 1),
     ];
 
@@ -33,40 +33,40 @@ internal static class EntryPaths
     {
         string[] words = name.Split('.');
         if (words.Length is < 2 or > MaxWords || words.Contains("")) return null;
-        IEnumerable<string> lists = InjectedFaults.Lists
+        IEnumerable<string> faultListKeys = InjectedFaults.Lists
             .Where(list => list.Shape.EntryForm!.Kinds.Any(entry => entry.Kind.Key == words[0]))
             .Select(list => list.Key);
-        IEnumerable<string> omittedPrefixes = Prefixes.Prepend("").Concat(lists.Select(list => $"{list}."));
+        IEnumerable<string> omittedPrefixes = Prefixes.Prepend("").Concat(faultListKeys.Select(list => $"{list}."));
         return omittedPrefixes.SelectMany(prefix => Parse(OverrideLayer.Inputs, (prefix + name).Split('.')))
             .Where(HasEntry).Select(steps => new EntryKey(steps)).FirstOrDefault();
     }
 
     /// <summary>The keys inside list entries at or below a path. Entries are addressed by kind, or not at
     /// all.</summary>
-    public static IEnumerable<EntryKey> Inside(EntryStep[] path) => Below(path[^1].Field)
+    public static IEnumerable<EntryKey> KeysInside(EntryStep[] path) => PathsBelow(path[^1].Field)
         .Select(EntryStep[] (tail) => [.. path[..^1], .. tail]).Where(HasEntry).Select(steps => new EntryKey(steps));
 
     private static bool HasEntry(EntryStep[] steps) => steps.Any(step => step.Entry is not null);
 
     /// <summary>The keys that a value has as a section, without those of list entries.</summary>
-    private static IEnumerable<Field> KeysIn(Field section) =>
+    private static IEnumerable<Field> SectionKeysOf(Field section) =>
         section.Shape.Forms.Where(form => form != section.Shape.EntryForm).SelectMany(form => form.Fields);
 
     /// <summary>Every path that starts at a key: itself, those through its section, and those through its list's
     /// entries.</summary>
-    private static IEnumerable<EntryStep[]> Below(Field key)
+    private static IEnumerable<EntryStep[]> PathsBelow(Field key)
     {
         yield return [new(key)];
-        foreach (EntryStep[] tail in KeysIn(key).SelectMany(Below)) yield return [new(key), .. tail];
+        foreach (EntryStep[] tail in SectionKeysOf(key).SelectMany(PathsBelow)) yield return [new(key), .. tail];
         if (key.Shape.EntryForm is not { } entry) yield break;
-        foreach ((Field kind, IEnumerable<Field> beside) in entry.Kinds)
+        foreach ((Field kind, IEnumerable<Field> companions) in entry.Kinds)
         {
-            foreach (EntryStep[] tail in beside.Prepend(kind).SelectMany(Below))
+            foreach (EntryStep[] tail in companions.Prepend(kind).SelectMany(PathsBelow))
                 yield return [new(key, new EntryAddress(kind)), .. tail];
         }
 
         if (entry.Kinds.Any()) yield break;
-        foreach (EntryStep[] tail in entry.Fields.SelectMany(Below))
+        foreach (EntryStep[] tail in entry.Fields.SelectMany(PathsBelow))
             yield return [new(key, new EntryAddress(Kind: null)), .. tail];
     }
 
@@ -77,12 +77,14 @@ internal static class EntryPaths
     private static IEnumerable<EntryStep[]> ParseBelow(Field key, string[] words)
     {
         if (words is []) return [[new(key)]];
-        IEnumerable<EntryStep[]> plain = Parse(KeysIn(key), words).Select(EntryStep[] (tail) => [new(key), .. tail]);
-        return key.Shape.EntryForm is not { } entry ? plain
-            : plain.Concat(ParseKind(key, entry, words)).Concat(ParseName(key, entry, words));
+        IEnumerable<EntryStep[]> throughSection =
+            Parse(SectionKeysOf(key), words).Select(EntryStep[] (tail) => [new(key), .. tail]);
+        return key.Shape.EntryForm is not { } entry ? throughSection
+            : throughSection.Concat(ParseAddressByKind(key, entry, words))
+                .Concat(ParseAddressByNameOrNumber(key, entry, words));
     }
 
-    private static IEnumerable<EntryStep[]> ParseKind(Field list, YamlShape entry, string[] words)
+    private static IEnumerable<EntryStep[]> ParseAddressByKind(Field list, YamlShape entry, string[] words)
     {
         bool hasNumber = EntryAddress.NumberOf(words.ElementAtOrDefault(1)) is not null;
         (string number, string[] rest) = hasNumber ? (words[1], words[2..]) : ("", words[1..]);
@@ -92,10 +94,10 @@ internal static class EntryPaths
                select (EntryStep[])[new(list, new EntryAddress(pair.Kind, number)), .. tail];
     }
 
-    private static IEnumerable<EntryStep[]> ParseName(Field list, YamlShape entry, string[] words) =>
+    private static IEnumerable<EntryStep[]> ParseAddressByNameOrNumber(Field list, YamlShape entry, string[] words) =>
         from length in Enumerable.Range(0, words.Length)
-        let text = string.Join('.', words[..length])
-        where text is "" || EntryAddress.NumberOf(text) is not null || EntryAddress.HasNames(entry)
+        let address = string.Join('.', words[..length])
+        where address is "" || EntryAddress.NumberOf(address) is not null || EntryAddress.HasNames(entry)
         from tail in Parse(entry.Fields, words[length..])
-        select (EntryStep[])[new(list, new EntryAddress(Kind: null, text)), .. tail];
+        select (EntryStep[])[new(list, new EntryAddress(Kind: null, address)), .. tail];
 }

@@ -23,12 +23,13 @@ internal static class ExpansionFormat
 
     private static readonly Field<IReadOnlyList<(YamlScalar Key, YamlScalar Value)>> Levels = new("levels",
         Applies.Always,
-        new TableShape<YamlScalar>("parameters with a value", Scalars.Placed(SweepFormat.Value), SweepFormat.Parameter),
+        new TableShape<YamlScalar>("parameters with a value", Scalars.WithPosition(SweepFormat.Value),
+            SweepFormat.InputName),
         "Its level of each factor of that sweep.");
 
     private static readonly Field<IReadOnlyList<StudyArm>> Arms = new("arms", Applies.Always,
         new ListShape<StudyArm>("a list of arms",
-            new Section<StudyArm>("an arm", [Set, Strategy, Series, Levels], ReadArm), 1, SetFormat.Max),
+            new Section<StudyArm>("an arm", [Set, Strategy, Series, Levels], ReadArm), 1, SetFormat.MaxSets),
         "What each set was in the study.", isRequired: true);
 
     private static readonly Field<IReadOnlyList<string>> DefaultMetrics = new("default-metrics", Applies.Always,
@@ -37,24 +38,24 @@ internal static class ExpansionFormat
 
     public static readonly Field<WrittenExpansion> Key = new("expanded", Applies.Always,
         new Section<WrittenExpansion>("an expanded study", [Arms, DefaultMetrics],
-            at => new WrittenExpansion(at.Get(Arms), at.Or(DefaultMetrics, []))),
+            section => new WrittenExpansion(section.Get(Arms), section.GetOrDefault(DefaultMetrics, []))),
         "Written by 'flowsim plan --expand', so that the answer is that of the study. It changes no run, and applies "
             + "only while it lists every set, with the same factors.");
 
     /// <summary>The YAML value for <see cref="Key"/>.</summary>
-    public static YamlMapping Written(Scenario study, YamlMapping keys) => Yaml.Mapping(
+    public static YamlMapping ToYaml(Scenario study, YamlMapping expansion) => Yaml.Mapping(
         (Arms.Key, study.Arms.Select(WriteArm)),
-        (DefaultMetrics.Key, study.Criteria.Written is [] ? keys.Find("decides") : null));
+        (DefaultMetrics.Key, study.Criteria.PrimaryAsWritten is [] ? expansion.Find("decides") : null));
 
     /// <summary>The arms of a scenario's sets; null if the sets are no longer those of the study.</summary>
-    public static WrittenExpansion? Match(WrittenExpansion? written, IReadOnlyList<ParameterSet> sets)
+    public static WrittenExpansion? MatchToSets(WrittenExpansion? written, IReadOnlyList<ParameterSet> sets)
     {
         if (written is null || sets.Count < 2) return null;
         ILookup<string, StudyArm> bySet = written.Arms.ToLookup(arm => arm.Set);
         StudyArm[] arms = [.. sets.SelectMany(set => bySet[set.Name].Take(1))];
-        bool fits = arms.Length == sets.Count && arms.All(arm =>
+        bool coversAllSetsAlike = arms.Length == sets.Count && arms.All(arm =>
             arm.Factors.Select(level => level.Factor).SequenceEqual(arms[0].Factors.Select(level => level.Factor)));
-        return fits ? written with { Arms = arms } : null;
+        return coversAllSetsAlike ? written with { Arms = arms } : null;
     }
 
     private static YamlMapping WriteArm(StudyArm arm)
@@ -65,15 +66,15 @@ internal static class ExpansionFormat
             (Series.Key, Yaml.Quoted(arm.Series)), (Levels.Key, Yaml.Mapping(levels)));
     }
 
-    private static StudyArm ReadArm(SectionReader at)
+    private static StudyArm ReadArm(SectionReader section)
     {
-        (string set, string series) = (at.Get(Set), at.Or(Series, at.Get(Set)));
-        YamlEntry[] levels = [.. at.Or(Levels, []).Select(level =>
-            new YamlEntry(level.Key with { Text = SweepFormat.Parameter.Read(level.Key) }, level.Value))];
+        (string set, string series) = (section.Get(Set), section.GetOrDefault(Series, section.Get(Set)));
+        YamlEntry[] levels = [.. section.GetOrDefault(Levels, []).Select(level =>
+            new YamlEntry(level.Key with { Text = SweepFormat.InputName.Read(level.Key) }, level.Value))];
 
         // A sweep's line (series) is a prefix of its sets' names, unless it is the study's only line.
         string[] parts = set.StartsWith(series, StringComparison.Ordinal) ? series.Split('+') : [];
-        return new StudyArm(set, set, at.Get(Strategy))
+        return new StudyArm(set, set, section.Get(Strategy))
         {
             Series = series,
             Factors = [.. levels.Select(SweepFactors.LevelOf)],

@@ -13,21 +13,21 @@ internal sealed record InjectedFaults(
 
     /// <summary>Whether a scenario's, variant's or set's keys override the faults, Byzantine nodes or
     /// outages.</summary>
-    public static bool AreIn(YamlMapping layer) => OverrideLayer.EnvironmentIn(layer).Entries
+    public static bool AreOverriddenIn(YamlMapping layer) => OverrideLayer.EnvironmentIn(layer).Entries
         .Any(entry => entry.Key.Text.Split('.')[0] is "faults" or "liars" or "outages");
 
     /// <param name="set">Null for the sets that override none.</param>
     /// <param name="variants">In ascending precedence.</param>
     public static InjectedFaults Of(
-        WrittenScenario text, Profile profile, WrittenSet? set, IReadOnlyList<ModelVariant> variants)
+        WrittenScenario scenario, Profile profile, WrittenSet? set, IReadOnlyList<ModelVariant> variants)
     {
-        YamlMapping lists = ListsOf(text, set, variants);
-        YamlNode? outages = OutagesOf(profile,
-            [text.Source, .. variants.Select(variant => variant.Model), set?.Environment]);
+        YamlMapping lists = MergedLists(scenario, set, variants);
+        YamlNode? outages = MergedOutages(profile,
+            [scenario.Source, .. variants.Select(variant => variant.Model), set?.Environment]);
         if (outages is YamlMapping keys && keys.Entries.Count < OutageFormat.Section.Fields.Count)
         {
-            string sweepAdvice = text.Expanded is null ? ""
-                : $", or sweep '{RestartFormat.ForAlias}' with '{RestartFormat.Example}' in the 'upgrade-study'";
+            string sweepAdvice = scenario.Expanded is null ? ""
+                : $", or sweep '{RestartFormat.OfflineForAlias}' with '{RestartFormat.Example}' in the 'upgrade-study'";
             throw keys.At.Error("the scenario has no 'outages' to complete these keys; write 'outages: { of: { role: "
                 + "consensus }, every: 20m, for: 1m }'" + sweepAdvice);
         }
@@ -39,48 +39,51 @@ internal sealed record InjectedFaults(
     }
 
     /// <summary>The faults that any set has in the base case or under a condition.</summary>
-    public static IEnumerable<WrittenFault> AllFaults(WrittenScenario text) =>
-        AllEntries(text, OverrideLayer.Faults).Select(FaultFormat.Shape.Read);
+    public static IEnumerable<WrittenFault> AllFaults(WrittenScenario scenario) =>
+        AllEntries(scenario, OverrideLayer.Faults).Select(FaultFormat.Shape.Read);
 
     /// <summary>The first of <c>faults</c>, <c>liars</c> and <c>outages</c> that any set has in the base case or under
     /// a condition; null for none.</summary>
-    public static string? FirstIn(WrittenScenario text)
+    public static string? FirstKeyUsedIn(WrittenScenario scenario)
     {
-        if (Lists.FirstOrDefault(list => AllEntries(text, list).Any()) is { } used) return used.Key;
+        if (Lists.FirstOrDefault(list => AllEntries(scenario, list).Any()) is { } used) return used.Key;
         string key = OverrideLayer.Outages.Key;
-        IEnumerable<YamlMapping?> layers = text.Sets.Select(set => set.Environment)
-            .Concat(text.Conditions.Select(variant => variant.Model)).Append(text.Source);
+        IEnumerable<YamlMapping?> layers = scenario.Sets.Select(set => set.Environment)
+            .Concat(scenario.Conditions.Select(variant => variant.Model)).Append(scenario.Source);
         return layers.Any(keys => keys?.Find(key) is { } node && !IsOff(node)) ? key : null;
     }
 
     /// <summary>A scenario's keys with these faults, Byzantine nodes and outages instead of its own.</summary>
-    public YamlMapping Into(YamlMapping scenario) => Lists.Append(OverrideLayer.Outages)
-        .Aggregate(scenario, (all, field) => all.With(field.Key, Keys.Find(field.Key)));
+    public YamlMapping WriteIntoScenario(YamlMapping scenario) => Lists.Append(OverrideLayer.Outages)
+        .Aggregate(scenario, (keys, field) => keys.With(field.Key, Keys.Find(field.Key)));
 
     /// <summary>A set's keys with these faults, Byzantine nodes and outages, and <c>none</c> for each that is missing,
     /// so that it inherits nothing.</summary>
-    public YamlMapping IntoSet(YamlMapping set) => Lists.Append(OverrideLayer.Outages).Aggregate(
-        set, (all, field) => all.With(field.Key, Keys.Find(field.Key) ?? Yaml.Word(Field.None)));
+    public YamlMapping WriteIntoSet(YamlMapping set) => Lists.Append(OverrideLayer.Outages).Aggregate(
+        set, (keys, field) => keys.With(field.Key, Keys.Find(field.Key) ?? Yaml.Word(Field.None)));
 
-    private static IEnumerable<YamlMapping> AllEntries(WrittenScenario text, Field list)
+    private static IEnumerable<YamlMapping> AllEntries(WrittenScenario scenario, Field list)
     {
-        ModelVariant[][] cases = [[], .. text.Conditions.Select(variant => new[] { variant })];
-        IEnumerable<WrittenSet> sets = text.Map is { HasInputs: true } map ? map.Cells(text.Sets) : text.Sets;
+        ModelVariant[][] cases = [[], .. scenario.Conditions.Select(variant => new[] { variant })];
+        IEnumerable<WrittenSet> sets =
+            scenario.Map is { VariesInput: true } map ? map.Cells(scenario.Sets) : scenario.Sets;
         return sets.DistinctBy(set => FlowText.Format(set.Environment))
-            .SelectMany(set => cases.SelectMany(variants => Entries(ListsOf(text, set, variants), list))).Distinct();
+            .SelectMany(set => cases.SelectMany(variants => Entries(MergedLists(scenario, set, variants), list)))
+            .Distinct();
     }
 
     private static IEnumerable<YamlMapping> Entries(YamlMapping? keys, Field list) =>
-        keys?.Find(list.Key)?.Each.OfType<YamlMapping>() ?? [];
+        keys?.Find(list.Key)?.ItemsOrSelf.OfType<YamlMapping>() ?? [];
 
-    private static YamlMapping ListsOf(WrittenScenario text, WrittenSet? set, IReadOnlyList<ModelVariant> variants)
+    private static YamlMapping MergedLists(WrittenScenario scenario, WrittenSet? set,
+        IReadOnlyList<ModelVariant> variants)
     {
         YamlMapping lists = Yaml.Mapping();
         foreach (Field list in Lists)
         {
             IEnumerable<YamlMapping> entries =
-                new ListEdits(set, variants).Find(list, text)?.Each.OfType<YamlMapping>() ?? [];
-            foreach (ModelVariant variant in variants) entries = variant.Over(list.Key, entries);
+                new ListEdits(set, variants).EditedList(list, scenario)?.ItemsOrSelf.OfType<YamlMapping>() ?? [];
+            foreach (ModelVariant variant in variants) entries = variant.ApplyTo(list.Key, entries);
             lists = lists.With(list.Key, entries);
         }
 
@@ -91,7 +94,7 @@ internal sealed record InjectedFaults(
         outages is YamlScalar word && Suggestions.IsSame(word.Text, Field.None);
 
     /// <param name="layers">In ascending precedence, the scenario first.</param>
-    private static YamlNode? OutagesOf(Profile profile, YamlMapping?[] layers)
+    private static YamlNode? MergedOutages(Profile profile, YamlMapping?[] layers)
     {
         Field field = OverrideLayer.Outages;
         YamlNode? merged = layers[0]?.Find(field.Key);

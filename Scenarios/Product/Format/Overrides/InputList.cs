@@ -24,27 +24,30 @@ internal static class InputList
 
     /// <summary>Every input with a fixed path, each section before its keys.</summary>
     public static IReadOnlyList<InputPath> All => field ??=
-        [.. OverrideLayer.Inputs.SelectMany(root => Below([root])), .. EntryPaths.OfTroubles.Select(InputPath.Of)];
+        [.. OverrideLayer.Inputs.SelectMany(root => InputsAtOrBelow([root])),
+            .. EntryPaths.FaultAndLiarKeys.Select(InputPath.Of)];
 
     /// <summary>The inputs of an upgrade study, which derives its <c>upgrade</c>.</summary>
-    public static IReadOnlyList<InputPath> InStudies => field ??= [.. All.Where(path => !path.IsScripted)];
+    public static IReadOnlyList<InputPath> InStudies => field ??= [.. All.Where(path => !path.IsInScriptedUpgrade)];
 
     /// <summary>Every name of the inputs that take a single value.</summary>
     public static IEnumerable<string> Names =>
-        Declared.Concat(Endings).Where(pair => pair.Value.Refusal is null).Select(pair => pair.Key);
+        ByDeclaredName.Concat(ByUniqueEnding).Where(pair => pair.Value.WhyNotSweepable is null)
+            .Select(pair => pair.Key);
 
     /// <summary>The names without a dot, as a pattern of JSON Schema that also admits any path.</summary>
-    public static string NamePattern => field ??= @"\.|^(" + string.Join('|', Declared.Keys.Concat(Endings.Keys)
+    public static string NamePattern => field ??= @"\.|^("
+        + string.Join('|', ByDeclaredName.Keys.Concat(ByUniqueEnding.Keys)
         .Where(name => !name.Contains('.')).Order(StringComparer.Ordinal)) + ")$";
 
-    private static OrderedDictionary<string, InputPath> Declared => field ??= new(
+    private static OrderedDictionary<string, InputPath> ByDeclaredName => field ??= new(
         All.SelectMany(input => input.Names, (input, name) => KeyValuePair.Create(name, input)));
 
     /// <summary>The ends of paths that only one input has, such as <c>uplink</c> and <c>crash.share</c>.</summary>
-    private static OrderedDictionary<string, InputPath> Endings => field ??= new(
+    private static OrderedDictionary<string, InputPath> ByUniqueEnding => field ??= new(
         All.SelectMany(input => input.Endings, (input, name) => (Input: input, Name: name))
             .GroupBy(entry => entry.Name, entry => entry.Input)
-            .Select(same => (Name: same.Key, Meant: PreferOriginals(same)))
+            .Select(inputs => (Name: inputs.Key, Meant: PreferOriginals(inputs)))
             .Where(entry => entry.Meant.Length == 1 && !HasOtherMeaning(entry.Name, entry.Meant[0]))
             .Select(entry => KeyValuePair.Create(entry.Name, entry.Meant[0])));
 
@@ -52,28 +55,29 @@ internal static class InputList
         field ??= All.ToLookup(path => path.Field.Key.Split('-')[^1]);
 
     /// <summary>The input with exactly this path or short name; null if there is none.</summary>
-    public static InputPath? FindByName(string name) => Declared.GetValueOrDefault(name) ?? FindRow(name)
-        ?? Endings.GetValueOrDefault(name) ?? FindEntry(name);
+    public static InputPath? FindByName(string name) => ByDeclaredName.GetValueOrDefault(name) ?? FindRow(name)
+        ?? ByUniqueEnding.GetValueOrDefault(name) ?? FindEntry(name);
 
     /// <summary>The name that a text means, whatever its case and punctuation; null for none.</summary>
-    public static string? Spelt(string text) => FindByName(text) is not null ? text
-        : Suggestions.Same(text, [.. Declared.Keys]) ?? Suggestions.Same(text, [.. Endings.Keys])
+    public static string? CanonicalName(string text) => FindByName(text) is not null ? text
+        : Suggestions.FindSame(text, [.. ByDeclaredName.Keys]) ?? Suggestions.FindSame(text, [.. ByUniqueEnding.Keys])
             ?? FindEntry(text.ToLowerInvariant())?.Path;
 
     /// <summary>The name of the input that a sweep, an axis or a search varies by single values.</summary>
     /// <exception cref="FormatException">There is no such input, or it cannot vary so.</exception>
     public static string FactorName(string text)
     {
-        if (Spelt(text) is { } name && FindByName(name)!.Refusal is null) return name;
+        if (CanonicalName(text) is { } name && FindByName(name)!.WhyNotSweepable is null) return name;
         throw new FormatException($"'{text}' is not a parameter; {Advice(text)}");
     }
 
     /// <summary>Why a name cannot be varied by single values, or what it may mean.</summary>
-    public static string Advice(string text) => (Spelt(text) is { } name ? FindByName(name)!.Refusal : null)
-        ?? KeyHints.InSweep(text) ?? Suggestions.Allowed(text, [.. Names], "flowsim schema");
+    public static string Advice(string text) => (CanonicalName(text) is { } name ? FindByName(name)!.WhyNotSweepable
+        : null)
+        ?? KeyHints.InSweep(text) ?? Suggestions.ListAllowed(text, [.. Names], "flowsim schema");
 
     /// <summary>The only input that axes and sliders call so, such as <c>Min timeout</c>; null for none.</summary>
-    public static InputPath? Labelled(string text) => InStudies
+    public static InputPath? FindByLabel(string text) => InStudies
         .Where(path => path.Field.Label is { } label && Suggestions.IsSame(label, text))
         .ToArray() is [var only] ? only : null;
 
@@ -86,14 +90,15 @@ internal static class InputList
     /// <summary>The inputs without those that repeat another inside a release or a scripted upgrade, unless all
     /// do.</summary>
     private static InputPath[] PreferOriginals(IEnumerable<InputPath> inputs) =>
-        inputs.All(input => input.IsCopy) ? [.. inputs] : [.. inputs.Where(input => !input.IsCopy)];
+        inputs.All(input => input.RepeatsOtherInput) ? [.. inputs]
+            : [.. inputs.Where(input => !input.RepeatsOtherInput)];
 
-    private static IEnumerable<InputPath> Below(Field[] chain)
+    private static IEnumerable<InputPath> InputsAtOrBelow(Field[] chain)
     {
         InputPath input = new(chain);
         if (OverrideLayer.IsReplacedWhole(input.Root)) return [input];
         IEnumerable<Field> innerKeys = input.Field.Shape.Forms.SelectMany(form => form.Fields);
-        return innerKeys.SelectMany(inner => Below([.. chain, inner])).Prepend(input);
+        return innerKeys.SelectMany(inner => InputsAtOrBelow([.. chain, inner])).Prepend(input);
     }
 
     private static InputPath? FindEntry(string name) => EntryPathCache.GetValueOrDefault(name)
@@ -104,7 +109,8 @@ internal static class InputList
     {
         int dot = name.LastIndexOf('.');
         if (dot <= 0 || dot == name.Length - 1) return null;
-        InputPath? table = Declared.GetValueOrDefault(name[..dot]) ?? Endings.GetValueOrDefault(name[..dot]);
+        InputPath? table =
+            ByDeclaredName.GetValueOrDefault(name[..dot]) ?? ByUniqueEnding.GetValueOrDefault(name[..dot]);
         return table?.Row(name[(dot + 1)..]);
     }
 
@@ -114,11 +120,11 @@ internal static class InputList
     /// </summary>
     private static bool HasOtherMeaning(string name, InputPath input)
     {
-        if (Declared.ContainsKey(name)) return true;
+        if (ByDeclaredName.ContainsKey(name)) return true;
         if (name.Contains('.')) return false;
-        if (input.IsScripted && InStudies.Any(path => path.Field.Synonyms.Contains(name)))
+        if (input.IsInScriptedUpgrade && InStudies.Any(path => path.Field.Synonyms.Contains(name)))
             return true;
-        if (CountKey.MeantBy(name) is { } count) return count.Field != input.Field;
+        if (CountKey.FindIntended(name) is { } count) return count.Field != input.Field;
         bool isTopLevelKey = ScenarioFormat.Section.Fields.Concat(SetFormat.Section.Fields)
             .Concat(VariantFormat.Section.Fields).Any(key => key.Key == name);
         return isTopLevelKey || ByLastWord[name].Any(other => other.Field.Key.Length > name.Length);

@@ -17,15 +17,15 @@ internal sealed class InputPath(Field[] chain)
     public int Depth => chain.Length;
 
     /// <summary>Its path in a set.</summary>
-    public string Path { get; } = string.Join('.', chain.Select(candidate => candidate.Key));
+    public string Path { get; } = string.Join('.', chain.Select(step => step.Key));
 
     /// <summary>Its path in a scenario or model variant.</summary>
     public string ScenarioPath
     {
         get
         {
-            if (Count is { } count) return $"{ModelFormat.Nodes.Key}.{NodesFormat.NameOf(count.Role)}";
-            return IsParameter ? $"{ModelFormat.Parameters.Key}.{Path}" : Path;
+            if (NodeCountKey is { } count) return $"{ModelFormat.Nodes.Key}.{NodesFormat.NameOf(count.Role)}";
+            return IsConsensusParameter ? $"{ModelFormat.Parameters.Key}.{Path}" : Path;
         }
     }
 
@@ -41,19 +41,19 @@ internal sealed class InputPath(Field[] chain)
         .Select(dot => ScenarioPath[(dot.Index + 1)..]).Union(Flag is null ? [] : [Flag]);
 
     /// <summary>Its name on axes and sliders: the declared label, its key, or else its path in words.</summary>
-    public string Label => Field.Label ?? (UsesOwnKey ? Field.Key : PathInWords);
+    public string Label => Field.Label ?? (IsNamedByLastKey ? Field.Key : PathInWords);
 
     public bool BelongsToStudy => Root == StudyFormat.InSet;
 
-    public bool IsScripted => Root == OverrideLayer.Upgrade;
+    public bool IsInScriptedUpgrade => Root == OverrideLayer.Upgrade;
 
-    public bool IsParameter => OverrideLayer.HomeOf(Root) == ModelFormat.Parameters;
+    public bool IsConsensusParameter => OverrideLayer.ScenarioKeyOf(Root) == ModelFormat.Parameters;
 
     /// <summary>
     /// Whether it repeats another input inside a release or a scripted upgrade. The original then keeps the short name.
     /// </summary>
-    public bool IsCopy =>
-        IsScripted || chain is [_, { Key: "change" }, { Key: "switches" or "processing" or "rules" }, ..];
+    public bool RepeatsOtherInput =>
+        IsInScriptedUpgrade || chain is [_, { Key: "change" }, { Key: "switches" or "processing" or "rules" }, ..];
 
     /// <summary>Whether it belongs to the network, the outages, the faults, or any list's entry.</summary>
     public bool IsExternal => Entry is not null || OverrideLayer.Environment.Contains(Root);
@@ -61,51 +61,53 @@ internal sealed class InputPath(Field[] chain)
     /// <summary>
     /// Whether it describes the network's environment rather than a choice, so that its values are not ranked.
     /// </summary>
-    public bool IsEnvironment => Entry?.IsHappening ?? (IsExternal || Root == ModelFormat.Processing
+    public bool IsEnvironment => Entry?.DescribesEnvironment ?? (IsExternal || Root == ModelFormat.Processing
         || chain is [{ Key: "pipeline" }, { Key: "workload" }, ..]);
 
     /// <summary>Whether it changes how long a message or a step of a node takes.</summary>
     public bool IsDelay => Root == ModelFormat.Network || Root == ModelFormat.Processing
-        || FaultFormat.EntryFor(Entry?.Kind) is { Delays: true };
+        || FaultFormat.EntryFor(Entry?.Kind) is { ChangesDelays: true };
 
     /// <summary>Whether a higher value is easier on the network, as more bandwidth is.</summary>
-    public bool IsHigherMilder => Path.Split('.')[^1] is "uplink" or "every" or "margin";
+    public bool IsHigherValueMilder => Path.Split('.')[^1] is "uplink" or "every" or "margin";
 
-    public CountKey? Count => CountKey.All.FirstOrDefault(key => key.Field == Root);
+    public CountKey? NodeCountKey => CountKey.All.FirstOrDefault(key => key.Field == Root);
 
     /// <summary>flow-go's flag that takes the same values; null if there is none.</summary>
     public string? Flag => ParameterFormat.FlagFields.Contains(Root) ? Path
-        : RoleFlag.All.FirstOrDefault(flag => flag.Field == Field && !IsCopy && flag.Words is [])?.Name;
+        : RoleFlag.All.FirstOrDefault(flag => flag.Field == Field && !RepeatsOtherInput
+            && flag.FlagSpellings is [])?.Name;
 
     /// <summary>Its binding, if it is a flag, a constant or a rule of consensus; otherwise null.</summary>
-    public Setting<Parameters>? Setting => !IsParameter ? null
+    public Setting<Parameters>? Setting => !IsConsensusParameter ? null
         : ParameterFormat.FlagSettings.Concat(ParameterFormat.ConstantSettings).Concat(RulesFormat.All)
             .FirstOrDefault(setting => setting.Field == Field);
 
-    public bool AppliesToOrderings => BelongsToStudy && chain.Skip(1).All(candidate => candidate.AppliesToOrderings);
+    public bool AppliesToOrderings => BelongsToStudy && chain.Skip(1).All(step => step.AppliesToOrderings);
 
     /// <summary>Why the input cannot be varied by a single value; null if it can.</summary>
-    public string? Refusal =>
+    public string? WhyNotSweepable =>
         field ??= chain.Select(DeclaredRefusal).OfType<string>().FirstOrDefault() ?? WhyNoSingleValue();
 
     /// <summary>The inputs inside this one that can be varied.</summary>
-    public IEnumerable<InputPath> Parts =>
-        InputList.All.Where(inputPath => inputPath.Path.Length > Path.Length
-            && Contains(inputPath) && inputPath.Refusal is null);
+    public IEnumerable<InputPath> VariableParts =>
+        InputList.All.Where(input => input.Path.Length > Path.Length
+            && Contains(input) && input.WhyNotSweepable is null);
 
     /// <summary>The keys of entries inside this input that take single values.</summary>
     public IEnumerable<EntryKey> EntryKeys => EntryPaths
-        .Inside(Entry?.Steps ?? [.. chain.Select(candidate => new EntryStep(candidate))])
+        .KeysInside(Entry?.Steps ?? [.. chain.Select(step => new EntryStep(step))])
         .Where(key => key.Shape.Forms.Any(form => form.Fields.Count == 0));
 
     /// <summary>Whether the input is one of a set's consensus rules, which depend on each other.</summary>
-    public bool IsRule => Root == RulesFormat.Key && RulesFormat.All.Fields().Contains(Field);
+    public bool IsConsensusRule => Root == RulesFormat.Key && RulesFormat.All.Fields().Contains(Field);
 
     /// <summary>
     /// Whether its usual name is its last key alone, as for flow-go's flags. <c>epoch.leaders</c> is the exception,
     /// because <c>leaders</c> names the consensus rule.
     /// </summary>
-    private bool UsesOwnKey => chain is [_] or [{ Key: "epoch" or "protocol" or "constants" }, { Key: not "leaders" }];
+    private bool IsNamedByLastKey =>
+        chain is [_] or [{ Key: "epoch" or "protocol" or "constants" }, { Key: not "leaders" }];
 
     private string PathInWords
     {
@@ -118,7 +120,7 @@ internal sealed class InputPath(Field[] chain)
     }
 
     private string?[] ShortNames =>
-        IsScripted ? [] : [UsesOwnKey || IsRule ? Field.Key : Field.Alias, Field.Range?.Name];
+        IsInScriptedUpgrade ? [] : [IsNamedByLastKey || IsConsensusRule ? Field.Key : Field.Alias, Field.Range?.Name];
 
     /// <summary>The input with exactly this path or short name; null if there is none.</summary>
     public static InputPath? FindByName(string name) => InputList.FindByName(name);
@@ -137,17 +139,17 @@ internal sealed class InputPath(Field[] chain)
         if (Field == EpochFormat.TargetViewTime) return GoDuration.FormatFlag(set.Epoch.TargetView);
         YamlNode? editedFault = set.InjectedFaults is { } faults ? Entry?.ValueIn(faults.Keys) : null;
         YamlNode? value = editedFault ?? ValueIn(Overrides.Merged(set.Inherited, set.Written!.Keys));
-        return value is null ? null : InputNumber.Of(value)?.Text ?? FlowText.Inner(value);
+        return value is null ? null : InputNumber.Of(value)?.Text ?? FlowText.FormatWithBraces(value);
     }
 
     /// <summary>Applies a function to every duration in a value, range or distribution.</summary>
-    public static YamlNode Scaled(YamlNode node, Func<SimDuration, SimDuration> scale) => node switch
+    public static YamlNode WithDurationsScaled(YamlNode node, Func<SimDuration, SimDuration> scale) => node switch
     {
-        YamlList list => list with { Items = [.. list.Items.Select(item => Scaled(item, scale))] },
+        YamlList list => list with { Items = [.. list.Items.Select(item => WithDurationsScaled(item, scale))] },
         YamlMapping mapping => mapping with
         {
             Entries = [.. mapping.Entries.Select(entry => entry.Key.Text is "sigma" ? entry
-                : entry with { Value = Scaled(entry.Value, scale) })],
+                : entry with { Value = WithDurationsScaled(entry.Value, scale) })],
         },
         _ => Yaml.At(node.At, ScaledRange(RestoreFormat.Ages.Read(node), scale))!,
     };
@@ -161,10 +163,10 @@ internal sealed class InputPath(Field[] chain)
         if ((Entry, other.Entry) is ({ } ownKey, { } otherKey)) return ownKey.Overlaps(otherKey);
         if (IsEpochTarget(this) && IsEpochTarget(other)) return true;
         (InputPath outer, InputPath inner) = Path.Length <= other.Path.Length ? (this, other) : (other, this);
-        return outer.Contains(inner) && (outer.Depth == inner.Depth || !inner.IsRule);
+        return outer.Contains(inner) && (outer.Depth == inner.Depth || !inner.IsConsensusRule);
 
-        static bool IsEpochTarget(InputPath inputPath) =>
-            inputPath.Path is "epoch.target-view-time" or "epoch.target-duration";
+        static bool IsEpochTarget(InputPath input) =>
+            input.Path is "epoch.target-view-time" or "epoch.target-duration";
     }
 
     /// <summary>The value that a layer writes; null for none.</summary>
@@ -175,7 +177,7 @@ internal sealed class InputPath(Field[] chain)
     /// The value that a layer writes for this input, or the word that it writes instead of an enclosing section. A rule
     /// has only its own value, since a penalty does not conflict with a leader rule that ignores it.
     /// </summary>
-    public YamlNode? FixedIn(YamlMapping keys) => IsRule ? WrittenIn(keys) : Descend(keys, _ => null).Node;
+    public YamlNode? FixedIn(YamlMapping keys) => IsConsensusRule ? WrittenIn(keys) : Descend(keys, _ => null).Node;
 
     /// <summary>The effective value: <c>none</c> if its section is off, and null without a declared default.</summary>
     public YamlNode? ValueIn(YamlMapping keys)
@@ -198,37 +200,37 @@ internal sealed class InputPath(Field[] chain)
 
     /// <summary>Whether a value turns the enclosing section off: <c>none</c>, if it is one of the stops.</summary>
     public bool TurnsOff(YamlNode? value) => value is YamlScalar word && Suggestions.IsSame(word.Text, Field.None)
-        && Field.Default is not Field.None && Field.Stops?.Contains(Field.None) is true;
+        && Field.Default is not Field.None && Field.SliderStops?.Contains(Field.None) is true;
 
     /// <summary>A layer with this input's value; null removes it.</summary>
     public YamlMapping Put(YamlMapping keys, YamlNode? value)
     {
-        if (IsRule && value is YamlScalar word) return RulesFormat.Put(keys, Field.Key, word);
+        if (IsConsensusRule && value is YamlScalar word) return RulesFormat.WithRuleSetting(keys, Field.Key, word);
         Field[] target = TurnsOff(value) ? chain[..^1] : chain;
-        return WithoutOtherSize(keys, value).Put(value, [.. target.Select(field => field.Key)]);
+        return WithoutCountOrShareCounterpart(keys, value).Put(value, [.. target.Select(field => field.Key)]);
     }
 
     /// <summary>A scenario or model variant with this input's value; null removes it.</summary>
     public YamlMapping PutInScenario(YamlMapping keys, YamlNode? value)
     {
-        if (Count is not null) return keys.Put(value, ScenarioPath.Split('.'));
-        if (!IsParameter) return Put(keys, value);
+        if (NodeCountKey is not null) return keys.Put(value, ScenarioPath.Split('.'));
+        if (!IsConsensusParameter) return Put(keys, value);
         string section = ModelFormat.Parameters.Key;
         return keys.With(section, Put(keys.Find(section) as YamlMapping ?? new(value?.At ?? keys.At, []), value));
     }
 
     private static string? DeclaredRefusal(Field key) => key.SharedBecause is { } why
         ? $"it cannot differ between sets, as {why}; write a scenario for each value"
-        : key.OnlyInSets;
+        : key.SweepRefusalAdvice;
 
     private static object ScaledRange((SimDuration From, SimDuration To) range, Func<SimDuration, SimDuration> scale) =>
         range.From == range.To ? scale(range.To)
-            : Scalars.Short($"{GoDuration.Format(scale(range.From))}..{GoDuration.Format(scale(range.To))}");
+            : Scalars.DropZeroUnits($"{GoDuration.Format(scale(range.From))}..{GoDuration.Format(scale(range.To))}");
 
     /// <summary>A selector's share replaces its count, and the reverse.</summary>
-    private YamlMapping WithoutOtherSize(YamlMapping keys, YamlNode? value) =>
+    private YamlMapping WithoutCountOrShareCounterpart(YamlMapping keys, YamlNode? value) =>
         Entry is null || value is not { IsNull: false } ? keys
-            : keys with { Entries = [.. keys.Entries.Where(entry => !Entry.IsOtherSize(entry.Key.Text))] };
+            : keys with { Entries = [.. keys.Entries.Where(entry => !Entry.IsCountOrShareCounterpart(entry.Key.Text))] };
 
     private YamlNode? EntryValueIn(YamlMapping keys) => Entry?.ValueIn(keys)
         ?? (Entry is { IsFault: false, Leaf.Default: { } defaultText } ? Yaml.Word(defaultText) : null);
@@ -238,11 +240,11 @@ internal sealed class InputPath(Field[] chain)
         if (Field.Rows is { } rows) return $"it is a table; name one of its rows, as in {Path}.{rows.Example}";
         if (Field.Shape.Forms.Any(form => form.Fields.Count == 0)) return null;
         // The example prefers a share, which is what users most often vary.
-        InputPath? part = Parts.FirstOrDefault(
-            inputPath => inputPath.Path.EndsWith($"{Field.Key}.share", StringComparison.Ordinal));
-        part ??= Parts.FirstOrDefault();
+        InputPath? part = VariableParts.FirstOrDefault(
+            input => input.Path.EndsWith($"{Field.Key}.share", StringComparison.Ordinal));
+        part ??= VariableParts.FirstOrDefault();
         if (part is not null) return $"it is a section; name one of its keys, such as {part.Path}";
-        if ((EntryKeys.FirstOrDefault(key => key.IsSize) ?? EntryKeys.FirstOrDefault()) is { } inner)
+        if ((EntryKeys.FirstOrDefault(key => key.IsSelectorSize) ?? EntryKeys.FirstOrDefault()) is { } inner)
             return $"it is a list or section; name a key such as {inner.Path}, or write one of 'sets' for each value";
         return "it is a list or table; write one of 'sets' for each value";
     }
@@ -254,7 +256,7 @@ internal sealed class InputPath(Field[] chain)
     {
         foreach (Field field in chain)
         {
-            node = (node as YamlMapping)?.Find(field.Key) is { SaysNothing: false } yaml ? yaml : whenMissing(field);
+            node = (node as YamlMapping)?.Find(field.Key) is { IsEmpty: false } yaml ? yaml : whenMissing(field);
             if (field == Field || node is not YamlScalar word) continue;
             bool turnsSectionOn = field.OnWord is { } onWord && Suggestions.IsSame(word.Text, onWord);
             if (!turnsSectionOn) return (node, false);

@@ -19,7 +19,7 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
     ];
 
     /// <summary>A layer's changes, each with its value.</summary>
-    public static IEnumerable<(EntryKey Key, YamlNode Value)> In(YamlMapping layer) =>
+    public static IEnumerable<(EntryKey Key, YamlNode Value)> EditsIn(YamlMapping layer) =>
         OverrideLayer.EntryEdits(layer).Entries.Select(
             edit => (InputList.FindByName(edit.Key.Text)!.Entry!, edit.Value));
 
@@ -27,35 +27,36 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
     public static bool SelectsNobody(YamlNode? selector) => selector is YamlMapping keys
         && (keys.Find("count") ?? keys.Find("share")) is { } size && SweepFactors.NumberOf(size) == 0;
 
-    public bool Change(Field root) => LayersInOrder.SelectMany(In).Any(edit => edit.Key.Root == root);
+    public bool ChangesList(Field root) => LayersInOrder.SelectMany(EditsIn).Any(edit => edit.Key.Root == root);
 
     /// <summary>A top-level list of the set or else of the scenario, with all changes; null if neither has it.
     /// </summary>
-    public YamlNode? Find(Field list, WrittenScenario scenario) =>
-        Find(new InputPath([list]), scenario.Source ?? Yaml.Mapping());
+    public YamlNode? EditedList(Field list, WrittenScenario scenario) =>
+        EditedList(new InputPath([list]), scenario.Source ?? Yaml.Mapping());
 
     /// <summary>The changed lists inside sections, whole, as the keys of a set.</summary>
     /// <param name="inherited">The keys of all layers but the set.</param>
-    public YamlMapping InSections(YamlMapping inherited) => LayersInOrder.SelectMany(In).Select(edit => edit.Key.List)
+    public YamlMapping EditedListsInSections(YamlMapping inherited) => LayersInOrder.SelectMany(EditsIn)
+        .Select(edit => edit.Key.List)
         .Where(list => list.Depth > 1).DistinctBy(list => list.Path)
-        .Aggregate(Yaml.Mapping(), (all, list) => list.Put(all, Find(list, inherited)));
+        .Aggregate(Yaml.Mapping(), (lists, list) => list.Put(lists, EditedList(list, inherited)));
 
-    private YamlNode? Find(InputPath list, YamlMapping inherited)
+    private YamlNode? EditedList(InputPath list, YamlMapping inherited)
     {
-        bool IsIn(YamlMapping layer) => list.WrittenIn(layer) is { IsNull: false };
+        bool WritesList(YamlMapping layer) => list.WrittenIn(layer) is { IsNull: false };
         (YamlMapping keys, string owner) =
-            IsIn(SetLayer) ? (SetLayer, $"set '{set!.Series ?? set.Name}'") : (inherited, "the scenario");
-        int lastLayerWithList = Array.FindLastIndex(LayersInOrder, IsIn);
+            WritesList(SetLayer) ? (SetLayer, $"set '{set!.Series ?? set.Name}'") : (inherited, "the scenario");
+        int lastLayerWithList = Array.FindLastIndex(LayersInOrder, WritesList);
         Edit[] edits =
         [
             .. from layer in LayersInOrder.Skip(lastLayerWithList)
-               from edit in In(layer)
+               from edit in EditsIn(layer)
                where edit.Key.List.Path == list.Path
-               select new Edit(edit.Key, edit.Value, edit.Key.PlacesIn(keys, edit.Value.At, owner)),
+               select new Edit(edit.Key, edit.Value, edit.Key.EntryIndexesIn(keys, edit.Value.At, owner)),
         ];
         RejectTwoPaths(edits);
-        YamlMapping edited = edits.Aggregate(list.Put(Yaml.Mapping(), list.WrittenIn(keys)), Applied);
-        return list.WrittenIn(WithoutEmpty(edited, edits));
+        YamlMapping edited = edits.Aggregate(list.Put(Yaml.Mapping(), list.WrittenIn(keys)), Apply);
+        return list.WrittenIn(WithoutEntriesThatSelectNobody(edited, edits));
     }
 
     /// <summary>
@@ -66,7 +67,7 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
     {
         foreach ((int index, Edit edit) in edits.Index())
         {
-            if (edits.Take(index).FirstOrDefault(edit.Hides) is { } earlier)
+            if (edits.Take(index).FirstOrDefault(edit.ConflictsWith) is { } earlier)
                 throw edit.Value.At.Error(
                     $"'{earlier.Key.Path}' and '{edit.Key.Path}' set the same value; address it in one way");
         }
@@ -75,9 +76,9 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
     /// <summary>
     /// Applies an edit. If it changes a node group's definition, all copies of that definition change too.
     /// </summary>
-    private static YamlMapping Applied(YamlMapping keys, Edit edit)
+    private static YamlMapping Apply(YamlMapping keys, Edit edit)
     {
-        YamlMapping edited = edit.Key.Put(keys, edit.Value, edit.Places);
+        YamlMapping edited = edit.Key.Put(keys, edit.Value, edit.EntryIndexes);
         YamlMapping? before = edit.EnclosingSectionIn(keys);
         bool definesGroup = before is { Entries.Count: > 1 } && SelectorFormat.Group.IsSetIn(before);
         if (!definesGroup || edit.Key.Leaf == SelectorFormat.Group) return edited;
@@ -87,21 +88,22 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
     }
 
     /// <summary>Leaves out the entries that now select no node.</summary>
-    private static YamlMapping WithoutEmpty(YamlMapping keys, Edit[] edits)
+    private static YamlMapping WithoutEntriesThatSelectNobody(YamlMapping keys, Edit[] edits)
     {
-        HashSet<object?> empty = new(ReferenceEqualityComparer.Instance);
+        HashSet<object?> emptyEntries = new(ReferenceEqualityComparer.Instance);
         foreach (Edit edit in edits)
         {
-            int selector = Array.FindLastIndex(edit.Key.Steps, step => step.IsSelector);
+            int selectorDepth = Array.FindLastIndex(edit.Key.Steps, step => step.IsSelector);
             YamlMapping?[] sections = edit.SectionsIn(keys);
-            if (selector < 0 || !SelectsNobody(sections[selector])) continue;
-            if (SelectorFormat.Group.IsSetIn(sections[selector]))
+            if (selectorDepth < 0 || !SelectsNobody(sections[selectorDepth])) continue;
+            if (SelectorFormat.Group.IsSetIn(sections[selectorDepth]))
                 throw edit.Value.At.Error("a group needs at least one node; write a set without its steps instead");
-            int entryDepth = Array.FindLastIndex(edit.Places[..selector], place => place is not null);
-            empty.Add(sections[entryDepth]);
+            int entryDepth = Array.FindLastIndex(edit.EntryIndexes[..selectorDepth], place => place is not null);
+            emptyEntries.Add(sections[entryDepth]);
         }
 
-        return empty.Count == 0 ? keys : (YamlMapping)Rewritten(keys, node => empty.Contains(node) ? null : node)!;
+        return emptyEntries.Count == 0 ? keys
+            : (YamlMapping)Rewritten(keys, node => emptyEntries.Contains(node) ? null : node)!;
     }
 
     /// <param name="change">Replaces a node; null removes it from its list.</param>
@@ -116,20 +118,20 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
         var other => other,
     };
 
-    /// <param name="Places">For each step of the key, the index of its list entry; null where the step has no
+    /// <param name="EntryIndexes">For each step of the key, the index of its list entry; null where the step has no
     /// list.</param>
-    private sealed record Edit(EntryKey Key, YamlNode Value, int?[] Places)
+    private sealed record Edit(EntryKey Key, YamlNode Value, int?[] EntryIndexes)
     {
         /// <summary>Whether both set one value by other addresses, or one replaces a list that the other addresses.
         /// </summary>
-        public bool Hides(Edit other)
+        public bool ConflictsWith(Edit other)
         {
-            bool picksSameEntries = Key.HasKeysOf(other.Key) && Places.Zip(other.Places)
+            bool picksSameEntries = Key.HasSameKeysAs(other.Key) && EntryIndexes.Zip(other.EntryIndexes)
                 .All(pair => pair.First is null || pair.Second is null || pair.First == pair.Second);
             return picksSameEntries && (!Key.Overlaps(other.Key) || ListCount != other.ListCount);
         }
 
-        private int ListCount => Places.Count(place => place is not null);
+        private int ListCount => EntryIndexes.Count(place => place is not null);
 
         /// <summary>The section or entry that holds the edited key.</summary>
         public YamlMapping? EnclosingSectionIn(YamlMapping keys) => SectionsIn(keys)[^2];
@@ -137,11 +139,11 @@ internal sealed class ListEdits(WrittenSet? set, IReadOnlyList<ModelVariant> var
         /// <summary>The section or entry to which each step leads.</summary>
         public YamlMapping?[] SectionsIn(YamlMapping? keys)
         {
-            var sections = new YamlMapping?[Places.Length];
+            var sections = new YamlMapping?[EntryIndexes.Length];
             for (int i = 0; i < sections.Length; i++)
             {
                 EntryStep step = Key.Steps[i];
-                YamlNode? inner = Places[i] is { } place ? step.ItemsIn(keys)[place] : keys?.Find(step.Field.Key);
+                YamlNode? inner = EntryIndexes[i] is { } place ? step.ItemsIn(keys)[place] : keys?.Find(step.Field.Key);
                 sections[i] = keys = inner as YamlMapping;
             }
 

@@ -16,14 +16,14 @@ internal static class OverrideLayer
 
     public static readonly Field<WrittenState> State = new("state", Applies.Always, StateFormat.Shape,
         "Replaces the scenario's 'state'. A set takes values only, not a snapshot file.")
-    { OnlyInSets = "the keys of 'state' describe one moment together; write one of 'sets' for each state" };
+    { SweepRefusalAdvice = "the keys of 'state' describe one moment together; write one of 'sets' for each state" };
 
     public static readonly Field<YamlNode> Outages = new("outages", Applies.Always,
         new UnreadShape(new EitherShape<string>("'none', 'ordinary', or a mapping with 'of', 'every' and 'for'",
             scalar: Scalars.OneOf("'none' or 'ordinary'", [Field.None, "ordinary"]),
             list: null,
             mapping: new MappedShape<WrittenOutage, string>(OutageFormat.Section, (outage, _) => outage.Written)
-            { Replaces = HasAllOutageKeys })),
+            { ReplacesLowerLayer = HasAllOutageKeys })),
         "Overrides the scenario's 'outages'; none removes them.");
 
     public static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults", Applies.Always,
@@ -40,24 +40,24 @@ internal static class OverrideLayer
     /// <summary>The top-level inputs, as a set has them. All others lie inside these.</summary>
     public static readonly IReadOnlyList<Field> Inputs =
     [
-        ModelFormat.Epoch, ModelFormat.Protocol, .. ParameterFormat.Written, .. CountKey.Fields, StudyFormat.InSet,
-        ModelFormat.Pipeline, ModelFormat.Processing, .. Environment, State, Upgrade, SetConfigFormat.InSet,
+        ModelFormat.Epoch, ModelFormat.Protocol, .. ParameterFormat.AllFields, .. CountKey.Fields, StudyFormat.InSet,
+        ModelFormat.Pipeline, ModelFormat.Processing, .. Environment, State, Upgrade, SetConfigFormat.SetKey,
     ];
 
     /// <summary>The lists that a layer removes with <c>none</c>, as with <c>[]</c>.</summary>
-    public static IReadOnlyList<string> Removable => [Faults.Key, Liars.Key];
+    public static IReadOnlyList<string> RemovableLists => [Faults.Key, Liars.Key];
 
-    private static string Parameters => ModelFormat.Parameters.Key;
+    private static string ParametersKey => ModelFormat.Parameters.Key;
 
-    private static string Nodes => ModelFormat.Nodes.Key;
+    private static string NodesKey => ModelFormat.Nodes.Key;
 
     /// <summary>Whether a layer cannot override the keys inside a top-level input one by one.</summary>
-    public static bool IsReplacedWhole(Field root) => root.OnlyInSets is not null;
+    public static bool IsReplacedWhole(Field root) => root.SweepRefusalAdvice is not null;
 
     /// <summary>The key of a scenario under which a top-level input is written.</summary>
-    public static Field HomeOf(Field root)
+    public static Field ScenarioKeyOf(Field root)
     {
-        if (ParameterFormat.Written.Contains(root)) return ModelFormat.Parameters;
+        if (ParameterFormat.AllFields.Contains(root)) return ModelFormat.Parameters;
         return CountKey.Fields.Contains(root) ? ModelFormat.Nodes : root;
     }
 
@@ -73,29 +73,31 @@ internal static class OverrideLayer
     {
         // An empty list of faults or liars is kept, as it removes the scenario's.
         IEnumerable<YamlEntry> environment = new SectionReader(keys).Only(Environment).Entries.Where(entry =>
-            entry.Key.Text is "faults" or "liars" ? !entry.Value.IsNull : !entry.Value.SaysNothing);
+            entry.Key.Text is "faults" or "liars" ? !entry.Value.IsNull : !entry.Value.IsEmpty);
         return keys with { Entries = [.. environment, .. EntryEdits(keys).Entries] };
     }
 
     /// <summary>A scenario whose sets, conditions and assumptions have each value in its place.</summary>
-    public static YamlMapping NestedIn(YamlMapping scenario)
+    public static YamlMapping WithOverridesNested(YamlMapping scenario)
     {
-        YamlMapping nested = MapNamedEntries(scenario, "sets", OfSet);
-        nested = MapNamedEntries(nested, "conditions", OfVariant);
-        return MapNamedEntries(nested, "assumed", assumption => MapNamedEntries(assumption, "instead", OfVariant));
+        YamlMapping nested = MapNamedEntries(scenario, "sets", NestSetOverrides);
+        nested = MapNamedEntries(nested, "conditions", NestVariantOverrides);
+        return MapNamedEntries(nested, "assumed",
+            assumption => MapNamedEntries(assumption, "instead", NestVariantOverrides));
     }
 
     /// <summary>A set with each value in its place. Unknown keys stay, for the reader to report.</summary>
     /// <exception cref="ScenarioException">An input has two values.</exception>
-    public static YamlMapping OfSet(YamlMapping written)
+    public static YamlMapping NestSetOverrides(YamlMapping written)
     {
-        YamlMapping flat = Flattened(written, Parameters, prefix: "");
-        flat = Flattened(flat, Nodes, prefix: $"{Nodes}.");
+        YamlMapping flat = Flattened(written, ParametersKey, prefix: "");
+        flat = Flattened(flat, NodesKey, prefix: $"{NodesKey}.");
         return Relocated(flat, SetFormat.Section, isSet: true);
     }
 
     /// <summary>A condition, or an alternative to an assumption, with each value in its place.</summary>
-    public static YamlMapping OfVariant(YamlMapping written) => Relocated(written, VariantFormat.Section, isSet: false);
+    public static YamlMapping NestVariantOverrides(YamlMapping written) =>
+        Relocated(written, VariantFormat.Section, isSet: false);
 
     private static bool HasAllOutageKeys(YamlNode node) =>
         (node as YamlMapping)?.Entries.Count == OutageFormat.Section.Fields.Count;
@@ -125,19 +127,19 @@ internal static class OverrideLayer
     /// <summary>Moves each key that names an input, but is no field of the section, to that input's path.</summary>
     private static YamlMapping Relocated(YamlMapping written, YamlShape section, bool isSet)
     {
-        List<(YamlEntry Entry, InputPath Input)> named = [];
+        List<(YamlEntry Entry, InputPath Input)> misplaced = [];
         foreach (YamlEntry entry in written.Entries)
         {
             string key = entry.Key.Text;
-            if (entry.Value is YamlScalar { Text: Field.None } && Removable.Contains(key))
+            if (entry.Value is YamlScalar { Text: Field.None } && RemovableLists.Contains(key))
                 written = written.With(key, new YamlList(entry.Value.At, []));
             if (section.Fields.Any(field => field.Key == key)) continue;
-            if (InputList.FindByName(key) is { } input && input.Root != State) named.Add((entry, input));
+            if (InputList.FindByName(key) is { } input && input.Root != State) misplaced.Add((entry, input));
         }
 
-        if (named is []) return written;
-        YamlMapping keys = written with { Entries = [.. written.Entries.Except(named.Select(pair => pair.Entry))] };
-        foreach ((YamlEntry entry, InputPath input) in named.OrderBy(pair => pair.Input.Depth))
+        if (misplaced is []) return written;
+        YamlMapping keys = written with { Entries = [.. written.Entries.Except(misplaced.Select(pair => pair.Entry))] };
+        foreach ((YamlEntry entry, InputPath input) in misplaced.OrderBy(pair => pair.Input.Depth))
         {
             if (input.FixedIn(isSet ? keys : Overrides.WithSetNames(keys)) is { IsNull: false } other)
                 throw entry.Key.At.Error(FormattableString.Invariant(

@@ -15,56 +15,57 @@ internal static class Overrides
 
     /// <summary>The inputs that a profile, scenario or variant writes, as the keys of a set.</summary>
     public static YamlMapping AsSet(YamlMapping keys) => new SectionReader(WithSetNames(keys))
-        .Only([.. OverrideLayer.Inputs.Except([.. CountKey.Fields, OverrideLayer.State, SetConfigFormat.InSet])])
+        .Only([.. OverrideLayer.Inputs.Except([.. CountKey.Fields, OverrideLayer.State, SetConfigFormat.SetKey])])
         .With(OverrideLayer.EntryEdits(keys));
 
     /// <summary>The keys of a scenario or variant, with its parameters and node counts also where a set has them.
     /// </summary>
     public static YamlMapping WithSetNames(YamlMapping keys) => CountKey.All
-        .Aggregate(keys, (all, count) => all.With(count.Key, count.UnderNodes(keys)))
+        .Aggregate(keys, (merged, count) => merged.With(count.Key, count.UnderNodes(keys)))
         .With(Flags.Expand(keys.Find(ModelFormat.Parameters.Key) as YamlMapping ?? Yaml.Mapping()));
 
     /// <summary>A set with the values of the variants that take precedence over it.</summary>
-    public static WrittenSet Under(WrittenSet set, params IEnumerable<ModelVariant> variants) => variants
+    public static WrittenSet OverriddenByVariants(WrittenSet set, params IEnumerable<ModelVariant> variants) => variants
         .Where(variant => variant.OverridesSets)
-        .Aggregate(set, (writtenSet, variant) => writtenSet.Overridden(CommonSections(variant.Keys, writtenSet.Keys)));
+        .Aggregate(set, (writtenSet,
+            variant) => writtenSet.OverriddenBy(CommonSections(variant.Keys, writtenSet.Keys)));
 
     /// <summary>The <c>upgrade-study</c> that a set runs under some variants.</summary>
-    public static YamlNode Study(
-        WrittenScenario written, WrittenSet set, params IReadOnlyList<ModelVariant> variants) =>
-        Layers.Merged(StudyFormat.Key.Shape, written.At,
+    public static YamlNode MergedStudy(
+        WrittenScenario scenario, WrittenSet set, params IReadOnlyList<ModelVariant> variants) =>
+        Layers.Merge(StudyFormat.Key.Shape, scenario.At,
         [
-            written.Source!.Find(StudyFormat.Key.Key), .. variants.Select(variant => variant.Study),
-            Under(set, variants.Select(variant => WithImplied(written, variant))).Study,
+            scenario.Source!.Find(StudyFormat.Key.Key), .. variants.Select(variant => variant.Study),
+            OverriddenByVariants(set, variants.Select(variant => WithImpliedZeroShare(scenario, variant))).Study,
         ]);
 
     /// <summary>
     /// Adds <c>chunks-affected: 0%</c> to a variant that introduces rules, switches or flags, which imply that default,
     /// unless the variant or scenario writes the key.
     /// </summary>
-    public static ModelVariant WithImplied(WrittenScenario written, ModelVariant variant)
+    public static ModelVariant WithImpliedZeroShare(WrittenScenario scenario, ModelVariant variant)
     {
         InputPath chunks = InputList.FindByName("chunks-affected")!;
         InputPath change = InputList.FindByName("upgrade-study.change")!;
         InputPath rules = InputList.FindByName("upgrade-study.change.rules")!;
         bool ImpliesZero(YamlMapping keys) => rules.WrittenIn(keys) is YamlMapping { Entries.Count: > 0 }
             || ReleaseCosts.SwitchKeys.Any(key => key.IsSetIn(change.WrittenIn(keys)));
-        bool OmitsShare(YamlMapping keys) => chunks.WrittenIn(keys) is not { SaysNothing: false };
+        bool OmitsShare(YamlMapping keys) => chunks.WrittenIn(keys) is not { IsEmpty: false };
         bool HasUsualDefault(YamlMapping keys) => OmitsShare(keys) && !ImpliesZero(keys);
 
         bool changesDefault = ImpliesZero(variant.Keys) && OmitsShare(variant.Keys)
-            && HasUsualDefault(written.Source!) && written.Sets.Any(set => HasUsualDefault(set.Sections));
+            && HasUsualDefault(scenario.Source!) && scenario.Sets.Any(set => HasUsualDefault(set.Sections));
         if (!changesDefault) return variant;
         return variant with { Study = chunks.Put(variant.Keys, Yaml.Word("0%")).Find(StudyFormat.Key.Key) };
     }
 
     /// <summary>The sets that replace a value of a variant with their own.</summary>
     /// <param name="scenario">The scenario's keys if they also take precedence, as over a profile's variant.</param>
-    public static CancelledOverride[] Cancelled(
+    public static CancelledOverride[] FindCancelled(
         string name, ModelVariant variant, IReadOnlyList<WrittenSet> sets, YamlMapping? scenario)
     {
         if (variant.OverridesSets) return [];
-        CancelledOverride[] all =
+        CancelledOverride[] bySet =
         [
             .. from set in sets
                let keys = ReplacedKeys(set.Keys).Union(ReplacedEdits(variant, set))
@@ -74,20 +75,20 @@ internal static class Overrides
         ];
         // If all sets replace the same keys of a profile's variant, it is as if the scenario did, so nothing is
         // reported.
-        bool isSameInAllSets = all.Length == sets.Count && all.All(cancelled => cancelled.Keys == all[0].Keys);
-        return scenario is not null && isSameInAllSets ? [] : all;
+        bool isSameInAllSets = bySet.Length == sets.Count && bySet.All(cancelled => cancelled.Keys == bySet[0].Keys);
+        return scenario is not null && isSameInAllSets ? [] : bySet;
 
         IEnumerable<string> ReplacedKeys(YamlMapping upper) =>
-            CommonSections(variant.Keys, upper) is { Entries.Count: > 0 } wanted
-                ? DifferingPaths(wanted, Merged(wanted, upper), path: "")
+            CommonSections(variant.Keys, upper) is { Entries.Count: > 0 } variantValues
+                ? DifferingPaths(variantValues, Merged(variantValues, upper), path: "")
                 : [];
     }
 
     /// <summary>A variant's changes to entries that the set replaces, or changes under another path.</summary>
     private static IEnumerable<string> ReplacedEdits(ModelVariant variant, WrittenSet set) =>
-        from edit in ListEdits.In(variant.Model)
+        from edit in ListEdits.EditsIn(variant.Model)
         where edit.Key.List.WrittenIn(set.Sections) is not null
-            || ListEdits.In(set.Environment)
+            || ListEdits.EditsIn(set.Environment)
                 .Any(entry => entry.Key.Path != edit.Key.Path && entry.Key.Overlaps(edit.Key))
         select edit.Key.Path;
 
@@ -96,18 +97,19 @@ internal static class Overrides
         keys with { Entries = [.. WithSetNames(keys).Entries.Where(entry => set.Find(entry.Key.Text) is not null)] };
 
     /// <summary>The dotted paths of a variant's values that differ after merging.</summary>
-    private static IEnumerable<string> DifferingPaths(YamlNode wanted, YamlNode? found, string path)
+    private static IEnumerable<string> DifferingPaths(YamlNode variantValues, YamlNode? found, string path)
     {
-        if (wanted is YamlMapping keys && found is YamlMapping merged)
+        if (variantValues is YamlMapping keys && found is YamlMapping merged)
         {
             return keys.Entries.SelectMany(entry =>
                 DifferingPaths(entry.Value, merged.Find(entry.Key.Text), $"{path}.{entry.Key.Text}"));
         }
 
-        bool isKept = wanted.IsNull || (found is not null && ValueOf(wanted).Equals(ValueOf(found)));
+        bool isKept = variantValues.IsNull || (found is not null && ValueOf(variantValues).Equals(ValueOf(found)));
         return isKept ? [] : [path[1..]];
     }
 
     /// <summary>A value without its spelling, so that <c>60s</c> equals <c>1m</c>.</summary>
-    private static object ValueOf(YamlNode node) => (object?)SweepFactors.NumberOf(node) ?? FlowText.Inner(node);
+    private static object ValueOf(YamlNode node) =>
+        (object?)SweepFactors.NumberOf(node) ?? FlowText.FormatWithBraces(node);
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
 {
     /// <summary>How many rows of titles and notes may precede the header.</summary>
-    public const int MaxTitles = 30;
+    public const int MaxTitleRows = 30;
 
     /// <summary>The unit of each heading, if the table lists them apart; otherwise empty.</summary>
     public Line Units { get; init; } = [];
@@ -19,27 +19,27 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
     public IReadOnlyList<int>? Columns { get; init; }
 
     /// <summary>The empty row or column that precedes the first set; null for none.</summary>
-    public (SourcePosition At, string Name)? Gap { get; init; }
+    public (SourcePosition At, string Name)? EmptyLineBeforeSets { get; init; }
 
     /// <summary>Warnings that the table may mean something else.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>The word in messages for what an input occupies in the file: "row" or "column".</summary>
-    public string OfInput => Columns is null ? "column" : "row";
+    public string InputLineWord => Columns is null ? "column" : "row";
 
     /// <summary>The word in messages for what a set occupies in the file: "row" or "column".</summary>
-    public string OfSet => Columns is null ? "row" : "column";
+    public string SetLineWord => Columns is null ? "row" : "column";
 
     /// <summary>Finds the header and the layout of a table. A header of inputs means a set per row.</summary>
     /// <exception cref="ScenarioException">A cell has no place in the layout.</exception>
     public static SetGrid Of(TableText table)
     {
-        int headerRow = table.Rows.Take(MaxTitles).Index()
+        int headerRow = table.Rows.Take(MaxTitleRows).Index()
             .MaxBy(row => RankAsHeader(row.Item)).Index;
         var inColumns = SetsInColumns.Find(table);
-        if (inColumns is null) return InRows(table, headerRow);
-        if (!IsHeader(table, headerRow)) return inColumns.Grid();
-        SetGrid grid = InRows(table, headerRow);
+        if (inColumns is null) return ReadSetsInRows(table, headerRow);
+        if (!IsHeader(table, headerRow)) return inColumns.ToGrid();
+        SetGrid grid = ReadSetsInRows(table, headerRow);
         return grid with { Notes = [.. grid.Notes, .. grid.AmbiguityNote()] };
     }
 
@@ -62,30 +62,30 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
     public static bool IsRemark(YamlScalar first, Line above) => first.At.Line > above[^1].At.Line + 1
         && (first.Text.Split(' ').Length > 3 || first.Text.Contains(": "));
 
-    public static bool IsEmpty(YamlScalar cell) => Keyboard.Typed(cell.Text) is "" or "-";
+    public static bool IsEmpty(YamlScalar cell) => Keyboard.Normalize(cell.Text) is "" or "-";
 
     /// <summary>The row and the column of a set's cell in the file, for messages.</summary>
-    public string Where(int set, int place)
+    public string DescribeCell(int set, int headingIndex)
     {
-        int line = Sets[set][place].At.Line;
-        string heading = Headings.ElementAtOrDefault(place)?.Text ?? "";
-        if (Columns is not null) return Invariant($"row {line} ('{heading}'), {ColumnOf(set)}");
-        return Invariant($"row {line}, column ") + (heading is "" ? Invariant($"{place + 1}") : $"'{heading}'");
+        int line = Sets[set][headingIndex].At.Line;
+        string heading = Headings.ElementAtOrDefault(headingIndex)?.Text ?? "";
+        if (Columns is not null) return Invariant($"row {line} ('{heading}'), {DescribeColumn(set)}");
+        return Invariant($"row {line}, column ") + (heading is "" ? Invariant($"{headingIndex + 1}") : $"'{heading}'");
     }
 
     /// <summary>A set's column by its heading, or else by its number.</summary>
-    public string ColumnOf(int set) => Headings[0].Text is SetColumn.OfNames && Sets[set][0].Text is not ""
+    public string DescribeColumn(int set) => Headings[0].Text is SetColumn.NameKey && Sets[set][0].Text is not ""
         ? $"column '{Sets[set][0].Text}'"
         : Invariant($"column {Columns![set]}");
 
     /// <summary>The header has the most known headings. In a tie, a title such as "## Timeouts" loses.</summary>
     private static (int Known, bool IsNoComment) RankAsHeader(Line row)
     {
-        int known = row.Count(cell => SetColumn.Find(cell) is not null);
-        return (known, known > 0 && !IsComment(row));
+        int knownHeadings = row.Count(cell => SetColumn.Find(cell) is not null);
+        return (knownHeadings, knownHeadings > 0 && !IsComment(row));
     }
 
-    private static SetGrid InRows(TableText table, int headerRow)
+    private static SetGrid ReadSetsInRows(TableText table, int headerRow)
     {
         Line header = table.Rows[headerRow];
         int[] rows = [.. Enumerable.Range(headerRow + 1, table.Rows.Count - headerRow - 1)
@@ -99,7 +99,7 @@ internal sealed record SetGrid(Line Headings, IReadOnlyList<Line> Sets)
         {
             Units = hasUnits ? sets[0] : [],
             Notes = notes,
-            Gap = gaps is [var at, ..] ? (at, Invariant($"row {at.Line}")) : null,
+            EmptyLineBeforeSets = gaps is [var position, ..] ? (position, Invariant($"row {position.Line}")) : null,
         };
     }
 

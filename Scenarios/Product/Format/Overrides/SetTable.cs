@@ -26,10 +26,10 @@ internal sealed class SetTable
         columns = [.. ReadHeadings().Select(WithUnit)];
         SourcePosition header = grid.Headings[0].At;
         if (grid.Sets is []) throw header.Error("the table has no set; write one in each row below this header");
-        if (grid.Sets.Count > SetFormat.Max)
+        if (grid.Sets.Count > SetFormat.MaxSets)
             throw header.Error(FormattableString.Invariant(
-                $"the table has {grid.Sets.Count} sets; at most {SetFormat.Max} are allowed"));
-        decimalSign = TableText.SignIn(grid.Sets.SelectMany(set =>
+                $"the table has {grid.Sets.Count} sets; at most {SetFormat.MaxSets} are allowed"));
+        decimalSign = TableText.DecimalSeparatorIn(grid.Sets.SelectMany(set =>
             set.Where((_, i) => columns.ElementAtOrDefault(i) is { IsText: false })));
         // Unless semicolons separate the cells, read ambiguous numbers as in a scenario file.
         if (decimalSign is DecimalSign.Unknown && table.Separator is not ";") decimalSign = DecimalSign.Typed;
@@ -37,18 +37,19 @@ internal sealed class SetTable
 
     /// <summary>The list under <c>sets</c>. Editors also accept a table, which is read before this shape is.</summary>
     public static YamlShape<IReadOnlyList<WrittenSet>> Shape { get; } = new ListOrPath(
-        new ListShape<WrittenSet>("a list of at least one parameter set", SetFormat.Section, 0, SetFormat.Max));
+        new ListShape<WrittenSet>("a list of at least one parameter set", SetFormat.Section, 0, SetFormat.MaxSets));
 
     /// <summary>Replaces each path under <c>sets</c> in a scenario file by the sets of that table.</summary>
     /// <exception cref="ScenarioException">A table has an error.</exception>
-    public static YamlNode Applied(YamlNode file, SourceFiles files)
+    public static YamlNode ReplaceTablePaths(YamlNode file, SourceFiles files)
     {
-        if (file is not YamlMapping root || root.Find("scenarios") is not { } all
-            || all.Each.Count > ScenarioFormat.Max || !all.Each.Any(node => PathIn(node) is not null)) return file;
-        return root.With("scenarios", new YamlList(all.At, [.. all.Each.Select(WithRows)]));
+        if (file is not YamlMapping root || root.Find("scenarios") is not { } scenarios
+            || scenarios.ItemsOrSelf.Count > ScenarioFormat.MaxScenarios
+            || !scenarios.ItemsOrSelf.Any(node => PathIn(node) is not null)) return file;
+        return root.With("scenarios", new YamlList(scenarios.At, [.. scenarios.ItemsOrSelf.Select(WithTableSets)]));
 
-        YamlNode WithRows(YamlNode scenario) => PathIn(scenario) is not { } path ? scenario
-            : ((YamlMapping)scenario).With(Key, new SetTable(files.Include(path)).Sets(path.At));
+        YamlNode WithTableSets(YamlNode scenario) => PathIn(scenario) is not { } path ? scenario
+            : ((YamlMapping)scenario).With(Key, new SetTable(files.Include(path)).ReadSets(path.At));
     }
 
     /// <summary>The table that a scenario names; null if it lists its sets.</summary>
@@ -58,25 +59,26 @@ internal sealed class SetTable
     /// <summary>The notes on the table from which a scenario has its sets.</summary>
     public static IReadOnlyList<string> Notes(YamlMapping scenario) => (scenario.Find(Key) as YamlList)?.Notes ?? [];
 
-    public static string NoHeading(YamlScalar cell) =>
+    public static string NoHeadingMessage(YamlScalar cell) =>
         $"'{cell.Text}' has no heading; add one, or put quotes around a cell that has a comma";
 
     private SetColumn?[] ReadHeadings()
     {
         IReadOnlyList<YamlScalar> header = grid.Headings;
-        SetColumn?[] all = [.. header.Select(cell => cell.Text is "" or "#" ? null : SetColumn.Of(cell, grid.OfInput))];
+        SetColumn?[] found =
+            [.. header.Select(cell => cell.Text is "" or "#" ? null : SetColumn.Of(cell, grid.InputLineWord))];
         // Without a column of names, a first column without a heading names the sets.
-        if (all[0] is null && !all.Any(column => column?.Name is SetColumn.OfNames))
-            all[0] = SetColumn.Find(header[0] with { Text = SetColumn.OfNames });
-        foreach (var same in all.OfType<SetColumn>().Where(column => column.Name is not SetColumn.OfDescriptions)
+        if (found[0] is null && !found.Any(column => column?.Name is SetColumn.NameKey))
+            found[0] = SetColumn.Find(header[0] with { Text = SetColumn.NameKey });
+        foreach (var sameInput in found.OfType<SetColumn>().Where(column => column.Name is not SetColumn.DescriptionKey)
             .GroupBy(column => column.Name))
         {
-            if (same.ToArray() is not [var first, var second, ..]) continue;
-            throw second.Heading.At.Error($"the {grid.OfInput}s '{first.Heading.Text}' and "
-                + $"'{second.Heading.Text}' both give {same.Key}; keep one");
+            if (sameInput.ToArray() is not [var first, var second, ..]) continue;
+            throw second.Heading.At.Error($"the {grid.InputLineWord}s '{first.Heading.Text}' and "
+                + $"'{second.Heading.Text}' both give {sameInput.Key}; keep one");
         }
 
-        return all;
+        return found;
     }
 
     private SetColumn? WithUnit(SetColumn? column, int position)
@@ -85,47 +87,49 @@ internal sealed class SetTable
         return SetGrid.IsEmpty(unit) ? column : column with { Unit = SetColumn.UnitIn(unit) };
     }
 
-    private YamlList Sets(SourcePosition at) =>
-        new(at, [.. grid.Sets.Select(SetOf)]) { Notes = [.. grid.Notes, .. MissingBaselineNote(), .. EmptyCellNote()] };
+    private YamlList ReadSets(SourcePosition position) =>
+        new(position,
+            [.. grid.Sets.Select(ReadSet)]) { Notes = [.. grid.Notes, .. MissingBaselineNote(), .. EmptyCellNote()] };
 
-    private YamlMapping SetOf(IReadOnlyList<YamlScalar> cells, int index)
+    private YamlMapping ReadSet(IReadOnlyList<YamlScalar> cells, int index)
     {
         YamlScalar first = cells[0];
-        YamlScalar unnamed = new(first.At, FormattableString.Invariant($"set-{index + 1}"), IsQuoted: false);
+        YamlScalar defaultName = new(first.At, FormattableString.Invariant($"set-{index + 1}"), IsQuoted: false);
         YamlMapping set = new(first.At, []);
-        if (index > 0 && Suggestions.Same(first.Text, ["total", "totals", "sum", "average", "mean"]) is not null)
+        if (index > 0 && Suggestions.FindSame(first.Text, ["total", "totals", "sum", "average", "mean"]) is not null)
         {
             string before = grid.Columns is null ? "rows above" : "columns before it";
-            throw first.At.Error($"'{first.Text}' seems to sum up the {before}; remove or rename this {grid.OfSet}");
+            throw first.At
+                .Error($"'{first.Text}' seems to sum up the {before}; remove or rename this {grid.SetLineWord}");
         }
 
         foreach ((int position, YamlScalar cell) in cells.Index().Where(cell => !SetGrid.IsEmpty(cell.Item)))
         {
-            string where = grid.Where(index, position);
+            string cellLocation = grid.DescribeCell(index, position);
             if (columns.ElementAtOrDefault(position) is { } column)
-                set = set.With(column.Name, set.Find(column.Name) ?? column.ValueOf(cell, decimalSign, where));
+                set = set.With(column.Name, set.Find(column.Name) ?? column.ValueOf(cell, decimalSign, cellLocation));
             // A first column without a heading numbers the rows.
-            else if (position > 0) throw cell.At.Error($"{where}: {NoHeading(cell)}");
+            else if (position > 0) throw cell.At.Error($"{cellLocation}: {NoHeadingMessage(cell)}");
         }
 
-        return Yaml.Mapping((SetColumn.OfNames, unnamed)).With(set) with { At = set.At };
+        return Yaml.Mapping((SetColumn.NameKey, defaultName)).With(set) with { At = set.At };
     }
 
     /// <summary>The note on an empty row or column that may be meant as the scenario's own values.</summary>
     private IEnumerable<string> MissingBaselineNote()
     {
-        int names = Array.FindIndex(columns, column => column?.Name is SetColumn.OfNames);
-        bool hasNames = grid.Sets.Any(set => set.ElementAtOrDefault(names) is { } name && !SetGrid.IsEmpty(name));
-        if (hasNames || grid.Gap is not var (at, gap)) yield break;
-        yield return $"{at}: {gap} is empty, so it is no set, and the baseline is the first {grid.OfSet} with values; "
-            + $"to compare with the scenario's values, add a {grid.OfInput} 'name' and name the empty {grid.OfSet}";
+        int nameColumn = Array.FindIndex(columns, column => column?.Name is SetColumn.NameKey);
+        bool hasNames = grid.Sets.Any(set => set.ElementAtOrDefault(nameColumn) is { } name && !SetGrid.IsEmpty(name));
+        if (hasNames || grid.EmptyLineBeforeSets is not var (position, gap)) yield break;
+        yield return $"{position}: {gap} is empty, so it is no set, and the baseline is the first {grid.SetLineWord} with values; "
+            + $"to compare with the scenario's values, add a {grid.InputLineWord} 'name' and name the empty {grid.SetLineWord}";
     }
 
     /// <summary>The note on an empty cell beside a current value, which people read as "unchanged".</summary>
     private IEnumerable<string> EmptyCellNote()
     {
         if (grid.Columns is null) yield break;
-        (int Set, int Place)[] empty =
+        (int Set, int Place)[] emptyCells =
         [
             .. from position in Enumerable.Range(0, columns.Length)
                where SetColumn.IsInput(grid.Headings[position]) && !SetGrid.IsEmpty(grid.Sets[0][position])
@@ -133,10 +137,10 @@ internal sealed class SetTable
                where SetGrid.IsEmpty(grid.Sets[set][position])
                select (set, position),
         ];
-        if (empty is not [var (first, row), ..]) yield break;
-        string others = empty.Length == 1 ? "" : FormattableString.Invariant($" ({empty.Length} such cells)");
-        yield return $"{grid.Sets[first][row].At}: {grid.Where(first, row)} is empty{others}, so it has the "
-            + $"scenario's value, and not the {grid.Sets[0][row].Text} of {grid.ColumnOf(0)}; write the value it needs";
+        if (emptyCells is not [var (first, row), ..]) yield break;
+        string others = emptyCells.Length == 1 ? "" : FormattableString.Invariant($" ({emptyCells.Length} such cells)");
+        yield return $"{grid.Sets[first][row].At}: {grid.DescribeCell(first, row)} is empty{others}, so it has the "
+            + $"scenario's value, and not the {grid.Sets[0][row].Text} of {grid.DescribeColumn(0)}; write the value it needs";
     }
 
     private sealed class ListOrPath(ListShape<WrittenSet> list) : YamlShape<IReadOnlyList<WrittenSet>>

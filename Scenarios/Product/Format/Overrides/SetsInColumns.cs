@@ -6,8 +6,8 @@ using Line = System.Collections.Generic.IReadOnlyList<FlowSim.Scenarios.Reading.
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>Reads a table with an input in each row and a set in each column: <c>Parameter | Current | Proposed</c>.
-/// <see cref="Find"/> locates the column of inputs and the header row. <see cref="Grid"/> then sorts the other columns
-/// into units, remarks and sets.</summary>
+/// <see cref="Find"/> locates the column of inputs and the header row. <see cref="ToGrid"/> then sorts the other
+/// columns into units, remarks and sets.</summary>
 internal sealed class SetsInColumns
 {
     private const RegexOptions AnyCase = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
@@ -16,7 +16,7 @@ internal sealed class SetsInColumns
     private const int MaxLeadingColumns = 8;
 
     /// <summary>How many rows decide the layout.</summary>
-    private const int SampledRows = 2 * SetGrid.MaxTitles;
+    private const int SampledRows = 2 * SetGrid.MaxTitleRows;
 
     private static readonly Regex InputsHeading = new(
         @"^(# *)?(\w+ )?(param(eter)?s?|inputs?|settings?|keys?|flag|variables?|config)([ _-]names?)?:?\z", AnyCase);
@@ -29,7 +29,7 @@ internal sealed class SetsInColumns
         + @"|meaning|purpose|explanation|rationale|why|category)\z", AnyCase);
 
     /// <summary>Two values at the end of a cell, in a row that lacks the table's separator.</summary>
-    private static readonly Regex RunTogether = new(@"([ ,;|][-+]?\.?[0-9][0-9.]*[a-zµ%]*){2}\z", AnyCase);
+    private static readonly Regex ValuesRunTogether = new(@"([ ,;|][-+]?\.?[0-9][0-9.]*[a-zµ%]*){2}\z", AnyCase);
 
     private readonly TableText table;
 
@@ -48,7 +48,7 @@ internal sealed class SetsInColumns
     private bool HasHeader => headerRow >= 0;
 
     /// <summary>Whether the header says that its column has the inputs.</summary>
-    private bool IsDeclared => HasHeader && ListsInputs(table.Rows[headerRow][inputColumn]);
+    private bool HeaderNamesInputColumn => HasHeader && IsInputsHeading(table.Rows[headerRow][inputColumn]);
 
     /// <summary>The sets' names. In aligned text, an empty first cell leaves only an indent.</summary>
     private Line Header => field ??= HasHeader ? ReadHeader() : [];
@@ -59,16 +59,16 @@ internal sealed class SetsInColumns
         Line[] rows = [.. table.Rows.Take(SampledRows)];
         int CountInputs(int column) =>
             rows.Count(row => column < row.Count && !IsTitle(row) && SetColumn.IsInput(row[column]));
-        bool HasInputsHeading(int column) => rows.Any(row => column < row.Count && ListsInputs(row[column]));
+        bool HasInputsHeading(int column) => rows.Any(row => column < row.Count && IsInputsHeading(row[column]));
         // Take the column that names the most inputs. A heading such as "Parameter" breaks a tie.
         int inputColumn =
             Enumerable.Range(0, MaxLeadingColumns).MaxBy(column => (CountInputs(column), HasInputsHeading(column)));
         SetsInColumns layout = new(table, inputColumn);
-        return layout.IsDeclared || layout.HasMostlyInputs() ? layout : null;
+        return layout.HeaderNamesInputColumn || layout.HasMostlyInputs() ? layout : null;
     }
 
     /// <exception cref="ScenarioException">A cell belongs to no set, or a column seems to be none.</exception>
-    public SetGrid Grid()
+    public SetGrid ToGrid()
     {
         RejectValuesAsNames();
         RejectRunTogether();
@@ -81,28 +81,28 @@ internal sealed class SetsInColumns
 
         int[] otherColumns =
             [.. Enumerable.Range(0, rows.Append(Header).Max(row => row.Count)).Except([inputColumn])];
-        int[] units = [.. otherColumns.Where(column => AreUnits(column, rows)).Take(1)];
-        int[] valueColumns = [.. otherColumns.Except(units).Where(column => !IsAboutInputs(column, rows))];
-        int[] sets = [.. valueColumns.Where(column => IsSet(column, rows))];
+        int[] unitColumns = [.. otherColumns.Where(column => AreUnits(column, rows)).Take(1)];
+        int[] valueColumns = [.. otherColumns.Except(unitColumns).Where(column => !IsRemarksColumn(column, rows))];
+        int[] setColumns = [.. valueColumns.Where(column => IsSetColumn(column, rows))];
         // A row without values heads a section, or leaves an input as it is.
-        rows = [.. rows.Where(row => sets.Any(column => !SetGrid.IsEmpty(Cell(row, column))))];
-        foreach (Line row in rows) RejectUnnamed(row, sets);
+        rows = [.. rows.Where(row => setColumns.Any(column => !SetGrid.IsEmpty(Cell(row, column))))];
+        foreach (Line row in rows) RejectRowWithoutInput(row, setColumns);
         Line[] lines = HasHeader ? [Header, .. rows] : rows;
-        if (rows is [] || sets is []) throw NoValues();
+        if (rows is [] || setColumns is []) throw NoValuesError();
         YamlScalar[] headings = [.. lines.Select(row => row[inputColumn])];
-        if (HasHeader) headings[0] = headings[0] with { Text = SetColumn.OfNames };
-        return new SetGrid(headings, [.. sets.Select(column => Column(lines, column))])
+        if (HasHeader) headings[0] = headings[0] with { Text = SetColumn.NameKey };
+        return new SetGrid(headings, [.. setColumns.Select(column => Column(lines, column))])
         {
-            Columns = [.. sets.Select(column => column + 1)],
+            Columns = [.. setColumns.Select(column => column + 1)],
             Notes = notes,
-            Units = units is [var unit] ? Column(lines, unit) : [],
-            Gap = valueColumns[0] < sets[0]
+            Units = unitColumns is [var unit] ? Column(lines, unit) : [],
+            EmptyLineBeforeSets = valueColumns[0] < setColumns[0]
                 ? (Cell(rows[0], valueColumns[0]).At, Invariant($"column {valueColumns[0] + 1}"))
                 : null,
         };
     }
 
-    private static bool ListsInputs(YamlScalar cell) => cell.Text.Length < 100 && InputsHeading.IsMatch(cell.Text)
+    private static bool IsInputsHeading(YamlScalar cell) => cell.Text.Length < 100 && InputsHeading.IsMatch(cell.Text)
         && SetColumn.Find(cell) is null;
 
     /// <summary>Whether a row gives no values, even if it is named like an input, as "## Timeouts" is.</summary>
@@ -135,20 +135,21 @@ internal sealed class SetsInColumns
     /// </summary>
     private int FindHeaderRow()
     {
-        int first = table.Rows.Take(SampledRows).TakeWhile(row => inputColumn >= row.Count || IsTitle(row)
-            || SetColumn.Find(row[inputColumn]) is null or { Name: SetColumn.OfNames }).Count();
-        int[] candidates = [.. Enumerable.Range(0, first).Where(i => IsIndented(i) || MayBeHeader(table.Rows[i]))];
+        int firstInputRow = table.Rows.Take(SampledRows).TakeWhile(row => inputColumn >= row.Count || IsTitle(row)
+            || SetColumn.Find(row[inputColumn]) is null or { Name: SetColumn.NameKey }).Count();
+        int[] candidates =
+            [.. Enumerable.Range(0, firstInputRow).Where(i => IsIndented(i) || MayBeHeader(table.Rows[i]))];
         if (candidates is []) return -1;
         return candidates.MaxBy(i => (IsIndented(i) || IsNamed(table.Rows[i]), table.Rows[i].Count));
 
         bool MayBeHeader(Line row)
         {
             if (row.Count < 2 || row.Count <= inputColumn) return false;
-            if (ListsInputs(row[inputColumn])) return true;
+            if (IsInputsHeading(row[inputColumn])) return true;
             return row.Count > inputColumn + 1 && (row[0].Text is "#" || !SetGrid.IsComment(row));
         }
 
-        bool IsNamed(Line row) => ListsInputs(row[inputColumn]) || SetColumn.Find(row[inputColumn]) is not null;
+        bool IsNamed(Line row) => IsInputsHeading(row[inputColumn]) || SetColumn.Find(row[inputColumn]) is not null;
     }
 
     /// <summary>The rows below the header, without notes.</summary>
@@ -173,22 +174,22 @@ internal sealed class SetsInColumns
     {
         Line[] rows = AlignedRows.Of(table, Header, [.. Body().Take(SampledRows)]).Rows;
         YamlScalar[] names = [.. rows.Where(row => row.Count > inputColumn + 1).Select(row => row[inputColumn])];
-        int inputs = names.Count(SetColumn.IsInput), known = names.Count(name => SetColumn.Find(name) is not null);
-        return inputs > 0 && 2 * known >= names.Length + (HasHeader ? 0 : 1);
+        int inputs = names.Count(SetColumn.IsInput), knownNames = names.Count(name => SetColumn.Find(name) is not null);
+        return inputs > 0 && 2 * knownNames >= names.Length + (HasHeader ? 0 : 1);
     }
 
     private bool AreUnits(int column, Line[] rows) => UnitsHeading.IsMatch(HeadingOf(column))
         || (HeadingOf(column) is "" && SetGrid.AreUnits(Column(rows, column), Column(rows, inputColumn)));
 
-    private bool IsAboutInputs(int column, Line[] rows)
+    private bool IsRemarksColumn(int column, Line[] rows)
     {
         string heading = HeadingOf(column);
         if (RemarksHeading.IsMatch(heading) || (column < inputColumn && heading is "")) return true;
         // An input may have a second name, such as its flag beside its label.
-        return heading is not "" && ListsInputs(Header[column]) && Column(rows, column).Any(SetColumn.IsInput);
+        return heading is not "" && IsInputsHeading(Header[column]) && Column(rows, column).Any(SetColumn.IsInput);
     }
 
-    private bool IsSet(int column, Line[] rows)
+    private bool IsSetColumn(int column, Line[] rows)
     {
         string heading = HeadingOf(column);
         if (heading is not "")
@@ -199,17 +200,18 @@ internal sealed class SetsInColumns
 
         if (Column(rows, column).FirstOrDefault(cell => !SetGrid.IsEmpty(cell)) is not { } value) return false;
         if (!HasHeader) return true;
-        throw value.At.Error(Invariant($"row {value.At.Line}, column {column + 1}: ") + SetTable.NoHeading(value));
+        throw value.At.Error(Invariant($"row {value.At.Line}, column {column + 1}: ")
+            + SetTable.NoHeadingMessage(value));
     }
 
     /// <summary>Rejects a supposed header that is more likely a first row of values, whose input is misspelt.</summary>
     private void RejectValuesAsNames()
     {
-        if (!HasHeader || IsDeclared) return;
+        if (!HasHeader || HeaderNamesInputColumn) return;
         YamlScalar corner = Header[inputColumn];
         if (corner.Text is "" || SetColumn.Find(corner) is not null) return;
         bool hasValue = Header.Skip(inputColumn + 1).Any(cell => cell.Text is [>= '0' and <= '9' or '.' or '-', ..]);
-        if (!hasValue && Suggestions.Closest(corner.Text, [.. InputList.Names]) is null) return;
+        if (!hasValue && Suggestions.FindClosest(corner.Text, [.. InputList.Names]) is null) return;
         throw corner.At.Error($"'{corner.Text}' is not an input; write 'parameter' here if this row names "
             + $"the sets, or else the input's name; {InputList.Advice(corner.Text)}");
     }
@@ -218,20 +220,20 @@ internal sealed class SetsInColumns
     {
         foreach (Line row in table.Rows.Skip(headerRow + 1))
         {
-            if (row is not [var only] || SetGrid.IsComment(row) || !RunTogether.IsMatch(only.Text)) continue;
+            if (row is not [var only] || SetGrid.IsComment(row) || !ValuesRunTogether.IsMatch(only.Text)) continue;
             throw only.At.Error($"'{only.Text}' is a single cell that seems to have values; separate them as in the "
                 + "other rows, or begin a remark with #");
         }
     }
 
-    private void RejectUnnamed(Line row, int[] sets)
+    private void RejectRowWithoutInput(Line row, int[] setColumns)
     {
         if (Cell(row, inputColumn).Text is not "") return;
-        YamlScalar value = sets.Select(column => Cell(row, column)).First(cell => !SetGrid.IsEmpty(cell));
+        YamlScalar value = setColumns.Select(column => Cell(row, column)).First(cell => !SetGrid.IsEmpty(cell));
         throw value.At.Error(
             Invariant($"row {value.At.Line}: '{value.Text}' has no input; name one in column {inputColumn + 1}"));
     }
 
-    private ScenarioException NoValues() => table.Rows[Math.Max(0, headerRow)][0].At.Error(
+    private ScenarioException NoValuesError() => table.Rows[Math.Max(0, headerRow)][0].At.Error(
         "the table has no values; write an input in each row, and its values in a column for each set");
 }

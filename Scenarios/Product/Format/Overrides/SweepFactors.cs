@@ -12,17 +12,17 @@ internal static class SweepFactors
     /// <summary>Whether every set of a scenario runs at every cell. Otherwise each cell is a further set.</summary>
     public static bool AreCrossed(YamlMapping scenario) => MustCross(scenario)
         || (scenario.Find(SweepFormat.EachSet.Key) is { } word
-            && Scalars.Truth.Takes(word) && Scalars.Truth.Read(word));
+            && Scalars.Truth.Accepts(word) && Scalars.Truth.Read(word));
 
     /// <summary>Whether crossing is implied: in an upgrade study, and by a sweep of the network, faults or list
     /// entries.</summary>
     public static bool MustCross(YamlMapping scenario) =>
-        scenario.Find(StudyFormat.Key.Key) is not null || In(scenario).Any(factor => factor.Input.IsExternal);
+        scenario.Find(StudyFormat.Key.Key) is not null || FactorsIn(scenario).Any(factor => factor.Input.IsExternal);
 
     /// <summary>The known inputs that a scenario sweeps.</summary>
-    public static IEnumerable<(YamlEntry Entry, InputPath Input)> In(YamlMapping scenario) =>
+    public static IEnumerable<(YamlEntry Entry, InputPath Input)> FactorsIn(YamlMapping scenario) =>
         from entry in (scenario.Find(SweepFormat.Sweep.Key) as YamlMapping)?.Entries ?? []
-        let name = InputList.Spelt(entry.Key.Text)
+        let name = InputList.CanonicalName(entry.Key.Text)
         where name is not null
         select (entry, InputList.FindByName(name)!);
 
@@ -30,12 +30,13 @@ internal static class SweepFactors
     /// Combines every parameter set with every sweep cell. Cells are sorted by their first factor if it is numeric.
     /// </summary>
     /// <exception cref="ScenarioException">A set has a key that the sweep would replace.</exception>
-    public static WrittenSet[] Crossed(IReadOnlyList<WrittenSet> sets, IReadOnlyList<WrittenSet> cells)
+    public static WrittenSet[] CrossSetsWithCells(IReadOnlyList<WrittenSet> sets, IReadOnlyList<WrittenSet> cells)
     {
         if (cells.Count == 0) return [.. sets];
         if (cells.All(cell => LevelOf(cell.Levels[0]).Value is not null))
             cells = [.. cells.OrderBy(cell => SortKey(LevelOf(cell.Levels[0])))];
-        return sets.Count == 0 ? [.. cells] : [.. from set in sets from cell in cells select At(set, cell, "sweep")];
+        return sets.Count == 0 ? [.. cells]
+            : [.. from set in sets from cell in cells select SetAtCell(set, cell, "sweep")];
 
         // Reports measure changes from the first level, so the mildest one comes first.
         static double? SortKey(FactorLevel level) =>
@@ -46,7 +47,7 @@ internal static class SweepFactors
     public static FactorLevel[] LevelsOf(ParameterSet set) =>
     [
         .. set.Written?.Series is { } series ? [FactorLevel.OfSeries(series)] : (FactorLevel[])[],
-        .. set.Swept.Select(LevelOf),
+        .. set.SweptLevels.Select(LevelOf),
     ];
 
     /// <summary>The parts of each generated set's name, such as <c>hcu</c> and <c>backup-age=6m</c>.</summary>
@@ -59,7 +60,7 @@ internal static class SweepFactors
             .ToLookup(entry => entry.Name, entry => entry.part);
 
         static IReadOnlyList<string> PartsOf(ParameterSet set) =>
-            set.Cell is [] ? SweepFormat.NameParts(set.Name, [set.Written?.Series], set.Swept) : set.Cell;
+            set.Cell is [] ? SweepFormat.NameParts(set.Name, [set.Written?.Series], set.SweptLevels) : set.Cell;
     }
 
     public static FactorLevel LevelOf(YamlEntry level)
@@ -74,11 +75,11 @@ internal static class SweepFactors
             Label = input.Label,
             IsPercent = written?.Unit is "%",
             // An age may also be a range.
-            IsDuration = written?.IsDuration ?? RestoreFormat.Ages.Takes(level.Value),
+            IsDuration = written?.IsDuration ?? RestoreFormat.Ages.Accepts(level.Value),
             Number = written?.InBaseUnit ?? NumberOf(level.Value),
             Kind = KindOf(input),
             IsExternal = input.IsExternal,
-            IsHigherMilder = input.IsHigherMilder,
+            IsHigherMilder = input.IsHigherValueMilder,
         };
     }
 
@@ -86,15 +87,16 @@ internal static class SweepFactors
     public static double? NumberOf(YamlNode value)
     {
         ScalarShape<double> anyNumber = Scalars.Real(double.MinValue, double.MaxValue);
-        if (anyNumber.Takes(value)) return anyNumber.Read(value);
-        if (!RestoreFormat.Ages.Takes(value)) return null;
+        if (anyNumber.Accepts(value)) return anyNumber.Read(value);
+        if (!RestoreFormat.Ages.Accepts(value)) return null;
         (SimDuration from, SimDuration to) = RestoreFormat.Ages.Read(value);
         return from == to ? from.TotalSeconds : null;
     }
 
     /// <summary>A set at the levels of a cell.</summary>
-    /// <param name="source">The scenario key that gives the levels, <c>sweep</c> or <c>map</c>, for messages.</param>
-    public static WrittenSet At(WrittenSet set, WrittenSet cell, string source)
+    /// <param name="sourceKey">The scenario key that gives the levels, <c>sweep</c> or <c>map</c>, for
+    /// messages.</param>
+    public static WrittenSet SetAtCell(WrittenSet set, WrittenSet cell, string sourceKey)
     {
         foreach (string factor in cell.Levels.Select(level => level.Key.Text))
         {
@@ -102,15 +104,16 @@ internal static class SweepFactors
             YamlEntry? edit = OverrideLayer.EntryEdits(set.Environment).Entries
                 .FirstOrDefault(entry => input.Overlaps(InputList.FindByName(entry.Key.Text)!));
             if ((input.FixedIn(set.Keys) ?? edit?.Value) is { } node)
-                throw node.At.Error($"set '{set.Name}' fixes '{factor}', which '{source}' varies in every set; remove "
+                throw node.At
+                    .Error($"set '{set.Name}' fixes '{factor}', which '{sourceKey}' varies in every set; remove "
                     + "it from one of them");
         }
 
-        return set.Overridden(cell.Keys) with
+        return set.OverriddenBy(cell.Keys) with
         {
             Series = set.Name,
             Name = $"{set.Name}+{cell.Name}",
-            NameAt = cell.NameAt with { Text = $"{set.Name}+{cell.Name}" },
+            WrittenName = cell.WrittenName with { Text = $"{set.Name}+{cell.Name}" },
             Levels = cell.Levels,
         };
     }
@@ -118,7 +121,7 @@ internal static class SweepFactors
     private static FactorKind KindOf(InputPath input)
     {
         // How many nodes take a live change or a rollout is a choice, but its sweep is drawn as a curve.
-        if (input.IsEnvironment || input.Entry is { IsSize: true }) return FactorKind.Environment;
-        return input.Count is null ? FactorKind.Choice : FactorKind.Size;
+        if (input.IsEnvironment || input.Entry is { IsSelectorSize: true }) return FactorKind.Environment;
+        return input.NodeCountKey is null ? FactorKind.Choice : FactorKind.Size;
     }
 }

@@ -14,10 +14,10 @@ internal sealed class SweepLines
     private readonly Point[] points;
 
     /// <summary>Drops the lines that have no name, or that of a set, as such a name means the set.</summary>
-    private SweepLines(IEnumerable<Point> all, IEnumerable<string> sets)
+    private SweepLines(IEnumerable<Point> allPoints, IEnumerable<string> sets)
     {
         HashSet<string> setNames = new(sets.Append(""));
-        points = [.. all.Where(point => !setNames.Contains(point.Line)).Distinct()];
+        points = [.. allPoints.Where(point => !setNames.Contains(point.Line)).Distinct()];
     }
 
     public IEnumerable<string> Names => points.Select(point => point.Line).Distinct();
@@ -32,9 +32,9 @@ internal sealed class SweepLines
 
     /// <summary>A bound with the sets that it judges, if it names a line.</summary>
     /// <exception cref="ScenarioException">It would judge none.</exception>
-    public WrittenLimit Resolved(WrittenLimit bound)
+    public WrittenLimit WithPairs(WrittenLimit bound)
     {
-        if (Pairs(bound.Set?.Text, bound.Than?.Text) is not { } pairs) return bound;
+        if (FindPairs(bound.Set?.Text, bound.Than?.Text) is not { } pairs) return bound;
         if (pairs is [])
             throw bound.Than!.At.Error($"no other set is compared with '{bound.Than.Text}' at a level of the sweep; "
                 + "name another under 'set' or 'than'");
@@ -44,22 +44,22 @@ internal sealed class SweepLines
     /// <summary>
     /// Replaces each bound that names a line by one entry per set, for a file that no longer has the sweep.
     /// </summary>
-    public static YamlMapping SpeltOut(YamlMapping keys, Scenario scenario)
+    public static YamlMapping ExpandBoundsPerSet(YamlMapping keys, Scenario scenario)
     {
         SweepLines lines = scenario.IsArmStudy ? Of(scenario.Arms)
             : Of(scenario.Sets.Select(set => set.Written).OfType<WrittenSet>().ToArray());
         foreach (string key in (string[])["expect", "limits"])
         {
             if (keys.Find(key) is { } list && lines.points.Length > 0)
-                keys = keys.With(key, list.Each.OfType<YamlMapping>().SelectMany(lines.SpeltOut));
+                keys = keys.With(key, list.ItemsOrSelf.OfType<YamlMapping>().SelectMany(lines.ExpandBoundsPerSet));
         }
 
         return keys;
     }
 
-    private IEnumerable<YamlMapping> SpeltOut(YamlMapping entry)
+    private IEnumerable<YamlMapping> ExpandBoundsPerSet(YamlMapping entry)
     {
-        return Pairs(NameUnder(SetKey), NameUnder(ThanKey))
+        return FindPairs(NameUnder(SetKey), NameUnder(ThanKey))
             ?.Select(pair => entry.With(SetKey, pair.Set).With(ThanKey, pair.Than)) ?? [entry];
 
         string? NameUnder(string key) =>
@@ -67,17 +67,17 @@ internal sealed class SweepLines
     }
 
     /// <summary>Each judged set with its reference; null unless one of the names is a line.</summary>
-    private (string Set, string? Than)[]? Pairs(string? set, string? than)
+    private (string Set, string? Than)[]? FindPairs(string? set, string? than)
     {
-        var references = PointsOn(than).ToDictionary(point => point.Level, point => point.Set);
+        var referenceByLevel = PointsOn(than).ToDictionary(point => point.Level, point => point.Set);
         string[] setsOnLine = [.. PointsOn(set).Select(point => point.Set)];
-        if (references.Count == 0)
+        if (referenceByLevel.Count == 0)
             return setsOnLine is [] ? null : [.. setsOnLine.Where(name => name != than).Select(name => (name, than))];
         return
         [
             .. from point in points
                where set is null || setsOnLine.Append(set).Contains(point.Set)
-               let reference = references.GetValueOrDefault(point.Level)
+               let reference = referenceByLevel.GetValueOrDefault(point.Level)
                where reference is not null && point.Set != reference
                select (point.Set, reference),
         ];
@@ -94,10 +94,10 @@ internal sealed class SweepLines
         if (set.Levels.Count == 0) yield break;
         yield return new Point(set.Name, set.Series ?? "", SweepFormat.NameOf(set.Levels));
 
-        var isChoice = set.Levels.ToLookup(level => SweepFactors.LevelOf(level).Kind is FactorKind.Choice);
-        if (isChoice.Count < 2) yield break;
-        string line = (set.Series is null ? "" : $"{set.Series}+") + SweepFormat.NameOf(isChoice[true]);
-        yield return new Point(set.Name, line, SweepFormat.NameOf(isChoice[false]));
+        var levelsByIsChoice = set.Levels.ToLookup(level => SweepFactors.LevelOf(level).Kind is FactorKind.Choice);
+        if (levelsByIsChoice.Count < 2) yield break;
+        string line = (set.Series is null ? "" : $"{set.Series}+") + SweepFormat.NameOf(levelsByIsChoice[true]);
+        yield return new Point(set.Name, line, SweepFormat.NameOf(levelsByIsChoice[false]));
     }
 
     /// <summary>A set's place in a sweep: the line that it lies on, and its level there.</summary>

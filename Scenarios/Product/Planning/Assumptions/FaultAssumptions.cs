@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 /// for each kind of fault and the periods in which it applies.</summary>
 internal static class FaultAssumptions
 {
-    private const int MaxPeriods = 4, MaxVariants = 2;
+    private const int MaxPeriods = 4, MaxSetSpecificSentences = 2;
 
     private static readonly NodeSet NoNodes = new(0, []);
 
@@ -18,14 +18,15 @@ internal static class FaultAssumptions
         [.. Sentences(scenario, faults), .. DescribeLossModel(faults)];
 
     /// <summary>The faults of all sets, apart from those that a map or grid adds.</summary>
-    public static IEnumerable<string> Timed(Scenario scenario) =>
+    public static IEnumerable<string> DescribeTimedFaults(Scenario scenario) =>
     [
         .. BySet(scenario, effective => Sentences(effective, effective.Faults)),
-        .. DescribeLossModel(scenario.Sets.SelectMany(set => scenario.In(set).Faults)),
+        .. DescribeLossModel(scenario.Sets.SelectMany(set => scenario.WithSet(set).Faults)),
     ];
 
     /// <summary>The random outages and Byzantine nodes of all sets.</summary>
-    public static IEnumerable<string> Lasting(Scenario scenario) => BySet(scenario, OutagesAndByzantine);
+    public static IEnumerable<string> DescribeOutagesAndByzantine(Scenario scenario) =>
+        BySet(scenario, OutagesAndByzantine);
 
     /// <summary>The sentences that hold in every set, and then the others, each with its sets. If there are many
     /// others, only the last is given, as an example.</summary>
@@ -38,19 +39,20 @@ internal static class FaultAssumptions
             .SelectMany(set => set.Sentences.Distinct(), (set, text) => (set.Name, Text: text))
             .ToLookup(entry => entry.Text, entry => entry.Name);
         string[] shared = [.. sets[0].Sentences.Where(text => setsByText[text].Count() == sets.Length)];
-        var groups = setsByText.ExceptBy(shared, same => same.Key).ToArray();
-        if (groups.Length <= MaxVariants)
-            return [.. shared, .. groups.Select(same => $"{same.Key.TrimEnd('.')} (in {Words.List([.. same])}).")];
+        var groups = setsByText.ExceptBy(shared, group => group.Key).ToArray();
+        if (groups.Length <= MaxSetSpecificSentences)
+            return [.. shared, .. groups.Select(group => $"{group.Key.TrimEnd('.')} (in {Words.List([.. group])}).")];
         return [.. shared, $"They vary by set. In {groups[^1].First()}, {MetricFormatter.InLowerCase(groups[^1].Key)}"];
     }
 
-    private static Scenario ScenarioOf(Scenario scenario, ParameterSet set) => scenario.In(set) with { Sets = [set] };
+    private static Scenario ScenarioOf(Scenario scenario, ParameterSet set) =>
+        scenario.WithSet(set) with { Sets = [set] };
 
     private static IEnumerable<string> Sentences(Scenario scenario, IEnumerable<WrittenFault> faults)
     {
-        foreach (var same in faults.GroupBy(fault => Clause(scenario, fault), fault => fault.During))
+        foreach (var group in faults.GroupBy(fault => Clause(scenario, fault), fault => fault.During))
         {
-            foreach (string when in Periods(scenario, [.. same])) yield return $"{same.Key}{when}.";
+            foreach (string when in DescribePeriods(scenario, [.. group])) yield return $"{group.Key}{when}.";
         }
     }
 
@@ -64,14 +66,15 @@ internal static class FaultAssumptions
     }
 
     /// <summary>The size of proposals if packets are lost, since it then decides whether views fail.</summary>
-    public static IEnumerable<string> ProposalSize(Scenario scenario, PerSet<ParameterSet> sets)
+    public static IEnumerable<string> DescribeProposalSize(Scenario scenario, PerSet<ParameterSet> sets)
     {
         string? size = sets.Where(LosesPackets)
-            .Number(set => scenario.In(set).Network.Sizes.Proposal, bytes => Invariant($"{bytes / 1_000m:0.###} kB"));
+            .Number(set => scenario.WithSet(set).Network.Sizes.Proposal,
+                bytes => Invariant($"{bytes / 1_000m:0.###} kB"));
         if (size is not null) yield return $"A proposal has {size}; larger ones lose far more time to packet loss.";
 
         bool LosesPackets(ParameterSet set) =>
-            OnLinks(scenario.In(set).Faults).Any(fault => fault is LinkFault.PacketLoss { LosesAll: false });
+            OnLinks(scenario.WithSet(set).Faults).Any(fault => fault is LinkFault.PacketLoss { LosesAll: false });
     }
 
     private static IEnumerable<LinkFault> OnLinks(IEnumerable<WrittenFault> faults) =>
@@ -82,15 +85,16 @@ internal static class FaultAssumptions
         if (scenario.Outages is { } outages)
             yield return $"{Clause(scenario, outages.Nodes, "go offline")} at random, "
                 + $"for {StudyText.Interval(outages.Lasting)} "
-                + $"after an average of {StudyText.Interval(outages.Every)} online{Clock(scenario)}.";
+                + $"after an average of {StudyText.Interval(outages.Every)} online{SimulatedTimeRemark(scenario)}.";
         foreach (WrittenByzantine byzantine in scenario.Liars)
-            yield return $"{Clause(scenario, byzantine.Who, "are Byzantine", isByzantine: true)} ({byzantine.Kind}).";
+            yield return $"{Clause(scenario, byzantine.Selector, "are Byzantine", isByzantine: true)} ({byzantine.Kind}).";
     }
 
     /// <summary>The remark that follows a time which is simulated, and not real; empty without compression.</summary>
-    public static string Clock(Scenario scenario) => scenario.Compression is null ? "" : " (simulated time)";
+    public static string SimulatedTimeRemark(Scenario scenario) =>
+        scenario.Compression is null ? "" : " (simulated time)";
 
-    public static string Period(Window during)
+    public static string DescribePeriod(Window during)
     {
         string from = StudyText.Span(during.From - SimTime.Zero);
         if (during.Until == SimTime.Never) return $"from {from} on";
@@ -99,59 +103,64 @@ internal static class FaultAssumptions
 
     /// <summary>Words the periods of equal faults, after a space. Overlapping faults may add up, so each gets its own
     /// phrase.</summary>
-    private static IEnumerable<string> Periods(Scenario scenario, Window[] periods)
+    private static IEnumerable<string> DescribePeriods(Scenario scenario, Window[] periods)
     {
-        Window[] all = [.. periods.OrderBy(window => window.From)];
-        if (all.Zip(all.Skip(1)).Any(pair => pair.Second.From < pair.First.Until))
-            return all.SelectMany(window => Periods(scenario, [window]));
-        Window whole = new(all[0].From, all[^1].Until);
-        if (all[0] == new Window(SimTime.Zero, SimTime.Never)) return [""];
-        if (all.Length > MaxPeriods) return [$" {Words.Count(all.Length, "time")} {Period(whole)}{Clock(scenario)}"];
-        return [$" {Words.List([.. all.Select(Period)])}{Clock(scenario)}"];
+        Window[] sorted = [.. periods.OrderBy(window => window.From)];
+        if (sorted.Zip(sorted.Skip(1)).Any(pair => pair.Second.From < pair.First.Until))
+            return sorted.SelectMany(window => DescribePeriods(scenario, [window]));
+        Window span = new(sorted[0].From, sorted[^1].Until);
+        if (sorted[0] == new Window(SimTime.Zero, SimTime.Never)) return [""];
+        if (sorted.Length > MaxPeriods)
+            return [$" {Words.Count(sorted.Length, "time")} {DescribePeriod(span)}{SimulatedTimeRemark(scenario)}"];
+        return [$" {Words.List([.. sorted.Select(DescribePeriod)])}{SimulatedTimeRemark(scenario)}"];
     }
 
     /// <summary>A fault without its period, as in "The network is split between … and the rest".</summary>
     private static string Clause(Scenario scenario, WrittenFault fault) => fault switch
     {
         WrittenFault.AtNodes nodes =>
-            Clause(scenario, nodes.Who, nodes.Make(fault.During, NoNodes).Effect.Wording.Description),
-        WrittenFault.Link link => $"Messages{End(scenario, "from", link.From)}{End(scenario, "to", link.To)} "
+            Clause(scenario, nodes.Selector, nodes.Make(fault.During, NoNodes).Effect.Wording.Description),
+        WrittenFault.Link link =>
+            $"Messages{DescribeLinkEnd(scenario, "from", link.From)}{DescribeLinkEnd(scenario, "to", link.To)} "
             + NetworkText.EffectOf(link.Make(fault.During, NoNodes, NoNodes)),
         WrittenFault.Partition partition => "The network is split between "
-            + Words.List([.. partition.Sides.Select(side => side is null ? "the rest" : Phrase(scenario, side))]),
+            + Words
+                .List([.. partition.Sides.Select(side => side is null ? "the rest" : DescribeNodes(scenario, side))]),
         _ => $"The fault '{fault.Written}' applies",
     };
 
-    private static string End(Scenario scenario, string word, WrittenSelector? nodes) =>
-        nodes is null ? "" : $" {word} {Phrase(scenario, nodes)}";
+    private static string DescribeLinkEnd(Scenario scenario, string preposition, WrittenSelector? nodes) =>
+        nodes is null ? "" : $" {preposition} {DescribeNodes(scenario, nodes)}";
 
     /// <summary>Words a selector, with a share as whole nodes. If that number differs between sets, it says "up to" the
     /// share.</summary>
-    private static string Phrase(Scenario scenario, WrittenSelector who, bool isByzantine = false)
+    private static string DescribeNodes(Scenario scenario, WrittenSelector selector, bool isByzantine = false)
     {
-        if (who.SharePerMillion is null) return SelectorPhrase.Describe(who);
-        if (FindCommonShare(scenario, who, isByzantine) is { } nodes) return SelectorPhrase.Describe(who, nodes);
-        return $"up to {SelectorPhrase.Describe(who)}";
+        if (selector.SharePerMillion is null) return SelectorPhrase.Describe(selector);
+        if (FindCommonShare(scenario, selector, isByzantine) is { } nodes)
+            return SelectorPhrase.Describe(selector, nodes);
+        return $"up to {SelectorPhrase.Describe(selector)}";
     }
 
-    private static NodeShare? FindCommonShare(Scenario scenario, WrittenSelector who, bool isByzantine)
+    private static NodeShare? FindCommonShare(Scenario scenario, WrittenSelector selector, bool isByzantine)
     {
         NodeShare?[] shares = [.. scenario.Sets.DistinctBy(set => set.Population?.Nodes)
-            .Select(set => NodeSelection.ShareOf(who, scenario.In(set), isByzantine)).Distinct()];
+            .Select(set => NodeSelection.ShareOf(selector, scenario.WithSet(set), isByzantine)).Distinct()];
         return shares is [var common] ? common : null;
     }
 
     /// <summary>A selector as a subject, with a plural predicate that is made singular for one node.</summary>
-    private static string Clause(Scenario scenario, WrittenSelector who, string predicate, bool isByzantine = false)
+    private static string Clause(Scenario scenario, WrittenSelector selector, string predicate, bool isByzantine =
+        false)
     {
-        string subject = Phrase(scenario, who, isByzantine);
-        bool isOne = (who.Count ?? FindCommonShare(scenario, who, isByzantine)?.Count) == 1;
-        if (who is { Names: { } names, Role: null, IsDrawn: false })
+        string subject = DescribeNodes(scenario, selector, isByzantine);
+        bool isSingular = (selector.Count ?? FindCommonShare(scenario, selector, isByzantine)?.Count) == 1;
+        if (selector is { Names: { } names, Role: null, IsDrawn: false })
         {
-            isOne = names.Count == 1;
-            subject = $"{(isOne ? "node" : "nodes")} {subject}";
+            isSingular = names.Count == 1;
+            subject = $"{(isSingular ? "node" : "nodes")} {subject}";
         }
 
-        return $"{MetricFormatter.Capitalized(subject)} {(isOne ? Strings.Singular(predicate) : predicate)}";
+        return $"{MetricFormatter.Capitalized(subject)} {(isSingular ? Strings.Singular(predicate) : predicate)}";
     }
 }

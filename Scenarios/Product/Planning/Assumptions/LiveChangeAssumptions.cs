@@ -10,20 +10,21 @@ internal static class LiveChangeAssumptions
     /// <summary>A sentence for each change, which names its sets unless all have it.</summary>
     public static IEnumerable<string> Describe(Scenario scenario, PerSet<ParameterSet> sets)
     {
-        ILookup<string, string> setsOf = (
+        ILookup<string, string> setsByClause = (
             from set in scenario.Sets
             from change in set.LiveChanges
             orderby change.At
             from values in change.Values.GroupBy(value => value.Role)
-            select (Clause: Clause(change, values) + FaultAssumptions.Clock(scenario), set.Name))
+            select (Clause: Clause(change, values) + FaultAssumptions.SimulatedTimeRemark(scenario), set.Name))
             .ToLookup(entry => entry.Clause, entry => entry.Name);
-        return setsOf.Select(same => $"{sets.Text(set => same.Contains(set.Name) ? same.Key : null)}.");
+        return setsByClause.Select(setsWithClause =>
+            $"{sets.Text(set => setsWithClause.Contains(set.Name) ? setsWithClause.Key : null)}.");
     }
 
     private static string Clause(WrittenLiveChange change, IGrouping<Role, LiveValue> values)
     {
         string when = change.Over == SimDuration.Zero ? $"at {StudyText.Span(change.At - SimTime.Zero)}"
-            : $"one by one, {FaultAssumptions.Period(new Window(change.At, change.At + change.Over))}";
+            : $"one by one, {FaultAssumptions.DescribePeriod(new Window(change.At, change.At + change.Over))}";
         string nodes =
             SelectorPhrase.Describe(change.Nodes is { Names: not null } named ? named : change.NodesOf(values.Key));
         return $"Operators set {LiveText.Format(values)} on {nodes} {when}";

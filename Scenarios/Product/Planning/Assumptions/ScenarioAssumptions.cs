@@ -14,7 +14,7 @@ internal static class ScenarioAssumptions
     private const string RatePath = "pipeline.workload.rate";
 
     /// <summary>The topics, in the order of their rows.</summary>
-    private static readonly string[] Labels =
+    private static readonly string[] TopicLabels =
     [
         "release", "bug", "nodes", "operators", "hcu", "spork", "recovery", "faults", "changes", "load", "schedule",
         "period", "network",
@@ -39,60 +39,64 @@ internal static class ScenarioAssumptions
         bool mayHaveBug = conditions.Any(variant => !variant.StudyAssumptionRows.Contains(StudyAssumptions.NoBug));
         // An empty list of keys marks the sentences that are always stated.
         IEnumerable<AssumptionRow> sentences =
-            [.. release.Under("release"), .. FaultAssumptions.Timed(scenario).Under("faults", keys: ""), .. baseRows];
+            [.. release.WithLabel("release"), .. FaultAssumptions.DescribeTimedFaults(scenario)
+                .WithLabel("faults", keys: ""), .. baseRows];
         List<AssumptionRow> rows =
         [
             .. from sentence in sentences
-               group TextOf(sentence) by (sentence.Label, IsStated: IsStated(scenario, sentence)) into same
-               orderby Array.IndexOf(Labels, same.Key.Label)
-               select new AssumptionRow(same.Key.Label, string.Join(' ', same)) { IsStated = same.Key.IsStated },
+               group TextOf(sentence) by (sentence.Label, IsStated: IsStated(scenario, sentence)) into sameTopic
+               orderby Array.IndexOf(TopicLabels, sameTopic.Key.Label)
+               select new AssumptionRow(sameTopic.Key.Label,
+                   string.Join(' ', sameTopic)) { IsStatedInFile = sameTopic.Key.IsStated },
         ];
-        if (DescribeOtherKeys(scenario.VariantLayers.Above, baseRows) is { } own) Add(scenario, own);
+        if (DescribeOtherKeys(scenario.VariantLayers.Above, baseRows) is { } variantKeysSentence)
+            InsertVariantRow(scenario, variantKeysSentence);
         foreach (Scenario variant in conditions)
-            Add(variant, string.Join(' ', DescribeChanges(scenario, baseRows, variant)));
+            InsertVariantRow(variant, string.Join(' ', DescribeChanges(scenario, baseRows, variant)));
         return rows;
 
         string TextOf(AssumptionRow sentence) =>
             mayHaveBug && sentence == StudyAssumptions.NoBug ? "The base case has no bug." : sentence.Text;
 
         // The network's rows stay the last. A model variant may come from the profile, and a condition never does.
-        void Add(Scenario variant, string text)
+        void InsertVariantRow(Scenario variant, string text)
         {
             string name = variant.Variant!;
             bool isStated = scenario.Conditions.Contains(name)
                 && Sentences(variant).Except(baseRows).All(assumption => IsStated(variant, assumption));
             string label = rows.Exists(row => Suggestions.IsSame(row.Label, name)) ? $"under {name}" : name;
-            rows.Insert(rows.FindIndex(row => row.Label is "network"), new(label, text) { IsStated = isStated });
+            rows.Insert(rows.FindIndex(row => row.Label is "network"), new(label, text) { IsStatedInFile = isStated });
         }
     }
 
     /// <summary>A study with the list of its assumptions: its premises by topic, and then its details.</summary>
-    public static Scenario Described(Scenario study, IReadOnlyList<string> details)
+    public static Scenario WithStudyAssumptions(Scenario study, IReadOnlyList<string> details)
     {
         PerSet<ParameterSet> sets = SetsOf(study);
         AssumptionRow[] all =
-            [.. Load(study, sets).Under("load"), new("network", Network(study, sets).Text),
+            [.. DescribeLoad(study, sets).WithLabel("load"), new("network", DescribeNetwork(study, sets).Text),
                 .. study.StudyAssumptionRows];
         string[] summary = [.. all.GroupBy(assumption => assumption.Label, assumption => assumption.Text)
-            .OrderBy(same => Array.IndexOf(Labels, same.Key)).Select(same => string.Join(' ', same))];
+            .OrderBy(sameTopic => Array.IndexOf(TopicLabels, sameTopic.Key))
+            .Select(sameTopic => string.Join(' ', sameTopic))];
         return study with { StudySummary = summary, StudyAssumptions = [.. summary, .. details] };
     }
 
     /// <summary>Makes rows of sentences, under the label of a topic.</summary>
-    public static IEnumerable<AssumptionRow> Under(this IEnumerable<string> sentences,
+    public static IEnumerable<AssumptionRow> WithLabel(this IEnumerable<string> sentences,
         string label, string? keys = null) =>
-        sentences.Select(text => new AssumptionRow(label, text) { Keys = keys });
+        sentences.Select(text => new AssumptionRow(label, text) { KeyPaths = keys });
 
-    public static IEnumerable<AssumptionRow> Under(this IEnumerable<AssumptionRow> sentences, string label) =>
+    public static IEnumerable<AssumptionRow> WithLabel(this IEnumerable<AssumptionRow> sentences, string label) =>
         sentences.Select(assumption => assumption with { Label = label });
 
     /// <summary>Marks a sentence that only restates the given keys. It counts as stated by the user if the file has
     /// them all.</summary>
-    public static AssumptionRow Wording(this string sentence, params string[] keys) =>
-        new("", sentence) { Keys = string.Join(' ', keys) };
+    public static AssumptionRow RestatingKeys(this string sentence, params string[] keys) =>
+        new("", sentence) { KeyPaths = string.Join(' ', keys) };
 
     private static bool IsStated(Scenario scenario, AssumptionRow assumption) =>
-        assumption.Keys?.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+        assumption.KeyPaths?.Split(' ', StringSplitOptions.RemoveEmptyEntries)
             .All(path => IsWritten(scenario, path)) is true;
 
     private static bool IsWritten(Scenario scenario, string path)
@@ -109,17 +113,18 @@ internal static class ScenarioAssumptions
         PerSet<ParameterSet> sets = SetsOf(scenario);
         return
         [
-            .. FaultAssumptions.ProposalSize(scenario, sets).Under("faults"),
-            .. FaultAssumptions.Lasting(scenario).Under("faults", keys: ""),
-            .. Load(scenario, sets).Under("load"),
-            .. LiveChangeAssumptions.Describe(scenario, sets).Under("changes", keys: ""),
-            .. Schedule(sets).Under("schedule", keys: ""), Network(scenario, sets) with { Label = "network" },
+            .. FaultAssumptions.DescribeProposalSize(scenario, sets).WithLabel("faults"),
+            .. FaultAssumptions.DescribeOutagesAndByzantine(scenario).WithLabel("faults", keys: ""),
+            .. DescribeLoad(scenario, sets).WithLabel("load"),
+            .. LiveChangeAssumptions.Describe(scenario, sets).WithLabel("changes", keys: ""),
+            .. DescribeSchedule(sets).WithLabel("schedule", keys: ""),
+            DescribeNetwork(scenario, sets) with { Label = "network" },
             .. scenario.IsStudy ? scenario.StudyAssumptionRows : DescribeScriptedUpgrade(scenario, sets),
         ];
     }
 
     private static PerSet<ParameterSet> SetsOf(Scenario scenario) =>
-        new(scenario.Sets, set => set.Swept.Count > 0 ? set.Written!.Series ?? "" : set.Name);
+        new(scenario.Sets, set => set.SweptLevels.Count > 0 ? set.Written!.Series ?? "" : set.Name);
 
     /// <summary>The sentences on what a condition changes: its faults, the sentences that differ from the base case,
     /// its other keys and its chance.</summary>
@@ -131,7 +136,7 @@ internal static class ScenarioAssumptions
         List<AssumptionRow> changed = [.. Sentences(variant)];
         foreach (AssumptionRow assumption in baseRows) changed.Remove(assumption);
         List<string> sentences = [.. FaultAssumptions.Describe(variant, layers.SelectMany(layer => layer.Faults))];
-        if (sentences.Count > 0 && FaultAssumptions.Timed(scenario).Any())
+        if (sentences.Count > 0 && FaultAssumptions.DescribeTimedFaults(scenario).Any())
             sentences[0] = $"In addition, {MetricFormatter.InLowerCase(sentences[0])}";
         sentences.AddRange(changed.Select(assumption => assumption.Text));
         if (DescribeOtherKeys(layers, changed) is { } settings) sentences.Add(settings);
@@ -144,45 +149,45 @@ internal static class ScenarioAssumptions
     /// <summary>A sentence that lists the written keys that no other sentence covers; null for none.</summary>
     private static string? DescribeOtherKeys(IEnumerable<ModelVariant> layers, IReadOnlyList<AssumptionRow> existing)
     {
-        string[] worded =
+        string[] wordedKeys =
             [.. WordedKeys.Where(entry => existing.Any(sentence => Suggestions.IsSame(sentence.Label, entry.Label)))
                 .Select(entry => entry.Key)];
         string[] settings = [.. layers.SelectMany(variant => Leaves(variant.Model, "").Concat(Leaves(variant.Study, ""))
-            .Concat(variant.Cleared.Select(key => $"{key} to []")))];
+            .Concat(variant.ClearedKeys.Select(key => $"{key} to []")))];
         return settings is [] ? null : $"It sets {Words.List(settings, settings.Length)}.";
 
         IEnumerable<string> Leaves(YamlNode? node, string path)
         {
-            if (node is null || worded.Contains(path)) return [];
+            if (node is null || wordedKeys.Contains(path)) return [];
             if (node is YamlMapping keys && (keys.Entries.Count > 0 || path is ""))
                 return keys.Entries.SelectMany(entry => Leaves(entry.Value, $"{path}.{entry.Key.Text}".TrimStart('.')));
-            return [$"{path} to {ScenarioException.OneLine(FlowText.Inner(node))}"];
+            return [$"{path} to {ScenarioException.OneLine(FlowText.FormatWithBraces(node))}"];
         }
     }
 
-    private static AssumptionRow Network(Scenario scenario, PerSet<ParameterSet> sets)
+    private static AssumptionRow DescribeNetwork(Scenario scenario, PerSet<ParameterSet> sets)
     {
         string? count = sets.Number(set => (set.Population?.Nodes ?? scenario.Nodes).Count, all => Invariant($"{all}"));
         string nodes = count is "1" ? "node" : "nodes";
         if (scenario.NodeLists.All(all => all.All(node => node.Role is Role.Consensus)))
-            return $"The network has {count} consensus {nodes}, and no other role.".Wording("nodes");
+            return $"The network has {count} consensus {nodes}, and no other role.".RestatingKeys("nodes");
         bool hasPipeline = scenario.Sets.Any(set => (set.Pipeline ?? scenario.Pipeline) is not null);
-        return hasPipeline ? $"The network has {count} {nodes}.".Wording("nodes")
+        return hasPipeline ? $"The network has {count} {nodes}.".RestatingKeys("nodes")
             : $"The network has {count} {nodes}, but only consensus is simulated.";
     }
 
-    private static IEnumerable<string> Schedule(PerSet<ParameterSet> sets)
+    private static IEnumerable<string> DescribeSchedule(PerSet<ParameterSet> sets)
     {
         string? offset = sets.Text(set => set.Epoch.BehindSeconds switch
         {
             0 => null,
-            > 0 and var late => Invariant($"{late} s behind schedule"),
+            > 0 and var behindSeconds => Invariant($"{behindSeconds} s behind schedule"),
             var early => Invariant($"{-early} s ahead of schedule"),
         });
         if (offset is not null) yield return $"The run starts {offset}.";
     }
 
-    private static IEnumerable<AssumptionRow> Load(Scenario scenario, PerSet<ParameterSet> all)
+    private static IEnumerable<AssumptionRow> DescribeLoad(Scenario scenario, PerSet<ParameterSet> allSets)
     {
         if (scenario.Inputs is null) yield break;
         bool isStudyDefault = scenario.IsStudy && !IsWritten(scenario, RatePath);
@@ -190,59 +195,64 @@ internal static class ScenarioAssumptions
 
         WrittenPipeline? PipelineOf(ParameterSet set) => set.Pipeline ?? scenario.Pipeline;
         static string Rate(long calls) => Invariant($"{calls / 1_000m:0.###}");
-        if (all.Number(set => PipelineOf(set)?.Spec.Workload.CallsPerThousandSeconds, Rate) is not { } rate)
+        if (allSets.Number(set => PipelineOf(set)?.Spec.Workload.CallsPerThousandSeconds, Rate) is not { } rate)
             yield break;
-        bool isAssumed = isStudyDefault && !KeyPath.Values(scenario.OfProfile, RatePath).Any();
+        bool isAssumed = isStudyDefault && !KeyPath.Values(scenario.ProfileSections, RatePath).Any();
         string origin = isAssumed ? ", an assumption, as the profile has no load" : "";
         string requests = rate is "1" ? "request" : "requests";
         string load = rate is "0" ? "no transactions" : $"{rate} {requests} per second{origin}";
-        yield return $"Clients send {load}.".Wording(RatePath);
-        string? steps = all.Text(set => PipelineOf(set)?.Spec.Workload.Steps.ToArray() is [_, ..] loadSteps
+        yield return $"Clients send {load}.".RestatingKeys(RatePath);
+        string? steps = allSets.Text(set => PipelineOf(set)?.Spec.Workload.Steps.ToArray() is [_, ..] loadSteps
             ? Words.List([.. loadSteps.Select(step =>
-                $"{Rate(step.CallsPerThousandSeconds)} per second {FaultAssumptions.Period(step.During)}")])
+                $"{Rate(step.CallsPerThousandSeconds)} per second {FaultAssumptions.DescribePeriod(step.During)}")])
             : null);
-        if (steps is not null) yield return $"The rate changes to {steps}{FaultAssumptions.Clock(scenario)}.".Wording();
+        if (steps is not null)
+            yield return $"The rate changes to {steps}{FaultAssumptions.SimulatedTimeRemark(scenario)}."
+                .RestatingKeys();
     }
 
-    private static IEnumerable<AssumptionRow> DescribeScriptedUpgrade(Scenario scenario, PerSet<ParameterSet> all)
+    private static IEnumerable<AssumptionRow> DescribeScriptedUpgrade(Scenario scenario, PerSet<ParameterSet> allSets)
     {
         WrittenUpgrade? Upgrade(ParameterSet set) => set.Upgrade ?? scenario.Upgrade;
         WrittenOperator OperatorsOf(ParameterSet set) => Upgrade(set)!.WrittenOperator;
-        PerSet<ParameterSet> sets = all.Where(set => Upgrade(set) is not null);
-        if (OperatorAssumptions.Time(sets, set => OperatorsOf(set).Spec.Downtime) is not { } downtime) return [];
+        PerSet<ParameterSet> sets = allSets.Where(set => Upgrade(set) is not null);
+        if (OperatorAssumptions.DescribeTime(sets, set => OperatorsOf(set).Spec.Downtime) is not { } downtime)
+            return [];
 
-        string clock = FaultAssumptions.Clock(scenario);
+        string clock = FaultAssumptions.SimulatedTimeRemark(scenario);
         List<AssumptionRow> nodes = [];
         if (sets.Time(set => OperatorsOf(set).Restarts?.Plan.MeanUptime) is { } restarts)
-            nodes.Add($"On average, each selected node restarts every {restarts}{clock}.".Wording());
+            nodes.Add($"On average, each selected node restarts every {restarts}{clock}.".RestatingKeys());
         if (sets.Time(set => OperatorsOf(set).Restarts?.Plan.Lasting) is { } offline)
-            nodes.Add($"The selected nodes go offline for {offline}{clock}.".Wording());
+            nodes.Add($"The selected nodes go offline for {offline}{clock}.".RestatingKeys());
         if (sets.Time(set => OperatorsOf(set).Restores?.Rate.MeanBetween) is { } restores)
-            nodes.Add($"On average, each selected node is restored from a backup every {restores}{clock}.".Wording());
-        nodes.AddRange(OperatorAssumptions.Restore(sets.Where(set => MayRestore(Upgrade(set)!)),
+            nodes.Add($"On average, each selected node is restored from a backup every {restores}{clock}."
+                .RestatingKeys());
+        nodes.AddRange(OperatorAssumptions.DescribeRestoreLoading(sets.Where(set => MayRestore(Upgrade(set)!)),
             set => (set.Processing ?? scenario.Processing).LoadState));
-        if (sets.Text(set => Listed(OperatorsOf(set).Spec.Crashes.Select(DescribeCrashes))) is { } crashes)
-            nodes.Add($"On average, {crashes}{clock}.".Wording());
-        string? diagnosis = OperatorAssumptions.Time(
+        if (sets.Text(set => ListOrNull(OperatorsOf(set).Spec.Crashes.Select(DescribeCrashes))) is { } crashes)
+            nodes.Add($"On average, {crashes}{clock}.".RestatingKeys());
+        string? diagnosis = OperatorAssumptions.DescribeTime(
             sets.Where(set => Upgrade(set)!.Recoveries.Count > 0), set => Upgrade(set)!.Recoveries[0].Plan.Diagnosis);
-        List<string> recovery = [.. OperatorAssumptions.Recovery(sets, set => Upgrade(set)!.Runbook)];
+        List<string> recovery = [.. OperatorAssumptions.DescribeRunbook(sets, set => Upgrade(set)!.Runbook)];
         if (diagnosis is not null) recovery.Add($"The diagnosis for the first scripted repair takes {diagnosis}.");
-        recovery.AddRange(OperatorAssumptions.Reload(
+        recovery.AddRange(OperatorAssumptions.DescribeRollbackLoading(
             sets.Where(set => MayRollBack(Upgrade(set)!)), set => (set.Processing ?? scenario.Processing).LoadState));
-        string? swapDelay = OperatorAssumptions.Time(sets, set => OperatorsOf(set).Spec.SwapDelay);
-        List<AssumptionRow> operators = [.. OperatorAssumptions.Habits("upgrade", swapDelay, downtime + clock)];
+        string? swapDelay = OperatorAssumptions.DescribeTime(sets, set => OperatorsOf(set).Spec.SwapDelay);
+        List<AssumptionRow> operators =
+            [.. OperatorAssumptions.DescribeTimesAndLedger("upgrade", swapDelay, downtime + clock)];
         // A grid's mistakes are its cases, which its results name.
         if (scenario.Grid is null
-            && sets.Text(set => Listed(Upgrade(set)!.Acts.Select(DescribeMistake))) is { } mistakes)
-            operators.Add($"By mistake, they carry out {mistakes}{clock}.".Wording());
-        return [.. nodes.Under("nodes"), .. operators.Under("operators"), .. recovery.Under("recovery")];
+            && sets.Text(set => ListOrNull(Upgrade(set)!.Acts.Select(DescribeMistake))) is { } mistakes)
+            operators.Add($"By mistake, they carry out {mistakes}{clock}.".RestatingKeys());
+        return [.. nodes.WithLabel("nodes"), .. operators.WithLabel("operators"), .. recovery.WithLabel("recovery")];
     }
 
     private static bool MayRestore(WrittenUpgrade upgrade) => upgrade.WrittenOperator.Restores is not null
         || upgrade.Acts.Any(act => act.Kind is ActFormat.Restore or ActFormat.Clone);
 
     private static bool MayRollBack(WrittenUpgrade upgrade) => upgrade.Runbook is not null
-        || upgrade.Recoveries.SelectMany(recovery => recovery.Steps).Any(step => step.What is Remedy.RollBack);
+        || upgrade.Recoveries.SelectMany(recovery => recovery.Steps).Any(step => step.Remedy is Remedy.RollBack);
 
     private static string DescribeCrashes(Upgrades.CrashRate rate) =>
         $"each {NodesFormat.NameOf(rate.Role)} node crashes every {StudyText.Interval(rate.MeanBetween)}";
@@ -251,5 +261,6 @@ internal static class ScenarioAssumptions
         $"'{act.Kind}' on {SelectorPhrase.Describe(act.Nodes)} at {StudyText.Span(act.At - SimTime.Zero)}"
         + (act.Image is { } image ? $" with image {image.Text}" : "");
 
-    private static string? Listed(IEnumerable<string> all) => all.ToArray() is [_, ..] texts ? Words.List(texts) : null;
+    private static string? ListOrNull(IEnumerable<string> all) =>
+        all.ToArray() is [_, ..] texts ? Words.List(texts) : null;
 }

@@ -11,34 +11,35 @@ namespace FlowSim.Scenarios.Planning;
 /// 30 d." Each method yields the sentences of one topic. <see cref="PerSet{T}"/> words a value over all sets, and gives
 /// null if none has it, which omits the sentence.</summary>
 /// <param name="variants">The study's sets under one condition, in real time.</param>
-/// <param name="all">Its sets under all conditions, which share a schedule.</param>
-/// <param name="first">The first set, for the times of that schedule.</param>
+/// <param name="variantsOfAllConditions">Its sets under all conditions, which share a schedule.</param>
+/// <param name="firstSet">The first set, for the times of that schedule.</param>
 internal sealed class StudyAssumptions(StudyVariant[] variants,
-    IReadOnlyList<StudyVariant> all, UncompressedStudy first)
+    IReadOnlyList<StudyVariant> variantsOfAllConditions, UncompressedStudy firstSet)
 {
     private const string Section = "upgrade-study";
 
     public static readonly AssumptionRow NoBug = new("release", "There is no bug.");
 
-    private readonly PerSet<StudyVariant> sets = new(variants, variant => StudyArms.SetOf(variant.Set));
+    private readonly PerSet<StudyVariant> sets = new(variants, variant => StudyArms.BaseNameOf(variant.Set));
 
     /// <summary>One entry for each sentence.</summary>
     public AssumptionRow[] Sentences() =>
     [
-        .. DescribeRelease().Under("release"), .. DescribeBug().Under("bug").DefaultIfEmpty(NoBug),
-        .. DescribeNodes().Under("nodes"),
-        .. DescribeOperators().Concat(DescribeWaveSizes()).Concat(DescribeRollout()).Under("operators"),
-        .. DescribeHcu().Under("hcu"), .. StudySporks.Assumptions(sets).Under("spork"),
-        .. OperatorAssumptions.Recovery(sets, variant => variant.Study.Runbook).Under("recovery"),
-        .. OperatorAssumptions.Reload(sets.Where(variant => MayRollBack(variant.Study)),
-            variant => variant.Network.Reload).Under("recovery"),
-        .. DescribePeriod().Under("period"), .. DescribeNetwork().Under("network"),
+        .. DescribeRelease().WithLabel("release"), .. DescribeBug().WithLabel("bug").DefaultIfEmpty(NoBug),
+        .. DescribeNodes().WithLabel("nodes"),
+        .. DescribeOperators().Concat(DescribeWaveSizes()).Concat(DescribeRollout()).WithLabel("operators"),
+        .. DescribeHcu().WithLabel("hcu"), .. StudySporks.Assumptions(sets).WithLabel("spork"),
+        .. OperatorAssumptions.DescribeRunbook(sets, variant => variant.Study.Runbook).WithLabel("recovery"),
+        .. OperatorAssumptions.DescribeRollbackLoading(sets.Where(variant => MayRollBack(variant.Study)),
+            variant => variant.Network.ReloadTime).WithLabel("recovery"),
+        .. DescribePeriod().WithLabel("period"), .. DescribeNetwork().WithLabel("network"),
     ];
 
     private IEnumerable<string> DescribePeriod()
     {
-        bool hasRollout = all.Any(variant => variant.Study.HasWaves || variant.Study.OwnWaves is not null);
-        SimDuration time = hasRollout ? first.AfterRollout : first.WindowUntil - first.ActivationTime;
+        bool hasRollout = variantsOfAllConditions.Any(variant => variant.Study.HasWaves
+            || variant.Study.UserProcedureForWaves is not null);
+        SimDuration time = hasRollout ? firstSet.AfterRollout : firstSet.WindowUntil - firstSet.ActivationTime;
         if (time <= SimDuration.Zero) yield break;
         yield return $"The observation ends {ExposureValues.Time(time.TotalSeconds)} after the "
             + (hasRollout ? "rollout." : "activation.");
@@ -50,11 +51,11 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
             ? "The release is meant to change no execution result."
             : "The release changes the results of "
                 + $"{sets.Number(variant => variant.Study.ChangedChunks, Scalars.Percent.TextOf)} of chunks.";
-        yield return change.Wording($"{Section}.change.chunks-affected");
+        yield return change.RestatingKeys($"{Section}.change.chunks-affected");
         if (sets.Text(variant => ChangesSystemChunk(variant) ? "All system chunks change" : null) is { } system)
             yield return $"{system}.";
         if (sets.Text(variant => variant.Study.Change.Rules is null ? null : "Consensus rules change") is { } rules)
-            yield return $"{rules}.".Wording();
+            yield return $"{rules}.".RestatingKeys();
     }
 
     private static bool ChangesSystemChunk(StudyVariant variant) =>
@@ -66,33 +67,35 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
         yield return $"{bug} {BugText.Describe([.. variants.Where(variant => variant.Study.Change.Bug is not null)])}.";
         string? memory = sets
             .Where(variant => variant.Study is { Rollout.Gate: not null, Change.Bug.When: ProcessAge.Warm })
-            .Time(variant => variant.Network.TargetView.Times(variant.Study.Change.Bug!.Memory));
+            .Time(variant => variant.Network.TargetView.Times(variant.Study.Change.Bug!.ColdBlocks));
         if (memory is not null) yield return $"A canary finds it only by running for longer than {memory}.";
     }
 
     private IEnumerable<AssumptionRow> DescribeNodes()
     {
         List<string> events = [];
-        if (sets.Time(variant => StudyText.OrdinaryRestarts(variant.Study)) is { } restarts)
+        if (sets.Time(variant => StudyText.OrdinaryRestartInterval(variant.Study)) is { } restarts)
             events.Add($"restarts every {restarts}");
         if (sets.Time(variant => variant.Study.RestoreRate?.MeanBetween) is { } restores)
             events.Add($"is restored from a backup every {restores}");
-        if (events.Count > 0) yield return $"On average, each node {Words.List(events)}.".Wording();
+        if (events.Count > 0) yield return $"On average, each node {Words.List(events)}.".RestatingKeys();
         PerSet<StudyVariant> restored = sets.Where(variant => variant.Study.RestoreRate is not null);
         if (restored.Range(variant => variant.Study.RestoreRate!.YoungestBackup,
             variant => variant.Study.RestoreRate!.OldestBackup)
             is { } age)
-            yield return $"A backup is {age} old.".Wording($"{Section}.restores.backup-age");
-        if (variants.Any(variant => variant.Study.RestoreRate?.OldestBackup > first.Clock.RestoreTail)
-            && !OldPlanning.CutsBackups)
+            yield return $"A backup is {age} old.".RestatingKeys($"{Section}.restores.backup-age");
+        if (variants.Any(variant => variant.Study.RestoreRate?.OldestBackup > firstSet.Clock.RestoreTail)
+            && !OldPlanning.LimitsBackupAgeByRollout)
             yield return "The runs are too short for the oldest backups, so simulated rates are lower bounds.";
-        foreach (AssumptionRow load in OperatorAssumptions.Restore(restored, variant => variant.Network.Reload))
+        foreach (AssumptionRow load in OperatorAssumptions
+            .DescribeRestoreLoading(restored, variant => variant.Network.ReloadTime))
             yield return load;
         string? outdated =
-            sets.Text(variant => variant.Study.Procedure.Outdated is { } counts ? StudyText.Some(counts) : null);
+            sets.Text(variant => variant.Study.Procedure.Outdated is { } counts ? StudyText.FormatNodeCounts(counts)
+                : null);
         if (outdated is not null)
-            yield return $"An older release runs on {outdated}.".Wording();
-        if (StudyOutages.Assumption(sets) is { } outage) yield return outage;
+            yield return $"An older release runs on {outdated}.".RestatingKeys();
+        if (StudyOutages.DescribeOutages(sets) is { } outage) yield return outage;
         string? joiners =
             sets.Number(variant => variant.Network.Joiners.Count > 0 ? variant.Network.Joiners.Count : null);
         if (joiners is null) yield break;
@@ -101,7 +104,7 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
             .Number(variant => variant.Study.Joiners!.OnOldImage, Scalars.Percent.TextOf);
         if (chance is not (null or "0%"))
             yield return $"A new node has the old software with a chance of {chance}."
-                .Wording($"{Section}.joiners.on-old-image");
+                .RestatingKeys($"{Section}.joiners.on-old-image");
     }
 
     /// <summary>Words when nodes join, which decides their exposure under <c>hcu</c>. By default, the longest rollout
@@ -109,45 +112,50 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
     private string DescribeJoinTime()
     {
         static SimDuration Length(StudyVariant variant) => variant.Waves.CanaryLead + variant.Waves.Length;
-        SimDuration? written = all.Max(variant => variant.Study.Joiners?.Before?.Time);
-        SimDuration joinLead = written ?? first.Clock.Real(first.Simulated.JoinLead);
+        SimDuration? writtenLead = variantsOfAllConditions.Max(variant => variant.Study.Joiners?.Before?.Time);
+        SimDuration joinLead = writtenLead ?? firstSet.Clock.Real(firstSet.SimulatedSchedule.JoinLead);
         if (joinLead <= SimDuration.Zero || !variants.Any(IsHcu)) return "";
         string time = $" up to {ExposureValues.Time(joinLead.TotalSeconds)} before the activation";
-        if (written is not null || all.Min(Length) == all.Max(Length)) return time;
-        string longest = variants.Length > 1 ? $" ({all.MaxBy(Length)!.Set.Name})" : "";
+        if (writtenLead is not null || variantsOfAllConditions.Min(Length) == variantsOfAllConditions.Max(Length))
+            return time;
+        string longest = variants.Length > 1 ? $" ({variantsOfAllConditions.MaxBy(Length)!.Set.Name})" : "";
         return $"{time}, as the longest rollout{longest} decides for all";
     }
 
     /// <summary>The operators' times and the ledger, as far as they bear on any arm.</summary>
     private IEnumerable<AssumptionRow> DescribeOperators()
     {
-        string? swapDelay = OperatorAssumptions.Time(
+        string? swapDelay = OperatorAssumptions.DescribeTime(
             sets.Where(variant => AwaitsOperators(variant.Study)), variant => OperatorsOf(variant).SwapDelay);
-        string? downtime = OperatorAssumptions.Time(
-            sets.Where(variant => Restarts(variant.Study) || HasBug), variant => OperatorsOf(variant).Downtime);
-        string? ledger = sets.Where(variant => StartsExecutors(variant.Study))
+        string? downtime = OperatorAssumptions.DescribeTime(
+            sets.Where(variant => MayRestartNodes(variant.Study) || AnyHasBug),
+            variant => OperatorsOf(variant).Downtime);
+        string? ledger = sets.Where(variant => MayStartExecutionNodes(variant.Study))
             .Text(variant => string.Join(" or ", variant.Network.Ledgers.Select(NameOf)));
-        return OperatorAssumptions.Habits(Section, swapDelay, downtime, ledger);
+        return OperatorAssumptions.DescribeTimesAndLedger(Section, swapDelay, downtime, ledger);
 
         static string NameOf(LedgerPlace place) =>
             place is LedgerPlace.InProcess ? "an in-process ledger" : "a ledger service";
     }
 
-    private bool HasBug { get; } = all.Any(variant => variant.Study.Change.Bug is not null);
+    private bool AnyHasBug { get; } = variantsOfAllConditions.Any(variant => variant.Study.Change.Bug is not null);
 
     private static OperatorSpec OperatorsOf(StudyVariant variant) =>
         OperatorFormat.Section.Read(variant.Study.Operators).Spec;
 
-    private static bool Restarts(WrittenStudy study) => study.HasWaves || study.HasEarlyNodes || study.SwapsVerifiers
+    private static bool MayRestartNodes(WrittenStudy study) => study.HasWaves || study.HasEarlyNodes
+        || study.SwapsVerifiers
         || study.Restarts is not null || study.Restores is not null || MayRollBack(study);
 
     /// <summary>Whether nodes may stop as outdated, or operators respond to an incident.</summary>
     private static bool AwaitsOperators(WrittenStudy study) =>
-        study.Runbook is not null || study.Strategies.Any(strategy => strategy.HasActivation);
+        study.Runbook is not null || study.Strategies.Any(strategy => strategy.HasActivationPoint);
 
-    private static bool MayRollBack(WrittenStudy study) => study.Runbook is not null || study.Procedure.Own is not null;
+    private static bool MayRollBack(WrittenStudy study) =>
+        study.Runbook is not null || study.Procedure.UserProcedure is not null;
 
-    private static bool StartsExecutors(WrittenStudy study) => study.Rollout.Roles.Listed.Contains(Role.Execution)
+    private static bool MayStartExecutionNodes(WrittenStudy study) => study.Rollout.Roles.Listed
+        .Contains(Role.Execution)
         || study.Restarts is not null || study.Restores is not null;
 
     /// <summary>States the waves' size and duration if sets differ in their waves. The time with mixed versions can
@@ -155,41 +163,44 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
     private IEnumerable<AssumptionRow> DescribeWaveSizes()
     {
         static bool HasExecutionWaves(StudyVariant variant) =>
-            variant.Study is { GoesOneByOne: false, OwnWaves: null } && variant.Study.HasWavesOf(Role.Execution);
+            variant.Study is { UpgradesExecutionOneByOne: false, UserProcedureForWaves: null }
+                && variant.Study.HasWavesOf(Role.Execution);
 
-        StudyVariant[] rolling = Array.FindAll(variants, HasExecutionWaves);
-        if (rolling.DistinctBy(variant => string.Join(',', variant.Study.Rollout.Due)).Count() < 2) yield break;
+        StudyVariant[] withExecutionWaves = Array.FindAll(variants, HasExecutionWaves);
+        if (withExecutionWaves.DistinctBy(variant => string.Join(',', variant.Study.Rollout.CumulativeShares))
+            .Count() < 2) yield break;
 
-        string? size = sets.Where(HasExecutionWaves).Number(variant => variant.Waves.Get(Role.Execution).Sizes.Max());
+        string? size =
+            sets.Where(HasExecutionWaves).Number(variant => variant.Waves.WavesOf(Role.Execution).Sizes.Max());
         yield return $"The largest wave has {size} of the execution nodes, and the waves together take "
             + $"{sets.Where(HasExecutionWaves).Time(variant => variant.Waves.Length)}.";
-        if (rolling.All(variant => variant.Waves.Length == rolling[0].Waves.Length
+        if (withExecutionWaves.All(variant => variant.Waves.Length == withExecutionWaves[0].Waves.Length
             && variant.Study.Rollout is { Gate: null, Soak.Nanoseconds: 0 }))
             yield return "Without a 'soak' between the waves, the restarts spread over that time for any wave size.";
     }
 
     private IEnumerable<AssumptionRow> DescribeRollout()
     {
-        if (sets.Time(variant => variant.Waves.IsLengthened ? variant.Waves.Over : null) is { } over)
+        if (sets.Time(variant => variant.Waves.IsLengthened ? variant.Waves.SlotsLength : null) is { } over)
             yield return $"The waves take {over} instead of 'over', as they wait for each node to catch up.";
-        if (sets.Time(variant => variant.Study.Rollout.Staged) is { } staged)
-            yield return $"The new software is staged on all disks ahead of time, by {staged}.".Wording();
+        if (sets.Time(variant => variant.Study.Rollout.StagedFor) is { } staged)
+            yield return $"The new software is staged on all disks ahead of time, by {staged}.".RestatingKeys();
         if (sets.Time(variant => variant.Study.Rollout.Canary?.Soak) is { } soak)
-            yield return $"Canaries soak for {soak}.".Wording($"{Section}.rollout.canary.soak");
-        if (sets.Time(variant => variant.Study.Rollout.Late?.By) is { } late)
+            yield return $"Canaries soak for {soak}.".RestatingKeys($"{Section}.rollout.canary.soak");
+        if (sets.Time(variant => variant.Study.Rollout.Late?.Delay) is { } late)
             yield return $"Late operators act {late} after the activation or the rollout."
-                .Wording($"{Section}.rollout.late.by");
+                .RestatingKeys($"{Section}.rollout.late.by");
         if (sets.Text(variant => variant.Study.Rollout.Phase == RolloutPhase.None
             ? null : "the rollout") is { } rollout)
             yield return $"The epoch's phase lasts as long as {rollout}.";
-        if (!variants.Any(variant => MayBeExpectedInDkg(variant.Study.Rollout))) yield break;
+        if (!variants.Any(variant => MightSeemToOverlapDkg(variant.Study.Rollout))) yield break;
         yield return variants.Any(variant => variant.Study.Rollout.Phase == RolloutPhase.Dkg)
             ? "Upgrades avoid the DKG, except with phase dkg."
             : "Upgrades avoid the DKG.";
     }
 
     /// <summary>Whether a reader could expect consensus nodes to be upgraded during a DKG, although none is.</summary>
-    private static bool MayBeExpectedInDkg(StudyRollout rollout) => rollout.Phase is not RolloutPhase.Dkg
+    private static bool MightSeemToOverlapDkg(StudyRollout rollout) => rollout.Phase is not RolloutPhase.Dkg
         && (rollout.CrossesSwitchover || rollout.Late is not null) && rollout.Roles.Listed.Contains(Role.Consensus);
 
     private static bool IsOnlySpork(WrittenStudy study) => study is { HasSpork: true, Strategies.Count: 1 };
@@ -200,24 +211,24 @@ internal sealed class StudyAssumptions(StudyVariant[] variants,
     {
         PerSet<StudyVariant> hcu = sets.Where(IsHcu);
         if (hcu.Text(variant => DescribeVerifierWindow(variant)) is { } window)
-            yield return $"Verification nodes restart {window}.".Wording($"{Section}.verifier-restarts");
+            yield return $"Verification nodes restart {window}.".RestatingKeys($"{Section}.verifier-restarts");
         if (hcu.Time(variant => variant.Study.Drain?.Window) is { } drain)
             yield return $"A drain pauses execution, and gives verification nodes {drain} to restart."
-                .Wording($"{Section}.drain.window");
+                .RestatingKeys($"{Section}.drain.window");
         if (hcu.Text(variant => variant.Study.HasEarlyNodes
-            ? StudyText.Some(variant.Study.Procedure.Early!) : null) is { } early)
-            yield return $"The new software starts too early on {early}.".Wording();
-        if (hcu.Where(variant => variant.Study.ChoosesImage)
-            .Text(variant => StudyOutages.Image(variant.Study)) is { } image)
+            ? StudyText.FormatNodeCounts(variant.Study.Procedure.Early!) : null) is { } early)
+            yield return $"The new software starts too early on {early}.".RestatingKeys();
+        if (hcu.Where(variant => variant.Study.UsesReturnsWith)
+            .Text(variant => StudyOutages.DescribeReturnImage(variant.Study)) is { } image)
             yield return $"A node that missed the upgrade's height returns {image}."
-                .Wording($"{Section}.restarts.returns-with");
+                .RestatingKeys($"{Section}.restarts.returns-with");
     }
 
     private static string? DescribeVerifierWindow(StudyVariant variant)
     {
-        if (!variant.Study.TimesVerifiers) return null;
+        if (!variant.Study.HasTimedVerifierRestarts) return null;
         (SimDuration before, SimDuration after) = variant.VerifierRestarts;
-        string end = variant.DrawsVerifierPeriods ? "their own swap delay" : StudyText.Interval(after);
+        string end = variant.HasRandomVerifierDeadlines ? "their own swap delay" : StudyText.Interval(after);
         if (before == SimDuration.Zero)
             return after == SimDuration.Zero ? "at the height" : $"within {end} after the height";
         if (after == SimDuration.Zero) return $"within {StudyText.Interval(before)} before the height";

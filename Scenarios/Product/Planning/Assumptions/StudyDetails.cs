@@ -13,7 +13,7 @@ internal static class StudyDetails
     {
         UncompressedStudy first = ownStudies[0];
         PerSet<StudyVariant> sets = new([.. ownStudies.Select(study => study.Variant.Real)],
-            variant => StudyArms.SetOf(variant.Set));
+            variant => StudyArms.BaseNameOf(variant.Set));
         IEnumerable<string>[] paragraphs =
         [
             StudyValues.Describe(sets), DescribeSchedule(first).Concat(DescribeSharing(ownStudies)),
@@ -25,32 +25,32 @@ internal static class StudyDetails
         return paragraphs.Select(sentences => string.Join(' ', sentences)).Where(text => text.Length > 0);
     }
 
-    private static IEnumerable<string> DescribeSchedule(UncompressedStudy real)
+    private static IEnumerable<string> DescribeSchedule(UncompressedStudy uncompressed)
     {
-        (_, StudySchedule schedule, StudyClock clock, _) = real;
-        string RealSpan(SimDuration simulated) => Span(StudySchedule.Seconds(clock.Real(simulated)));
+        (_, StudySchedule schedule, StudyClock clock, _) = uncompressed;
+        string RealSpan(SimDuration simulated) => Span(StudySchedule.RoundUpToSeconds(clock.Real(simulated)));
 
-        bool hasWaves = real.All.Any(study => study.HasWaves);
-        foreach (string sentence in hasWaves ? WaveText.Waves(real) : []) yield return sentence;
+        bool hasWaves = uncompressed.StudiesOfAllSets.Any(study => study.HasWaves);
+        foreach (string sentence in hasWaves ? WaveText.Describe(uncompressed) : []) yield return sentence;
         if (hasWaves && clock.KeepsRollout)
             yield return "No divergence depends on its length here, so it is stretched to "
-                + $"{Interval(real.Variant.Waves.Length)} of simulated time.";
-        RolloutPhase phase = real.Study.Rollout.Phase;
+                + $"{Interval(uncompressed.Variant.Waves.Length)} of simulated time.";
+        RolloutPhase phase = uncompressed.Study.Rollout.Phase;
         if (phase is not RolloutPhase.None)
             yield return $"It takes place in the {NameOf(phase)}, and the switchover is planned for "
-                + $"{RealSpan(schedule.TimeOf(schedule.TimesOf(real.Variant).FirstEpochViews))}.";
-        if (real.All.SelectMany(study => study.Strategies)
-            .Any(setup => setup.HasActivation && setup != StrategySetup.WhenReady))
+                + $"{RealSpan(schedule.TimeOf(schedule.TimesOf(uncompressed.Variant).FirstEpochViews))}.";
+        if (uncompressed.StudiesOfAllSets.SelectMany(study => study.Strategies)
+            .Any(strategy => strategy.HasActivationPoint && strategy != StrategySetup.WhenReady))
             yield return $"Activation: {(clock.Factor > 1 ? "simulated " : "")}height or view "
                 + FormattableString.Invariant($"{schedule.Activation}, planned for ")
-                + $"{Span(StudySchedule.Seconds(real.ActivationTime))}.";
-        if (real.Period.Window.Overtime is { Until: var followed })
-            yield return $"Nodes that return from an outage have until {RealSpan(followed - SimTime.Zero)} to process "
+                + $"{Span(StudySchedule.RoundUpToSeconds(uncompressed.ActivationTime))}.";
+        if (uncompressed.Period.Window.Overtime is { Until: var overtimeEnd })
+            yield return $"Nodes that return from an outage have until {RealSpan(overtimeEnd - SimTime.Zero)} to process "
                 + "the window's blocks.";
-        else if (schedule.Overtime > SimDuration.Zero && real.Period.LastEvent is { } last)
-            yield return $"Nodes go offline until {RealSpan(last)} at the latest, and the window stays open for their "
-                + $"return until {Span(real.WindowUntil)}.";
-        if (real.Study.Change.Bug is not null && real.Period.LastBugHeight is not null)
+        else if (schedule.Overtime > SimDuration.Zero && uncompressed.Period.RandomEventsEnd is { } lastOutage)
+            yield return $"Nodes go offline until {RealSpan(lastOutage)} at the latest, and the window stays open for their "
+                + $"return until {Span(uncompressed.WindowUntil)}.";
+        if (uncompressed.Study.Change.Bug is not null && uncompressed.Period.LastBugHeight is not null)
             yield return "The bug affects only the window's blocks.";
     }
 
@@ -72,65 +72,69 @@ internal static class StudyDetails
     /// <summary>Which image a node that starts finds on its disk.</summary>
     private static IEnumerable<string> DescribeDisks(PerSet<StudyVariant> sets)
     {
-        if (sets.Text(variant => variant.Study.Rollout.Staged is null ? "only at its upgrade" : null) is { } when)
+        if (sets.Text(variant => variant.Study.Rollout.StagedFor is null ? "only at its upgrade" : null) is { } when)
             yield return $"The new image reaches a node's disk {when}, so no restart starts it early; rollout.staged "
                 + "changes that.";
     }
 
-    private static IEnumerable<string> DescribeHcu(UncompressedStudy real, PerSet<StudyVariant> sets)
+    private static IEnumerable<string> DescribeHcu(UncompressedStudy uncompressed, PerSet<StudyVariant> sets)
     {
         PerSet<StudyVariant> hcu = sets.Where(variant => variant.Study.Strategies.Contains(StrategySetup.Hcu));
-        if (hcu.Clause(variant => variant.Study.Rollout.Roles.SparesOthersUnderHcu, "Under hcu") is { } sparing)
-            yield return $"{sparing}, only execution and verification nodes upgrade.";
-        if (hcu.Clause(variant => variant.Study.TimesVerifiers, "Under hcu") is { } timing)
-            yield return $"{timing}, 'verifier-restarts' sets when operators restart the verification nodes, and with "
+        if (hcu.Clause(variant => variant.Study.Rollout.Roles.SparesOthersUnderHcu, "Under hcu") is { } underHcu)
+            yield return $"{underHcu}, only execution and verification nodes upgrade.";
+        if (hcu.Clause(variant => variant.Study.HasTimedVerifierRestarts, "Under hcu") is { } underTimedHcu)
+            yield return $"{underTimedHcu}, 'verifier-restarts' sets when operators restart the verification nodes, and with "
                 + "it the rate of halts; they do not stop, as in flow-go.";
         if (hcu.Text(DrainHazards) is { } hazards) yield return $"In the drain, {hazards}.";
-        if (real.All.Any(study => study.IsCapped))
+        if (uncompressed.StudiesOfAllSets.Any(study => study.HasMaxVersion))
             yield return "With max-version, which is not in flow-go, a node that is too new for a block stops; its "
                 + "operator runs the old image up to the height and then swaps back.";
-        if (real.All.Any(study => study is { IsCapped: true, Cap: VersionCap.Minor }))
+        if (uncompressed.StudiesOfAllSets
+            .Any(study => study is { HasMaxVersion: true, MaxVersionCap: VersionCap.Minor }))
             yield return "'max-version: true' does not cover patch releases.";
-        if (real.All.Any(study => study is { IsCapped: true, Cap: VersionCap.Exact }))
-            yield return $"The price of 'max-version: exact' is that {MaxVersionFormat.Price}.";
+        if (uncompressed.StudiesOfAllSets
+            .Any(study => study is { HasMaxVersion: true, MaxVersionCap: VersionCap.Exact }))
+            yield return $"The price of 'max-version: exact' is that {MaxVersionFormat.CostOfExact}.";
     }
 
     private static string? DrainHazards(StudyVariant variant) =>
-        variant.Study.Drain is { } drain && Hazards(drain).ToArray() is [_, ..] all ? string.Join("; ", all) : null;
+        variant.Study.Drain is { } drain && DescribeMishaps(drain).ToArray() is [_, ..] all ? string.Join("; ", all)
+            : null;
 
-    private static IEnumerable<string> DescribeStrategies(UncompressedStudy real, PerSet<StudyVariant> sets)
+    private static IEnumerable<string> DescribeStrategies(UncompressedStudy uncompressed, PerSet<StudyVariant> sets)
     {
         foreach (string sentence in
-            StudyProcedures.Assumptions(real.Simulated.Variants.Select(variant => variant.Real)))
+            StudyProcedures.DescribeProcedures(uncompressed.SimulatedSchedule.Variants.Select(variant => variant.Real)))
             yield return sentence;
-        StrategySetup[] all = [.. real.All.SelectMany(study => study.Strategies)];
-        string[] versioned = [.. all.Intersect([StrategySetup.ProtocolVersion, StrategySetup.WhenReady])
-            .Select(setup => setup.Name)];
-        string? stop = sets
-            .Where(variant => variant.Study.Strategies.Any(strategy => versioned.Contains(strategy.Name)))
-            .Text(variant => variant.Study.StopsLate ? "after" : "before");
-        if (stop is not null)
-            yield return $"Under {Words.List(versioned)}, the old image stops {stop} the first block of the new "
+        StrategySetup[] strategies = [.. uncompressed.StudiesOfAllSets.SelectMany(study => study.Strategies)];
+        string[] versionedStrategies =
+            [.. strategies.Intersect([StrategySetup.ProtocolVersion, StrategySetup.WhenReady])
+            .Select(strategy => strategy.Name)];
+        string? beforeOrAfter = sets
+            .Where(variant => variant.Study.Strategies.Any(strategy => versionedStrategies.Contains(strategy.Name)))
+            .Text(variant => variant.Study.OldImageStopsLate ? "after" : "before");
+        if (beforeOrAfter is not null)
+            yield return $"Under {Words.List(versionedStrategies)}, the old image stops {beforeOrAfter} the first block of the new "
                 + "version.";
-        if (all.Contains(StrategySetup.WhenReady))
+        if (strategies.Contains(StrategySetup.WhenReady))
             yield return "Under when-ready, the version activates once 90% of the consensus weight has signalled "
                 + "readiness, whatever the other roles run.";
-        if (real.All.Any(study => study.Rollout.Gate is not null))
+        if (uncompressed.StudiesOfAllSets.Any(study => study.Rollout.Gate is not null))
             yield return "A gate that fails stops all further waves of every role, but staging and a planned "
                 + "activation still take place.";
-        if (all.Contains(StrategySetup.Rolling))
+        if (strategies.Contains(StrategySetup.Rolling))
             yield return "Under rolling, nodes are compared with the sealed chain, or with the largest group where "
                 + "nothing was sealed.";
-        if (all.Contains(StrategySetup.RollingOfRelease020))
+        if (strategies.Contains(StrategySetup.RollingOfRelease020))
             yield return "Under rolling, FlowSim 0.2.0 took the old rules for correct until the activation. Later "
                 + "releases compare nodes with the sealed chain, so their rates differ.";
     }
 
-    private static IEnumerable<string> DescribeRecovery(UncompressedStudy real)
+    private static IEnumerable<string> DescribeRecovery(UncompressedStudy uncompressed)
     {
-        if (real.All.All(study => study.Runbook is null)) yield break;
+        if (uncompressed.StudiesOfAllSets.All(study => study.Runbook is null)) yield break;
         yield return "The times under 'operators' set the planned pause and the length of each step of a recovery.";
-        if (real.Simulated.Variants.Any(variant => variant.Real.Network.Joiners.Count > 1))
+        if (uncompressed.SimulatedSchedule.Variants.Any(variant => variant.Real.Network.Joiners.Count > 1))
             yield return "Joiners need short epochs, so an outage ends in epoch fallback mode more often than on "
                 + "mainnet.";
     }
@@ -173,23 +177,23 @@ internal static class StudyDetails
 
     private static IEnumerable<string> DescribeReduction(StudyNetwork network)
     {
-        string[] fewer = [.. ReducedRoles(network).Select(role =>
+        string[] reducedCounts = [.. ReducedRoles(network).Select(role =>
             FormattableString.Invariant($"{network.CountOf(role)} of {network.CountInProfile(role)} ")
                 + NodesFormat.NameOf(role))];
-        if (fewer.Length == 0) yield break;
+        if (reducedCounts.Length == 0) yield break;
         int count = network.PipelineSpec.Clusters.Count;
         string clusters = count < network.ClustersInProfile
             ? FormattableString.Invariant($", and {count} of {network.ClustersInProfile} clusters")
             : "";
-        yield return $"Reduced network: {string.Join(", ", fewer)} nodes{clusters}.";
+        yield return $"Reduced network: {string.Join(", ", reducedCounts)} nodes{clusters}.";
     }
 
-    private static IEnumerable<string> DescribeClock(UncompressedStudy real)
+    private static IEnumerable<string> DescribeClock(UncompressedStudy uncompressed)
     {
-        if (real.Clock.Sentence is not { } sentence) yield break;
-        yield return real.Clock.Factor == 1 ? sentence
-            : $"{sentence} A run covers {Span(real.WindowUntil)} in "
-                + $"{Span(StudySchedule.Seconds(real.Observed))}. "
-                + $"{real.Clock.Downtimes(real.Variant.Real)} Replays, timelines and runs.csv show simulated time.";
+        if (uncompressed.Clock.Explanation is not { } sentence) yield break;
+        yield return uncompressed.Clock.Factor == 1 ? sentence
+            : $"{sentence} A run covers {Span(uncompressed.WindowUntil)} in "
+                + $"{Span(StudySchedule.RoundUpToSeconds(uncompressed.SimulatedWindowEnd))}. "
+                + $"{uncompressed.Clock.DescribeDowntimes(uncompressed.Variant.Real)} Replays, timelines and runs.csv show simulated time.";
     }
 }

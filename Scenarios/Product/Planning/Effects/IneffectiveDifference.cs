@@ -5,32 +5,33 @@ namespace FlowSim.Scenarios.Planning;
 internal static class IneffectiveDifference
 {
     /// <summary>Whether the runs differ in some keys, and none of those can take effect in them.</summary>
-    public static bool IsBetween(PlannedRun planned, PlannedRun other)
+    public static bool IsOnlyDifferenceBetween(PlannedRun planned, PlannedRun other)
     {
-        if (!SharesOf(planned).SequenceEqual(SharesOf(other))) return false;
+        if (!NonSetLevelsOf(planned).SequenceEqual(NonSetLevelsOf(other))) return false;
         if (LayersOf(planned) is not var (run, layers) || LayersOf(other) is not var (otherRun, otherLayers))
             return false;
-        bool[] areIdle = [.. AreIdle(run, layers, otherLayers), .. AreIdle(otherRun, otherLayers, layers)];
-        return areIdle.Length > 0 && areIdle.All(isIdle => isIdle);
+        bool[] areIneffective =
+            [.. JudgeDifferingKeys(run, layers, otherLayers), .. JudgeDifferingKeys(otherRun, otherLayers, layers)];
+        return areIneffective.Length > 0 && areIneffective.All(isIneffective => isIneffective);
     }
 
     /// <summary>The levels of a map's cell that are not sets, such as shares of faulty nodes. No layer has them as
     /// keys.</summary>
-    private static IEnumerable<string> SharesOf(PlannedRun run) =>
+    private static IEnumerable<string> NonSetLevelsOf(PlannedRun run) =>
         LayeredRun.LevelsOf(run.Scenario, run.Set).Where(level => level.Set is null).Select(level => level.Label);
 
     /// <summary>For each value of a run's layers that the other run's layers lack, whether it takes no
     /// effect.</summary>
-    private static IEnumerable<bool> AreIdle(LayeredRun run, KeyLayer[] layers, KeyLayer[] others) =>
+    private static IEnumerable<bool> JudgeDifferingKeys(LayeredRun run, KeyLayer[] layers, KeyLayer[] others) =>
         from layer in layers
         from key in WrittenKey.AllIn(layer.Keys)
-        where !key.HasKeys && !others.Any(other => IsIn(key, other))
+        where !key.HasInnerKeys && !others.Any(other => HasSameValueIn(key, other))
         select run.FindUnmetNeed(layer, key) is not null;
 
     /// <summary>Whether a layer has a key's value, or that of a list or section around it.</summary>
-    private static bool IsIn(WrittenKey key, KeyLayer layer) =>
+    private static bool HasSameValueIn(WrittenKey key, KeyLayer layer) =>
         (!key.IsInList && key.ValueIn(layer.Keys) is { } value && key.HasValue(value))
-        || (key.Parent is { } parent && IsIn(parent, layer));
+        || (key.Parent is { } parent && HasSameValueIn(parent, layer));
 
     /// <summary>The layers of a run's set and variants; null if they are unknown.</summary>
     private static (LayeredRun Run, KeyLayer[] Layers)? LayersOf(PlannedRun run)

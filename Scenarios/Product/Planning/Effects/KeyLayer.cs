@@ -13,7 +13,7 @@ internal enum KeyWriter { Scenario, Variant, Challenge, Set, Search }
 internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
 {
     /// <summary>Keys whose entries are layers of their own.</summary>
-    private static readonly string[] Nested = ["sets", "sweep", "conditions", "assumed"];
+    private static readonly string[] KeysWithOwnLayers = ["sets", "sweep", "conditions", "assumed"];
 
     public KeyWriter Writer => writer;
 
@@ -25,9 +25,9 @@ internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
     public bool IsSwept { get; private init; }
 
     /// <summary>A scenario's own keys, without the parts that are layers of their own.</summary>
-    public static KeyLayer Of(WrittenScenario text)
+    public static KeyLayer Of(WrittenScenario scenario)
     {
-        YamlMapping mapping = Nested.Aggregate(text.Source!, (all, key) => all.With(key, null));
+        YamlMapping mapping = KeysWithOwnLayers.Aggregate(scenario.Source!, (rest, key) => rest.With(key, null));
         if (mapping.Find("grid") is YamlMapping grid)
             mapping = mapping.With("grid", grid.With("strategies", null).With("cases", null));
         if (mapping.Find(ModelFormat.Parameters.Key) is YamlMapping parameters)
@@ -45,14 +45,15 @@ internal sealed class KeyLayer(KeyWriter writer, string? name, YamlMapping keys)
         };
 
     /// <summary>The two ends of each range of a search, as at most one of them is the default.</summary>
-    public static IEnumerable<KeyLayer> List(WrittenTune? search) =>
+    public static IEnumerable<KeyLayer> OfSearchRanges(WrittenTune? search) =>
         from range in search?.Ranges ?? []
         from value in (string[])[range.Values[0], range.Values[^1]]
         select new KeyLayer(KeyWriter.Search, "the search",
             range.Input.PutInScenario(Yaml.Mapping(), Yaml.Word(value)));
 
-    public static KeyLayer Of(GridLayer line) =>
-        new(KeyWriter.Set, line.Name.Text, Yaml.Mapping(("upgrade", line.Upgrade), ("protocol", line.Protocol)));
+    public static KeyLayer Of(GridLayer rowOrColumn) =>
+        new(KeyWriter.Set, rowOrColumn.Name.Text,
+            Yaml.Mapping(("upgrade", rowOrColumn.Upgrade), ("protocol", rowOrColumn.Protocol)));
 
     public static KeyLayer Of(KeyWriter writer, string name, ModelVariant variant) => new(writer, name,
         variant.Keys with { Entries = [.. variant.Keys.Entries, .. variant.Additions] });

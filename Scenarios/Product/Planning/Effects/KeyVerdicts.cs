@@ -34,38 +34,40 @@ internal sealed class KeyVerdicts
 
     private readonly Dictionary<KeyLayer, WrittenKey[]> keysByLayer = [];
 
-    private readonly KeyLayer common;
+    private readonly KeyLayer scenarioLayer;
 
-    private readonly Scenario first;
+    private readonly Scenario baseCase;
 
     /// <summary>The parameters to which a relative duration refers. They take effect through it.</summary>
-    private readonly HashSet<string> referenced;
+    private readonly HashSet<string> referencedParameters;
 
     /// <param name="variants">The scenario as written, and then under each variant that the command plans.</param>
     /// <param name="resolve">Plans the scenario, or a changed one, under a variant; null if it is refused.</param>
     public KeyVerdicts(IReadOnlyList<Scenario> variants, Func<WrittenScenario, string?, Scenario?> resolve)
     {
-        first = variants[0];
-        WrittenScenario text = first.Inputs!.Text;
-        common = KeyLayer.Of(text);
-        referenced = [.. Scalars(text.Source!).Concat(Scalars(first.OfProfile)).SelectMany(WithFlagValues)
-            .Select(value => RelativeDuration.Relation(value)?.To).OfType<string>()];
-        foreach (LayeredRun run in variants.SelectMany(variant => LayeredRun.AllOf(variant, common)))
+        baseCase = variants[0];
+        WrittenScenario written = baseCase.Inputs!.Text;
+        scenarioLayer = KeyLayer.Of(written);
+        referencedParameters =
+            [.. ScalarsIn(written.Source!).Concat(ScalarsIn(baseCase.ProfileSections)).SelectMany(WithFlagValues)
+            .Select(value => RelativeDuration.ParseRelation(value)?.To).OfType<string>()];
+        foreach (LayeredRun run in variants.SelectMany(variant => LayeredRun.AllOf(variant, scenarioLayer)))
             Judge(run, run.Layers);
 
         // A key may be meant for one of the scenario's own assumptions, which only some commands run.
-        IEnumerable<string> assumed = text.Assumed.SelectMany(assumption =>
+        IEnumerable<string> assumptionVariants = written.Assumed.SelectMany(assumption =>
             assumption.Instead.Select(other => ScenarioVariants.NameOf((assumption.Name.Text, other.Name.Text))));
-        foreach (string variantName in assumed.Except(variants.Select(scenario => scenario.Variant!))
+        foreach (string variantName in assumptionVariants.Except(variants.Select(scenario => scenario.Variant!))
             .TakeWhile(_ => verdicts.Values.Any(verdict => !verdict.IsUsed)))
         {
-            foreach (LayeredRun run in resolve(text, variantName) is { } other ? LayeredRun.AllOf(other, common) : [])
+            foreach (LayeredRun run in resolve(written, variantName) is { } other
+                ? LayeredRun.AllOf(other, scenarioLayer) : [])
                 Judge(run, run.Layers.Where(layer => layer.Writer is not (KeyWriter.Variant or KeyWriter.Challenge)));
         }
 
-        if (text.Study is null) return;
+        if (written.Study is null) return;
         // A study's key that is otherwise unused may still move its schedule.
-        foreach (KeyVerdict verdict in Idle.ToArray())
+        foreach (KeyVerdict verdict in Ineffective.ToArray())
         {
             if (!SharedSchedule.DependsOn(variants, verdict, changed => resolve(changed, null))) continue;
             verdict.MovesOnlySchedule = true;
@@ -74,18 +76,19 @@ internal sealed class KeyVerdicts
     }
 
     /// <summary>The keys that take effect in no run, without those inside another such key.</summary>
-    public IEnumerable<KeyVerdict> Idle =>
-        verdicts.Where(verdict => !verdict.Value.IsUsed && !IsInsideIdle(verdict.Key.IsCompared, verdict.Value.Key))
+    public IEnumerable<KeyVerdict> Ineffective =>
+        verdicts.Where(verdict => !verdict.Value.IsUsed
+            && !IsInsideIneffective(verdict.Key.IsCompared, verdict.Value.Key))
             .Select(verdict => verdict.Value);
 
     /// <summary>Whether a key that may be shared with other scenarios takes effect in this one.</summary>
     public bool Uses(KeyVerdict other) =>
         verdicts.Values.Any(verdict => verdict.IsUsed && verdict.Origins.Overlaps(other.Origins));
 
-    private static IEnumerable<YamlNode> Scalars(YamlNode node) => node switch
+    private static IEnumerable<YamlNode> ScalarsIn(YamlNode node) => node switch
     {
-        YamlMapping mapping => mapping.Entries.SelectMany(entry => Scalars(entry.Value)),
-        YamlList list => list.Items.SelectMany(Scalars),
+        YamlMapping mapping => mapping.Entries.SelectMany(entry => ScalarsIn(entry.Value)),
+        YamlList list => list.Items.SelectMany(ScalarsIn),
         _ => [node],
     };
 
@@ -95,9 +98,9 @@ internal sealed class KeyVerdicts
             ? line.Text.Split(['=', ' ', '\n', '"', '\'']).Select(word => line with { Text = word })
             : [node];
 
-    private bool IsInsideIdle(bool isCompared, WrittenKey key) => key.Parent is { } parent
+    private bool IsInsideIneffective(bool isCompared, WrittenKey key) => key.Parent is { } parent
         && (verdicts.GetValueOrDefault((isCompared, parent.Path)) is { IsUsed: false } or { MovesOnlySchedule: true }
-            || IsInsideIdle(isCompared, parent));
+            || IsInsideIneffective(isCompared, parent));
 
     private void Judge(LayeredRun run, IEnumerable<KeyLayer> layers)
     {
@@ -113,7 +116,7 @@ internal sealed class KeyVerdicts
                 if (!verdicts.TryGetValue(id, out KeyVerdict? verdict)) verdicts[id] = verdict = new KeyVerdict(key);
                 verdict.Origins.Add(key.Origin);
                 if (verdict.IsUsed) continue;
-                bool isReferenced = key.Field.Shape is RelativeDuration && referenced.Contains(key.Name);
+                bool isReferenced = key.Field.Shape is RelativeDuration && referencedParameters.Contains(key.Name);
                 KeyNeed? unmet = isReferenced ? null : run.FindUnmetNeed(layer, key);
                 verdict.IsUsed = unmet is null;
                 if (unmet is null) continue;
@@ -127,11 +130,11 @@ internal sealed class KeyVerdicts
     /// inherited one.</summary>
     private bool IsJudged(KeyLayer layer, WrittenKey key)
     {
-        if (layer.Writer == KeyWriter.Challenge) return !key.HasKeys;
+        if (layer.Writer == KeyWriter.Challenge) return !key.HasInnerKeys;
         if (key.Needs.Any(need => need.CoversDefault)) return true;
-        YamlNode? inherited = key.IsInList ? null : key.ValueIn(first.OfProfile);
+        YamlNode? inherited = key.IsInList ? null : key.ValueIn(baseCase.ProfileSections);
         if (inherited is not null) return !key.HasValue(inherited);
-        if (key.Field.Default is { } usual && key.HasValue(Yaml.Word(usual))) return false;
+        if (key.Field.Default is { } defaultText && key.HasValue(Yaml.Word(defaultText))) return false;
         return !key.Field.IsRequired || key.Needs.Count > 0;
     }
 }

@@ -17,47 +17,49 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
 
     public IReadOnlyList<KeyLayer> Layers => layers;
 
-    private PlannedFacts Facts => field ??= new PlannedFacts(scenario.In(set), Plan.CreateSpecForAnySeed(scenario, set),
+    private PlannedFacts Facts => field ??= new PlannedFacts(scenario.WithSet(set),
+        Plan.CreateSpecForAnySeed(scenario, set),
         scenario.Inputs!.Text is { Study: not null } text && writtenSet is not null
-            ? StudyFormat.Key.Read(Overrides.Study(text, writtenSet, scenario.VariantLayers.Above))
+            ? StudyFormat.Key.Read(Overrides.MergedStudy(text, writtenSet, scenario.VariantLayers.Above))
             : null);
 
     /// <summary>The runs of a scenario's sets.</summary>
-    /// <param name="common">The scenario's own layer.</param>
-    public static IEnumerable<LayeredRun> AllOf(Scenario scenario, KeyLayer common)
+    /// <param name="scenarioLayer">The scenario's own layer.</param>
+    public static IEnumerable<LayeredRun> AllOf(Scenario scenario, KeyLayer scenarioLayer)
     {
         WrittenInputs inputs = scenario.Inputs!;
-        KeyLayer[] shared = [common, .. VariantsOf(scenario), .. KeyLayer.List(inputs.Text.Tune)];
+        KeyLayer[] shared = [scenarioLayer, .. VariantsOf(scenario), .. KeyLayer.OfSearchRanges(inputs.Text.Tune)];
         // The cells of orderings do not say which set they come from.
-        bool isUnknown = scenario.OrderingArms.Count > 0;
-        Dictionary<WrittenSet, KeyLayer> sets = new(ReferenceEqualityComparer.Instance);
-        foreach (WrittenSet candidate in inputs.Sets) sets.TryAdd(candidate, KeyLayer.Of(candidate));
-        KeyLayer[][] cells = CellsOf(inputs.Text.Grid);
+        bool areSetsUnknown = scenario.OrderingArms.Count > 0;
+        Dictionary<WrittenSet, KeyLayer> layerBySet = new(ReferenceEqualityComparer.Instance);
+        foreach (WrittenSet candidate in inputs.Sets) layerBySet.TryAdd(candidate, KeyLayer.Of(candidate));
+        KeyLayer[][] gridLayers = CellsOf(inputs.Text.Grid);
         foreach ((int index, ParameterSet set) in scenario.Sets.Index())
         {
-            if (isUnknown)
+            if (areSetsUnknown)
             {
-                foreach (KeyLayer layer in sets.Values)
+                foreach (KeyLayer layer in layerBySet.Values)
                     yield return new(scenario, set, writtenSet: null, [.. shared, layer]);
                 continue;
             }
 
             // All cells of a grid come from its only set. Consecutive cells differ only in their sensitivity, and so
             // share their layers.
-            int writtenIndex = cells.Length > 0 ? 0 : index;
+            int writtenIndex = gridLayers.Length > 0 ? 0 : index;
             WrittenSet written = scenario.Map is not null ? set.Written! : inputs.Sets[writtenIndex];
-            if (!sets.ContainsKey(written)) sets[written] = KeyLayer.Of(written);
-            KeyLayer[] cell = cells.Length > 0 ? cells[index * cells.Length / scenario.Sets.Count] : [];
-            yield return new LayeredRun(scenario, set, written, [.. shared, sets[written], .. cell]);
+            if (!layerBySet.ContainsKey(written)) layerBySet[written] = KeyLayer.Of(written);
+            KeyLayer[] layersOfCell =
+                gridLayers.Length > 0 ? gridLayers[index * gridLayers.Length / scenario.Sets.Count] : [];
+            yield return new LayeredRun(scenario, set, written, [.. shared, layerBySet[written], .. layersOfCell]);
         }
     }
 
     /// <summary>The levels of a map's cell; empty without a map.</summary>
     public static IEnumerable<WrittenLevel> LevelsOf(Scenario scenario, ParameterSet cell) =>
-        from down in scenario.Map?.Text.Y.Levels ?? []
-        from across in scenario.Map!.Text.X.Levels
-        where ScenarioMap.CellOf(across, down) == cell.Name
-        from level in (WrittenLevel[])[across, down]
+        from y in scenario.Map?.Map.Y.Levels ?? []
+        from x in scenario.Map!.Map.X.Levels
+        where ScenarioMap.CellName(x, y) == cell.Name
+        from level in (WrittenLevel[])[x, y]
         select level;
 
     /// <summary>What keeps a key of one of the layers from taking effect here; null if nothing does.</summary>
@@ -73,11 +75,12 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
     /// <summary>The layers of the variants that the scenario defines, or lists under <c>challenge</c>.</summary>
     private static IEnumerable<KeyLayer> VariantsOf(Scenario scenario)
     {
-        WrittenScenario text = scenario.Inputs!.Text;
+        WrittenScenario written = scenario.Inputs!.Text;
         bool isChallenge = scenario.Challenge.Contains(scenario.Variant);
         foreach (ModelVariant variant in scenario.VariantLayers.Below.Concat(scenario.VariantLayers.Above))
         {
-            if (text.Conditions.Concat(text.Assumed.SelectMany(assumption => assumption.Instead)).Contains(variant))
+            if (written.Conditions.Concat(written.Assumed.SelectMany(assumption => assumption.Instead))
+                .Contains(variant))
                 yield return KeyLayer.Of(KeyWriter.Variant, scenario.Variant!, variant);
             else if (isChallenge)
                 yield return KeyLayer.Of(KeyWriter.Challenge, scenario.Variant!, variant);
@@ -106,11 +109,11 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
         KeyUse use = new(Facts, key.Field, key.Value)
         {
             Image = image,
-            Row = key.IsRow ? key.Name : null,
+            Row = key.IsTableRow ? key.Name : null,
             BelongsToStudy = key.Root == StudyFormat.Key.Key,
             IsCompared = layer.Writer != KeyWriter.Scenario,
-            Others = key.IsInList ? [] : layers.Where(other => other != layer).Select(other => other.Keys)
-                .Append(scenario.OfProfile).Select(key.ValueIn).OfType<YamlNode>(),
+            OtherValues = key.IsInList ? [] : layers.Where(other => other != layer).Select(other => other.Keys)
+                .Append(scenario.ProfileSections).Select(key.ValueIn).OfType<YamlNode>(),
         };
         return key.Needs.FirstOrDefault(need => !need.Holds(use));
     }

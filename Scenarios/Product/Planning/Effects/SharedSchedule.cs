@@ -11,38 +11,40 @@ internal static class SharedSchedule
     /// <param name="variants">The study as written, and then under its variants.</param>
     /// <param name="resolve">Plans a changed scenario; null if it is refused.</param>
     public static bool DependsOn(
-        IReadOnlyList<Scenario> variants, KeyVerdict key, Func<WrittenScenario, Scenario?> resolve)
+        IReadOnlyList<Scenario> variants, KeyVerdict verdict, Func<WrittenScenario, Scenario?> resolve)
     {
         Scenario study = variants[0];
-        if (key.Writers[0] is { Writer: KeyWriter.Challenge, Name: var challenge })
-            return !AreAlike(study, variants.First(scenario => scenario.Variant == challenge));
+        if (verdict.Writers[0] is { Writer: KeyWriter.Challenge, Name: var challenge })
+            return !HaveSameSchedule(study, variants.First(scenario => scenario.Variant == challenge));
         WrittenScenario without;
         try
         {
-            without = ScenarioFormat.Section.Read(Without(study.Inputs!.Text.Source!, key.Origins, key.Key.IsRow));
+            without = ScenarioFormat.Section
+                .Read(WithoutKeys(study.Inputs!.Text.Source!, verdict.Origins, verdict.Key.IsTableRow));
         }
         catch (ScenarioException)
         {
             return true;
         }
 
-        return resolve(without) is not { } other || !AreAlike(study, other);
+        return resolve(without) is not { } other || !HaveSameSchedule(study, other);
     }
 
     /// <summary>Whether a set or variant writes a key to compare its values, and all runs of that comparison still have
     /// the same schedule.</summary>
-    public static bool IsSameInAll(IReadOnlyList<Scenario> variants, KeyVerdict key) =>
-        key.Writers[0].Writer switch
+    public static bool IsSameInAll(IReadOnlyList<Scenario> variants, KeyVerdict verdict) =>
+        verdict.Writers[0].Writer switch
         {
             KeyWriter.Scenario or KeyWriter.Challenge => false,
             KeyWriter.Set when variants[0].Inputs!.Text.Sets.Count == 1 => false,
-            _ => EpochsOf(variants[0]).Count == 1 && variants.All(scenario => AreAlike(variants[0], scenario)),
+            _ => EpochsOf(variants[0]).Count == 1 && variants.All(scenario => HaveSameSchedule(variants[0], scenario)),
         };
 
-    private static bool AreAlike(Scenario scenario, Scenario other) =>
-        Times(scenario) == Times(other) && EpochsOf(scenario).SetEquals(EpochsOf(other));
+    private static bool HaveSameSchedule(Scenario scenario, Scenario other) =>
+        ScheduleTimesOf(scenario) == ScheduleTimesOf(other) && EpochsOf(scenario).SetEquals(EpochsOf(other));
 
-    private static (SimTime?, RunLength, SimTime?, SimTime?, int?) Times(Scenario study) => (study.StudyActivation,
+    private static (SimTime?, RunLength, SimTime?, SimTime?, int?) ScheduleTimesOf(
+        Scenario study) => (study.StudyActivation,
         study.Length, study.DivergenceWindow?.From, study.DivergenceWindow?.Until, study.Compression?.Factor);
 
     private static HashSet<(ulong, ulong?, ulong?, ulong?)> EpochsOf(Scenario study) =>
@@ -54,18 +56,19 @@ internal static class SharedSchedule
 
     /// <summary>A scenario without some keys, and without the rows of its sweep that write them.</summary>
     /// <param name="areRows">Whether the keys are rows of a table, which must not be left empty.</param>
-    private static YamlMapping Without(YamlMapping scenario, HashSet<(SourcePosition At, string)> origins, bool areRows)
+    private static YamlMapping WithoutKeys(YamlMapping scenario, HashSet<(SourcePosition At, string)> origins,
+        bool areRows)
     {
         if (scenario.Find(SweepFormat.Sweep.Key) is YamlMapping sweep)
         {
             YamlEntry[] rows = [.. sweep.Entries
-                .Where(row => !row.Value.Each.Any(level => origins.Any(origin => origin.At == level.At)))];
+                .Where(row => !row.Value.ItemsOrSelf.Any(level => origins.Any(origin => origin.At == level.At)))];
             scenario = scenario.With(SweepFormat.Sweep.Key, rows.Length == 0 ? null : sweep with { Entries = rows });
         }
 
         return (YamlMapping)Pruned(scenario);
 
-        bool IsLeftOut(YamlEntry entry) => origins.Contains((entry.Value.At, entry.Key.Text))
+        bool IsRemoved(YamlEntry entry) => origins.Contains((entry.Value.At, entry.Key.Text))
             || (areRows && entry.Value is YamlMapping { Entries: [var only] }
                 && origins.Contains((only.Value.At, only.Key.Text)));
 
@@ -74,7 +77,7 @@ internal static class SharedSchedule
             YamlList list => list with { Items = [.. list.Items.Select(Pruned)] },
             YamlMapping mapping => mapping with
             {
-                Entries = [.. mapping.Entries.Where(entry => !IsLeftOut(entry))
+                Entries = [.. mapping.Entries.Where(entry => !IsRemoved(entry))
                     .Select(entry => entry with { Value = Pruned(entry.Value) })],
             },
             _ => node,

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class WrittenKey(WrittenKey? parent, string name, Field definition, YamlNode value)
 {
     /// <summary>The name of a study's new image.</summary>
-    private const string Release = "new";
+    private const string StudyImageName = "new";
 
     public WrittenKey? Parent => parent;
 
@@ -27,17 +27,17 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
     /// <summary>The name of the image that has the key; null outside images and a study's <c>change</c>.</summary>
     public string? Image { get; private init; }
 
-    public bool IsRow { get; private init; }
+    public bool IsTableRow { get; private init; }
 
     /// <summary>Whether it is part of a list's entry, which layers replace only with the whole list.</summary>
     public bool IsInList { get; private init; }
 
     /// <summary>Whether other keys of this layer lie inside it.</summary>
-    public bool HasKeys { get; private set; }
+    public bool HasInnerKeys { get; private set; }
 
     /// <summary>Its field's requirements; none for a table whose rows have them.</summary>
     public IReadOnlyList<KeyNeed> Needs =>
-        Field.Condition is RunCondition condition && condition.IsPerRow == IsRow ? condition.All : [];
+        Field.Condition is RunCondition condition && condition.IsPerRow == IsTableRow ? condition.Needs : [];
 
     /// <summary>The same in all scenarios that share the key through a YAML alias.</summary>
     public (SourcePosition, string) Origin => (value.At, name);
@@ -49,9 +49,9 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
     /// <param name="layer">Keys of a scenario.</param>
     public static List<WrittenKey> AllIn(YamlMapping layer)
     {
-        List<WrittenKey> all = [];
-        Collect(parent: null, ScenarioFormat.Section.Fields, layer, all);
-        return all;
+        List<WrittenKey> found = [];
+        Collect(parent: null, ScenarioFormat.Section.Fields, layer, found);
+        return found;
     }
 
     /// <summary>Another layer's value of this key; null if it has none.</summary>
@@ -60,7 +60,7 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
         YamlNode? section = parent is null ? layer : parent.ValueIn(layer);
         if ((section as YamlMapping)?.Find(name) is not { } node) return null;
         // An empty value counts as missing, except for a list that it clears.
-        return !node.SaysNothing || Field.IsClearedBy(node) ? node : null;
+        return !node.IsEmpty || Field.IsClearedBy(node) ? node : null;
     }
 
     /// <summary>Whether a higher layer replaces this key, or a section around it, by another value.</summary>
@@ -71,12 +71,12 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
     }
 
     /// <summary>Whether a value differs from the key's at most in spelling.</summary>
-    public bool HasValue(YamlNode other) => (!IsRow && Field.AreSame(value, other))
+    public bool HasValue(YamlNode other) => (!IsTableRow && Field.AreSame(value, other))
         || FlowText.Format(value) == FlowText.Format(other);
 
-    private static void Collect(WrittenKey? parent, IEnumerable<Field> fields, YamlMapping keys, List<WrittenKey> all)
+    private static void Collect(WrittenKey? parent, IEnumerable<Field> fields, YamlMapping keys, List<WrittenKey> found)
     {
-        foreach (YamlEntry entry in keys.Entries.Where(entry => !entry.Value.SaysNothing))
+        foreach (YamlEntry entry in keys.Entries.Where(entry => !entry.Value.IsEmpty))
         {
             if (fields.FirstOrDefault(candidate => candidate.Key == entry.Key.Text) is not { } field)
                 continue;
@@ -87,30 +87,30 @@ internal sealed class WrittenKey(WrittenKey? parent, string name, Field definiti
                 IsInList = parent is not null && (parent.IsInList || !ReferenceEquals(parent.Value, keys)
                     || !parent.Field.Shape.Forms.Any()),
             };
-            all.Add(key);
-            int before = all.Count;
-            key.CollectInner(all);
-            key.HasKeys = all.Count > before;
+            found.Add(key);
+            int countBefore = found.Count;
+            key.CollectInner(found);
+            key.HasInnerKeys = found.Count > countBefore;
         }
     }
 
     private static string? ImageIn(WrittenKey? parent, Field field, YamlMapping keys) => parent?.Path switch
     {
         "upgrade.images" => (keys.Find("name") as YamlScalar)?.Text,
-        "upgrade-study" when field.Key is "change" => Release,
+        "upgrade-study" when field.Key is "change" => StudyImageName,
         _ => parent?.Image,
     };
 
-    private void CollectInner(List<WrittenKey> all)
+    private void CollectInner(List<WrittenKey> found)
     {
         if (Field.Condition is RunCondition { IsPerRow: true })
         {
-            all.AddRange(((value as YamlMapping)?.Entries ?? [])
-                .Select(row => new WrittenKey(this, row.Key.Text, Field, row.Value) { IsRow = true }));
+            found.AddRange(((value as YamlMapping)?.Entries ?? [])
+                .Select(row => new WrittenKey(this, row.Key.Text, Field, row.Value) { IsTableRow = true }));
             return;
         }
 
-        foreach (YamlMapping inner in value.Each.OfType<YamlMapping>())
-            Collect(this, KeyPath.FieldsIn(Field.Shape), inner, all);
+        foreach (YamlMapping inner in value.ItemsOrSelf.OfType<YamlMapping>())
+            Collect(this, KeyPath.FieldsIn(Field.Shape), inner, found);
     }
 }

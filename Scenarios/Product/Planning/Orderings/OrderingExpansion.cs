@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 /// set under one strategy), and a row for each order of one node's upgrade events.</summary>
 internal static class OrderingExpansion
 {
-    private static readonly string[] ScenarioKeys =
+    private static readonly string[] AllowedScenarioKeys =
         ["name", "question", "tags", "profile", "seeds", "sets", "upgrade-study"];
 
     /// <summary>
@@ -25,10 +25,10 @@ internal static class OrderingExpansion
 
     /// <summary>Whether a scenario requests <c>orderings</c>.</summary>
     /// <exception cref="ScenarioException">Only some of its sets request them.</exception>
-    public static bool IsRequested(WrittenScenario text)
+    public static bool IsRequested(WrittenScenario scenario)
     {
-        bool isRequested = text.Study?.Orderings is not null;
-        foreach (WrittenSet set in text.Sets)
+        bool isRequested = scenario.Study?.Orderings is not null;
+        foreach (WrittenSet set in scenario.Sets)
         {
             if ((set.Study as YamlMapping)?.Find(OrderingFormat.Key.Key) is { } node
                 && OrderingFormat.Key.IsUnsetBy(node) == isRequested)
@@ -42,26 +42,28 @@ internal static class OrderingExpansion
 
     /// <summary>Replaces a scenario's study with the grid of event orderings.</summary>
     /// <exception cref="ScenarioException">The scenario has a key that the orderings would ignore.</exception>
-    public static WrittenScenario Expand(WrittenScenario text)
+    public static WrittenScenario Expand(WrittenScenario scenario)
     {
-        YamlMapping written = text.Source!;
-        RejectOtherKeys(written, ScenarioKeys);
-        foreach (YamlNode set in written.Find("sets")?.Each ?? [])
+        YamlMapping written = scenario.Source!;
+        RejectOtherKeys(written, AllowedScenarioKeys);
+        foreach (YamlNode set in written.Find("sets")?.ItemsOrSelf ?? [])
             RejectOtherKeys(set, ["name", SetFormat.Description.Key, StudyFormat.InSet.Key]);
-        (string Name, OrderingArm Arm, WrittenSet Set)[] arms = [.. text.Sets.SelectMany(set => ArmsOf(text, set))];
-        RunLimits.ValidateArms(arms.Length, hasOrderings: true, text.Study!.At);
-        HashSet<string> taken = [];
+        (string Name, OrderingArm Arm, WrittenSet Set)[] arms =
+            [.. scenario.Sets.SelectMany(set => ArmsOf(scenario, set))];
+        RunLimits.ValidateArms(arms.Length, hasOrderings: true, scenario.Study!.At);
+        HashSet<string> usedNames = [];
         arms = [.. arms.Select(arm => arm with { Name = MakeUnique(arm.Name) })];
-        YamlMapping keys = OrderingGrid.Keys(arms.Select(arm => OrderingGrid.Strategy(arm.Name, arm.Arm)), Cases);
+        YamlMapping keys =
+            OrderingGrid.ScenarioKeys(arms.Select(arm => OrderingGrid.Strategy(arm.Name, arm.Arm)), Cases);
         keys = keys.With("grid", ((YamlMapping)keys.Find("grid")!).With("scoreboard", PlanCriteria.Scoreboard));
         if (OldPlanning.RestoresWithoutLoading)
             keys = keys.With("processing", ((YamlMapping)keys.Find("processing")!).With("load-state", null));
         YamlMapping expanded = written.With(StudyFormat.Key.Key, null).With("sets", null)
-            .With((YamlMapping)At(text.Study!.Orderings!.At, keys)!);
+            .With((YamlMapping)At(scenario.Study!.Orderings!.At, keys)!);
         return ScenarioFormat.Section.Read(expanded) with
         {
             Expanded = new ExpandedStudy(
-                expanded, [.. Details(arms.Select(arm => arm.Arm))], Notes: [], Activation: default)
+                expanded, [.. DescribeDetails(arms.Select(arm => arm.Arm))], Notes: [], Activation: default)
             {
                 Descriptions = SetFormat.Descriptions(arms.Select(arm => (arm.Name, arm.Set))),
                 OrderingArms = [.. arms.Select(arm => arm.Arm)],
@@ -69,8 +71,9 @@ internal static class OrderingExpansion
                 [
                     new("release", "The release changes the result of every chunk."), StudyAssumptions.NoBug,
                     new("nodes", "Each ordering tests one event of one node."),
-                    .. OperatorAssumptions.Habits("orderings", Invariant($"{OrderingGrid.SwapDelaySeconds} s"),
-                        Invariant($"{OrderingGrid.DowntimeSeconds} s")).Under("operators"),
+                    .. OperatorAssumptions
+                        .DescribeTimesAndLedger("orderings", Invariant($"{OrderingGrid.SwapDelaySeconds} s"),
+                        Invariant($"{OrderingGrid.DowntimeSeconds} s")).WithLabel("operators"),
                 ],
             },
         };
@@ -78,23 +81,23 @@ internal static class OrderingExpansion
         // Appends a number to a duplicate name. Sets called a+b and a-b would otherwise get the same name.
         string MakeUnique(string name) => Enumerable.Range(1, arms.Length)
             .Select(number => Scalars.GeneratedName(number == 1 ? name : Invariant($"{name} ({number})")))
-            .First(taken.Add);
+            .First(usedNames.Add);
     }
 
-    private static IEnumerable<(string, OrderingArm, WrittenSet)> ArmsOf(WrittenScenario text, WrittenSet set)
+    private static IEnumerable<(string, OrderingArm, WrittenSet)> ArmsOf(WrittenScenario scenario, WrittenSet set)
     {
-        YamlNode merged = Overrides.Study(text, set);
+        YamlNode merged = Overrides.MergedStudy(scenario, set);
         RejectOtherKeys(merged, StudyFormat.Key);
         WrittenStudy study = StudyFormat.Key.Read(merged);
-        StudySporks.ValidateOrderings(study, text.Study!.Orderings!.At);
-        if (study.Orderings?.SwapsVerifiers is null) StudyConflicts.RejectCappedSwaps(study);
-        if (study is { IsCapped: true, Orderings: { SwapsVerifiers: true } or { ForgetsBeacons: true } })
+        StudySporks.ValidateOrderings(study, scenario.Study!.Orderings!.At);
+        if (study.Orderings?.SwapsVerifiers is null) StudyConflicts.RejectByOperatorWithMaxVersion(study);
+        if (study is { HasMaxVersion: true, Orderings: { SwapsVerifiers: true } or { ForgetsBeacons: true } })
             throw study.Orderings.At.Error(
                 "under a maximum version, verification nodes stop by themselves and joining nodes know the version "
                 + $"beacon; in set '{set.Name}', write 'orderings: all' or remove 'max-version'");
         // Replace '+', which separates the parts of a grid cell's name.
         string name = set.Name.Replace('+', '-');
-        bool hasSets = text.Source!.Find("sets") is { SaysNothing: false };
+        bool hasSets = scenario.Source!.Find("sets") is { IsEmpty: false };
         return study.Strategies.Select(strategy => (NameOfArm(strategy), OrderingArm.Of(study, strategy), set));
 
         string NameOfArm(StrategySetup strategy)
@@ -104,7 +107,7 @@ internal static class OrderingExpansion
         }
     }
 
-    private static IEnumerable<string> Details(IEnumerable<OrderingArm> arms)
+    private static IEnumerable<string> DescribeDetails(IEnumerable<OrderingArm> arms)
     {
         yield return "An ordering is one event of one node: its time, the image on the disk and the age of the state. "
             + "It is unsafe if the node diverges. Counts are not probabilities.";
@@ -112,7 +115,7 @@ internal static class OrderingExpansion
             yield return "'max-version: true' excludes this release only because it raises the minor version.";
         if (arms.Any(arm => arm.SwapsVerifiers))
             yield return "A verification node that does not stop by itself is swapped while execution pauses.";
-        if (arms.Any(arm => !arm.Strategy.HasActivation))
+        if (arms.Any(arm => !arm.Strategy.HasActivationPoint))
             yield return "Under rolling, activation is the moment at which all other nodes restart together.";
     }
 
@@ -128,7 +131,7 @@ internal static class OrderingExpansion
     {
         foreach (YamlEntry entry in (section as YamlMapping)?.Entries ?? [])
         {
-            bool isUnset = entry.Value.SaysNothing
+            bool isUnset = entry.Value.IsEmpty
                 || entry.Value is YamlScalar { Text: Field.None or CompressionFormat.Auto };
             if (isUnset || allowed.Any(key => Suggestions.IsSame(key, entry.Key.Text))) continue;
             throw entry.Key.At.Error("'orderings' simulates fixed events on a fixed network, with all chunks affected "
@@ -146,7 +149,7 @@ internal static class PlanCriteria
 
     public static YamlMapping[] Scoreboard =>
     [
-        Criterion(AllRoles, OrderingGrid.Laggards, ("outdated-nodes", "max", 0), ("upgrades-passed", "min", 1)),
+        Criterion(AllRoles, OrderingGrid.OtherRolesOld, ("outdated-nodes", "max", 0), ("upgrades-passed", "min", 1)),
         Criterion(NoStandby, OrderingGrid.AsPlanned, ("outdated-stops", "max", 0), ("execution-lost", "max", 0)),
         Criterion(NoDivergence, OrderingGrid.AsPlanned, ("diverged-nodes", "max", 0), ("upgrades-passed", "min", 1)),
         Criterion(NoAmbiguity, LateJoin.Name, ("version-ambiguity", "max", 0)),
@@ -160,8 +163,8 @@ internal static class PlanCriteria
         Role.Execution, OrderingEvent.Join, UpgradePeriod.BeforeActivation, false, UpgradePeriod.BeforeActivation);
 
     private static YamlMapping Criterion(
-        string name, string caseName, params (string Metric, string Key, int Limit)[] all) =>
+        string name, string caseName, params (string Metric, string Key, int Limit)[] limits) =>
         Mapping(("name", name),
-            ("all", all.Select(limit =>
+            ("all", limits.Select(limit =>
                 Mapping(("case", caseName), ("metric", limit.Metric), (limit.Key, limit.Limit)))));
 }

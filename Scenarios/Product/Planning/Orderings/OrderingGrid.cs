@@ -23,32 +23,33 @@ internal static class OrderingGrid
     /// <summary>
     /// The grid case in which one consensus, collection and access node each still run the old image at activation.
     /// </summary>
-    public const string Laggards = "other-roles-old";
+    public const string OtherRolesOld = "other-roles-old";
 
-    public const string Old = "old", New = "new";
+    public const string OldImage = "old", NewImage = "new";
 
     public const int DowntimeSeconds = 3, SwapDelaySeconds = 20;
 
     /// <summary>The activation height or view, reached at about 56 s. Governance announces it at 20 s.</summary>
-    private const long Activation = 70;
+    private const long ActivationHeight = 70;
 
     private const int ActivationSeconds = 56, EndSeconds = 218;
 
-    private static readonly string[] TestedNodes = [.. Ordering.Roles.Select(NodeOf)];
+    private static readonly string[] TestedNodes = [.. Ordering.Roles.Select(TestedNodeOf)];
 
     /// <summary>
     /// A fourth verifier that leaves after the first epoch. It ensures three verifiers in that epoch even if the tested
     /// verifier joins later. Afterwards, the remaining three verify every chunk.
     /// </summary>
-    private static readonly YamlMapping Leaver = Mapping(("of", Verifiers(4)), ("leaves-after", 0));
+    private static readonly YamlMapping LeavingVerifier = Mapping(("of", SelectVerifiers(4)), ("leaves-after", 0));
 
     /// <summary>The name of a role's node under test.</summary>
-    public static string NodeOf(Role role) => $"{NodesFormat.NameOf(role)}-003";
+    public static string TestedNodeOf(Role role) => $"{NodesFormat.NameOf(role)}-003";
 
     /// <summary>The YAML keys of the generated scenario, except its name, question, profile and seeds.</summary>
     /// <param name="strategies">Written by <see cref="Strategy"/>.</param>
     /// <param name="cases">Written by <see cref="Case(Ordering)"/> and <see cref="OtherCases"/>.</param>
-    public static YamlMapping Keys(IEnumerable<YamlMapping> strategies, IEnumerable<YamlMapping> cases) => Mapping(
+    public static YamlMapping ScenarioKeys(IEnumerable<YamlMapping> strategies,
+        IEnumerable<YamlMapping> cases) => Mapping(
         ("nodes", Mapping(("consensus", 4), ("collection", 1), ("execution", 3), ("verification", 4), ("access", 1))),
         ("pipeline", Mapping(("clusters", 1), ("workload", Mapping(("rate", 0.1))),
             ("switches", Mapping(("ledger", "service"))))),
@@ -58,7 +59,7 @@ internal static class OrderingGrid
         ("state", Mapping(("view", 0), ("final-view", 9), ("phase", "committed"))),
         ("protocol", Mapping(("staking-views", 500), ("dkg-phase-views", 20),
             ("safety-threshold", StudySchedule.SafetyThreshold), ("extension-views", 100),
-            ("join-poll-interval", "1s"), ("members", List(Leaver)))),
+            ("join-poll-interval", "1s"), ("members", List(LeavingVerifier)))),
         ("upgrade", Mapping(("operators",
             Mapping(("downtime", Seconds(DowntimeSeconds)), ("swap-delay", Seconds(SwapDelaySeconds)))))),
         ("grid", Mapping(("strategies", strategies), ("cases", cases))),
@@ -69,27 +70,29 @@ internal static class OrderingGrid
     {
         string version = PlannedChange.NewVersion(arm.IsPatch);
         UpgradePlan plan = arm.Strategy.PlanFor(
-            new PlannedChange(version, Activation, ChunksAffected: 1, Seconds(ActivationSeconds), arm.Difference)
+            new PlannedChange(version, ActivationHeight, ChunksAffected: 1, Seconds(ActivationSeconds), arm.Difference)
             {
                 Cap = arm.Cap,
                 SwapsVerifiers = arm.SwapsVerifiers,
             });
-        (Role Role, YamlMapping Of, int At)[] later = RolloutsDuringRun(arm, plan);
+        (Role Role, YamlMapping Of, int At)[] timedRollouts = RolloutsDuringRun(arm, plan);
         plan = plan with
         {
-            Options = plan.Options.With("knowledge", arm.ForgetsBeacons ? "memory-only" : null),
+            StrategyOptions = plan.StrategyOptions.With("knowledge", arm.ForgetsBeacons ? "memory-only" : null),
             // Without keys of its own, the old image has flow-go's support for versions, with which it stops late.
-            Old = arm.StopsLate ? Mapping() : plan.Old,
-            Rollouts = [.. later.Select(entry => new PlannedRollout(New, entry.Of, Seconds(entry.At), Seconds(0)))],
+            OldImageKeys = arm.StopsLate ? Mapping() : plan.OldImageKeys,
+            Rollouts = [.. timedRollouts
+                .Select(entry => new PlannedRollout(NewImage, entry.Of, Seconds(entry.At), Seconds(0)))],
         };
         // Roles that neither stop at the activation nor have a rollout above start the run with the new image.
         plan = plan.With("initial", NodesFormat.Roles.Select(role => role.Role).Except(arm.Strategy.StopsAtActivation)
-            .Except(later.Select(entry => entry.Role)).Select(role => Mapping(("image", New), ("of", All(role)))));
+            .Except(timedRollouts.Select(entry => entry.Role))
+            .Select(role => Mapping(("image", NewImage), ("of", SelectRole(role)))));
         YamlNode[] images =
-            [plan.Image(Old, PlannedChange.OldVersion, isNew: false), plan.Image(New, version, isNew: true)];
+            [plan.Image(OldImage, PlannedChange.OldVersion, isNew: false), plan.Image(NewImage, version, isNew: true)];
         return Mapping(("name", Quoted(name)),
             ("protocol", plan.Governance.Count > 0 ? Mapping(("governance", plan.Governance)) : null),
-            ("upgrade", plan.Written(images, New, StudyText.Format)));
+            ("upgrade", plan.ToYaml(images, NewImage, StudyText.Format)));
     }
 
     /// <summary>The nodes that get the new image at a fixed time of the run, in seconds.</summary>
@@ -102,18 +105,18 @@ internal static class OrderingGrid
         {
             return
             [
-                (Role.Verification, Verifiers(1), ActivationSeconds - DowntimeSeconds),
-                (Role.Verification, Verifiers(3), ActivationSeconds + SwapDelaySeconds / 2),
-                (Role.Verification, Verifiers(2), ActivationSeconds + 3 * SwapDelaySeconds),
+                (Role.Verification, SelectVerifiers(1), ActivationSeconds - DowntimeSeconds),
+                (Role.Verification, SelectVerifiers(3), ActivationSeconds + SwapDelaySeconds / 2),
+                (Role.Verification, SelectVerifiers(2), ActivationSeconds + 3 * SwapDelaySeconds),
             ];
         }
 
-        if (!arm.Strategy.HasActivation)
-            return [.. Ordering.Roles.Select(role => (role, All(role), ActivationSeconds))];
+        if (!arm.Strategy.HasActivationPoint)
+            return [.. Ordering.Roles.Select(role => (role, SelectRole(role), ActivationSeconds))];
         // Consensus nodes' readiness signals activate the version one safety threshold later.
         const int SignalLeadSeconds = 26;
         if (!plan.ActivatesItself) return [];
-        return [(Role.Consensus, All(Role.Consensus), ActivationSeconds - SignalLeadSeconds)];
+        return [(Role.Consensus, SelectRole(Role.Consensus), ActivationSeconds - SignalLeadSeconds)];
     }
 
     /// <summary>
@@ -123,8 +126,9 @@ internal static class OrderingGrid
     public static YamlMapping[] OtherCases() =>
     [
         Mapping(("name", AsPlanned)),
-        Mapping(("name", Laggards), ("upgrade", Mapping(("mistakes", List(Act(ActFormat.Swap,
-            UpgradePlan.Named(["consensus-004", "collection-001", "access-001"]), ActivationSeconds - 8, Old)))))),
+        Mapping(("name", OtherRolesOld), ("upgrade", Mapping(("mistakes", List(Act(ActFormat.Swap,
+            UpgradePlan.SelectorOfNames(["consensus-004", "collection-001", "access-001"]), ActivationSeconds - 8,
+            OldImage)))))),
     ];
 
     /// <summary>Builds the grid row that simulates one order of upgrade events.</summary>
@@ -137,28 +141,31 @@ internal static class OrderingGrid
     /// </summary>
     public static YamlMapping Case(Ordering ordering, bool isAlone)
     {
-        (int at, int stateAt) = (TimeIn(ordering.Time), StateTimeIn(ordering.State));
-        string image = ordering.IsImageNew ? New : Old;
-        YamlMapping nodes = UpgradePlan.Named(isAlone ? [NodeOf(ordering.Role)] : TestedNodes);
+        (int atSeconds, int stateSeconds) = (EventSecondsIn(ordering.Time), StateSecondsIn(ordering.State));
+        string image = ordering.IsImageNew ? NewImage : OldImage;
+        YamlMapping nodes = UpgradePlan.SelectorOfNames(isAlone ? [TestedNodeOf(ordering.Role)] : TestedNodes);
         bool joins = ordering.Event == OrderingEvent.Join;
         bool isOffline = joins || (ordering.Event == OrderingEvent.Restart && ordering.State < ordering.Time);
-        bool missesRollout = !joins && BeginOf(ordering) == 0;
-        YamlMapping stage = Act(ActFormat.Stage, nodes, at - 1, image);
+        bool missesRollout = !joins && ObservationStartSeconds(ordering) == 0;
+        YamlMapping stage = Act(ActFormat.Stage, nodes, atSeconds - 1, image);
         YamlMapping?[] acts = ordering.Event switch
         {
             OrderingEvent.None => [ordering.IsImageNew ? stage : null],
-            OrderingEvent.Upgrade => [Act(ActFormat.Swap, nodes, at, image)],
-            OrderingEvent.Restart or OrderingEvent.Join => [stage, isOffline ? null : Act(ActFormat.Crash, nodes, at)],
-            OrderingEvent.Restore => [Act(ActFormat.Restore, nodes, at, image).With("backup", Seconds(stateAt))],
-            OrderingEvent.Copy => [Act(ActFormat.Clone, nodes, at, image).With("from", "execution-001")],
+            OrderingEvent.Upgrade => [Act(ActFormat.Swap, nodes, atSeconds, image)],
+            OrderingEvent.Restart or OrderingEvent.Join =>
+                [stage, isOffline ? null : Act(ActFormat.Crash, nodes, atSeconds)],
+            OrderingEvent.Restore =>
+                [Act(ActFormat.Restore, nodes, atSeconds, image).With("backup", Seconds(stateSeconds))],
+            OrderingEvent.Copy => [Act(ActFormat.Clone, nodes, atSeconds, image).With("from", "execution-001")],
             _ => throw new ArgumentOutOfRangeException(nameof(ordering)),
         };
         return Mapping(("name", ordering.Name), ("of", nodes),
-            ("protocol", joins ? Mapping(("members", List(Leaver, Mapping(("of", nodes), ("joins", 1))))) : null),
+            ("protocol", joins ? Mapping(("members", List(LeavingVerifier, Mapping(("of", nodes), ("joins", 1)))))
+                : null),
             ("upgrade", Mapping(("mistakes",
-                List([missesRollout ? Act(ActFormat.Swap, nodes, at: 1, Old) : null, .. acts])))),
+                List([missesRollout ? Act(ActFormat.Swap, nodes, atSeconds: 1, OldImage) : null, .. acts])))),
             ("faults", !isOffline ? null : List(Mapping(("crash", nodes),
-                ("during", FormattableString.Invariant($"{(joins ? 0 : stateAt)}s..{at}s"))))));
+                ("during", FormattableString.Invariant($"{(joins ? 0 : stateSeconds)}s..{atSeconds}s"))))));
     }
 
     /// <summary>
@@ -166,32 +173,33 @@ internal static class OrderingGrid
     /// begins shortly before the event, because other grid rows cover the earlier time. It begins at 0 if the event
     /// precedes the activation, or is a late upgrade of a node that no rollout has reached.
     /// </summary>
-    public static int BeginOf(Ordering ordering) =>
+    public static int ObservationStartSeconds(Ordering ordering) =>
         ordering.Time < UpgradePeriod.AfterActivation || ordering is { Event: OrderingEvent.Upgrade, IsImageNew: true }
             ? 0
-            : StateTimeIn(ordering.Time);
+            : StateSecondsIn(ordering.Time);
 
-    private static int StateTimeIn(UpgradePeriod period) => TimeIn(period) - DowntimeSeconds;
+    private static int StateSecondsIn(UpgradePeriod period) => EventSecondsIn(period) - DowntimeSeconds;
 
     /// <summary>
     /// The time, in seconds, at which to schedule the tested node's event in the given upgrade period. The node's
     /// downtime and backup also fall in that period. Events after the activation are scheduled once all stopped
     /// executors and verifiers are back online.
     /// </summary>
-    private static int TimeIn(UpgradePeriod period) => period switch
+    private static int EventSecondsIn(UpgradePeriod period) => period switch
     {
         UpgradePeriod.BeforeAnnouncement => 13,
         UpgradePeriod.BeforeActivation => 40,
         _ => 125,
     };
 
-    private static YamlMapping Act(string act, YamlMapping nodes, int at, string? image = null) =>
-        Mapping(("act", act), ("of", nodes), ("at", Seconds(at)), ("image", image));
+    private static YamlMapping Act(string act, YamlMapping nodes, int atSeconds, string? image = null) =>
+        Mapping(("act", act), ("of", nodes), ("at", Seconds(atSeconds)), ("image", image));
 
-    private static YamlMapping All(Role role) => Mapping(("role", NodesFormat.NameOf(role)));
+    private static YamlMapping SelectRole(Role role) => Mapping(("role", NodesFormat.NameOf(role)));
 
-    private static YamlMapping Verifiers(params int[] numbers) =>
-        UpgradePlan.Named(numbers.Select(number => FormattableString.Invariant($"verification-{number:000}")));
+    private static YamlMapping SelectVerifiers(params int[] numbers) =>
+        UpgradePlan
+            .SelectorOfNames(numbers.Select(number => FormattableString.Invariant($"verification-{number:000}")));
 
     private static SimDuration Seconds(int seconds) => SimDuration.FromSeconds(seconds);
 }

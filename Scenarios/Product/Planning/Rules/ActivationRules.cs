@@ -9,26 +9,28 @@ namespace FlowSim.Scenarios.Planning;
 internal static class ActivationRules
 {
     /// <summary>Warns if nodes exit as outdated and the plan never gives them a compatible image.</summary>
-    public static IEnumerable<Note> Stranded(PlannedRun run)
+    public static IEnumerable<Note> WarnOfStrandedNodes(PlannedRun run)
     {
         // Skip if a governance call is rejected or late: it may stop no node, and has its own warning.
         if (run.Spec is not { Upgrade: { } upgrade, Protocol: { } protocol, Nodes: var nodes }
-            || TimingRules.TooLate(run).Any()) yield break;
+            || TimingRules.WarnOfRejections(run).Any()) yield break;
         // No warning if the scenario expects nodes to exit as outdated.
         if (run.Scenario.Expectations.Any(expected => expected is { Metric: "outdated-stops", Min: > 0 })) yield break;
         foreach (Activation activation in Activations(protocol, upgrade.Strategy))
         {
-            if (upgrade.Images.FirstOrDefault(image => activation.Allows(Role.Execution, image)) is not { } enough)
+            if (upgrade.Images
+                .FirstOrDefault(image => activation.Allows(Role.Execution, image)) is not { } compatibleImage)
                 continue;
             ILookup<Role, int> stranded = Enumerable.Range(0, nodes.Count)
                 .Where(node => IsStranded(node, nodes[node], activation, upgrade))
                 .ToLookup(node => nodes[node].Role);
             if (stranded.Count == 0) continue;
-            string who = Words.List([.. stranded.OrderBy(role => role.Key)
+            string strandedText = Words.List([.. stranded.OrderBy(role => role.Key)
                 .Select(role => Words.Count(role.Count(), $"{NodesFormat.NameOf(role.Key)} node"))]);
-            yield return new Note($"stranded {activation.Name}", $"{who} will exit as outdated for {activation.Name} "
+            yield return new Note($"stranded {activation.Name}",
+                $"{strandedText} will exit as outdated for {activation.Name} "
                 + "and stay offline: no release, rollout or operator action provides a compatible image; write "
-                + $"'releases: [ {{ image: {enough.Name}, at: 0s }} ]' under 'upgrade'");
+                + $"'releases: [ {{ image: {compatibleImage.Name}, at: 0s }} ]' under 'upgrade'");
             yield break;
         }
     }
@@ -38,8 +40,8 @@ internal static class ActivationRules
     private static bool IsStranded(int node, NodeSpec spec, Activation activation, UpgradeSpec upgrade)
     {
         bool isMemberThroughout = spec is { FirstEpoch: 0, LastEpoch: int.MaxValue };
-        if (!isMemberThroughout || !activation.Stops(spec.Role, upgrade.FirstOf(node))) return false;
-        SortedSet<int> plannedImages = PlannedOperations.Given(upgrade, operation => operation == node);
+        if (!isMemberThroughout || !activation.Stops(spec.Role, upgrade.InitialImageOf(node))) return false;
+        SortedSet<int> plannedImages = PlannedOperations.PossibleImages(upgrade, candidate => candidate == node);
         return !plannedImages.Any(image => activation.Allows(spec.Role, upgrade.Images[image]));
     }
 

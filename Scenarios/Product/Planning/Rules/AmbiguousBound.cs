@@ -21,37 +21,37 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
 
     /// <summary>The key that limits a deterioration, such as <c>max</c> if lower is better; null if neither direction
     /// is worse.</summary>
-    private string? WorseSide => metric.Criterion.Preferred switch
+    private string? WorseSideKey => metric.Criterion.Preferred switch
     {
         PreferredDirection.Lower => Max,
         PreferredDirection.Higher => Min,
         // Only a relative bound compares absolute values, of which the higher one is worse.
-        PreferredDirection.Zero when bound.IsRelative || MeansRelative => Max,
+        PreferredDirection.Zero when bound.IsRelative || CanBeRelative => Max,
         _ => null,
     };
 
     /// <summary>The bound's only end, if that is on the better side and no other entry bounds the worse one; otherwise
     /// null.</summary>
-    private BoundEnd? WrongSide
+    private BoundEnd? LoneBetterEnd
     {
         get
         {
-            if (bound.Ends is not [{ Key: Min or Max } onlyEnd] || WorseSide is not { } worseKey) return null;
+            if (bound.Ends is not [{ Key: Min or Max } onlyEnd] || WorseSideKey is not { } worseKey) return null;
             return onlyEnd.Key == worseKey || siblings.Any(other => CoversSide(other, worseKey)) ? null : onlyEnd;
         }
     }
 
     /// <summary>The first end that is a plain percentage, if the metric is a share; otherwise null.</summary>
     private BoundEnd? AmbiguousEnd =>
-        AmountFormat.Whole(metric) is null ? null : bound.Ends.FirstOrDefault(IsPlainPercentage);
+        AmountFormat.HundredPercentOf(metric) is null ? null : bound.Ends.FirstOrDefault(IsPlainPercentage);
 
     /// <summary>Whether the ambiguous percentage can be rewritten as a share of the reference's value. It cannot if
     /// another end is an amount in the metric's unit.</summary>
-    private bool MeansRelative =>
+    private bool CanBeRelative =>
         AmbiguousEnd is not null && bound.Ends.All(end => end.IsZero || end.IsOpen || IsPlainPercentage(end));
 
     /// <summary>Copies the bounds under one key, and sets the warnings of those that have <c>than</c>.</summary>
-    public static WrittenLimit[] Mark(IReadOnlyList<WrittenLimit> bounds) => [.. bounds.Select(entry =>
+    public static WrittenLimit[] AddWarnings(IReadOnlyList<WrittenLimit> bounds) => [.. bounds.Select(entry =>
         entry.Than is null ? entry : entry with { Warnings = [.. new AmbiguousBound(entry, bounds).Warnings()] })];
 
     /// <summary>Warns of each ambiguous bound before any run is simulated.</summary>
@@ -68,25 +68,26 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
 
     private IEnumerable<BoundWarning> Warnings()
     {
-        if (WrongSide is not null)
+        if (LoneBetterEnd is not null)
         {
             yield return Warning("better-side",
-                $"it passes however far {metric.Name} {(WorseSide is Max ? "rises" : "falls")}",
-                $"add '{WorseSide}: {Field.None}' to allow that");
+                $"it passes however far {metric.Name} {(WorseSideKey is Max ? "rises" : "falls")}",
+                $"add '{WorseSideKey}: {Field.None}' to allow that");
         }
 
-        if (AmbiguousEnd is not { } points) yield break;
+        if (AmbiguousEnd is not { } ambiguousEnd) yield break;
         IEnumerable<string> literal =
             bound.Ends.Where(IsPlainPercentage).Select(end => $"'{end.Key}: {InPoints(end)}'");
         yield return Warning("percentage-points",
-            $"{points.Written.Text} may mean percentage points, or a share of the reference's value",
-            MeansRelative ? $"{Strings.Joined(literal, "and")} for points" : null);
+            $"{ambiguousEnd.Written.Text} may mean percentage points, or a share of the reference's value",
+            CanBeRelative ? $"{Strings.Joined(literal, "and")} for points" : null);
     }
 
     /// <param name="literal">Advice for a user who meant the bound as it is read; null for none.</param>
     private BoundWarning Warning(string cause, string reason, string? literal)
     {
-        string entry = BlockText.InLine(bound.Source! with { Entries = [.. bound.Source.Entries.Select(Corrected)] });
+        string entry =
+            BlockText.FormatInline(bound.Source! with { Entries = [.. bound.Source.Entries.Select(CorrectEntry)] });
         string remedy = literal is null ? $"write {entry}" : $"write {entry}, or {literal}";
         return new BoundWarning(cause, [entry]) { Reason = reason, Remedy = remedy };
     }
@@ -99,21 +100,21 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
         // Without a set or a list of conditions, an entry applies to all of them.
         if (other.Set is not null && other.Set.Text != bound.Set?.Text) return false;
         bool coversConditions =
-            other.In is [] || (bound.In is not [] && bound.In.All(name => other.AsSetLimit.HoldsIn(name.Text)));
+            other.In is [] || (bound.In is not [] && bound.In.All(name => other.AsSetLimit.AppliesUnder(name.Text)));
         return coversConditions && (side is Min ? other.Limit.Min : other.Limit.Max) is not null;
     }
 
     /// <summary>Gives an end's percentage an explicit meaning, and moves a lone end to the worse side. Other entries
     /// are unchanged.</summary>
-    private YamlEntry Corrected(YamlEntry entry)
+    private YamlEntry CorrectEntry(YamlEntry entry)
     {
         if (bound.Ends.FirstOrDefault(boundEnd => boundEnd.Key == entry.Key.Text) is not { } end) return entry;
         string text = end.Written.Text;
         if (AmbiguousEnd is not null && IsPlainPercentage(end))
-            text = MeansRelative ? text + BoundEnd.Relative : InPoints(end);
-        if (WrongSide is null) return entry with { Value = Yaml.Word(text) };
-        string sign = WorseSide is Min && !end.IsZero ? "-" : "";
-        return new YamlEntry(Yaml.Word(WorseSide!), Yaml.Word(sign + text.TrimStart('+', '-', '\u2212')));
+            text = CanBeRelative ? text + BoundEnd.Relative : InPoints(end);
+        if (LoneBetterEnd is null) return entry with { Value = Yaml.Word(text) };
+        string sign = WorseSideKey is Min && !end.IsZero ? "-" : "";
+        return new YamlEntry(Yaml.Word(WorseSideKey!), Yaml.Word(sign + text.TrimStart('+', '-', '\u2212')));
     }
 
     private static string InPoints(BoundEnd end) => end.Amount.Text.TrimEnd('%', ' ') + BoundEnd.Points;

@@ -16,32 +16,33 @@ internal static class BehaviourRules
     /// upgrade height.</summary>
     /// <remarks>flow-go's verification nodes do not stop, so a window around the height is the best plan for them.
     /// </remarks>
-    public static IEnumerable<Note> EarlyRollout(PlannedRun run)
+    public static IEnumerable<Note> WarnOfEarlyRollout(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy: HeightCoordinatedUpgrade } upgrade) yield break;
         // In an upgrade study early upgrades are requested explicitly, so they need no warning.
         if (run.Scenario.Expansion is not null) yield break;
-        SpecifiedChange.FromHeight[] changes = [.. ChangesOf(run).OfType<SpecifiedChange.FromHeight>()];
+        SpecifiedChange.FromHeight[] changes = [.. RuleChangesOf(run).OfType<SpecifiedChange.FromHeight>()];
         IReadOnlyList<WrittenRollout> written = run.EffectiveScenario.Upgrade!.Rollouts;
         foreach ((WrittenRollout text, Rollout rollout) in written.Zip(upgrade.Rollouts))
         {
             if (!rollout.Restarts || rollout.Procedure is not null) continue;
-            Role[] roles = RolesIn(rollout, run);
+            Role[] roles = ExecutingRolesIn(rollout, run);
             if (roles.Length == 0 || FutureHeightOfRules(rollout, changes, run) is not { } height) continue;
             // A maximum version keeps the image from executing the earlier blocks.
             if (MaxVersionRules.RangeBelow(run, new Height(height)) is { } range
                 && upgrade.Images[rollout.Image].Exceeds(range)) continue;
-            SimTime planned = PlannedLength.TimeOf(height, run.Set);
+            SimTime plannedTime = PlannedLength.TimeOf(height, run.Set);
             SimDuration rolloutLength = rollout.Pace.Everybody ?? SimDuration.Zero;
-            if (roles is [Role.Verification] && rollout.From + rolloutLength >= planned) continue;
-            string stop = roles.Contains(Role.Verification) ? " and 'verifiers: like-execution' in the strategy" : "";
+            if (roles is [Role.Verification] && rollout.From + rolloutLength >= plannedTime) continue;
+            string verifierAdvice =
+                roles.Contains(Role.Verification) ? " and 'verifiers: like-execution' in the strategy" : "";
             yield return new Note(Invariant($"early rollout {text.FromAt.Line}"),
                 Invariant($"line {text.FromAt.Line}: {string.Join(" and ", roles.Select(NodesFormat.NameOf))} nodes ")
                 + $"get '{text.Image.Text}' from {PlannedLength.Format(rollout.From)} on, before "
-                + Invariant($"height {height} (planned for {PlannedLength.Format(planned)}). ")
+                + Invariant($"height {height} (planned for {PlannedLength.Format(plannedTime)}). ")
                 + "Under 'hcu' they then apply the new rules to old blocks and diverge; roll out only the other "
                 + "roles, as in 'of: { role: consensus }', and let these change at the height, with "
-                + $"'releases: [ {{ image: {text.Image.Text}, at: 0s }} ]'{stop}");
+                + $"'releases: [ {{ image: {text.Image.Text}, at: 0s }} ]'{verifierAdvice}");
         }
     }
 
@@ -61,14 +62,15 @@ internal static class BehaviourRules
     }
 
     /// <summary>Warns if an image's new execution rules apply before the strategy's activation, or never.</summary>
-    public static IEnumerable<Note> Untied(PlannedRun run)
+    public static IEnumerable<Note> WarnOfUntiedBehaviour(PlannedRun run)
     {
-        if (run.EffectiveScenario.Upgrade is not { WrittenStrategy.Kind: { Condition: { } activationKey } kind } text
+        if (run.EffectiveScenario.Upgrade is not { WrittenStrategy.Kind: { BlockConditionKey: { } activationKey } kind } text
             || run.Spec.Upgrade is not { Strategy: not RollingUpgrade } upgrade) yield break;
         Image firstImage = upgrade.Images[0];
-        foreach (int index in PlannedOperations.Given(upgrade, node => Executes(run.Spec.Nodes[node].Role)))
+        foreach (int index in PlannedOperations
+            .PossibleImages(upgrade, node => ExecutesChunks(run.Spec.Nodes[node].Role)))
         {
-            (Image image, WrittenImage written) = (upgrade.Images[index], text.ImageTexts[index]);
+            (Image image, WrittenImage written) = (upgrade.Images[index], text.WrittenImages[index]);
             // The rules that this image applies before the activation, and those that it should apply.
             (Behaviour behaviour, Behaviour expected) = upgrade.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade
                 ? (UntiedOnlyIn(image, firstImage), UntiedOnlyIn(firstImage, image))
@@ -90,10 +92,12 @@ internal static class BehaviourRules
                 yield return new Note($"untied {image.Name}", Invariant($"line {name.At.Line}: ") + problem + versions);
             }
 
-            foreach (WrittenImageBehaviour never in written.Behaviours.Where(entry => IsNeverActive(entry.Value, run)))
+            foreach (WrittenImageBehaviour neverActive in written.Behaviours
+                .Where(entry => IsNeverActive(entry.Value, run)))
             {
-                yield return new Note($"never {never.Name.Text}", Invariant($"line {never.ConditionAt.Line}: ")
-                    + $"'{never.Name.Text}' never applies, as governance never activates its version; write {fix}");
+                yield return new Note($"never {neverActive.Name.Text}",
+                    Invariant($"line {neverActive.ConditionAt.Line}: ")
+                    + $"'{neverActive.Name.Text}' never applies, as governance never activates its version; write {fix}");
             }
         }
     }
@@ -102,18 +106,18 @@ internal static class BehaviourRules
     /// Warns if an old image stops one block late because it can create the next protocol version but not decode it.
     /// flow-go does so with its unfinished version 3.
     /// </summary>
-    public static IEnumerable<Note> StopsLate(PlannedRun run)
+    public static IEnumerable<Note> WarnOfLateStop(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy: ProtocolVersionUpgrade } upgrade) yield break;
         // In an upgrade study the late stop is requested explicitly, so it needs no warning.
         if (run.Scenario.Expansion is not null) yield break;
-        Image[] stale = [.. Enumerable.Range(0, run.Spec.Nodes.Count)
-            .Where(node => Executes(run.Spec.Nodes[node].Role) && !IsSureToUpgrade(node))
-            .Select(upgrade.FirstOf).Distinct()];
-        foreach (SpecifiedChange.FromVersion change in ChangesOf(run).OfType<SpecifiedChange.FromVersion>())
+        Image[] imagesLeftRunning = [.. Enumerable.Range(0, run.Spec.Nodes.Count)
+            .Where(node => ExecutesChunks(run.Spec.Nodes[node].Role) && !IsSureToUpgrade(node))
+            .Select(upgrade.InitialImageOf).Distinct()];
+        foreach (SpecifiedChange.FromVersion change in RuleChangesOf(run).OfType<SpecifiedChange.FromVersion>())
         {
             Behaviour expected = upgrade.Images[change.Image].BehaviourFor(change.Version);
-            foreach (Image old in stale.Where(image => CreatesButCannotRead(image.Protocol, change.Version)
+            foreach (Image old in imagesLeftRunning.Where(image => CreatesButCannotRead(image.Protocol, change.Version)
                 && Differ(image.BehaviourFor(change.Version), expected)))
             {
                 yield return new Note($"stops late {old.Name}", $"'{old.Name}' stops only after the "
@@ -135,22 +139,22 @@ internal static class BehaviourRules
 
     /// <summary>The changes of the correct rules: those under <c>specified</c>, or else those that governance's calls
     /// imply.</summary>
-    private static IReadOnlyList<SpecifiedChange> ChangesOf(PlannedRun run) => run.Spec.Upgrade!.Specified.Count > 0
+    private static IReadOnlyList<SpecifiedChange> RuleChangesOf(PlannedRun run) => run.Spec.Upgrade!.Specified.Count > 0
         ? run.Spec.Upgrade.Specified
         : run.Spec.Upgrade.Strategy.Changes(run.Spec.Upgrade.Images, [.. GovernanceCalls(run)]);
 
-    private static bool Executes(Role role) => role is Role.Execution or Role.Verification;
+    private static bool ExecutesChunks(Role role) => role is Role.Execution or Role.Verification;
 
-    private static Role[] RolesIn(Rollout rollout, PlannedRun run) =>
+    private static Role[] ExecutingRolesIn(Rollout rollout, PlannedRun run) =>
         [.. rollout.Nodes.Members.ToArray().Select(node => run.Spec.Nodes[node].Role)
-            .Where(Executes).Distinct().Order()];
+            .Where(ExecutesChunks).Distinct().Order()];
 
     /// <summary>Whether two behaviours can give different results for some chunk.</summary>
     public static bool Differ(Behaviour behaviour, Behaviour other) =>
         behaviour != other && (behaviour.ChangesChunks || other.ChangesChunks);
 
     /// <summary>How an image executes the first blocks of the run.</summary>
-    private static Behaviour InitialBehaviourOf(Image image, PlannedRun run) => image.FirstOf(entry =>
+    private static Behaviour InitialBehaviourOf(Image image, PlannedRun run) => image.FirstMatchingBehaviour(entry =>
         entry is { ExecutionVersion: null or 0, FromHeight: null, FromTime: null, FromVersion: null }
         && (entry.ProtocolVersion is null || entry.ProtocolVersion == run.Spec.Protocol?.Version));
 
@@ -158,7 +162,8 @@ internal static class BehaviourRules
     /// The first behaviour in <c>image</c> that is tied to no fork height or time, and is missing from <c>other</c>.
     /// </summary>
     private static Behaviour UntiedOnlyIn(Image image, Image other) =>
-        image.FirstOf(entry => entry is { FromHeight: null, FromTime: null } && !other.Behaviours.Contains(entry));
+        image.FirstMatchingBehaviour(entry => entry is { FromHeight: null, FromTime: null }
+            && !other.Behaviours.Contains(entry));
 
     private static ulong[] RequestedVersions<T>(PlannedRun run)
         where T : ServiceEvent.Activation =>
@@ -191,9 +196,10 @@ internal static class BehaviourRules
     private static (string Fix, string Versions) AdviseActivation(PlannedRun run, string key, Image image)
     {
         if (key is "from-version") return ($"'{key}: {RequestedBoundaries(run).FirstOrDefault()}'", "");
-        if (ChangesOf(run).OfType<SpecifiedChange.FromHeight>().FirstOrDefault() is { } change && key is "from-height")
+        if (RuleChangesOf(run).OfType<SpecifiedChange.FromHeight>().FirstOrDefault() is { } change
+            && key is "from-height")
             return (Invariant($"'{key}: {change.Height.Value}'"), "");
-        if (ChangesOf(run).OfType<SpecifiedChange.FromTime>().FirstOrDefault() is { } timed)
+        if (RuleChangesOf(run).OfType<SpecifiedChange.FromTime>().FirstOrDefault() is { } timed)
             return ($"'{key}: {PlannedLength.Format(timed.Time)}'", "");
         (ulong version, VersionSupport support) = key is "execution-version"
             ? (RequestedVersions<ServiceEvent.ExecutionVersionUpgrade>(run).FirstOrDefault(1UL), image.Execution)

@@ -10,9 +10,10 @@ internal static class DrainRules
     /// <summary>A drain needs flow-go's height-coordinated upgrade, to one release at one boundary at a time.</summary>
     public static void OneBoundary(PlannedUpgrade plan)
     {
-        if (plan is not { Spec.Drain: { } drain, Text.Drain.Text.At: var at }) return;
+        if (plan is not { Spec.Drain: { } drain, Written.Drain.Written.At: var at }) return;
         if (plan.Spec.Strategy is not HeightCoordinatedUpgrade hcu)
-            throw at.Error($"'drain' is a procedure for 'hcu', not for '{plan.Text.WrittenStrategy.Name}'; remove it");
+            throw at
+                .Error($"'drain' is a procedure for 'hcu', not for '{plan.Written.WrittenStrategy.Name}'; remove it");
         if (hcu.InitialRange is not null)
             throw at.Error("under a maximum version, nodes exit at the boundary; remove 'drain' or 'max-version'"
                 + (plan.Scenario.IsArmStudy ? "" : ", the latter with any 'initial-max-version'"));
@@ -28,8 +29,8 @@ internal static class DrainRules
     /// <summary>Whether all boundaries are the same but for their height, and governance leaves at most one
     /// undeleted.</summary>
     private static bool HasOneBoundary(WrittenProtocol? protocol) =>
-        DrainFormat.Boundaries(protocol).DistinctBy(boundary => boundary with { Height = default }).Count() == 1
-        && DrainFormat.Standing(protocol).Count() <= 1;
+        DrainFormat.BoundariesEverSet(protocol).DistinctBy(boundary => boundary with { Height = default }).Count() == 1
+        && DrainFormat.StandingBoundaryHeights(protocol).Count() <= 1;
 
     /// <summary>Whether there is exactly one release, and it meets the boundary's version while the first image does
     /// not.</summary>
@@ -39,18 +40,18 @@ internal static class DrainRules
 
     /// <summary>Rejects mishaps of a drain, such as <c>lost-stops</c>, that affect more nodes than the role
     /// has.</summary>
-    public static void Hazards(PlannedUpgrade plan)
+    public static void RejectExcessMishaps(PlannedUpgrade plan)
     {
-        if (plan is not { Spec.Drain: { } drain, Text.Drain.Text.At: var at }) return;
+        if (plan is not { Spec.Drain: { } drain, Written.Drain.Written.At: var at }) return;
         Validate(Role.Execution, drain.LostStops + drain.AutoUpgrades, "'lost-stops' and 'auto-upgrades' together");
         Validate(Role.Execution, drain.RestartsOnChange + drain.MissedChanges,
             "'restarts-on-change' and 'missed-changes' together");
         Validate(Role.Verification, drain.Absent, "'absent-verifiers'");
 
-        void Validate(Role role, int struck, string keys)
+        void Validate(Role role, int affectedNodes, string keys)
         {
             int count = plan.Nodes.Count(node => node.Role == role && node.FirstEpoch == 0);
-            if (struck > count)
+            if (affectedNodes > count)
                 throw at.Error($"the first epoch has {Words.Count(count, $"{NodesFormat.NameOf(role)} node")}; write "
                     + $"at most that many for {keys}");
         }

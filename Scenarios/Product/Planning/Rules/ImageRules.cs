@@ -25,12 +25,12 @@ internal static class ImageRules
     public static void Behaviours(PlannedUpgrade plan)
     {
         Dictionary<string, WrittenImageBehaviour> byName = [];
-        foreach (WrittenImage image in plan.Text.ImageTexts)
+        foreach (WrittenImage image in plan.Written.WrittenImages)
         {
             for (int i = 0; i < image.Behaviours.Count; i++)
             {
                 WrittenImageBehaviour entry = image.Behaviours[i];
-                RejectIdleBehaviour(plan, entry, i);
+                RejectInapplicableBehaviour(plan, entry, i);
                 bool firstMatchWins = plan.Spec.Strategy is not (CompiledHeightUpgrade or CompiledTimeUpgrade);
                 if (firstMatchWins
                     && image.Behaviours.Take(i).FirstOrDefault(other => other.Value.Covers(entry.Value)) is { } earlier)
@@ -51,7 +51,7 @@ internal static class ImageRules
         }
     }
 
-    private static void RejectIdleBehaviour(PlannedUpgrade plan, WrittenImageBehaviour entry, int place)
+    private static void RejectInapplicableBehaviour(PlannedUpgrade plan, WrittenImageBehaviour entry, int indexInImage)
     {
         if (plan.Scenario.Pipeline is null)
             throw entry.Name.At.Error(
@@ -59,40 +59,40 @@ internal static class ImageRules
         if (entry.Value.ProtocolVersion is not null && plan.Scenario.Protocol is null)
             throw entry.ConditionAt.Error(
                 "without a protocol section blocks have no version; add 'protocol', or remove this key");
-        StrategyKind strategy = plan.Text.WrittenStrategy.Kind;
-        if (entry.Condition is { } condition && condition != strategy.Condition)
+        StrategyKind strategy = plan.Written.WrittenStrategy.Kind;
+        if (entry.Condition is { } condition && condition != strategy.BlockConditionKey)
         {
-            string reason = strategy.Condition is null
+            string reason = strategy.BlockConditionKey is null
                 ? "an image applies the same rules to every block"
                 : "this key has no effect";
             throw entry.ConditionAt.Error($"under '{strategy.Name}' {reason}; "
-                + $"{InsteadOfCondition(plan)}{OtherStrategy.Or(plan, StrategyWith(condition))}");
+                + $"{AdviseOnWrongCondition(plan)}{OtherStrategy.SuggestIfValid(plan, StrategyWith(condition))}");
         }
 
-        if (place > 0 && strategy.Condition is null)
+        if (indexInImage > 0 && strategy.BlockConditionKey is null)
             throw entry.Name.At.Error(
                 $"under '{strategy.Name}' an image applies its first behaviour to every block; remove the others");
     }
 
     /// <summary>Advises to remove a condition, or to replace it if the strategy's activation is compiled in and so
     /// needs one.</summary>
-    private static string InsteadOfCondition(PlannedUpgrade plan) =>
+    private static string AdviseOnWrongCondition(PlannedUpgrade plan) =>
         plan.Spec.Strategy is CompiledHeightUpgrade or CompiledTimeUpgrade
-            ? $"write '{plan.Text.WrittenStrategy.Kind.Condition!.Key}' instead"
+            ? $"write '{plan.Written.WrittenStrategy.Kind.BlockConditionKey!.Key}' instead"
             : "remove this key";
 
     private static string StrategyWith(Field condition) =>
-        StrategyFormat.Kinds.First(kind => kind.Condition == condition).Name;
+        StrategyFormat.Kinds.First(kind => kind.BlockConditionKey == condition).Name;
 
     /// <summary>Every bug must be able to trigger, and bugs with the same name must be equal.</summary>
     public static void Bugs(PlannedUpgrade plan)
     {
         Dictionary<string, WrittenBug> byName = [];
-        foreach (WrittenImage image in plan.Text.ImageTexts)
+        foreach (WrittenImage image in plan.Written.WrittenImages)
         {
             foreach (WrittenBug bug in image.Bugs)
             {
-                RejectIdleBug(plan, image, bug);
+                RejectInapplicableBug(plan, image, bug);
                 if (byName.TryAdd(bug.Name.Text, bug)) continue;
                 WrittenBug first = byName[bug.Name.Text];
                 if (bug.Value.Difference != first.Value.Difference)
@@ -107,7 +107,7 @@ internal static class ImageRules
         }
     }
 
-    private static void RejectIdleBug(PlannedUpgrade plan, WrittenImage image, WrittenBug bug)
+    private static void RejectInapplicableBug(PlannedUpgrade plan, WrittenImage image, WrittenBug bug)
     {
         if (plan.Scenario.Pipeline is null)
             throw bug.Name.At.Error("without a pipeline nothing executes; add a 'pipeline', or remove the bugs");
@@ -129,20 +129,22 @@ internal static class ImageRules
         for (int node = 0; node < plan.Nodes.Count; node++)
         {
             if (plan.Nodes[node].FirstEpoch > 0) continue;
-            WrittenImage image = plan.Text.ImageTexts[plan.Spec.Initial[node]];
+            WrittenImage image = plan.Written.WrittenImages[plan.Spec.Initial[node]];
             RejectUnsupported(image, image.Image.Protocol, protocol.Spec.Version, "the protocol state",
                 "protocol-versions");
             if (plan.Nodes[node].Role is Role.Execution or Role.Verification)
-                RejectUnsupported(image, image.Image.Execution, first: 0, "execution", "execution-versions");
+                RejectUnsupported(image, image.Image.Execution, initialVersion: 0, "execution", "execution-versions");
         }
     }
 
-    private static void RejectUnsupported(WrittenImage image, VersionSupport support, ulong first, string what,
+    private static void RejectUnsupported(WrittenImage image, VersionSupport support, ulong initialVersion, string what,
         string key)
     {
-        if (support.Reads(first)) return;
-        (ulong oldest, ulong newest) = (ulong.Min(support.Oldest, first), ulong.Max(support.NewestRead, first));
-        throw image.Name.At.Error(FormattableString.Invariant($"the chain starts at version {first} of {what}, ")
+        if (support.Reads(initialVersion)) return;
+        (ulong oldest, ulong newest) =
+            (ulong.Min(support.Oldest, initialVersion), ulong.Max(support.NewestRead, initialVersion));
+        throw image.Name.At
+            .Error(FormattableString.Invariant($"the chain starts at version {initialVersion} of {what}, ")
             + "which this image does not support, so nodes would exit on startup; write "
             + FormattableString.Invariant($"'{key}: [{oldest}, {newest}]', or start the nodes with another image"));
     }
@@ -153,39 +155,40 @@ internal static class ImageRules
     /// </remarks>
     public static void Specified(PlannedUpgrade plan)
     {
-        int image = 0;
-        (ulong? height, ulong? version) = (null, null);
-        for (int i = 0; i < plan.Text.Specified.Count; i++)
+        int previousImage = 0;
+        (ulong? previousHeight, ulong? previousVersion) = (null, null);
+        for (int i = 0; i < plan.Written.Specified.Count; i++)
         {
-            WrittenSpecified text = plan.Text.Specified[i];
+            WrittenSpecified text = plan.Written.Specified[i];
             SpecifiedChange change = plan.Spec.Specified[i];
             SourcePosition at = text.Image.At;
             if (plan.Scenario.Pipeline is null)
                 throw at.Error("without a pipeline nothing executes; add a 'pipeline', or remove 'specified'");
             // An entry of `specified` with a height must switch to another image. An entry with a version may keep the
             // image, because one image can hold execution rules for several versions.
-            if (change.Image == image && change is SpecifiedChange.FromHeight)
+            if (change.Image == previousImage && change is SpecifiedChange.FromHeight)
                 throw at.Error($"'{text.Image.Text}' is already the specified image before this change; remove the "
                     + "change, or name another image (list an image's errors under its 'bugs')");
-            image = change.Image;
+            previousImage = change.Image;
             if (change is SpecifiedChange.FromHeight from)
             {
-                RejectDisorder(at, "height", from.Height.Value, height);
-                height = from.Height.Value;
+                RejectUnlessAscending(at, "height", from.Height.Value, previousHeight);
+                previousHeight = from.Height.Value;
             }
             else if (change is SpecifiedChange.FromVersion fromVersion)
             {
-                RejectDisorder(at, "version", fromVersion.Version, version);
+                RejectUnlessAscending(at, "version", fromVersion.Version, previousVersion);
                 RejectUnusedVersion(plan, at, fromVersion.Version);
-                version = fromVersion.Version;
+                previousVersion = fromVersion.Version;
             }
         }
     }
 
-    private static void RejectDisorder(SourcePosition at, string what, ulong number, ulong? before)
+    private static void RejectUnlessAscending(SourcePosition at, string what, ulong number, ulong? previous)
     {
-        if (before is null || number > before) return;
-        throw at.Error(FormattableString.Invariant($"this {what} is not above that of the previous change, {before}; ")
+        if (previous is null || number > previous) return;
+        throw at
+            .Error(FormattableString.Invariant($"this {what} is not above that of the previous change, {previous}; ")
             + "list changes in order");
     }
 
@@ -213,39 +216,40 @@ internal static class ImageRules
     }
 
     /// <summary>Warns about images that no node gets in any set or grid cell.</summary>
-    public static IEnumerable<Note> Unused(PlannedRun[] sets) => sets
+    public static IEnumerable<Note> WarnOfUnusedImages(PlannedRun[] sets) => sets
         .Select(run => run.Spec.Upgrade is { } upgrade ? UnusedIn(upgrade).Select(image => image.Name) : [])
-        .Aggregate((texts, others) => texts.Intersect(others))
+        .Aggregate((unusedSoFar, unusedInSet) => unusedSoFar.Intersect(unusedInSet))
         .Select(image => new Note($"unused {image}",
             $"no node gets image '{image}'; write a rollout or release for it, or remove it"));
 
     private static IEnumerable<Image> UnusedIn(UpgradeSpec upgrade)
     {
-        SortedSet<int> given = PlannedOperations.Given(upgrade, isSelected: _ => true);
+        SortedSet<int> given = PlannedOperations.PossibleImages(upgrade, isSelected: _ => true);
         return upgrade.Images.Where((_, i) => !given.Contains(i));
     }
 
     /// <summary>Warns about a downgrade to an image that cannot start on the migrated database.</summary>
-    public static IEnumerable<Note> NoWayBack(PlannedRun run)
+    public static IEnumerable<Note> WarnOfImpossibleDowngrade(PlannedRun run)
     {
         if (run.Spec is not { Upgrade: { } upgrade, Nodes: var nodes }) return [];
-        (SimTime At, NodeSet Nodes, int Image)[] given =
+        (SimTime At, NodeSet Nodes, int Image)[] installations =
         [
             .. upgrade.Rollouts.Select(rollout => (rollout.From, rollout.Nodes, rollout.Image)),
             .. upgrade.Acts.OfType<OperatorAct.Swap>().Select(swap => (swap.At, swap.Nodes, swap.Image)),
         ];
-        foreach ((SimTime at, NodeSet who, int image) in given.OrderBy(entry => entry.At))
+        foreach ((SimTime at, NodeSet recipients, int image) in installations.OrderBy(entry => entry.At))
         {
-            foreach (int node in who.Members)
+            foreach (int node in recipients.Members)
             {
                 Role role = nodes[node].Role;
                 IEnumerable<int> installed =
-                    given.Where(entry => entry.At < at && entry.Nodes.Contains(node)).Select(entry => entry.Image);
+                    installations.Where(entry => entry.At < at && entry.Nodes.Contains(node))
+                        .Select(entry => entry.Image);
                 IEnumerable<int> released = upgrade.Releases
                     .Where(release => release.At < at && MayStopAsOutdated(role, upgrade))
                     .Select(release => release.Image);
                 Image newest = installed.Concat(released).Select(index => upgrade.Images[index])
-                    .Append(upgrade.FirstOf(node)).MaxBy(candidate => candidate.Schema)!;
+                    .Append(upgrade.InitialImageOf(node)).MaxBy(candidate => candidate.Schema)!;
                 if (newest.Schema <= upgrade.Images[image].Schema) continue;
                 bool canBeRestored = role is not (Role.Consensus or Role.Collection);
                 string advice = canBeRestored ? "; to downgrade, use the action 'restore-backup'" : "";

@@ -8,34 +8,34 @@ namespace FlowSim.Scenarios.Planning;
 internal static class LoadRules
 {
     /// <summary>Rejects load steps in a compressed scenario, as a backlog grows and drains in real time.</summary>
-    public static void Compressed(Scenario scenario)
+    public static void RejectCompressedSteps(Scenario scenario)
     {
         if (scenario.Compression is null) return;
-        WrittenPipeline? stepped = scenario.Sets.Select(set => set.Pipeline ?? scenario.Pipeline)
+        WrittenPipeline? pipelineWithSteps = scenario.Sets.Select(set => set.Pipeline ?? scenario.Pipeline)
             .FirstOrDefault(pipeline => pipeline?.Spec.Workload.Steps.Count > 0);
-        if (stepped is null) return;
+        if (pipelineWithSteps is null) return;
         // An upgrade study sets its compression with a key of its own.
         string remedy = scenario.IsArmStudy ? "write 'time-compression: 1'" : "remove 'compressed'";
-        throw stepped.At.Error(
+        throw pipelineWithSteps.At.Error(
             $"'steps' act on the protocol's clock and cannot be compressed; {remedy}, or remove 'steps'");
     }
 
     /// <summary>Warns of the first step that the run does not reach.</summary>
-    public static IEnumerable<Note> Late(PlannedRun run) => (run.Spec.Pipeline?.Workload.Steps ?? [])
+    public static IEnumerable<Note> WarnOfLateStep(PlannedRun run) => (run.Spec.Pipeline?.Workload.Steps ?? [])
         .Where(step => step.During.From >= run.End).Take(1)
         .Select(step => new Note("late step",
             $"a load step begins at {PlannedLength.Format(step.During.From)}, but the run is planned to end at "
             + $"{PlannedLength.Format(run.End)}; write a longer 'duration', or an earlier step"));
 
     /// <summary>Warns if the execution nodes send more receipts than blocks can hold.</summary>
-    public static IEnumerable<Note> Receipts(PlannedRun run)
+    public static IEnumerable<Note> WarnOfTooManyReceipts(PlannedRun run)
     {
-        if (run.Spec.Pipeline?.Sealing.MaxReceipts is not { } max) yield break;
+        if (run.Spec.Pipeline?.Sealing.MaxReceipts is not { } maxReceipts) yield break;
         int executors = Math.Max(MemberRules.MembersAt(run, Role.Execution, SimTime.Zero).Length,
             MemberRules.MembersAt(run, Role.Execution, run.End).Length);
-        if (executors <= max) yield break;
+        if (executors <= maxReceipts) yield break;
         yield return new Note("too many receipts",
             Invariant($"sealing cannot keep up: {executors} execution nodes each send a receipt for every block, but ")
-            + Invariant($"a block holds at most {max} receipts, as in flow-go; write at most {max} execution nodes"));
+            + Invariant($"a block holds at most {maxReceipts} receipts, as in flow-go; write at most {maxReceipts} execution nodes"));
     }
 }

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 /// few.</summary>
 internal static class MemberRules
 {
-    private const string EndSooner = "the fault outlasts the run, so write an earlier end, or a longer run";
+    private const string EndFaultSoonerAdvice = "the fault outlasts the run, so write an earlier end, or a longer run";
 
     /// <summary>
     /// The number of execution nodes whose receipts a seal needs (flow-go's incorporated_result_seals.go).
@@ -21,7 +21,7 @@ internal static class MemberRules
     private const string ConsensusOnlyProfile = "mainnet-2024";
 
     /// <summary>The pipeline must have enough nodes of each role.</summary>
-    public static void TooFewNodes(Scenario scenario)
+    public static void RejectTooFewNodes(Scenario scenario)
     {
         foreach ((WrittenPipeline? pipeline, SetPopulation? population) in scenario.Sets
             .Select(set => (set.Pipeline ?? scenario.Pipeline, set.Population)).Distinct())
@@ -81,20 +81,20 @@ internal static class MemberRules
 
     /// <summary>Round-robin leaders must be consensus nodes, and cannot be combined with a <c>protocol</c> section.
     /// </summary>
-    public static void Leaders(Scenario scenario)
+    public static void ValidateLeaders(Scenario scenario)
     {
         foreach (ParameterSet set in scenario.Sets)
         {
             if (set.Epoch.Leaders is not { } leaders) continue;
-            if (scenario.In(set).Protocol is not null)
+            if (scenario.WithSet(set).Protocol is not null)
                 throw leaders.At.Error("with a protocol section leaders are selected by weight; remove 'leaders'");
-            RoundRobinLeaders.Resolve(leaders, scenario.In(set).Nodes, seed: 0);
+            RoundRobinLeaders.Resolve(leaders, scenario.WithSet(set).Nodes, seed: 0);
         }
     }
 
     /// <summary>Warns if any consensus node requires no approvals for a seal, from the start or after a live
     /// change.</summary>
-    internal static IEnumerable<Note> NoApprovals(PlannedRun run)
+    internal static IEnumerable<Note> WarnOfNoApprovals(PlannedRun run)
     {
         int[] required = [.. run.Spec.AllRequiredApprovals];
         if (!required.Contains(0)) return [];
@@ -106,13 +106,13 @@ internal static class MemberRules
     }
 
     /// <summary>Warns if ejections leave too few nodes to collect, finalize, execute or verify.</summary>
-    public static IEnumerable<Note> Ejections(PlannedRun run)
+    public static IEnumerable<Note> WarnOfEjections(PlannedRun run)
     {
         if (run.Spec is not { Protocol: { } protocol, Pipeline: { } pipeline }) yield break;
         // Least computes the minimum from the role's number of members. It replaces {0} in Why.
         (Role Role, Func<int, int> Least, string Why)[] needs =
         [
-            (Role.Consensus, all => (int)Quorum.ToCertify((ulong)all),
+            (Role.Consensus, memberCount => (int)Quorum.ToCertify((ulong)memberCount),
                 "a QC needs {0} votes: finalization halts"),
             (Role.Collection, _ => 1, "no more transactions are included in blocks"),
             (Role.Verification, _ => pipeline.Verification.PerChunk,
@@ -120,64 +120,67 @@ internal static class MemberRules
             (Role.Execution, _ => pipeline.Sealing.RequiredExecutors,
                 "a seal needs receipts from {0}: sealing halts"),
         ];
-        foreach ((Role role, Func<int, int> least, string why) in needs)
+        foreach ((Role role, Func<int, int> minimumFor, string why) in needs)
         {
             HashSet<int> ejected = [];
-            foreach (var acts in protocol.Governance.OrderBy(act => act.At).GroupBy(act => act.At))
+            foreach (var simultaneousActs in protocol.Governance.OrderBy(act => act.At).GroupBy(act => act.At))
             {
-                int before = ejected.Count;
-                ejected.UnionWith(acts.Select(act => (act.Call as ContractCall.Emit)?.Event)
+                int ejectedBefore = ejected.Count;
+                ejected.UnionWith(simultaneousActs.Select(act => (act.Call as ContractCall.Emit)?.Event)
                     .OfType<ServiceEvent.EjectNode>().Select(node => node.Id.Index)
                     .Where(node => run.Spec.Nodes[node].Role == role));
-                if (ejected.Count == before) continue;
-                int[] members = MembersAt(run, role, acts.Key);
-                int left = members.Count(node => !ejected.Contains(node));
-                if (left >= least(members.Length)) continue;
+                if (ejected.Count == ejectedBefore) continue;
+                int[] members = MembersAt(run, role, simultaneousActs.Key);
+                int remaining = members.Count(node => !ejected.Contains(node));
+                if (remaining >= minimumFor(members.Length)) continue;
                 yield return new Note($"too few of {role}",
-                    FormattableString.Invariant($"the ejection at {PlannedLength.Format(acts.Key)} leaves {left} ")
+                    FormattableString
+                        .Invariant($"the ejection at {PlannedLength.Format(simultaneousActs.Key)} leaves {remaining} ")
                     + $"{NodesFormat.NameOf(role)} nodes, and "
-                    + string.Format(CultureInfo.InvariantCulture, why, least(members.Length)));
+                    + string.Format(CultureInfo.InvariantCulture, why, minimumFor(members.Length)));
                 break;
             }
         }
     }
 
     /// <summary>Warns if permanent faults and vote-withholding nodes leave no quorum.</summary>
-    public static IEnumerable<Note> NoQuorum(PlannedRun run)
+    public static IEnumerable<Note> WarnOfNoQuorum(PlannedRun run)
     {
-        NodeFault[] atNodes = [.. run.Spec.NodeFaults.Where(fault => OutlastsRun(fault.During, run))];
-        LinkFault[] onLinks = [.. run.Spec.LinkFaults.Where(fault => OutlastsRun(fault.During, run))];
+        NodeFault[] nodeFaults = [.. run.Spec.NodeFaults.Where(fault => OutlastsRun(fault.During, run))];
+        LinkFault[] linkFaults = [.. run.Spec.LinkFaults.Where(fault => OutlastsRun(fault.During, run))];
         ByzantineBehaviour[] withholders = [.. run.Spec.Liars.Where(behaviour => behaviour.WithholdsVotes)];
-        IEnumerable<SimTime> begins = atNodes.Select(fault => fault.During.From)
-            .Concat(onLinks.Select(fault => fault.During.From)).Concat(withholders.Select(_ => SimTime.Zero))
+        IEnumerable<SimTime> faultStarts = nodeFaults.Select(fault => fault.During.From)
+            .Concat(linkFaults.Select(fault => fault.During.From)).Concat(withholders.Select(_ => SimTime.Zero))
             .Where(begin => begin < run.End).Distinct().Order();
-        foreach (SimTime since in begins)
+        foreach (SimTime start in faultStarts)
         {
-            int epoch = (int)run.Set.Epoch.EpochOf(PlannedLength.ViewAt(since, run.Set));
+            int epoch = (int)run.Set.Epoch.EpochOf(PlannedLength.ViewAt(start, run.Set));
             (int Node, ulong Weight)[] members = [.. run.Spec.Nodes.Index().Where(node => node.Item.IsMemberIn(epoch))
                 .Select(node => (node.Index, node.Item.Weight))];
-            ulong total = members.Aggregate(0UL, (sum, member) => sum + member.Weight);
-            NodeFault[] offline = [.. atNodes.Where(fault => fault.During.From <= since)];
-            LinkFault[] cuts = [.. onLinks.Where(fault => fault.During.From <= since)];
-            ulong reached = Voters(members, withholders).Max(voters => ConnectedWeight.Max(voters, offline, cuts));
-            if (total == 0 || reached >= Quorum.ToCertify(total)) continue;
+            ulong totalWeight = members.Aggregate(0UL, (sum, member) => sum + member.Weight);
+            NodeFault[] offline = [.. nodeFaults.Where(fault => fault.During.From <= start)];
+            LinkFault[] cuts = [.. linkFaults.Where(fault => fault.During.From <= start)];
+            ulong connectedWeight =
+                VotersByLeader(members, withholders).Max(voters => ConnectedWeight.Max(voters, offline, cuts));
+            if (totalWeight == 0 || connectedWeight >= Quorum.ToCertify(totalWeight)) continue;
             IEnumerable<Window> periods = offline.Select(fault => fault.During).Concat(cuts.Select(cut => cut.During));
             return [new Note("no quorum for good",
-                $"from {PlannedLength.Format(since)} to the end of the run at most "
-                + FormattableString.Invariant($"{100m * reached / total:0.#} % of the consensus weight can vote ")
+                $"from {PlannedLength.Format(start)} to the end of the run at most "
+                + FormattableString
+                    .Invariant($"{100m * connectedWeight / totalWeight:0.#} % of the consensus weight can vote ")
                 + "together, and a QC needs more than two thirds: finalization halts; "
-                + AdviseOnQuorum(hasWithholders: withholders.Length > 0, periods, since))];
+                + AdviseOnQuorum(hasWithholders: withholders.Length > 0, periods, start))];
         }
 
         return [];
     }
 
-    private static string AdviseOnQuorum(bool hasWithholders, IEnumerable<Window> faultPeriods, SimTime since)
+    private static string AdviseOnQuorum(bool hasWithholders, IEnumerable<Window> faultPeriods, SimTime start)
     {
         if (hasWithholders) return "write fewer vote-withholders, or fewer nodes with faults";
-        if (faultPeriods.Any(during => during.Until != SimTime.Never)) return EndSooner;
-        return $"write an end for the fault, as in 'during: {PlannedLength.Format(since)}.."
-            + $"{PlannedLength.Format(since + SimDuration.FromSeconds(60))}', or fewer nodes";
+        if (faultPeriods.Any(during => during.Until != SimTime.Never)) return EndFaultSoonerAdvice;
+        return $"write an end for the fault, as in 'during: {PlannedLength.Format(start)}.."
+            + $"{PlannedLength.Format(start + SimDuration.FromSeconds(60))}', or fewer nodes";
     }
 
     /// <summary>Whether a fault outlasts the run, including the time by which a runbook may extend the run.</summary>
@@ -187,7 +190,7 @@ internal static class MemberRules
 
     /// <summary>The effective voting weights for each possible leader. A vote withholder votes only for its own block.
     /// </summary>
-    private static IEnumerable<(int Node, ulong Weight)[]> Voters((int Node, ulong Weight)[] members,
+    private static IEnumerable<(int Node, ulong Weight)[]> VotersByLeader((int Node, ulong Weight)[] members,
         ByzantineBehaviour[] withholders)
     {
         const int honestLeader = -1;
@@ -199,24 +202,24 @@ internal static class MemberRules
     }
 
     /// <summary>Warns if permanent crashes or pauses leave too few nodes to execute, verify and seal.</summary>
-    public static IEnumerable<Note> NoSeals(PlannedRun run)
+    public static IEnumerable<Note> WarnOfNoSeals(PlannedRun run)
     {
         if (run.Spec.Pipeline is not { } pipeline) return [];
-        NodeFault[] lasting = [.. run.Spec.NodeFaults.Where(fault => fault.Effect.KeepsAway
+        NodeFault[] lastingFaults = [.. run.Spec.NodeFaults.Where(fault => fault.Effect.IsOffline
             && fault.During.From < run.End && OutlastsRun(fault.During, run))];
-        foreach (SimTime since in lasting.Select(fault => fault.During.From).Distinct().Order())
+        foreach (SimTime start in lastingFaults.Select(fault => fault.During.From).Distinct().Order())
         {
-            NodeFault[] begun = [.. lasting.Where(fault => fault.During.From <= since)];
-            string advice = begun.All(fault => fault.During.Until == SimTime.Never)
+            NodeFault[] activeFaults = [.. lastingFaults.Where(fault => fault.During.From <= start)];
+            string advice = activeFaults.All(fault => fault.During.Until == SimTime.Never)
                 ? "write an end for the fault, or fewer nodes"
-                : EndSooner;
-            bool IsOffline(int node) => begun.Any(fault => fault.Nodes.Contains(node));
-            string from = $"from {PlannedLength.Format(since)} to the end of the run ";
-            int[] executors = MembersAt(run, Role.Execution, since);
-            int left = executors.Count(node => !IsOffline(node));
-            if (left < int.Min(executors.Length, pipeline.Sealing.RequiredExecutors))
+                : EndFaultSoonerAdvice;
+            bool IsOffline(int node) => activeFaults.Any(fault => fault.Nodes.Contains(node));
+            string periodText = $"from {PlannedLength.Format(start)} to the end of the run ";
+            int[] executors = MembersAt(run, Role.Execution, start);
+            int remaining = executors.Count(node => !IsOffline(node));
+            if (remaining < int.Min(executors.Length, pipeline.Sealing.RequiredExecutors))
             {
-                return [new Note("too few to execute", from + FormattableString.Invariant($"{left} of ")
+                return [new Note("too few to execute", periodText + FormattableString.Invariant($"{remaining} of ")
                     + FormattableString.Invariant($"{executors.Length} execution nodes are online, and a seal needs ")
                     + "receipts from "
                     + FormattableString.Invariant($"{pipeline.Sealing.RequiredExecutors}: sealing halts; ")
@@ -225,20 +228,21 @@ internal static class MemberRules
 
             // Emergency sealing needs no approvals.
             if (run.Spec.SwitchesOf(Role.Consensus).Any(ownPipeline => ownPipeline.HasEmergencySealing)) continue;
-            int[] verifiers = MembersAt(run, Role.Verification, since);
+            int[] verifiers = MembersAt(run, Role.Verification, start);
             int offline = verifiers.Count(IsOffline);
             int required = run.Spec.AllRequiredApprovals.Min();
             // Warn if at least one chunk is expected to lack approvals, assuming one chunk per remaining view.
-            double chunks = 1 / FewerOnline(required, pipeline.Verification.PerChunk, offline, verifiers.Length);
-            double remainingViews = (run.End - since).TotalSeconds / run.Set.Epoch.TargetView.TotalSeconds;
-            if (chunks > remainingViews) continue;
-            string which = chunks < 1 + 1e-9
+            double chunksPerFailure =
+                1 / ChanceOfTooFewOnline(required, pipeline.Verification.PerChunk, offline, verifiers.Length);
+            double remainingViews = (run.End - start).TotalSeconds / run.Set.Epoch.TargetView.TotalSeconds;
+            if (chunksPerFailure > remainingViews) continue;
+            string chunksText = chunksPerFailure < 1 + 1e-9
                 ? "every chunk"
-                : FormattableString.Invariant($"one chunk in {chunks:0}");
+                : FormattableString.Invariant($"one chunk in {chunksPerFailure:0}");
             return [new Note("too few to verify",
-                from + FormattableString.Invariant($"{offline} of {verifiers.Length} ")
+                periodText + FormattableString.Invariant($"{offline} of {verifiers.Length} ")
                 + $"verification nodes are offline, including {(required > 1 ? "too many" : "all")} verifiers of "
-                + $"{which}: sealing halts at the first such chunk; {advice}")];
+                + $"{chunksText}: sealing halts at the first such chunk; {advice}")];
         }
 
         return [];
@@ -246,18 +250,18 @@ internal static class MemberRules
 
     /// <summary>Warns if permanent faults take a third of the collection nodes' weight, and so some cluster's quorum.
     /// </summary>
-    internal static IEnumerable<Note> NoCollections(PlannedRun run)
+    internal static IEnumerable<Note> WarnOfNoCollections(PlannedRun run)
     {
         if (run.Spec.Pipeline is null) return [];
-        NodeFault[] lasting = [.. run.Spec.NodeFaults.Where(fault => fault.Effect.KeepsAway
+        NodeFault[] lastingFaults = [.. run.Spec.NodeFaults.Where(fault => fault.Effect.IsOffline
             && fault.During.From < run.End && fault.During.Until == SimTime.Never)];
-        foreach (SimTime since in lasting.Select(fault => fault.During.From).Order())
+        foreach (SimTime start in lastingFaults.Select(fault => fault.During.From).Order())
         {
-            int[] members = MembersAt(run, Role.Collection, since);
+            int[] members = MembersAt(run, Role.Collection, start);
             int[] offline = [.. members.Where(node =>
-                lasting.Any(fault => fault.During.From <= since && fault.Nodes.Contains(node)))];
+                lastingFaults.Any(fault => fault.During.From <= start && fault.Nodes.Contains(node)))];
             if (offline.Length == 0 || 3 * Weight(offline) < Weight(members)) continue;
-            return [new Note("too few to collect", $"from {PlannedLength.Format(since)} to the end of the run "
+            return [new Note("too few to collect", $"from {PlannedLength.Format(start)} to the end of the run "
                 + FormattableString.Invariant($"{offline.Length} of {members.Length} collection nodes are offline: ")
                 + "a cluster has no quorum, and collects no transactions; write an end for the fault, or fewer nodes")];
         }
@@ -268,9 +272,10 @@ internal static class MemberRules
     }
 
     /// <summary>The probability that fewer than <c>required</c> of a chunk's random verifiers are online.</summary>
-    private static double FewerOnline(int required, int drawn, int offline, int verifiers) =>
-        drawn > verifiers ? 0
-            : MathNet.Numerics.Distributions.Hypergeometric.CDF(verifiers, verifiers - offline, drawn, required - 1);
+    private static double ChanceOfTooFewOnline(int required, int verifiersPerChunk, int offline, int verifiers) =>
+        verifiersPerChunk > verifiers ? 0
+            : MathNet.Numerics.Distributions.Hypergeometric.CDF(verifiers, verifiers - offline, verifiersPerChunk,
+                required - 1);
 
     /// <summary>The members of a role at a given time, assuming that views meet their target time. Twins, which
     /// duplicate a node's identity, do not count.</summary>

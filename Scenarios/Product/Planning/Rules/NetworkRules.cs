@@ -8,7 +8,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class NetworkRules
 {
     /// <summary>Rejects a network in which two regions have nodes, in any epoch, but no round-trip time.</summary>
-    public static void Unmeasured(ResolvedScenario resolved)
+    public static void RejectMissingRoundTrips(ResolvedScenario resolved)
     {
         (Scenario scenario, NetworkSpec network) = (resolved.Scenario, resolved.Scenario.Network);
         (int, int)[] unmeasuredPairs = [.. network.UnmeasuredAmong(resolved.Nodes)];
@@ -25,7 +25,7 @@ internal static class NetworkRules
     }
 
     /// <summary>Warns about proposals or timeout objects too large for flow-go to publish.</summary>
-    public static IEnumerable<Note> Oversized(PlannedRun run)
+    public static IEnumerable<Note> WarnOfOversizedMessages(PlannedRun run)
     {
         NetworkSpec network = run.Spec.Network;
         (MessageKind Kind, string Key, long Bytes)[] published =
@@ -34,7 +34,7 @@ internal static class NetworkRules
             (MessageKind.Timeout, "timeout", network.Sizes.Timeout),
         ];
         return published.Where(entry => entry.Bytes > GossipSpec.MaxMessageBytes).Select(entry => new Note(
-            $"oversized {entry.Key}", $"nodes cannot publish {GossipText.Oversized(entry.Kind, entry.Bytes)}; "
+            $"oversized {entry.Key}", $"nodes cannot publish {GossipText.DescribeOversized(entry.Kind, entry.Bytes)}; "
             + (network.Gossip is null ? "direct delivery ignores this, so write 'broadcast: gossip' or " : "write ")
             + $"a smaller 'sizes.{entry.Key}'"));
     }

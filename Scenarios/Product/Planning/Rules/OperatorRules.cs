@@ -19,40 +19,40 @@ internal static class OperatorRules
     /// <summary>Rejects <c>operators</c> settings that apply to no node, migration, release or recovery.</summary>
     public static void Habits(PlannedUpgrade plan)
     {
-        foreach ((Role role, SourcePosition at) in plan.Text.WrittenOperator.Roles)
+        foreach ((Role role, SourcePosition at) in plan.Written.WrittenOperator.RoleKeyPositions)
         {
             if (!plan.Nodes.Any(node => node.Role == role))
                 throw at.Error($"there are no {NodesFormat.NameOf(role)} nodes here; remove this key, or add some");
         }
 
-        if (plan.Text.WrittenOperator.MigrationAt is { } migration
+        if (plan.Written.WrittenOperator.MigrationAt is { } migration
             && plan.Spec.Images.All(image => image.Schema == plan.Spec.Images[0].Schema))
             throw migration.Error("all images have the same 'schema', so no database is ever migrated; write "
                 + "'schema: 1' for the new image, or remove this");
-        bool needsNoReaction = plan.Text.Releases.Count == 0
+        bool needsNoReaction = plan.Written.Releases.Count == 0
             && plan.Spec is { Recoveries: [], Runbook: null, Strategy: { Spork: null, InitialRange: null } };
-        if (plan.Text.WrittenOperator.AsleepAt is { } asleep && needsNoReaction)
+        if (plan.Written.WrittenOperator.AsleepAt is { } asleep && needsNoReaction)
             throw asleep.Error("'asleep' only delays releases and recoveries, and there are none; write "
                 + (plan.OutdatedFrom is null ? "a list under" : "'releases' or a list under")
                 + " 'recovery', or remove this");
     }
 
     /// <summary>Validates the timing and target nodes of one-off operator actions.</summary>
-    public static void Acts(PlannedUpgrade plan)
+    public static void ValidateActs(PlannedUpgrade plan)
     {
         for (int i = 0; i < plan.Spec.Acts.Count; i++)
         {
-            (WrittenAct text, OperatorAct act) = (plan.Text.Acts[i], plan.Spec.Acts[i]);
-            plan.PlannedLength.Validate(text.AtAt, act.At);
+            (WrittenAct text, OperatorAct act) = (plan.Written.Acts[i], plan.Spec.Acts[i]);
+            plan.PlannedLength.Validate(text.TimePosition, act.At);
             if (act is OperatorAct.Restore restore) ValidateRestore(plan, text, restore);
-            if (act is OperatorAct.CopyDisk clone) RejectInvalidCopy(plan, text, clone);
+            if (act is OperatorAct.CopyDisk copy) RejectInvalidCopy(plan, text, copy);
             if (act is OperatorAct.ForgetMigration forget) RejectNothingToForget(plan, text, forget);
             // Randomly selected nodes are checked later, for each seed.
-            if (!plan.IsSettled(text.Nodes)) continue;
+            if (!plan.AreNodesKnown(text.Nodes)) continue;
             for (int j = 0; j < i; j++)
             {
-                if (plan.IsSettled(plan.Text.Acts[j].Nodes))
-                    RejectOverlap(plan, text, act, plan.Text.Acts[j], plan.Spec.Acts[j]);
+                if (plan.AreNodesKnown(plan.Written.Acts[j].Nodes))
+                    RejectOverlap(plan, text, act, plan.Written.Acts[j], plan.Spec.Acts[j]);
             }
         }
     }
@@ -65,8 +65,9 @@ internal static class OperatorRules
         {
             if (!other.Nodes.Contains(node)) continue;
             string what = other is OperatorAct.Stage ? "is given a staged image" : "is taken offline";
-            throw text.AtAt.Error(FormattableString.Invariant($"{plan.Nodes[node].Name} {what} at the same time by ")
-                + FormattableString.Invariant($"line {earlier.AtAt.Line}; choose another time"));
+            throw text.TimePosition
+                .Error(FormattableString.Invariant($"{plan.Nodes[node].Name} {what} at the same time by ")
+                + FormattableString.Invariant($"line {earlier.TimePosition.Line}; choose another time"));
         }
     }
 
@@ -75,9 +76,9 @@ internal static class OperatorRules
         act.At == other.At && act is not OperatorAct.ForgetMigration && other is not OperatorAct.ForgetMigration;
 
     /// <summary>Random restores need restorable nodes and a period that begins within the run.</summary>
-    public static void Restores(PlannedUpgrade plan)
+    public static void ValidateRandomRestores(PlannedUpgrade plan)
     {
-        if (plan.Text.WrittenOperator.Restores is not { } text) return;
+        if (plan.Written.WrittenOperator.Restores is not { } text) return;
         if (plan.Spec.Operators.Restores!.Nodes.Members.IsEmpty)
             throw text.At.Error("only execution, verification and access nodes can be restored, and there are none; "
                 + "add some, or remove 'restores'");
@@ -108,7 +109,7 @@ internal static class OperatorRules
     private static void ValidateRestore(PlannedUpgrade plan, WrittenAct text, OperatorAct.Restore restore)
     {
         if (restore.Backup == SimTime.Zero)
-            throw text.AtAt.Error("at 0s there is nothing on disk to back up; write a later 'backup'");
+            throw text.TimePosition.Error("at 0s there is nothing on disk to back up; write a later 'backup'");
         foreach (int node in restore.Nodes.Members)
         {
             if (plan.Nodes[node].Role is Role.Consensus or Role.Collection)
@@ -119,12 +120,12 @@ internal static class OperatorRules
     }
 
     /// <summary>A disk can be cloned only if it exists and holds no node-specific data.</summary>
-    private static void RejectInvalidCopy(PlannedUpgrade plan, WrittenAct entry, OperatorAct.CopyDisk clone)
+    private static void RejectInvalidCopy(PlannedUpgrade plan, WrittenAct entry, OperatorAct.CopyDisk copy)
     {
         // If the epochs' members are random, late joiners are allowed, so that an unlucky seed cannot invalidate the
         // plan.
-        NodeSpec from = plan.Nodes[clone.From];
-        foreach (int index in clone.Nodes.Members)
+        NodeSpec source = plan.Nodes[copy.From];
+        foreach (int index in copy.Nodes.Members)
         {
             NodeSpec node = plan.Nodes[index];
             if (node.Role is Role.Consensus or Role.Collection)
@@ -137,15 +138,16 @@ internal static class OperatorRules
             if (node.FirstEpoch > 0 && !plan.HasDrawnMembers)
                 throw entry.Nodes.At.Error(
                     $"{node.Name} joins later and bootstraps from a snapshot; choose a node of the first epoch");
-            if (index == clone.From)
-                throw entry.From!.At.Error($"{from.Name} cannot clone its own disk; name another node");
-            if (node.Role != from.Role)
-                throw entry.From!.At.Error($"{from.Name} and {node.Name} have different roles; name one of the "
+            if (index == copy.From)
+                throw entry.From!.At.Error($"{source.Name} cannot clone its own disk; name another node");
+            if (node.Role != source.Role)
+                throw entry.From!.At.Error($"{source.Name} and {node.Name} have different roles; name one of the "
                     + $"{NodesFormat.NameOf(node.Role)} nodes");
         }
 
-        if (from.FirstEpoch > 0 && !plan.HasDrawnMembers)
-            throw entry.From!.At.Error($"{from.Name} joins later and may have no disk; name a node of the first epoch");
+        if (source.FirstEpoch > 0 && !plan.HasDrawnMembers)
+            throw entry.From!.At
+                .Error($"{source.Name} joins later and may have no disk; name a node of the first epoch");
     }
 
     /// <summary>Rejects operator actions on nodes that have left, or not yet bootstrapped, at the planned
@@ -158,60 +160,64 @@ internal static class OperatorRules
     {
         // With random members, an unlucky seed must not invalidate the plan.
         if (plan.HasDrawnMembers) return;
-        foreach ((WrittenAct text, OperatorAct act) in plan.Text.Acts.Zip(plan.Spec.Acts))
+        foreach ((WrittenAct text, OperatorAct act) in plan.Written.Acts.Zip(plan.Spec.Acts))
         {
-            if (plan.IsSettled(text.Nodes)
-                && Absence(plan.Scenario, plan.Nodes, text.Nodes, act, act.Nodes.Members.ToArray()) is { } absent)
-                throw text.AtAt.Error(absent);
+            if (plan.AreNodesKnown(text.Nodes)
+                && ExplainAbsence(plan.Scenario, plan.Nodes, text.Nodes, act,
+                    act.Nodes.Members.ToArray()) is { } reason)
+                throw text.TimePosition.Error(reason);
         }
     }
 
     /// <summary>Explains why an operator action cannot target these nodes; null if it can. Nodes selected by name must
     /// all be present; of other selections, one node suffices.</summary>
-    public static string? Absence(
+    public static string? ExplainAbsence(
         Scenario scenario, IReadOnlyList<NodeSpec> nodes, WrittenSelector selector,
         OperatorAct act, IReadOnlyList<int> chosen)
     {
-        string? absent = null;
+        string? reason = null;
         foreach (int node in chosen)
         {
-            string? why = Absence(scenario, nodes[node], act);
+            string? why = ExplainAbsence(scenario, nodes[node], act);
             if (why is null && selector.Names is null) return null;
-            absent ??= why;
+            reason ??= why;
         }
 
-        return absent;
+        return reason;
     }
 
-    private static string? Absence(Scenario scenario, NodeSpec spec, OperatorAct act)
+    private static string? ExplainAbsence(Scenario scenario, NodeSpec spec, OperatorAct act)
     {
         if (scenario.Protocol is not { } protocol) return null;
         IReadOnlyList<ParameterSet> sets = scenario.Sets;
         if (spec.FirstEpoch > 0 && act is OperatorAct.Crash or OperatorAct.Restore)
         {
-            SimTime needed = act is OperatorAct.Restore { Backup: var backup } ? backup : act.At;
-            SimTime joined = sets.Min(set => PlannedLength.TimeOf(JoinView(spec.FirstEpoch, set, protocol.Spec), set));
-            if (needed < joined)
-                return $"{spec.Name} does not bootstrap until about {PlannedLength.Format(joined)}; choose a "
+            SimTime stateNeededAt = act is OperatorAct.Restore { Backup: var backup } ? backup : act.At;
+            SimTime joinTime =
+                sets.Min(set => PlannedLength.TimeOf(JoinView(spec.FirstEpoch, set, protocol.Spec), set));
+            if (stateNeededAt < joinTime)
+                return $"{spec.Name} does not bootstrap until about {PlannedLength.Format(joinTime)}; choose a "
                     + "later " + (act is OperatorAct.Restore ? "backup" : "time");
         }
 
         if (spec.LastEpoch == int.MaxValue) return null;
-        SimTime left = sets.Max(set => PlannedLength.TimeOf(set.Epoch.FirstViewOf((ulong)(spec.LastEpoch + 1L)), set));
-        return act.At < left ? null
+        SimTime leaveTime =
+            sets.Max(set => PlannedLength.TimeOf(set.Epoch.FirstViewOf((ulong)(spec.LastEpoch + 1L)), set));
+        return act.At < leaveTime ? null
             : FormattableString.Invariant($"{spec.Name} leaves after epoch {spec.LastEpoch}, at about ")
-                + $"{PlannedLength.Format(left)}, and no longer participates; choose an earlier time, or another node";
+                + $"{PlannedLength.Format(leaveTime)}, and no longer participates; choose an earlier time, or another node";
     }
 
     /// <summary>The first view at which a joining node may take its bootstrap snapshot.</summary>
     private static ulong JoinView(int epoch, ParameterSet set, ProtocolSpec protocol) =>
         set.Epoch.FirstViewOf((ulong)(epoch - 1))
-        + (protocol.Joining.Phase == JoinPhase.AtOnce ? 0 : set.Epoch.Begin(protocol).StakingViewsOf(epoch - 1));
+        + (protocol.Joining.Phase == JoinPhase.AtOnce ? 0
+            : set.Epoch.ProtocolAtStart(protocol).StakingViewsOf(epoch - 1));
 
     /// <summary>Validates the runbook and the recovery plans.</summary>
     public static void Recoveries(PlannedUpgrade plan)
     {
-        if (plan.Text.Runbook is { Text.At: var at })
+        if (plan.Written.Runbook is { Text.At: var at })
         {
             if (plan.Scenario is not { Pipeline: not null, Protocol: not null })
                 throw at.Error("the runbook repairs execution and sealing, and may end in a spork; add the sections "
@@ -220,10 +226,10 @@ internal static class OperatorRules
                 throw at.Error("the runbook extends a run until the network is back, so 'duration' must be a time");
         }
 
-        for (int i = 0; i < plan.Text.Recoveries.Count; i++)
+        for (int i = 0; i < plan.Written.Recoveries.Count; i++)
         {
-            WrittenRecovery text = plan.Text.Recoveries[i];
-            if (plan.Text.Recoveries.Take(i).FirstOrDefault(other => other.Plan.When == text.Plan.When) is { } first)
+            WrittenRecovery text = plan.Written.Recoveries[i];
+            if (plan.Written.Recoveries.Take(i).FirstOrDefault(other => other.Plan.When == text.Plan.When) is { } first)
                 throw text.At.Error(FormattableString.Invariant($"the recovery in line {first.At.Line} handles the ")
                     + "same alert; merge their steps");
             if (plan.Scenario.Pipeline is null && text.Plan.When == Alarm.NoSeal)
@@ -231,7 +237,7 @@ internal static class OperatorRules
             for (int j = 0; j < text.Steps.Count; j++)
             {
                 WrittenRecoveryStep step = text.Steps[j];
-                if (step.Role is { } role && plan.IsSettled(step.Nodes)
+                if (step.Role is { } role && plan.AreNodesKnown(step.Nodes)
                     && plan.Spec.Recoveries[i].Steps[j].Nodes.Members.IsEmpty)
                     throw step.At.Error($"this step applies to {NodesFormat.NameOf(role)} nodes, and none is selected; "
                         + "remove the step, or select other nodes");
@@ -241,18 +247,18 @@ internal static class OperatorRules
 
     /// <summary>Warns if restarted execution nodes return only after the run ends, so that they cannot diverge.
     /// </summary>
-    public static IEnumerable<Note> LateReturn(PlannedRun run)
+    public static IEnumerable<Note> WarnOfLateReturn(PlannedRun run)
     {
         if (run.Spec is not { Upgrade: { } upgrade, Pipeline: not null }) return [];
-        Quantiles load = run.Spec.LoadTimes.MaxBy(Typical)!;
-        SimDuration down = Typical(upgrade.Operators.DowntimeOf(Role.Execution)) + upgrade.StartUpAt(MedianDraw);
+        Quantiles load = run.Spec.LoadTimes.MaxBy(MedianOf)!;
+        SimDuration downtime = MedianOf(upgrade.Operators.DowntimeOf(Role.Execution)) + upgrade.StartUpAt(MedianDraw);
         if (RoleDowntime.Find(Role.Execution, upgrade.Operators.Migrations) is { } migration)
-            down += Typical(migration);
-        SimTime first = FirstRestart(run.Spec, upgrade);
-        if (first == SimTime.Never || first + down + Typical(load) < run.End) return [];
+            downtime += MedianOf(migration);
+        SimTime firstRestart = FirstRestart(run.Spec, upgrade);
+        if (firstRestart == SimTime.Never || firstRestart + downtime + MedianOf(load) < run.End) return [];
         return [new Note("back after the end",
-            $"the first execution node restarts at {PlannedLength.Format(first)} at the earliest; it typically needs "
-            + $"{GoDuration.Format(down)} to restart and {GoDuration.Format(Typical(load))} to load its state, but the "
+            $"the first execution node restarts at {PlannedLength.Format(firstRestart)} at the earliest; it typically needs "
+            + $"{GoDuration.Format(downtime)} to restart and {GoDuration.Format(MedianOf(load))} to load its state, but the "
             + $"run ends at {PlannedLength.Format(run.End)}; write a longer 'duration', or the switch 'ledger: "
             + "service'")];
     }
@@ -272,31 +278,31 @@ internal static class OperatorRules
             .Select(restart => restart.From).DefaultIfEmpty(SimTime.Never).Min();
     }
 
-    private static bool HasExecutors(NodeSet who, IReadOnlyList<NodeSpec> nodes) =>
-        who.Members.ToArray().Any(node => nodes[node].Role == Role.Execution);
+    private static bool HasExecutors(NodeSet selected, IReadOnlyList<NodeSpec> nodes) =>
+        selected.Members.ToArray().Any(node => nodes[node].Role == Role.Execution);
 
     /// <summary>Warns if recovery takes longer than the run, so that an incident's impact would reflect the run length.
     /// </summary>
-    public static IEnumerable<Note> LateRecovery(PlannedRun run)
+    public static IEnumerable<Note> WarnOfLateRecovery(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Recoveries.Count: > 0 } upgrade) return [];
-        SimDuration perNode = Typical(upgrade.Operators.SwapDelay) + Typical(upgrade.Operators.Downtime);
+        SimDuration swapTime = MedianOf(upgrade.Operators.SwapDelay) + MedianOf(upgrade.Operators.Downtime);
         bool reloads = run.Spec.Pipeline is not null
             && upgrade.Recoveries.SelectMany(plan => plan.Steps).Any(step => step.What is Remedy.RollBack);
-        SimDuration load = reloads ? run.Spec.LongestLoad(MedianDraw, StateReload.RollBack) : SimDuration.Zero;
-        SimDuration shortest = upgrade.Recoveries.Min(plan =>
+        SimDuration load = reloads ? run.Spec.LongestLoadTime(MedianDraw, StateReload.RollBack) : SimDuration.Zero;
+        SimDuration fastestRecovery = upgrade.Recoveries.Min(plan =>
         {
             SimDuration untilAlert = plan.When == Alarm.NodeFailure ? SimDuration.Zero : plan.For;
             SimDuration steps = plan.Steps.Max(step => step.What is Remedy.RollBack ? step.After + load : step.After);
-            return untilAlert + Typical(plan.Diagnosis) + steps + perNode;
+            return untilAlert + MedianOf(plan.Diagnosis) + steps + swapTime;
         });
-        if (SimTime.Zero + shortest < run.End) return [];
-        bool fasterPlanFits = SimTime.Zero + perNode + load < run.End;
+        if (SimTime.Zero + fastestRecovery < run.End) return [];
+        bool fasterPlanFits = SimTime.Zero + swapTime + load < run.End;
         return [new Note("recovery after the end",
-            $"operators typically resolve an incident after {GoDuration.Format(shortest)}, but the run ends at "
+            $"operators typically resolve an incident after {GoDuration.Format(fastestRecovery)}, but the run ends at "
             + $"{PlannedLength.Format(run.End)}; write a longer 'duration'"
             + (fasterPlanFits ? ", or shorter times under 'recovery'" : ""))];
     }
 
-    public static SimDuration Typical(Quantiles time) => new(time.Value(MedianDraw));
+    public static SimDuration MedianOf(Quantiles time) => new(time.Value(MedianDraw));
 }

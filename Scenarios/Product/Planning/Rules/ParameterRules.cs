@@ -19,21 +19,23 @@ internal static class ParameterRules
     /// <summary>Rejects parameters from images or governance with which a node would refuse to start.</summary>
     public static void NoStart((Scenario Scenario, ParameterSet Set) effective)
     {
-        (Scenario scenario, Parameters ofSet) = (effective.Scenario, effective.Set.Parameters);
+        (Scenario scenario, Parameters setParameters) = (effective.Scenario, effective.Set.Parameters);
         // Merging throws for refused parameters, so its results are not needed.
-        foreach (Parameters parameters in SettingParameters.OfImages(scenario.Upgrade, ofSet).Prepend(ofSet))
+        foreach (Parameters parameters in SettingParameters.OfImages(scenario.Upgrade, setParameters)
+            .Prepend(setParameters))
             _ = SettingParameters.OfGovernance(scenario.Protocol, parameters);
         if (scenario.Protocol is not null) return;
-        WrittenParameter? waiting = scenario.Upgrade?.ImageTexts.Select(image => image.Parameters)
-            .FirstOrDefault(text => text?.Over(ofSet).Rules?.Activation is not null);
+        WrittenParameter? waiting = scenario.Upgrade?.WrittenImages.Select(image => image.Parameters)
+            .FirstOrDefault(text => text?.Apply(setParameters).Rules?.Activation is not null);
         if (waiting is not null)
-            throw waiting.At.Error($"'{RulesFormat.From.Key}' needs a protocol state; add a 'protocol' section");
+            throw waiting.At
+                .Error($"'{RulesFormat.FromProtocolVersion.Key}' needs a protocol state; add a 'protocol' section");
     }
 
     /// <summary>Warns if a set's timeout, view duration limits and target view time conflict.</summary>
-    public static IEnumerable<Note> Limits(PlannedRun run) => LimitsOf(run.Set);
+    public static IEnumerable<Note> WarnOfTimingConflicts(PlannedRun run) => FindTimingConflicts(run.Set);
 
-    public static IEnumerable<Note> LimitsOf(ParameterSet set)
+    public static IEnumerable<Note> FindTimingConflicts(ParameterSet set)
     {
         CruiseControlConfig cruise = set.Parameters.CruiseControl;
         SimDuration timeout = set.Parameters.Pacemaker.MinTimeout;
@@ -58,72 +60,76 @@ internal static class ParameterRules
             yield break;
         }
 
-        SimDuration longest = cruise.MaxViewDuration;
-        if (target > longest)
+        SimDuration maxViewDuration = cruise.MaxViewDuration;
+        if (target > maxViewDuration)
         {
-            SimDuration enough = RoundedUp(target + RoomToSlowDown);
-            string longer = enough + RoomToArrive > set.Parameters.Pacemaker.MaxTimeout ? ""
-                : $"'cruise-ctl-max-view-duration: {Text(enough)}' and 'hotstuff-min-timeout: "
-                    + $"{Text(enough + RoomToArrive)}' or more, or ";
+            SimDuration sufficient = RoundUpToMillisecond(target + RoomToSlowDown);
+            string raiseLimitsAdvice = sufficient + RoomToArrive > set.Parameters.Pacemaker.MaxTimeout ? ""
+                : $"'cruise-ctl-max-view-duration: {FormatFlag(sufficient)}' and 'hotstuff-min-timeout: "
+                    + $"{FormatFlag(sufficient + RoomToArrive)}' or more, or ";
             yield return new Note("target above the longest view",
-                $"the target view time is {Text(target)}, but cruise control limits views to at most {Text(longest)}, "
-                + $"so epochs can end early; write {longer}a shorter target");
+                $"the target view time is {FormatFlag(target)}, but cruise control limits views to at most {FormatFlag(maxViewDuration)}, "
+                + $"so epochs can end early; write {raiseLimitsAdvice}a shorter target");
         }
 
         if (target < cruise.MinViewDuration)
-            yield return new Note("target below the shortest view", $"the target view time is {Text(target)}, but "
-                + $"cruise control keeps views to at least {Text(cruise.MinViewDuration)}, so epochs end late; write a "
+            yield return new Note("target below the shortest view",
+                $"the target view time is {FormatFlag(target)}, but "
+                + $"cruise control keeps views to at least {FormatFlag(cruise.MinViewDuration)}, so epochs end late; write a "
                 + "shorter 'cruise-ctl-min-view-duration', or a longer target");
-        if (timeout <= longest && target <= longest)
-            yield return WarnOfShortTimeout(set, "cruise control's maximum view duration", longest,
-                AdviseFit(set, longest));
+        if (timeout <= maxViewDuration && target <= maxViewDuration)
+            yield return WarnOfShortTimeout(set, "cruise control's maximum view duration", maxViewDuration,
+                AdviseFit(set, maxViewDuration));
     }
 
     private static Note WarnOfShortTimeout(ParameterSet set, string what, SimDuration viewTime, string advice) =>
-        new("timeout below the view", $"views time out after {Text(set.Parameters.Pacemaker.MinTimeout)}, no later "
-            + $"than {what}, {Text(viewTime)}, so healthy views can fail; write {advice}");
+        new("timeout below the view",
+            $"views time out after {FormatFlag(set.Parameters.Pacemaker.MinTimeout)}, no later "
+            + $"than {what}, {FormatFlag(viewTime)}, so healthy views can fail; write {advice}");
 
     /// <summary>
     /// Advice for a timeout at or below the maximum view duration: lower that maximum if the target view time allows,
     /// otherwise raise the timeout.
     /// </summary>
-    private static string AdviseFit(ParameterSet set, SimDuration longest)
+    private static string AdviseFit(ParameterSet set, SimDuration maxViewDuration)
     {
-        SimDuration fit = RoundedUp(set.Epoch.TargetView + RoomToSlowDown);
-        if (fit >= longest) return AdviseLongerTimeout(set, "cruise-ctl-max-view-duration", longest);
-        string timeout = set.Parameters.Pacemaker.MinTimeout >= fit + RoomToArrive
+        SimDuration fittingMaximum = RoundUpToMillisecond(set.Epoch.TargetView + RoomToSlowDown);
+        if (fittingMaximum >= maxViewDuration)
+            return AdviseLongerTimeout(set, "cruise-ctl-max-view-duration", maxViewDuration);
+        string timeout = set.Parameters.Pacemaker.MinTimeout >= fittingMaximum + RoomToArrive
             ? ", which fits"
-            : $" and 'hotstuff-min-timeout: {Text(fit + RoomToArrive)}' or more, which fit";
-        return $"'cruise-ctl-max-view-duration: {Text(fit)}'{timeout} the target view time of "
-            + Text(set.Epoch.TargetView);
+            : $" and 'hotstuff-min-timeout: {FormatFlag(fittingMaximum + RoomToArrive)}' or more, which fit";
+        return $"'cruise-ctl-max-view-duration: {FormatFlag(fittingMaximum)}'{timeout} the target view time of "
+            + FormatFlag(set.Epoch.TargetView);
     }
 
     private static string AdviseLongerTimeout(ParameterSet set, string flag, SimDuration viewTime)
     {
-        SimDuration enough = RoundedUp(viewTime + RoomToArrive);
-        return enough > set.Parameters.Pacemaker.MaxTimeout
+        SimDuration sufficient = RoundUpToMillisecond(viewTime + RoomToArrive);
+        return sufficient > set.Parameters.Pacemaker.MaxTimeout
             ? $"a shorter '{flag}'"
-            : $"'hotstuff-min-timeout: {Text(enough)}' or more";
+            : $"'hotstuff-min-timeout: {FormatFlag(sufficient)}' or more";
     }
 
-    private static SimDuration RoundedUp(SimDuration duration) => SimDuration.FromMilliseconds(
+    private static SimDuration RoundUpToMillisecond(SimDuration duration) => SimDuration.FromMilliseconds(
         (duration.Nanoseconds + SimDuration.NanosecondsPerMillisecond - 1) / SimDuration.NanosecondsPerMillisecond);
 
-    private static string Text(SimDuration duration) => GoDuration.FormatFlag(duration);
+    private static string FormatFlag(SimDuration duration) => GoDuration.FormatFlag(duration);
 
     /// <summary>Warns if an image's parameters add a timing conflict.</summary>
-    public static IEnumerable<Note> OfImages(PlannedRun run)
+    public static IEnumerable<Note> WarnOfConflictsInImages(PlannedRun run)
     {
         if (run.Spec.ImageParameters.Count == 0) yield break;
         UpgradeSpec upgrade = run.Spec.Upgrade!;
-        SortedSet<int> given = PlannedOperations.Given(upgrade, node => run.Spec.Nodes[node].Role == Role.Consensus);
-        Note[] ofSet = [.. LimitsOf(run.Set)];
-        foreach (int i in given)
+        SortedSet<int> consensusImages =
+            PlannedOperations.PossibleImages(upgrade, node => run.Spec.Nodes[node].Role == Role.Consensus);
+        Note[] notesOfSet = [.. FindTimingConflicts(run.Set)];
+        foreach (int i in consensusImages)
         {
             string image = upgrade.Images[i].Name;
-            foreach (Note note in LimitsOf(run.Set with { Parameters = run.Spec.ImageParameters[i] }))
+            foreach (Note note in FindTimingConflicts(run.Set with { Parameters = run.Spec.ImageParameters[i] }))
             {
-                if (!ofSet.Contains(note))
+                if (!notesOfSet.Contains(note))
                     yield return new Note($"{note.Topic}: {image}", $"with image '{image}' {note.Text}");
             }
         }
@@ -135,30 +141,30 @@ internal static class SettingParameters
 {
     /// <summary>The parameters by image index; empty if no image sets any.</summary>
     public static IReadOnlyList<Parameters> OfImages(WrittenUpgrade? upgrade, Parameters setParameters) =>
-        upgrade?.ImageTexts.Any(image => image.Parameters is not null) == true
-            ? [.. upgrade.ImageTexts.Select(image => Over(setParameters, image.Parameters))]
+        upgrade?.WrittenImages.Any(image => image.Parameters is not null) == true
+            ? [.. upgrade.WrittenImages.Select(image => Override(setParameters, image.Parameters))]
             : [];
 
     /// <summary>The consensus parameters after each governance action that changes them, listed in file order. Changes
     /// accumulate in order of activation view.</summary>
-    public static IReadOnlyList<Parameters> OfGovernance(WrittenProtocol? protocol, Parameters ofSet)
+    public static IReadOnlyList<Parameters> OfGovernance(WrittenProtocol? protocol, Parameters setParameters)
     {
         WrittenGovernance[] acts = [.. (protocol?.Governance ?? []).Where(act => act.Parameters is not null)];
         if (acts.Length == 0) return [];
         var merged = new Parameters[acts.Length];
-        Parameters last = ofSet;
+        Parameters last = setParameters;
         foreach (int i in Enumerable.Range(0, acts.Length)
             .OrderBy(i => acts[i].ActiveView).ThenBy(i => acts[i].Time))
-            merged[i] = last = Over(last, acts[i].Parameters);
+            merged[i] = last = Override(last, acts[i].Parameters);
         return merged;
     }
 
-    private static Parameters Over(Parameters ofSet, WrittenParameter? text)
+    private static Parameters Override(Parameters setParameters, WrittenParameter? text)
     {
-        if (text is null) return ofSet;
-        Parameters merged = text.Over(ofSet);
-        return ParameterFormat.Refusal(merged) is { } why
-            ? throw text.At.Error(ParameterFormat.WithValues(why, merged))
+        if (text is null) return setParameters;
+        Parameters merged = text.Apply(setParameters);
+        return ParameterFormat.WhyInvalid(merged) is { } why
+            ? throw text.At.Error(ParameterFormat.AppendValues(why, merged))
             : merged;
     }
 }

@@ -17,25 +17,25 @@ internal static class PlanRules
     public static readonly IReadOnlyList<PlanRule> All =
     [
         // Rules for each parsed parameter set, then for the whole scenario.
-        new ErrorRule<(WrittenScenario, ParameterSet)>(QuestionRules.Length),
-        new ErrorRule<(WrittenScenario, ParameterSet)>(StudyRules.ViewTime),
-        new ErrorRule<Scenario>(QuestionRules.Cases),
-        new ErrorRule<Scenario>(QuestionRules.Chances),
-        new ErrorRule<Scenario>(WaitRules.Compressed),
-        new ErrorRule<Scenario>(LoadRules.Compressed),
-        new ErrorRule<Scenario>(MemberRules.TooFewNodes),
-        new ErrorRule<Scenario>(MemberRules.Leaders),
-        new ErrorRule<Scenario>(SweepRules.Challenge),
-        new WarningRule<Scenario>(QuestionRules.OneSeed),
-        new WarningRule<Scenario>(QuestionRules.FewSeeds),
-        new WarningRule<Scenario>(SweepRules.FewSeeds),
-        new WarningRule<Scenario>(SweepRules.Uncrossed),
-        new WarningRule<Scenario>(QuestionRules.Cancelled),
+        new ErrorRule<(WrittenScenario, ParameterSet)>(QuestionRules.RejectTooShortRun),
+        new ErrorRule<(WrittenScenario, ParameterSet)>(StudyRules.ValidateViewTime),
+        new ErrorRule<Scenario>(QuestionRules.ValidateGridCases),
+        new ErrorRule<Scenario>(QuestionRules.ValidateChances),
+        new ErrorRule<Scenario>(WaitRules.RejectCompressedRecovery),
+        new ErrorRule<Scenario>(LoadRules.RejectCompressedSteps),
+        new ErrorRule<Scenario>(MemberRules.RejectTooFewNodes),
+        new ErrorRule<Scenario>(MemberRules.ValidateLeaders),
+        new ErrorRule<Scenario>(SweepRules.ValidateChallenge),
+        new WarningRule<Scenario>(QuestionRules.WarnOfSingleSeed),
+        new WarningRule<Scenario>(QuestionRules.WarnOfFewSeeds),
+        new WarningRule<Scenario>(SweepRules.WarnOfFewSeeds),
+        new WarningRule<Scenario>(SweepRules.WarnOfSetsOutsideSweep),
+        new WarningRule<Scenario>(QuestionRules.WarnOfCancelledOverrides),
 
         // Rules for the nodes, protocol and upgrade that sets share, then for each set's parameters.
-        new ErrorRule<SetsSharingNetwork>(ProtocolRules.Missing),
+        new ErrorRule<SetsSharingNetwork>(ProtocolRules.RejectMissingSection),
         new ErrorRule<SetsSharingNetwork>(ProtocolRules.ShortEpochs),
-        new ErrorRule<SetsSharingNetwork>(ProtocolRules.AfterTheEnd),
+        new ErrorRule<SetsSharingNetwork>(ProtocolRules.RejectEventsAfterEnd),
         new ErrorRule<SetsSharingNetwork>(ImageRules.BesideBehaviours),
         new ErrorRule<(Scenario, ParameterSet)>(ParameterRules.NoStart),
 
@@ -44,108 +44,108 @@ internal static class PlanRules
         new ErrorRule<UpgradeOfAnySeed>(StrategyRules.HeightInImage),
         new ErrorRule<UpgradeOfAnySeed>(StrategyRules.TimeInImage),
         new ErrorRule<UpgradeOfAnySeed>(ImageRules.Bugs),
-        new ErrorRule<UpgradeOfAnySeed>(StrategyRules.Spork),
+        new ErrorRule<UpgradeOfAnySeed>(StrategyRules.ValidateSpork),
         new ErrorRule<UpgradeOfAnySeed>(StrategyRules.Awaited),
-        new ErrorRule<UpgradeOfAnySeed>(MaxVersionRules.Enforced),
+        new ErrorRule<UpgradeOfAnySeed>(MaxVersionRules.RejectUnenforced),
         new ErrorRule<UpgradeOfAnySeed>(GovernanceRules.Boundaries),
         new ErrorRule<UpgradeOfAnySeed>(ImageRules.First),
         new ErrorRule<UpgradeOfAnySeed>(GovernanceRules.Versions),
         new ErrorRule<UpgradeOfAnySeed>(ImageRules.Specified),
         new ErrorRule<UpgradeOfAnySeed>(RolloutRules.Releases),
         new ErrorRule<UpgradeOfAnySeed>(DrainRules.OneBoundary),
-        new ErrorRule<UpgradeOfAnySeed>(DrainRules.Hazards),
-        new ErrorRule<UpgradeOfAnySeed>(ProcedureRules.Room),
+        new ErrorRule<UpgradeOfAnySeed>(DrainRules.RejectExcessMishaps),
+        new ErrorRule<UpgradeOfAnySeed>(ProcedureRules.RejectUnrunnable),
         new ErrorRule<UpgradeOfAnySeed>(OperatorRules.Habits),
-        new ErrorRule<UpgradeOfAnySeed>(OperatorRules.Restores),
+        new ErrorRule<UpgradeOfAnySeed>(OperatorRules.ValidateRandomRestores),
 
         // Upgrade rules checked without a seed, and again for each seed if selectors are random.
-        new ErrorRule<PlannedUpgrade>(RolloutRules.Rollouts),
-        new ErrorRule<PlannedUpgrade>(RolloutRules.Waves),
-        new ErrorRule<PlannedUpgrade>(RolloutRules.Overlaps),
-        new ErrorRule<PlannedUpgrade>(OperatorRules.Acts),
+        new ErrorRule<PlannedUpgrade>(RolloutRules.ValidateRollouts),
+        new ErrorRule<PlannedUpgrade>(RolloutRules.RejectEmptyWaves),
+        new ErrorRule<PlannedUpgrade>(RolloutRules.RejectOverlaps),
+        new ErrorRule<PlannedUpgrade>(OperatorRules.ValidateActs),
         new ErrorRule<PlannedUpgrade>(OperatorRules.AbsentNodes),
         new ErrorRule<PlannedUpgrade>(RolloutRules.NothingNew),
         new ErrorRule<PlannedUpgrade>(OperatorRules.Recoveries),
 
         // Fault, membership and placement rules, checked without a seed and then per seed.
-        new ErrorRule<ResolvedScenario>(FaultRules.Crashes),
+        new ErrorRule<ResolvedScenario>(FaultRules.RejectOverlappingCrashes),
         new ErrorRule<ResolvedScenario>(MemberRules.ThinEpochs),
-        new ErrorRule<ResolvedScenario>(NetworkRules.Unmeasured),
-        new ErrorRule<ResolvedScenario>(LiveChangeRules.Values),
+        new ErrorRule<ResolvedScenario>(NetworkRules.RejectMissingRoundTrips),
+        new ErrorRule<ResolvedScenario>(LiveChangeRules.RejectRefusedValues),
 
         // Rules for all runs of a scenario; warnings see one run per set.
         new ErrorRule<PlannedRun[]>(QuestionRules.Metrics),
-        new ErrorRule<PlannedRun[]>(ClusterRules.Unreached),
-        new ErrorRule<RunsOfVariants>(QuestionRules.PrimaryMetrics),
-        new WarningRule<PlannedRun[]>(BoundRules.Ambiguous),
-        new WarningRule<PlannedRun[]>(BoundRules.CannotFail) { Caveat = "cannot-fail" },
-        new WarningRule<PlannedRun[]>(FaultRules.UnequalLengths) { Caveat = "unequal-lengths" },
-        new WarningRule<PlannedRun[]>(ImageRules.Unused),
+        new ErrorRule<PlannedRun[]>(ClusterRules.RejectUnreachedClusters),
+        new ErrorRule<RunsOfVariants>(QuestionRules.ValidatePrimaryMetrics),
+        new WarningRule<PlannedRun[]>(BoundRules.WarnOfAmbiguousBounds),
+        new WarningRule<PlannedRun[]>(BoundRules.WarnIfCannotFail) { Caveat = "cannot-fail" },
+        new WarningRule<PlannedRun[]>(FaultRules.WarnOfUnequalLengths) { Caveat = "unequal-lengths" },
+        new WarningRule<PlannedRun[]>(ImageRules.WarnOfUnusedImages),
 
         // Warnings checked on one run of each set.
-        new WarningRule<PlannedRun>(ParameterRules.Limits),
-        new WarningRule<PlannedRun>(ParameterRules.OfImages),
-        new WarningRule<PlannedRun>(MemberRules.NoQuorum),
-        new WarningRule<PlannedRun>(MemberRules.NoSeals),
-        new WarningRule<PlannedRun>(MemberRules.NoCollections),
-        new WarningRule<PlannedRun>(NetworkRules.Oversized),
-        new WarningRule<PlannedRun>(FaultRules.Late),
-        new WarningRule<PlannedRun>(ClusterRules.OtherEpoch) { Caveat = "cluster-of-another-epoch" },
-        new WarningRule<PlannedRun>(LiveChangeRules.Late),
-        new WarningRule<PlannedRun>(LiveChangeRules.Limits),
-        new WarningRule<PlannedRun>(LiveChangeRules.ThrottleInImage),
-        new WarningRule<PlannedRun>(LoadRules.Late) { Caveat = "step-after-the-end" },
-        new WarningRule<PlannedRun>(LoadRules.Receipts),
-        new WarningRule<PlannedRun>(DefaultWarmup.EarlyEvents) { Caveat = "in-warm-up" },
-        new WarningRule<PlannedRun>(ProtocolRules.ShortPhases),
-        new WarningRule<PlannedRun>(ProtocolRules.Restarts),
-        new WarningRule<PlannedRun>(MemberRules.Ejections),
-        new WarningRule<PlannedRun>(MemberRules.NoApprovals),
-        new WarningRule<PlannedRun>(SwitchRules.Unread) { Caveat = "unread-switch" },
-        new WarningRule<PlannedRun>(SelectorRules.Repeated) { Caveat = "repeated-selector" },
-        new WarningRule<PlannedRun>(OperatorRules.LateReturn),
-        new WarningRule<PlannedRun>(RestoreRules.TooFewExecutors),
-        new WarningRule<PlannedRun>(OperatorRules.LateRecovery) { Caveat = "recovery-after-the-end" },
-        new WarningRule<PlannedRun>(WaitRules.Late) { Caveat = "late-operators" },
-        new WarningRule<PlannedRun>(StrategyRules.LateSpork) { Caveat = "spork-after-the-end" },
-        new WarningRule<PlannedRun>(ImageRules.NoWayBack),
-        new WarningRule<PlannedRun>(BehaviourRules.EarlyRollout),
-        new WarningRule<PlannedRun>(BehaviourRules.Untied),
-        new WarningRule<PlannedRun>(BehaviourRules.StopsLate),
-        new WarningRule<PlannedRun>(MaxVersionRules.TooWide),
-        new WarningRule<PlannedRun>(MaxVersionRules.NoBoundary),
-        new WarningRule<PlannedRun>(MaxVersionRules.NoDowngrade),
-        new WarningRule<PlannedRun>(ForkRules.Revised),
-        new WarningRule<PlannedRun>(ForkRules.SameVersion),
-        new WarningRule<PlannedRun>(TimingRules.TooLate),
-        new WarningRule<PlannedRun>(ActivationRules.Stranded),
-        new WarningRule<PlannedRun>(GovernanceRules.ConsensusStops),
-        new WarningRule<PlannedRun>(StrategyRules.TooFewTurns),
-        new WarningRule<PlannedRun>(StrategyRules.AheadOfFlowGo),
+        new WarningRule<PlannedRun>(ParameterRules.WarnOfTimingConflicts),
+        new WarningRule<PlannedRun>(ParameterRules.WarnOfConflictsInImages),
+        new WarningRule<PlannedRun>(MemberRules.WarnOfNoQuorum),
+        new WarningRule<PlannedRun>(MemberRules.WarnOfNoSeals),
+        new WarningRule<PlannedRun>(MemberRules.WarnOfNoCollections),
+        new WarningRule<PlannedRun>(NetworkRules.WarnOfOversizedMessages),
+        new WarningRule<PlannedRun>(FaultRules.WarnOfLateFaults),
+        new WarningRule<PlannedRun>(ClusterRules.WarnOfOtherEpoch) { Caveat = "cluster-of-another-epoch" },
+        new WarningRule<PlannedRun>(LiveChangeRules.WarnOfLateChanges),
+        new WarningRule<PlannedRun>(LiveChangeRules.WarnOfTimingConflicts),
+        new WarningRule<PlannedRun>(LiveChangeRules.WarnOfThrottleInImage),
+        new WarningRule<PlannedRun>(LoadRules.WarnOfLateStep) { Caveat = "step-after-the-end" },
+        new WarningRule<PlannedRun>(LoadRules.WarnOfTooManyReceipts),
+        new WarningRule<PlannedRun>(DefaultWarmup.WarnOfEarlyEvents) { Caveat = "in-warm-up" },
+        new WarningRule<PlannedRun>(ProtocolRules.WarnOfShortDkgPhases),
+        new WarningRule<PlannedRun>(ProtocolRules.WarnOfRestartsInDkg),
+        new WarningRule<PlannedRun>(MemberRules.WarnOfEjections),
+        new WarningRule<PlannedRun>(MemberRules.WarnOfNoApprovals),
+        new WarningRule<PlannedRun>(SwitchRules.WarnOfUnreadSwitches) { Caveat = "unread-switch" },
+        new WarningRule<PlannedRun>(SelectorRules.WarnOfRepeatedDraws) { Caveat = "repeated-selector" },
+        new WarningRule<PlannedRun>(OperatorRules.WarnOfLateReturn),
+        new WarningRule<PlannedRun>(RestoreRules.WarnOfTooFewExecutors),
+        new WarningRule<PlannedRun>(OperatorRules.WarnOfLateRecovery) { Caveat = "recovery-after-the-end" },
+        new WarningRule<PlannedRun>(WaitRules.WarnOfLateOperators) { Caveat = "late-operators" },
+        new WarningRule<PlannedRun>(StrategyRules.WarnOfLateSpork) { Caveat = "spork-after-the-end" },
+        new WarningRule<PlannedRun>(ImageRules.WarnOfImpossibleDowngrade),
+        new WarningRule<PlannedRun>(BehaviourRules.WarnOfEarlyRollout),
+        new WarningRule<PlannedRun>(BehaviourRules.WarnOfUntiedBehaviour),
+        new WarningRule<PlannedRun>(BehaviourRules.WarnOfLateStop),
+        new WarningRule<PlannedRun>(MaxVersionRules.WarnOfTooWideRange),
+        new WarningRule<PlannedRun>(MaxVersionRules.WarnOfMissingBoundary),
+        new WarningRule<PlannedRun>(MaxVersionRules.WarnOfBlockedDowngrade),
+        new WarningRule<PlannedRun>(ForkRules.WarnOfRevisedForks),
+        new WarningRule<PlannedRun>(ForkRules.WarnOfSameVersion),
+        new WarningRule<PlannedRun>(TimingRules.WarnOfRejections),
+        new WarningRule<PlannedRun>(ActivationRules.WarnOfStrandedNodes),
+        new WarningRule<PlannedRun>(GovernanceRules.WarnOfConsensusStops),
+        new WarningRule<PlannedRun>(StrategyRules.WarnOfTooFewLeaders),
+        new WarningRule<PlannedRun>(StrategyRules.WarnIfNotInFlowGo),
     ];
 
     /// <summary>Applies the error rules for this type of subject, except those that a <see cref="Draft"/>
     /// skips.</summary>
     /// <exception cref="ScenarioException">The error of the first rule that fails.</exception>
-    public static void Validate<T>(T planned)
+    public static void Validate<T>(T subject)
     {
-        IReadOnlyList<string> skipped = ScenarioOf(planned)?.Unchecked ?? [];
+        IReadOnlyList<string> skippedRules = ScenarioOf(subject)?.SkippedRules ?? [];
         foreach (ErrorRule<T> rule in All.OfType<ErrorRule<T>>())
         {
-            if (skipped.Contains(rule.Name)) continue;
+            if (skippedRules.Contains(rule.Name)) continue;
             try
             {
-                rule.Validate(planned);
+                rule.Validate(subject);
             }
-            catch (ScenarioException wrong)
+            catch (ScenarioException error)
             {
-                wrong.Rule ??= rule.Name;
+                error.Rule ??= rule.Name;
                 throw;
             }
         }
     }
 
-    private static Scenario? ScenarioOf(object? planned) => planned switch
+    private static Scenario? ScenarioOf(object? subject) => subject switch
     {
         Scenario scenario => scenario,
         SetsSharingNetwork shared => shared.Scenario,
@@ -158,8 +158,8 @@ internal static class PlanRules
     };
 
     /// <summary>Applies all warning rules for this type of subject.</summary>
-    public static IEnumerable<Note> Notes<T>(T planned) =>
-        All.OfType<WarningRule<T>>().SelectMany(rule => rule.Notes(planned));
+    public static IEnumerable<Note> Notes<T>(T subject) =>
+        All.OfType<WarningRule<T>>().SelectMany(rule => rule.Notes(subject));
 }
 
 /// <summary>A plan validation rule.</summary>

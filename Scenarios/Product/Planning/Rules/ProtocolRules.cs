@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Planning;
 /// complete.</summary>
 internal static class ProtocolRules
 {
-    private const ulong Phases = 3;
+    private const ulong DkgPhases = 3;
 
     /// <summary>The shortest DKG phase in which all participants' messages arrive in time.</summary>
     /// <remarks>Simulated in mainnet-2025 with 7 and 40 participants (n=4 each): all got their keys with 12 s phases,
@@ -19,7 +19,7 @@ internal static class ProtocolRules
     private static readonly SimDuration ShortestPhase = SimDuration.FromSeconds(12);
 
     /// <summary>Rejects features that need a <c>protocol</c> section if there is none.</summary>
-    public static void Missing(SetsSharingNetwork shared)
+    public static void RejectMissingSection(SetsSharingNetwork shared)
     {
         Scenario scenario = shared.Scenario;
         if (scenario.Protocol is not null) return;
@@ -31,8 +31,9 @@ internal static class ProtocolRules
         if (scenario.Upgrade is { Strategy.Awaits: not AwaitedEvent.Nothing } upgrade)
             throw upgrade.At.Error("this strategy needs a protocol section: it waits for a service event");
         // These sets share their network, so the first stands for all.
-        if (scenario.Sets[0].Epoch.State is { IsFallback: true, At: var state })
-            throw state.Error("epoch fallback mode needs a protocol section: without one, the epochs are fixed");
+        if (scenario.Sets[0].Epoch.State is { IsFallback: true, At: var statePosition })
+            throw statePosition
+                .Error("epoch fallback mode needs a protocol section: without one, the epochs are fixed");
     }
 
     /// <summary>Requires a pipeline, and epochs long enough for staking, the DKG and the safety threshold.</summary>
@@ -42,7 +43,7 @@ internal static class ProtocolRules
         if (scenario.Pipeline is null)
             throw protocol.At.Error("'protocol' needs a 'pipeline': epoch service events must be executed and sealed");
         ProtocolSpec spec = protocol.Spec;
-        ulong needed = spec.StakingViews + Phases * spec.DkgPhaseViews + spec.SafetyThreshold;
+        ulong needed = spec.StakingViews + DkgPhases * spec.DkgPhaseViews + spec.SafetyThreshold;
         foreach (ParameterSet set in scenario.Sets)
         {
             if (set.Epoch.Views <= needed)
@@ -55,7 +56,7 @@ internal static class ProtocolRules
     }
 
     /// <summary>Governance actions, joins and departures must occur before the run ends.</summary>
-    public static void AfterTheEnd(SetsSharingNetwork shared)
+    public static void RejectEventsAfterEnd(SetsSharingNetwork shared)
     {
         if (shared.Scenario is not { Protocol: { } protocol } scenario) return;
         var length = PlannedLength.Of(scenario);
@@ -63,15 +64,15 @@ internal static class ProtocolRules
         {
             length.Validate(act.Written.At, act.Time);
             if (act.Call is ContractCall.Recover { Shape: { } shape }
-                && shape.Views <= shape.StakingViews + Phases * protocol.Spec.DkgPhaseViews
+                && shape.Views <= shape.StakingViews + DkgPhases * protocol.Spec.DkgPhaseViews
                     + protocol.Spec.SafetyThreshold)
                 throw act.Written.At.Error(FormattableString.Invariant($"the recovery epoch has {shape.Views} views, ")
                     + "too few for its staking phase, three DKG phases and the safety threshold");
-            if (act.Call is ContractCall.Emit { Event: ServiceEvent.SetParameters set })
-                length.Validate(act.Written.At, "activation view", set.ActiveView.Value);
+            if (act.Call is ContractCall.Emit { Event: ServiceEvent.SetParameters setParameters })
+                length.Validate(act.Written.At, "activation view", setParameters.ActiveView.Value);
         }
 
-        ulong lastEpoch = scenario.Sets.Max(set => set.Epoch.EpochOf(length.Last.Value));
+        ulong lastEpoch = scenario.Sets.Max(setParameters => setParameters.Epoch.EpochOf(length.LastView.Value));
         foreach (WrittenMembership entry in protocol.Members)
         {
             // Nodes may join the epoch after the run's last one, because each epoch is set up during the one before.
@@ -87,27 +88,27 @@ internal static class ProtocolRules
         }
     }
 
-    public static IEnumerable<Note> ShortPhases(PlannedRun run)
+    public static IEnumerable<Note> WarnOfShortDkgPhases(PlannedRun run)
     {
         if (run.Spec.Protocol is not { } protocol) return [];
-        decimal view = run.Set.Epoch.TargetViewTime * SimDuration.NanosecondsPerSecond;
-        var phase = new SimDuration((long)(view * protocol.DkgPhaseViews));
+        decimal viewNanoseconds = run.Set.Epoch.TargetViewTime * SimDuration.NanosecondsPerSecond;
+        var phase = new SimDuration((long)(viewNanoseconds * protocol.DkgPhaseViews));
         if (phase >= ShortestPhase) return [];
         return [new Note("phases too short",
             $"each DKG phase lasts {GoDuration.Format(phase)} at the target view time; below "
             + $"{GoDuration.Format(ShortestPhase)}, DKG messages may not reach the chain in time, and the network "
             + "may enter epoch fallback mode; write 'dkg-phase-views: "
-            + FormattableString.Invariant($"{decimal.Ceiling(ShortestPhase.Nanoseconds / view)}' or more"))];
+            + FormattableString.Invariant($"{decimal.Ceiling(ShortestPhase.Nanoseconds / viewNanoseconds)}' or more"))];
     }
 
     /// <summary>Warns if consensus nodes restart during a DKG.</summary>
-    public static IEnumerable<Note> Restarts(PlannedRun run)
+    public static IEnumerable<Note> WarnOfRestartsInDkg(PlannedRun run)
     {
         // A study with a phase or late operators places its restarts on purpose, and measures the outcome.
         if (run.Spec.Protocol is not { } protocol || run.Scenario.TestsLiveness) return [];
         for (int epoch = 0; epoch <= (int)run.Set.Timeline.FinishedEpochs; epoch++)
         {
-            if (RestartsIn(run, protocol, epoch) is { } restarts) return [restarts];
+            if (FindRestartsInDkg(run, protocol, epoch) is { } restarts) return [restarts];
         }
 
         return [];
@@ -118,28 +119,28 @@ internal static class ProtocolRules
     /// Planned restarts are always reported, since they are easy to move. Faults are intentional and reported only if
     /// the DKG fails.
     /// </remarks>
-    private static Note? RestartsIn(PlannedRun run, ProtocolSpec protocol, int epoch)
+    private static Note? FindRestartsInDkg(PlannedRun run, ProtocolSpec protocol, int epoch)
     {
         // A run that begins in epoch fallback mode, or with the next epoch committed, has no DKG in epoch 0.
         if (epoch == 0 && (protocol.BeginsInFallback || protocol.BeginsCommitted)) return null;
-        ulong first = run.Set.Epoch.FirstViewOf((ulong)epoch) + protocol.StakingViewsOf(epoch);
-        Window dkg = new(PlannedLength.TimeOf(first, run.Set),
-            PlannedLength.TimeOf(first + Phases * protocol.DkgPhaseViews, run.Set));
-        HashSet<int> planned = [.. PlannedRestarts(run).Where(stop => dkg.Contains(stop.At))
+        ulong dkgFirstView = run.Set.Epoch.FirstViewOf((ulong)epoch) + protocol.StakingViewsOf(epoch);
+        Window dkg = new(PlannedLength.TimeOf(dkgFirstView, run.Set),
+            PlannedLength.TimeOf(dkgFirstView + DkgPhases * protocol.DkgPhaseViews, run.Set));
+        HashSet<int> plannedRestarts = [.. PlannedRestarts(run).Where(stop => dkg.Contains(stop.At))
             .Select(stop => stop.Node)];
-        HashSet<int> all = [.. planned, .. run.Spec.NodeFaults
+        HashSet<int> restartedNodes = [.. plannedRestarts, .. run.Spec.NodeFaults
             .Where(fault => fault.Effect.IsDown && dkg.Contains(fault.During.From))
             .SelectMany(fault => fault.Nodes.Members.ToArray())];
-        int[] members = [.. Enumerable.Range(0, run.Spec.Nodes.Count)
+        int[] participants = [.. Enumerable.Range(0, run.Spec.Nodes.Count)
             .Where(node => run.Spec.Nodes[node].IsMemberIn(epoch + 1))];
-        int restarted = members.Count(all.Contains);
-        int needed = KeyGeneration.ThresholdOf(members.Length, protocol.DkgAgreementPerMillion) + 1;
-        bool fails = restarted > 0 && members.Length - restarted < needed;
-        if (!fails && !members.Any(planned.Contains)) return null;
+        int restarted = participants.Count(restartedNodes.Contains);
+        int needed = DkgContract.ThresholdOf(participants.Length, protocol.DkgAgreementPerMillion) + 1;
+        bool dkgFails = restarted > 0 && participants.Length - restarted < needed;
+        if (!dkgFails && !participants.Any(plannedRestarts.Contains)) return null;
         return new Note("restarts in a key generation",
-            FormattableString.Invariant($"{restarted} of {members.Length} consensus nodes restart during the DKG ")
+            FormattableString.Invariant($"{restarted} of {participants.Length} consensus nodes restart during the DKG ")
             + FormattableString.Invariant($"for epoch {epoch + 1} and get no beacon key: ")
-            + (fails
+            + (dkgFails
                 ? FormattableString.Invariant($"fewer than the required {needed} remain, so the network enters epoch ")
                     + "fallback mode"
                 : "they start that epoch without one")
@@ -151,7 +152,7 @@ internal static class ProtocolRules
     {
         RunSpec spec = run.Spec;
         if (spec.Upgrade is not { } upgrade) yield break;
-        foreach ((_, int node, SimTime when) in GovernanceRules.Stops(run)) yield return (node, when);
+        foreach ((_, int node, SimTime when) in GovernanceRules.PlannedConsensusStops(run)) yield return (node, when);
         foreach (OperatorAct act in upgrade.Acts.Where(act => act.Restarts))
         {
             foreach (int node in act.Nodes.Members.ToArray()) yield return (node, act.At);
@@ -160,18 +161,18 @@ internal static class ProtocolRules
         foreach (Rollout rollout in upgrade.Rollouts.Where(rollout => rollout is { Restarts: true, Procedure: null }))
         {
             var plan = new RolloutPlan(rollout, upgrade, spec.Nodes, new KeyedRandom(spec.Seed));
-            SimTime begin = rollout.From;
-            for (int wave = 0; wave < plan.Waves; wave++)
+            SimTime waveStart = rollout.From;
+            for (int wave = 0; wave < plan.WaveCount; wave++)
             {
-                foreach (RolloutStep step in plan.Wave(wave))
+                foreach (RolloutStep step in plan.StepsOf(wave))
                 {
-                    SimTime restart = begin + step.After;
+                    SimTime restart = waveStart + step.After;
                     if (upgrade.Late is { } late && late.Nodes.Contains(step.Node))
                         restart = SimTime.Max(restart, PlannedWindow.ReturnOf(late, run));
                     yield return (step.Node, restart);
                 }
 
-                begin += plan.LengthOf(wave) + plan.SoakOf(wave);
+                waveStart += plan.LengthOf(wave) + plan.SoakOf(wave);
             }
         }
     }

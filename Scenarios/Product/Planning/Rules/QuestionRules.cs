@@ -18,10 +18,10 @@ internal sealed record RunsOfVariants(PlannedRun[] Runs);
 /// lists the variants that test whether the verdict holds.</remarks>
 internal static class QuestionRules
 {
-    private const string OtherMetric = "name another metric";
+    private const string OtherMetricAdvice = "name another metric";
 
     /// <summary>A run must have at least one view after the warm-up.</summary>
-    public static void Length((WrittenScenario Text, ParameterSet Set) read)
+    public static void RejectTooShortRun((WrittenScenario Text, ParameterSet Set) read)
     {
         (WrittenScenario text, ParameterSet set) = read;
         if (set.Timeline.PlannedViews == 0)
@@ -34,9 +34,9 @@ internal static class QuestionRules
     }
 
     /// <summary>The rows (<c>cases</c>) of a grid must name existing nodes.</summary>
-    public static void Cases(Scenario scenario)
+    public static void ValidateGridCases(Scenario scenario)
     {
-        foreach (WrittenSelector selector in (scenario.Grid?.Text.Cases ?? []).Select(layer => layer.Nodes)
+        foreach (WrittenSelector selector in (scenario.Grid?.Grid.Cases ?? []).Select(layer => layer.Nodes)
             .OfType<WrittenSelector>())
             // Throws for unknown nodes.
             NodeSelection.NamesOf(selector, scenario);
@@ -47,7 +47,7 @@ internal static class QuestionRules
     /// downtime a weighted sum over several runs. Downtime can then have no <c>expect</c> entry, nor a limit restricted
     /// to a condition with a <c>chance</c>.
     /// </summary>
-    public static void Chances(Scenario scenario)
+    public static void ValidateChances(Scenario scenario)
     {
         if (scenario.Chances.All is not [var (_, _, at), ..]) return;
         MetricDefinition downtime = WindowMetrics.Downtime;
@@ -60,29 +60,30 @@ internal static class QuestionRules
         foreach (WrittenLimit limit in scenario.Limits.Where(entry => entry.Limit.Metric == downtime))
         {
             SetLimit bound = limit.AsSetLimit;
-            if (bound.In.Count > 0 && scenario.Chances.All.Any(chance => bound.HoldsIn(chance.Condition)))
+            if (bound.Conditions.Count > 0 && scenario.Chances.All.Any(chance => bound.AppliesUnder(chance.Condition)))
                 throw limit.At.Error($"'{downtime.Name}' includes every condition with a 'chance'; remove 'in'");
         }
     }
 
     /// <summary>Rejects a primary metric that neither the base case nor any condition can measure. Without conditions,
     /// every variant must measure it; with them, the variants of a challenge and its base case must.</summary>
-    public static void PrimaryMetrics(RunsOfVariants all)
+    public static void ValidatePrimaryMetrics(RunsOfVariants allVariants)
     {
-        Scenario scenario = all.Runs[0].Scenario;
-        foreach (YamlScalar decides in scenario.Decides)
+        Scenario scenario = allVariants.Runs[0].Scenario;
+        foreach (YamlScalar primaryMetric in scenario.Decides)
         {
-            MetricDefinition metric = MetricCatalogue.Named(decides.Text);
-            bool isInCondition = all.Runs.Any(run => MetricCatalogue.Lacking(metric, run.Spec) is null
+            MetricDefinition metric = MetricCatalogue.Named(primaryMetric.Text);
+            bool isMeasuredSomewhere = allVariants.Runs
+                .Any(run => MetricCatalogue.UnmetRequirement(metric, run.Spec) is null
                 && IsBaseCaseOrCondition(run.Scenario.Variant));
-            foreach (var variant in all.Runs.GroupBy(run => run.Scenario.Variant))
+            foreach (var variant in allVariants.Runs.GroupBy(run => run.Scenario.Variant))
             {
                 bool isChallenged = variant.Key is null ? scenario.Challenge.Count > 0
                     : scenario.Challenge.Contains(variant.Key);
-                if (!isInCondition || scenario.Conditions.Count == 0)
-                    RejectUnmeasured(decides.At, metric, [.. variant]);
+                if (!isMeasuredSomewhere || scenario.Conditions.Count == 0)
+                    RejectUnmeasured(primaryMetric.At, metric, [.. variant]);
                 else if (isChallenged)
-                    RejectUnmeasured(decides.At, metric, [.. variant], OnlyBaseCase("'challenge'"));
+                    RejectUnmeasured(primaryMetric.At, metric, [.. variant], AdviseOnBaseCase("'challenge'"));
             }
         }
 
@@ -95,12 +96,13 @@ internal static class QuestionRules
         if (scenario.Conditions.Count == 0) return;
         PlannedRun[] runs =
             [.. scenario.Sets.SelectMany(
-                set => scenario.Seeds.Select(Plan.BySeed(scenario, set, checksInvariants: true)))];
-        foreach (YamlScalar decides in scenario.Decides)
-            RejectUnmeasured(decides.At, MetricCatalogue.Named(decides.Text), runs, OnlyBaseCase(command));
+                set => scenario.Seeds.Select(Plan.CreatePlannerForSet(scenario, set, checksInvariants: true)))];
+        foreach (YamlScalar primaryMetric in scenario.Decides)
+            RejectUnmeasured(primaryMetric.At, MetricCatalogue.Named(primaryMetric.Text), runs,
+                AdviseOnBaseCase(command));
     }
 
-    private static string OnlyBaseCase(string what) =>
+    private static string AdviseOnBaseCase(string what) =>
         $"{what} tests only the base case, so move what it requires to the scenario, or use 'flowsim robustness'";
 
     /// <summary>Rejects a metric that no run can measure, if a limit, an expectation, a map's outcome or a grid's
@@ -111,73 +113,76 @@ internal static class QuestionRules
     {
         Scenario scenario = runs[0].Scenario;
         string limitAdvice = scenario.Conditions.Count == 0
-            ? OtherMetric
-            : $"list under 'in' only the conditions where it can, or {OtherMetric}";
-        foreach (WrittenLimit limit in scenario.Limits.Where(limit => limit.AsSetLimit.HoldsIn(scenario.Condition)))
-            RejectUnmeasured(limit.At, limit.Limit.Metric, JudgedBy(limit.AsSetLimit), limitAdvice);
+            ? OtherMetricAdvice
+            : $"list under 'in' only the conditions where it can, or {OtherMetricAdvice}";
+        foreach (WrittenLimit limit in scenario.Limits
+            .Where(limit => limit.AsSetLimit.AppliesUnder(scenario.Condition)))
+            RejectUnmeasured(limit.At, limit.Limit.Metric, RunsJudgedBy(limit.AsSetLimit), limitAdvice);
         // An assumption that removes a metric leaves its expectation unknown, and must not stop a sensitivity analysis.
         // Nor does a condition make the file invalid, unless the expectation names it.
         bool variesAssumption = scenario.Origin.Alternatives.Any();
         bool isBaseCase = scenario.Condition is VariantComparison.BaseCase;
         IEnumerable<Expectation> expectations = scenario.Expectations.Where(expected => !variesAssumption
-            && (expected.HasConditions || isBaseCase) && expected.AsSetLimit.HoldsIn(scenario.Condition));
+            && (expected.HasConditions || isBaseCase) && expected.AsSetLimit.AppliesUnder(scenario.Condition));
         foreach (Expectation expected in expectations)
         {
             RejectUnpaired(expected, scenario);
             // Files of format 1 accepted such expectations, and must still open.
-            if (ScenarioMigration.MayExpectAnything(scenario)) continue;
-            RejectUnmeasured(expected.At, expected.Limit.Metric, JudgedBy(expected.AsSetLimit));
-            if (expected.Than is { } than) RejectUnmeasured(expected.At, expected.Limit.Metric, RunsOf(than));
+            if (ScenarioMigration.MayExpectUnmeasuredMetrics(scenario)) continue;
+            RejectUnmeasured(expected.At, expected.Limit.Metric, RunsJudgedBy(expected.AsSetLimit));
+            if (expected.Than is { } reference) RejectUnmeasured(expected.At, expected.Limit.Metric, RunsOf(reference));
         }
 
-        if (scenario.Map?.Text is { } map) RejectUnmeasured(map.OutcomeAt, map.Outcome.Metric, runs);
-        if (scenario.Grid?.Text is not { } grid) return;
+        if (scenario.Map?.Map is { } map) RejectUnmeasured(map.OutcomeAt, map.Outcome.Metric, runs);
+        if (scenario.Grid?.Grid is not { } grid) return;
         foreach (WrittenCondition condition in grid.Scoreboard.SelectMany(criterion => criterion.All))
         {
             GridLayer layer = grid.Cases.First(gridLayer =>
                 string.Equals(gridLayer.Name.Text, condition.Case.Text, Ordinal));
             string[] cells = [.. grid.Strategies.Select(strategy =>
-                ScenarioGrid.CellOf(strategy, layer, grid.Sensitivities[0]))];
+                ScenarioGrid.CellName(strategy, layer, grid.Sensitivities[0]))];
             RejectUnmeasured(condition.Case.At, condition.Outcome.Metric,
-                [.. runs.Where(run => cells.Any(cell => Matches(run, cell)))]);
+                [.. runs.Where(run => cells.Any(cell => IsInSet(run, cell)))]);
         }
 
         // A bound has pairs if it names a line of a sweep, which consists of several sets.
-        PlannedRun[] JudgedBy(SetLimit bound) =>
-            bound.Pairs is null ? RunsOf(bound.Set) : [.. runs.Where(run => bound.AppliesTo(run.Set.Name))];
+        PlannedRun[] RunsJudgedBy(SetLimit bound) =>
+            bound.ReferenceBySet is null ? RunsOf(bound.Set) : [.. runs.Where(run => bound.AppliesTo(run.Set.Name))];
 
-        PlannedRun[] RunsOf(string? set) => [.. runs.Where(run => set is null || Matches(run, set))];
+        PlannedRun[] RunsOf(string? set) => [.. runs.Where(run => set is null || IsInSet(run, set))];
     }
 
     /// <summary>Rejects a <c>than</c> that has no second set to compare, because that expectation would pass without a
     /// test.</summary>
     private static void RejectUnpaired(Expectation expected, Scenario scenario)
     {
-        if (expected.Written?.Than is not { } than) return;
+        if (expected.Written?.Than is not { } reference) return;
         if (scenario is { Sets.Count: 1, Tune: null })
-            throw than.At.Error("'than' needs a second set to compare; add one under 'sets', or remove 'than'");
+            throw reference.At.Error("'than' needs a second set to compare; add one under 'sets', or remove 'than'");
         if (!scenario.ComparesSets)
-            throw than.At.Error("'than' needs paired runs, which this kind of study lacks; bound the metric itself");
+            throw reference.At
+                .Error("'than' needs paired runs, which this kind of study lacks; bound the metric itself");
     }
 
     private static void RejectUnmeasured(SourcePosition at, MetricDefinition metric,
-        PlannedRun[] runs, string remedy = OtherMetric)
+        PlannedRun[] runs, string remedy = OtherMetricAdvice)
     {
-        Requirement?[] lacking = [.. runs.Select(run => MetricCatalogue.Lacking(metric, run.Spec))];
-        if (lacking.Length == 0 || lacking.Any(need => need is null)) return;
+        Requirement?[] unmetRequirements = [.. runs.Select(run => MetricCatalogue.UnmetRequirement(metric, run.Spec))];
+        if (unmetRequirements.Length == 0 || unmetRequirements.Any(need => need is null)) return;
         string where = runs[0].Scenario switch
         {
             { Variant: { } variant } => $"under '{variant}'",
             { Conditions.Count: > 0 } => "in the base case ('calm')",
             _ => "here",
         };
-        throw at.Error($"{metric.Name} cannot be measured {where}, as it requires {lacking[0]!.Text}; {remedy}");
+        throw at
+            .Error($"{metric.Name} cannot be measured {where}, as it requires {unmetRequirements[0]!.Text}; {remedy}");
     }
 
-    private static bool Matches(PlannedRun run, string set) => string.Equals(run.Set.Name, set, Ordinal);
+    private static bool IsInSet(PlannedRun run, string set) => string.Equals(run.Set.Name, set, Ordinal);
 
     /// <summary>Warns that <c>seeds: 5</c> means one seed, not five. Large numbers are unlikely to be counts.</summary>
-    public static IEnumerable<Note> OneSeed(Scenario scenario)
+    public static IEnumerable<Note> WarnOfSingleSeed(Scenario scenario)
     {
         const ulong LargestLikelyCount = 1_000;
         if (scenario is { HasBareSeed: true, Seeds: [> 1 and <= LargestLikelyCount and var seed] })
@@ -188,7 +193,7 @@ internal static class QuestionRules
 
     /// <summary>Warns of each condition or assumption that has no effect on a set, as the set overrides the same
     /// keys.</summary>
-    public static IEnumerable<Note> Cancelled(Scenario scenario) => scenario.Cancelled
+    public static IEnumerable<Note> WarnOfCancelledOverrides(Scenario scenario) => scenario.CancelledOverrides
         .Select(cancelled => cancelled with
         {
             Set = scenario.Arms.FirstOrDefault(arm => arm.Set.Equals(cancelled.Set, Ordinal))?.Label ?? cancelled.Set,
@@ -197,10 +202,10 @@ internal static class QuestionRules
         .Select(variant => new Note(OverrideText.Code, $"{OverrideText.Say(variant)} [{OverrideText.Code}]"));
 
     /// <summary>Warns if there are too few seeds to test the limits.</summary>
-    public static IEnumerable<Note> FewSeeds(Scenario scenario)
+    public static IEnumerable<Note> WarnOfFewSeeds(Scenario scenario)
     {
-        if (scenario.Limits.Any(limit => !limit.AsSetLimit.ForbidsSymptoms) && scenario.Seeds.Count < Median.Min)
+        if (scenario.Limits.Any(limit => !limit.AsSetLimit.ForbidsSymptoms) && scenario.Seeds.Count < Median.MinRuns)
             yield return new Note("few seeds", "too few seeds to test whether a set meets the limits; "
-                + FormattableString.Invariant($"use at least {Median.Min}"));
+                + FormattableString.Invariant($"use at least {Median.MinRuns}"));
     }
 }

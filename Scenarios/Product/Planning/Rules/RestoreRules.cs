@@ -15,30 +15,31 @@ internal static class RestoreRules
     /// <summary>Random restores get a warning if at least this share of runs would stall.</summary>
     private const double MinStallChance = 0.05;
 
-    private const string ShorterLoad = "write a shorter 'load-state' under 'processing'";
+    private const string ShorterLoadAdvice = "write a shorter 'load-state' under 'processing'";
 
     /// <summary>Warns if restored, copied or lost disks leave fewer execution nodes than a seal needs.</summary>
-    public static IEnumerable<Note> TooFewExecutors(PlannedRun run)
+    public static IEnumerable<Note> WarnOfTooFewExecutors(PlannedRun run)
     {
         // In runs stored by old releases, a restored node did not load its state.
-        if (OldPlanning.RestoresWithoutLoading || run.Spec.Pipeline is not { Sealing.RequiredExecutors: var needed })
+        if (OldPlanning.RestoresWithoutLoading
+            || run.Spec.Pipeline is not { Sealing.RequiredExecutors: var requiredExecutors })
             return [];
-        string? stall = DescribeScriptedStall(run, needed) ?? DescribeRandomStall(run, needed);
+        string? stall = DescribeScriptedStall(run, requiredExecutors) ?? DescribeRandomStall(run, requiredExecutors);
         return stall is null ? [] : [new Note("restored nodes", stall)];
     }
 
-    private static string? DescribeScriptedStall(PlannedRun run, int needed)
+    private static string? DescribeScriptedStall(PlannedRun run, int requiredExecutors)
     {
         (NodeSet Nodes, Window During)[] absences = [.. Absences(run.Spec).Where(entry => entry.During.From < run.End)];
         foreach (SimTime at in absences.Select(absence => absence.During.From).Order())
         {
             int[] executors = MemberRules.MembersAt(run, Role.Execution, at);
-            int left = executors.Count(node =>
+            int working = executors.Count(node =>
                 !absences.Any(absence => absence.During.Contains(at) && absence.Nodes.Contains(node)));
-            if (left >= int.Min(needed, executors.Length)) continue;
-            return Invariant($"from {PlannedLength.Format(at)}, only {left} of {executors.Length} execution nodes ")
-                + Invariant($"work, and a seal needs receipts from {needed}: sealing stalls while the others load the ")
-                + $"state of their new disk, for about {LoadText(run)}; take fewer nodes at once, or {ShorterLoad}";
+            if (working >= int.Min(requiredExecutors, executors.Length)) continue;
+            return Invariant($"from {PlannedLength.Format(at)}, only {working} of {executors.Length} execution nodes ")
+                + Invariant($"work, and a seal needs receipts from {requiredExecutors}: sealing stalls while the others load the ")
+                + $"state of their new disk, for about {LoadText(run)}; take fewer nodes at once, or {ShorterLoadAdvice}";
         }
 
         return null;
@@ -47,7 +48,7 @@ internal static class RestoreRules
     /// <summary>The periods in which nodes are offline for a new disk, with the typical downtime and loading.</summary>
     private static IEnumerable<(NodeSet Nodes, Window During)> Absences(RunSpec spec)
     {
-        SimDuration load = spec.LongestLoad(MedianDraw, StateReload.NewDisk);
+        SimDuration load = spec.LongestLoadTime(MedianDraw, StateReload.NewDisk);
         foreach (OperatorAct act in spec.Upgrade?.Acts.Where(act => act.ReplacesDisk) ?? [])
             yield return (act.Nodes, new Window(act.At, act.At + Downtime(spec) + load));
         foreach (NodeFault fault in spec.NodeFaults.Where(fault => fault.Effect.Loses is DiskLoss.Everything))
@@ -57,24 +58,26 @@ internal static class RestoreRules
         }
     }
 
-    private static string? DescribeRandomStall(PlannedRun run, int needed)
+    private static string? DescribeRandomStall(PlannedRun run, int requiredExecutors)
     {
         if (run.Spec.Upgrade?.Operators.Restores is not { } restores) return null;
         int[] executors = MemberRules.MembersAt(run, Role.Execution, run.End);
-        int restored = executors.Count(restores.Nodes.Contains), spare = executors.Length - needed;
+        int restored = executors.Count(restores.Nodes.Contains), spare = executors.Length - requiredExecutors;
         if (spare < 0 || restored <= spare || restores.During.From >= run.End) return null;
 
         // If loading takes no longer than a restart, it adds no notable stall.
-        if (RealLoad(run) <= Downtime(run.Spec)) return null;
-        SimDuration offline = run.Spec.LongestLoad(MedianDraw, StateReload.NewDisk) + Downtime(run.Spec);
+        if (RealLoadTime(run) <= Downtime(run.Spec)) return null;
+        SimDuration offline = run.Spec.LongestLoadTime(MedianDraw, StateReload.NewDisk) + Downtime(run.Spec);
         SimDuration period = SimTime.Min(run.End, restores.During.Until) - restores.During.From;
-        double between = restores.MeanBetween.TotalSeconds;
-        double share = ChanceOfStall(restored, spare, offline.TotalSeconds / between, period.TotalSeconds / between);
-        if (share < MinStallChance) return null;
-        string runs = share >= 0.95 ? "nearly every run" : Invariant($"about {100 * share:0}% of runs");
-        return Invariant($"in {runs}, restores leave fewer than the {needed} execution nodes that a seal needs: ")
+        double meanSecondsBetween = restores.MeanBetween.TotalSeconds;
+        double stallChance = ChanceOfStall(restored, spare, offline.TotalSeconds / meanSecondsBetween,
+            period.TotalSeconds / meanSecondsBetween);
+        if (stallChance < MinStallChance) return null;
+        string runs = stallChance >= 0.95 ? "nearly every run" : Invariant($"about {100 * stallChance:0}% of runs");
+        return Invariant(
+            $"in {runs}, restores leave fewer than the {requiredExecutors} execution nodes that a seal needs: ")
             + $"sealing stalls while they load their state, which takes about {LoadText(run)}; restore less often, "
-            + $"add execution nodes, or {ShorterLoad}";
+            + $"add execution nodes, or {ShorterLoadAdvice}";
     }
 
     /// <summary>The chance that more than the spare nodes are offline at some time in a period.</summary>
@@ -87,28 +90,30 @@ internal static class RestoreRules
     private static double ChanceOfStall(int nodes, int spare, double offline, double period)
     {
         const int Steps = 20;
-        double growth = Math.Min(offline, period);
+        double rampUp = Math.Min(offline, period);
         // Integrate the rate by the midpoint rule while it grows. Afterwards it is constant.
-        double meanGrowingRate = Enumerable.Range(0, Steps).Average(step => RateAt(growth * (step + 0.5) / Steps));
-        double stalls = (growth * meanGrowingRate) + ((period - growth) * RateAt(offline));
-        return 1 - Math.Exp(-stalls);
+        double meanGrowingRate = Enumerable.Range(0, Steps).Average(step => StallRateAt(rampUp * (step + 0.5) / Steps));
+        double expectedStalls = (rampUp * meanGrowingRate) + ((period - rampUp) * StallRateAt(offline));
+        return 1 - Math.Exp(-expectedStalls);
 
         // The working nodes' rate of restores, times the chance that exactly the spare ones are offline, given no
         // stall.
-        double RateAt(double time)
+        double StallRateAt(double time)
         {
-            double share = 1 - Math.Exp(-time), liveChance = Binomial.CDF(share, nodes, spare);
+            double offlineChance = 1 - Math.Exp(-time), liveChance = Binomial.CDF(offlineChance, nodes, spare);
             // If nearly all nodes are always offline, both chances round to zero.
-            return (nodes - spare) * (liveChance > 0 ? Binomial.PMF(share, nodes, spare) / liveChance : 1);
+            return (nodes - spare) * (liveChance > 0 ? Binomial.PMF(offlineChance, nodes, spare) / liveChance : 1);
         }
     }
 
     private static SimDuration Downtime(RunSpec spec) =>
-        OperatorRules.Typical(spec.Upgrade!.Operators.DowntimeOf(Role.Execution));
+        OperatorRules.MedianOf(spec.Upgrade!.Operators.DowntimeOf(Role.Execution));
 
     /// <summary>The median time to load a state in real time. It is that of a rollback, which compression does not
     /// shorten.</summary>
-    private static SimDuration RealLoad(PlannedRun run) => run.Spec.LongestLoad(MedianDraw, StateReload.RollBack);
+    private static SimDuration RealLoadTime(PlannedRun run) =>
+        run.Spec.LongestLoadTime(MedianDraw, StateReload.RollBack);
 
-    private static string LoadText(PlannedRun run) => StudyText.Interval(StudySchedule.Seconds(RealLoad(run)));
+    private static string LoadText(PlannedRun run) =>
+        StudyText.Interval(StudySchedule.RoundUpToSeconds(RealLoadTime(run)));
 }

@@ -15,15 +15,15 @@ internal static class RolloutRules
     /// <summary>Rejects releases that are out of order, or that no node can ever need.</summary>
     public static void Releases(PlannedUpgrade plan)
     {
-        for (int i = 0; i < plan.Text.Releases.Count; i++)
+        for (int i = 0; i < plan.Written.Releases.Count; i++)
         {
-            WrittenRelease entry = plan.Text.Releases[i];
+            WrittenRelease entry = plan.Written.Releases[i];
             SourcePosition at = entry.Image.At;
-            if (i > 0 && entry.At < plan.Text.Releases[i - 1].At)
+            if (i > 0 && entry.At < plan.Written.Releases[i - 1].At)
                 throw at.Error("this release is earlier than the one before; list them in order");
             if (i > 0 && plan.Spec.Releases[i].Image == plan.Spec.Releases[i - 1].Image)
                 throw at.Error($"'{entry.Image.Text}' is already the newest release; remove one of the two");
-            plan.PlannedLength.Validate(entry.AtAt, entry.At);
+            plan.PlannedLength.Validate(entry.TimePosition, entry.At);
             if (plan.OutdatedFrom is null)
                 throw at.Error("releases only reach nodes that exit as outdated, and none does here; that requires a "
                     + "version-boundary with the strategy 'hcu', or a protocol-version"
@@ -32,28 +32,28 @@ internal static class RolloutRules
     }
 
     /// <summary>Validates each rollout's timing and operators.</summary>
-    public static void Rollouts(PlannedUpgrade plan)
+    public static void ValidateRollouts(PlannedUpgrade plan)
     {
-        foreach ((WrittenRollout text, Rollout rollout) in plan.Text.Rollouts.Zip(plan.Spec.Rollouts))
+        foreach ((WrittenRollout text, Rollout rollout) in plan.Written.Rollouts.Zip(plan.Spec.Rollouts))
         {
             plan.PlannedLength.Validate(text.FromAt, rollout.From);
             if (rollout.NotBefore is { } height) plan.PlannedLength.Validate(text.FromAt, "height", height.Value);
             if (!plan.IsResolvedForSeed) RejectSingleNodeOperators(plan.Nodes, text, rollout);
-            if (plan.IsSettled(text.Nodes)) RejectIdleComparison(plan.Nodes, text, rollout);
+            if (plan.AreNodesKnown(text.Nodes)) RejectGateWithoutResults(plan.Nodes, text, rollout);
         }
 
         foreach ((int index, Rollout rollout) in plan.Spec.Rollouts.Index())
         {
             if (rollout.AwaitsPrevious && (index == 0 || plan.Spec.Rollouts[index - 1].Procedure is not null))
-                throw plan.Text.Rollouts[index].FromAt.Error("'after-previous' needs a rollout without a procedure "
+                throw plan.Written.Rollouts[index].FromAt.Error("'after-previous' needs a rollout without a procedure "
                     + "just before this one in the list; reorder them, or remove the key");
         }
     }
 
-    private static void RejectIdleComparison(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
+    private static void RejectGateWithoutResults(IReadOnlyList<NodeSpec> nodes, WrittenRollout text, Rollout rollout)
     {
-        bool executes = rollout.Nodes.Members.ToArray().Any(node => nodes[node].Role == Role.Execution);
-        if (rollout.Check is GateCheck.OwnResult && !executes)
+        bool hasExecutionNode = rollout.Nodes.Members.ToArray().Any(node => nodes[node].Role == Role.Execution);
+        if (rollout.Check is GateCheck.OwnResult && !hasExecutionNode)
             throw text.Image.At.Error("only execution nodes have results for 'gate: own-result' to compare, and this "
                 + "rollout has none; write 'gate: shared'");
     }
@@ -69,12 +69,12 @@ internal static class RolloutRules
     }
 
     /// <summary>Every wave must contain at least one node.</summary>
-    public static void Waves(PlannedUpgrade plan)
+    public static void RejectEmptyWaves(PlannedUpgrade plan)
     {
-        foreach ((WrittenRollout text, Rollout rollout) in plan.Text.Rollouts.Zip(plan.Spec.Rollouts))
+        foreach ((WrittenRollout text, Rollout rollout) in plan.Written.Rollouts.Zip(plan.Spec.Rollouts))
         {
             // Check a fixed selector only without a seed, and a random one only with a seed.
-            if (plan.IsDue(text.Nodes)) RejectEmptyWave(text, rollout, plan);
+            if (plan.ShouldValidateNow(text.Nodes)) RejectEmptyWave(text, rollout, plan);
         }
     }
 
@@ -87,23 +87,23 @@ internal static class RolloutRules
             IsByOperator = rollout.IsByOperator,
             Waves = rollout.Waves,
         };
-        RolloutPlan everybody = new(wavesOnly, plan.Spec, plan.Nodes, new KeyedRandom(0));
-        for (int wave = 0; wave < everybody.Waves; wave++)
+        RolloutPlan plainPlan = new(wavesOnly, plan.Spec, plan.Nodes, new KeyedRandom(0));
+        for (int wave = 0; wave < plainPlan.WaveCount; wave++)
         {
-            string? problem = FindProblem(rollout.Waves[wave], rollout, plan.Nodes)
-                ?? (everybody.Wave(wave).Count == 0 ? DescribeEmptyWave(rollout, wave, plan.Nodes) : null);
+            string? problem = ExplainImpossibleWave(rollout.Waves[wave], rollout, plan.Nodes)
+                ?? (plainPlan.StepsOf(wave).Count == 0 ? DescribeEmptyWave(rollout, wave, plan.Nodes) : null);
             if (problem is not null) throw text.WavesAt[wave].Error(problem);
         }
     }
 
-    private static string? FindProblem(Wave wave, Rollout rollout, IReadOnlyList<NodeSpec> nodes)
+    private static string? ExplainImpossibleWave(Wave wave, Rollout rollout, IReadOnlyList<NodeSpec> nodes)
     {
         List<NodeSpec> members = [.. rollout.Nodes.Members.ToArray().Select(node => nodes[node])];
         if (wave is Wave.OfRole { Role: var role } && !members.Exists(node => node.Role == role))
             return $"this rollout has no {NodesFormat.NameOf(role)} nodes; remove the wave, or change 'of'";
-        int largest = members.GroupBy(node => node.Role).Max(group => group.Count());
-        return wave is Wave.Canaries { PerRole: var count } && count > largest
-            ? FormattableString.Invariant($"no role has {count} nodes in this rollout, at most {largest}; write ")
+        int largestRole = members.GroupBy(node => node.Role).Max(group => group.Count());
+        return wave is Wave.Canaries { PerRole: var count } && count > largestRole
+            ? FormattableString.Invariant($"no role has {count} nodes in this rollout, at most {largestRole}; write ")
                 + "fewer, or { rest: true }"
             : null;
     }
@@ -116,13 +116,15 @@ internal static class RolloutRules
             return $"no {string.Join(" or ", roles.Select(role => NodesFormat.NameOf(role.Key)))} node is left for "
                 + "this wave, as earlier waves include them all; remove it";
         const decimal perMillionInPercent = 10_000m;
-        decimal due = rollout.Waves.Take(wave + 1).Sum(candidate => candidate.RaisePerMillion) / perMillionInPercent;
-        IGrouping<Role, NodeSpec> largest = roles.MaxBy(CountUnits)!;
+        decimal cumulativePercent =
+            rollout.Waves.Take(wave + 1).Sum(candidate => candidate.RaisePerMillion) / perMillionInPercent;
+        IGrouping<Role, NodeSpec> largestRole = roles.MaxBy(CountUnits)!;
         string unit = rollout.IsByOperator ? "operators of " : "";
         string remark = roles.Length > 1 ? ", the largest role here," : "";
-        string of = FormattableString.Invariant(
-            $"{CountUnits(largest)} {unit}{NodesFormat.NameOf(largest.Key)} nodes{remark}");
-        return FormattableString.Invariant($"this share adds no node: {due:0.####}% of the {of} rounds to ")
+        string largestRoleText = FormattableString.Invariant(
+            $"{CountUnits(largestRole)} {unit}{NodesFormat.NameOf(largestRole.Key)} nodes{remark}");
+        return FormattableString
+            .Invariant($"this share adds no node: {cumulativePercent:0.####}% of the {largestRoleText} rounds to ")
             + (wave == 0 ? "none" : "no more than the earlier waves include")
             + "; write a larger share or 'canaries: 1', or remove it";
 
@@ -132,14 +134,14 @@ internal static class RolloutRules
 
     /// <summary>Two rollouts that begin together must not give one node different images. Otherwise the later one ends
     /// the earlier.</summary>
-    public static void Overlaps(PlannedUpgrade plan)
+    public static void RejectOverlaps(PlannedUpgrade plan)
     {
         for (int i = 0; i < plan.Spec.Rollouts.Count; i++)
         {
             for (int j = 0; j < i; j++)
             {
-                (WrittenRollout text, WrittenRollout earlier) = (plan.Text.Rollouts[i], plan.Text.Rollouts[j]);
-                if (!plan.IsSettled(text.Nodes) || !plan.IsSettled(earlier.Nodes)) continue;
+                (WrittenRollout text, WrittenRollout earlier) = (plan.Written.Rollouts[i], plan.Written.Rollouts[j]);
+                if (!plan.AreNodesKnown(text.Nodes) || !plan.AreNodesKnown(earlier.Nodes)) continue;
                 RejectOverlap(text, plan.Spec.Rollouts[i], earlier, plan.Spec.Rollouts[j], plan);
             }
         }
@@ -178,36 +180,38 @@ internal static class RolloutRules
     public static void NothingNew(PlannedUpgrade plan)
     {
         // Each node's image as the plan proceeds; null once it cannot be predicted.
-        int?[] has = new int?[plan.Nodes.Count];
-        Array.Fill(has, 0);
-        for (int i = 0; i < plan.Text.Initial.Count; i++)
+        int?[] imageByNode = new int?[plan.Nodes.Count];
+        Array.Fill(imageByNode, 0);
+        for (int i = 0; i < plan.Written.Initial.Count; i++)
         {
-            WrittenInitial entry = plan.Text.Initial[i];
-            NodeSet who = plan.Starters[i];
-            bool isCertain = plan.IsSettled(entry.Nodes) && entry.ChancePerMillion is null;
-            AssignImage(has, who, ImageName.IndexOf(entry.Image, plan.Spec.Images), isCertain, entry.Image,
+            WrittenInitial entry = plan.Written.Initial[i];
+            NodeSet nodes = plan.InitialNodes[i];
+            bool isCertain = plan.AreNodesKnown(entry.Nodes) && entry.ChancePerMillion is null;
+            AssignImage(imageByNode, nodes, ImageName.IndexOf(entry.Image, plan.Spec.Images), isCertain, entry.Image,
                 verb: "start with", advice: "remove this entry, or select other nodes");
-            if (plan.IsSettled(entry.Nodes)) RejectReplaced(plan, i, who);
+            if (plan.AreNodesKnown(entry.Nodes)) RejectOverriddenInitial(plan, i, nodes);
         }
 
-        foreach ((_, Action<int?[]> apply) in Events(plan).OrderBy(entry => entry.At)) apply(has);
+        foreach ((_, Action<int?[]> apply) in ImageEvents(plan).OrderBy(entry => entry.At)) apply(imageByNode);
     }
 
     /// <summary>
     /// The planned events that give a node an image or make its image unpredictable, not sorted by time.
     /// </summary>
-    private static List<(SimTime At, Action<int?[]> Apply)> Events(PlannedUpgrade plan)
+    private static List<(SimTime At, Action<int?[]> Apply)> ImageEvents(PlannedUpgrade plan)
     {
         List<(SimTime, Action<int?[]>)> events = [];
-        foreach (OperatorAct act in plan.Spec.Acts) events.Add((act.At, has => MarkUnknown(has, act.Nodes)));
+        foreach (OperatorAct act in plan.Spec.Acts)
+            events.Add((act.At, imageByNode => MarkUnknown(imageByNode, act.Nodes)));
         // Any node may get a release, once there is one and nodes exit as outdated.
         if (plan is { OutdatedFrom: { } from, Spec.Releases: [{ At: var at }, ..] })
-            events.Add((SimTime.Max(from, at), has => Array.Fill(has, null)));
+            events.Add((SimTime.Max(from, at), imageByNode => Array.Fill(imageByNode, null)));
         for (int i = 0; i < plan.Spec.Rollouts.Count; i++)
         {
-            (WrittenRollout text, Rollout rollout) = (plan.Text.Rollouts[i], plan.Spec.Rollouts[i]);
-            bool isCertain = plan.IsSettled(text.Nodes) && IsCertain(rollout);
-            events.Add((rollout.From, has => AssignImage(has, rollout.Nodes, rollout.Image, isCertain, text.Image,
+            (WrittenRollout text, Rollout rollout) = (plan.Written.Rollouts[i], plan.Spec.Rollouts[i]);
+            bool isCertain = plan.AreNodesKnown(text.Nodes) && IsCertain(rollout);
+            events.Add((rollout.From,
+                imageByNode => AssignImage(imageByNode, rollout.Nodes, rollout.Image, isCertain, text.Image,
                 verb: "have", advice: "there is nothing to roll out")));
         }
 
@@ -216,38 +220,40 @@ internal static class RolloutRules
 
     /// <summary>Records the nodes' new image, or null if they are not certain to get it. Throws if all have it
     /// already.</summary>
-    private static void AssignImage(int?[] has, NodeSet who, int image, bool isCertain, YamlScalar name, string verb,
+    private static void AssignImage(int?[] imageByNode, NodeSet nodes, int image, bool isCertain, YamlScalar name,
+        string verb,
         string advice)
     {
-        bool isIdle = true;
-        foreach (int node in who.Members)
+        bool allHaveImage = true;
+        foreach (int node in nodes.Members)
         {
-            if (has[node] == image) continue;
-            isIdle = false;
-            has[node] = isCertain ? image : null;
+            if (imageByNode[node] == image) continue;
+            allHaveImage = false;
+            imageByNode[node] = isCertain ? image : null;
         }
 
-        if (isIdle) throw name.At.Error($"all these nodes already {verb} image '{name.Text}'; {advice}");
+        if (allHaveImage) throw name.At.Error($"all these nodes already {verb} image '{name.Text}'; {advice}");
     }
 
     /// <summary>Rejects an entry of <c>initial</c> if later entries give all its nodes another image.</summary>
-    private static void RejectReplaced(PlannedUpgrade plan, int entry, NodeSet who)
+    private static void RejectOverriddenInitial(PlannedUpgrade plan, int entryIndex, NodeSet nodes)
     {
-        HashSet<int> left = [.. who.Members.ToArray()];
-        for (int later = entry + 1; later < plan.Text.Initial.Count; later++)
+        HashSet<int> unreplacedNodes = [.. nodes.Members.ToArray()];
+        for (int later = entryIndex + 1; later < plan.Written.Initial.Count; later++)
         {
-            WrittenInitial text = plan.Text.Initial[later];
-            if (!plan.IsSettled(text.Nodes) || text.ChancePerMillion is not null) continue;
-            left.ExceptWith(plan.Starters[later].Members.ToArray());
-            if (left.Count == 0)
-                throw plan.Text.Initial[entry].Image.At.Error(FormattableString.Invariant($"line {text.Image.At.Line} ")
+            WrittenInitial text = plan.Written.Initial[later];
+            if (!plan.AreNodesKnown(text.Nodes) || text.ChancePerMillion is not null) continue;
+            unreplacedNodes.ExceptWith(plan.InitialNodes[later].Members.ToArray());
+            if (unreplacedNodes.Count == 0)
+                throw plan.Written.Initial[entryIndex].Image.At
+                    .Error(FormattableString.Invariant($"line {text.Image.At.Line} ")
                     + "gives all these nodes another image, and the last entry wins; write the larger group first");
         }
     }
 
-    private static void MarkUnknown(int?[] has, NodeSet who)
+    private static void MarkUnknown(int?[] imageByNode, NodeSet nodes)
     {
-        foreach (int node in who.Members) has[node] = null;
+        foreach (int node in nodes.Members) imageByNode[node] = null;
     }
 
     /// <summary>Whether a rollout is sure to give every selected node its image.</summary>

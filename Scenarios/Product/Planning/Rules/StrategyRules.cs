@@ -12,24 +12,25 @@ internal static class StrategyRules
     public static void HeightInImage(PlannedUpgrade plan)
     {
         if (plan.Spec.Strategy is not CompiledHeightUpgrade) return;
-        (WrittenImageBehaviour first, bool isOfNewest) = ForkRules.Earliest(plan, "from-height", "height");
-        plan.PlannedLength.Validate(plan.Text.WrittenStrategy.At,
-            isOfNewest ? "height in the newest image" : "first activation height", first.Value.FromHeight!.Value.Value);
+        (WrittenImageBehaviour firstFork, bool isOfNewest) = ForkRules.FindEarliest(plan, "from-height", "height");
+        plan.PlannedLength.Validate(plan.Written.WrittenStrategy.At,
+            isOfNewest ? "height in the newest image"
+                : "first activation height", firstFork.Value.FromHeight!.Value.Value);
     }
 
     /// <summary>Some release must have a fork time within the run, even if a later release postpones it.</summary>
     public static void TimeInImage(PlannedUpgrade plan)
     {
         if (plan.Spec.Strategy is not CompiledTimeUpgrade) return;
-        WrittenImageBehaviour first = ForkRules.Earliest(plan, "from-time", "time").Entry;
-        plan.PlannedLength.Validate(first.ConditionAt, first.Value.FromTime!.Value);
+        WrittenImageBehaviour firstFork = ForkRules.FindEarliest(plan, "from-time", "time").Entry;
+        plan.PlannedLength.Validate(firstFork.ConditionAt, firstFork.Value.FromTime!.Value);
     }
 
     /// <summary>Rejects a spork after the run's end, or one combined with a governance upgrade.</summary>
-    public static void Spork(PlannedUpgrade plan)
+    public static void ValidateSpork(PlannedUpgrade plan)
     {
         if (plan.Spec.Strategy.Spork is not { } spork) return;
-        plan.PlannedLength.Validate(plan.Text.WrittenStrategy.Find(SporkFormat.At)!.At, spork.At);
+        plan.PlannedLength.Validate(plan.Written.WrittenStrategy.Find(SporkFormat.At)!.At, spork.At);
         foreach (WrittenGovernance act in plan.Governance)
         {
             if (act.NewSoftwareFrom is not null)
@@ -41,11 +42,11 @@ internal static class StrategyRules
     /// <summary>Governance must send the event that the strategy waits for.</summary>
     public static void Awaited(PlannedUpgrade plan)
     {
-        WrittenStrategy text = plan.Text.WrittenStrategy;
+        WrittenStrategy text = plan.Written.WrittenStrategy;
         if (ActFor(plan.Spec.Strategy.Awaits) is { } act
             && !plan.Governance.Any(governance => act.Matches(governance.Call)))
             throw text.At.Error($"'{text.Name}' needs a governance action, and there is none; write a '{act.Name}' "
-                + "under protocol.governance" + OtherStrategy.Or(plan, "rolling"));
+                + "under protocol.governance" + OtherStrategy.SuggestIfValid(plan, "rolling"));
         if (text.Find(StrategyFormat.StopHeight) is { } stop)
             plan.PlannedLength.Validate(stop.At, "stop-height", (ulong)StrategyFormat.StopHeight.Read(stop));
     }
@@ -63,33 +64,34 @@ internal static class StrategyRules
     };
 
     /// <summary>Warns if nodes return from a spork only after the run ends.</summary>
-    public static IEnumerable<Note> LateSpork(PlannedRun run)
+    public static IEnumerable<Note> WarnOfLateSpork(PlannedRun run)
     {
         if (run.Spec.Upgrade is not { Strategy.Spork: { } spork } upgrade) return [];
-        SimTime back = spork.At + spork.Preparation + OperatorRules.Typical(upgrade.Operators.SwapDelay);
-        if (back < run.End) return [];
+        SimTime returnTime = spork.At + spork.Preparation + OperatorRules.MedianOf(upgrade.Operators.SwapDelay);
+        if (returnTime < run.End) return [];
         return [new Note("spork after the end",
             $"the spork stops all nodes at {PlannedLength.Format(spork.At)} and they are typically back at "
-            + $"{PlannedLength.Format(back)}, but the run ends at {PlannedLength.Format(run.End)}; write a longer "
+            + $"{PlannedLength.Format(returnTime)}, but the run ends at {PlannedLength.Format(run.End)}; write a longer "
             + "'duration', or a shorter 'preparation'")];
     }
 
     /// <summary>Warns if a version activates once enough leaders signal readiness in their blocks, but too few
     /// consensus nodes lead a view within the period in which signals count.</summary>
-    public static IEnumerable<Note> TooFewTurns(PlannedRun run)
+    public static IEnumerable<Note> WarnOfTooFewLeaders(PlannedRun run)
     {
-        if (run.Spec.Upgrade?.Strategy.Readiness is not { } requested) yield break;
+        if (run.Spec.Upgrade?.Strategy.Readiness is not { } readiness) yield break;
         int members = run.Spec.Nodes.Count(node => node.IsMemberIn(0));
-        long needed = ((members * requested.SharePerMillion) + Million - 1) / Million;
-        if (ExpectedLeaders(members, requested.Within) >= needed) yield break;
-        ulong enough = requested.Within;
-        while (ExpectedLeaders(members, enough) < needed) enough *= 2;
+        long requiredSignals = ((members * readiness.SharePerMillion) + Million - 1) / Million;
+        if (ExpectedLeaders(members, readiness.Within) >= requiredSignals) yield break;
+        ulong sufficientViews = readiness.Within;
+        while (ExpectedLeaders(members, sufficientViews) < requiredSignals) sufficientViews *= 2;
         yield return new Note("too few turns",
             FormattableString.Invariant(
-                $"within {requested.Within} views only about {ExpectedLeaders(members, requested.Within)} of ")
-            + FormattableString.Invariant($"{members} consensus nodes propose a block, but {needed} must signal ")
+                $"within {readiness.Within} views only about {ExpectedLeaders(members, readiness.Within)} of ")
+            + FormattableString
+                .Invariant($"{members} consensus nodes propose a block, but {requiredSignals} must signal ")
             + "readiness, so the version will rarely activate; write for instance "
-            + FormattableString.Invariant($"'within: {enough}'"));
+            + FormattableString.Invariant($"'within: {sufficientViews}'"));
     }
 
     /// <summary>The expected number of distinct random leaders in this many views, rounded.</summary>
@@ -102,7 +104,8 @@ internal static class StrategyRules
 
     /// <summary>Warns if flow-go does not fully implement the strategy, so real nodes would behave differently.
     /// </summary>
-    public static IEnumerable<Note> AheadOfFlowGo(PlannedRun run) => Ahead(run) is var (key, name, lack)
+    public static IEnumerable<Note> WarnIfNotInFlowGo(PlannedRun run) => FindFeatureNotInFlowGo(run) is var (key, name,
+        lack)
         ? [new Note($"ahead {key}{name}", $"'{key}{name}' is not implemented in flow-go, {lack}")]
         : [];
 
@@ -110,14 +113,15 @@ internal static class StrategyRules
     /// If the run uses a strategy or safeguard that flow-go lacks, returns its name and a clause saying what flow-go
     /// does instead; otherwise null. The key precedes a name that a file has only as a value, and is otherwise empty.
     /// </summary>
-    public static (string Key, string Name, string Lack)? Ahead(PlannedRun run)
+    public static (string Key, string Name, string Lack)? FindFeatureNotInFlowGo(PlannedRun run)
     {
-        Strategy? planned = run.Spec.Upgrade?.Strategy;
+        Strategy? strategy = run.Spec.Upgrade?.Strategy;
         // Only a strategy with a maximum version has an initial range.
-        if (planned?.InitialRange is not null) return ("", MaxVersionFormat.OfBoundary.Key, MaxVersionFormat.Ahead);
-        if (run.EffectiveScenario.Upgrade is { WrittenStrategy.Kind: { Ahead: { } ahead, Name: var name } } upgrade
-            && upgrade.Images.Any(image => image.Behaviours.Count > 0)) return ("", name, ahead);
-        bool stopsVerifiers = planned is HeightCoordinatedUpgrade { Others.Verification: not null };
+        if (strategy?.InitialRange is not null)
+            return ("", MaxVersionFormat.BoundaryKey.Key, MaxVersionFormat.NotInFlowGoClause);
+        if (run.EffectiveScenario.Upgrade is { WrittenStrategy.Kind: { NotInFlowGoClause: { } flowGoBehaviour, Name: var name } } upgrade
+            && upgrade.Images.Any(image => image.Behaviours.Count > 0)) return ("", name, flowGoBehaviour);
+        bool stopsVerifiers = strategy is HeightCoordinatedUpgrade { Others.Verification: not null };
         bool isSampledStudy = run.Scenario is { OrderingArms: [], IsStudy: true };
         return stopsVerifiers && isSampledStudy
             ? ("verifiers: ", "like-execution", "whose verification nodes do not stop at a version boundary")

@@ -10,13 +10,13 @@ internal static class SwitchRules
 {
     /// <summary>Warns of switches and flags that reach no node of the role that reads them, or are not simulated.
     /// </summary>
-    public static IEnumerable<Note> Unread(PlannedRun run)
+    public static IEnumerable<Note> WarnOfUnreadSwitches(PlannedRun run)
     {
-        Scenario scenario = run.Scenario.In(run.Set);
-        return OfNodes(scenario).Concat(OfImages(run, scenario)).Distinct();
+        Scenario scenario = run.Scenario.WithSet(run.Set);
+        return FindInNodeSwitches(scenario).Concat(FindInImages(run, scenario)).Distinct();
     }
 
-    private static IEnumerable<Note> OfNodes(Scenario scenario)
+    private static IEnumerable<Note> FindInNodeSwitches(Scenario scenario)
     {
         if (scenario.Pipeline is not { NodeSwitches: [_, ..] entries }) return [];
         var resolved = ResolvedScenario.OfAnySeed(scenario);
@@ -25,17 +25,17 @@ internal static class SwitchRules
         bool Includes(NodeSet selected, Role role) =>
             selected.Members.ToArray().Any(node => nodes[node].Role == role);
         return from entry in entries
-               from yamlEntry in entry.Switches.Entries
-               where !Includes(candidates.Resolve(entry.Nodes, purpose: ""), OwnSwitchesFormat.ReaderOf(yamlEntry))
-               select NoteNoEffect(yamlEntry, "node-switches",
-                   $"only {RoleOf(yamlEntry)} nodes read it, and 'of' selects none");
+               from switchEntry in entry.Switches.Entries
+               where !Includes(candidates.Resolve(entry.Nodes, purpose: ""), OwnSwitchesFormat.ReaderOf(switchEntry))
+               select NoteNoEffect(switchEntry, "node-switches",
+                   $"only {ReadingRoleName(switchEntry)} nodes read it, and 'of' selects none");
     }
 
-    private static IEnumerable<Note> OfImages(PlannedRun run, Scenario scenario)
+    private static IEnumerable<Note> FindInImages(PlannedRun run, Scenario scenario)
     {
         if (!run.Spec.HasImageSwitches) yield break;
         PlannedFacts facts = new(scenario, Plan.CreateSpecForAnySeed(run.Scenario, run.Set), study: null);
-        foreach ((int index, WrittenImage image) in scenario.Upgrade!.ImageTexts.Index())
+        foreach ((int imageIndex, WrittenImage image) in scenario.Upgrade!.WrittenImages.Index())
         {
             string place = $"image '{image.Image.Name}'";
             foreach (string note in image.FlagNotes) yield return new Note($"flags of {place}", $"in {place}, {note}");
@@ -45,14 +45,14 @@ internal static class SwitchRules
                 bool isConsensusParameter = image.WrittenParameters?.Find(entry.Key.Text) is not null;
                 if (!isConsensusParameter && scenario.Pipeline is null)
                     yield return NoteNoEffect(entry, place, "the scenario has no transactions");
-                else if (!facts.Operations.MayRun(OwnSwitchesFormat.ReaderOf(entry), index))
+                else if (!facts.Operations.MayRun(OwnSwitchesFormat.ReaderOf(entry), imageIndex))
                     yield return NoteNoEffect(entry, place,
-                        $"it applies to {RoleOf(entry)} nodes, and none gets that image");
+                        $"it applies to {ReadingRoleName(entry)} nodes, and none gets that image");
             }
         }
     }
 
-    private static string RoleOf(YamlEntry entry) => NodesFormat.NameOf(OwnSwitchesFormat.ReaderOf(entry));
+    private static string ReadingRoleName(YamlEntry entry) => NodesFormat.NameOf(OwnSwitchesFormat.ReaderOf(entry));
 
     private static Note NoteNoEffect(YamlEntry entry, string place, string why) =>
         new($"{entry.Key.Text} in {place}", $"'{entry.Key.Text}' in {place} has no effect: {why}");

@@ -22,19 +22,19 @@ internal static class TimingRules
     private static readonly Latency Slow = new(
         Execution: SimDuration.FromSeconds(3), ExecutionBlocks: 4, Seal: SimDuration.FromSeconds(6), SealBlocks: 11);
 
-    public static IEnumerable<Note> TooLate(PlannedRun run)
+    public static IEnumerable<Note> WarnOfRejections(PlannedRun run)
     {
         if (run.EffectiveScenario.Protocol is not { } protocol) yield break;
         Forecast fast = new(run, protocol, Fast);
         Forecast slow = new(run, protocol, Slow);
         foreach (WrittenGovernance act in protocol.Governance.OrderBy(act => act.Time))
         {
-            (Rejection? early, Rejection? late) = (fast.Check(act), slow.Check(act));
-            if ((late ?? early) is not { } trouble) continue;
+            (Rejection? ifFast, Rejection? ifSlow) = (fast.Check(act), slow.Check(act));
+            if ((ifSlow ?? ifFast) is not { } rejection) continue;
             string line = Invariant($"line {act.Written.At.Line}");
-            bool isCertain = early?.What == late?.What;
+            bool isCertain = ifFast?.What == ifSlow?.What;
             yield return new Note(line, $"{line}: the transaction sent at {PlannedLength.Format(act.Time)} is "
-                + $"{trouble.When}, so {trouble.Who} {(isCertain ? "will" : "may")} {trouble.What}; {trouble.Advice}");
+                + $"{rejection.When}, so {rejection.Who} {(isCertain ? "will" : "may")} {rejection.What}; {rejection.Advice}");
         }
     }
 
@@ -51,43 +51,47 @@ internal static class TimingRules
     private sealed class Forecast(PlannedRun run, WrittenProtocol protocol, Latency latency)
     {
         private readonly BoundaryCalls contract = new(VersionTable.Empty(protocol.Spec.FreezePeriod));
-        private ComponentVersion ofProtocol = new(protocol.Spec.Version, Upgrade: null);
-        private ComponentVersion ofExecution;
+        private ComponentVersion protocolVersion = new(protocol.Spec.Version, Upgrade: null);
+        private ComponentVersion executionVersion;
 
         /// <summary>Applies an action to the model, and returns why it is rejected; null if it is accepted.</summary>
         public Rejection? Check(WrittenGovernance act)
         {
-            ulong executed = PlannedLength.ViewAt(act.Time + latency.Execution, run.Set) + latency.ExecutionBlocks;
-            ulong sealedIn = PlannedLength.ViewAt(act.Time + latency.Seal, run.Set) + latency.SealBlocks;
-            bool isBoundaryCall = BoundaryCalls.IsOne(act.Call);
-            if (isBoundaryCall) return CheckBoundary(act.Call!, executed, sealedIn);
+            ulong executionHeight =
+                PlannedLength.ViewAt(act.Time + latency.Execution, run.Set) + latency.ExecutionBlocks;
+            ulong sealView = PlannedLength.ViewAt(act.Time + latency.Seal, run.Set) + latency.SealBlocks;
+            bool isBoundaryCall = BoundaryCalls.IsBoundaryCall(act.Call);
+            if (isBoundaryCall) return CheckBoundary(act.Call!, executionHeight, sealView);
             if (act.Call is not ContractCall.Emit { Event: var requested }) return null;
-            string when = Invariant($"sealed near view {sealedIn}");
+            string when = Invariant($"sealed near view {sealView}");
             ulong threshold = protocol.Spec.SafetyThreshold;
-            if (act.ActiveView is { } active && active <= sealedIn + threshold)
+            if (act.ActiveView is { } activationView && activationView <= sealView + threshold)
                 return new Rejection(when, "nodes",
-                    Invariant($"reject view {active}, which is within the safety threshold of {threshold} views"),
-                    Invariant($"write a view above {sealedIn + threshold}, or send it earlier"));
-            ulong shortest = KeyValueSnapshot.ShortestExtension(threshold);
+                    Invariant(
+                        $"reject view {activationView}, which is within the safety threshold of {threshold} views"),
+                    Invariant($"write a view above {sealView + threshold}, or send it earlier"));
+            ulong shortestExtension = KeyValueSnapshot.ShortestExtension(threshold);
             return requested switch
             {
-                ServiceEvent.SetEpochExtensionViewCount { Value: var views } when views < shortest => new Rejection(
+                ServiceEvent.SetEpochExtensionViewCount { Value: var views } when views < shortestExtension =>
+                    new Rejection(
                     when, "nodes",
                     Invariant($"reject extensions of {views} views, less than twice the safety threshold"),
-                    Invariant($"write {shortest} or more")),
-                ServiceEvent.ExecutionVersionUpgrade upgrade => CheckVersion(ref ofExecution, upgrade, sealedIn, when),
+                    Invariant($"write {shortestExtension} or more")),
+                ServiceEvent.ExecutionVersionUpgrade upgrade =>
+                    CheckVersion(ref executionVersion, upgrade, sealView, when),
                 // With readiness signalling, the version can also rise without governance, so no rejection is
                 // predicted.
                 ServiceEvent.ProtocolStateVersionUpgrade upgrade when run.Spec.Upgrade?.Strategy.Readiness is null =>
-                    CheckVersion(ref ofProtocol, upgrade, sealedIn, when),
+                    CheckVersion(ref protocolVersion, upgrade, sealView, when),
                 _ => null,
             };
         }
 
         private static Rejection? CheckVersion(
-            ref ComponentVersion state, ServiceEvent.Activation requested, ulong sealedIn, string when)
+            ref ComponentVersion state, ServiceEvent.Activation requested, ulong sealView, string when)
         {
-            ulong current = state.At(new View(sealedIn - 1));
+            ulong current = state.VersionAt(new View(sealView - 1));
             if (requested.NewVersion == current + 1)
             {
                 state = new ComponentVersion(current, new VersionUpgrade(requested.NewVersion, requested.ActiveView));
@@ -96,40 +100,40 @@ internal static class TimingRules
 
             string advice = state.Upgrade switch
             {
-                { ActivationView.Value: var view } due when requested.NewVersion == due.Version =>
+                { ActivationView.Value: var view } pending when requested.NewVersion == pending.Version =>
                     Invariant($"send it so that it is sealed before view {view}"),
-                { ActivationView.Value: var view } due when requested.NewVersion == due.Version + 1 =>
-                    Invariant($"send it once version {due.Version} is active, after view {view}"),
+                { ActivationView.Value: var view } pending when requested.NewVersion == pending.Version + 1 =>
+                    Invariant($"send it once version {pending.Version} is active, after view {view}"),
                 _ => Invariant($"write version {current + 1}"),
             };
             return new Rejection(when, "nodes",
                 Invariant($"reject version {requested.NewVersion}, as the chain has version {current} then"), advice);
         }
 
-        private Rejection? CheckBoundary(ContractCall call, ulong executed, ulong sealedIn)
+        private Rejection? CheckBoundary(ContractCall call, ulong executionHeight, ulong sealView)
         {
-            if (contract.Execute(call, new Height(executed)) is { } reverted)
+            if (contract.Execute(call, new Height(executionHeight)) is { } reverted)
             {
-                ulong lastUnsafeHeight = ulong.Max(executed + reverted.Table.FreezePeriod, sealedIn);
+                ulong lastUnsafeHeight = ulong.Max(executionHeight + reverted.Table.FreezePeriod, sealView);
                 string advice = call switch
                 {
                     ContractCall.SetBoundary =>
                         Invariant($"write a height above {lastUnsafeHeight}, or send it earlier"),
                     // The call deletes a boundary that does not exist.
-                    _ when reverted.FindsNothing => "remove this action",
+                    _ when reverted.DeletesMissingBoundary => "remove this action",
                     ContractCall.DeleteBoundary => "the boundary then stays in force; send the deletion earlier",
                     _ => "send it before the boundary is set",
                 };
-                return new Rejection(Invariant($"executed near height {executed}"), "the contract",
+                return new Rejection(Invariant($"executed near height {executionHeight}"), "the contract",
                     $"reject {reverted.Subject}: {reverted.Reason}", advice);
             }
 
             Height? height = (call as ContractCall.SetBoundary)?.Boundary.Height
                 ?? (call as ContractCall.DeleteBoundary)?.Height;
-            return height?.Value <= sealedIn
-                ? new Rejection(Invariant($"sealed near height {sealedIn}"), "nodes",
+            return height?.Value <= sealView
+                ? new Rejection(Invariant($"sealed near height {sealView}"), "nodes",
                     Invariant($"learn of it only when execution has reached height {height.Value.Value}"),
-                    Invariant($"write a height above {sealedIn}, or send it earlier"))
+                    Invariant($"write a height above {sealView}, or send it earlier"))
                 : null;
         }
     }

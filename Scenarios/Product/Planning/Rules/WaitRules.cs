@@ -9,7 +9,7 @@ internal static class WaitRules
 {
     /// <summary>Finds a wait that time compression divides without a lower limit; null for none.</summary>
     /// <returns>Its position, its name, and the shorter times with which a study would not be compressed.</returns>
-    public static (SourcePosition At, string Name, string Shorter)? ScaledWait(WrittenUpgrade? upgrade) =>
+    public static (SourcePosition At, string Name, string Shorter)? FindCompressedWait(WrittenUpgrade? upgrade) =>
         upgrade switch
         {
             { Late.At: var at } => (at, "the late operators' delay", "an 'over' of under an hour"),
@@ -21,7 +21,8 @@ internal static class WaitRules
             _ => null,
         };
 
-    /// <summary>The edits without which <see cref="Compressed"/> would reject a study, as instructions.</summary>
+    /// <summary>The edits without which <see cref="RejectCompressedRecovery"/> would reject a study, as
+    /// instructions.</summary>
     public static IEnumerable<string> EditsToCompress(WrittenScenario text, IEnumerable<StudyVariant> variants)
     {
         if (variants.Any(variant => variant.Study.Runbook is not null)) yield return "remove 'recovery'";
@@ -30,28 +31,29 @@ internal static class WaitRules
 
     /// <summary>Says how to turn compression off. An upgrade study without an explicit factor also runs uncompressed if
     /// its times are short.</summary>
-    private static string WithoutCompression(Scenario scenario, string shorter)
+    private static string AdviseNoCompression(Scenario scenario, string shorterTimes)
     {
         if (!scenario.IsArmStudy) return "remove 'compressed'";
         return "write 'time-compression: 1' (slow)"
-            + (scenario.StudySource?.Text.Study?.Compression is null ? $" or {shorter}" : "");
+            + (scenario.StudySource?.Text.Study?.Compression is null ? $" or {shorterTimes}" : "");
     }
 
     /// <summary>Rejects a wait that compression shortens if the scenario has a runbook, whose steps take real time.
     /// </summary>
-    public static void Compressed(Scenario scenario)
+    public static void RejectCompressedRecovery(Scenario scenario)
     {
         if (scenario is not { Compression.ShortensLateness: true, HasRunbook: true }) return;
-        (SourcePosition at, string wait, string shorter) = scenario.Sets
-            .Select(set => ScaledWait(set.Upgrade ?? scenario.Upgrade)).First(entry => entry is not null)!.Value;
+        (SourcePosition at, string wait, string shorterTimes) = scenario.Sets
+            .Select(set => FindCompressedWait(set.Upgrade ?? scenario.Upgrade))
+            .First(entry => entry is not null)!.Value;
         // Conditions with a 'chance' weight the downtimes of recoveries, so they need the runbook.
         string alternative = scenario.Chances.All.Count > 0 ? "" : ", or remove 'recovery'";
         throw at.Error($"a recovery runs in real time, but time compression shortens {wait}; "
-            + WithoutCompression(scenario, shorter) + alternative);
+            + AdviseNoCompression(scenario, shorterTimes) + alternative);
     }
 
     /// <summary>Warns if no operator is late, or if the run ends before they return.</summary>
-    public static IEnumerable<Note> Late(PlannedRun run)
+    public static IEnumerable<Note> WarnOfLateOperators(PlannedRun run)
     {
         if (run.Spec.Upgrade?.Late is not { } late) yield break;
         if (late.Nodes.Members.Length == 0)

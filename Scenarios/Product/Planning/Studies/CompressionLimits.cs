@@ -9,11 +9,11 @@ namespace FlowSim.Scenarios.Planning;
 /// detection of divergence shrink little or not at all, so each compressed interval must stay long compared with
 /// them.</summary>
 /// <param name="variant">The study in one set, in real time.</param>
-/// <param name="rollout">The longest rollout of any set.</param>
+/// <param name="longestRollout">The longest rollout of any set.</param>
 /// <param name="minDowntime">The median below which compression does not take the downtime.</param>
 /// <param name="minSwapDelay">The same for the swap delay.</param>
 internal sealed class CompressionLimits(
-    StudyVariant variant, SimDuration rollout, SimDuration minDowntime, SimDuration minSwapDelay)
+    StudyVariant variant, SimDuration longestRollout, SimDuration minDowntime, SimDuration minSwapDelay)
 {
     /// <summary>How many times as long as the slowest of those times an interval must stay.</summary>
     private const int Separation = StudyClock.Separation;
@@ -25,36 +25,39 @@ internal sealed class CompressionLimits(
 
     /// <summary>The shortest downtime that compression leaves, with the start-up.</summary>
     private SimDuration Downtime =>
-        StudyClock.AtLeast(network.Downtime - network.StartUp, operators.Downtime, minDowntime) + network.StartUp;
+        StudyClock.ScaleDownToMedian(network.Downtime - network.StartUp, operators.Downtime, minDowntime)
+            + network.StartUp;
 
     private SimDuration SwapDelay =>
-        StudyClock.AtLeast(network.SwapDelay - network.StartUp, operators.SwapDelay, minSwapDelay) + network.StartUp;
+        StudyClock.ScaleDownToMedian(network.SwapDelay - network.StartUp, operators.SwapDelay, minSwapDelay)
+            + network.StartUp;
 
     /// <summary>The study's values of the inputs that compression divides, and that limit its factor.</summary>
-    public static IEnumerable<(InputPath Input, YamlNode Value)> Intervals(StudyVariant variant) =>
+    public static IEnumerable<(InputPath Input, YamlNode Value)> CompressedIntervals(StudyVariant variant) =>
         from input in InputList.InStudies
-        where input.Field.CompressedAs is not null
-        let value = input.QuantityIn(variant.Waves.WithLength(variant.Study.Keys))
+        where input.Field.CompressedIntervalName is not null
+        let value = input.QuantityIn(variant.Waves.WithEffectiveOver(variant.Study.ScenarioKeys))
         where value is YamlScalar { Text: not Field.None }
         select (input, value);
 
     public IEnumerable<CompressionLimit> All()
     {
-        List<CompressionLimit> limits = [.. AroundHeight(), .. InRealTime(), .. OfIntervals()];
-        if (OfBatches() is { } ofBatches) limits.Add(ofBatches);
-        if (StudyOutages.OneBlock(variant) is { } ofOutages) limits.Add(ofOutages);
+        List<CompressionLimit> limits =
+            [.. LimitsOfRealTimeWindow(), .. LimitsThatForbidCompression(), .. LimitsOfIntervals()];
+        if (LimitOfRestartBatches() is { } ofBatches) limits.Add(ofBatches);
+        if (StudyOutages.LimitToOneBlock(variant) is { } ofOutages) limits.Add(ofOutages);
         return limits;
     }
 
     /// <summary>The limits of a study that keeps real time while verification nodes restart around the upgrade
     /// height.</summary>
-    private IEnumerable<CompressionLimit> AroundHeight()
+    private IEnumerable<CompressionLimit> LimitsOfRealTimeWindow()
     {
         if (!study.IsRealAroundHeight) yield break;
         // The restarts must fit into the window, which ends half a rollout after the height.
-        SimDuration around = variant.Transition.Before + variant.Transition.After;
-        yield return CreateLimit(CompressionLimit.Rollout, ("the rollout", rollout), multiple: 3,
-            ("the real time around the height", around));
+        SimDuration realTimeWindow = variant.RealTimeWindow.Before + variant.RealTimeWindow.After;
+        yield return CreateLimit(CompressionLimit.RolloutInput, ("the rollout", longestRollout), multiple: 3,
+            ("the real time around the height", realTimeWindow));
         // Downtimes keep their length, so compression multiplies the share of nodes that are offline.
         (string Input, SimDuration? Between)[] stops =
         [
@@ -65,18 +68,18 @@ internal sealed class CompressionLimits(
             .OrderBy(stop => stop.Between))
         {
             yield return CreateLimit(input, ("the time between a node's stops", between!.Value), multiple: 100,
-                ("a restart", Downtime + network.LoadState));
+                ("a restart", Downtime + network.LoadStateTime));
         }
     }
 
-    private IEnumerable<CompressionLimit> InRealTime()
+    private IEnumerable<CompressionLimit> LimitsThatForbidCompression()
     {
         // Operators restart the verification nodes, and the study keeps real time throughout, not only around the
         // height.
         if (study is { SwapsVerifiers: true, IsRealAroundHeight: false })
             yield return new CompressionLimit(1, "'real-time' is throughout") { Remedy = "remove 'real-time'" };
 
-        bool hasUserProcedure = study.OwnWaves is not null;
+        bool hasUserProcedure = study.UserProcedureForWaves is not null;
         if (hasUserProcedure)
             yield return new CompressionLimit(1, "'procedure' is in real time") { Remedy = "remove 'procedure'" };
 
@@ -89,55 +92,57 @@ internal sealed class CompressionLimits(
         }
     }
 
-    private IEnumerable<CompressionLimit> OfIntervals()
+    private IEnumerable<CompressionLimit> LimitsOfIntervals()
     {
         (string Name, SimDuration Length)[] fixedTimes =
         [
             ("detection", SimDuration.Max(network.PipelineSpec.Execution.CheckInterval, DivergenceWindow.FollowUp)),
-            ("a restart", Downtime + network.LoadState),
-            ("a swap", SwapDelay + network.LoadState),
+            ("a restart", Downtime + network.LoadStateTime),
+            ("a swap", SwapDelay + network.LoadStateTime),
         ];
-        (string Name, SimDuration Length) slowest = fixedTimes.MaxBy(time => time.Length);
-        if (waves.OneByOne is { WaveLength: var wave })
+        (string Name, SimDuration Length) slowestFixedTime = fixedTimes.MaxBy(time => time.Length);
+        if (waves.OneByOne is { WaveLength: var waveLength })
         {
-            yield return CreateLimit("soak", ("a wave", wave), Separation, slowest);
+            yield return CreateLimit("soak", ("a wave", waveLength), Separation, slowestFixedTime);
         }
         else if (waves.Slot > SimDuration.Zero)
         {
-            int waveCount = study.Rollout.Due.Count;
-            yield return CompressionLimit.Of(("a wave", waves.Slot), Separation, slowest) with
+            int waveCount = study.Rollout.CumulativeShares.Count;
+            yield return CompressionLimit.Of(("a wave", waves.Slot), Separation, slowestFixedTime) with
             {
-                Needs = (CompressionLimit.Rollout, slowest.Length.Times(Separation * waveCount)),
+                RequiredLength = (CompressionLimit.RolloutInput, slowestFixedTime.Length.Times(Separation * waveCount)),
             };
         }
 
-        foreach ((InputPath input, YamlNode value) in Intervals(variant))
+        foreach ((InputPath input, YamlNode value) in CompressedIntervals(variant))
         {
             // The format of backup ages reads a single duration as well as a range, whose upper end counts.
             if (RestoreFormat.Ages.Read(value).Oldest is { Nanoseconds: > 0 } length)
-                yield return CreateLimit(input.Names[0], (input.Field.CompressedAs!, length), Separation, slowest);
+                yield return CreateLimit(input.Names[0], (input.Field.CompressedIntervalName!, length), Separation,
+                    slowestFixedTime);
         }
     }
 
     /// <summary>A wave must be long enough for its batches of restarts. This limits the factor only once downtimes have
     /// stopped shrinking with it. With 'wait-for', a batch also has time to catch up, which does not shrink.</summary>
-    private CompressionLimit? OfBatches()
+    private CompressionLimit? LimitOfRestartBatches()
     {
-        SimDuration batches = (Downtime + waves.CatchUp).Times(2 * waves.Batches);
+        SimDuration batchesTime = (Downtime + waves.CatchUp).Times(2 * waves.Batches);
         // Waves that go one by one take the time that they need.
-        if (batches == SimDuration.Zero || waves.OneByOne is not null) return null;
+        if (batchesTime == SimDuration.Zero || waves.OneByOne is not null) return null;
         // Up to this factor, the downtime shrinks with the wave.
         bool hasFixedPart = network.StartUp + waves.CatchUp > SimDuration.Zero;
         long downtimeFactor =
             hasFixedPart ? 1 : StudyClock.Median(operators.Downtime).Nanoseconds / minDowntime.Nanoseconds;
-        long factor = long.Max(downtimeFactor, waves.Slot.Nanoseconds / batches.Nanoseconds);
+        long factor = long.Max(downtimeFactor, waves.Slot.Nanoseconds / batchesTime.Nanoseconds);
         var limit = CompressionLimit.Of(factor, $"a wave ({StudyText.Interval(waves.Slot)})",
             $"twice as long as its {Words.Count(waves.Batches, "batch", "batches")} of restarts");
-        int waveCount = study.Rollout.Due.Count;
-        return limit with { Needs = (CompressionLimit.Rollout, batches.Times(waveCount)) };
+        int waveCount = study.Rollout.CumulativeShares.Count;
+        return limit with { RequiredLength = (CompressionLimit.RolloutInput, batchesTime.Times(waveCount)) };
     }
 
     private static CompressionLimit CreateLimit(
-        string input, (string, SimDuration) interval, int multiple, (string, SimDuration Length) other) =>
-        CompressionLimit.Of(interval, multiple, other) with { Needs = (input, other.Length.Times(multiple)) };
+        string input, (string, SimDuration) interval, int multiple, (string, SimDuration Length) uncompressed) =>
+        CompressionLimit.Of(interval, multiple,
+            uncompressed) with { RequiredLength = (input, uncompressed.Length.Times(multiple)) };
 }

@@ -25,18 +25,18 @@ internal readonly record struct ExpectedStart(int Node, CaseKind Kind, SimTime A
 internal sealed class ExpectedStarts
 {
     // The keys of the random streams for who joins first, who joins with the new image, and the pause at activation.
-    private static readonly ulong FirstJoiners = Mix64.OfText(ResolvedScenario.PurposeOfMembers(1));
-    private static readonly ulong NewJoiners = Mix64.OfText(ResolvedUpgrade.PurposeOfInitial(1));
-    private static readonly ulong Pauses = Mix64.OfText("pause");
+    private static readonly ulong FirstJoinersPurpose = Mix64.OfText(ResolvedScenario.PurposeOfMembers(1));
+    private static readonly ulong JoinerImagePurpose = Mix64.OfText(ResolvedUpgrade.PurposeOfInitial(1));
+    private static readonly ulong PausePurpose = Mix64.OfText("pause");
 
-    private readonly Member[] members;
+    private readonly ExecutionNode[] executionNodes;
     /// <summary>For restarts and for restores, the predictor of when a seed schedules them.</summary>
-    private readonly (CaseKind Kind, EventScreen Screen)[] screens;
+    private readonly (CaseKind Kind, EventScreen Screen)[] randomEvents;
     /// <summary>The random keys of the nodes that join after the first epoch.</summary>
-    private readonly ulong[] joiners;
+    private readonly ulong[] joinerKeys;
     /// <summary>How many of them join in the first setup phase.</summary>
-    private readonly long earlyJoiners;
-    private readonly long onNewImage;
+    private readonly long earlyJoinerCount;
+    private readonly long newImagePerMillion;
     private readonly SimTime earlyJoinTime, lateJoinTime;
     private readonly SimTime announcement;
     private readonly Quantiles swapDelay;
@@ -47,8 +47,8 @@ internal sealed class ExpectedStarts
     /// For each node, the time at which it joins and the time at which it gets the new image. The latter is
     /// <c>Never</c> unless a rollout installs the image or the node joins with it.
     /// </summary>
-    private readonly (SimTime Joined, SimTime Installed)[] times;
-    private readonly List<DueEvent> due = [];
+    private readonly (SimTime Joined, SimTime Installed)[] timesByNode;
+    private readonly List<DueEvent> dueEvents = [];
     private readonly List<ExpectedStart> starts = [];
 
     /// <summary>Prepares predictions for one study arm.</summary>
@@ -64,43 +64,46 @@ internal sealed class ExpectedStarts
         (announcement, Activation) = (AnnouncementOf(run), run.Scenario.ExpectedActivation!.Value);
         (swapDelay, downtime) = (upgrade.Operators.SwapDelay, upgrade.Operators.DowntimeOf(Role.Execution));
         ulong[] keys = NodeSpec.Keys(spec.Nodes);
-        joiners = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0).Select(Mix64.Prepared)];
+        joinerKeys = [.. keys.Where((_, node) => spec.Nodes[node].FirstEpoch > 0).Select(Mix64.Prepared)];
         // A study's expansion lists the early joiners first under `members`, and the joiners' image first under
         // `initial`.
-        earlyJoiners =
-            run.EffectiveScenario.Protocol!.Members is [{ Selector.Count: { } count }, ..] ? count : joiners.Length;
-        onNewImage = run.EffectiveScenario.Upgrade!.Initial is [{ ChancePerMillion: { } chance }, ..] ? chance : 0;
+        earlyJoinerCount =
+            run.EffectiveScenario.Protocol!.Members is [{ Selector.Count: { } count }, ..] ? count : joinerKeys.Length;
+        newImagePerMillion =
+            run.EffectiveScenario.Upgrade!.Initial is [{ ChancePerMillion: { } chance }, ..] ? chance : 0;
         // Runs stored by old releases keep the join times by which their seeds were picked.
         bool ignoresFirstLength = !isForEstimate && OldPlanning.IgnoresFirstEpochLength;
-        earlyJoinTime = PlannedWindow.Joining(1, run, ignoresFirstLength).From;
-        lateJoinTime = PlannedWindow.Joining(2, run, ignoresFirstLength).From;
-        members = [.. Enumerable.Range(0, keys.Length)
+        earlyJoinTime = PlannedWindow.JoinPeriod(1, run, ignoresFirstLength).From;
+        lateJoinTime = PlannedWindow.JoinPeriod(2, run, ignoresFirstLength).From;
+        executionNodes = [.. Enumerable.Range(0, keys.Length)
             .Where(node => spec.Nodes[node] is { Role: Role.Execution, TwinOf: null })
-            .Select(node => new Member(node, keys[node], Joins: spec.Nodes[node].FirstEpoch > 0, RolloutsOf(node)))];
-        times = new (SimTime, SimTime)[keys.Length];
+            .Select(node =>
+                new ExecutionNode(node, keys[node], Joins: spec.Nodes[node].FirstEpoch > 0, RolloutsOf(node)))];
+        timesByNode = new (SimTime, SimTime)[keys.Length];
 
-        Window period = new(SimTime.Zero, run.Scenario.DivergenceWindow!.LastEntry);
+        Window period = new(SimTime.Zero, run.Scenario.DivergenceWindow!.LatestCountedStart);
         // The estimate skips restarts if there is no rollout, as none can then start the new image early.
-        bool skipsRestarts = isForEstimate && members.All(member => member.Rollouts.Length == 0);
-        (CaseKind Kind, EventScreen? Screen)[] all =
+        bool skipsRestarts = isForEstimate && executionNodes.All(member => member.Rollouts.Length == 0);
+        (CaseKind Kind, EventScreen? Screen)[] candidates =
         [
             (CaseKind.Restart, skipsRestarts ? null : EventScreen.OfCrashes(spec, Role.Execution, period)),
             (CaseKind.Restore, EventScreen.OfRestores(spec, Role.Execution, period)),
         ];
-        screens = [.. all.Where(entry => entry.Screen is not null).Select(entry => (entry.Kind, entry.Screen!))];
+        randomEvents =
+            [.. candidates.Where(entry => entry.Screen is not null).Select(entry => (entry.Kind, entry.Screen!))];
 
         (Rollout, Predicate<KeyedRandom>)[] RolloutsOf(int node) =>
             [.. upgrade.Rollouts.Where(rollout => rollout.Nodes.Contains(node))
-                .Select(rollout => (rollout, RolloutPlan.Omits(rollout, upgrade, spec.Nodes[node])))];
+                .Select(rollout => (rollout, RolloutPlan.NeverUpgrades(rollout, upgrade, spec.Nodes[node])))];
     }
 
     /// <summary>When the chain is expected to reach the activation.</summary>
     public SimTime Activation { get; }
 
-    public int Nodes => members.Length;
+    public int ExecutionNodeCount => executionNodes.Length;
 
     /// <summary>The mean number of node starts per seed, a measure of the cost of a prediction.</summary>
-    public double MeanCount => Nodes + screens.Sum(entry => entry.Screen.ExpectedEvents);
+    public double MeanStartsPerSeed => ExecutionNodeCount + randomEvents.Sum(entry => entry.Screen.ExpectedEvents);
 
     /// <summary>When governance announces the upgrade; the start of the run if it does not.</summary>
     public static SimTime AnnouncementOf(PlannedRun run) =>
@@ -119,7 +122,7 @@ internal sealed class ExpectedStarts
 
     /// <summary>Turns a predicate on orderings into a memoized predicate on node starts. A start's ordering is its
     /// kind, its image, and the periods of the upgrade in which it and its state lie.</summary>
-    public Predicate<ExpectedStart> ByOrdering(Predicate<Ordering> matches)
+    public Predicate<ExpectedStart> MemoizeByOrdering(Predicate<Ordering> matches)
     {
         int periods = Enum.GetValues<UpgradePeriod>().Length;
         var cached = new bool?[Enum.GetValues<CaseKind>().Length * periods * periods * 2];
@@ -135,53 +138,55 @@ internal sealed class ExpectedStarts
     }
 
     /// <summary>The predicted node starts for a seed. The list is valid until the next call.</summary>
-    public List<ExpectedStart> Under(ulong seed)
+    public List<ExpectedStart> Predict(ulong seed)
     {
         KeyedRandom random = new(seed);
-        KeyedRandom.Purpose pauses = random.For(Pauses);
+        KeyedRandom.Purpose pauses = random.For(PausePurpose);
         starts.Clear();
-        foreach (Member member in members) starts.Add(member.Joins ? Join(member, random) : Upgrade(member, random));
-        foreach ((CaseKind kind, EventScreen screen) in screens)
+        foreach (ExecutionNode member in executionNodes)
+            starts.Add(member.Joins ? PredictJoin(member, random) : PredictUpgrade(member, random));
+        foreach ((CaseKind kind, EventScreen screen) in randomEvents)
         {
-            due.Clear();
-            screen.AddDue(seed, due);
-            foreach (DueEvent next in due)
+            dueEvents.Clear();
+            screen.AddDue(seed, dueEvents);
+            foreach (DueEvent randomEvent in dueEvents)
             {
-                (int node, SimTime at, _) = next;
-                (SimTime joined, SimTime installed) = times[node];
+                (int node, SimTime at, _) = randomEvent;
+                (SimTime joined, SimTime installed) = timesByNode[node];
                 if (at <= joined) continue;
-                bool isNew = at >= installed;
+                bool hasNewImage = at >= installed;
                 if (at >= Activation)
                 {
                     // At activation, a node with the new image on disk only restarts; others wait for their operator.
-                    Quantiles pause = isForEstimate && isNew ? downtime : swapDelay;
+                    Quantiles pause = isForEstimate && hasNewImage ? downtime : swapDelay;
                     bool isBack = at >= SimTime.Max(joined, Activation) + DrawDelay(pause, node, pauses);
                     if (isForEstimate && !isBack) continue;
-                    isNew |= isBack;
+                    hasNewImage |= isBack;
                 }
 
-                starts.Add(new ExpectedStart(node, kind, at, isNew, SimTime.Max(next.State, joined)));
+                starts
+                    .Add(new ExpectedStart(node, kind, at, hasNewImage, SimTime.Max(randomEvent.StateSavedAt, joined)));
             }
         }
 
         return starts;
     }
 
-    private ExpectedStart Join(Member member, KeyedRandom random)
+    private ExpectedStart PredictJoin(ExecutionNode member, KeyedRandom random)
     {
-        bool isEarly = earlyJoiners >= joiners.Length
-            || NodeSelection.RankOf(random.For(FirstJoiners), member.Key, joiners) < earlyJoiners;
+        bool isEarly = earlyJoinerCount >= joinerKeys.Length
+            || NodeSelection.RankOf(random.For(FirstJoinersPurpose), member.Key, joinerKeys) < earlyJoinerCount;
         SimTime at = isEarly ? earlyJoinTime : lateJoinTime;
-        bool isNew = NodeSelection.IsKept(random.For(NewJoiners), member.Key, onNewImage);
-        times[member.Node] = (at, isNew ? at : SimTime.Never);
-        return new ExpectedStart(member.Node, CaseKind.Join, at, isNew, at);
+        bool hasNewImage = NodeSelection.IsKept(random.For(JoinerImagePurpose), member.Key, newImagePerMillion);
+        timesByNode[member.Node] = (at, hasNewImage ? at : SimTime.Never);
+        return new ExpectedStart(member.Node, CaseKind.Join, at, hasNewImage, at);
     }
 
     /// <summary>
     /// Predicts a node's upgrade by a rollout. A node that no rollout reaches gets the new image after it stops at
     /// activation.
     /// </summary>
-    private ExpectedStart Upgrade(Member member, KeyedRandom random)
+    private ExpectedStart PredictUpgrade(ExecutionNode member, KeyedRandom random)
     {
         (SimTime installed, SimTime? upgraded) = (SimTime.Never, null);
         foreach ((Rollout rollout, Predicate<KeyedRandom> omits) in member.Rollouts)
@@ -192,7 +197,7 @@ internal sealed class ExpectedStarts
             installed = SimTime.Min(installed, rollout.Restarts ? upgraded!.Value : rollout.From);
         }
 
-        times[member.Node] = (SimTime.Zero, installed);
+        timesByNode[member.Node] = (SimTime.Zero, installed);
         if (upgraded is { } at)
             return new ExpectedStart(member.Node, CaseKind.Upgrade, at, IsImageNew: true, State: at);
         return new ExpectedStart(
@@ -202,11 +207,11 @@ internal sealed class ExpectedStarts
     private int PeriodOf(SimTime time) => (int)Ordering.PeriodOf(time, announcement, Activation);
 
     /// <summary>The node's own draw of a delay for the estimate; otherwise the median.</summary>
-    private SimDuration DrawDelay(Quantiles time, int node, KeyedRandom.Purpose pauses) =>
-        new(time.Value(isForEstimate ? pauses.Draw((ulong)node) : ulong.MaxValue / 2));
+    private SimDuration DrawDelay(Quantiles delays, int node, KeyedRandom.Purpose pauses) =>
+        new(delays.Value(isForEstimate ? pauses.Draw((ulong)node) : ulong.MaxValue / 2));
 
     /// <param name="Rollouts">The rollouts that select the node, each with a test of whether it misses the node under a
     /// seed.</param>
-    private sealed record Member(int Node, ulong Key, bool Joins,
+    private sealed record ExecutionNode(int Node, ulong Key, bool Joins,
         (Rollout Rollout, Predicate<KeyedRandom> Omits)[] Rollouts);
 }

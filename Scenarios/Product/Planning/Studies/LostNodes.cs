@@ -10,7 +10,7 @@ internal sealed class LostNodes
 {
     /// <summary>By node index: whether the node is already counted for the current seed.</summary>
     private readonly bool[] isLost;
-    private readonly Predicate<ExpectedStart> loses;
+    private readonly Predicate<ExpectedStart> causesLoss;
 
     /// <summary>Prepares predictions for one study arm.</summary>
     /// <param name="run">Any run of the arm.</param>
@@ -18,19 +18,19 @@ internal sealed class LostNodes
     public LostNodes(PlannedRun run, OrderingArm arm)
     {
         (Starts, isLost) = (new ExpectedStarts(run), new bool[run.Spec.Nodes.Count]);
-        loses = Starts.ByOrdering(ordering =>
-            OrderingOutcomes.Run(arm, ordering) is OrderingOutcome.Diverges or OrderingOutcome.Stuck);
+        causesLoss = Starts.MemoizeByOrdering(ordering =>
+            OrderingOutcomes.SimulateOutcome(arm, ordering) is OrderingOutcome.Diverges or OrderingOutcome.Stuck);
     }
 
     public ExpectedStarts Starts { get; }
 
-    public int Under(ulong seed)
+    public int CountUnderSeed(ulong seed)
     {
         Array.Clear(isLost);
         int count = 0;
-        foreach (ExpectedStart start in Starts.Under(seed))
+        foreach (ExpectedStart start in Starts.Predict(seed))
         {
-            if (isLost[start.Node] || !loses(start)) continue;
+            if (isLost[start.Node] || !causesLoss(start)) continue;
             isLost[start.Node] = true;
             count++;
         }

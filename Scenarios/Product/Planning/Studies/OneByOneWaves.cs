@@ -10,19 +10,20 @@ namespace FlowSim.Scenarios.Planning;
 /// upper bounds.</remarks>
 internal sealed class OneByOneWaves
 {
-    private readonly RoleWaves role;
+    private readonly RoleWaves executionWaves;
     private readonly StudyRollout rollout;
 
     /// <summary>Divides the execution nodes into waves.</summary>
     /// <exception cref="ScenarioException">More nodes are to go together than the rollout has.</exception>
-    public OneByOneWaves(RoleWaves role, StudyRollout rollout)
+    public OneByOneWaves(RoleWaves executionWaves, StudyRollout rollout)
     {
-        (this.role, this.rollout) = (role, rollout);
-        int[] first = [.. (rollout.Together?.Sizes ?? []).Select(size => (int)size)];
-        if (first.Sum() > role.Count)
-            throw rollout.Together!.Value.At.Error($"'together' takes {Words.Count(first.Sum(), "execution node")}, "
-                + FormattableString.Invariant($"but the rollout upgrades {role.Count}; write fewer"));
-        Sizes = [.. first, .. Enumerable.Repeat(1, role.Count - first.Sum())];
+        (this.executionWaves, this.rollout) = (executionWaves, rollout);
+        int[] groupSizes = [.. (rollout.FirstWaveSizes?.Sizes ?? []).Select(size => (int)size)];
+        if (groupSizes.Sum() > executionWaves.Count)
+            throw rollout.FirstWaveSizes!.Value.At
+                .Error($"'together' takes {Words.Count(groupSizes.Sum(), "execution node")}, "
+                + FormattableString.Invariant($"but the rollout upgrades {executionWaves.Count}; write fewer"));
+        Sizes = [.. groupSizes, .. Enumerable.Repeat(1, executionWaves.Count - groupSizes.Sum())];
     }
 
     /// <summary>How many nodes each wave has.</summary>
@@ -30,24 +31,25 @@ internal sealed class OneByOneWaves
 
     /// <summary>The time allowed for one wave: its restart, its soak time, and any wait to compare its result with the
     /// seal.</summary>
-    public SimDuration WaveLength => role.Turn + rollout.Soak + role.Comparison;
+    public SimDuration WaveLength => executionWaves.BatchTime + rollout.Soak + executionWaves.ComparisonWait;
 
     /// <summary>The time allowed for all waves.</summary>
     public SimDuration Length => WaveLength.Times(Sizes.Count);
 
-    public PlannedRollout Rollout(YamlMapping mapping, SimDuration from)
+    public PlannedRollout PlanRollout(YamlMapping nodeSelector, SimDuration start)
     {
         // Late operators leave their waves and return together, so only an offline limit keeps them apart.
-        long? limit = rollout.Late is null ? null : role.LimitFor(Sizes.Max());
+        long? maxOffline = rollout.Late is null ? null : executionWaves.MaxOfflineFor(Sizes.Max());
         // Under an offline limit, the soak time waits for a node to catch up only if there is a gate. Without one, each
         // wave lasts the full time allowed for a restart.
-        bool isTimed = limit is not null && role.WaitsForCatchUp && rollout.Gate is null && Sizes.Count > 1;
-        return new PlannedRollout("new", mapping, from, SimDuration.Zero, limit,
-            rollout.Never, isTimed ? role.Turn : null)
+        bool hasFixedWaveTime =
+            maxOffline is not null && executionWaves.WaitsForCatchUp && rollout.Gate is null && Sizes.Count > 1;
+        return new PlannedRollout("new", nodeSelector, start, SimDuration.Zero, maxOffline,
+            rollout.MissedWaveChance, hasFixedWaveTime ? executionWaves.BatchTime : null)
         {
             Waves = [.. Sizes.Select(size => new Wave.Canaries(size, rollout.Soak))],
-            Gate = role.Gate,
-            WaitsForCatchUp = role.WaitsForCatchUp,
+            Gate = executionWaves.Gate,
+            WaitsForCatchUp = executionWaves.WaitsForCatchUp,
         };
     }
 }

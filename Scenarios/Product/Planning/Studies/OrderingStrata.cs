@@ -17,12 +17,12 @@ internal static class OrderingStrata
     private const double MaxStarts = 4e7;
 
     /// <summary>Finding seeds for the strata may take this many times as long as estimating the strata.</summary>
-    private const int MaxSearches = 20;
+    private const int MaxSearchEffort = 20;
 
     /// <summary>
     /// The first seed used to estimate stratum weights; larger than any seed derived from the file's.
     /// </summary>
-    private const ulong FirstScreened = 1UL << 62;
+    private const ulong FirstScreeningSeed = 1UL << 62;
 
     /// <summary>
     /// With proportional allocation, each stratum gets by default at least one seed per this many seeds in the file.
@@ -36,26 +36,27 @@ internal static class OrderingStrata
     /// </summary>
     /// <exception cref="ScenarioException">Finding enough seeds would take too long.</exception>
     public static (SeedStrata Strata, ulong[] Seeds) Build(
-        Scenario scenario, WrittenRareCause cause, IReadOnlyList<ulong> written)
+        Scenario scenario, WrittenRareCause cause, IReadOnlyList<ulong> fileSeeds)
     {
-        if (cause.MinSeeds > written.Count)
-            throw cause.At.Error(Invariant($"'min-seeds' can be at most the number of 'seeds', {written.Count}"));
+        if (cause.MinSeeds > fileSeeds.Count)
+            throw cause.At.Error(Invariant($"'min-seeds' can be at most the number of 'seeds', {fileSeeds.Count}"));
         bool isProportional = cause.IsByWeight;
-        int defaultMinSeeds = (written.Count + SeedsPerMinSeed - 1) / SeedsPerMinSeed;
-        int min = isProportional ? cause.MinSeeds ?? defaultMinSeeds : written.Count;
-        (OrderingScreening screening, LostNodes? prediction) = Screen(scenario);
-        int max = MaxSearches * screening.Strata.Min(stratum => stratum.Schedules);
-        if (prediction is not null && min > max)
-            throw cause.At.Error(Invariant($"finding {min:N0} seeds in the rarest stratum would take too ")
-                + Invariant($"long; use at most {max:N0} '{(isProportional ? "min-seeds" : "seeds")}'"));
-        (ulong Seed, NodeRange Lost)[] seeds = [.. Allocate(written, min, screening, prediction)];
+        int defaultMinSeeds = (fileSeeds.Count + SeedsPerMinSeed - 1) / SeedsPerMinSeed;
+        int minSeedsPerStratum = isProportional ? cause.MinSeeds ?? defaultMinSeeds : fileSeeds.Count;
+        (OrderingScreening screening, LostNodes? prediction) = EstimateStrata(scenario);
+        int maxSeedsPerStratum = MaxSearchEffort * screening.Strata.Min(stratum => stratum.Schedules);
+        if (prediction is not null && minSeedsPerStratum > maxSeedsPerStratum)
+            throw cause.At
+                .Error(Invariant($"finding {minSeedsPerStratum:N0} seeds in the rarest stratum would take too ")
+                + Invariant($"long; use at most {maxSeedsPerStratum:N0} '{(isProportional ? "min-seeds" : "seeds")}'"));
+        (ulong Seed, NodeRange Lost)[] seeds = [.. Allocate(fileSeeds, minSeedsPerStratum, screening, prediction)];
         var strataBySeed = seeds.ToDictionary(entry => entry.Seed, _ => Stratum.ByOrderings);
         SeedStrata result = new(cause, Probability: 1, strataBySeed)
         {
             Screening = screening,
             LostNodes = seeds.ToDictionary(entry => entry.Seed, seed => seed.Lost),
             // Under proportional allocation, the file's seeds are also an ordinary random sample.
-            Ordinary = new HashSet<ulong>(isProportional && prediction is not null ? written : []),
+            UnscreenedSeeds = new HashSet<ulong>(isProportional && prediction is not null ? fileSeeds : []),
         };
         return (result, [.. seeds.Select(entry => entry.Seed)]);
     }
@@ -64,30 +65,36 @@ internal static class OrderingStrata
     /// Estimates the strata and their weights. Seeds are classified using one study arm: the one with the most
     /// predicted diverged or stuck nodes in a pilot sample.
     /// </summary>
-    private static (OrderingScreening Screening, LostNodes? Prediction) Screen(Scenario scenario)
+    private static (OrderingScreening Screening, LostNodes? Prediction) EstimateStrata(Scenario scenario)
     {
         Candidate[] arms = [.. scenario.Sets.Select((set, i) => CandidateOf(scenario, i))];
-        int[] lost = [.. arms.Select(CountLostInPilot)];
-        Candidate? best = arms.Index().Where(arm => arm.Item.Prediction is not null)
-            .OrderByDescending(arm => (double)lost[arm.Index] / PilotSize(arm.Item)).Select(arm => arm.Item)
+        int[] lostInPilot = [.. arms.Select(CountLostInPilot)];
+        Candidate? predictingArm = arms.Index().Where(arm => arm.Item.Prediction is not null)
+            .OrderByDescending(arm => (double)lostInPilot[arm.Index] / PilotSize(arm.Item)).Select(arm => arm.Item)
             .FirstOrDefault();
-        int[] counts = best is null ? [] : Counts(best.Prediction!, SampleSize(best.Prediction!));
-        IReadOnlyList<ScreenedStratum> strata = best is null ? [] : OrderingScreening.Merged(counts);
+        int[] histogram = predictingArm is null ? []
+            : LossHistogram(predictingArm.Prediction!, SampleSize(predictingArm.Prediction!));
+        IReadOnlyList<ScreenedStratum> strata =
+            predictingArm is null ? [] : OrderingScreening.MergeIntoStrata(histogram);
         // Stratifying gains precision only with several strata, and only for arms that lose nodes.
         bool hasGain = strata.Count > 1;
         StrategyWithoutGain[] withoutGain =
         [
-            .. arms.Index().Where(arm => !hasGain || (arm.Item != best && lost[arm.Index] == 0))
-                .Select(arm => new StrategyWithoutGain(arm.Item.Name, ReasonForNoGain(arm.Item, lost[arm.Index]))),
+            .. arms.Index().Where(arm => !hasGain || (arm.Item != predictingArm && lostInPilot[arm.Index] == 0))
+                .Select(arm =>
+                    new StrategyWithoutGain(arm.Item.Name, ReasonForNoGain(arm.Item, lostInPilot[arm.Index]))),
         ];
-        if (hasGain) return (new OrderingScreening(best!.Name, counts.Sum(), strata, withoutGain), best.Prediction);
-        int all = scenario.Nodes.Count(node => node.Role == Role.Execution), schedules = int.Max(1, counts.Sum());
-        ScreenedStratum whole = new(new NodeRange(0, all, all), schedules, Weight: 1, Low: 1, High: 1);
+        if (hasGain) return (new OrderingScreening(predictingArm!.Name, histogram.Sum(), strata, withoutGain),
+            predictingArm.Prediction);
+        int executionNodes = scenario.Nodes.Count(node => node.Role == Role.Execution), schedules =
+            int.Max(1, histogram.Sum());
+        ScreenedStratum whole =
+            new(new NodeRange(0, executionNodes, executionNodes), schedules, Weight: 1, Low: 1, High: 1);
         return (new OrderingScreening(null, schedules, [whole], withoutGain), Prediction: null);
 
         int CountLostInPilot(Candidate arm) => arm.Prediction is null
             ? 0
-            : Counts(arm.Prediction, PilotSize(arm)).Select((count, nodes) => count * nodes).Sum();
+            : LossHistogram(arm.Prediction, PilotSize(arm)).Select((count, nodes) => count * nodes).Sum();
 
         // Without a reason of its own, an arm either loses nodes in most schedules alike, or in none.
         NoGain ReasonForNoGain(Candidate arm, int lostNodes) =>
@@ -98,24 +105,25 @@ internal static class OrderingStrata
 
     private static Candidate CandidateOf(Scenario scenario, int index)
     {
-        PlannedRun run = Plan.BySeed(scenario, scenario.Sets[index], checksInvariants: false)(scenario.Seeds[0]);
+        PlannedRun run =
+            Plan.CreatePlannerForSet(scenario, scenario.Sets[index], checksInvariants: false)(scenario.Seeds[0]);
         OrderingArm arm = scenario.ArmMechanisms[index];
         string label = scenario.Arms[index].Label;
-        if (!arm.Strategy.HasActivation) return new Candidate(label, NoGain.NoActivation, Prediction: null);
+        if (!arm.Strategy.HasActivationPoint) return new Candidate(label, NoGain.NoActivation, Prediction: null);
         if (run.Spec.Upgrade!.Images.Any(image => image.Bugs.Count > 0))
             return new Candidate(label, NoGain.Bug, Prediction: null);
         return new Candidate(label, Reason: null, new LostNodes(run, arm));
     }
 
     private static int SampleSize(LostNodes prediction) =>
-        (int)Math.Min(MaxSchedules, MaxStarts / prediction.Starts.MeanCount);
+        (int)Math.Min(MaxSchedules, MaxStarts / prediction.Starts.MeanStartsPerSeed);
 
     /// <summary>A histogram of the predicted number of diverged or stuck nodes, over this many seeds.</summary>
-    private static int[] Counts(LostNodes prediction, int schedules)
+    private static int[] LossHistogram(LostNodes prediction, int schedules)
     {
-        int[] counts = new int[prediction.Starts.Nodes + 1];
-        for (int i = 0; i < schedules; i++) counts[prediction.Under(FirstScreened + (ulong)i)]++;
-        return counts;
+        int[] histogram = new int[prediction.Starts.ExecutionNodeCount + 1];
+        for (int i = 0; i < schedules; i++) histogram[prediction.CountUnderSeed(FirstScreeningSeed + (ulong)i)]++;
+        return histogram;
     }
 
     /// <summary>
@@ -123,23 +131,24 @@ internal static class OrderingStrata
     /// file's first ones.
     /// </summary>
     private static IEnumerable<(ulong, NodeRange)> Allocate(
-        IReadOnlyList<ulong> written, int min, OrderingScreening screening, LostNodes? prediction)
+        IReadOnlyList<ulong> fileSeeds, int minSeedsPerStratum, OrderingScreening screening, LostNodes? prediction)
     {
-        int[] strata = [.. written.Select(seed => StratumOf(seed, screening, prediction))];
-        int[] lacking = [.. screening.Strata.Select((_, stratum) => min - strata.Count(number => number == stratum))];
-        foreach ((int i, ulong seed) in written.Index())
+        int[] stratumOfSeed = [.. fileSeeds.Select(seed => StratumOf(seed, screening, prediction))];
+        int[] missingSeeds = [.. screening.Strata
+            .Select((_, stratum) => minSeedsPerStratum - stratumOfSeed.Count(number => number == stratum))];
+        foreach ((int i, ulong seed) in fileSeeds.Index())
         {
-            ulong[] first = i < min ? FirstOfEach(seed, screening, prediction) : [];
+            ulong[] fillerSeeds = i < minSeedsPerStratum ? FindSeedPerStratum(seed, screening, prediction) : [];
             foreach ((int stratum, ScreenedStratum screened) in screening.Strata.Index())
             {
-                if (stratum == strata[i]) yield return (seed, screened.LostNodes);
-                else if (lacking[stratum]-- > 0) yield return (first[stratum], screened.LostNodes);
+                if (stratum == stratumOfSeed[i]) yield return (seed, screened.LostNodes);
+                else if (missingSeeds[stratum]-- > 0) yield return (fillerSeeds[stratum], screened.LostNodes);
             }
         }
     }
 
     /// <summary>For each stratum, the first seed in the sequence seed, seed + stride, … that falls into it.</summary>
-    private static ulong[] FirstOfEach(ulong seed, OrderingScreening screening, LostNodes? prediction)
+    private static ulong[] FindSeedPerStratum(ulong seed, OrderingScreening screening, LostNodes? prediction)
     {
         ulong?[] found = new ulong?[screening.Strata.Count];
         for (int missing = found.Length; missing > 0; seed += SeedScreening.Stride)
@@ -155,7 +164,7 @@ internal static class OrderingStrata
 
     private static int StratumOf(ulong seed, OrderingScreening screening, LostNodes? prediction)
     {
-        (int lost, int stratum) = (prediction?.Under(seed) ?? 0, 0);
+        (int lost, int stratum) = (prediction?.CountUnderSeed(seed) ?? 0, 0);
         // The strata are ordered from the most lost nodes to the fewest.
         while (lost < screening.Strata[stratum].LostNodes.Min) stratum++;
         return stratum;

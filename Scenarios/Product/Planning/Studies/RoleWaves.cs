@@ -10,17 +10,17 @@ namespace FlowSim.Scenarios.Planning;
 /// gate that checks the results.</remarks>
 internal sealed class RoleWaves
 {
-    private const long Everything = StudyFormat.Everything;
-    private const long DefaultMaxOffline = Everything / 4;
+    private const long Million = StudyFormat.OneInMillionths;
+    private const long DefaultMaxOffline = Million / 4;
 
     /// <summary>The time allowed for a restarted node to learn how far behind it is.</summary>
-    public static readonly SimDuration Synchronization = SimDuration.FromSeconds(10);
+    public static readonly SimDuration SynchronizationTime = SimDuration.FromSeconds(10);
 
     /// <summary>The time allowed for the seal of a block that a node has just executed.</summary>
-    private static readonly SimDuration Sealing = SimDuration.FromSeconds(10);
+    private static readonly SimDuration SealingTime = SimDuration.FromSeconds(10);
 
     private readonly StudyRollout rollout;
-    private readonly long limit, heaviest, total;
+    private readonly long maxOfflineWeight, heaviestNodeWeight, totalWeight;
 
     /// <param name="isInWaves">Whether any strategy upgrades the role in waves; otherwise no rollout waits for its
     /// nodes to catch up.</param>
@@ -31,35 +31,40 @@ internal sealed class RoleWaves
         // Runs stored by old releases were planned with the wait even for a role without waves.
         WaitsForCatchUp = (rollout.WaitsForCatchUp || (loadsState && rollout.LeavesTimeToLoad))
             && (isInWaves || OldPlanning.WaitsOnlyForStarts);
-        NodeSpec[] nodes = network.Upgraded(role);
+        NodeSpec[] nodes = network.NodesToUpgrade(role);
         (Role, Count) = (role, nodes.Length);
-        Canaries = rollout.Canary?.Among(Count) ?? 0;
-        int[] until = [.. rollout.Due.Select(due =>
-            new Wave.Share(due, default).Until(new WaveProgress(role, 0, Count, due)))];
-        int Before(int wave) => wave == 0 ? 0 : until[wave - 1];
-        Sizes = [.. until.Select((last, wave) => int.Max(0, last - int.Max(Canaries, Before(wave))))];
-        Used = [.. Enumerable.Range(0, until.Length).Where(wave => Sizes[wave] > 0)];
-        int largest = int.Max(until.Select((last, wave) => last - Before(wave)).Max(), Canaries);
+        Canaries = rollout.Canary?.CountAmong(Count) ?? 0;
+        int[] upgradedAfterWave = [.. rollout.CumulativeShares.Select(cumulativeShare =>
+            new Wave.Share(cumulativeShare, default).Until(new WaveProgress(role, 0, Count, cumulativeShare)))];
+        int UpgradedBefore(int wave) => wave == 0 ? 0 : upgradedAfterWave[wave - 1];
+        Sizes = [.. upgradedAfterWave
+            .Select((upgraded, wave) => int.Max(0, upgraded - int.Max(Canaries, UpgradedBefore(wave))))];
+        NonEmptyWaves = [.. Enumerable.Range(0, upgradedAfterWave.Length).Where(wave => Sizes[wave] > 0)];
+        int largestWave =
+            int.Max(upgradedAfterWave.Select((upgraded, wave) => upgraded - UpgradedBefore(wave)).Max(), Canaries);
 
         // Convert 'max-offline': in a study it is a share of the initial members' weight, but in a rollout the total
         // weight also includes joining nodes.
-        heaviest = nodes.Max(node => (long)node.Weight);
-        long allowed = (long)((Int128)nodes.Sum(node => (long)node.Weight) * (rollout.MaxOffline ?? DefaultMaxOffline)
-            / Everything);
-        limit = long.Max(allowed, heaviest);
-        total = network.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
-        long atOnce = limit / heaviest;
+        heaviestNodeWeight = nodes.Max(node => (long)node.Weight);
+        long allowedWeight =
+            (long)((Int128)nodes.Sum(node => (long)node.Weight) * (rollout.MaxOffline ?? DefaultMaxOffline)
+            / Million);
+        maxOfflineWeight = long.Max(allowedWeight, heaviestNodeWeight);
+        totalWeight = network.Nodes.Where(node => node.Role == role).Sum(node => (long)node.Weight);
+        long maxNodesOffline = maxOfflineWeight / heaviestNodeWeight;
         // Late nodes, and those that are slow to catch up, can overlap whatever their waves.
-        int max = rollout.Late is not null || WaitsForCatchUp ? Count : largest;
-        Limit = atOnce < max ? LimitFor(1) : null;
-        IsRaised = allowed < heaviest;
-        (Batches, AllBatches) = ((int)((largest + atOnce - 1) / atOnce), (int)((Count + atOnce - 1) / atOnce));
+        int mostOverlapping = rollout.Late is not null || WaitsForCatchUp ? Count : largestWave;
+        MaxOfflinePerMillion = maxNodesOffline < mostOverlapping ? MaxOfflineFor(1) : null;
+        IsLimitRaised = allowedWeight < heaviestNodeWeight;
+        (Batches, AllBatches) = ((int)((largestWave + maxNodesOffline - 1) / maxNodesOffline),
+            (int)((Count + maxNodesOffline - 1) / maxNodesOffline));
 
-        SimDuration offline = network.Downtime + (role == Role.Execution ? network.LoadState : SimDuration.Zero);
-        SimDuration caughtUp = CaughtUp(offline, Replay(offline, BusyPerView(network), network.TargetView));
-        Turn = WaitsForCatchUp ? caughtUp : network.Downtime;
+        SimDuration offline = network.Downtime + (role == Role.Execution ? network.LoadStateTime : SimDuration.Zero);
+        SimDuration caughtUp =
+            TimeUntilCaughtUp(offline, ReplayTime(offline, BusyPerView(network), network.TargetView));
+        BatchTime = WaitsForCatchUp ? caughtUp : network.Downtime;
         if (role == Role.Execution && rollout.Gate == RolloutGate.OwnResult)
-            Comparison = SimDuration.Max(SimDuration.Zero, caughtUp + Sealing - Turn - rollout.Soak);
+            ComparisonWait = SimDuration.Max(SimDuration.Zero, caughtUp + SealingTime - BatchTime - rollout.Soak);
     }
 
     public Role Role { get; }
@@ -78,7 +83,7 @@ internal sealed class RoleWaves
     public IReadOnlyList<int> Sizes { get; }
 
     /// <summary>The indexes of the waves that have nodes other than canaries.</summary>
-    public IReadOnlyList<int> Used { get; }
+    public IReadOnlyList<int> NonEmptyWaves { get; }
 
     /// <summary>Sequential restart batches in the largest wave.</summary>
     public int Batches { get; }
@@ -87,19 +92,19 @@ internal sealed class RoleWaves
     public int AllBatches { get; }
 
     /// <summary>The value of <c>max-offline</c>; null if no wave can reach it.</summary>
-    public long? Limit { get; }
+    public long? MaxOfflinePerMillion { get; }
 
     /// <summary>Whether the study's offline limit was less than one node, and so was raised to one.</summary>
-    public bool IsRaised { get; }
+    public bool IsLimitRaised { get; }
 
     /// <summary>The time allowed for one batch of restarts.</summary>
-    public SimDuration Turn { get; }
+    public SimDuration BatchTime { get; }
 
     /// <summary>How long after its soak time a wave may wait for the comparison of a node's own result.</summary>
-    public SimDuration Comparison { get; }
+    public SimDuration ComparisonWait { get; }
 
     /// <summary>The time that the largest wave needs, without its soak time.</summary>
-    public SimDuration MinSlot => Turn.Times(Batches) + Comparison;
+    public SimDuration MinWaveTime => BatchTime.Times(Batches) + ComparisonWait;
 
     /// <summary>The role's gate: only execution nodes have results to compare.</summary>
     public RolloutGate? Gate =>
@@ -107,32 +112,33 @@ internal sealed class RoleWaves
 
     /// <summary>The value of <c>max-offline</c> in millionths, raised if necessary so that this many nodes may be
     /// offline together.</summary>
-    public long LimitFor(int nodes)
+    public long MaxOfflineFor(int nodes)
     {
-        Int128 offlineWeight = Int128.Max(limit, (Int128)heaviest * nodes);
-        return (long)Int128.Min(Everything, (offlineWeight * Everything + total - 1) / total);
+        Int128 offlineWeight = Int128.Max(maxOfflineWeight, (Int128)heaviestNodeWeight * nodes);
+        return (long)Int128.Min(Million, (offlineWeight * Million + totalWeight - 1) / totalWeight);
     }
 
     /// <summary>The time allowed for the blocks that a node missed while it was offline or loading: a quarter of that
     /// time, or more if execution has little slack.</summary>
     /// <remarks>A node that is busy for a share u of the time needs u / (1 - u) of its time offline. That gets a margin
     /// of 10%, and u counts as at most 80%.</remarks>
-    public static SimDuration Replay(SimDuration offline, SimDuration busyPerView, SimDuration view)
+    public static SimDuration ReplayTime(SimDuration offline, SimDuration busyPerView, SimDuration view)
     {
         SimDuration quarter = offline.Times(5, 4) - offline, busy = SimDuration.Min(busyPerView, view.Times(4, 5));
         return SimDuration.Max(quarter, offline.Times(busy.Nanoseconds, (view - busy).Nanoseconds).Times(11, 10));
     }
 
     /// <summary>The time allowed from a node's stop until it has caught up.</summary>
-    public static SimDuration CaughtUp(SimDuration offline, SimDuration replay) =>
-        StudySchedule.Seconds(offline + replay + Synchronization);
+    public static SimDuration TimeUntilCaughtUp(SimDuration offline, SimDuration replay) =>
+        StudySchedule.RoundUpToSeconds(offline + replay + SynchronizationTime);
 
     /// <summary>The execution time per view, which slows a node's catching up. It counts as zero unless nodes load
     /// their state at a start, go one by one, or have a soak time or a comparison of results.</summary>
     private SimDuration BusyPerView(StudyNetwork network)
     {
-        bool isExact = rollout.IsOneByOne || rollout.Soak > SimDuration.Zero || rollout.Gate == RolloutGate.OwnResult
+        bool needsExactCatchUp = rollout.IsOneByOne || rollout.Soak > SimDuration.Zero
+            || rollout.Gate == RolloutGate.OwnResult
             || (network.LoadsAtStart && !OldPlanning.WaitsOnlyForStarts);
-        return Role == Role.Execution && isExact ? network.ExecutionPerView : SimDuration.Zero;
+        return Role == Role.Execution && needsExactCatchUp ? network.ExecutionPerView : SimDuration.Zero;
     }
 }

@@ -13,7 +13,7 @@ internal sealed record RollingPlan(SimDuration Soak)
 {
     /// <summary>How many chunks a bug should affect during a soak, on average. It then affects at least one with a
     /// probability of 98%.</summary>
-    public const int ExpectedHits = 4;
+    public const int AffectedChunksPerSoak = 4;
 
     /// <summary>The plan that the study tests, with a soak of 5 min. No shorter soak is recommended, as some bugs
     /// appear only in a process that has run for a while.</summary>
@@ -22,20 +22,21 @@ internal sealed record RollingPlan(SimDuration Soak)
     private static readonly RolloutGate Gate = RolloutGate.OwnResult;
 
     /// <summary>The plan as a study's <c>rollout</c>.</summary>
-    public YamlMapping InStudy => Yaml.Mapping(("roles", Yaml.List("execution")), ("waves", "one-by-one"),
+    public YamlMapping StudyRolloutKeys => Yaml.Mapping(("roles", Yaml.List("execution")), ("waves", "one-by-one"),
         ("wait-for", RolloutFormat.CaughtUp), ("soak", Soak), ("gate", Gate.Word));
 
     /// <summary>The plan that finds a bug in a share of chunks, with a soak of whole minutes.</summary>
-    public static RollingPlan Finding(double share, double chunksPerSecond)
+    public static RollingPlan ToDetect(double affectedShare, double chunksPerSecond)
     {
-        long minutes = (long)Math.Ceiling(Math.Round(ExpectedHits / share / chunksPerSecond) / 60);
+        long minutes = (long)Math.Ceiling(Math.Round(AffectedChunksPerSoak / affectedShare / chunksPerSecond) / 60);
         return new RollingPlan(SimDuration.Max(Tested.Soak, SimDuration.FromSeconds(60 * minutes)));
     }
 
     /// <summary>The smallest share of chunks in which the soak finds a bug.</summary>
-    public double ShareFound(double chunksPerSecond) => ExpectedHits / (Soak.TotalSeconds * chunksPerSecond);
+    public double SmallestDetectedShare(double chunksPerSecond) =>
+        AffectedChunksPerSoak / (Soak.TotalSeconds * chunksPerSecond);
 
     /// <summary>Applies the plan to the scripted rollout of one execution node.</summary>
-    public PlannedRollout Applied(PlannedRollout ofNode) =>
-        ofNode with { Waves = [new Wave.Rest(Soak)], Gate = Gate, WaitsForCatchUp = true };
+    public PlannedRollout ApplyTo(PlannedRollout nodeRollout) =>
+        nodeRollout with { Waves = [new Wave.Rest(Soak)], Gate = Gate, WaitsForCatchUp = true };
 }

@@ -24,7 +24,7 @@ internal sealed class ScheduleEstimator
     /// </summary>
     private const ulong FirstSeed = 1UL << 62;
 
-    private readonly string set;
+    private readonly string setName;
     private readonly ExpectedStarts starts;
     private readonly Predicate<ExpectedStart> isUnsafe;
 
@@ -32,32 +32,33 @@ internal sealed class ScheduleEstimator
     private readonly double hazard;
 
     /// <summary>A buffer that is reused for each seed.</summary>
-    private readonly List<ExpectedStart> exposed = [];
+    private readonly List<ExpectedStart> unsafeStarts = [];
 
     private ScheduleEstimator(PlannedRun run)
     {
-        (set, starts) = (run.Set.Name, new ExpectedStarts(run, isForEstimate: true));
-        isUnsafe = starts.ByOrdering(IsUnsafe);
+        (setName, starts) = (run.Set.Name, new ExpectedStarts(run, isForEstimate: true));
+        isUnsafe = starts.MemoizeByOrdering(IsUnsafe);
         Upgrades.Image newImage = run.Spec.Upgrade!.Images[1];
-        double affected = newImage.Behaviours.Sum(entry => entry.Behaviour.SensitivityPerBillion) / 1e9;
+        double affectedShare = newImage.Behaviours.Sum(entry => entry.Behaviour.SensitivityPerBillion) / 1e9;
         // Blocks per second, each with a system chunk. Offline leaders make the height lag behind the view.
-        double blocks = PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set)
+        double blocksPerSecond = PlannedLength.ViewAt(run.Scenario.StudyActivation!.Value, run.Set)
             / starts.Activation.TotalSeconds;
-        hazard = -DeterministicMath.Log(Math.Max(1 - affected, 1e-9)) * (blocks + Collections(run.Spec.Pipeline!));
+        hazard = -DeterministicMath.Log(Math.Max(1 - affectedShare, 1e-9)) * (blocksPerSecond
+            + CollectionsPerSecond(run.Spec.Pipeline!));
     }
 
     /// <summary>Whether divergence under this strategy and study depends only on the operator schedule.</summary>
     /// <param name="variant">The study in one set, in simulated time.</param>
-    public static bool Covers(StudyVariant variant, StrategySetup strategy, StudyClock clock)
+    public static bool CanEstimate(StudyVariant variant, StrategySetup strategy, StudyClock clock)
     {
         if (strategy != StrategySetup.Hcu) return false;
         WrittenStudy study = variant.Study;
         // Each key of a study declares which of its values the estimate cannot model.
         if (InputList.InStudies.Any(input =>
-            input.WrittenIn(study.Keys) is { SaysNothing: false } value && input.Field.PreventsEstimate(value)))
+            input.WrittenIn(study.ScenarioKeys) is { IsEmpty: false } value && input.Field.PreventsEstimate(value)))
             return false;
         // The estimate has one loading time and one rate of collections.
-        if (variant.Network.HasUnequalNodes) return false;
+        if (variant.Network.HasNodeSwitches) return false;
         // The observation window would miss the restores of older backups.
         if (variant.Real.Study.RestoreRate?.OldestBackup > clock.RestoreTail) return false;
         SimDuration shortest = ShortestInterval(variant.Network);
@@ -70,7 +71,7 @@ internal sealed class ScheduleEstimator
     /// an offline node misses events.
     /// </summary>
     public static SimDuration ShortestInterval(StudyNetwork network) =>
-        (network.Downtime + network.LoadRestored).Times(StudyClock.Separation);
+        (network.Downtime + network.LoadRestoredTime).Times(StudyClock.Separation);
 
     /// <summary>
     /// Whether an execution node diverges under <c>hcu</c> in this ordering of events if every chunk is affected. A
@@ -85,7 +86,8 @@ internal sealed class ScheduleEstimator
     public static ScheduleEstimate? Estimate(Scenario scenario, int arm, int? schedules = null)
     {
         if (scenario.Strata is not null || !scenario.EstimatedArms.Contains(arm)) return null;
-        PlannedRun run = Plan.BySeed(scenario, scenario.Sets[arm], checksInvariants: false)(scenario.Seeds[0]);
+        PlannedRun run =
+            Plan.CreatePlannerForSet(scenario, scenario.Sets[arm], checksInvariants: false)(scenario.Seeds[0]);
         return IsSteady(run) ? new ScheduleEstimator(run).Sample(schedules) : null;
     }
 
@@ -98,13 +100,13 @@ internal sealed class ScheduleEstimator
 
     /// <summary>Collections per second. Each non-empty cluster block yields one collection and thus one chunk.
     /// </summary>
-    public static double Collections(PipelineSpec pipeline)
+    public static double CollectionsPerSecond(PipelineSpec pipeline)
     {
-        double transactions = pipeline.Workload.CallsPerThousandSeconds / 1e3
+        double transactionsPerSecond = pipeline.Workload.CallsPerThousandSeconds / 1e3
             * (1 - pipeline.Workload.ScriptsPerMillion / 1e6);
-        if (pipeline.Clusters.ProposalDelay == SimDuration.Zero) return transactions;
-        double proposals = pipeline.Clusters.Count / pipeline.Clusters.ProposalDelay.TotalSeconds;
-        return proposals * (1 - ProbabilityOfNone(transactions / proposals));
+        if (pipeline.Clusters.ProposalDelay == SimDuration.Zero) return transactionsPerSecond;
+        double proposalsPerSecond = pipeline.Clusters.Count / pipeline.Clusters.ProposalDelay.TotalSeconds;
+        return proposalsPerSecond * (1 - ProbabilityOfNone(transactionsPerSecond / proposalsPerSecond));
     }
 
     /// <summary>The Poisson probability of zero events.</summary>
@@ -113,51 +115,51 @@ internal sealed class ScheduleEstimator
     private ScheduleEstimate Sample(int? schedules)
     {
         double[] byCause = new double[Enum.GetValues<CaseKind>().Length];
-        (double sum, double squares, int count) = (0, 0, 0);
+        (double sum, double sumOfSquares, int count) = (0, 0, 0);
         do
         {
             for (int end = count + BatchSize; count < end; count++)
             {
-                double share = CountDiverged(FirstSeed + (ulong)count, byCause) / starts.Nodes;
-                (sum, squares) = (sum + share, squares + share * share);
+                double share = CountDiverged(FirstSeed + (ulong)count, byCause) / starts.ExecutionNodeCount;
+                (sum, sumOfSquares) = (sum + share, sumOfSquares + share * share);
             }
         }
         while (NeedsMoreSamples());
 
-        return new ScheduleEstimate(set, sum / count, StandardError(), count,
+        return new ScheduleEstimate(setName, sum / count, StandardError(), count,
         [
             .. Enum.GetValues<CaseKind>()
-                .Select(kind => new CauseShare(kind, byCause[(int)kind] / starts.Nodes / count))
+                .Select(kind => new CauseShare(kind, byCause[(int)kind] / starts.ExecutionNodeCount / count))
                 .Where(causeShare => causeShare.Share > 0).OrderByDescending(causeShare => causeShare.Share),
         ]);
 
         bool NeedsMoreSamples() => schedules is { } wanted
             ? count < wanted
-            : StandardError() >= Precision * sum / count && count * starts.MeanCount < MaxStarts;
+            : StandardError() >= Precision * sum / count && count * starts.MeanStartsPerSeed < MaxStarts;
 
-        double StandardError() => Math.Sqrt(Math.Max(0, squares - sum * sum / count)) / count;
+        double StandardError() => Math.Sqrt(Math.Max(0, sumOfSquares - sum * sum / count)) / count;
     }
 
     /// <summary>The expected number of diverged nodes for a seed. Also adds it to the totals by cause.</summary>
     private double CountDiverged(ulong seed, double[] byCause)
     {
-        exposed.Clear();
-        foreach (ref readonly ExpectedStart start in CollectionsMarshal.AsSpan(starts.Under(seed)))
-            if (isUnsafe(start)) exposed.Add(start);
+        unsafeStarts.Clear();
+        foreach (ref readonly ExpectedStart start in CollectionsMarshal.AsSpan(starts.Predict(seed)))
+            if (isUnsafe(start)) unsafeStarts.Add(start);
 
         // Order by node, and each node's starts by time.
-        exposed.Sort(
+        unsafeStarts.Sort(
             (start, other) => (start.Node, start.At, start.Kind).CompareTo((other.Node, other.At, other.Kind)));
-        (double total, double correct, int node) = (0, 1, -1);
-        foreach (ExpectedStart start in exposed)
+        (double total, double chanceCorrect, int node) = (0, 1, -1);
+        foreach (ExpectedStart start in unsafeStarts)
         {
-            if (start.Node != node) (node, correct) = (start.Node, 1);
+            if (start.Node != node) (node, chanceCorrect) = (start.Node, 1);
             // A node's later start adds risk only if it goes back to older blocks than the node has already executed
             // under the new rules.
-            double stillCorrect =
-                Math.Min(correct, ProbabilityOfNone(hazard * (starts.Activation - start.State).TotalSeconds));
-            byCause[(int)start.Kind] += correct - stillCorrect;
-            (total, correct) = (total + correct - stillCorrect, stillCorrect);
+            double chanceStillCorrect =
+                Math.Min(chanceCorrect, ProbabilityOfNone(hazard * (starts.Activation - start.State).TotalSeconds));
+            byCause[(int)start.Kind] += chanceCorrect - chanceStillCorrect;
+            (total, chanceCorrect) = (total + chanceCorrect - chanceStillCorrect, chanceStillCorrect);
         }
 
         return total;

@@ -42,25 +42,25 @@ internal static class SeedScreening
     /// <summary>Returns the scenario with screened seeds, or unchanged if it has no rare cause.</summary>
     /// <param name="scenario">An expanded study.</param>
     /// <param name="cause">Its rare cause; null for none.</param>
-    /// <param name="written">The seeds in its file.</param>
-    /// <param name="more">Seeds from the command line, which run unscreened and are excluded from risk estimates.
+    /// <param name="fileSeeds">The seeds in its file.</param>
+    /// <param name="extraSeeds">Seeds from the command line, which run unscreened and are excluded from risk estimates.
     /// </param>
     /// <exception cref="ScenarioException">The cause never occurs, nearly always does, or is too rare.</exception>
     public static Scenario Screen(
-        Scenario scenario, WrittenRareCause? cause, IReadOnlyList<ulong> written, IReadOnlyList<ulong> more)
+        Scenario scenario, WrittenRareCause? cause, IReadOnlyList<ulong> fileSeeds, IReadOnlyList<ulong> extraSeeds)
     {
         if (cause is null) return scenario;
-        if (written.Max() >= Stride)
+        if (fileSeeds.Max() >= Stride)
             throw cause.At.Error(Invariant($"with 'rare-cause', 'seeds' must be below {Stride:N0}; to repeat one ")
                 + "screened run, pass its seed to --seed");
         // The rare cause is either a restart or restore, or else an unsafe order of upgrade events.
-        if (!cause.IsOrderings) return ScreenForEvent(scenario, cause, written, more);
-        (SeedStrata strata, ulong[] seeds) = OrderingStrata.Build(scenario, cause, written);
-        return scenario with { Seeds = [.. seeds.Union(more)], HasBareSeed = false, Strata = strata };
+        if (!cause.IsUnsafeOrderings) return ScreenForEvent(scenario, cause, fileSeeds, extraSeeds);
+        (SeedStrata strata, ulong[] seeds) = OrderingStrata.Build(scenario, cause, fileSeeds);
+        return scenario with { Seeds = [.. seeds.Union(extraSeeds)], HasBareSeed = false, Strata = strata };
     }
 
     private static Scenario ScreenForEvent(
-        Scenario scenario, WrittenRareCause cause, IReadOnlyList<ulong> written, IReadOnlyList<ulong> more)
+        Scenario scenario, WrittenRareCause cause, IReadOnlyList<ulong> fileSeeds, IReadOnlyList<ulong> extraSeeds)
     {
         EventScreen?[] screens = [.. scenario.Sets.Select(set => ScreenOf(scenario, set, cause))];
         EventScreen screen = screens.OfType<EventScreen>().FirstOrDefault() ?? throw cause.At.Error(
@@ -68,30 +68,30 @@ internal static class SeedScreening
             + "'rare-cause'");
         // The chance of at least one event of a Poisson process. By default, a quarter as many seeds lack the event.
         double probability = 1 - DeterministicMath.Exp(-Math.Min(screen.ExpectedEvents, 100));
-        int seedsWithout = cause.SeedsWithout ?? (written.Count + 3) / 4;
-        Validate(cause, screen, probability, written, seedsWithout);
+        int seedsWithout = cause.SeedsWithout ?? (fileSeeds.Count + 3) / 4;
+        Validate(cause, screen, probability, fileSeeds, seedsWithout);
         List<(ulong Seed, Stratum Stratum)> seeds = [];
-        foreach ((int i, ulong seed) in written.Index())
+        foreach ((int i, ulong seed) in fileSeeds.Index())
         {
-            seeds.Add((FindCandidate(screen, seed, isDue: true), Stratum.WithCause));
+            seeds.Add((FindCandidate(screen, seed, hasEvent: true), Stratum.WithCause));
             // Interleave the two strata, so that the first few seeds cover both.
-            if (i < seedsWithout) seeds.Add((FindCandidate(screen, seed, isDue: false), Stratum.WithoutCause));
+            if (i < seedsWithout) seeds.Add((FindCandidate(screen, seed, hasEvent: false), Stratum.WithoutCause));
         }
 
-        foreach ((ParameterSet set, EventScreen? ownScreen) in scenario.Sets.Zip(screens))
+        foreach ((ParameterSet set, EventScreen? screenOfSet) in scenario.Sets.Zip(screens))
         {
-            if (ownScreen is null || !AgreesOnStrata(ownScreen))
+            if (screenOfSet is null || !AgreesOnStrata(screenOfSet))
                 throw set.At.Error($"'rare-cause' screens the seeds once for all sets, but '{set.Name}' has other "
                     + $"{KeyOf(cause)} or other DKG periods than the rest; give all sets the same 'every', "
                     + "'phase' and 'across', or write a second scenario");
         }
 
-        string occurs = RareCauseText.Occurrence(cause.Event, cause.Role, probability);
+        string frequencyText = RareCauseText.Occurrence(cause.Event, cause.Role, probability);
         string rarityNote =
-            $"{occurs}, which is not rare; without 'rare-cause' the study also reports rates by case and role";
+            $"{frequencyText}, which is not rare; without 'rare-cause' the study also reports rates by case and role";
         return scenario with
         {
-            Seeds = [.. seeds.Select(entry => entry.Seed).Union(more)],
+            Seeds = [.. seeds.Select(entry => entry.Seed).Union(extraSeeds)],
             HasBareSeed = false,
             Strata = new SeedStrata(cause, probability, seeds.ToDictionary(entry => entry.Seed, seed => seed.Stratum)),
             Notes = probability < CommonProbability ? scenario.Notes : [.. scenario.Notes, rarityNote],
@@ -106,14 +106,14 @@ internal static class SeedScreening
     }
 
     /// <summary>The lines that <c>plan</c> prints about the screening, if any.</summary>
-    public static IEnumerable<string> Lines(Scenario scenario)
+    public static IEnumerable<string> DescribeScreening(Scenario scenario)
     {
         if (scenario.Strata is not { Cause: var cause } strata) yield break;
         if (strata.Screening is { } screening)
         {
             foreach (string sentence in RareCauseText.Sentences(screening)) yield return sentence;
             // Only proportional allocation keeps the file's seeds as an ordinary sample.
-            int keptSeeds = strata.Ordinary.Count;
+            int keptSeeds = strata.UnscreenedSeeds.Count;
             if (keptSeeds > 0)
             {
                 IEnumerable<string> counts = screening.Strata.Select(stratum =>
@@ -131,48 +131,52 @@ internal static class SeedScreening
             yield break;
         }
 
-        int with = strata.BySeed.Values.Count(stratum => stratum == Stratum.WithCause);
+        int seedsWithCause = strata.BySeed.Values.Count(stratum => stratum == Stratum.WithCause);
         yield return $"Rare cause: {RareCauseText.Occurrence(cause.Event, cause.Role, strata.Probability)}. "
-            + Invariant($"Screened seeds: {with} with it, {strata.BySeed.Count - with} without.");
+            + Invariant($"Screened seeds: {seedsWithCause} with it, {strata.BySeed.Count - seedsWithCause} without.");
     }
 
     /// <summary>The test for whether a seed schedules the rare event; null if the set has no such event.</summary>
     private static EventScreen? ScreenOf(Scenario scenario, ParameterSet set, WrittenRareCause cause)
     {
-        RunSpec spec = Plan.BySeed(scenario, set, checksInvariants: false)(scenario.Seeds[0]).Spec;
-        Window period = new(scenario.DivergenceWindow!.From, scenario.DivergenceWindow.LastEntry);
+        RunSpec spec = Plan.CreatePlannerForSet(scenario, set, checksInvariants: false)(scenario.Seeds[0]).Spec;
+        Window period = new(scenario.DivergenceWindow!.From, scenario.DivergenceWindow.LatestCountedStart);
         return cause.Event == CaseKind.Restore
             ? EventScreen.OfRestores(spec, cause.Role, period)
             : EventScreen.OfCrashes(spec, cause.Role, period);
     }
 
     private static void Validate(
-        WrittenRareCause cause, EventScreen screen, double probability, IReadOnlyList<ulong> written, int seedsWithout)
+        WrittenRareCause cause, EventScreen screen, double probability, IReadOnlyList<ulong> fileSeeds,
+        int seedsWithout)
     {
-        if (screen.Nodes == 0)
+        if (screen.NodeCount == 0)
             throw cause.At.Error($"the network has no {NodesFormat.NameOf(cause.Role)} nodes; write another 'role'");
         if (screen.ExpectedEvents == 0)
             throw cause.At.Error($"no {KeyOf(cause)} can occur in 'divergence-window'; write a longer window");
-        if (seedsWithout > written.Count)
-            throw cause.At.Error(Invariant($"'seeds-without' can be at most the number of 'seeds', {written.Count}"));
-        string occurs = RareCauseText.Occurrence(cause.Event, cause.Role, probability);
+        if (seedsWithout > fileSeeds.Count)
+            throw cause.At.Error(Invariant($"'seeds-without' can be at most the number of 'seeds', {fileSeeds.Count}"));
+        string frequencyText = RareCauseText.Occurrence(cause.Event, cause.Role, probability);
         if (probability > MaxProbability)
-            throw cause.At.Error($"{occurs}, which is not rare; remove 'rare-cause', or write a longer 'every' under "
+            throw cause.At
+                .Error($"{frequencyText}, which is not rare; remove 'rare-cause', or write a longer 'every' under "
                 + $"'{KeyOf(cause)}'");
-        string scale = $"write a shorter 'every' under '{KeyOf(cause)}' and scale the result: a small risk is "
+        string rescalingAdvice =
+            $"write a shorter 'every' under '{KeyOf(cause)}' and scale the result: a small risk is "
             + "proportional to the rate";
         if (probability < MinProbability)
-            throw cause.At.Error($"{occurs}, and the limit of screening is "
-                + $"{RareCauseText.Chance(MinProbability)}; {scale}");
-        long max = (long)(MaxDraws * probability / screen.Nodes);
-        if (written.Count > max)
-            throw cause.At.Error(Invariant($"{occurs}, so screening for {written.Count:N0} seeds would take too long; ")
-                + (max > 0 ? Invariant($"use at most {max:N0} seeds, or ") : "") + scale);
+            throw cause.At.Error($"{frequencyText}, and the limit of screening is "
+                + $"{RareCauseText.Chance(MinProbability)}; {rescalingAdvice}");
+        long maxSeeds = (long)(MaxDraws * probability / screen.NodeCount);
+        if (fileSeeds.Count > maxSeeds)
+            throw cause.At
+                .Error(Invariant($"{frequencyText}, so screening for {fileSeeds.Count:N0} seeds would take too long; ")
+                + (maxSeeds > 0 ? Invariant($"use at most {maxSeeds:N0} seeds, or ") : "") + rescalingAdvice);
     }
 
-    private static ulong FindCandidate(EventScreen screen, ulong seed, bool isDue)
+    private static ulong FindCandidate(EventScreen screen, ulong seed, bool hasEvent)
     {
-        while (screen.IsDueUnder(seed) != isDue) seed += Stride;
+        while (screen.IsDueUnder(seed) != hasEvent) seed += Stride;
         return seed;
     }
 

@@ -7,7 +7,7 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>An arm of an upgrade study: one parameter set under one strategy.</summary>
-internal sealed record PlannedArm(StudyVariant Variant, StrategySetup Strategy, StudyArm Arm);
+internal sealed record PlannedArm(StudyVariant Variant, StrategySetup Strategy, StudyArm CreateArm);
 
 /// <summary>Enumerates and names the arms of an upgrade study.</summary>
 /// <remarks>The study expands to a scenario in which each arm is a set, named <c>SET+STRATEGY+CELL</c> without the
@@ -30,22 +30,22 @@ internal static class StudyArms
     /// <exception cref="ScenarioException">There are too many arms.</exception>
     public static PlannedArm[] List(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
-        bool hasSets = text.Source!.Find("sets") is { SaysNothing: false };
+        bool hasSets = text.Source!.Find("sets") is { IsEmpty: false };
         bool namesStrategy = variants.Any(variant => variant.Study.Strategies.Count > 1)
             || (!hasSets && text.Sets[0].Levels.Count == 0);
-        IGrouping<string, StudyVariant>[] sets = [.. variants.GroupBy(variant => SetOf(variant.Set))];
+        IGrouping<string, StudyVariant>[] sets = [.. variants.GroupBy(variant => BaseNameOf(variant.Set))];
         // For compatibility, arm names drop a set name's trailing plus, unless two sets would then collide.
-        ILookup<string, string> alike = sets.Select(set => set.Key).ToLookup(name => name.TrimEnd('+'));
+        ILookup<string, string> setsByTrimmedName = sets.Select(set => set.Key).ToLookup(name => name.TrimEnd('+'));
         PlannedArm[] arms =
         [
             .. from set in sets
-               let name = alike[set.Key.TrimEnd('+')].Count() > 1 ? set.Key : set.Key.TrimEnd('+')
+               let name = setsByTrimmedName[set.Key.TrimEnd('+')].Count() > 1 ? set.Key : set.Key.TrimEnd('+')
                from strategy in set.First().Study.Strategies
                from variant in set
-               let series = (string[])[hasSets ? name : "", namesStrategy ? strategy.Name : ""]
+               let nameParts = (string[])[hasSets ? name : "", namesStrategy ? strategy.Name : ""]
                let arm = IsGrid(text)
-                   ? Cell(text.Study!, variant.Network, strategy)
-                   : Arm(variant.Set, strategy, series)
+                   ? CreateGridArm(text.Study!, variant.Network, strategy)
+                   : CreateArm(variant.Set, strategy, nameParts)
                select new PlannedArm(variant, strategy, arm),
         ];
         RunLimits.ValidateArms(arms.Length, hasOrderings: false, text.Study!.At);
@@ -53,20 +53,21 @@ internal static class StudyArms
     }
 
     /// <summary>A set's name without its sweep-cell suffix; empty if that is the whole name.</summary>
-    public static string SetOf(WrittenSet set) => set.Levels.Count == 0 ? set.Name : set.Series ?? "";
+    public static string BaseNameOf(WrittenSet set) => set.Levels.Count == 0 ? set.Name : set.Series ?? "";
 
     /// <summary>
     /// Copies the study's metrics, limits, expectations and model variants to the expanded scenario. Arm labels become
     /// set names.
     /// </summary>
     /// <exception cref="ScenarioException">A key names an unknown arm or needs more arms.</exception>
-    public static WrittenScenario Asking(WrittenScenario expanded, WrittenScenario text, IReadOnlyList<StudyArm> arms)
+    public static WrittenScenario CopyQuestion(WrittenScenario expanded, WrittenScenario text,
+        IReadOnlyList<StudyArm> arms)
     {
-        var lines = SweepLines.Of(arms);
-        WrittenLimit[] expected = [.. text.Expectations.Select(expectation => Resolved(expectation.Written!))];
-        WrittenLimit[] limits = [.. text.Limits.Select(Resolved)];
-        if (arms.Count == 1 && text.Challenge is [{ At: var challenge }, ..])
-            throw challenge.Error("'challenge' needs a verdict to test: at least two sets or strategies");
+        var sweepLines = SweepLines.Of(arms);
+        WrittenLimit[] expected = [.. text.Expectations.Select(expectation => ResolveSetNames(expectation.Written!))];
+        WrittenLimit[] limits = [.. text.Limits.Select(ResolveSetNames)];
+        if (arms.Count == 1 && text.Challenge is [{ At: var challengePosition }, ..])
+            throw challengePosition.Error("'challenge' needs a verdict to test: at least two sets or strategies");
         return expanded with
         {
             Decides = text.Decides,
@@ -79,10 +80,10 @@ internal static class StudyArms
         };
 
         // Checks the bound with labels, which error messages show, and then replaces them with set names.
-        WrittenLimit Resolved(WrittenLimit bound)
+        WrittenLimit ResolveSetNames(WrittenLimit bound)
         {
-            bound.Renamed(LabelOf).Check(text, [.. lines.Names, .. arms.Select(arm => arm.Label)]);
-            return lines.Resolved(bound.Renamed(name => FindSet(name, arms)));
+            bound.WithSetsRenamed(LabelOf).Check(text, [.. sweepLines.Names, .. arms.Select(arm => arm.Label)]);
+            return sweepLines.WithPairs(bound.WithSetsRenamed(name => FindSet(name, arms)));
         }
 
         string LabelOf(string name) => arms.FirstOrDefault(arm => arm.Set == name)?.Label ?? name;
@@ -92,28 +93,28 @@ internal static class StudyArms
     public static string FindSet(string name, IReadOnlyList<StudyArm> arms) =>
         arms.FirstOrDefault(arm => arm.Label == Scalars.CanonicalSetName(name))?.Set ?? name;
 
-    private static string CellOf(WrittenSet set) => SweepFormat.NameOf(set.Levels);
+    private static string CellNameOf(WrittenSet set) => SweepFormat.NameOf(set.Levels);
 
     /// <summary>An arm named as its cell in the grid: the strategy, "all" nodes, and the share of chunks that the
     /// images' rules change.</summary>
-    private static StudyArm Cell(WrittenStudy study, StudyNetwork network, StrategySetup strategy)
+    private static StudyArm CreateGridArm(WrittenStudy study, StudyNetwork network, StrategySetup strategy)
     {
         bool hasRules = study.ShipsRules || network.Outdated.Count > 0;
         double share = hasRules ? study.Change.ChunksAffected / 1e6 : 0;
         return new StudyArm($"{strategy.Name}+all+{GridStudy.LabelOf(share)}", strategy.Name, strategy.Name);
     }
 
-    private static StudyArm Arm(WrittenSet set, StrategySetup strategy, string[] series)
+    private static StudyArm CreateArm(WrittenSet set, StrategySetup strategy, string[] nameParts)
     {
         static string Joined(IEnumerable<string> parts) => string.Join('+', parts.Where(part => part.Length > 0));
         // Sweep values may contain characters that are invalid in set names.
-        string cell = Regex.Replace(CellOf(set).Replace(" ", ""), @"[^\w.%+=-]", "-");
-        string name = Scalars.GeneratedName(Joined([.. series, cell]));
+        string cell = Regex.Replace(CellNameOf(set).Replace(" ", ""), @"[^\w.%+=-]", "-");
+        string name = Scalars.GeneratedName(Joined([.. nameParts, cell]));
         return new StudyArm(name, name, strategy.Name)
         {
-            Series = Joined(series) is { Length: > 0 } line ? line : strategy.Name,
+            Series = Joined(nameParts) is { Length: > 0 } line ? line : strategy.Name,
             Factors = [.. set.Levels.Select(SweepFactors.LevelOf)],
-            NameParts = SweepFormat.NameParts(name, series, set.Levels),
+            NameParts = SweepFormat.NameParts(name, nameParts, set.Levels),
         };
     }
 }

@@ -14,30 +14,31 @@ internal static class StudyBugs
     /// <summary>How many times as long as a bug's memory the time between process starts must stay. Compression
     /// shortens that time, but not the memory. At this ratio, 2% of the cold periods overlap another by accident.
     /// </summary>
-    private const int Separation = 100;
+    private const int MemoryMultiple = 100;
 
     /// <summary>At most one in this many simulated chunks may be affected. A compressed chunk is drawn once for all the
     /// real chunks behind it, and at this rate that loses under 3% of the draws.</summary>
-    private const int Sparseness = 20;
+    private const int ChunksPerAffectedChunk = 20;
 
     /// <summary>The plan with the bug in its images.</summary>
-    /// <param name="last">The last affected height; null for no limit.</param>
+    /// <param name="lastHeight">The last affected height; null for no limit.</param>
     /// <exception cref="ScenarioException">The bug would begin after that height.</exception>
-    public static UpgradePlan With(UpgradePlan plan, StudyBug bug, StudyClock clock, ulong? last)
+    public static UpgradePlan AddTo(UpgradePlan plan, StudyBug bug, StudyClock clock, ulong? lastHeight)
     {
         // Convert the real height to a simulated one, rounding up.
-        long? from = (bug.From?.Height + clock.Factor - 1) / clock.Factor;
-        if ((ulong?)from > last)
-            throw bug.From!.Value.At.Error(Invariant($"the study's window ends at height {last * (ulong)clock.Factor}")
+        long? simulatedFromHeight = (bug.FromHeight?.Height + clock.Factor - 1) / clock.Factor;
+        if ((ulong?)simulatedFromHeight > lastHeight)
+            throw bug.FromHeight!.Value.At
+                .Error(Invariant($"the study's window ends at height {lastHeight * (ulong)clock.Factor}")
                 + ", so the bug would never strike; write a lower height, or a longer 'divergence-window'");
         UpgradePlan faulty = plan.WithBug("bug", bug.ChunksAffected / 1e6,
         [
-            ("effect", bug.Effect), DifferenceFormat.Entry(bug.Difference), ("from-height", from),
-            ("below-height", last + 1),
+            ("effect", bug.Effect), DifferenceFormat.Entry(bug.Difference), ("from-height", simulatedFromHeight),
+            ("below-height", lastHeight + 1),
             .. bug.Conditions.Keys.Entries.Select(entry => (entry.Key.Text, (object?)entry.Value)),
         ]);
-        if (!bug.IsInBoth) return faulty;
-        return faulty with { Old = faulty.Old.With("bugs", faulty.New.Find("bugs")) };
+        if (!bug.IsInBothImages) return faulty;
+        return faulty with { OldImageKeys = faulty.OldImageKeys.With("bugs", faulty.NewImageKeys.Find("bugs")) };
     }
 
     /// <summary>The largest compression factors that preserve a bug's rates. Each has the reason in two parts, for the
@@ -48,35 +49,38 @@ internal static class StudyBugs
         bool isRandomInWarmProcess = conditions is { SharePerMillion: not null, When: not ProcessAge.Cold };
         if (isRandomInWarmProcess)
         {
-            yield return (StudyFormat.Everything / Sparseness / bug.ChunksAffected,
-                $"the share of simulated chunks on which the bug can go either way ({Share(bug)} in real time)",
-                Invariant($"at most {100 / Sparseness}%"));
+            yield return (StudyFormat.OneInMillionths / ChunksPerAffectedChunk / bug.ChunksAffected,
+                $"the share of simulated chunks on which the bug can go either way ({FormatShare(bug)} in real time)",
+                Invariant($"at most {100 / ChunksPerAffectedChunk}%"));
         }
 
-        if (bug.Memory == 0) yield break;
-        SimDuration memory = variant.Network.TargetView.Times(bug.Memory);
-        (string name, SimDuration? shortest) = Intervals(variant).Where(entry => entry.Length > SimDuration.Zero)
+        if (bug.ColdBlocks == 0) yield break;
+        SimDuration memory = variant.Network.TargetView.Times(bug.ColdBlocks);
+        (string name, SimDuration? shortest) =
+            IntervalsBetweenStarts(variant).Where(entry => entry.Length > SimDuration.Zero)
             .MinBy(entry => entry.Length);
-        yield return (shortest!.Value.Nanoseconds / memory.Times(Separation).Nanoseconds,
-            $"{name} ({StudyText.Interval(StudySchedule.Seconds(shortest.Value))})",
-            Invariant($"{Separation} times as long as the bug's memory ({StudyText.Span(memory)})"));
+        yield return (shortest!.Value.Nanoseconds / memory.Times(MemoryMultiple).Nanoseconds,
+            $"{name} ({StudyText.Interval(StudySchedule.RoundUpToSeconds(shortest.Value))})",
+            Invariant($"{MemoryMultiple} times as long as the bug's memory ({StudyText.Span(memory)})"));
     }
 
-    private static string Share(StudyBug bug) => Scalars.Percent.TextOf(bug.ChunksAffected);
+    private static string FormatShare(StudyBug bug) => Scalars.Percent.TextOf(bug.ChunksAffected);
 
     /// <summary>The real intervals that must stay long compared with a bug's memory; null for those that the study
     /// lacks.</summary>
-    private static (string Name, SimDuration? Length)[] Intervals(StudyVariant variant)
+    private static (string Name, SimDuration? Length)[] IntervalsBetweenStarts(StudyVariant variant)
     {
         (_, WrittenStudy study, StudyNetwork network) = variant;
-        int nodes = network.Nodes.Count(node => node.Role == Role.Execution);
+        int executionNodes = network.Nodes.Count(node => node.Role == Role.Execution);
         bool hasWaves = study.Strategies.Any(setup => setup.RollsOutExecution);
         return
         [
-            hasWaves ? ("the time between two upgrades of execution nodes", variant.Waves.Length.Times(1, nodes))
+            hasWaves
+                ? ("the time between two upgrades of execution nodes", variant.Waves.Length.Times(1, executionNodes))
                 : ("the rollout", variant.Waves.Length),
-            ("the time between two restarts of execution nodes", study.RestartsEvery?.Times(1, nodes)),
-            ("the time between two restores of execution nodes", study.RestoreRate?.MeanBetween.Times(1, nodes)),
+            ("the time between two restarts of execution nodes", study.RestartsEvery?.Times(1, executionNodes)),
+            ("the time between two restores of execution nodes",
+                study.RestoreRate?.MeanBetween.Times(1, executionNodes)),
             ("the soak time", study.Rollout.Canary?.Soak), ("the soak time", study.Rollout.Soak),
         ];
     }

@@ -14,7 +14,7 @@ namespace FlowSim.Scenarios.Planning;
 /// weigh k times more; k is limited to keep them short relative to every compressed interval. Downtimes shrink too,
 /// preserving the fraction of nodes offline at once, but not below a floor, the study's defaults. All arms use the
 /// smallest factor that any of them allows. A long time offline, or an old backup, also calls for compression. A short
-/// time offline does not prevent it. The constructor chooses k, <see cref="Compressed"/> applies it to a study, and the
+/// time offline does not prevent it. The constructor chooses k, <see cref="Compress"/> applies it to a study, and the
 /// other members convert between real and simulated time or explain the choice.</remarks>
 internal sealed class StudyClock
 {
@@ -23,66 +23,68 @@ internal sealed class StudyClock
     public const int Separation = 10;
 
     /// <summary>The shortest rollout that is compressed by default. Shorter ones are cheap to simulate.</summary>
-    public static readonly SimDuration ShortestReal = SimDuration.FromSeconds(3_600);
+    public static readonly SimDuration ShortestCompressedTime = SimDuration.FromSeconds(3_600);
 
     /// <summary>A minimum median that keeps every delay at its length.</summary>
-    private static readonly SimDuration Uncompressed = SimDuration.FromSeconds(366 * 86_400);
+    private static readonly SimDuration UnreachableFloor = SimDuration.FromSeconds(366 * 86_400);
 
     /// <summary>Compression does not take the median downtime and image swap delay below these values.</summary>
     private readonly SimDuration minDowntime, minSwapDelay;
 
     private readonly IReadOnlyList<StudyVariant> variants;
     /// <summary>The factor under <c>time-compression</c>; null if the study leaves it to this class.</summary>
-    private readonly (int Factor, SourcePosition At)? written;
+    private readonly (int Factor, SourcePosition At)? writtenFactor;
     /// <summary>The limit that decides the largest safe factor, with its reason.</summary>
-    private readonly CompressionLimit limit;
+    private readonly CompressionLimit strictestLimit;
 
     /// <summary>The edits that the study needs before a time offline or a lateness can be compressed.</summary>
     private readonly IEnumerable<string> editsToCompress;
 
-    private readonly SimDuration rollout;
+    private readonly SimDuration longestRollout;
 
     /// <param name="variants">The study in each set, in real time.</param>
     /// <exception cref="ScenarioException">The requested compression factor is not feasible.</exception>
     public StudyClock(WrittenScenario text, IReadOnlyList<StudyVariant> variants)
     {
-        (this.variants, written) = (variants, text.Study!.Compression);
+        (this.variants, writtenFactor) = (variants, text.Study!.Compression);
         (minDowntime, minSwapDelay) =
             (FloorOf(InputList.FindByName("downtime")!), FloorOf(InputList.FindByName("swap-delay")!));
         editsToCompress = WaitRules.EditsToCompress(text, variants);
-        rollout = variants.Max(variant => variant.Waves.Length);
-        HasRealDurations = rollout >= ShortestReal;
+        longestRollout = variants.Max(variant => variant.Waves.Length);
+        HasLongRollout = longestRollout >= ShortestCompressedTime;
         string? realTimeKey = FindUncompressibleKey(text);
-        if (realTimeKey is not null && written is { Factor: > 1, At: var at })
+        if (realTimeKey is not null && writtenFactor is { Factor: > 1, At: var at })
             throw at.Error(
                 $"the entries of '{realTimeKey}' act on the protocol's clock and cannot be compressed; write "
                 + $"'time-compression: 1', or remove '{realTimeKey}'");
-        bool isLong = variants.Any(variant => variant.Study.Rollout.Over?.Time >= ShortestReal) && realTimeKey is null;
+        bool isLong =
+            variants.Any(variant => variant.Study.Rollout.Over?.Time >= ShortestCompressedTime) && realTimeKey is null;
         foreach (StudyVariant variant in variants)
-            StudyProcedures.ValidateCompression(variant.Study, written?.Factor, isLong);
+            StudyProcedures.ValidateCompression(variant.Study, writtenFactor?.Factor, isLong);
         CompressionLimit[] bugLimits = [.. variants.SelectMany(StudyBugs.Limits)
             .Select(entry => CompressionLimit.Of(entry.Factor, entry.Subject, entry.Predicate))];
         CompressionLimit[] limits = [.. variants.SelectMany(ListLimits), .. bugLimits];
-        if (written is var (factor, position)
+        if (writtenFactor is var (factor, position)
             && bugLimits.MinBy(entry => entry.Factor) is { } strictest && factor > strictest.Factor)
             throw position.Error(Invariant($"a factor of {factor} would change the bug's rates: {strictest.Why}; ")
-                + SmallerFactor(limits.Min(entry => entry.Factor)));
+                + AdviseSmallerFactor(limits.Min(entry => entry.Factor)));
         if (realTimeKey is not null)
             limits = [new(1, $"'{realTimeKey}' cannot be compressed") { Remedy = $"remove '{realTimeKey}'" },
                 .. limits];
         (CompressionLimit Limit, bool KeepsRollout)? ofLongWaits =
-            StudyOutages.Longest(variants) >= ShortestReal ? ChooseForLongOutages(limits) : ChooseForOldBackups(limits);
-        (limit, KeepsRollout) = ofLongWaits ?? (limits.MinBy(entry => entry.Factor)!, KeepsRollout: false);
-        HasLongTimes = HasRealDurations || ofLongWaits is not null;
-        Factor = written?.Factor ?? (HasLongTimes ? limit.Factor : 1);
-        RestoreTail = BackupAges.Followed(variants, rollout, Factor);
+            StudyOutages.LongestTimeOffline(variants) >= ShortestCompressedTime ? ChooseForLongOutages(limits)
+                : ChooseForOldBackups(limits);
+        (strictestLimit, KeepsRollout) = ofLongWaits ?? (limits.MinBy(entry => entry.Factor)!, KeepsRollout: false);
+        HasLongTimes = HasLongRollout || ofLongWaits is not null;
+        Factor = writtenFactor?.Factor ?? (HasLongTimes ? strictestLimit.Factor : 1);
+        RestoreTail = BackupAges.LongestSimulatedAge(variants, longestRollout, Factor);
     }
 
     /// <summary>Real seconds per simulated second.</summary>
     public int Factor { get; }
 
     /// <summary>Whether the longest rollout lasts an hour or more. DKG phases then near their real length.</summary>
-    public bool HasRealDurations { get; }
+    public bool HasLongRollout { get; }
 
     /// <summary>Whether the rollout, a time offline or a backup's age calls for compression.</summary>
     public bool HasLongTimes { get; }
@@ -94,33 +96,34 @@ internal sealed class StudyClock
     /// <summary>The real length of the longest rollout if it is long enough to compress; otherwise null, as for runs
     /// stored by release 0.2.0. The schedule then uses fractions of this length, so its real times are the same at
     /// every allowed factor.</summary>
-    public SimDuration? CompressibleRollout => !OldPlanning.HasFirstStudies && !KeepsRollout
-        && rollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? rollout : null;
+    public SimDuration? CompressibleRollout => !OldPlanning.PlansStudiesAs020 && !KeepsRollout
+        && longestRollout >= DivergenceWindow.FollowUp.Times(2 * Separation) ? longestRollout : null;
 
     /// <summary>The time compression; null at factor 1.</summary>
     public TimeCompression? Compression => Factor == 1 ? null : new TimeCompression(Factor)
     {
         ShortensDowntimes = variants.Select(variant => OperatorsOf(variant.Study)).Any(operators =>
             Median(operators.Downtime) > minDowntime || Median(operators.SwapDelay) > minSwapDelay),
-        ExceedsRule = Factor > limit.Factor,
+        ExceedsRule = Factor > strictestLimit.Factor,
     };
 
     /// <summary>Explains the factor; null for a rollout under an hour without <c>time-compression</c>.</summary>
-    public string? Sentence => (written, Factor) switch
+    public string? Explanation => (writtenFactor, Factor) switch
     {
-        (null, 1) => HasLongTimes ? $"Time compression: none, as {limit.Why}." : null,
-        (null, _) => Invariant($"Time compression: factor {Factor}, the largest at which {limit.Keeps}."),
-        _ => Invariant($"Time compression: factor {Factor}, set by hand; the rule allows {limit.Factor}."),
+        (null, 1) => HasLongTimes ? $"Time compression: none, as {strictestLimit.Why}." : null,
+        (null, _) =>
+            Invariant($"Time compression: factor {Factor}, the largest at which {strictestLimit.SatisfiedCondition}."),
+        _ => Invariant($"Time compression: factor {Factor}, set by hand; the rule allows {strictestLimit.Factor}."),
     };
 
     /// <summary>States the real times that the simulated downtime and swap delay stand for.</summary>
-    public string Downtimes(StudyVariant variant)
+    public string DescribeDowntimes(StudyVariant variant)
     {
         if (variants.Any(studyVariant => studyVariant.Study.Runbook is not null))
             return "Downtimes and recoveries are not compressed.";
         if (variants.Any(studyVariant => studyVariant.Study.IsRealAroundHeight))
             return "Downtimes and the verifiers' restarts around the height are not compressed.";
-        OperatorSpec simulated = OperatorsOf(Compressed(variant));
+        OperatorSpec simulated = OperatorsOf(Compress(variant));
         (SimDuration down, SimDuration swap) = (Median(simulated.Downtime), Median(simulated.SwapDelay));
         return $"Downtime and swap delay are simulated as {StudyText.Span(down)} and {StudyText.Span(swap)}, which "
             + $"stand for {StudyText.Interval(Real(down))} and {StudyText.Interval(Real(swap))}.";
@@ -131,13 +134,14 @@ internal sealed class StudyClock
     {
         get
         {
-            if (Factor > limit.Factor)
-                yield return Invariant($"'time-compression: {Factor}' may bias every rate: {limit.Why}, which allows ")
-                    + Invariant($"{limit.Factor}; remove the key to use that factor");
-            if (written is null && variants.Max(variant => variant.Study.Rollout.Late?.By) is { } late
-                && Simulated(late) > ShortestReal.Times(2))
-                yield return $"each run simulates {StudyText.Interval(Simulated(late))} until the late operators "
-                    + $"return, which is slow, as {limit.Why}; {RemedyForLateness(late)}";
+            if (Factor > strictestLimit.Factor)
+                yield return Invariant(
+                    $"'time-compression: {Factor}' may bias every rate: {strictestLimit.Why}, which allows ")
+                    + Invariant($"{strictestLimit.Factor}; remove the key to use that factor");
+            if (writtenFactor is null && variants.Max(variant => variant.Study.Rollout.Late?.Delay) is { } lateness
+                && Simulated(lateness) > ShortestCompressedTime.Times(2))
+                yield return $"each run simulates {StudyText.Interval(Simulated(lateness))} until the late operators "
+                    + $"return, which is slow, as {strictestLimit.Why}; {RemedyForLateness(lateness)}";
             if (DescribeSlowSet() is { } slow) yield return slow;
             if (Factor > 1 && variants.Any(variant => variant.Study is { Runbook: not null, Change.Bug: not null }))
                 yield return "a recovery is not compressed, so activation overtakes it more often than in real time, "
@@ -153,7 +157,8 @@ internal sealed class StudyClock
     public SimDuration RestoreTail { get; }
 
     /// <summary>The simulated length of a real duration, in whole milliseconds.</summary>
-    public SimDuration Simulated(SimDuration real) => Factor == 1 ? real : Milliseconds(real.Times(1, Factor));
+    public SimDuration Simulated(SimDuration real) =>
+        Factor == 1 ? real : TruncateToMilliseconds(real.Times(1, Factor));
 
     /// <summary>The simulated length of a real duration, to the nanosecond, so reports can convert it back.</summary>
     public SimDuration Exact(SimDuration real) => real.Times(1, Factor);
@@ -182,7 +187,7 @@ internal sealed class StudyClock
 
         CensoredValue Ratio(string key, Quantiles? delay)
         {
-            SimDuration floor = InputList.FindByName(key)!.Field.CompressedDownTo!.Value;
+            SimDuration floor = InputList.FindByName(key)!.Field.CompressionFloor!.Value;
             if (!compression.ShortensDowntimes || (delay is not null && Median(delay) < floor)) return 1;
             return delay is not null && Median(delay) > floor
                 ? compression.Factor : new CensoredValue(1, CensoringKind.AtLeast);
@@ -193,24 +198,24 @@ internal sealed class StudyClock
 
     /// <summary>A DKG phase's real length: the profile's, at most 1/24 of a long rollout; otherwise zero.</summary>
     public SimDuration DkgPhase(SimDuration ofProfile) =>
-        HasRealDurations ? SimDuration.Min(ofProfile, rollout.Times(1, 24)) : SimDuration.Zero;
+        HasLongRollout ? SimDuration.Min(ofProfile, longestRollout.Times(1, 24)) : SimDuration.Zero;
 
     /// <summary>Converts a study's durations to simulated time. <c>compressed</c> scales its shares later.</summary>
     /// <exception cref="ScenarioException">A compressed interval would be too short.</exception>
-    public WrittenStudy Compressed(StudyVariant variant)
+    public WrittenStudy Compress(StudyVariant variant)
     {
         (WrittenStudy study, StudyWaves waves) = (variant.Study, variant.Waves);
         if (Factor == 1) return study;
         // First shorten the delays that have a floor, then divide the intervals.
-        WrittenStudy shortened = ReadStudy(InputList.InStudies.Where(path => path.Field.CompressedDownTo is not null)
-            .Aggregate(study.Keys, Shortened));
-        YamlMapping keys = shortened.Keys;
-        foreach ((InputPath input, YamlNode real) in CompressionLimits.Intervals(variant))
+        WrittenStudy shortened = ReadStudy(InputList.InStudies.Where(path => path.Field.CompressionFloor is not null)
+            .Aggregate(study.ScenarioKeys, ShortenDelay));
+        YamlMapping keys = shortened.ScenarioKeys;
+        foreach ((InputPath input, YamlNode real) in CompressionLimits.CompressedIntervals(variant))
         {
-            if (KeepsRollout && input.Names[0] is CompressionLimit.Rollout) continue;
-            YamlNode value = InputPath.Scaled(real, Simulated);
-            if (!input.Field.Shape.Takes(value))
-                throw FactorTooLarge($"only {FlowText.Format(value)} for {input.Field.CompressedAs}");
+            if (KeepsRollout && input.Names[0] is CompressionLimit.RolloutInput) continue;
+            YamlNode value = InputPath.WithDurationsScaled(real, Simulated);
+            if (!input.Field.Shape.Accepts(value))
+                throw FactorTooLarge($"only {FlowText.Format(value)} for {input.Field.CompressedIntervalName}");
             keys = input.Put(keys, Yaml.At(study.At, value));
         }
 
@@ -224,65 +229,67 @@ internal sealed class StudyClock
             divided = divided with { Restarts = restarts with { For = Exact(offline) } };
         if (waves.OneByOne is not null) return divided;
         if (KeepsRollout) return divided with { Rollout = divided.Rollout with { Over = null } };
-        SimDuration over = divided.Rollout.Over!.Value.Time;
-        SimDuration min = (StudyNetwork.Long(OperatorsOf(shortened).Downtime) + variant.Network.StartUp)
-            .Times(waves.Batches * study.Rollout.Due.Count);
+        SimDuration rolloutLength = divided.Rollout.Over!.Value.Time;
+        SimDuration restartsTime = (StudyNetwork.Percentile99(OperatorsOf(shortened).Downtime)
+            + variant.Network.StartUp)
+            .Times(waves.Batches * study.Rollout.CumulativeShares.Count);
         // Allow 1% for rounding, which can make a rollout without slack a little too short.
-        if (min > over.Times(101, 100))
+        if (restartsTime > rolloutLength.Times(101, 100))
             throw FactorTooLarge(
-                $"{StudyText.Format(over)} for the rollout, whose restarts take {StudyText.Format(min)}");
-        return divided with { Rollout = divided.Rollout with { Over = (SimDuration.Max(over, min), study.At) } };
+                $"{StudyText.Format(rolloutLength)} for the rollout, whose restarts take {StudyText.Format(restartsTime)}");
+        return divided with { Rollout = divided.Rollout with { Over = (SimDuration.Max(rolloutLength, restartsTime), study.At) } };
 
         static WrittenStudy ReadStudy(YamlMapping root) => StudyFormat.Key.Read(root.Find(StudyFormat.Key.Key)!);
     }
 
-    public static SimDuration Milliseconds(SimDuration time) =>
+    public static SimDuration TruncateToMilliseconds(SimDuration time) =>
         SimDuration.FromMilliseconds(time.Nanoseconds / SimDuration.NanosecondsPerMillisecond);
 
     public static OperatorSpec OperatorsOf(WrittenStudy study) => OperatorFormat.Section.Read(study.Operators).Spec;
 
     /// <summary>Whether compression distorts the ratios between the parameter sets' operator delays. It does if their
     /// medians differ and the shortest would fall below <paramref name="min"/>.</summary>
-    private bool IsOutOfScale(Func<OperatorSpec, Quantiles> time, SimDuration min)
+    private bool IsOutOfScale(Func<OperatorSpec, Quantiles> delay, SimDuration min)
     {
         if (Factor <= 1) return false;
-        SimDuration[] medians = [.. variants.Select(variant => Median(time(OperatorsOf(variant.Study)))).Distinct()];
+        SimDuration[] medians = [.. variants.Select(variant => Median(delay(OperatorsOf(variant.Study)))).Distinct()];
         return medians.Length > 1 && Simulated(medians.Min()) < min;
     }
 
-    public static SimDuration Median(Quantiles time) => Milliseconds(
+    public static SimDuration Median(Quantiles time) => TruncateToMilliseconds(
         new SimDuration(time.Value(ulong.MaxValue / 2) + SimDuration.NanosecondsPerMillisecond / 2));
 
     /// <summary>Scales a delay so that its median falls to <paramref name="min"/>, but never lengthens it.</summary>
-    public static SimDuration AtLeast(SimDuration time, Quantiles quantiles, SimDuration min) =>
+    public static SimDuration ScaleDownToMedian(SimDuration time, Quantiles quantiles, SimDuration min) =>
         Median(quantiles) > min ? time.Times(min.Nanoseconds, Median(quantiles).Nanoseconds) : time;
 
     /// <summary>The first key with faults, live changes or load steps, which act on the protocol's clock.</summary>
     private string? FindUncompressibleKey(WrittenScenario text)
     {
-        if (InjectedFaults.FirstIn(text) is { } faultKey) return faultKey;
+        if (InjectedFaults.FirstKeyUsedIn(text) is { } faultKey) return faultKey;
         if (text.Sets.Any(set => set.LiveChangesIn(text).Count > 0)
             || text.Conditions.Any(variant => variant.LiveChanges.Count > 0)) return SetConfigFormat.Name;
         return variants.Any(variant => variant.Network.PipelineSpec.Workload.Steps.Count > 0) ? "steps" : null;
     }
 
     private IEnumerable<CompressionLimit> ListLimits(StudyVariant variant) =>
-        new CompressionLimits(variant, rollout, minDowntime, minSwapDelay).All();
+        new CompressionLimits(variant, longestRollout, minDowntime, minSwapDelay).All();
 
     /// <summary>The limit if the longest time offline calls for compression, and whether the rollout is kept.</summary>
     /// <exception cref="ScenarioException">Other keys would leave over an hour offline to simulate.</exception>
     private (CompressionLimit, bool) ChooseForLongOutages(CompressionLimit[] limits)
     {
-        SimDuration longest = StudyOutages.Longest(variants);
-        CompressionLimit enough = CompressionLimit.Of(
+        SimDuration longest = StudyOutages.LongestTimeOffline(variants);
+        CompressionLimit outageLimit = CompressionLimit.Of(
             ("the longest time offline", longest), Separation, ("detection", DivergenceWindow.FollowUp));
-        CompressionLimit[] blocks = [.. variants.Select(StudyOutages.OneBlock).OfType<CompressionLimit>()];
-        bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
-        CompressionLimit[] binding = [.. limits.Where(candidate => !(isIncidental && candidate.LimitsRollout))];
-        int wanted = blocks.Append(enough).Min(block => block.Factor);
+        CompressionLimit[] oneBlockLimits =
+            [.. variants.Select(StudyOutages.LimitToOneBlock).OfType<CompressionLimit>()];
+        bool isRolloutIrrelevant = variants.All(StudyOutages.IsRolloutIncidental);
+        CompressionLimit[] binding = [.. limits.Where(candidate => !(isRolloutIrrelevant && candidate.LimitsRollout))];
+        int wanted = oneBlockLimits.Append(outageLimit).Min(block => block.Factor);
         // The factor that brings the longest outage down to an hour suffices, though `wanted` is preferred.
-        long needed = long.Min(wanted, (longest.Nanoseconds - 1) / ShortestReal.Nanoseconds + 1);
-        if (written is null && binding.Where(candidate => candidate.Factor < needed)
+        long needed = long.Min(wanted, (longest.Nanoseconds - 1) / ShortestCompressedTime.Nanoseconds + 1);
+        if (writtenFactor is null && binding.Where(candidate => candidate.Factor < needed)
             .MinBy(candidate => candidate.Factor) is { } strictest)
         {
             IEnumerable<string> remedies =
@@ -295,83 +302,90 @@ internal sealed class StudyClock
                 + Invariant($"instead, write 'time-compression: {allowed}'"));
         }
 
-        CompressionLimit chosen = binding.Append(enough).MinBy(candidate => candidate.Factor)!;
-        CompressionLimit usual = limits.MinBy(candidate => candidate.Factor)!;
-        bool keepsRollout = isIncidental
+        CompressionLimit chosen = binding.Append(outageLimit).MinBy(candidate => candidate.Factor)!;
+        CompressionLimit withRolloutLimits = limits.MinBy(candidate => candidate.Factor)!;
+        bool keepsRollout = isRolloutIrrelevant
             && limits.Any(candidate => candidate.LimitsRollout
-                && candidate.Factor < (written?.Factor ?? chosen.Factor));
-        return (keepsRollout || !HasRealDurations ? chosen : usual, keepsRollout);
+                && candidate.Factor < (writtenFactor?.Factor ?? chosen.Factor));
+        return (keepsRollout || !HasLongRollout ? chosen : withRolloutLimits, keepsRollout);
     }
 
     /// <summary>The limit if old backups need more compression, and whether the rollout is kept; else null.</summary>
     private (CompressionLimit, bool)? ChooseForOldBackups(CompressionLimit[] limits)
     {
-        bool isIncidental = variants.All(StudyOutages.IsRolloutIncidental);
-        CompressionLimit chosen = limits.Where(candidate => !(isIncidental && candidate.LimitsRollout))
+        bool isRolloutIrrelevant = variants.All(StudyOutages.IsRolloutIncidental);
+        CompressionLimit chosen = limits.Where(candidate => !(isRolloutIrrelevant && candidate.LimitsRollout))
             .MinBy(candidate => candidate.Factor)
             ?? limits[0];
-        int usual = limits.Min(candidate => candidate.Factor);
-        if (!BackupAges.AreHeldOnlyAt(chosen.Factor, HasRealDurations ? usual : 1, variants, rollout))
+        int withRolloutLimits = limits.Min(candidate => candidate.Factor);
+        if (!BackupAges.NeedFactor(chosen.Factor, HasLongRollout ? withRolloutLimits : 1, variants, longestRollout))
             return null;
-        return (chosen, isIncidental && usual < (written?.Factor ?? chosen.Factor));
+        return (chosen, isRolloutIrrelevant && withRolloutLimits < (writtenFactor?.Factor ?? chosen.Factor));
     }
 
     /// <summary>How to shorten runs that wait long for late operators.</summary>
-    private string RemedyForLateness(SimDuration late)
+    private string RemedyForLateness(SimDuration lateness)
     {
         const string Shorter = "a shorter 'by'";
-        if (limit.Needs is null || editsToCompress.Any()) return $"write {Shorter}";
-        int wanted = (int)(late.Nanoseconds / ShortestReal.Nanoseconds);
-        if (!limit.LimitsRollout) return $"{CompressionLimit.Remedies([limit], wanted).Single()}, or write {Shorter}";
-        return variants.All(variant => variant.Study.GoesOneByOne) ? $"write a longer 'soak' or {Shorter}"
+        if (strictestLimit.RequiredLength is null || editsToCompress.Any()) return $"write {Shorter}";
+        int wanted = (int)(lateness.Nanoseconds / ShortestCompressedTime.Nanoseconds);
+        if (!strictestLimit.LimitsRollout)
+            return $"{CompressionLimit.Remedies([strictestLimit], wanted).Single()}, or write {Shorter}";
+        return variants.All(variant => variant.Study.UpgradesExecutionOneByOne) ? $"write a longer 'soak' or {Shorter}"
             : $"write the rollout's real length, such as 'over: 2d', or {Shorter}";
     }
 
     /// <summary>Warns if one set's short interval makes the runs of all sets slow; otherwise null.</summary>
     private string? DescribeSlowSet()
     {
-        if (written is not null || KeepsRollout || Simulated(rollout) <= ShortestReal.Times(2)) return null;
+        if (writtenFactor is not null || KeepsRollout || Simulated(longestRollout) <= ShortestCompressedTime.Times(2))
+            return null;
         (string Set, CompressionLimit Limit)[] sets = [.. variants.Where(variant => variant.Overrides.Count == 0)
             .Select(variant => (variant.Set.Name, ListLimits(variant).MinBy(entry => entry.Factor)!))
             .OrderBy(entry => entry.Item2.Factor)];
-        ((string slowest, CompressionLimit least), (string fastest, CompressionLimit most)) = (sets[0], sets[^1]);
-        if (least.Factor != Factor || least.Needs is null || most.Factor < Separation * Factor) return null;
-        string backupAdvice = least.Needs?.Input is "backup-age"
-            ? $", or vary how far a node is behind by '{RestartFormat.ForAlias}', with '{RestartFormat.Example}'" : "";
-        return $"each run simulates over {StudyText.Span(StudySchedule.Seconds(Simulated(rollout)))}, which is slow: "
+        ((string slowest, CompressionLimit slowestLimit), (string fastest, CompressionLimit fastestLimit)) =
+            (sets[0], sets[^1]);
+        if (slowestLimit.Factor != Factor || slowestLimit.RequiredLength is null
+            || fastestLimit.Factor < Separation * Factor) return null;
+        string backupAdvice = slowestLimit.RequiredLength?.Input is "backup-age"
+            ? $", or vary how far a node is behind by '{RestartFormat.OfflineForAlias}', with '{RestartFormat.Example}'"
+            : "";
+        return $"each run simulates over {StudyText.Span(StudySchedule.RoundUpToSeconds(Simulated(longestRollout)))}, which is slow: "
             + Invariant($"all sets share one compression factor, and '{slowest}' allows {Factor} where '{fastest}' ")
-            + Invariant($"allows {most.Factor}, as {least.Why}; move the short values to a scenario with a shorter ")
+            + Invariant($"allows {fastestLimit.Factor}, as {slowestLimit.Why}; move the short values to a scenario with a shorter ")
             + $"'over'{backupAdvice}";
     }
 
     /// <summary>Divides a distribution's durations by the factor, but not below the minimum median.</summary>
-    private YamlMapping Shortened(YamlMapping keys, InputPath delay)
+    private YamlMapping ShortenDelay(YamlMapping keys, InputPath delay)
     {
         if (delay.ValueIn(keys) is not { } node || node is YamlScalar { Text: Field.None }) return keys;
         (Quantiles time, SimDuration floor) = (Distributions.OfLongDurations.Read(node), FloorOf(delay));
         if (Median(time) <= floor) return keys;
-        return delay.Put(keys, InputPath.Scaled(node,
-            duration => Milliseconds(SimDuration.Max(Simulated(duration), AtLeast(duration, time, floor)))));
+        return delay.Put(keys, InputPath.WithDurationsScaled(node,
+            duration => TruncateToMilliseconds(SimDuration
+                .Max(Simulated(duration), ScaleDownToMedian(duration, time, floor)))));
     }
 
     /// <summary>The median below which compression does not take a delay. Downtimes are not compressed at all if
     /// outages, or the pause at the height, are measured in real time.</summary>
     private SimDuration FloorOf(InputPath delay) =>
-        delay.Field.CompressedDownTo > SimDuration.Zero
+        delay.Field.CompressionFloor > SimDuration.Zero
             && variants.Any(variant => variant.Study.Runbook is not null || variant.Study.IsRealAroundHeight)
-            ? Uncompressed
-            : delay.Field.CompressedDownTo!.Value;
+            ? UnreachableFloor
+            : delay.Field.CompressionFloor!.Value;
 
-    private ScenarioException FactorTooLarge(string left) => (written?.At ?? variants[0].Study.At).Error(
-        Invariant($"a factor of {Factor} leaves {left}; {SmallerFactor(limit.Factor)}"));
+    private ScenarioException FactorTooLarge(string remainder) => (writtenFactor?.At ?? variants[0].Study.At).Error(
+        Invariant($"a factor of {Factor} leaves {remainder}; {AdviseSmallerFactor(strictestLimit.Factor)}"));
 
     /// <summary>The advice on a factor that is too large. A long time offline may be refused without one.</summary>
-    private string SmallerFactor(int max)
+    private string AdviseSmallerFactor(int max)
     {
         bool hasWait =
             variants.Any(variant => variant.Study.Rollout.Late is not null || variant.Study.Restarts?.For is not null);
         if (hasWait && editsToCompress.Any()) return "write 'time-compression: 1'";
         return Invariant($"write at most {max}")
-            + (StudyOutages.Longest(variants) < ShortestReal ? ", or remove 'time-compression'" : "");
+            + (StudyOutages.LongestTimeOffline(variants) < ShortestCompressedTime ? ", or remove 'time-compression'"
+                : "");
     }
 }

@@ -19,7 +19,7 @@ internal sealed class StudyEstimates
     private static readonly ConditionalWeakTable<Scenario, StudyEstimates> ByScenario = [];
 
     private readonly Scenario scenario;
-    private readonly ConcurrentDictionary<string, InputEffect[]> effects = new();
+    private readonly ConcurrentDictionary<string, InputEffect[]> effectsBySet = new();
 
     private StudyEstimates(Scenario scenario)
     {
@@ -36,13 +36,13 @@ internal sealed class StudyEstimates
         ByScenario.GetValue(scenario, candidate => new StudyEstimates(candidate));
 
     /// <summary>States the estimate for each of these sets in which a node can diverge.</summary>
-    public IEnumerable<string> Lines(IEnumerable<string> sets) => All
+    public IEnumerable<string> DescribeEstimates(IEnumerable<string> sets) => All
         .Where(estimate => estimate.Causes.Count > 0 && sets.Contains(estimate.Set))
-        .Select(estimate => EstimateText.Line(estimate, scenario.Arms[ArmOf(estimate.Set)].Label));
+        .Select(estimate => EstimateText.Line(estimate, scenario.Arms[ArmIndexOf(estimate.Set)].Label));
 
     /// <summary>All divergence estimates; the first few include their sensitivity to the study's inputs.</summary>
-    public IReadOnlyList<ScheduleEstimate> Ranked() =>
-        [.. All.Select((estimate, i) => i < MaxRanked ? Ranked(estimate) : estimate)];
+    public IReadOnlyList<ScheduleEstimate> WithInputEffects() =>
+        [.. All.Select((estimate, i) => i < MaxRanked ? WithInputEffects(estimate) : estimate)];
 
     /// <summary>
     /// All divergence estimates. Only one includes its sensitivity to the study's inputs: that of the first parameter
@@ -52,13 +52,13 @@ internal sealed class StudyEstimates
     {
         ScheduleEstimate? first =
             All.FirstOrDefault(estimate => estimate.Causes.Count > 0 && sets.Contains(estimate.Set));
-        return [.. All.Select(estimate => ReferenceEquals(estimate, first) ? Ranked(estimate) : estimate)];
+        return [.. All.Select(estimate => ReferenceEquals(estimate, first) ? WithInputEffects(estimate) : estimate)];
     }
 
-    private ScheduleEstimate Ranked(ScheduleEstimate estimate)
+    private ScheduleEstimate WithInputEffects(ScheduleEstimate estimate)
     {
         if (scenario.StudySource is not { } source) return estimate;
-        return estimate with { Inputs = effects.GetOrAdd(estimate.Set, _ => EffectsOn(estimate, source)) };
+        return estimate with { Inputs = effectsBySet.GetOrAdd(estimate.Set, _ => EffectsOn(estimate, source)) };
     }
 
     /// <summary>
@@ -67,35 +67,37 @@ internal sealed class StudyEstimates
     /// </summary>
     private InputEffect[] EffectsOn(ScheduleEstimate estimate, StudySource source)
     {
-        (int arm, SourceFiles files) = (ArmOf(estimate.Set), SourceFiles.Unpack(source.Files));
+        (int arm, SourceFiles files) = (ArmIndexOf(estimate.Set), SourceFiles.Unpack(source.Files));
         // Expectations and limits may name grid cells, which no longer exist once a set has overrides.
         WrittenScenario text = source.Text with { Expectations = [], Limits = [] };
         IEnumerable<Assumption> inputs =
             text.Assumed.Concat(StudyInputs.Select(text, source.Profile, files, source.Sets[arm]));
         return [.. inputs.Select(EffectOf).Where(effect => effect.Levels.Count > 0)
-            .OrderByDescending(effect => effect.Span(estimate.Share))];
+            .OrderByDescending(effect => effect.ShareRange(estimate.Share))];
 
         InputEffect EffectOf(Assumption input)
         {
-            InputLevel[] levels = [.. input.Instead.Select(other => LevelOf(input, other)).OfType<InputLevel>()];
+            InputLevel[] levels =
+                [.. input.Instead.Select(alternative => EstimateUnder(input, alternative)).OfType<InputLevel>()];
             return new InputEffect(input.Name.Text, input.Label, levels) { IsCapped = input.IsCapped };
         }
 
-        InputLevel? LevelOf(Assumption input, ModelVariant other)
+        InputLevel? EstimateUnder(Assumption input, ModelVariant alternative)
         {
             // Skip the file's assumptions that change no key of the study.
-            if (other is { IsInput: false, Study: null }) return null;
+            if (alternative is { IsInput: false, Study: null }) return null;
             try
             {
                 ScenarioResolver resolver = new(files, scenario.Format);
-                Scenario varied = other.IsInput
-                    ? resolver.Resolve(StudyInputs.Applied(text, other, source.Sets[arm]), variantName: null)
-                    : resolver.Resolve(text, ScenarioVariants.NameOf((input.Name.Text, other.Name.Text)));
+                Scenario varied = alternative.IsInput
+                    ? resolver.Resolve(StudyInputs.Apply(text, alternative, source.Sets[arm]), variantName: null)
+                    : resolver.Resolve(text, ScenarioVariants.NameOf((input.Name.Text, alternative.Name.Text)));
                 // Skip an assumption that this arm's set overrides.
-                if (varied.Variant is not null && varied.Cancelled.Any(cancelled => ArmOf(cancelled.Set) == arm))
+                if (varied.Variant is not null
+                    && varied.CancelledOverrides.Any(cancelled => ArmIndexOf(cancelled.Set) == arm))
                     return null;
                 return ScheduleEstimator.Estimate(varied, arm, estimate.Schedules) is { Share: var share }
-                    ? new InputLevel(other.Name.Text, other.Phrase, share)
+                    ? new InputLevel(alternative.Name.Text, alternative.Phrase, share)
                     : null;
             }
             catch (ScenarioException)
@@ -106,5 +108,5 @@ internal sealed class StudyEstimates
         }
     }
 
-    private int ArmOf(string set) => scenario.Sets.Index().First(entry => entry.Item.Name == set).Index;
+    private int ArmIndexOf(string set) => scenario.Sets.Index().First(entry => entry.Item.Name == set).Index;
 }

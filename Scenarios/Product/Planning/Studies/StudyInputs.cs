@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Planning;
 internal sealed class StudyInputs
 {
     /// <summary>The longest time before activation at which a study may put the new image on disk.</summary>
-    public static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
+    public static readonly SimDuration MaxStagingLead = SimDuration.FromSeconds(30 * 86_400);
 
     private readonly WrittenScenario text;
     private readonly WrittenStudy study;
@@ -33,11 +33,11 @@ internal sealed class StudyInputs
     {
         if (text.Study is null) return [];
         // The list begins with each set in the base case.
-        List<StudyVariant> sets = StudyVariant.AllOf(text, profile, files, wanted: [])[..text.Sets.Count];
+        List<StudyVariant> sets = StudyVariant.AllOf(text, profile, files, plannedOverrides: [])[..text.Sets.Count];
         StudyVariant variant = sets.First(studyVariant => set is null || ReferenceEquals(studyVariant.Set, set));
         IEnumerable<Assumption> inputs = set is null
-            ? new StudyInputs(text, text.Study, variant).All(sets)
-            : new StudyInputs(text, variant.Study, variant).All(sets: []);
+            ? new StudyInputs(text, text.Study, variant).CreateAssumptions(sets)
+            : new StudyInputs(text, variant.Study, variant).CreateAssumptions(sets: []);
         IEnumerable<string> assumedNames =
             new ScenarioVariants(text, profile).Assumed.Select(assumption => assumption.Name.Text);
         return [.. inputs.ExceptBy(assumedNames, assumption => assumption.Name.Text)];
@@ -46,51 +46,51 @@ internal sealed class StudyInputs
     /// <summary>Returns the scenario with one input changed.</summary>
     /// <param name="input">The variant with the new value.</param>
     /// <param name="set">The set to change; null for all sets that do not override the input.</param>
-    public static WrittenScenario Applied(WrittenScenario text, ModelVariant input, WrittenSet? set = null)
+    public static WrittenScenario Apply(WrittenScenario text, ModelVariant input, WrittenSet? set = null)
     {
         if (input.Rewrite is { } rewrite) return rewrite(text);
         if (set is not null && input.Study is not null)
         {
-            WrittenSet changed = set.With(Overrides.Merged(set.Sections, input.Keys));
+            WrittenSet changed = set.WithSections(Overrides.Merged(set.Sections, input.Keys));
             return text with
             { Sets = [.. text.Sets.Select(writtenSet => ReferenceEquals(writtenSet, set) ? changed : writtenSet)] };
         }
 
-        return text with { Source = Over(text.Source!, input.Keys), Model = Over(text.Model, input.Model) };
+        return text with { Source = Override(text.Source!, input.Keys), Model = Override(text.Model, input.Model) };
 
-        static YamlMapping Over(YamlMapping mapping, YamlMapping keys) =>
+        static YamlMapping Override(YamlMapping mapping, YamlMapping keys) =>
             mapping.With((YamlMapping)ScenarioFormat.Section.Merge(mapping, keys));
     }
 
     /// <summary>The variant that overrides these keys of a scenario.</summary>
-    public static ModelVariant Variant(string name, YamlMapping keys, string phrase = "") =>
+    public static ModelVariant CreateVariant(string name, YamlMapping keys, string phrase = "") =>
         new(Word(name), keys.With(StudyFormat.Key.Key, null), [], [])
         { Study = keys.Find(StudyFormat.Key.Key), IsInput = true, Phrase = phrase };
 
     /// <summary>The inputs with a declared range, unless <c>assumed</c> already varies their key.</summary>
     /// <param name="sets">The sets that the variants must reach.</param>
-    private IEnumerable<Assumption> All(IReadOnlyList<StudyVariant> sets)
+    private IEnumerable<Assumption> CreateAssumptions(IReadOnlyList<StudyVariant> sets)
     {
         foreach (InputPath input in InputList.InStudies.Where(path => path.Field.Range is not null)
             .OrderBy(path => path.Field.Range!.Order))
         {
             SensitivityRange range = input.Field.Range!;
             if (text.Assumed.SelectMany(assumption => assumption.Instead)
-                .Any(other => input.WrittenIn(other.Keys) is not null))
+                .Any(alternative => input.WrittenIn(alternative.Keys) is not null))
                 continue;
-            IEnumerable<Level>? levels = Levels(input, range.Kind, range.Factor);
-            Assumption common = CreateAssumption(range.Name, range.Label, input.Path, levels ?? []);
+            IEnumerable<Level>? levels = LevelsOf(input, range.Kind, range.Factor);
+            Assumption forAllSets = CreateAssumption(range.Name, range.Label, input.Path, levels ?? []);
             // If the sets differ in the input, each one's value is scaled instead. The common values stay selectable by
             // name.
             ScaledInput perSet = new(input, sets);
-            ModelVariant[]? scaled = perSet.IsNeeded(study) ? [.. perSet.Variants(common.Instead)] : null;
+            ModelVariant[]? scaled = perSet.IsNeeded(study) ? [.. perSet.Variants(forAllSets.Instead)] : null;
             if (levels is null && scaled is null or []) continue;
-            yield return common with
+            yield return forAllSets with
             {
-                Instead = scaled ?? common.Instead,
-                Unlisted = scaled is null ? [] : common.Instead,
+                Instead = scaled ?? forAllSets.Instead,
+                Unlisted = scaled is null ? [] : forAllSets.Instead,
                 IsCapped = range.Kind is RangeKind.BackupAge && study.RestoreRate?.OldestBackup.Times(range.Factor)
-                    > BackupAges.HeldUncompressed(variant.Waves.Length),
+                    > BackupAges.MaxCoveredUncompressed(variant.Waves.Length),
             };
         }
 
@@ -103,59 +103,61 @@ internal sealed class StudyInputs
         return new(Word(name), "it is an input of the study", [.. levels.Select(ToVariant)]) { Label = label };
 
         ModelVariant ToVariant(Level level) =>
-            Variant(level.Name, Mapping().Put(At(study.At, level.Value), path.Split('.')), level.Phrase);
+            CreateVariant(level.Name, Mapping().Put(At(study.At, level.Value), path.Split('.')), level.Phrase);
     }
 
     /// <summary>An input's alternative values; null if it belongs to a procedure that the study lacks.</summary>
-    private IEnumerable<Level>? Levels(InputPath input, RangeKind kind, int factor) => (kind, ValueOf(input)) switch
+    private IEnumerable<Level>? LevelsOf(InputPath input, RangeKind kind, int factor) => (kind, ValueOf(input)) switch
     {
         (RangeKind.BackupAge, _) => VaryAges(factor),
         (RangeKind.Joiners, _) => VaryJoiners(factor),
-        (RangeKind.VerifierPeriod, _) => study.TimesVerifiers ? VaryPeriods(factor) : null,
-        (RangeKind.Blocks, _) => study.Change.Bug is { Memory: > 0 } bug ? VaryBlocks(bug.Memory, factor) : null,
+        (RangeKind.VerifierPeriod, _) => study.HasTimedVerifierRestarts ? VaryPeriods(factor) : null,
+        (RangeKind.Blocks, _) =>
+            study.Change.Bug is { ColdBlocks: > 0 } bug ? VaryBlocks(bug.ColdBlocks, factor) : null,
         (RangeKind.Staging, _) => VaryStaging(factor),
         (_, null or YamlScalar { Text: Field.None }) => kind is RangeKind.Plain ? null : [],
         (RangeKind.Rate, var every) => VaryIntervals(RestoreFormat.Interval.Read(every), factor),
         (RangeKind.Images, _) => VaryJoinerImages(),
         (_, var share) when input.Field is Field<long> => VaryShare(ShareFormat.Share.Read(share), factor),
-        (_, var time) => VaryDuration(input.WrittenIn(study.Keys) ?? At(study.At, Median(time))!, factor),
+        (_, var time) => VaryDuration(input.WrittenIn(study.ScenarioKeys) ?? At(study.At, Median(time))!, factor),
     };
 
     /// <summary>No staging and earlier staging; if the study has none, staging one rollout length ahead.</summary>
     private List<Level> VaryStaging(int factor)
     {
-        if (study.Rollout.Staged is not { } staged) return [LevelOf(variant.Waves.Length)];
+        if (study.Rollout.StagedFor is not { } staged) return [LevelOf(variant.Waves.Length)];
         List<Level> levels = [new Level("none", "without staging", SimDuration.Zero)];
-        if (staged < Month) levels.Add(LevelOf(SimDuration.Min(staged.Times(factor), Month)));
+        if (staged < MaxStagingLead) levels.Add(LevelOf(SimDuration.Min(staged.Times(factor), MaxStagingLead)));
         return levels;
     }
 
     private IEnumerable<Level> VaryJoinerImages() =>
-        from image in ((string Name, long OldShare)[])[("new", 0), ("old", StudyFormat.Everything)]
+        from image in ((string Name, long OldShare)[])[("new", 0), ("old", StudyFormat.OneInMillionths)]
         where study.Joiners is { } joiners && joiners.OnOldImage != image.OldShare
         select new Level(image.Name, $"if all are {image.Name}", Scalars.Percent.TextOf(image.OldShare));
 
-    private static IEnumerable<Level> VaryShare(long own, int factor) =>
-        from share in (long[])[long.Max(1, own / factor), long.Min(own * factor, StudyFormat.Everything)]
-        where own > 0 && share != own
+    private static IEnumerable<Level> VaryShare(long current, int factor) =>
+        from share in (long[])[long.Max(1, current / factor), long.Min(current * factor, StudyFormat.OneInMillionths)]
+        where current > 0 && share != current
         let percent = Scalars.Percent.TextOf(share)
         select new Level(percent, $"at {percent}", percent);
 
-    private static IEnumerable<Level> VaryBlocks(long own, int factor) =>
-        from blocks in (long[])[long.Max(1, own / factor), long.Min(own * factor, BugConditionFormat.LongestMemory)]
-        where blocks != own
+    private static IEnumerable<Level> VaryBlocks(long current, int factor) =>
+        from blocks in (long[])[long.Max(1, current / factor),
+            long.Min(current * factor, BugConditionFormat.LongestMemory)]
+        where blocks != current
         select new Level(Invariant($"{blocks}"), $"at {Words.Count((int)blocks, "block")}", blocks);
 
-    private YamlNode? ValueOf(InputPath input) => input.QuantityIn(study.Keys);
+    private YamlNode? ValueOf(InputPath input) => input.QuantityIn(study.ScenarioKeys);
 
-    private static Func<SimDuration, SimDuration>[] Scales(int factor) =>
+    private static Func<SimDuration, SimDuration>[] ShrinkAndStretch(int factor) =>
         [time => Divide(time, factor), time => time.Times(factor)];
 
     /// <summary>A longer and a shorter mean interval; the shorter is limited so that nodes stay mostly online.
     /// </summary>
     private IEnumerable<Level> VaryIntervals(SimDuration every, int factor)
     {
-        SimDuration floor = StudySchedule.Seconds(ScheduleEstimator.ShortestInterval(variant.Network));
+        SimDuration floor = StudySchedule.RoundUpToSeconds(ScheduleEstimator.ShortestInterval(variant.Network));
         SimDuration shorter = SimDuration.Min(every, SimDuration.Max(Divide(every, factor), floor));
         return from time in (SimDuration[])[every.Times(factor), shorter]
                where time != every
@@ -169,21 +171,23 @@ internal sealed class StudyInputs
     {
         if (study.RestoreRate is not { OldestBackup.Nanoseconds: > 0 } rate) yield break;
         (SimDuration youngest, SimDuration oldest) = (rate.YoungestBackup, rate.OldestBackup);
-        SimDuration max = SimDuration.Min(oldest.Times(factor), BackupAges.HeldUncompressed(variant.Waves.Length));
-        yield return Range(Divide(youngest, factor), Divide(oldest, factor));
+        SimDuration max =
+            SimDuration.Min(oldest.Times(factor), BackupAges.MaxCoveredUncompressed(variant.Waves.Length));
+        yield return AgeRangeLevel(Divide(youngest, factor), Divide(oldest, factor));
         if (max > oldest)
-            yield return Range(StudyClock.Milliseconds(youngest.Times(max.Nanoseconds, oldest.Nanoseconds)), max);
+            yield return AgeRangeLevel(StudyClock
+                .TruncateToMilliseconds(youngest.Times(max.Nanoseconds, oldest.Nanoseconds)), max);
 
-        static Level Range(SimDuration from, SimDuration to) => from == to ? LevelOf(to) : new Level(
+        static Level AgeRangeLevel(SimDuration from, SimDuration to) => from == to ? LevelOf(to) : new Level(
             $"{NameOf(from)}..{NameOf(to)}", $"at up to {TextOf(to)}",
             $"{StudyText.Format(from)}..{StudyText.Format(to)}");
     }
 
     /// <summary>A shorter and a longer period for the restarts of verification nodes, named after its length.</summary>
     private IEnumerable<Level> VaryPeriods(int factor) =>
-        from scale in Scales(factor)
-        let before = SimDuration.Min(scale(variant.VerifierRestarts.Before), Month)
-        let after = SimDuration.Min(scale(variant.VerifierRestarts.After), Month)
+        from scale in ShrinkAndStretch(factor)
+        let before = SimDuration.Min(scale(variant.VerifierRestarts.Before), MaxStagingLead)
+        let after = SimDuration.Min(scale(variant.VerifierRestarts.After), MaxStagingLead)
         where (before, after) != variant.VerifierRestarts
         select LevelOf(before + after) with { Value = Mapping(("before", before), ("after", after)) };
 
@@ -193,10 +197,10 @@ internal sealed class StudyInputs
     /// </summary>
     private IEnumerable<Level> VaryJoiners(int factor)
     {
-        if (study.Joiners is null || variant.JoinerShare is not (_, int joining, int all)) yield break;
+        if (study.Joiners is null || variant.JoinerShare is not (_, int joining, int executionNodes)) yield break;
         yield return new Level("none", "with none", "0%");
-        int percent = int.Min(50, (100 * factor * joining + all / 2) / all);
-        if (percent * all > 100 * joining)
+        int percent = int.Min(50, (100 * factor * joining + executionNodes / 2) / executionNodes);
+        if (percent * executionNodes > 100 * joining)
             yield return new Level(Invariant($"{percent}%"), Invariant($"at {percent}%"), Invariant($"{percent}%"));
     }
 
@@ -205,8 +209,9 @@ internal sealed class StudyInputs
     {
         string key = ModelFormat.Nodes.Key;
         if ((text.Model.Find(key) ?? variant.Network.Profile.Model.Find(key)) is not YamlMapping) return [];
-        int all = variant.Network.Nodes.Count(node => node.Role == Role.Execution), step = int.Max(1, all / 3);
-        return ((int[])[all - step, all + step])
+        int executionNodes = variant.Network.Nodes.Count(node => node.Role == Role.Execution), step =
+            int.Max(1, executionNodes / 3);
+        return ((int[])[executionNodes - step, executionNodes + step])
             .Select(count => new Level(Invariant($"{count}"), Invariant($"with {count}"), count));
     }
 
@@ -215,8 +220,8 @@ internal sealed class StudyInputs
     {
         SimDuration median = Median(written);
         return median == SimDuration.Zero ? [] :
-            from scale in Scales(factor)
-            select LevelOf(scale(median)) with { Value = InputPath.Scaled(written, scale) };
+            from scale in ShrinkAndStretch(factor)
+            select LevelOf(scale(median)) with { Value = InputPath.WithDurationsScaled(written, scale) };
     }
 
     private static SimDuration Median(YamlNode time) => SimDuration.FromMilliseconds(
@@ -226,7 +231,7 @@ internal sealed class StudyInputs
     private static SimDuration Divide(SimDuration time, int parts)
     {
         SimDuration part = time.Times(1, parts);
-        if (part.TotalSeconds < 1) return StudyClock.Milliseconds(part);
+        if (part.TotalSeconds < 1) return StudyClock.TruncateToMilliseconds(part);
         return SimDuration.FromSeconds((long)Math.Round(part.TotalSeconds));
     }
 

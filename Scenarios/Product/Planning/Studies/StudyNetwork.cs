@@ -18,14 +18,14 @@ internal sealed class StudyNetwork
 
     /// <summary>The transactions per second if the profile has no load. This is an assumption: it gives every second or
     /// third block a chunk besides the system chunk.</summary>
-    private const double AssumedRate = 0.5;
+    private const double AssumedTransactionRate = 0.5;
 
     private readonly WrittenScenario text;
     private readonly Profile profile;
     private readonly List<Note> notes = [];
 
     /// <summary>The real time that a ledger service needs after a restore; zero without restores.</summary>
-    private readonly SimDuration serviceLoad;
+    private readonly SimDuration ledgerServiceLoadTime;
 
     /// <summary>Builds the network for one parameter set.</summary>
     /// <exception cref="ScenarioException">A role has too few nodes.</exception>
@@ -36,36 +36,37 @@ internal sealed class StudyNetwork
         TargetView = Read(EpochFormat.Section, ModelFormat.Epoch, text, profile).TargetView;
 
         YamlNode? phaseViews = (profile.Model.Find(ModelFormat.Protocol.Key) as YamlMapping)?.Find("dkg-phase-views");
-        DkgPhase = TargetView.Times(phaseViews is null ? 0 : Scalars.Whole(1, long.MaxValue).Read(phaseViews));
+        DkgPhase = TargetView.Times(phaseViews is null ? 0 : Scalars.WholeNumberIn(1, long.MaxValue).Read(phaseViews));
 
-        PipelineSpec smallest = Layers.Read(
+        PipelineSpec oneClusterPipeline = Layers.Read(
             PipelineFormat.Section, text.At, PipelineOfProfile, PipelineWith(study, clusters: 1), set.Pipeline).Spec;
-        Joiners = [.. NodesFormat.Roles.SelectMany(role => PickJoiners(role.Role, smallest, study.Joiners))];
+        Joiners = [.. NodesFormat.Roles.SelectMany(role => PickJoiners(role.Role, oneClusterPipeline, study.Joiners))];
         (Early, Outdated) = PickEarlyAndOutdated(study.Procedure);
-        long clusters = long.Clamp(Founders(Role.Collection).Length / ClusterSize, 1, ClustersInProfile ?? 1);
+        long clusters = long.Clamp(FirstEpochMembers(Role.Collection).Length / ClusterSize, 1, ClustersInProfile ?? 1);
         Pipeline = PipelineWith(study, clusters);
         WrittenPipeline merged = PipelineOf(set, condition: null);
         PipelineSpec = merged.Spec;
-        HasUnequalNodes = merged.NodeSwitches.SelectMany(entry => entry.Switches.Entries)
+        HasNodeSwitches = merged.NodeSwitches.SelectMany(entry => entry.Switches.Entries)
             .Any(entry => OwnSwitchesFormat.ReaderOf(entry) is Role.Collection or Role.Execution);
         (PipelineSpec Pipeline, ProcessingSpec Work)[] inBaseCase = CostsIn(condition: null, set, study);
         (PipelineSpec Pipeline, ProcessingSpec Work)[] costs =
         [
-            .. text.Conditions.Where(ChangesCosts)
-                .SelectMany(variant => CostsIn(variant, Overrides.Under(set, variant), study)),
+            .. text.Conditions.Where(ChangesProcessing)
+                .SelectMany(variant => CostsIn(variant, Overrides.OverriddenByVariants(set, variant), study)),
             .. inBaseCase,
         ];
-        LoadState = costs.Max(cost => Long(cost.Pipeline.LoadTime(cost.Work)));
+        LoadStateTime = costs.Max(cost => Percentile99(cost.Pipeline.LoadTime(cost.Work)));
         LoadsAtStart = costs.Any(cost => cost.Pipeline.Execution.Ledger is LedgerPlace.InProcess);
         // In runs stored by old releases, a ledger service kept its state through a restore.
         if (study.Restores is not null && !OldPlanning.RestoresWithoutLoading)
-            serviceLoad = costs.Max(cost => Long(cost.Work.LoadState));
-        Reload = inBaseCase[0].Work.LoadState;
+            ledgerServiceLoadTime = costs.Max(cost => Percentile99(cost.Work.LoadState));
+        ReloadTime = inBaseCase[0].Work.LoadState;
         Ledgers = [.. inBaseCase.Select(entry => entry.Pipeline.Execution.Ledger).Distinct()];
         ExecutionPerView = costs.Max(cost => ExecutionTime(cost.Pipeline.Workload, cost.Work, TargetView));
-        StartUp = study.Change.Costs.StartUp is { } startUp ? Long(startUp) : SimDuration.Zero;
+        StartUp = study.Change.Costs.StartUp is { } startUp ? Percentile99(startUp) : SimDuration.Zero;
         OperatorSpec operators = OperatorFormat.Section.Read(study.Operators).Spec;
-        (Downtime, SwapDelay) = (Long(operators.Downtime) + StartUp, Long(operators.SwapDelay) + StartUp);
+        (Downtime, SwapDelay) =
+            (Percentile99(operators.Downtime) + StartUp, Percentile99(operators.SwapDelay) + StartUp);
     }
 
     public Profile Profile => profile;
@@ -74,7 +75,7 @@ internal sealed class StudyNetwork
     public IReadOnlyList<LedgerPlace> Ledgers { get; }
 
     /// <summary>Whether some collection or execution nodes have switches of their own.</summary>
-    public bool HasUnequalNodes { get; }
+    public bool HasNodeSwitches { get; }
 
     public IReadOnlyList<NodeSpec> Nodes { get; }
 
@@ -109,26 +110,27 @@ internal sealed class StudyNetwork
     public SimDuration SwapDelay { get; }
 
     /// <summary>The time that the plan allows for an execution node to load its state.</summary>
-    public SimDuration LoadState { get; }
+    public SimDuration LoadStateTime { get; }
 
     /// <summary>The time that the plan allows for loading the state after a restore, when a ledger service must load it
     /// too.</summary>
-    public SimDuration LoadRestored => SimDuration.Max(LoadState, serviceLoad.Times(1, Factor));
+    public SimDuration LoadRestoredTime =>
+        SimDuration.Max(LoadStateTime, ledgerServiceLoadTime.Times(1, CompressionFactor));
 
     /// <summary>Whether some execution nodes have no ledger service, and so load their state at every start.</summary>
     public bool LoadsAtStart { get; }
 
     /// <summary>The compression factor of the study's times.</summary>
-    public int Factor { private get; init; } = 1;
+    public int CompressionFactor { private get; init; } = 1;
 
     /// <summary>The profile's number of clusters; null if it has none.</summary>
     public long? ClustersInProfile =>
         (PipelineOfProfile as YamlMapping)?.Find("clusters") is { } count
-            ? Scalars.Whole(1, long.MaxValue).Read(count)
+            ? Scalars.WholeNumberIn(1, long.MaxValue).Read(count)
             : null;
 
     /// <summary>The time that the old image needs to load the state after a restore or a rollback.</summary>
-    public Quantiles Reload { get; }
+    public Quantiles ReloadTime { get; }
 
     /// <summary>The mean time to execute the block of one view.</summary>
     public SimDuration ExecutionPerView { get; }
@@ -148,10 +150,10 @@ internal sealed class StudyNetwork
     }
 
     /// <summary>The members of a role in the first epoch.</summary>
-    public NodeSpec[] Founders(Role role) => [.. Nodes.Where(node => node.Role == role).Except(Joiners)];
+    public NodeSpec[] FirstEpochMembers(Role role) => [.. Nodes.Where(node => node.Role == role).Except(Joiners)];
 
     /// <summary>The first epoch's members of a role, excluding outdated nodes.</summary>
-    public NodeSpec[] Upgraded(Role role) => [.. Founders(role).Except(Outdated)];
+    public NodeSpec[] NodesToUpgrade(Role role) => [.. FirstEpochMembers(role).Except(Outdated)];
 
     public int CountOf(Role role) => Nodes.Count(node => node.Role == role);
 
@@ -162,7 +164,7 @@ internal sealed class StudyNetwork
             : null;
 
     /// <summary>The 99th percentile of a duration, rounded up to milliseconds.</summary>
-    public static SimDuration Long(Quantiles time) => SimDuration.FromMilliseconds(
+    public static SimDuration Percentile99(Quantiles time) => SimDuration.FromMilliseconds(
         (time.Value(ulong.MaxValue / 100 * 99) + SimDuration.NanosecondsPerMillisecond - 1)
         / SimDuration.NanosecondsPerMillisecond);
 
@@ -175,13 +177,13 @@ internal sealed class StudyNetwork
         (List<NodeSpec> early, List<NodeSpec> outdated) = ([], []);
         foreach (Role role in NodeCounts.Roles)
         {
-            NodeSpec[] members = [.. Founders(role).Where(node => node.Weight > 0)];
+            NodeSpec[] members = [.. FirstEpochMembers(role).Where(node => node.Weight > 0)];
             (int earlyCount, int outdatedCount) = (procedure.Early?.Get(role) ?? 0, procedure.Outdated?.Get(role) ?? 0);
-            string census = $"the first epoch has {Words.Count(members.Length, $"{NodesFormat.NameOf(role)} node")}";
+            string countText = $"the first epoch has {Words.Count(members.Length, $"{NodesFormat.NameOf(role)} node")}";
             if (outdatedCount > 0 && outdatedCount >= members.Length)
-                throw procedure.Outdated!.At.Error($"{census}, and at least one must follow the plan; write fewer");
+                throw procedure.Outdated!.At.Error($"{countText}, and at least one must follow the plan; write fewer");
             if (earlyCount + outdatedCount > members.Length)
-                throw procedure.Early!.At.Error(census + (outdatedCount > 0 ? ", and no outdated one is early" : "")
+                throw procedure.Early!.At.Error(countText + (outdatedCount > 0 ? ", and no outdated one is early" : "")
                     + FormattableString.Invariant($"; write at most {members.Length - outdatedCount}"));
             early.AddRange(members.Take(earlyCount));
             outdated.AddRange(members.TakeLast(outdatedCount));
@@ -190,36 +192,37 @@ internal sealed class StudyNetwork
         return ([.. early], [.. outdated]);
     }
 
-    private static bool ChangesCosts(ModelVariant condition) =>
+    private static bool ChangesProcessing(ModelVariant condition) =>
         condition.Model.Find(ModelFormat.Processing.Key) is not null
         || condition.Model.Find(ModelFormat.Pipeline.Key) is not null
-        || new ListEdits(null, [condition]).Change(ModelFormat.Pipeline);
+        || new ListEdits(null, [condition]).ChangesList(ModelFormat.Pipeline);
 
     private WrittenPipeline PipelineOf(WrittenSet set, ModelVariant? condition)
     {
         string key = ModelFormat.Pipeline.Key;
-        YamlNode lower = Layers.Merged(
+        YamlNode lowerLayers = Layers.Merge(
             PipelineFormat.Section, text.At, profile.Model.Find(key), Pipeline, condition?.Model.Find(key));
         YamlMapping lists =
-            new ListEdits(set, condition is null ? [] : [condition]).InSections(Yaml.Mapping((key, lower)));
-        return Layers.Read(PipelineFormat.Section, text.At, lower, set.Pipeline, lists.Find(key));
+            new ListEdits(set, condition is null ? [] : [condition])
+                .EditedListsInSections(Yaml.Mapping((key, lowerLayers)));
+        return Layers.Read(PipelineFormat.Section, text.At, lowerLayers, set.Pipeline, lists.Find(key));
     }
 
     /// <summary>Every combination of an execution node's settings and an image's processing times, under a condition.
     /// The first has the default settings and the old image.</summary>
     private (PipelineSpec Spec, ProcessingSpec)[] CostsIn(ModelVariant? condition, WrittenSet set, WrittenStudy study)
     {
-        string costs = ModelFormat.Processing.Key;
+        string processingKey = ModelFormat.Processing.Key;
         ProcessingSpec processing = Layers.Read(ProcessingFormat.Section, text.At,
             [
-                profile.Model.Find(costs), .. profile.Calibrations.Select(calibration => calibration.Layer),
-                text.Model.Find(costs), condition?.Model.Find(costs), set.Processing,
+                profile.Model.Find(processingKey), .. profile.Calibrations.Select(calibration => calibration.Layer),
+                text.Model.Find(processingKey), condition?.Model.Find(processingKey), set.Processing,
             ]);
         WrittenPipeline written = PipelineOf(set, condition);
         IEnumerable<PipelineSpec> specs = written.NodeSwitches.Select(entry => entry.Switches)
             .Append(study.Change.Costs.Switches ?? Yaml.Mapping())
-            .Select(mapping => OwnSwitchesFormat.Over(written.Spec, mapping, Role.Execution)).Prepend(written.Spec);
-        ProcessingSpec[] times = [processing, study.Change.Costs.Processing?.Over(processing) ?? processing];
+            .Select(mapping => OwnSwitchesFormat.Apply(written.Spec, mapping, Role.Execution)).Prepend(written.Spec);
+        ProcessingSpec[] times = [processing, study.Change.Costs.Processing?.ApplyTo(processing) ?? processing];
         return [.. specs.SelectMany(_ => times, (spec, work) => (spec, work))];
     }
 
@@ -243,12 +246,14 @@ internal sealed class StudyNetwork
             && (text.Model.Find(ModelFormat.Nodes.Key) is null
                 || CountOf(Role.Collection) >= CountInProfile(Role.Collection));
         bool hasLoad = KeyPath.Values(profile.Model, "pipeline.workload.rate").Any();
-        YamlNode? node = Yaml.At(study.At, Yaml.Mapping(("clusters", keepsClusters ? ClustersInProfile : clusters),
-            ("workload", hasLoad ? null : Yaml.Mapping(("rate", AssumedRate)))));
+        YamlNode? generatedKeys = Yaml
+            .At(study.At, Yaml.Mapping(("clusters", keepsClusters ? ClustersInProfile : clusters),
+            ("workload", hasLoad ? null : Yaml.Mapping(("rate", AssumedTransactionRate)))));
         // Runs stored by old releases have that release's layers instead.
-        YamlNode?[] lower = StudyMigration.Pipeline(
-            study.At, clusters, ProfileName.IsPath(text.Profile.Text) ? PipelineOfProfile : null) ?? [node];
-        return Layers.Merged(PipelineFormat.Section, text.At, [.. lower, text.Model.Find(ModelFormat.Pipeline.Key)]);
+        YamlNode?[] lowerLayers = StudyMigration.OldPipelineLayers(
+            study.At, clusters, ProfileName.IsPath(text.Profile.Text) ? PipelineOfProfile : null) ?? [generatedKeys];
+        return Layers
+            .Merge(PipelineFormat.Section, text.At, [.. lowerLayers, text.Model.Find(ModelFormat.Pipeline.Key)]);
     }
 
     /// <summary>Picks a role's lowest-weight nodes as joiners; ties go to the last by name.</summary>
@@ -264,7 +269,7 @@ internal sealed class StudyNetwork
                 + FormattableString.Invariant($"'nodes' has {staked.Length}"));
         if (joiners is null) return [];
         int wanted = int.Max(1,
-            (int)((staked.Length * joiners.Share + StudyFormat.Everything / 2) / StudyFormat.Everything));
+            (int)((staked.Length * joiners.Share + StudyFormat.OneInMillionths / 2) / StudyFormat.OneInMillionths));
         int count = int.Min(wanted, staked.Length - min);
         if (count < wanted)
             notes.Add(new Note($"joiners {name}",

@@ -14,7 +14,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class StudyOutages
 {
     /// <summary>A shorter time offline does not lower the compression factor any further.</summary>
-    private static readonly SimDuration Resolution = SimDuration.FromSeconds(60);
+    private static readonly SimDuration MinResolvedOutage = SimDuration.FromSeconds(60);
 
     /// <summary>With this share of the consensus nodes offline at once, finalization stalls often.</summary>
     private const double StallingShare = 0.2;
@@ -23,13 +23,13 @@ internal static class StudyOutages
     private const double RareChance = 0.1;
 
     /// <summary>The longest time offline; zero without one.</summary>
-    public static SimDuration Longest(IEnumerable<StudyVariant> variants) =>
+    public static SimDuration LongestTimeOffline(IEnumerable<StudyVariant> variants) =>
         variants.Max(variant => variant.Study.Restarts?.For) ?? SimDuration.Zero;
 
     /// <summary>Rejects restarts that are incomplete, or that seed screening cannot predict.</summary>
     public static void RejectConflicts(WrittenStudy study)
     {
-        if (study.Restarts is not { IsOrdinary: false } restarts) return;
+        if (study.Restarts is not { IsLikeCrashEvery: false } restarts) return;
         if (restarts is { Every: null } and ({ For: null } or { Nodes: null }))
             throw restarts.At.Error($"'every: {RestartFormat.OncePerUpgrade}' needs 'for' and 'of', the time and the "
                 + $"nodes; write for instance '{RestartFormat.Example}'");
@@ -48,9 +48,9 @@ internal static class StudyOutages
             && study.Rollout.RolesInWaves(StrategySetup.Hcu).Contains(Role.Access);
         return study.Strategies.All(setup => setup == StrategySetup.Hcu) && !upgradesScripts
             // Old releases derived the age of backups from the rollout's length.
-            && (study.Restores is null || !OldPlanning.CutsBackups)
+            && (study.Restores is null || !OldPlanning.LimitsBackupAgeByRollout)
             && study is { Joiners: null, Change: { Bug: null, Rules: null }, Procedure.Outdated: null }
-            && study.Rollout is { CrossesSwitchover: false, TestsLiveness: false, Canary: null, Never: 0 }
+            && study.Rollout is { CrossesSwitchover: false, TestsLiveness: false, Canary: null, MissedWaveChance: 0 }
             && study.Rollout is { Gate: null, Soak.Nanoseconds: 0 }
             && study.Change.Costs == ReleaseCosts.None;
     }
@@ -59,10 +59,10 @@ internal static class StudyOutages
     /// without such an outage.</summary>
     /// <remarks>At a larger factor, most nodes would miss no block, and the others far more than their time offline.
     /// </remarks>
-    public static CompressionLimit? OneBlock(StudyVariant variant)
+    public static CompressionLimit? LimitToOneBlock(StudyVariant variant)
     {
         if (variant.Study.Restarts is not { Every: null, For: { } offline }) return null;
-        SimDuration resolved = SimDuration.Max(offline, Resolution);
+        SimDuration resolved = SimDuration.Max(offline, MinResolvedOutage);
         return CompressionLimit.Of(resolved.Nanoseconds / variant.Network.TargetView.Nanoseconds,
             $"a time offline of {StudyText.Interval(resolved)}", "as long as a block");
     }
@@ -85,28 +85,28 @@ internal static class StudyOutages
     {
         if (variant.Study.Restarts is not { For: { } offline } restarts) return SimDuration.Zero;
         SimDuration untilReturn = restarts.Every is null ? SimDuration.Zero : offline;
-        return StudySchedule.Seconds(untilReturn + offline.Times(1, 4)
-            + variant.Network.SwapDelay + variant.Network.LoadState.Times(2) + DivergenceWindow.FollowUp);
+        return StudySchedule.RoundUpToSeconds(untilReturn + offline.Times(1, 4)
+            + variant.Network.SwapDelay + variant.Network.LoadStateTime.Times(2) + DivergenceWindow.FollowUp);
     }
 
     /// <summary>How long a consensus node is offline on average within a period, apart from its upgrade.</summary>
     public static SimDuration ConsensusOffline(StudyVariant variant, SimDuration period)
     {
         (_, WrittenStudy study, StudyNetwork network) = variant;
-        SimDuration ofSelected = study.Restarts switch
+        SimDuration offlinePerSelectedNode = study.Restarts switch
         {
             { Every: { } every, For: { } offline } => period.Times(offline.Nanoseconds, (every + offline).Nanoseconds),
             { Every: { } every } =>
                 period.Times(long.Min(network.Downtime.Nanoseconds, every.Nanoseconds), every.Nanoseconds),
             var once => once?.For ?? SimDuration.Zero,
         };
-        return ofSelected.Times(CountSelected(variant, Role.Consensus), network.CountOf(Role.Consensus));
+        return offlinePerSelectedNode.Times(CountSelected(variant, Role.Consensus), network.CountOf(Role.Consensus));
     }
 
     /// <summary>The outages of all sets in a sentence; null for none.</summary>
-    public static string? Assumption(PerSet<StudyVariant> all)
+    public static string? DescribeOutages(PerSet<StudyVariant> all)
     {
-        static bool HasOutage(StudyVariant variant) => variant.Study.Restarts is { IsOrdinary: false };
+        static bool HasOutage(StudyVariant variant) => variant.Study.Restarts is { IsLikeCrashEvery: false };
         if (all.Text(variant =>
             HasOutage(variant) ? NodesText(variant.Study.Restarts!) : null) is not { } nodes) return null;
         PerSet<StudyVariant> sets = all.Where(HasOutage);
@@ -119,10 +119,10 @@ internal static class StudyOutages
     /// shorter than a simulated block.</summary>
     public static IEnumerable<Note> Notes(UncompressedStudy real)
     {
-        if (real.Study.Restarts is { IsImplied: true, Every: { } usual } implied)
+        if (real.Study.Restarts is { HasImpliedRate: true, Every: { } defaultInterval } implied)
             yield return new Note("implied restarts",
                 $"without 'every', 'restarts' restarts {NodesText(implied)} every "
-                + $"{StudyText.Interval(usual)} on average, and 'returns-with' needs 'for'; for one outage, write "
+                + $"{StudyText.Interval(defaultInterval)} on average, and 'returns-with' needs 'for'; for one outage, write "
                 + $"'{RestartFormat.Example}'");
         if (real.Study.Restarts is not { For: { } offline } restarts) yield break;
         SimDuration block = real.Clock.Real(real.Network.TargetView);
@@ -132,23 +132,25 @@ internal static class StudyOutages
                 + "exposed start is too high, so sweep such short times in a scenario of their own");
         // The chance that a selected node is offline at the activation.
         double share = restarts.Every is { } every ? offline.TotalSeconds / (every + offline).TotalSeconds : 1;
-        double ofConsensus = share * CountSelected(real.Variant, Role.Consensus) / real.Network.CountOf(Role.Consensus);
-        if (ofConsensus >= StallingShare)
-            yield return new Note("consensus offline", Invariant($"about {100 * ofConsensus:0}% of the consensus ")
+        double consensusShareOffline =
+            share * CountSelected(real.Variant, Role.Consensus) / real.Network.CountOf(Role.Consensus);
+        if (consensusShareOffline >= StallingShare)
+            yield return new Note("consensus offline",
+                Invariant($"about {100 * consensusShareOffline:0}% of the consensus ")
                 + "nodes are offline at once, so finalization may stall; to take only execution nodes offline, write "
                 + "'of: { role: execution, count: 1 }' under 'restarts'");
-        double across = share * CountSelected(real.Variant, Role.Execution);
-        if (across is > 0 and < RareChance && restarts.ReturnsWithNewImage
-            && real.Study is { Rollout.Staged: null, Change.Bug: null })
+        double offlineAtActivation = share * CountSelected(real.Variant, Role.Execution);
+        if (offlineAtActivation is > 0 and < RareChance && restarts.ReturnsWithNewImage
+            && real.Study is { Rollout.StagedFor: null, Change.Bug: null })
             yield return new Note("seldom across", "an execution node is offline at the activation in only "
-                + Invariant($"1 of {1 / across:N0} runs; for the risk of such a return, write 'every: ")
+                + Invariant($"1 of {1 / offlineAtActivation:N0} runs; for the risk of such a return, write 'every: ")
                 + $"{RestartFormat.OncePerUpgrade}' under 'restarts'");
     }
 
     /// <summary>The default primary metrics of a study in which the same execution nodes return once with the new image
     /// in every set, after different times offline; otherwise null. Only the risk that they diverge can differ
     /// then.</summary>
-    public static IReadOnlyList<string>? RiskMetrics(WrittenStudy[] all)
+    public static IReadOnlyList<string>? DefaultRiskMetrics(WrittenStudy[] all)
     {
         if (!all.All(IsExposedOnlyByOneReturn)) return null;
         StudyRestarts[] restarts = [.. all.Select(study => study.Restarts!)];
@@ -160,21 +162,21 @@ internal static class StudyOutages
     private static bool IsExposedOnlyByOneReturn(WrittenStudy study) =>
         study.Strategies.SequenceEqual([StrategySetup.Hcu])
         && study.Restarts is { Every: null, ReturnsWithNewImage: true, Nodes.Choice.Role: Role.Execution }
-        && study is { ChangesResults: true, Cap: VersionCap.None, Change.Bug: null, Procedure.Outdated: null }
+        && study is { ChangesResults: true, MaxVersionCap: VersionCap.None, Change.Bug: null, Procedure.Outdated: null }
         && study is { Restores: null, Joiners: null, HasEarlyNodes: false };
 
     /// <summary>The most nodes of a role that the selector can take.</summary>
     private static int CountSelected(StudyVariant variant, Role role)
     {
-        int all = variant.Network.CountOf(role);
-        if (variant.Study.Restarts?.Nodes is not ({ } selector, _)) return all;
+        int nodesOfRole = variant.Network.CountOf(role);
+        if (variant.Study.Restarts?.Nodes is not ({ } selector, _)) return nodesOfRole;
         if (selector.Role is { } other && other != role) return 0;
         int matching = selector.Names is { } names
             ? variant.Network.Nodes.Count(node =>
                 node.Role == role && names.Any(name => Reading.Suggestions.IsSame(name.Text, node.Name)))
-            : all;
+            : nodesOfRole;
         long? ofShare = selector.SharePerMillion * (selector.Role is null ? variant.Network.Nodes.Count : matching)
-            / StudyFormat.Everything;
+            / StudyFormat.OneInMillionths;
         return (int)long.Min(matching, selector.Count ?? ofShare ?? matching);
     }
 
@@ -199,10 +201,10 @@ internal static class StudyOutages
 
     /// <summary>Says with which image a node returns from an outage; null if <c>returns-with</c> does not decide
     /// that.</summary>
-    public static string? Image(WrittenStudy study)
+    public static string? DescribeReturnImage(WrittenStudy study)
     {
-        if (!study.ChoosesImage) return null;
+        if (!study.UsesReturnsWith) return null;
         if (study.Restarts!.ReturnsWithNewImage) return "with the new image";
-        return study.Rollout.Staged is null ? "with the old image" : "with the staged image";
+        return study.Rollout.StagedFor is null ? "with the old image" : "with the staged image";
     }
 }

@@ -10,17 +10,17 @@ internal static class StudyProcedures
     /// <summary>Rejects the keys that would upgrade the procedure's nodes too, or predict what it does.</summary>
     public static void RejectConflicts(WrittenStudy study)
     {
-        if (study.Procedure.Own is not { At: var at }) return;
-        if (study.RareCause is { IsOrderings: true })
+        if (study.Procedure.UserProcedure is not { At: var at }) return;
+        if (study.RareCause is { IsUnsafeOrderings: true })
             throw at.Error("'rare-cause' predicts when each node is upgraded, and cannot with a procedure; remove one "
                 + "of the two");
-        if (study.OwnAtHeight is null) return;
+        if (study.UserProcedureAtHeight is null) return;
         if (study.Drain is not null)
             throw at.Error("the procedure and the drain would upgrade the same nodes; write 'drain: none' beside it");
         // A maximum version (IsCapped) stops the verification nodes, as does their own stop at the height.
-        if (study.IsCapped || study.Procedure.SelfStopAt is not null)
+        if (study.HasMaxVersion || study.Procedure.SelfStopAt is not null)
             throw at.Error("a procedure restarts the verification nodes, but here they stop by themselves; write "
-                + (study.IsCapped ? "'max-version: false'" : "'verifiers: by-operator'") + " beside it");
+                + (study.HasMaxVersion ? "'max-version: false'" : "'verifiers: by-operator'") + " beside it");
     }
 
     /// <summary>Rejects a procedure that time compression would reach.</summary>
@@ -28,25 +28,26 @@ internal static class StudyProcedures
     /// <param name="isLong">Whether the study has waves that are compressed by default.</param>
     public static void ValidateCompression(WrittenStudy study, int? factor, bool isLong)
     {
-        if (study.OwnWaves is { } waves && (factor > 1 || (factor is null && isLong)))
-            throw waves.At.Error("a procedure runs in real time, so it cannot replace waves that are compressed; write "
+        if (study.UserProcedureForWaves is { } insteadOfWaves && (factor > 1 || (factor is null && isLong)))
+            throw insteadOfWaves.At
+                .Error("a procedure runs in real time, so it cannot replace waves that are compressed; write "
                 + "'time-compression: 1', which is slow for a long rollout"
                 + (factor is null ? ", or an 'over' of under an hour" : ""));
-        if (study is { OwnAtHeight: { } atHeight, IsRealAroundHeight: false } && factor > 1)
+        if (study is { UserProcedureAtHeight: { } atHeight, IsRealAroundHeight: false } && factor > 1)
             throw atHeight.At.Error("a procedure runs in real time; remove 'real-time' or 'time-compression'");
     }
 
     /// <summary>A sentence on each procedure of a study.</summary>
-    public static IEnumerable<string> Assumptions(IEnumerable<StudyVariant> variants) =>
-        variants.SelectMany(Assumptions).Distinct();
+    public static IEnumerable<string> DescribeProcedures(IEnumerable<StudyVariant> variants) =>
+        variants.SelectMany(DescribeProcedures).Distinct();
 
-    private static IEnumerable<string> Assumptions(StudyVariant variant)
+    private static IEnumerable<string> DescribeProcedures(StudyVariant variant)
     {
-        if (variant.Study.OwnAtHeight is { } procedure)
-            yield return $"Under hcu, the procedure '{procedure.Code.Name}' has {StudyText.Interval(procedure.Time)} "
+        if (variant.Study.UserProcedureAtHeight is { } procedure)
+            yield return $"Under hcu, the procedure '{procedure.Code.Name}' has {StudyText.Interval(procedure.AllowedTime)} "
                 + "from the height to upgrade the execution and verification nodes.";
-        if (variant.Study.OwnWaves is { } waves)
-            yield return $"The procedure '{waves.Code.Name}' replaces the waves, with their canaries and offline "
-                + $"limit, and has {StudyText.Interval(waves.Within ?? variant.Waves.Length)}.";
+        if (variant.Study.UserProcedureForWaves is { } insteadOfWaves)
+            yield return $"The procedure '{insteadOfWaves.Code.Name}' replaces the waves, with their canaries and offline "
+                + $"limit, and has {StudyText.Interval(insteadOfWaves.Within ?? variant.Waves.Length)}.";
     }
 }

@@ -15,7 +15,7 @@ internal sealed partial class StudySchedule
     /// </summary>
     /// <remarks>Old releases allowed none for a rollout of under an hour.</remarks>
     private SimDuration BackupLead =>
-        clock.HasRealDurations || !OldPlanning.CutsBackups ? clock.RestoreTail : SimDuration.Zero;
+        clock.HasLongRollout || !OldPlanning.LimitsBackupAgeByRollout ? clock.RestoreTail : SimDuration.Zero;
 
     /// <summary>
     /// Plans the time before the first wave if the rollout is too short to compress. Allows only the minimum time that
@@ -25,24 +25,28 @@ internal sealed partial class StudySchedule
     {
         SimDuration dkg = TimeOf(3 * dkgPhaseViews);
         // How long before the rollout's end a node that computes results may first have the new image.
-        SimDuration early =
-            SimDuration.Max(variants.Max(variant => variant.Study.Rollout.Staged) ?? SimDuration.Zero, RestartLead);
-        if (OldPlanning.CutsBackups
+        SimDuration newImageLead =
+            SimDuration.Max(variants.Max(variant => variant.Study.Rollout.StagedFor) ?? SimDuration.Zero, RestartLead);
+        if (OldPlanning.LimitsBackupAgeByRollout
             || variants.Any(variant => variant.Study.Strategies.Any(strategySetup => strategySetup.RollsOutExecution)))
-            early = SimDuration.Max(early, LongestRollout);
-        SimDuration history =
-            Seconds(SimDuration.Max(SimDuration.Zero, clock.Simulated(BackupLead) + early - LongestRollout));
-        SimDuration setup = SimDuration.Max(ShortestStaking, history - Seconds(dkg));
-        if (!HasSwitchover) return WithoutSwitchover(setup, Seconds(SimDuration.Max(history, ShortestNotice)));
-        long earlier = RoundViews(ViewsIn(setup + transition));
-        SimDuration afterEarlier = TimeOf(earlier) + seal;
-        if (LongestCrossing(variant => variant.Waves.Length) is not { } crossing)
-            return new Lead(setup, earlier, CrossedEpoch: 0, Seconds(afterEarlier));
-        SimDuration within = canaryLead + LongestRollout - crossing.Times(1, 2);
+            newImageLead = SimDuration.Max(newImageLead, LongestRollout);
+        SimDuration chainHistory =
+            RoundUpToSeconds(SimDuration.Max(SimDuration.Zero, clock.Simulated(BackupLead)
+                + newImageLead - LongestRollout));
+        SimDuration firstSetup = SimDuration.Max(ShortestStaking, chainHistory - RoundUpToSeconds(dkg));
+        if (!HasSwitchover)
+            return WithoutSwitchover(firstSetup, RoundUpToSeconds(SimDuration.Max(chainHistory, ShortestNotice)));
+        long earlierEpochViews = RoundViews(ViewsIn(firstSetup + transitionTime));
+        SimDuration afterEarlier = TimeOf(earlierEpochViews) + sealTime;
+        if (LongestCrossing(variant => variant.Waves.Length) is not { } crossingRollout)
+            return new Lead(firstSetup, earlierEpochViews, CrossedEpoch: 0, RoundUpToSeconds(afterEarlier));
+        SimDuration timeToSwitchover = canaryLead + LongestRollout - crossingRollout.Times(1, 2);
         // The waves wait for the end of the DKG, and for the earlier switchover if some set has one.
-        SimDuration earliestWaves = AllCross ? setup + dkg + seal : afterEarlier;
-        long crossed = RoundViews(ViewsIn(SimDuration.Max(setup + transition, earliestWaves + within)));
-        return new Lead(setup, earlier, crossed, Seconds(TimeOf(crossed) - within));
+        SimDuration earliestWaves = AllCrossSwitchover ? firstSetup + dkg + sealTime : afterEarlier;
+        long crossedEpochViews =
+            RoundViews(ViewsIn(SimDuration.Max(firstSetup + transitionTime, earliestWaves + timeToSwitchover)));
+        return new Lead(firstSetup, earlierEpochViews, crossedEpochViews,
+            RoundUpToSeconds(TimeOf(crossedEpochViews) - timeToSwitchover));
     }
 
     /// <summary>
@@ -52,71 +56,76 @@ internal sealed partial class StudySchedule
     /// <param name="rollout">The rollout's real length.</param>
     private Lead ProportionalLead(SimDuration rollout)
     {
-        SimDuration staging = variants.Max(variant => variant.Real.Study.Rollout.Staged) ?? SimDuration.Zero;
-        SimDuration early = SimDuration.Max(staging, clock.Real(RestartLead));
-        SimDuration history = BackupLead + SimDuration.Max(SimDuration.Zero, early - rollout);
-        SimDuration until = clock.Exact(SimDuration.Max(history, rollout.Times(1, HasSwitchover ? 3 : 10)));
-        if (!HasSwitchover) return WithoutSwitchover(until, SimDuration.Max(until, ShortestNotice));
-        SimDuration setup = SimDuration.Max(ShortestStaking, until - clock.Exact(rollout.Times(3, 10)));
-        until = SimDuration.Max(until, setup + seal + (AllCross ? TimeOf(3 * dkgPhaseViews) : transition));
-        SimDuration crossing = LongestCrossing(variant => variant.Real.Waves.Length) ?? rollout;
-        return new Lead(setup, EpochUntil(until - seal),
-            EpochUntil(until + canaryLead + clock.Exact(rollout - crossing.Times(1, 2))), until);
+        SimDuration staging = variants.Max(variant => variant.Real.Study.Rollout.StagedFor) ?? SimDuration.Zero;
+        SimDuration newImageLead = SimDuration.Max(staging, clock.Real(RestartLead));
+        SimDuration chainHistory = BackupLead + SimDuration.Max(SimDuration.Zero, newImageLead - rollout);
+        SimDuration leadEnd = clock.Exact(SimDuration.Max(chainHistory, rollout.Times(1, HasSwitchover ? 3 : 10)));
+        if (!HasSwitchover) return WithoutSwitchover(leadEnd, SimDuration.Max(leadEnd, ShortestNotice));
+        SimDuration firstSetup = SimDuration.Max(ShortestStaking, leadEnd - clock.Exact(rollout.Times(3, 10)));
+        leadEnd = SimDuration.Max(leadEnd, firstSetup + sealTime
+            + (AllCrossSwitchover ? TimeOf(3 * dkgPhaseViews) : transitionTime));
+        SimDuration crossingRollout = LongestCrossing(variant => variant.Real.Waves.Length) ?? rollout;
+        return new Lead(firstSetup, EpochViewsUntil(leadEnd - sealTime),
+            EpochViewsUntil(leadEnd + canaryLead + clock.Exact(rollout - crossingRollout.Times(1, 2))), leadEnd);
 
-        long EpochUntil(SimDuration switchover) => RoundViews(ViewsIn(SimDuration.Max(setup + transition, switchover)));
+        long EpochViewsUntil(SimDuration switchover) =>
+            RoundViews(ViewsIn(SimDuration.Max(firstSetup + transitionTime, switchover)));
     }
 
     /// <summary>The shortest staking phase, after which the first setup phase begins.</summary>
-    private SimDuration ShortestStaking => Scaled(12);
+    private SimDuration ShortestStaking => ScaledSeconds(12);
 
     /// <summary>The shortest lead: two seals and the safety threshold.</summary>
-    private SimDuration ShortestNotice => seal + seal + TimeOf(SafetyThreshold);
+    private SimDuration ShortestNotice => sealTime + sealTime + TimeOf(SafetyThreshold);
 
-    private static Lead WithoutSwitchover(SimDuration setup, SimDuration until) =>
-        new(setup, EarlierEpoch: 0, CrossedEpoch: 0, until);
+    private static Lead WithoutSwitchover(SimDuration firstSetup, SimDuration leadEnd) =>
+        new(firstSetup, EarlierEpoch: 0, CrossedEpoch: 0, leadEnd);
 
     /// <summary>Postpones all steps, so that the longest outage fits in before them.</summary>
-    private Lead WithOutages(Lead usual)
+    private Lead WithOutages(Lead original)
     {
-        SimDuration history = usual.Until + canaryLead + LongestRollout - seal - seal;
-        long views = RoundViews(ViewsIn(variants.Max(variant => StudyOutages.HeadStart(variant, history))));
-        return new Lead(usual.FirstSetup + TimeOf(views), Longer(usual.EarlierEpoch), Longer(usual.CrossedEpoch),
-            usual.Until + TimeOf(views));
+        SimDuration chainHistory = original.Until + canaryLead + LongestRollout - sealTime - sealTime;
+        long extraViews = RoundViews(ViewsIn(variants.Max(variant => StudyOutages.HeadStart(variant, chainHistory))));
+        return new Lead(original.FirstSetup + TimeOf(extraViews), Lengthen(original.EarlierEpoch),
+            Lengthen(original.CrossedEpoch),
+            original.Until + TimeOf(extraViews));
 
-        long Longer(long epoch) => epoch == 0 ? 0 : epoch + views;
+        long Lengthen(long epoch) => epoch == 0 ? 0 : epoch + extraViews;
     }
 
     /// <summary>Moves the first setup phase to the time of <c>joiners.before</c>, if that is written.</summary>
-    /// <param name="waves">The time from the lead's end to the activation.</param>
+    /// <param name="wavesTime">The time from the lead's end to the activation.</param>
     /// <exception cref="ScenarioException">The time is too short for the joiners' epoch transition.</exception>
-    private Lead WithJoiners(Lead usual, SimDuration waves)
+    private Lead WithJoiners(Lead original, SimDuration wavesTime)
     {
-        if (WrittenJoinLead() is not var (before, at)) return usual;
+        if (WrittenJoinLead() is not var (before, at)) return original;
         Lead shortest = ShortestLead();
-        SimDuration min = Seconds(clock.Real(shortest.Until - shortest.FirstSetup + waves));
-        if (before < min)
+        SimDuration minJoinLead = RoundUpToSeconds(clock.Real(shortest.Until - shortest.FirstSetup + wavesTime));
+        if (before < minJoinLead)
             throw at.Error($"{StudyText.Format(before)} is too short, as the joiners' epoch transition and the longest "
-                + $"rollout come before the activation; write 'before: {StudyText.Format(min)}' or more");
+                + $"rollout come before the activation; write 'before: {StudyText.Format(minJoinLead)}' or more");
 
-        SimDuration ahead = clock.Exact(before) - waves;
-        SimDuration until = SimDuration.Max(usual.Until, Seconds(ShortestStaking + ahead));
-        long earlier = RoundViews(ViewsIn(until - ahead + transition));
-        long crossed = long.Max(earlier, RoundViews(usual.CrossedEpoch + ViewsIn(until - usual.Until)));
-        return new Lead(until - ahead, earlier, crossed, until);
+        SimDuration setupToLeadEnd = clock.Exact(before) - wavesTime;
+        SimDuration leadEnd = SimDuration.Max(original.Until, RoundUpToSeconds(ShortestStaking + setupToLeadEnd));
+        long earlierEpochViews = RoundViews(ViewsIn(leadEnd - setupToLeadEnd + transitionTime));
+        long crossedEpochViews =
+            long.Max(earlierEpochViews, RoundViews(original.CrossedEpoch + ViewsIn(leadEnd - original.Until)));
+        return new Lead(leadEnd - setupToLeadEnd, earlierEpochViews, crossedEpochViews, leadEnd);
     }
 
     /// <summary>The value of <c>joiners.before</c>; null without one.</summary>
     /// <exception cref="ScenarioException">The sets differ in it, or a phase decides when nodes join.</exception>
     private (SimDuration Time, SourcePosition At)? WrittenJoinLead()
     {
-        WrittenStudy[] joined =
+        WrittenStudy[] studiesWithJoiners =
             [.. variants.Where(variant => variant.Network.Joiners.Count > 0).Select(variant => variant.Real.Study)];
-        if (joined.Select(study => study.Joiners!.Before).LastOrDefault(entry => entry is not null) is not { } before)
+        if (studiesWithJoiners.Select(study => study.Joiners!.Before)
+            .LastOrDefault(entry => entry is not null) is not { } before)
             return null;
-        if (joined.Any(study => study.Joiners!.Before?.Time != before.Time))
+        if (studiesWithJoiners.Any(study => study.Joiners!.Before?.Time != before.Time))
             throw before.At.Error("'before' cannot differ between sets or conditions, as they share one schedule; "
                 + "write it only in the scenario's 'upgrade-study'");
-        if (joined.Any(study => study.Rollout.Phase is RolloutPhase.Staking or RolloutPhase.Dkg))
+        if (studiesWithJoiners.Any(study => study.Rollout.Phase is RolloutPhase.Staking or RolloutPhase.Dkg))
             throw before.At.Error("nodes join in the epoch's setup phase, whose time follows from the rollout's "
                 + "'phase'; remove 'before'");
         return before;

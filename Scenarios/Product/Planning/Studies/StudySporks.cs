@@ -15,14 +15,16 @@ internal static class StudySporks
     public static void RejectConflicts(WrittenStudy study, WrittenScenario text)
     {
         if (!study.HasSpork) return;
-        if (study.RareCause is { At: var cause })
-            throw cause.Error("'rare-cause' predicts each node's starts on one chain, and a spork replaces the chain "
+        if (study.RareCause is { At: var rareCausePosition })
+            throw rareCausePosition
+                .Error("'rare-cause' predicts each node's starts on one chain, and a spork replaces the chain "
                 + "and its backups; remove the key, or move spork to a scenario of its own");
         if (study.Rollout.Phase is not RolloutPhase.None)
             throw study.At.Error("'phase' tests whether an epoch's transition survives the rollout, and a spork "
                 + "abandons that transition; remove 'phase', or move spork to a scenario of its own");
-        if (study is { Procedure.Own.At: var procedure, Strategies.Count: 1 })
-            throw procedure.Error("a spork restarts all nodes at once, so a procedure has nothing to upgrade; write "
+        if (study is { Procedure.UserProcedure.At: var procedurePosition, Strategies.Count: 1 })
+            throw procedurePosition
+                .Error("a spork restarts all nodes at once, so a procedure has nothing to upgrade; write "
                 + "'procedure: none', or add another strategy");
         if (text.Source!.Find(DivergenceWindowFormat.Key.Key) is { } window)
             throw window.At.Error("with a spork, the window must stay open while no blocks are made, so the study "
@@ -38,12 +40,12 @@ internal static class StudySporks
     }
 
     /// <summary>The simulated time from the stop of a study's spork to its root; zero without a spork.</summary>
-    public static SimDuration Pause(WrittenStudy study, StudyClock clock) =>
+    public static SimDuration PreparationTime(WrittenStudy study, StudyClock clock) =>
         study.HasSpork ? clock.Simulated(study.SporkPreparation) : SimDuration.Zero;
 
     /// <summary>Replaces the rollouts, which a spork does not allow, with operator actions that put the image on disk.
     /// Such one-off actions are listed under <c>mistakes</c>.</summary>
-    public static UpgradePlan WithStaging(UpgradePlan plan)
+    public static UpgradePlan ReplaceRolloutsWithStaging(UpgradePlan plan)
     {
         IEnumerable<YamlMapping> actions = plan.Rollouts.Select(staging => Yaml.Mapping(("act", ActFormat.Stage),
             ("of", staging.Nodes), ("at", StudyText.Format(staging.From)), ("image", staging.Image)));
@@ -56,18 +58,18 @@ internal static class StudySporks
         if (all.Time(variant => variant.Study.HasSpork ? variant.Study.SporkPreparation : null) is not { } time)
             yield break;
         yield return $"All nodes stop at the activation, and the new root snapshot is ready after {time}."
-            .Wording($"{StudyFormat.Key.Key}.{SporkFormat.InStudy.Key}");
+            .RestatingKeys($"{StudyFormat.Key.Key}.{SporkFormat.InStudy.Key}");
         yield return "Every node starts the new software from the spork's root, and clients keep sending.";
         yield return "All runs last longer by the wait for the snapshot, which the observed period leaves out.";
     }
 
     /// <summary>Further sentences on the spork, for the study's detailed description.</summary>
-    public static IEnumerable<string> Details(UncompressedStudy real)
+    public static IEnumerable<string> Details(UncompressedStudy uncompressed)
     {
-        WrittenStudy[] sporked = [.. real.All.Where(study => study.HasSpork)];
-        if (sporked.Length == 0) yield break;
+        WrittenStudy[] studiesWithSpork = [.. uncompressed.StudiesOfAllSets.Where(study => study.HasSpork)];
+        if (studiesWithSpork.Length == 0) yield break;
         yield return "A spork has no waves. It starts a new epoch, and discards all backups.";
-        if (sporked.Any(study => study.Joiners is not null))
+        if (studiesWithSpork.Any(study => study.Joiners is not null))
             yield return "Nodes that join before a spork have the old image, and later ones start from its root.";
     }
 }

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class StudyText
 {
     /// <summary>A duration as users write it: <c>30m</c>, <c>5m24s</c>.</summary>
-    public static string Format(SimDuration time) => Scalars.Short(GoDuration.Format(time));
+    public static string Format(SimDuration time) => Scalars.DropZeroUnits(GoDuration.Format(time));
 
     /// <summary>A time as reports print it: <c>716 s</c>, <c>26.5 h</c>.</summary>
     public static string Span(SimDuration time) => time < CompressionText.HoursFrom
@@ -29,14 +29,14 @@ internal static class StudyText
     /// mishaps.</summary>
     public static string Format(Drain drain) =>
         $"verification nodes restart within {Interval(drain.Window)} of the last old block's seal, and then execution "
-        + $"nodes upgrade{string.Concat(Hazards(drain).Select(hazard => $"; {hazard}"))}";
+        + $"nodes upgrade{string.Concat(DescribeMishaps(drain).Select(mishap => $"; {mishap}"))}";
 
     /// <summary>One clause for each kind of mishap in a drain, such as "1 verification node is 5 min late".</summary>
-    public static IEnumerable<string> Hazards(Drain drain)
+    public static IEnumerable<string> DescribeMishaps(Drain drain)
     {
         const string Changed = "if governance changes the boundary";
         string late = $"{Interval(drain.AbsentFor)} late";
-        (int Count, string One, string Many)[] all =
+        (int Count, string One, string Many)[] mishaps =
         [
             (drain.LostStops, "execution node loses its manual stop", "execution nodes lose their manual stop"),
             (drain.AutoUpgrades, "execution node upgrades automatically", "execution nodes upgrade automatically"),
@@ -44,15 +44,17 @@ internal static class StudyText
             (drain.RestartsOnChange, $"execution node restarts {Changed}", $"execution nodes restart {Changed}"),
             (drain.MissedChanges, $"operator is unaware {Changed}", $"operators are unaware {Changed}"),
         ];
-        return all.Where(hazard => hazard.Count > 0).Select(entry => Words.Count(entry.Count, entry.One, entry.Many));
+        return mishaps.Where(mishap => mishap.Count > 0)
+            .Select(entry => Words.Count(entry.Count, entry.One, entry.Many));
     }
 
     /// <summary>The mean time between a node's restarts if all nodes restart with the usual downtime; otherwise
     /// null.</summary>
-    public static SimDuration? OrdinaryRestarts(WrittenStudy study) =>
-        study.Restarts is { IsOrdinary: true, Every: var every } ? every : null;
+    public static SimDuration? OrdinaryRestartInterval(WrittenStudy study) =>
+        study.Restarts is { IsLikeCrashEvery: true, Every: var every } ? every : null;
 
     /// <summary>Lists the roles that have nodes, as in "1 execution node and 2 verification nodes".</summary>
-    public static string Some(NodeCounts counts) => Words.List([.. NodeCounts.Roles.Where(role => counts.Get(role) > 0)
+    public static string FormatNodeCounts(NodeCounts counts) => Words
+        .List([.. NodeCounts.Roles.Where(role => counts.Get(role) > 0)
         .Select(role => Words.Count(counts.Get(role), $"{NodesFormat.NameOf(role)} node"))]);
 }

@@ -28,21 +28,21 @@ internal sealed class CandidateModels(
     /// <summary>Block intervals per simulated run.</summary>
     public const int IntervalsPerRun = 1_000;
 
-    private const int Warmup = 100;
+    private const int WarmupViews = 100;
 
     /// <summary>
     /// Views per run, with some to spare: the last blocks are not finalized when the run ends, and some views fail.
     /// </summary>
-    private const int Views = Warmup + IntervalsPerRun + 20;
+    private const int ViewsPerRun = WarmupViews + IntervalsPerRun + 20;
 
     /// <summary>Passed instead of the index of the varied assumption or parameter, to get the base model.</summary>
     private const int NoneVaried = -1;
 
     private const string Heading = "# 'flowsim fit' overwrites this file. Copy it before you edit it.";
-    private const string Assumed = "as-assumed";
+    private const string AssumedScenario = "as-assumed";
     private const string VariedScenario = "other-parameters";
     private const string BaseSet = "measured";
-    private const string NoOthers = "collection: 0, execution: 0, verification: 0, access: 0";
+    private const string NoOtherRoles = "collection: 0, execution: 0, verification: 0, access: 0";
 
     /// <summary>Profile sections that do not affect consensus.</summary>
     private static readonly string[] NonConsensusSections = ["pipeline", "protocol"];
@@ -71,17 +71,19 @@ internal sealed class CandidateModels(
         IReadOnlyList<UnknownParameter> unknown = parameters.Unknown;
         (string, YamlMapping)[] levelSets = needsRuns ? [.. ListLevelSets()] : [];
         ScenarioFile file = WriteAndLoad(options.File, sections,
-            (Assumed, [(BaseSet, ParametersWith(NoneVaried, level: 0))]), (VariedScenario, levelSets));
+            (AssumedScenario, [(BaseSet, ParametersWith(NoneVaried, level: 0))]), (VariedScenario, levelSets));
 
         IReadOnlyList<Assumption> assumed = file.Scenarios[0].Assumed;
         string[][] namesByChoice = [.. assumed.Select((assumption, i) =>
-            Enumerable.Range(0, assumption.Instead.Count + 1).Select(choice => NameOf(Assumed, i, choice)).ToArray())];
-        string baseScenario = NameOf(Assumed, NoneVaried, choice: 0);
+            Enumerable.Range(0, assumption.Instead.Count + 1).Select(choice => NameOf(AssumedScenario, i, choice))
+                .ToArray())];
+        string baseScenario = NameOf(AssumedScenario, NoneVaried, choice: 0);
         string levelScenario = NameOf(VariedScenario, NoneVaried, choice: 0);
         string[] wanted = [.. namesByChoice.SelectMany(names => names)
             .Concat(levelSets.Length > 0 ? [levelScenario] : []).Distinct()];
         // Load the file again, with the model variants that it does not list.
-        file = ScenarioFile.Of(file.Files, others: [.. wanted.Where(name => name is not (Assumed or VariedScenario))]);
+        file = ScenarioFile
+            .Of(file.Files, extraVariants: [.. wanted.Where(name => name is not (AssumedScenario or VariedScenario))]);
         (Dictionary<(string, string), Candidate> candidates, int code) =
             BuildCandidates(file, options, wanted, needsRuns, cancel);
         if (code != ExitCode.Ok) return ([], code);
@@ -93,7 +95,7 @@ internal sealed class CandidateModels(
             ? BaseSet
             : FormattableString.Invariant($"{unknown[parameter].Key.ToLowerInvariant()}-{level}");
 
-        YamlMapping ParametersWith(int varied, int level) => parameters.OfCandidate(
+        YamlMapping ParametersWith(int varied, int level) => parameters.ForCandidate(
             [.. unknown.Select((parameter, i) => parameter.Levels[i == varied ? level : BaseLevelOf(i)])]);
 
         IEnumerable<(string Name, YamlMapping Parameters)> ListLevelSets() =>
@@ -127,7 +129,7 @@ internal sealed class CandidateModels(
         {
             Candidate[] choices = [.. parameter.Levels.Select(
                 (_, level) => candidates[(level == BaseLevelOf(i) ? baseScenario : levelScenario, SetOf(i, level))])];
-            return new(parameter.Key, "it was not given", choices, BaseLevelOf(i), Cost: null)
+            return new(parameter.Key, "it was not given", choices, BaseLevelOf(i), ProcessingTime: null)
             {
                 Parameter = parameter,
             };
@@ -136,13 +138,14 @@ internal sealed class CandidateModels(
 
     /// <summary>Simulates a fitted profile without varying it.</summary>
     /// <returns>Null and one of <see cref="ExitCode"/> if runs are missing.</returns>
-    public (Candidate? Runs, int Code) Check(YamlMapping profile, bool needsRuns, CancellationToken cancel)
+    public (Candidate? Runs, int Code) SimulateFitted(YamlMapping profile, bool needsRuns, CancellationToken cancel)
     {
         string path = CheckPathOf(options.File);
-        ScenarioFile file = WriteAndLoad(path, KeepConsensusSections(profile), (Assumed, [(BaseSet, Yaml.Mapping())]));
+        ScenarioFile file =
+            WriteAndLoad(path, KeepConsensusSections(profile), (AssumedScenario, [(BaseSet, Yaml.Mapping())]));
         (Dictionary<(string, string), Candidate> candidates, int code) =
-            BuildCandidates(file, options with { File = path }, [Assumed], needsRuns, cancel);
-        return (code == ExitCode.Ok ? candidates[(Assumed, BaseSet)] : null, code);
+            BuildCandidates(file, options with { File = path }, [AssumedScenario], needsRuns, cancel);
+        return (code == ExitCode.Ok ? candidates[(AssumedScenario, BaseSet)] : null, code);
     }
 
     /// <summary>
@@ -182,7 +185,7 @@ internal sealed class CandidateModels(
         params (string Name, (string Name, YamlMapping Parameters)[] Sets)[] scenarios)
     {
         string profilePath = ProfilePathOf(path);
-        long seconds = Math.Max(1, (long)Math.Round(Views * measured.ViewSeconds));
+        long seconds = Math.Max(1, (long)Math.Round(ViewsPerRun * measured.ViewSeconds));
         NewFile.ReplaceText(profilePath, $"{Heading}\n{BlockText.Format(profile)}");
         StringBuilder text = new($"{Heading.TrimEnd('.')}; 'flowsim run' runs it.\nformat: 2\nscenarios:\n");
         foreach ((string name, (string Name, YamlMapping Parameters)[] sets) in scenarios)
@@ -192,11 +195,11 @@ internal sealed class CandidateModels(
                   - name: {{name}}
                     question: Which block intervals does this model produce?
                     profile: {{Quote.Yaml(Path.GetFileName(profilePath))}}
-                    nodes: { consensus: {{measured.Leaders}}, {{NoOthers}} }
-                    epoch: { views: {{Views}}, target-duration: {{seconds}}s }
+                    nodes: { consensus: {{measured.Leaders}}, {{NoOtherRoles}} }
+                    epoch: { views: {{ViewsPerRun}}, target-duration: {{seconds}}s }
                     seeds: 1..{{seeds}}
                     duration: { epochs: 1 }
-                    warmup-views: {{Warmup}}
+                    warmup-views: {{WarmupViews}}
                     sets:
 
                 """));
@@ -210,8 +213,8 @@ internal sealed class CandidateModels(
     }
 
     /// <summary>Seconds between the blocks of a simulated run.</summary>
-    public static double[] TimesOf(Measurement run) =>
-        [.. ViewRow.BetweenBlocks(run.Views.Rows.Where(view => view.View > Warmup)).Take(IntervalsPerRun)];
+    public static double[] BlockIntervalsOf(Measurement run) =>
+        [.. ViewRow.BlockIntervals(run.Views.Rows.Where(view => view.View > WarmupViews)).Take(IntervalsPerRun)];
 
     /// <summary>
     /// The processing time that an assumption varies, with its median in each candidate model. Null unless all
@@ -219,14 +222,16 @@ internal sealed class CandidateModels(
     /// </summary>
     private static UncertainProcessingTime? FindVariedProcessingTime(Assumption assumption, YamlMapping sections)
     {
-        YamlEntry?[] costs = [.. assumption.Instead.Select(OnlyProcessingTimeOf)];
-        if (costs[0] is not { Key.Text: var key } || costs.Any(cost => !YamlEdit.Is(cost?.Key, key))) return null;
+        YamlEntry?[] variedTimes = [.. assumption.Instead.Select(OnlyProcessingTimeOf)];
+        if (variedTimes[0] is not { Key.Text: var key } || variedTimes.Any(cost => !YamlEdit.HasText(cost?.Key, key)))
+            return null;
         // The profile sets its own value under `processing`, or in a calibration.
         YamlNode? assumedTime = (sections.Find("processing") as YamlMapping)?.Find(key)
-            ?? sections.Find("calibration")?.Each.OfType<YamlMapping>()
-                .FirstOrDefault(mapping => YamlEdit.Is(mapping.Find("constant"), key))?.Find("cost");
+            ?? sections.Find("calibration")?.ItemsOrSelf.OfType<YamlMapping>()
+                .FirstOrDefault(mapping => YamlEdit.HasText(mapping.Find("constant"), key))?.Find("cost");
         return assumedTime is null ? null
-            : new UncertainProcessingTime([.. costs.Select(cost => cost!.Value).Prepend(assumedTime).Select(MedianOf)]);
+            : new UncertainProcessingTime([.. variedTimes.Select(cost => cost!.Value).Prepend(assumedTime)
+                .Select(MedianOf)]);
     }
 
     private static YamlEntry? OnlyProcessingTimeOf(ModelVariant variant) =>
@@ -247,7 +252,7 @@ internal sealed class CandidateModels(
     {
         Items = [.. assumed.Items.Cast<YamlMapping>().Where(mapping =>
             !((YamlList)mapping.Find("instead")!).Items.Cast<YamlMapping>()
-                .Any(other => other.Entries.Any(IsNonConsensus)))],
+                .Any(alternative => alternative.Entries.Any(IsNonConsensus)))],
     };
 
     private static bool IsNonConsensus(YamlEntry entry) => NonConsensusSections.Contains(entry.Key.Text);
@@ -256,11 +261,12 @@ internal sealed class CandidateModels(
 /// <summary>An uncertain assumption, with a candidate model for each alternative.</summary>
 /// <param name="Because">Why it is uncertain.</param>
 /// <param name="Choices">The assumption itself, then its alternatives.</param>
-/// <param name="Held">The index of the choice in the base model, which is held fixed while other assumptions
+/// <param name="BaseChoice">The index of the choice in the base model, which is held fixed while other assumptions
 /// vary.</param>
-/// <param name="Cost">The only processing time in which the choices differ; otherwise null.</param>
+/// <param name="ProcessingTime">The only processing time in which the choices differ; otherwise null.</param>
 internal sealed record UncertainAssumption(
-    string Name, string Because, IReadOnlyList<Candidate> Choices, int Held, UncertainProcessingTime? Cost)
+    string Name, string Because, IReadOnlyList<Candidate> Choices, int BaseChoice,
+    UncertainProcessingTime? ProcessingTime)
 {
     /// <summary>
     /// The unknown flag or controller gain that the choices vary; null if they vary a profile's assumption.

@@ -7,23 +7,23 @@ namespace FlowSim.Scenarios.Calibration;
 /// <summary>Estimates the main chain's view rate and the means of its controller gauges from a network's Prometheus
 /// series. It leaves out collection clusters, and nodes that are stuck or catching up.</summary>
 /// <remarks>The constructor filters the series, and takes the rate from each node's current view, or else its finalized
-/// height. <see cref="Figures"/> then averages cruise control's target duration and publication delay. Everything that
-/// is left out is recorded, with its reason, for the user.</remarks>
+/// height. <see cref="ListObservations"/> then averages cruise control's target duration and publication delay.
+/// Everything that is left out is recorded, with its reason, for the user.</remarks>
 internal sealed class Dashboard
 {
     /// <summary>
     /// The most timeouts or failed views per 1,000 views at which the means of gauges are used. At higher rates the
     /// means reflect outages.
     /// </summary>
-    public const double MaxLost = 10;
+    public const double MaxLostPerThousand = 10;
 
     /// <summary>The fewest changes of a gauge from which its mean is estimated.</summary>
     private const int MinChanges = 5;
 
     /// <summary>Nodes whose rates are within this share of each other agree.</summary>
-    private const double SameRate = 0.05;
+    private const double RateTolerance = 0.05;
 
-    private const string RangeQuery = "save the result of Prometheus' query_range for ten minutes or more";
+    private const string RangeQueryAdvice = "save the result of Prometheus' query_range for ten minutes or more";
 
     /// <summary>
     /// A node that is far behind counts as catching up, rather than on another chain, if it takes less than this many
@@ -35,25 +35,26 @@ internal sealed class Dashboard
         @"\A(flow[-_])?(?<role>collection|consensus|execution|verification|access)",
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture);
 
-    private readonly DataUse use;
+    private readonly DataUse dataUse;
     private readonly ILookup<string, MetricSeries> series;
-    private readonly Dictionary<string, ProgressGauge> nodes = [];
-    private readonly HashSet<string> outliers = [];
+    private readonly Dictionary<string, ProgressGauge> progressByNode = [];
+    private readonly HashSet<string> outlierNodes = [];
 
     /// <summary>Selects the main chain's series and estimates its view rate.</summary>
     /// <param name="chain">The chain that headers name; null if they name none.</param>
-    /// <param name="use">Records what is used and ignored.</param>
+    /// <param name="dataUse">Records what is used and ignored.</param>
     /// <exception cref="ScenarioException">The series are from several networks.</exception>
-    public Dashboard(MetricSamples metrics, string? chain, DataUse use)
+    public Dashboard(MetricSamples metrics, string? chain, DataUse dataUse)
     {
-        this.use = use;
-        metrics.ListOthers();
+        this.dataUse = dataUse;
+        metrics.ReportUnreadMetrics();
         series = KeepOneNetwork([.. metrics.Series.Where(IsMainChain).Where(HasTimes)], chain)
             .ToLookup(metricSeries => metricSeries.Name);
-        Speed = EstimateSpeed(MetricSamples.View);
-        if (Speed is null && Change is null) Speed = EstimateSpeed(MetricSamples.Height);
-        else if (Speed is not null && series[MetricSamples.Height].Any())
-            use.Ignore(IgnoredAs.NotNeeded, MetricSamples.Height, $"{MetricSamples.Height}: views give the rate");
+        Speed = EstimateSpeed(MetricSamples.ViewMetric);
+        if (Speed is null && Change is null) Speed = EstimateSpeed(MetricSamples.HeightMetric);
+        else if (Speed is not null && series[MetricSamples.HeightMetric].Any())
+            dataUse.Ignore(IgnoredAs.NotNeeded, MetricSamples.HeightMetric,
+                $"{MetricSamples.HeightMetric}: views give the rate");
     }
 
     /// <summary>The view rate that most nodes agree on; null if no series gives one.</summary>
@@ -67,23 +68,27 @@ internal sealed class Dashboard
 
     /// <summary>The gauges that simulated runs can be compared with.</summary>
     /// <param name="viewSeconds">Mean time of a view.</param>
-    /// <param name="lost">Failed views per 1,000 according to headers; null if unknown.</param>
-    public IReadOnlyList<IObservation> Figures(double viewSeconds, double? lost)
+    /// <param name="lostPerThousand">Failed views per 1,000 according to headers; null if unknown.</param>
+    public IReadOnlyList<IObservation> ListObservations(double viewSeconds, double? lostPerThousand)
     {
-        bool isDisturbed = Math.Max(TimeoutsPerThousand(viewSeconds), lost ?? 0) > MaxLost;
-        List<IObservation> figures = [];
-        foreach (string name in ((string[])[MetricSamples.Target, MetricSamples.Delay]).Where(series.Contains))
+        bool isDisturbed = Math.Max(TimeoutsPerThousand(viewSeconds), lostPerThousand ?? 0) > MaxLostPerThousand;
+        List<IObservation> observations = [];
+        foreach (string metricName in ((string[])[MetricSamples.TargetDurationMetric,
+            MetricSamples.PublicationDelayMetric]).Where(series.Contains))
         {
             if (Change is not null)
-                use.Ignore(IgnoredAs.Disturbed, name, $"{name}: the view rate changed, so its mean is a mixture");
+                dataUse.Ignore(IgnoredAs.Disturbed, metricName,
+                    $"{metricName}: the view rate changed, so its mean is a mixture");
             else if (isDisturbed)
-                use.Ignore(IgnoredAs.Disturbed, name, $"{name}: over 1 % of views timed out, which shifts its mean");
-            else if (EstimateMean(name) is var (mean, error))
-                figures.Add(new DashboardFigure(
-                    name is MetricSamples.Delay ? PublicationDelays.Mean : ControllerLimits.Target, mean, error));
+                dataUse.Ignore(IgnoredAs.Disturbed, metricName,
+                    $"{metricName}: over 1 % of views timed out, which shifts its mean");
+            else if (EstimateMean(metricName) is var (mean, error))
+                observations.Add(new DashboardFigure(
+                    metricName is MetricSamples.PublicationDelayMetric ? PublicationDelays.Mean
+                        : ControllerLimits.Target, mean, error));
         }
 
-        return figures;
+        return observations;
     }
 
     /// <summary>
@@ -94,10 +99,10 @@ internal sealed class Dashboard
     {
         // Without a chain label, go by the node's role. Clusters report no finalized height.
         bool isCluster = series["chain"].StartsWith("cluster", StringComparison.OrdinalIgnoreCase)
-            || (series["chain"].Length == 0 && series.Name is not MetricSamples.Height
+            || (series["chain"].Length == 0 && series.Name is not MetricSamples.HeightMetric
                 && RoleOf(series).Equals("collection", StringComparison.OrdinalIgnoreCase));
         if (isCluster)
-            use.Ignore(IgnoredAs.OtherChain, series.Name, $"{series}: a collection cluster, not the main chain");
+            dataUse.Ignore(IgnoredAs.OtherChain, series.Name, $"{series}: a collection cluster, not the main chain");
         return !isCluster;
     }
 
@@ -114,7 +119,7 @@ internal sealed class Dashboard
         string problem = series.Samples.Count == 0
             ? "no samples with timestamps (a node's own endpoint has none)"
             : "a single sample, as from an instant query";
-        use.Ignore(IgnoredAs.NoTimestamps, series.Name, $"{series}: {problem}; {RangeQuery}");
+        dataUse.Ignore(IgnoredAs.NoTimestamps, series.Name, $"{series}: {problem}; {RangeQueryAdvice}");
         return false;
     }
 
@@ -125,7 +130,7 @@ internal sealed class Dashboard
             // In FlowSim's own export the network label names the seed, so different values do not mean different
             // networks.
             string[] names = [.. all.Where(metricSeries => label is "chain" || metricSeries["job"] is not "flowsim")
-                .Select(metricSeries => metricSeries[label]).Where(name => name.Length > 0)
+                .Select(metricSeries => metricSeries[label]).Where(metricName => metricName.Length > 0)
                 .Distinct(StringComparer.OrdinalIgnoreCase)];
             if (names.Length > 1)
                 throw new ScenarioException($"the metrics are from several networks: {label} is {Words.List(names)}; "
@@ -140,62 +145,64 @@ internal sealed class Dashboard
         foreach (MetricSeries metricSeries in all)
         {
             if (RunOf(metricSeries) == RunOf(all[0])) yield return metricSeries;
-            else use.Ignore(IgnoredAs.OtherChain, RunOf(metricSeries),
+            else dataUse.Ignore(IgnoredAs.OtherChain, RunOf(metricSeries),
                 $"{metricSeries} in {RunOf(metricSeries)}: only {RunOf(all[0])} is used");
         }
     }
 
     /// <summary>The rate at which a view or height gauge advances on most nodes; null if it advances on none, or its
     /// rate changed.</summary>
-    private ChainSpeed? EstimateSpeed(string name)
+    private ChainSpeed? EstimateSpeed(string metricName)
     {
         List<ProgressGauge> advancing = [];
-        foreach (ProgressGauge node in series[name].Select(metricSeries => new ProgressGauge(metricSeries)))
+        foreach (ProgressGauge node in series[metricName].Select(metricSeries => new ProgressGauge(metricSeries)))
         {
-            nodes[node.Series.Node] = node;
-            if (node.Zeros > 0)
-                use.Ignore(IgnoredAs.Restart, name,
-                    $"{node.Series}: {Words.Count(node.Zeros, "sample")} of 0 after a restart");
+            progressByNode[node.Series.Node] = node;
+            if (node.ZeroSampleCount > 0)
+                dataUse.Ignore(IgnoredAs.Restart, metricName,
+                    $"{node.Series}: {Words.Count(node.ZeroSampleCount, "sample")} of 0 after a restart");
             if (node.Speed is null)
-                use.Ignore(IgnoredAs.StuckNode, name, $"{node.Series}: does not advance; the node is stuck or offline");
+                dataUse.Ignore(IgnoredAs.StuckNode, metricName,
+                    $"{node.Series}: does not advance; the node is stuck or offline");
             // The limits are in seconds per view.
-            else if (node.Speed.PerView is not (> 0.005 and < 60))
-                use.Ignore(IgnoredAs.Outlier, name + " unit", $"{node.Series}: no Flow network advances at this rate; "
+            else if (node.Speed.SecondsPerView is not (> 0.005 and < 60))
+                dataUse.Ignore(IgnoredAs.Outlier, metricName
+                    + " unit", $"{node.Series}: no Flow network advances at this rate; "
                     + "check that its times are dates or Unix timestamps");
             else advancing.Add(node);
         }
 
         if (advancing.Count == 0) return null;
-        DropFarBehind(name, advancing);
-        if (HasChanged(name, advancing)) return null;
+        DropFarBehind(metricName, advancing);
+        if (DetectRateChange(metricName, advancing)) return null;
         static bool Agree(ProgressGauge gauge, ProgressGauge other) =>
-            Math.Abs(other.Speed!.PerView / gauge.Speed!.PerView - 1) <= SameRate;
+            Math.Abs(other.Speed!.SecondsPerView / gauge.Speed!.SecondsPerView - 1) <= RateTolerance;
         // A node's support is the total time covered by the series whose rates agree with its own.
         (ProgressGauge Node, double Support)[] supported = [.. advancing.Select(node =>
             (node, advancing.Where(other => Agree(node, other)).Sum(other => other.Speed!.Seconds)))];
         double maxSupport = supported.Max(entry => entry.Support);
         // If no rate has a clear majority, trust the node that is furthest ahead: it is not catching up.
-        ProgressGauge best = supported.Where(entry => entry.Support > 0.75 * maxSupport)
-            .MaxBy(entry => entry.Node.Level).Node;
+        ProgressGauge referenceNode = supported.Where(entry => entry.Support > 0.75 * maxSupport)
+            .MaxBy(entry => entry.Node.ProgressScore).Node;
         foreach (ProgressGauge node in advancing)
         {
-            if (!Agree(best, node))
+            if (!Agree(referenceNode, node))
             {
-                outliers.Add(node.Series.Node);
-                use.Ignore(IgnoredAs.Outlier, name, FormattableString.Invariant(
-                    $"{node.Series}: one step per {node.Speed!.PerView:0.000} s, unlike the other nodes; ")
+                outlierNodes.Add(node.Series.Node);
+                dataUse.Ignore(IgnoredAs.Outlier, metricName, FormattableString.Invariant(
+                    $"{node.Series}: one step per {node.Speed!.SecondsPerView:0.000} s, unlike the other nodes; ")
                     + "it is catching up or falling behind");
             }
             else if (node.IdleSeconds > 0)
-                use.Ignore(IgnoredAs.StuckNode, name + " in part",
+                dataUse.Ignore(IgnoredAs.StuckNode, metricName + " in part",
                     $"{node.Series}: {Words.Time(node.IdleSeconds)} of stalls, stale samples or catching up");
         }
 
-        ChainSpeed[] agreeing = [.. advancing.Where(node => Agree(best, node)).Select(node => node.Speed!)];
+        ChainSpeed[] agreeing = [.. advancing.Where(node => Agree(referenceNode, node)).Select(node => node.Speed!)];
         double viewTime = agreeing.Sum(speed => speed.Seconds) / agreeing.Sum(speed => speed.Views);
         ChainSpeed longest = agreeing.MaxBy(speed => speed.Views)!;
-        use.Use(
-            $"{name}: {agreeing.Length} series over {Words.Time(longest.Seconds)}, one step per {viewTime:0.000} s");
+        dataUse.RecordUsed(
+            $"{metricName}: {agreeing.Length} series over {Words.Time(longest.Seconds)}, one step per {viewTime:0.000} s");
         return longest with { Seconds = viewTime * longest.Views };
     }
 
@@ -203,23 +210,23 @@ internal sealed class Dashboard
     /// Removes series of another chain, and nodes that are far behind, before the majority view rate is chosen.
     /// </summary>
     /// <exception cref="ScenarioException">The labels do not tell which chain is the main chain.</exception>
-    private void DropFarBehind(string name, List<ProgressGauge> advancing)
+    private void DropFarBehind(string metricName, List<ProgressGauge> advancing)
     {
-        ProgressGauge furthest = advancing.MaxBy(node => node.Level)!;
+        ProgressGauge furthest = advancing.MaxBy(node => node.ProgressScore)!;
         // Series with equal chain labels are from one chain. For heights, equal network labels suffice: collection
         // clusters report views but not heights.
-        string[] labels = name is MetricSamples.View ? ["chain"] : ["chain", "network"];
+        string[] labels = metricName is MetricSamples.ViewMetric ? ["chain"] : ["chain", "network"];
         foreach (ProgressGauge node in advancing.FindAll(node => node.IsFarBehind(furthest)))
         {
             bool isSameChain = labels.Any(label => node.Series[label].Length > 0 && furthest.Series[label].Length > 0);
-            if (!isSameChain && node.Speed!.PerView >= CatchUpViewSeconds)
+            if (!isSameChain && node.Speed!.SecondsPerView >= CatchUpViewSeconds)
                 throw new ScenarioException(
                     $"the metrics seem to be from several chains: {DescribePosition(furthest)}, but "
                     + $"{DescribePosition(node)}; select the consensus nodes of one network in the query, as in "
-                    + $"{name}{{job=\"...\"}} or {{instance=~\"...\"}}");
+                    + $"{metricName}{{job=\"...\"}} or {{instance=~\"...\"}}");
             advancing.Remove(node);
-            outliers.Add(node.Series.Node);
-            use.Ignore(IgnoredAs.Outlier, name,
+            outlierNodes.Add(node.Series.Node);
+            dataUse.Ignore(IgnoredAs.Outlier, metricName,
                 $"{DescribePosition(node)}, far behind the other nodes; it is catching up");
         }
 
@@ -231,13 +238,13 @@ internal sealed class Dashboard
     /// Whether the rate changed on every node whose samples span the queried period. If so, there is no single view
     /// time.
     /// </summary>
-    private bool HasChanged(string name, List<ProgressGauge> advancing)
+    private bool DetectRateChange(string metricName, List<ProgressGauge> advancing)
     {
         ProgressGauge longest = advancing.MaxBy(node => node.Seconds)!;
         List<ProgressGauge> covering = advancing.FindAll(node => node.Seconds >= 0.9 * longest.Seconds);
         if (longest.Change is not { } change || covering.Exists(node => node.Change is null)) return false;
         Change = change;
-        use.Ignore(IgnoredAs.Disturbed, name, $"{name}: the rate changed "
+        dataUse.Ignore(IgnoredAs.Disturbed, metricName, $"{metricName}: the rate changed "
             + (covering.Count > 1 ? "on all nodes" : "on the only node that covers the period")
             + FormattableString.Invariant($", from {change.Before:0.000} s to {change.After:0.000} s per step, so ")
             + "there is no single view time; query a period with one rate");
@@ -249,8 +256,8 @@ internal sealed class Dashboard
     /// </summary>
     private MetricSample[] SelectLiveSamples(MetricSeries series)
     {
-        if (outliers.Contains(series.Node)) return [];
-        if (nodes.TryGetValue(series.Node, out ProgressGauge? node))
+        if (outlierNodes.Contains(series.Node)) return [];
+        if (progressByNode.TryGetValue(series.Node, out ProgressGauge? node))
             return [.. series.Samples.Where(sample => !node.WasIdle(sample.Seconds))];
         return [.. series.Samples];
     }
@@ -259,7 +266,7 @@ internal sealed class Dashboard
     private double TimeoutsPerThousand(double viewSeconds)
     {
         (double count, double seconds) = (0, 0);
-        foreach (MetricSample[] samples in series[MetricSamples.Timeouts].Select(SelectLiveSamples))
+        foreach (MetricSample[] samples in series[MetricSamples.TimeoutsMetric].Select(SelectLiveSamples))
         {
             foreach ((MetricSample from, MetricSample to) in samples.Zip(samples.Skip(1)))
             {
@@ -270,47 +277,52 @@ internal sealed class Dashboard
 
         if (seconds <= 0) return 0;
         double rate = 1000 * count * viewSeconds / seconds;
-        use.Use($"{MetricSamples.Timeouts}: {rate:0.0} per 1,000 views, to detect outages");
+        dataUse.RecordUsed($"{MetricSamples.TimeoutsMetric}: {rate:0.0} per 1,000 views, to detect outages");
         return rate;
     }
 
     /// <summary>The mean of a gauge over time, and its standard error.</summary>
-    private (double Mean, double Error)? EstimateMean(string name)
+    private (double Mean, double Error)? EstimateMean(string metricName)
     {
         const double MaxSeconds = 600;
         List<double> values = [];
-        List<int> changes = [];
-        foreach (MetricSeries metricSeries in series[name])
+        List<int> changesPerSeries = [];
+        foreach (MetricSeries metricSeries in series[metricName])
         {
             // Both gauges read 0 after a restart. Drop zeros of the target duration, but keep those of the publication
             // delay, which can really be 0.
             double[] readings = [.. SelectLiveSamples(metricSeries).Select(sample => sample.Value)
-                .Where(value => value < MaxSeconds && (name is MetricSamples.Delay ? value >= 0 : value > 0))];
+                .Where(value => value < MaxSeconds
+                    && (metricName is MetricSamples.PublicationDelayMetric ? value >= 0 : value > 0))];
             // The index from which the gauge keeps its final value.
             int lastChange = Array.FindLastIndex(readings, value => value != readings[^1]) + 1;
             if (lastChange == 0)
             {
-                use.Ignore(IgnoredAs.StuckNode, name, $"{metricSeries}: never changes while the node is live");
+                dataUse
+                    .Ignore(IgnoredAs.StuckNode, metricName, $"{metricSeries}: never changes while the node is live");
                 continue;
             }
 
             // Without the node's view gauge, only repeated values at the series' end can be recognized as stale.
-            if (!nodes.ContainsKey(metricSeries.Node)) readings = readings[..(lastChange + 1)];
+            if (!progressByNode.ContainsKey(metricSeries.Node)) readings = readings[..(lastChange + 1)];
             values.AddRange(readings);
-            changes.Add(readings.Where((value, i) => i == 0 || value != readings[i - 1]).Count());
+            changesPerSeries.Add(readings.Where((value, i) => i == 0 || value != readings[i - 1]).Count());
         }
 
         // Count the independent samples. Each leader has its own publication delay, so the nodes' counts add up. For
         // target durations take the largest count, as all controllers see the same blocks.
-        int independent = name is MetricSamples.Delay ? changes.Sum() : changes.DefaultIfEmpty().Max();
-        if (independent < MinChanges)
+        int independentSamples = metricName is MetricSamples.PublicationDelayMetric ? changesPerSeries.Sum()
+            : changesPerSeries.DefaultIfEmpty().Max();
+        if (independentSamples < MinChanges)
         {
-            if (changes.Count > 0) use.Ignore(IgnoredAs.TooFew, name, $"{name}: too few values; {RangeQuery}");
+            if (changesPerSeries.Count > 0)
+                dataUse.Ignore(IgnoredAs.TooFew, metricName, $"{metricName}: too few values; {RangeQueryAdvice}");
             return null;
         }
 
         double mean = values.Average();
-        use.Use($"{name}: {values.Count:N0} samples of {changes.Count} series, mean {mean:0.000} s");
-        return (mean, Math.Sqrt(values.Average(value => (value - mean) * (value - mean)) / (independent - 1)));
+        dataUse.RecordUsed(
+            $"{metricName}: {values.Count:N0} samples of {changesPerSeries.Count} series, mean {mean:0.000} s");
+        return (mean, Math.Sqrt(values.Average(value => (value - mean) * (value - mean)) / (independentSamples - 1)));
     }
 }

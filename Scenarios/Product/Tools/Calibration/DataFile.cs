@@ -54,12 +54,12 @@ internal sealed class DataFile
     /// <summary>A stream whose first bytes can be inspected before they are read, and its last ones after.</summary>
     private sealed class PeekableStream : Stream
     {
-        private readonly Stream rest;
+        private readonly Stream source;
         private readonly CancellationToken cancel;
 
         public PeekableStream(Stream stream, CancellationToken cancel)
         {
-            (rest, this.cancel) = (stream, cancel);
+            (source, this.cancel) = (stream, cancel);
             byte[] head = new byte[HeadBytes];
             Head = head.AsMemory(0, stream.ReadAtLeast(head, HeadBytes, throwOnEndOfStream: false));
         }
@@ -88,7 +88,7 @@ internal sealed class DataFile
         public override int Read(Span<byte> buffer)
         {
             cancel.ThrowIfCancellationRequested();
-            int length = Head.IsEmpty ? rest.Read(buffer) : ReadHead(buffer);
+            int length = Head.IsEmpty ? source.Read(buffer) : ReadHead(buffer);
             // In UTF-16, a zero byte follows the line break.
             if (buffer[..length].TrimEnd((byte)0) is [.., var last]) EndsInLineBreak = (char)last is '\n' or '\r';
             return length;

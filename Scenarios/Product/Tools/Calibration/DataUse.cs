@@ -43,29 +43,29 @@ internal sealed class DataUse
 
     private readonly List<string> used = [];
     private readonly List<IgnoredData> ignored = [];
-    private readonly Dictionary<(IgnoredAs, string), int> places = [];
+    private readonly Dictionary<(IgnoredAs, string), int> indexByReasonAndSource = [];
 
     public IReadOnlyList<IgnoredData> Ignored => ignored;
 
-    public SheetPart Part => new("Which data were used?", used.Count == 0 ? "None." : "")
+    public SheetPart ReportSection => new("Which data were used?", used.Count == 0 ? "None." : "")
     {
         Points = [.. used.Select(line => ("Used", line)), .. ignored.Select(data => ("Ignored", data.ToString()))],
     };
 
-    public void Use(FormattableString text) => used.Add(FormattableString.Invariant(text));
+    public void RecordUsed(FormattableString text) => used.Add(FormattableString.Invariant(text));
 
     /// <summary>Records an ignored part of the input.</summary>
     /// <param name="source">A file or a metric. Each has one entry per reason, however large the input is.</param>
     /// <param name="text">What is ignored, why, and what to do.</param>
     public void Ignore(IgnoredAs reason, string source, string text)
     {
-        if (places.TryGetValue((reason, source), out int at))
+        if (indexByReasonAndSource.TryGetValue((reason, source), out int index))
         {
-            ignored[at] = ignored[at] with { Count = ignored[at].Count + 1 };
+            ignored[index] = ignored[index] with { Count = ignored[index].Count + 1 };
             return;
         }
 
-        places[(reason, source)] = ignored.Count;
+        indexByReasonAndSource[(reason, source)] = ignored.Count;
         ignored.Add(new IgnoredData(reason, text, 1));
     }
 
@@ -79,10 +79,11 @@ internal sealed class DataUse
     /// characters.</summary>
     public static string Excerpt(string text)
     {
-        const int Longest = 80;
-        string printable = string.Concat(text.Take(10 * Longest).Select(sign => char.IsControl(sign) ? ' ' : sign));
+        const int MaxLength = 80;
+        string printable =
+            string.Concat(text.Take(10 * MaxLength).Select(character => char.IsControl(character) ? ' ' : character));
         string line = string.Join(' ', printable.Split(' ', StringSplitOptions.RemoveEmptyEntries));
-        return line.Length > Longest ? line[..Longest] + "..." : line;
+        return line.Length > MaxLength ? line[..MaxLength] + "..." : line;
     }
 
     private static void Write(TextWriter output, string heading, List<string> lines)

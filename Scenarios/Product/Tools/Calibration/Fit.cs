@@ -28,19 +28,20 @@ internal sealed class Fit
 
     /// <summary>The measured statistics minus those of the base model, whitened.</summary>
     private readonly double[] measuredShift;
-    private readonly FittedMixture nearest;
+    private readonly FittedMixture bestMixture;
 
     /// <summary>Fits the models to the measurements.</summary>
     /// <param name="observations">The measurements.</param>
     /// <param name="assumptions">The assumptions to test; all must share one base model.</param>
     public Fit(IReadOnlyList<IObservation> observations, IReadOnlyList<UncertainAssumption> assumptions)
     {
-        Held = assumptions[0].Choices[assumptions[0].Held];
+        BaseModel = assumptions[0].Choices[assumptions[0].BaseChoice];
         Candidate[] choices =
-            [Held, .. assumptions.SelectMany(uncertain => uncertain.Choices.Where((_, i) => i != uncertain.Held))];
+            [BaseModel,
+                .. assumptions.SelectMany(uncertain => uncertain.Choices.Where((_, i) => i != uncertain.BaseChoice))];
         this.observations = observations;
-        covariances = [.. observations.Select(observation => observation.CovarianceOf(choices, Held))];
-        double[][] basePredictions = [.. observations.Select(observation => observation.Predict(Held))];
+        covariances = [.. observations.Select(observation => observation.CovarianceOf(choices, BaseModel))];
+        double[][] basePredictions = [.. observations.Select(observation => observation.Predict(BaseModel))];
         double[] DifferenceFromBase(Func<IObservation, double[]> statistics) =>
             [.. observations.SelectMany((observation, i) => covariances[i].Whiten(
                 [.. statistics(observation).Zip(basePredictions[i], (value, other) => value - other)]))];
@@ -48,13 +49,13 @@ internal sealed class Fit
             uncertain.Choices.Select(choice => DifferenceFromBase(observation => observation.Predict(choice)))
                 .ToArray())]);
         measuredShift = DifferenceFromBase(observation => observation.Measured);
-        nearest = mixture.Nearest(measuredShift);
-        Misfit = nearest.Distance / measuredShift.Length;
-        Indication[] all = [.. assumptions.Select(TestAssumption)];
-        Findings = [.. all.Where(indication => indication.Assumption.Parameter is null)];
-        Parameters = [.. all.Where(indication => indication.Assumption.Parameter is not null)];
-        Figures = [.. observations.SelectMany((observation, i) => observation.Names.Select((name, figure) =>
-            (name, observation.Measured[figure], basePredictions[i][figure])))];
+        bestMixture = mixture.FindBestFit(measuredShift);
+        Misfit = bestMixture.Distance / measuredShift.Length;
+        AssumptionTest[] all = [.. assumptions.Select(TestAssumption)];
+        Findings = [.. all.Where(test => test.Assumption.Parameter is null)];
+        Parameters = [.. all.Where(test => test.Assumption.Parameter is not null)];
+        Statistics = [.. observations.SelectMany((observation, i) => observation.Names.Select((name, statistic) =>
+            (name, observation.Measured[statistic], basePredictions[i][statistic])))];
     }
 
     /// <summary>The best model's chi-square per statistic, relative to sampling and model error. Up to 1 is a good
@@ -67,17 +68,17 @@ internal sealed class Fit
     public bool IsWithdrawn { get; private set; }
 
     /// <summary>The test result for each assumption.</summary>
-    public IReadOnlyList<Indication> Findings { get; private set; }
+    public IReadOnlyList<AssumptionTest> Findings { get; private set; }
 
     /// <summary>The test result for each unknown flag and gain. These are nuisance parameters, never
     /// verdicts.</summary>
-    public IReadOnlyList<Indication> Parameters { get; }
+    public IReadOnlyList<AssumptionTest> Parameters { get; }
 
     /// <summary>The base model, which the candidates vary.</summary>
-    public Candidate Held { get; }
+    public Candidate BaseModel { get; }
 
     /// <summary>Each statistic, as measured and in the base model.</summary>
-    public IReadOnlyList<(string Name, double Measured, double Simulated)> Figures { get; }
+    public IReadOnlyList<(string Name, double Measured, double Simulated)> Statistics { get; }
 
     /// <summary>
     /// Returns the best of several fitting rounds. A candidate model is rejected only if all rounds that fit equally
@@ -86,11 +87,12 @@ internal sealed class Fit
     public static Fit Of(IReadOnlyList<Fit> rounds)
     {
         double misfitLimit = Math.Max(1, rounds.Min(round => round.Misfit));
-        Fit[] fitting = [.. rounds.Where(round => round.Misfit <= misfitLimit)];
-        Fit best = fitting[^1];
+        Fit[] bestRounds = [.. rounds.Where(round => round.Misfit <= misfitLimit)];
+        Fit best = bestRounds[^1];
         best.Findings = [.. best.Findings.Select((finding, i) => finding with
         {
-            Against = [.. finding.Against.Select((_, choice) => fitting.Min(fit => fit.Findings[i].Against[choice]))],
+            EvidenceAgainst = [.. finding.EvidenceAgainst
+                .Select((_, choice) => bestRounds.Min(fit => fit.Findings[i].EvidenceAgainst[choice]))],
         })];
         return best;
     }
@@ -104,24 +106,25 @@ internal sealed class Fit
     {
         IsWithdrawn = true;
         Findings = [.. Findings.Select(
-            indication => indication with { Against = [.. indication.Against.Select(_ => 0.0)], Range = null })];
+            test => test with { EvidenceAgainst = [.. test.EvidenceAgainst.Select(_ => 0.0)], Range = null })];
     }
 
     /// <summary>Compares one more model with the data.</summary>
     public ProfileCheck Check(Candidate model, double viewSeconds)
     {
         double distance = observations.SelectMany(WhitenedResiduals).Sum(residual => residual * residual);
-        double? meanInterval = model.Runs.SelectMany(CandidateModels.TimesOf).Average(seconds => (double?)seconds);
+        double? meanInterval =
+            model.Runs.SelectMany(CandidateModels.BlockIntervalsOf).Average(seconds => (double?)seconds);
         return new ProfileCheck(distance, measuredShift.Length, viewSeconds, meanInterval);
 
         double[] WhitenedResiduals(IObservation observation, int i) => covariances[i].Whiten(
             [.. observation.Measured.Zip(observation.Predict(model), (measured, predicted) => measured - predicted)]);
     }
 
-    private Indication TestAssumption(UncertainAssumption uncertain, int assumption) => new(uncertain,
+    private AssumptionTest TestAssumption(UncertainAssumption uncertain, int assumption) => new(uncertain,
         [.. uncertain.Choices.Select((_, choice) =>
             ComputeEvidence(assumption, WeightsOfSingleChoice(uncertain, choice)) / RejectionThreshold)],
-        nearest.Weights[assumption])
+        bestMixture.Weights[assumption])
     {
         Range = EstimateRange(uncertain, assumption),
     };
@@ -131,14 +134,15 @@ internal sealed class Fit
     /// those weights are imposed.
     /// </summary>
     private double ComputeEvidence(int assumption, double[] weights) => MatchesNoModel ? 0
-        : (mixture.Nearest(measuredShift, (assumption, weights)).Distance - nearest.Distance) / Math.Max(1, Misfit);
+        : (mixture.FindBestFit(measuredShift, (assumption, weights)).Distance - bestMixture.Distance) / Math
+            .Max(1, Misfit);
 
     /// <summary>The confidence interval and best estimate of a processing time. Null if the model fits poorly, as the
     /// estimate would absorb the misfit.</summary>
-    private CostRange? EstimateRange(UncertainAssumption uncertain, int assumption)
+    private ProcessingTimeInterval? EstimateRange(UncertainAssumption uncertain, int assumption)
     {
         const int Steps = 10;
-        if (uncertain.Cost is not { Medians: var medians } || Misfit > 1) return null;
+        if (uncertain.ProcessingTime is not { Medians: var medians } || Misfit > 1) return null;
         int[] byMedian = [.. Enumerable.Range(0, medians.Count).OrderBy(choice => medians[choice])];
         // Profile the chi-square over the time, interpolating between neighbouring choices.
         List<(double Median, double Evidence)> tried = [];
@@ -159,7 +163,8 @@ internal sealed class Fit
         bool reachesLowest = inInterval[0] == tried[0].Median, reachesHighest = inInterval[^1] == tried[^1].Median;
         // An interval that spans the whole simulated range is uninformative.
         if (reachesLowest && reachesHighest) return null;
-        return new CostRange(reachesLowest ? null : inInterval[0], tried.MinBy(entry => entry.Evidence).Median,
+        return new ProcessingTimeInterval(reachesLowest ? null
+            : inInterval[0], tried.MinBy(entry => entry.Evidence).Median,
             reachesHighest ? null : inInterval[^1]);
     }
 
@@ -181,24 +186,25 @@ internal enum AssumptionVerdict
 }
 
 /// <summary>The test result for an assumption and its alternatives.</summary>
-/// <param name="Against">The evidence against each choice; above 1 rejects it. Choice 0 is the assumption
+/// <param name="EvidenceAgainst">The evidence against each choice; above 1 rejects it. Choice 0 is the assumption
 /// itself.</param>
 /// <param name="Weights">Each choice's weight in the best model.</param>
-internal sealed record Indication(UncertainAssumption Assumption, IReadOnlyList<double> Against,
+internal sealed record AssumptionTest(UncertainAssumption Assumption, IReadOnlyList<double> EvidenceAgainst,
     IReadOnlyList<double> Weights)
 {
     /// <summary>The candidate models that the data do not reject.</summary>
-    public IReadOnlyList<Candidate> Left => [.. Assumption.Choices.Where((_, i) => Against[i] <= 1)];
+    public IReadOnlyList<Candidate> RemainingChoices =>
+        [.. Assumption.Choices.Where((_, i) => EvidenceAgainst[i] <= 1)];
 
     /// <summary>The candidate models that the data reject.</summary>
-    public IReadOnlyList<Candidate> Out => [.. Assumption.Choices.Where((_, i) => Against[i] > 1)];
+    public IReadOnlyList<Candidate> RejectedChoices => [.. Assumption.Choices.Where((_, i) => EvidenceAgainst[i] > 1)];
 
     public AssumptionVerdict Verdict
     {
         get
         {
-            if (Against[0] > 1) return AssumptionVerdict.Contradicted;
-            return Left.Count == 1 ? AssumptionVerdict.Settled : AssumptionVerdict.Open;
+            if (EvidenceAgainst[0] > 1) return AssumptionVerdict.Contradicted;
+            return RemainingChoices.Count == 1 ? AssumptionVerdict.Settled : AssumptionVerdict.Open;
         }
     }
 
@@ -206,28 +212,28 @@ internal sealed record Indication(UncertainAssumption Assumption, IReadOnlyList<
     /// The index of this assumption's value in the next round's base model: the current value or, if that is rejected,
     /// the best-fitting one.
     /// </summary>
-    public int NextBaseChoice => Against[Assumption.Held] <= 1 ? Assumption.Held : Best;
+    public int NextBaseChoice => EvidenceAgainst[Assumption.BaseChoice] <= 1 ? Assumption.BaseChoice : BestChoice;
 
     /// <summary>
     /// The index of this assumption's value in the fitted profile: the original value or, if that is rejected, the
     /// best-fitting one.
     /// </summary>
-    public int ChoiceInProfile => Against[0] <= 1 ? 0 : Best;
+    public int ChoiceInProfile => EvidenceAgainst[0] <= 1 ? 0 : BestChoice;
 
-    private int Best => Against.Index().MinBy(entry => entry.Item).Index;
+    private int BestChoice => EvidenceAgainst.Index().MinBy(entry => entry.Item).Index;
 
     /// <summary>
     /// The confidence interval of the uncertain processing time; null if there is no such time, the model fits poorly,
     /// or the data do not constrain it.
     /// </summary>
-    public CostRange? Range { get; init; }
+    public ProcessingTimeInterval? Range { get; init; }
 }
 
 /// <summary>The 95 % confidence interval of a processing time, in seconds.</summary>
 /// <param name="Low">The lower bound; null if it is the smallest simulated value.</param>
 /// <param name="Likeliest">The best estimate.</param>
 /// <param name="High">The upper bound; null if it is the largest simulated value.</param>
-internal sealed record CostRange(double? Low, double Likeliest, double? High);
+internal sealed record ProcessingTimeInterval(double? Low, double Likeliest, double? High);
 
 /// <summary>Interpolates between the simulated models: each assumption is a convex combination of its
 /// choices.</summary>
@@ -242,24 +248,24 @@ internal sealed class Mixture(double[][][] shifts)
     /// <summary>The least-squares fit.</summary>
     /// <param name="measured">The measured statistics minus those of the base model.</param>
     /// <param name="fixedWeights">An assumption whose weights are fixed.</param>
-    public FittedMixture Nearest(double[] measured, (int Assumption, double[] Weights)? fixedWeights = null)
+    public FittedMixture FindBestFit(double[] measured, (int Assumption, double[] Weights)? fixedWeights = null)
     {
         double[] residual = [.. measured];
         double[][] weights = [.. shifts.Select(choices => new double[choices.Length])];
-        for (int a = 0; a < shifts.Length; a++)
+        for (int assumption = 0; assumption < shifts.Length; assumption++)
         {
-            if (fixedWeights?.Assumption == a) weights[a] = [.. fixedWeights.Value.Weights];
-            else weights[a][0] = 1;
-            for (int choice = 0; choice < shifts[a].Length; choice++)
-                Subtract(residual, shifts[a][choice], weights[a][choice]);
+            if (fixedWeights?.Assumption == assumption) weights[assumption] = [.. fixedWeights.Value.Weights];
+            else weights[assumption][0] = 1;
+            for (int choice = 0; choice < shifts[assumption].Length; choice++)
+                Subtract(residual, shifts[assumption][choice], weights[assumption][choice]);
         }
 
         double distance = DotProduct(residual, residual);
         for (int round = 0; round < MaxRounds; round++)
         {
-            for (int a = 0; a < shifts.Length; a++)
+            for (int assumption = 0; assumption < shifts.Length; assumption++)
             {
-                if (fixedWeights?.Assumption != a) Improve(residual, shifts[a], weights[a]);
+                if (fixedWeights?.Assumption != assumption) Improve(residual, shifts[assumption], weights[assumption]);
             }
 
             double newDistance = DotProduct(residual, residual);
@@ -280,8 +286,9 @@ internal sealed class Mixture(double[][][] shifts)
             {
                 if (from == to || weights[from] == 0) continue;
                 for (int i = 0; i < direction.Length; i++) direction[i] = choices[to][i] - choices[from][i];
-                double length = DotProduct(direction, direction);
-                double step = length > 0 ? Math.Min(weights[from], DotProduct(residual, direction) / length) : 0;
+                double squaredLength = DotProduct(direction, direction);
+                double step =
+                    squaredLength > 0 ? Math.Min(weights[from], DotProduct(residual, direction) / squaredLength) : 0;
                 if (step <= 0) continue;
                 weights[from] -= step;
                 weights[to] += step;
@@ -312,7 +319,7 @@ internal sealed record FittedMixture(double Distance, double[][] Weights);
 /// <remarks>Holds the Cholesky factor of the covariance, pooled over models.</remarks>
 internal sealed class Covariance
 {
-    private readonly double[][] factor;
+    private readonly double[][] choleskyFactor;
 
     /// <param name="models">For each model, the statistics of several windows.</param>
     /// <param name="varianceFactor">The variance of a difference of means, relative to one window's.</param>
@@ -338,14 +345,14 @@ internal sealed class Covariance
 
         for (int i = 0; i < statistics; i++) covariance[i][i] += modelErrors[i] * modelErrors[i];
         // The Cholesky decomposition, in place.
-        factor = covariance;
+        choleskyFactor = covariance;
         for (int i = 0; i < statistics; i++)
         {
             for (int j = 0; j <= i; j++)
             {
                 double residual = covariance[i][j];
-                for (int k = 0; k < j; k++) residual -= factor[i][k] * factor[j][k];
-                factor[i][j] = i == j ? Math.Sqrt(residual) : residual / factor[j][j];
+                for (int k = 0; k < j; k++) residual -= choleskyFactor[i][k] * choleskyFactor[j][k];
+                choleskyFactor[i][j] = i == j ? Math.Sqrt(residual) : residual / choleskyFactor[j][j];
             }
         }
     }
@@ -357,8 +364,8 @@ internal sealed class Covariance
         for (int i = 0; i < scaled.Length; i++)
         {
             double residual = difference[i];
-            for (int k = 0; k < i; k++) residual -= factor[i][k] * scaled[k];
-            scaled[i] = residual / factor[i][i];
+            for (int k = 0; k < i; k++) residual -= choleskyFactor[i][k] * scaled[k];
+            scaled[i] = residual / choleskyFactor[i][i];
         }
 
         return scaled;

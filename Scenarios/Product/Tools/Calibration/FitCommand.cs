@@ -18,7 +18,7 @@ namespace FlowSim.Scenarios.Calibration;
 internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile, int seeds, RunOptions options,
     TextWriter output, TextWriter error, int? columns)
 {
-    private const string Page = "fit";
+    private const string ReportName = "fit";
 
     private const int MaxRounds = 3;
 
@@ -44,17 +44,17 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
     public int Run(CancellationToken cancel)
     {
         var given = GivenParameters.Of(KnownFlags, KnownGains);
-        var start = Profile.Read(profile);
+        var startProfile = Profile.Read(profile);
         if (MeasuredData.Of(files, error, cancel) is not { } data) return ExitCode.Interrupted;
-        var known = KnownNetwork.Of(data, start);
-        NodeParameters parameters = new(start, given, known.ViewSeconds);
+        var known = KnownNetwork.Of(data, startProfile);
+        NodeParameters parameters = new(startProfile, given, known.ViewSeconds);
         IReadOnlyList<IObservation> observations = data.Observations(known.ViewSeconds);
         ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
-        string path = Path.ChangeExtension(options.File, null) + "-network.yaml";
-        results.Reserve(options.File, ResultsFolder.FilesOf(Page));
-        NewFile.Reserve([path, .. CandidateModels.FilesOf(options.File)]);
+        string profilePath = Path.ChangeExtension(options.File, null) + "-network.yaml";
+        results.Reserve(options.File, ResultsFolder.FilesOf(ReportName));
+        NewFile.Reserve([profilePath, .. CandidateModels.FilesOf(options.File)]);
         Result = new FitResult(data, known);
-        output.Write($"{FitText.Lead(Result)}\n");
+        output.Write($"{FitText.FormatOpening(Result)}\n");
         data.Use.Write(output);
         foreach (string note in data.Chain.Notes) error.Write($"note: {note}\n");
         // If outages spoiled all block intervals, go on, so that the report says so.
@@ -69,9 +69,9 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
         (Fit? fit, int code) = observations.Count == 0 ? (null, ExitCode.Ok)
             : FitInRounds(observations, models, startYaml, parameters, cancel);
         if (code != ExitCode.Ok) return code;
-        string source = string.Join(", ", files.Select(Path.GetFileName));
-        FittedProfile fitted = new(startYaml, path, source, known, fit);
-        (double[] values, ProfileCheck? check) = (parameters.Plausible, null);
+        string dataFileNames = string.Join(", ", files.Select(Path.GetFileName));
+        FittedProfile fitted = new(startYaml, profilePath, dataFileNames, known, fit);
+        (double[] parameterValues, ProfileCheck? check) = (parameters.MostPlausibleValues, null);
         code = CheckProfile();
         // If the fitted profile misses the data, its verdicts are withdrawn, and the profile without them is checked.
         if (code == ExitCode.Ok && check is { IsReproduced: false }
@@ -83,13 +83,14 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
         }
 
         if (code != ExitCode.Ok) return code;
-        Result = Result with { Fit = fit, Unknown = [.. parameters.Unknown.Zip(values)], Check = check };
-        string text = fitted.Text(parameters.OfProfile(values), Result);
-        NewFile.ReplaceText(path, text);
+        Result = Result with { Fit = fit, Unknown = [.. parameters.Unknown.Zip(parameterValues)], Check = check };
+        string text = fitted.ToYamlText(parameters.ForProfile(parameterValues), Result);
+        NewFile.ReplaceText(profilePath, text);
         output.Write("\n");
         FitText.Write(output, Result);
-        output.Write($"\nHTML report: {results.Write(options.File, FitText.Page($"Fit to {source}", Result), Page)}\n"
-            + $"Fitted profile{(check!.IsReproduced ? "" : " (does not reproduce the data)")}: {path}\n");
+        output
+            .Write($"\nHTML report: {results.Write(options.File, FitText.CreateReport($"Fit to {dataFileNames}", Result), ReportName)}\n"
+            + $"Fitted profile{(check!.IsReproduced ? "" : " (does not reproduce the data)")}: {profilePath}\n");
         return ExitCode.Ok;
 
         // Sets the values and the check to those of the first attempt that reproduces the data, or else the closest.
@@ -104,14 +105,14 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
                 if (fit is not null && !result.IsDisturbed)
                 {
                     bool needsRuns = known.DiffersFromProfile || observations.Any(observation => observation.NeedsRuns);
-                    (Candidate? runs, int failure) =
-                        models.Check(fitted.Build(parameters.OfProfile(attempt)), needsRuns, cancel);
-                    if (runs is null) return failure;
-                    result = fit.Check(runs, known.ViewSeconds);
+                    (Candidate? fittedModel, int failureCode) =
+                        models.SimulateFitted(fitted.Build(parameters.ForProfile(attempt)), needsRuns, cancel);
+                    if (fittedModel is null) return failureCode;
+                    result = fit.Check(fittedModel, known.ViewSeconds);
                 }
 
                 if (check is null || result.IsReproduced || result.Distance < check.Distance)
-                    (values, check) = (attempt, result);
+                    (parameterValues, check) = (attempt, result);
                 if (result.IsReproduced) break;
             }
 
@@ -125,12 +126,12 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
     /// </summary>
     private static IEnumerable<double[]> ListAttempts(Fit? fit, NodeParameters parameters)
     {
-        if (fit is not { Parameters.Count: > 0, MatchesNoModel: false }) return [parameters.Plausible];
+        if (fit is not { Parameters.Count: > 0, MatchesNoModel: false }) return [parameters.MostPlausibleValues];
         double[] estimates = [.. fit.Parameters.Select(indication => Math.Round(
             indication.Assumption.Parameter!.Levels.Zip(indication.Weights, (level, weight) => level * weight).Sum(),
             2))];
         double[] cautious = [.. fit.Parameters.Select((indication, i) =>
-            indication.Verdict == AssumptionVerdict.Contradicted ? estimates[i] : parameters.Plausible[i])];
+            indication.Verdict == AssumptionVerdict.Contradicted ? estimates[i] : parameters.MostPlausibleValues[i])];
         return cautious.SequenceEqual(estimates) ? [cautious] : [cautious, estimates];
     }
 
@@ -150,9 +151,11 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
                 profile, parameters, baseModels[round], observations.Any(observation => observation.NeedsRuns), cancel);
             if (code != ExitCode.Ok) return (null, code);
             fits.Add(new Fit(observations, assumptions));
-            int[] next = [.. fits[^1].Findings.Concat(fits[^1].Parameters).Select(finding => finding.NextBaseChoice)];
-            if (next.Any(choice => choice > 0) && !baseModels.Exists(before => before.SequenceEqual(next)))
-                baseModels.Add(next);
+            int[] nextBaseModel =
+                [.. fits[^1].Findings.Concat(fits[^1].Parameters).Select(finding => finding.NextBaseChoice)];
+            if (nextBaseModel.Any(choice => choice > 0)
+                && !baseModels.Exists(earlier => earlier.SequenceEqual(nextBaseModel)))
+                baseModels.Add(nextBaseModel);
         }
 
         return (Fit.Of(fits), ExitCode.Ok);

@@ -45,10 +45,10 @@ internal sealed record ProfileCheck(double? Distance, int Statistics, double Vie
 
 /// <summary>What data show about a network without any simulation.</summary>
 /// <param name="ViewSeconds">Mean time of a view.</param>
-/// <param name="ViewFrom">The source of the view time.</param>
+/// <param name="ViewTimeSource">The source of the view time.</param>
 /// <param name="Leaders">Consensus nodes.</param>
-/// <param name="LeadersFrom">The source of the node count.</param>
-internal sealed record KnownNetwork(double ViewSeconds, string ViewFrom, int Leaders, string LeadersFrom)
+/// <param name="LeadersSource">The source of the node count.</param>
+internal sealed record KnownNetwork(double ViewSeconds, string ViewTimeSource, int Leaders, string LeadersSource)
 {
     /// <summary>
     /// The largest drift from the schedule, in seconds, that the block-time controllers allow at the ends of the
@@ -75,32 +75,33 @@ internal sealed record KnownNetwork(double ViewSeconds, string ViewFrom, int Lea
             .FirstOrDefault(count => count.Role == Role.Consensus).Count;
         SteadyIntervals steady = data.Steady;
         // Prefer the block intervals outside outages, then all headers, then the metrics.
-        ChainSpeed? speed = steady.Stretches > 0
+        ChainSpeed? speed = steady.StretchCount > 0
             ? new ChainSpeed(steady.Seconds.Count, KnowsViews: true, steady.Seconds.Sum())
             : chain.Speed ?? data.Dashboard.Speed;
-        if (speed is { PerView: < 0.005 or > 60 })
-            throw new ScenarioException(FormattableString.Invariant($"these data have {speed.PerView:0.####} s per ")
+        if (speed is { SecondsPerView: < 0.005 or > 60 })
+            throw new ScenarioException(FormattableString
+                .Invariant($"these data have {speed.SecondsPerView:0.####} s per ")
                 + "view, which no Flow network has; write times as dates, as Unix timestamps or in seconds");
         // Each stretch between outages has its own drift, so the allowance grows with the root of their number.
-        bool differsFromProfile = speed is not null && Math.Abs(speed.PerView - profileViewSeconds) * speed.Views
-            > MaxDriftSeconds * Math.Sqrt(Math.Max(1, steady.Stretches));
-        string basis = FormattableString.Invariant(
+        bool differsFromProfile = speed is not null && Math.Abs(speed.SecondsPerView - profileViewSeconds) * speed.Views
+            > MaxDriftSeconds * Math.Sqrt(Math.Max(1, steady.StretchCount));
+        string sampleText = FormattableString.Invariant(
             $"over {speed?.Views:N0} {(speed is { KnowsViews: true } ? "views" : "blocks")}");
         const string notMeasured = "assumed by the profile, not measured";
-        string viewFrom = speed switch
+        string viewTimeSource = speed switch
         {
             null => notMeasured,
-            _ when differsFromProfile => $"measured {basis}",
-            _ => FormattableString.Invariant($"the profile's; measured {speed.PerView:F3} s {basis}"),
+            _ when differsFromProfile => $"measured {sampleText}",
+            _ => FormattableString.Invariant($"the profile's; measured {speed.SecondsPerView:F3} s {sampleText}"),
         };
         int proposers = chain.Proposers.Count;
         // Leaders are drawn independently, so estimate how many have not proposed yet.
-        bool haveAllProposed = proposers > 0 && proposers * Math.Exp(-(double)chain.Count / proposers) < 0.05;
+        bool haveAllProposed = proposers > 0 && proposers * Math.Exp(-(double)chain.UsableCount / proposers) < 0.05;
         string counted = FormattableString.Invariant($"proposers in {chain.Blocks.Count:N0} blocks");
-        string leadersFrom = counted;
-        if (!haveAllProposed) leadersFrom = proposers > profileNodes ? $"or more; {counted}" : notMeasured;
-        return new KnownNetwork(differsFromProfile ? speed!.PerView : profileViewSeconds, viewFrom,
-            haveAllProposed ? proposers : Math.Max(proposers, profileNodes), leadersFrom)
+        string leadersSource = counted;
+        if (!haveAllProposed) leadersSource = proposers > profileNodes ? $"or more; {counted}" : notMeasured;
+        return new KnownNetwork(differsFromProfile ? speed!.SecondsPerView : profileViewSeconds, viewTimeSource,
+            haveAllProposed ? proposers : Math.Max(proposers, profileNodes), leadersSource)
         {
             Speed = speed,
             DiffersFromProfile = differsFromProfile,

@@ -15,19 +15,19 @@ internal static class FitText
     ];
 
     /// <summary>The opening lines: view time, node count and lost views, all known without simulation.</summary>
-    public static string Lead(FitResult result) =>
-        FormattableString.Invariant($"View time: {result.Known.ViewSeconds:F3} s ({result.Known.ViewFrom}).\n")
-        + FormattableString.Invariant($"Consensus nodes: {result.Known.Leaders} ({result.Known.LeadersFrom}).")
-        + (result.Data.Chain.Lost is { } lost
+    public static string FormatOpening(FitResult result) =>
+        FormattableString.Invariant($"View time: {result.Known.ViewSeconds:F3} s ({result.Known.ViewTimeSource}).\n")
+        + FormattableString.Invariant($"Consensus nodes: {result.Known.Leaders} ({result.Known.LeadersSource}).")
+        + (result.Data.Chain.LostViewsPerThousand is { } lost
             ? FormattableString.Invariant($"\nLost views (without a finalized block): {lost:0.0} per 1,000.")
             : "");
 
     /// <summary>Formats an assumption's verdict: which alternatives fit, and which are ruled out.</summary>
-    public static string Answer(Indication finding)
+    public static string FormatVerdict(AssumptionTest finding)
     {
-        string[] remaining = [.. finding.Left.Select(choice => choice.Name)];
-        string[] rejected = [.. finding.Out.Select(choice => choice.Name)];
-        string range = finding.Range is { } cost ? $"; 95 % CI {Text(cost)}" : "";
+        string[] remaining = [.. finding.RemainingChoices.Select(choice => choice.Name)];
+        string[] rejected = [.. finding.RejectedChoices.Select(choice => choice.Name)];
+        string range = finding.Range is { } cost ? $"; 95 % CI {Format(cost)}" : "";
         // Only a mixture of the choices fits.
         if (remaining.Length == 0)
             return $"between {string.Join(" and ", ListMixedChoices(finding))}; each alone is ruled out{range}";
@@ -35,7 +35,7 @@ internal static class FitText
     }
 
     /// <summary>Whether the fitted profile reproduces the data, and if not, why.</summary>
-    public static string Reproduction(FitResult result) => result.Check switch
+    public static string DescribeReproduction(FitResult result) => result.Check switch
     {
         { IsDisturbed: true } => "The fitted profile does not reproduce the data: views were lost throughout, so the "
             + "block intervals show outages, which a profile does not have. Fetch a period without lost views, or use "
@@ -46,7 +46,7 @@ internal static class FitText
         { MissesStatistics: true } check => DescribeMisfit(check, result.Fit!),
         { SimulatedSeconds: null } => "The fitted profile reproduces the ping times; pings test only jitter.",
         _ => "The fitted profile reproduces the data within sampling and model error"
-            + (result.Data.Steady.Dropped > 0 ? ", outages excluded." : "."),
+            + (result.Data.Steady.DroppedCount > 0 ? ", outages excluded." : "."),
     };
 
     private static string DescribeMisfit(ProfileCheck check, Fit fit)
@@ -65,12 +65,12 @@ internal static class FitText
     }
 
     /// <summary>Describes how the fit treated the nodes' flags and controller gains.</summary>
-    public static string Parameters(FitResult result)
+    public static string DescribeParameters(FitResult result)
     {
         if (result.Unknown.Count == 0) return "as given.";
         // The first level is the most plausible value, which needs no mention.
         string[] estimated = [.. result.Unknown.Where(entry => entry.Value != entry.Parameter.Levels[0])
-            .Select(entry => $"{entry.Parameter.Key} {entry.Parameter.Text(entry.Value)}")];
+            .Select(entry => $"{entry.Parameter.Key} {entry.Parameter.Format(entry.Value)}")];
         return $"{Words.List([.. result.Unknown.Select(entry => entry.Parameter.Key)])} "
             + $"{(result.Unknown.Count == 1 ? "was" : "were")} treated as unknown."
             + (estimated.Length == 0 ? "" : $" Estimates in the profile: {Words.List(estimated)}.")
@@ -78,26 +78,29 @@ internal static class FitText
             + " The profile's values are not confirmed; pass the real ones with --flags and --gains to decide more.";
     }
 
-    public static Sheet Page(string title, FitResult result)
+    public static Sheet CreateReport(string title, FitResult result)
     {
         List<SheetPart> parts =
         [
-            new SheetPart("Does the fitted profile reproduce the data?", Reproduction(result) + Caveat(result.Fit)),
-            .. Sections(result.Fit).Select(section => CreateVerdictPart(section.Heading, section.Findings)),
-            new SheetPart("Flags and gains", Parameters(result)),
+            new SheetPart("Does the fitted profile reproduce the data?", DescribeReproduction(result)
+                + DescribeCaveat(result.Fit)),
+            .. GroupByVerdict(result.Fit).Select(section => CreateVerdictPart(section.Heading, section.Findings)),
+            new SheetPart("Flags and gains", DescribeParameters(result)),
         ];
         if (result.Fit is { } fit) parts.Add(CreateStatisticsPart(fit));
-        parts.Add(result.Data.Use.Part);
+        parts.Add(result.Data.Use.ReportSection);
         string method = $"Simulated with {Build.Name}. A value is ruled out only if no combination of the other "
             + "assumptions and of the unknown flags and gains explains the data with it.";
-        return new Sheet(title, Lead(result).Replace('\n', ' '), [.. parts], [method, .. result.Data.Chain.Notes]);
+        return new Sheet(title, FormatOpening(result).Replace('\n', ' '), [.. parts],
+            [method, .. result.Data.Chain.Notes]);
     }
 
-    private static SheetPart CreateVerdictPart(string heading, Indication[] findings) =>
+    private static SheetPart CreateVerdictPart(string heading, AssumptionTest[] findings) =>
         new(heading, findings.Length == 0 ? "None." : "")
         {
             Points = [.. findings.Select(finding =>
-                (finding.Assumption.Name, $"{Answer(finding)}. Why it is uncertain: {finding.Assumption.Because}."))],
+                (finding.Assumption.Name,
+                    $"{FormatVerdict(finding)}. Why it is uncertain: {finding.Assumption.Because}."))],
         };
 
     private static SheetPart CreateStatisticsPart(Fit fit) =>
@@ -106,7 +109,7 @@ internal static class FitText
             Table =
             [
                 ["Statistic", "measured", "simulated"],
-                .. fit.Figures.Select(row => (string[])[row.Name, Text(row.Measured), Text(row.Simulated)]),
+                .. fit.Statistics.Select(row => (string[])[row.Name, Format(row.Measured), Format(row.Simulated)]),
             ],
         };
 
@@ -114,36 +117,37 @@ internal static class FitText
     /// The model's predictions of flow-go metrics that were not fitted, as text to compare with the network's
     /// dashboard.
     /// </summary>
-    public static string Predicted(Fit fit)
+    public static string DescribePredictions(Fit fit)
     {
-        string[] known = [.. fit.Figures.Select(figure => figure.Name)];
-        IReadOnlyList<Analysis.Measures.Measurement> runs = fit.Held.Runs;
-        string[] figures =
+        string[] fittedNames = [.. fit.Statistics.Select(figure => figure.Name)];
+        IReadOnlyList<Analysis.Measures.Measurement> runs = fit.BaseModel.Runs;
+        string[] predictions =
         [
             .. from metric in MetricCatalogue.All
-               where metric is { FlowGo: not null, IsHeadline: true, IsHiddenIfUnmeasured: false }
-               where !known.Any(name => name.Contains(metric.FlowGo!))
+               where metric is { PrometheusName: not null, IsHeadline: true, IsHiddenIfUnmeasured: false }
+               where !fittedNames.Any(name => name.Contains(metric.PrometheusName!))
                where runs.Any() && runs.All(run => run[metric.Name] is not null)
                let mean = runs.Average(run => run[metric.Name]!.Value)
                select FormattableString.Invariant(
-                   $"{metric.FlowGo} {mean:0.###} ({metric.DisplayName}, {metric.Unit})"),
+                   $"{metric.PrometheusName} {mean:0.###} ({metric.DisplayName}, {metric.Unit})"),
         ];
-        return figures.Length == 0 ? "nothing that was simulated" : string.Join("; ", figures);
+        return predictions.Length == 0 ? "nothing that was simulated" : string.Join("; ", predictions);
     }
 
     public static void Write(TextWriter output, FitResult result)
     {
-        output.Write($"{Reproduction(result)}{Caveat(result.Fit)}\n");
-        foreach ((string heading, Indication[] findings) in Sections(result.Fit))
+        output.Write($"{DescribeReproduction(result)}{DescribeCaveat(result.Fit)}\n");
+        foreach ((string heading, AssumptionTest[] findings) in GroupByVerdict(result.Fit))
         {
             output.Write(findings.Length == 0 ? $"{heading}: none\n" : $"{heading}:\n");
-            foreach (Indication finding in findings) output.Write($"  {finding.Assumption.Name}: {Answer(finding)}\n");
+            foreach (AssumptionTest finding in findings)
+                output.Write($"  {finding.Assumption.Name}: {FormatVerdict(finding)}\n");
         }
 
-        output.Write($"Flags and gains: {Parameters(result)}\n");
+        output.Write($"Flags and gains: {DescribeParameters(result)}\n");
     }
 
-    private static string Caveat(Fit? fit) => fit switch
+    private static string DescribeCaveat(Fit? fit) => fit switch
     {
         { IsWithdrawn: true } => " No verdict was confirmed by simulation, so all assumptions remain open.",
         null or { MatchesNoModel: true } => " No candidate model matches, so all assumptions remain open.",
@@ -151,15 +155,15 @@ internal static class FitText
         _ => "",
     };
 
-    private static IEnumerable<(string Heading, Indication[] Findings)> Sections(Fit? fit) =>
+    private static IEnumerable<(string Heading, AssumptionTest[] Findings)> GroupByVerdict(Fit? fit) =>
         fit is null or { MatchesNoModel: true } ? []
         : Headings.Select(
             entry => (entry.Heading, fit.Findings.Where(finding => finding.Verdict == entry.Verdict).ToArray()));
 
-    private static IEnumerable<string> ListMixedChoices(Indication finding) => finding.Assumption.Choices
+    private static IEnumerable<string> ListMixedChoices(AssumptionTest finding) => finding.Assumption.Choices
         .Where((_, i) => finding.Weights[i] > 0.05).Select(choice => choice.Name);
 
-    private static string Text(CostRange cost)
+    private static string Format(ProcessingTimeInterval cost)
     {
         string Milliseconds(double? seconds) => FormattableString.Invariant($"{1000 * seconds:0.##}");
         if (cost.Low is null) return $"{Milliseconds(cost.High)} ms or less";
@@ -170,5 +174,5 @@ internal static class FitText
     private static string JoinWithOr(string[] names) =>
         names.Length < 2 ? names[0] : $"{string.Join(", ", names.SkipLast(1))} or {names[^1]}";
 
-    private static string Text(double figure) => figure.ToString("F3", CultureInfo.InvariantCulture);
+    private static string Format(double figure) => figure.ToString("F3", CultureInfo.InvariantCulture);
 }

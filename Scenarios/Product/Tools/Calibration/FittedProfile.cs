@@ -18,7 +18,7 @@ internal sealed class FittedProfile(YamlMapping original, string path, string so
 {
     private const string Warning = "DOES NOT REPRODUCE THE DATA";
 
-    private IReadOnlyList<Indication> Findings => fit?.Findings ?? [];
+    private IReadOnlyList<AssumptionTest> Findings => fit?.Findings ?? [];
 
     private string OriginalName => ((YamlScalar)original.Find("profile")!).Text;
 
@@ -27,15 +27,15 @@ internal sealed class FittedProfile(YamlMapping original, string path, string so
     {
         get
         {
-            const int Longest = 80;
+            const int MaxLength = 80;
             string file = Path.GetFileNameWithoutExtension(path).ToLowerInvariant();
-            string name = Regex.Replace(file[Math.Max(0, file.Length - Longest)..], "[^a-z0-9]+", "-").Trim('-');
+            string name = Regex.Replace(file[Math.Max(0, file.Length - MaxLength)..], "[^a-z0-9]+", "-").Trim('-');
             return char.IsAsciiLetter(name[0]) ? name : $"data-{name}";
         }
     }
 
     /// <summary>The fitted profile's YAML text, with explanatory comments.</summary>
-    public string Text(YamlMapping parameters, FitResult result)
+    public string ToYamlText(YamlMapping parameters, FitResult result)
     {
         YamlMapping profile = Build(parameters);
         if (result.Check is { IsReproduced: false })
@@ -45,16 +45,16 @@ internal sealed class FittedProfile(YamlMapping original, string path, string so
             .. result.Check is { IsReproduced: false } ? [$"WARNING: THIS PROFILE {Warning}."] : (string[])[],
             $"Written by 'flowsim fit' from {source}. To use it, write in a scenario:",
             $"  profile: {Quote.Yaml(Path.GetFileName(path))}",
-            FitText.Reproduction(result),
+            FitText.DescribeReproduction(result),
             $"Values that are not listed here come from {OriginalName}, which names their sources.",
-            FormattableString.Invariant($"- epoch: view time {known.ViewSeconds:F4} s ({known.ViewFrom})"),
-            FormattableString.Invariant($"- nodes.consensus: {known.Leaders} ({known.LeadersFrom})"),
-            $"- parameters: {FitText.Parameters(result)}",
+            FormattableString.Invariant($"- epoch: view time {known.ViewSeconds:F4} s ({known.ViewTimeSource})"),
+            FormattableString.Invariant($"- nodes.consensus: {known.Leaders} ({known.LeadersSource})"),
+            $"- parameters: {FitText.DescribeParameters(result)}",
             .. Findings.Select(finding => $"- {finding.Assumption.Name}: " + finding.Verdict switch
             {
                 AssumptionVerdict.Open => "open; see 'assumed'",
-                AssumptionVerdict.Settled => FitText.Answer(finding),
-                _ => $"{FitText.Answer(finding)}; this profile uses "
+                AssumptionVerdict.Settled => FitText.FormatVerdict(finding),
+                _ => $"{FitText.FormatVerdict(finding)}; this profile uses "
                     + finding.Assumption.Choices[finding.ChoiceInProfile].Name,
             }),
         ];
@@ -64,45 +64,45 @@ internal sealed class FittedProfile(YamlMapping original, string path, string so
     /// <summary>The profile with the given node parameters.</summary>
     public YamlMapping Build(YamlMapping parameters)
     {
-        YamlMapping changed = original.With("profile", Name).With("description", Description);
+        YamlMapping profile = original.With("profile", Name).With("description", Description);
         YamlScalar leaders = Yaml.Word(FormattableString.Invariant($"{known.Leaders}"));
-        changed = MergeSection(changed, "nodes", Yaml.Mapping(("consensus", leaders)));
-        changed = changed.With("epoch", WithMeasuredDuration((YamlMapping)changed.Find("epoch")!));
-        if (parameters.Entries.Count > 0) changed = changed.With(ModelFormat.Parameters.Key, parameters);
-        List<YamlNode> calibrations = [.. changed.Find("calibration") is { } node ? node.Each : []];
-        foreach (Indication finding in Findings.Where(finding => finding.Verdict == AssumptionVerdict.Contradicted))
+        profile = MergeSection(profile, "nodes", Yaml.Mapping(("consensus", leaders)));
+        profile = profile.With("epoch", WithMeasuredDuration((YamlMapping)profile.Find("epoch")!));
+        if (parameters.Entries.Count > 0) profile = profile.With(ModelFormat.Parameters.Key, parameters);
+        List<YamlNode> calibrations = [.. profile.Find("calibration") is { } node ? node.ItemsOrSelf : []];
+        foreach (AssumptionTest finding in Findings.Where(finding => finding.Verdict == AssumptionVerdict.Contradicted))
         {
-            foreach (YamlEntry part in SectionsOf(finding))
+            foreach (YamlEntry section in SectionsOf(finding))
             {
-                if (part.Key.Text is not "processing")
+                if (section.Key.Text is not "processing")
                 {
-                    changed = MergeSection(changed, part.Key.Text, part.Value);
+                    profile = MergeSection(profile, section.Key.Text, section.Value);
                     continue;
                 }
 
                 // A fitted processing time moves from `processing` to a calibration, which names its source.
-                foreach (YamlEntry cost in ((YamlMapping)part.Value).Entries)
+                foreach (YamlEntry cost in ((YamlMapping)section.Value).Entries)
                 {
-                    calibrations.RemoveAll(yaml => Is(((YamlMapping)yaml).Find("constant"), cost.Key.Text));
-                    calibrations.Add(Yaml.Mapping(("constant", cost.Key), ("cost", Likeliest(finding, cost.Value)),
-                        ("fitted-on", Yaml.Word($"{source}: {FitText.Answer(finding)}")),
-                        ("predicts", Yaml.Word(FitText.Predicted(fit!)))));
-                    if (changed.Find("processing") is YamlMapping costs)
-                        changed = changed.With("processing", costs.With(cost.Key.Text, null));
+                    calibrations.RemoveAll(yaml => HasText(((YamlMapping)yaml).Find("constant"), cost.Key.Text));
+                    calibrations.Add(Yaml.Mapping(("constant", cost.Key), ("cost", WithBestMedian(finding, cost.Value)),
+                        ("fitted-on", Yaml.Word($"{source}: {FitText.FormatVerdict(finding)}")),
+                        ("predicts", Yaml.Word(FitText.DescribePredictions(fit!)))));
+                    if (profile.Find("processing") is YamlMapping costs)
+                        profile = profile.With("processing", costs.With(cost.Key.Text, null));
                 }
             }
         }
 
-        if (calibrations.Count > 0) changed = changed.With("calibration", calibrations);
-        YamlNode[] open = [.. changed.Find("assumed") is YamlList assumed
+        if (calibrations.Count > 0) profile = profile.With("calibration", calibrations);
+        YamlNode[] openAssumptions = [.. profile.Find("assumed") is YamlList assumed
             ? assumed.Items.Cast<YamlMapping>().Select(KeepOpenAlternatives).OfType<YamlNode>() : []];
-        return changed.With("assumed", open);
+        return profile.With("assumed", openAssumptions);
     }
 
     private string Description => $"{OriginalName}, fitted to {source}.";
 
     /// <summary>A processing time with the best-fitting median.</summary>
-    private static YamlNode Likeliest(Indication finding, YamlNode cost)
+    private static YamlNode WithBestMedian(AssumptionTest finding, YamlNode cost)
     {
         if (finding.Range is not { Likeliest: var seconds }) return cost;
         YamlScalar median = Yaml.Word(FormattableString.Invariant($"{1000 * seconds:0.###}ms"));
@@ -116,12 +116,12 @@ internal sealed class FittedProfile(YamlMapping original, string path, string so
     /// </summary>
     private YamlMapping? KeepOpenAlternatives(YamlMapping assumption)
     {
-        Indication? finding =
-            Findings.FirstOrDefault(indication => Is(assumption.Find("name"), indication.Assumption.Name));
+        AssumptionTest? finding =
+            Findings.FirstOrDefault(indication => HasText(assumption.Find("name"), indication.Assumption.Name));
         if (finding is null) return assumption;
         // Alternative i is choice i + 1, as choice 0 is the assumption itself. Evidence above 1 rejects a choice.
         YamlNode[] remaining = [.. ((YamlList)assumption.Find("instead")!).Items.Where((_, i) =>
-            i + 1 != finding.ChoiceInProfile && finding.Against[i + 1] <= 1)];
+            i + 1 != finding.ChoiceInProfile && finding.EvidenceAgainst[i + 1] <= 1)];
         return remaining.Length == 0 ? null : assumption.With("instead", remaining);
     }
 
@@ -129,13 +129,13 @@ internal sealed class FittedProfile(YamlMapping original, string path, string so
     /// The profile sections that an assumption's chosen alternative overrides. Faults are left out, as a profile has
     /// none.
     /// </summary>
-    private IEnumerable<YamlEntry> SectionsOf(Indication finding)
+    private IEnumerable<YamlEntry> SectionsOf(AssumptionTest finding)
     {
         if (finding.ChoiceInProfile == 0) return [];
         YamlMapping assumption = ((YamlList)original.Find("assumed")!).Items.Cast<YamlMapping>()
-            .First(mapping => Is(mapping.Find("name"), finding.Assumption.Name));
+            .First(mapping => HasText(mapping.Find("name"), finding.Assumption.Name));
         var alternative = (YamlMapping)((YamlList)assumption.Find("instead")!).Items[finding.ChoiceInProfile - 1];
-        return alternative.Entries.Where(entry => ModelFormat.Fields.Any(field => Is(entry.Key, field.Key)));
+        return alternative.Entries.Where(entry => ModelFormat.Fields.Any(field => HasText(entry.Key, field.Key)));
     }
 
     private YamlMapping WithMeasuredDuration(YamlMapping epoch)
@@ -155,9 +155,9 @@ internal sealed class FittedProfile(YamlMapping original, string path, string so
 /// <summary>Reads and comments the YAML that <c>fit</c> and <c>relive</c> write.</summary>
 internal static class YamlEdit
 {
-    public static bool Is(YamlNode? node, string text) => node is YamlScalar scalar && scalar.Text == text;
+    public static bool HasText(YamlNode? node, string text) => node is YamlScalar scalar && scalar.Text == text;
 
     /// <summary>A YAML comment that stays on one line, whatever a file name in it contains.</summary>
     public static string Comment(string text) =>
-        $"# {string.Concat(text.ReplaceLineEndings(" ").Select(sign => char.IsControl(sign) ? ' ' : sign))}\n";
+        $"# {string.Concat(text.ReplaceLineEndings(" ").Select(character => char.IsControl(character) ? ' ' : character))}\n";
 }

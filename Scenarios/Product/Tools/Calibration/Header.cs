@@ -24,14 +24,14 @@ internal enum HeaderField
 internal sealed class HeaderList
 {
     /// <summary>The most headers that are read: more than a month of mainnet.</summary>
-    public const int Max = 4_000_000;
+    public const int MaxHeaders = 4_000_000;
 
     private readonly List<List<Header>> files = [];
-    private readonly Dictionary<string, string> proposers = [];
+    private readonly Dictionary<string, string> internedProposers = [];
     private int count;
 
     /// <summary>The names of each <see cref="HeaderField"/> as JSON keys and columns, in order of preference.</summary>
-    public static IReadOnlyList<string[]> Names { get; } =
+    public static IReadOnlyList<string[]> FieldNames { get; } =
     [
         ["height", "blockheight", "block"],
         ["timestamp", "time", "timeutc", "blocktime", "blocktimestamp", "seconds", "date"],
@@ -52,16 +52,17 @@ internal sealed class HeaderList
     /// <summary>Parses a header's fields.</summary>
     /// <exception cref="ScenarioException">One is not a number or not a time.</exception>
     public Header Parse(YamlScalar height, YamlScalar time, YamlScalar? view, YamlScalar? proposer) => new(
-        ParseWholeNumber(height), Moment.Seconds(time), view is { Text.Length: > 0 } ? ParseWholeNumber(view) : null,
+        ParseWholeNumber(height), Timestamps.ParseSeconds(time), view is { Text.Length: > 0 } ? ParseWholeNumber(view)
+            : null,
         proposer is { Text.Length: > 0 } ? InternProposer(proposer.Text) : null, height.At);
 
     /// <summary>Adds a header of the current file.</summary>
     /// <exception cref="ScenarioException">It belongs to a second chain, or there are too many.</exception>
     public void Add(Header header, string? chain)
     {
-        if (++count > Max)
+        if (++count > MaxHeaders)
             throw header.At.Error(FormattableString.Invariant(
-                $"more than {Max:N0} headers; analyze a month or less at a time"));
+                $"more than {MaxHeaders:N0} headers; analyze a month or less at a time"));
         if (!string.IsNullOrEmpty(chain) && !IsSameChain(Chain ??= chain, chain))
             throw header.At.Error($"these blocks are from {Chain} and {chain}; keep the blocks of one network");
         Current.Add(header);
@@ -77,12 +78,12 @@ internal sealed class HeaderList
     /// <summary>Interns a proposer's id. A base-64 id, as in gRPC's JSON, is converted to hexadecimal.</summary>
     private string InternProposer(string text)
     {
-        const int Bytes = 32;
-        if (proposers.TryGetValue(text, out string? known)) return known;
-        Span<byte> id = stackalloc byte[Bytes + 1];
-        return proposers[text] =
-            text.EndsWith('=') && Convert.TryFromBase64String(text, id, out int length) && length == Bytes
-                ? Convert.ToHexStringLower(id[..Bytes])
+        const int IdBytes = 32;
+        if (internedProposers.TryGetValue(text, out string? known)) return known;
+        Span<byte> id = stackalloc byte[IdBytes + 1];
+        return internedProposers[text] =
+            text.EndsWith('=') && Convert.TryFromBase64String(text, id, out int length) && length == IdBytes
+                ? Convert.ToHexStringLower(id[..IdBytes])
                 : text;
     }
 
@@ -90,7 +91,7 @@ internal sealed class HeaderList
     {
         // Differences and sums of heights must not overflow.
         const ulong Largest = 1UL << 53;
-        if (Numeral.Plain(cell.Text, DecimalSign.Point) is { } plain
+        if (Numeral.Normalize(cell.Text, DecimalSign.Point) is { } plain
             && ulong.TryParse(plain, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out ulong number)
             && number <= Largest)
             return number;
@@ -100,7 +101,7 @@ internal sealed class HeaderList
 
 /// <summary>Timestamps as nodes, Go programs and spreadsheets write them: <c>2026-02-05T12:42:33.226Z</c>, or a number
 /// of seconds, milliseconds, microseconds or nanoseconds.</summary>
-internal static class Moment
+internal static class Timestamps
 {
     /// <summary>
     /// The smallest timestamp that is read as milliseconds since 1970. Larger ones may be microseconds or nanoseconds.
@@ -124,17 +125,17 @@ internal static class Moment
 
     /// <summary>Parses a timestamp to seconds, from an origin that all timestamps of one format share.</summary>
     /// <exception cref="ScenarioException">It is not a timestamp.</exception>
-    public static double Seconds(YamlScalar written) => Parse(written.Text) ?? throw written.At.Error(
+    public static double ParseSeconds(YamlScalar written) => TryParseSeconds(written.Text) ?? throw written.At.Error(
         $"'{DataUse.Excerpt(written.Text)}' is not a time; write it as 2026-02-05T12:42:33.226Z, or as seconds");
 
     /// <summary>Parses a timestamp to seconds; null if the text is not a timestamp.</summary>
-    public static double? Parse(string text)
+    public static double? TryParseSeconds(string text)
     {
         const int MaxLength = 100;
         if (text.Length > MaxLength) return null;
         if (text.Contains(',')) text = DecimalComma.Replace(text, "$1.");
         if (double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number))
-            return double.IsFinite(number) ? OfNumber(number) : null;
+            return double.IsFinite(number) ? NumberToSeconds(number) : null;
         if (!text.EndsWith('Z')) text = Utc.Replace(GoZone.Replace(text, "$1"), "");
         return DateTimeOffset.TryParse(ExcessDecimals.Replace(text, "$1"), CultureInfo.InvariantCulture,
             DateTimeStyles.AssumeUniversal, out DateTimeOffset date)
@@ -143,7 +144,7 @@ internal static class Moment
     }
 
     /// <summary>Converts a finite timestamp in seconds, milliseconds, microseconds or nanoseconds to seconds.</summary>
-    public static double OfNumber(double number)
+    public static double NumberToSeconds(double number)
     {
         while (Math.Abs(number) >= FirstMilliseconds) number /= 1000;
         return number;

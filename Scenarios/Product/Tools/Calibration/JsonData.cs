@@ -14,7 +14,7 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
     private const int MaxExcerptBytes = 400;
 
     /// <summary>The most bytes in one value, which must be held in memory.</summary>
-    private const int LongestToken = 16 * 1024 * 1024;
+    private const int MaxTokenBytes = 16 * 1024 * 1024;
 
     private static readonly Regex Markup = new("<[^>]*(?:>|$)");
 
@@ -29,7 +29,7 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
     private byte[] buffer = new byte[256 * 1024];
 
     /// <summary>The range of the buffer that is not yet read.</summary>
-    private int start, end;
+    private int readFrom, filledUpTo;
 
     /// <summary>The buffer index whose position in the file the line and column give.</summary>
     private int locatedUpTo;
@@ -58,7 +58,7 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
 
         ReportSkipped();
         if (openValue is not null)
-            use.Ignore(IgnoredAs.CutOff, file.Name, $"{Locate(end)}: the file ends within a response; only its "
+            use.Ignore(IgnoredAs.CutOff, file.Name, $"{Locate(filledUpTo)}: the file ends within a response; only its "
                 + "complete entries are used");
     }
 
@@ -66,30 +66,32 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
     private bool Fill()
     {
         // Count the lines of the bytes that are about to be dropped.
-        Locate(start);
-        buffer.AsSpan(start, end - start).CopyTo(buffer);
-        (start, end, locatedUpTo) = (0, end - start, 0);
-        if (end >= LongestToken)
+        Locate(readFrom);
+        buffer.AsSpan(readFrom, filledUpTo - readFrom).CopyTo(buffer);
+        (readFrom, filledUpTo, locatedUpTo) = (0, filledUpTo - readFrom, 0);
+        if (filledUpTo >= MaxTokenBytes)
             throw new ScenarioException($"{file.Name}: a value is longer than 16 MiB; check the export");
-        if (end == buffer.Length) Array.Resize(ref buffer, 2 * end);
-        end += file.Utf8.ReadAtLeast(buffer.AsSpan(end), buffer.Length - end, throwOnEndOfStream: false);
-        return end < buffer.Length;
+        if (filledUpTo == buffer.Length) Array.Resize(ref buffer, 2 * filledUpTo);
+        filledUpTo += file.Utf8.ReadAtLeast(buffer.AsSpan(filledUpTo), buffer.Length - filledUpTo,
+            throwOnEndOfStream: false);
+        return filledUpTo < buffer.Length;
     }
 
     /// <summary>Skips to the next object or array, and keeps the start of any skipped text.</summary>
     private bool FindValue()
     {
-        ReadOnlySpan<byte> rest = buffer.AsSpan(start, end - start);
+        ReadOnlySpan<byte> rest = buffer.AsSpan(readFrom, filledUpTo - readFrom);
         int next = rest.IndexOfAny((byte)'{', (byte)'[');
         ReadOnlySpan<byte> between = next < 0 ? rest : rest[..next];
-        int text = between.IndexOfAnyExcept(" \t\r\n,]}\0\uFEFF"u8);
-        if (text >= 0)
+        int firstNonBlank = between.IndexOfAnyExcept(" \t\r\n,]}\0\uFEFF"u8);
+        if (firstNonBlank >= 0)
         {
-            if (!IsSkipping) BeginSkip(start + text);
-            skippedText.AddRange(between[text..Math.Min(between.Length, text + MaxExcerptBytes - skippedText.Count)]);
+            if (!IsSkipping) BeginSkip(readFrom + firstNonBlank);
+            skippedText.AddRange(
+                between[firstNonBlank..Math.Min(between.Length, firstNonBlank + MaxExcerptBytes - skippedText.Count)]);
         }
 
-        start += between.Length;
+        readFrom += between.Length;
         return next >= 0;
     }
 
@@ -97,26 +99,27 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
     /// <returns>The state to continue with if the buffer ends first; else null.</returns>
     private JsonReaderState? ReadValue(JsonReaderState state)
     {
-        int first = start;
-        Utf8JsonReader reader = new(buffer.AsSpan(first, end - first), isFinalBlock: false, state);
+        int readerStart = readFrom;
+        Utf8JsonReader reader = new(buffer.AsSpan(readerStart, filledUpTo - readerStart), isFinalBlock: false, state);
         try
         {
             while (reader.Read())
             {
-                start = first + (int)reader.BytesConsumed;
-                int before = records.Count;
-                records.Take(ref reader, records.NeedsPlace ? Locate(first + (int)reader.TokenStartIndex) : default);
-                if (records.Count > before) ReportSkipped();
+                readFrom = readerStart + (int)reader.BytesConsumed;
+                int recordsBefore = records.Count;
+                records.Take(ref reader, records.NeedsPosition ? Locate(readerStart + (int)reader.TokenStartIndex)
+                    : default);
+                if (records.Count > recordsBefore) ReportSkipped();
                 if (reader is { CurrentDepth: 0, TokenType: JsonTokenType.EndObject or JsonTokenType.EndArray })
                     return null;
             }
 
-            start = first + (int)reader.BytesConsumed;
+            readFrom = readerStart + (int)reader.BytesConsumed;
             return reader.CurrentState;
         }
         catch (JsonException)
         {
-            if (!IsSkipping) brokenAt = BeginSkip(start);
+            if (!IsSkipping) brokenAt = BeginSkip(readFrom);
             records.Abandon();
             return null;
         }
@@ -147,9 +150,9 @@ internal sealed class JsonData(DataFile file, JsonRecords records, DataUse use)
     private SourcePosition Locate(int at)
     {
         ReadOnlySpan<byte> passed = buffer.AsSpan(locatedUpTo, Math.Max(0, at - locatedUpTo));
-        int last = passed.LastIndexOf((byte)'\n');
+        int lastLineBreak = passed.LastIndexOf((byte)'\n');
         line += passed.Count((byte)'\n');
-        column = last < 0 ? column + passed.Length : passed.Length - last;
+        column = lastLineBreak < 0 ? column + passed.Length : passed.Length - lastLineBreak;
         locatedUpTo += passed.Length;
         return new SourcePosition(file.Name, int.CreateSaturating(line), int.CreateSaturating(column));
     }

@@ -10,12 +10,12 @@ namespace FlowSim.Scenarios.Calibration;
 /// <param name="use">Records the error responses.</param>
 internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples metrics, DataUse use)
 {
-    private const int LongestKey = 32;
+    private const int MaxKeyLength = 32;
 
     /// <summary>The keys that are read, in lower case and without punctuation.</summary>
     private static readonly string[] Keys =
     [
-        .. HeaderList.Names.SelectMany(names => names),
+        .. HeaderList.FieldNames.SelectMany(names => names),
         "nanos", "metric", "values", "value", "result", "resulttype", "code", "message", "error", "warnings",
     ];
 
@@ -24,7 +24,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         .GetAlternateLookup<ReadOnlySpan<char>>();
 
     private static readonly int[][] KeysOfField =
-        [.. HeaderList.Names.Select(names => names.Select(name => KeyIndexes[name]).ToArray())];
+        [.. HeaderList.FieldNames.Select(names => names.Select(name => KeyIndexes[name]).ToArray())];
 
     /// <summary>The stack of open objects and arrays. Frames from <see cref="depth"/> on are kept for reuse.</summary>
     private readonly List<Frame> frames = [];
@@ -39,7 +39,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
     public int Count { get; private set; }
 
     /// <summary>Whether the next token's position is needed.</summary>
-    public bool NeedsPlace => key >= 0;
+    public bool NeedsPosition => key >= 0;
 
     /// <summary>Discards the open objects after truncated JSON.</summary>
     public void Abandon() => (depth, key, label) = (0, -1, null);
@@ -51,8 +51,8 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         switch (reader.TokenType)
         {
             case JsonTokenType.PropertyName:
-                label = frames[depth - 1].Name is "metric" ? Text(ref reader) : null;
-                key = label is null ? IndexOf(reader.ValueSpan) : -1;
+                label = frames[depth - 1].Name is "metric" ? ReadText(ref reader) : null;
+                key = label is null ? KeyIndexOf(reader.ValueSpan) : -1;
                 return;
             case JsonTokenType.StartObject or JsonTokenType.StartArray:
                 if (depth == frames.Count) frames.Add(new Frame());
@@ -74,13 +74,13 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
 
     private void TakeValue(ref Utf8JsonReader reader, SourcePosition at, Frame frame)
     {
-        if (label is not null) (frame.Labels ??= new(StringComparer.Ordinal))[label] = Text(ref reader);
-        else if (key >= 0) frame.Values[key] = new YamlScalar(at, Text(ref reader).Trim(), IsQuoted: true);
+        if (label is not null) (frame.Labels ??= new(StringComparer.Ordinal))[label] = ReadText(ref reader);
+        else if (key >= 0) frame.Values[key] = new YamlScalar(at, ReadText(ref reader).Trim(), IsQuoted: true);
         else if (frame.Name is "warnings")
             use.Ignore(IgnoredAs.FailedRequest, file + " warnings",
-                $"{frame.At}: the response may be incomplete: {DataUse.Excerpt(Text(ref reader))}");
-        else if (SeriesDepth(depth - 1) >= 0 && frame.Items < frame.Pair.Length)
-            frame.Pair[frame.Items++] = double.TryParse(
+                $"{frame.At}: the response may be incomplete: {DataUse.Excerpt(ReadText(ref reader))}");
+        else if (SeriesDepth(depth - 1) >= 0 && frame.PairCount < frame.TimeAndValue.Length)
+            frame.TimeAndValue[frame.PairCount++] = double.TryParse(
                 reader.ValueSpan, NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
                 ? number
                 : double.NaN;
@@ -98,13 +98,13 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
     private void CloseArray(Frame array)
     {
         if (array.Name is "result" && Count == array.CountBefore && depth > 0) frames[depth - 1].IsEmptyResult = true;
-        bool hasTimeAndValue = array.Items >= array.Pair.Length;
+        bool hasTimeAndValue = array.PairCount >= array.TimeAndValue.Length;
         int seriesDepth = hasTimeAndValue ? SeriesDepth(depth) : -1;
         if (seriesDepth < 0) return;
         Frame series = frames[seriesDepth];
-        if (series.Labels is { } labels && !MetricSamples.IsRead(labels)) return;
-        metrics.Reserve(file);
-        (series.Samples ??= []).Add(new MetricSample(array.Pair[0], array.Pair[1]));
+        if (series.Labels is { } labels && !MetricSamples.IsNeeded(labels)) return;
+        metrics.CountSample(file);
+        (series.Samples ??= []).Add(new MetricSample(array.TimeAndValue[0], array.TimeAndValue[1]));
     }
 
     private void CloseObject(Frame frame)
@@ -120,17 +120,18 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         else if (frame[HeaderField.Height] is { } height && frame[HeaderField.Time] is { } time)
             AddHeader(frame, height, time);
         else if (outer is not null && KeysOfField[(int)HeaderField.Time].Contains(frame.Key)
-            && frame["seconds"] is { } whole)
+            && frame["seconds"] is { } wholeSeconds)
         {
             // A protobuf timestamp is an object with seconds and nanos.
-            double seconds = Moment.Seconds(whole) + (frame["nanos"] is { } nanos ? Moment.Seconds(nanos) / 1e9 : 0);
-            outer.Values[frame.Key] = whole with { Text = seconds.ToString("R", CultureInfo.InvariantCulture) };
+            double seconds = Timestamps.ParseSeconds(wholeSeconds)
+                + (frame["nanos"] is { } nanos ? Timestamps.ParseSeconds(nanos) / 1e9 : 0);
+            outer.Values[frame.Key] = wholeSeconds with { Text = seconds.ToString("R", CultureInfo.InvariantCulture) };
         }
-        else if (Count == frame.CountBefore) ReportEmpty(frame);
+        else if (Count == frame.CountBefore) ReportFailedResponse(frame);
     }
 
     /// <summary>Reports an object without records if it is an error message or an empty query result.</summary>
-    private void ReportEmpty(Frame response)
+    private void ReportFailedResponse(Frame response)
     {
         if ((response["error"] ?? response["message"]) is { Text.Length: > 0 } error
             && (depth == 0 || response.Name is "error" || response["code"] is not null))
@@ -160,20 +161,20 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
     }
 
     /// <summary>A key's index in <c>Keys</c>, ignoring case and punctuation; -1 if it is not read.</summary>
-    private static int IndexOf(ReadOnlySpan<byte> name)
+    private static int KeyIndexOf(ReadOnlySpan<byte> name)
     {
-        if (name.Length > LongestKey) return -1;
-        Span<char> letters = stackalloc char[LongestKey];
+        if (name.Length > MaxKeyLength) return -1;
+        Span<char> letters = stackalloc char[MaxKeyLength];
         int length = 0;
-        foreach (byte sign in name)
+        foreach (byte character in name)
         {
-            if (char.IsAsciiLetterOrDigit((char)sign)) letters[length++] = (char)(sign | 0x20);
+            if (char.IsAsciiLetterOrDigit((char)character)) letters[length++] = (char)(character | 0x20);
         }
 
         return KeyIndexes.TryGetValue(letters[..length], out int index) ? index : -1;
     }
 
-    private static string Text(ref Utf8JsonReader reader)
+    private static string ReadText(ref Utf8JsonReader reader)
     {
         try
         {
@@ -191,10 +192,10 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         public YamlScalar?[] Values { get; } = new YamlScalar?[Keys.Length];
 
         /// <summary>The time and value of a Prometheus sample.</summary>
-        public double[] Pair { get; } = new double[2];
+        public double[] TimeAndValue { get; } = new double[2];
 
         /// <summary>How many of those two have been read.</summary>
-        public int Items { get; set; }
+        public int PairCount { get; set; }
 
         /// <summary>The index in <c>Keys</c> of this object's or array's key; -1 if that key is not read.</summary>
         public int Key { get; private set; }
@@ -230,7 +231,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         public void Reset(int key, SourcePosition at, int count)
         {
             Array.Clear(Values);
-            (Key, At, CountBefore, Items, IsEmptyResult, Labels, Samples) = (key, at, count, 0, false, null, null);
+            (Key, At, CountBefore, PairCount, IsEmptyResult, Labels, Samples) = (key, at, count, 0, false, null, null);
         }
     }
 }

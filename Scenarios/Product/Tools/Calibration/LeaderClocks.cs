@@ -18,7 +18,7 @@ internal sealed class LeaderClocks
     /// <see cref="ShortIntervalSeconds"/>. On a very fast network, <see cref="EstimateShortestInterval"/> lowers the
     /// threshold.
     /// </summary>
-    private const double ShareOfTypical = 0.1;
+    private const double ShareOfMedian = 0.1;
 
     private const double ShortIntervalSeconds = 0.1;
 
@@ -26,56 +26,58 @@ internal sealed class LeaderClocks
     /// The longest interval, in seconds, that counts as clamped: a leader whose clock is behind the parent's timestamp
     /// writes that timestamp plus 1 ms.
     /// </summary>
-    private const double Clamped = 0.0025;
+    private const double ClampedSeconds = 0.0025;
 
     /// <summary>The smallest clock lag that is reported, in seconds.</summary>
     private const double MinLagSeconds = 0.08;
 
     private readonly HashSet<Header> misdated = new(ReferenceEqualityComparer.Instance);
-    private readonly List<WrongClock> wrong = [];
+    private readonly List<WrongClock> skewedClocks = [];
 
     /// <summary>Searches block intervals for clock skew.</summary>
     /// <param name="steps">Pairs of consecutive blocks, by height.</param>
     public LeaderClocks(IReadOnlyList<(Header From, Header To, double Seconds)> steps)
     {
         if (steps.Count == 0) return;
-        double[] times = [.. steps.Select(step => step.Seconds).Order()];
-        double upperQuartile = Quantile(0.75, times);
-        double minPlausible = Math.Min(Math.Min(ShortIntervalSeconds, ShareOfTypical * Quantile(0.5, times)),
-            Math.Max(Clamped, EstimateShortestInterval(steps) / 2));
+        double[] sortedIntervals = [.. steps.Select(step => step.Seconds).Order()];
+        double upperQuartile = Quantile(0.75, sortedIntervals);
+        double minPlausible = Math.Min(Math.Min(ShortIntervalSeconds, ShareOfMedian * Quantile(0.5, sortedIntervals)),
+            Math.Max(ClampedSeconds, EstimateShortestInterval(steps) / 2));
         foreach ((Header from, Header to, double seconds) in steps.Where(step => step.Seconds < minPlausible))
         {
             // A short interval between two blocks of one leader is plausible: they share a clock and have no network
             // delay between them.
-            if (seconds > Clamped && from.Proposer is { } proposer && proposer == to.Proposer)
+            if (seconds > ClampedSeconds && from.Proposer is { } proposer && proposer == to.Proposer)
                 continue;
             misdated.Add(from);
             misdated.Add(to);
         }
 
-        ILookup<string, double> before = steps.Where(IsDirectHandover)
+        ILookup<string, double> intervalsBefore = steps.Where(IsDirectHandover)
             .ToLookup(step => step.To.Proposer!, step => step.Seconds);
-        ILookup<string, (double Seconds, bool IsForcedForward)> after = steps
+        ILookup<string, (double Seconds, bool IsForcedForward)> intervalsAfter = steps
             .Select((step, i) => (Step: step, IsForcedForward: i > 0 && steps[i - 1].Seconds < minPlausible
                 && ReferenceEquals(steps[i - 1].To, step.From)))
             .Where(entry => IsDirectHandover(entry.Step))
             .ToLookup(entry => entry.Step.From.Proposer!, entry => (entry.Step.Seconds, entry.IsForcedForward));
-        foreach (IGrouping<string, (double Seconds, bool IsForcedForward)> leader in after.OrderBy(
+        foreach (IGrouping<string, (double Seconds, bool IsForcedForward)> leader in intervalsAfter.OrderBy(
             leader => leader.Key, StringComparer.Ordinal))
         {
-            double[] beforeOwn = [.. before[leader.Key].Order()],
+            double[] beforeOwn = [.. intervalsBefore[leader.Key].Order()],
                 afterOwn = [.. leader.Select(entry => entry.Seconds).Order()];
             // Ignore timestamps that were forced forward: after a leader whose clock is far ahead, the next leaders
             // write the parent's timestamp plus 1 ms.
             if (IsAhead([.. leader.Where(entry => !entry.IsForcedForward).Select(entry => entry.Seconds)],
                 minPlausible))
-                wrong.Add(new WrongClock(leader.Key, Quantile(0.75, beforeOwn) - upperQuartile, IsLowerBound: false));
+                skewedClocks
+                    .Add(new WrongClock(leader.Key, Quantile(0.75, beforeOwn) - upperQuartile, IsLowerBound: false));
             else if (EstimateLag(beforeOwn, afterOwn, upperQuartile) is var lag && lag > MinLagSeconds)
-                wrong.Add(new WrongClock(leader.Key, -lag, IsLowerBound: Quantile(0.5, beforeOwn) < minPlausible));
+                skewedClocks
+                    .Add(new WrongClock(leader.Key, -lag, IsLowerBound: Quantile(0.5, beforeOwn) < minPlausible));
         }
     }
 
-    public IReadOnlyList<WrongClock> Wrong => wrong;
+    public IReadOnlyList<WrongClock> SkewedClocks => skewedClocks;
 
     /// <summary>Both blocks of each implausibly short interval, whichever clock is skewed.</summary>
     public IReadOnlySet<Header> Misdated => misdated;
@@ -86,27 +88,27 @@ internal sealed class LeaderClocks
     /// </summary>
     private static double EstimateShortestInterval(IReadOnlyList<(Header From, Header To, double Seconds)> steps)
     {
-        IEnumerable<double> shortestByLeader = steps.Where(step => step.Seconds > Clamped)
+        IEnumerable<double> shortestByLeader = steps.Where(step => step.Seconds > ClampedSeconds)
             .GroupBy(step => step.From.Proposer ?? "", step => step.Seconds)
             .Select(intervals => Quantile(0.02, [.. intervals.Order()]));
         return Quantile(0.5, [.. shortestByLeader.Order()]);
     }
 
-    private static bool IsAhead(double[] after, double minPlausible)
+    private static bool IsAhead(double[] intervalsAfter, double minPlausible)
     {
         const int MinBlocks = 4;
         const double MinShare = 0.75;
-        int tooSoon = after.Count(time => time < minPlausible);
-        return tooSoon >= MinBlocks && tooSoon >= MinShare * after.Length;
+        int tooSoon = intervalsAfter.Count(time => time < minPlausible);
+        return tooSoon >= MinBlocks && tooSoon >= MinShare * intervalsAfter.Length;
     }
 
     /// <summary>The smaller of two estimates: by how much the long intervals before a leader's blocks fall short of the
     /// usual ones, and by how much the intervals after them exceed those.</summary>
-    private static double EstimateLag(double[] before, double[] after, double upperQuartile)
+    private static double EstimateLag(double[] intervalsBefore, double[] intervalsAfter, double upperQuartile)
     {
         const int MinBlocks = 8;
-        return before.Length < MinBlocks ? 0
-            : Math.Min(upperQuartile - Quantile(0.9, before), Quantile(0.5, after) - upperQuartile);
+        return intervalsBefore.Length < MinBlocks ? 0
+            : Math.Min(upperQuartile - Quantile(0.9, intervalsBefore), Quantile(0.5, intervalsAfter) - upperQuartile);
     }
 
     /// <summary>Whether the blocks have different proposers and no failed view between them.</summary>
@@ -119,15 +121,15 @@ internal sealed class LeaderClocks
 }
 
 /// <summary>A leader with clock skew.</summary>
-/// <param name="Ahead">Seconds ahead of the other clocks; negative if behind.</param>
+/// <param name="AheadSeconds">Seconds ahead of the other clocks; negative if behind.</param>
 /// <param name="IsLowerBound">Whether the skew is a lower bound, because a timestamp cannot precede its
 /// parent's.</param>
-internal sealed record WrongClock(string Leader, double Ahead, bool IsLowerBound)
+internal sealed record WrongClock(string Leader, double AheadSeconds, bool IsLowerBound)
 {
     public override string ToString()
     {
-        string seconds = FormattableString.Invariant($"{Math.Abs(Ahead):0.0} s");
+        string seconds = FormattableString.Invariant($"{Math.Abs(AheadSeconds):0.0} s");
         string amount = IsLowerBound ? $"{seconds} or more" : $"about {seconds}";
-        return $"the clock of {Leader} is {amount} {(Ahead > 0 ? "ahead of" : "behind")} the others";
+        return $"the clock of {Leader} is {amount} {(AheadSeconds > 0 ? "ahead of" : "behind")} the others";
     }
 }

@@ -6,29 +6,32 @@ namespace FlowSim.Scenarios.Calibration;
 internal static class LimitedTimestamps
 {
     /// <summary>Timestamps have milliseconds, and a file's format may round them.</summary>
-    private const double Rounding = 0.0015;
+    private const double RoundingSeconds = 0.0015;
 
     /// <summary>Corrects each block whose timestamp was limited in that way: it is dated one median interval before the
     /// next block, working backwards, but never earlier than written.</summary>
     /// <param name="written">Blocks by height.</param>
-    public static Header[] Restored(Header[] written)
+    public static Header[] Restore(Header[] written)
     {
-        int[] limited = [.. Enumerable.Range(0, written.Length).Where(i => IsLimited(StepTo(i)))];
+        int[] limited = [.. Enumerable.Range(0, written.Length).Where(i => IsLimited(IntervalBefore(i)))];
         if (limited is []) return written;
 
-        double[] others =
-            [.. Enumerable.Range(0, written.Length).Except(limited).Select(StepTo).OfType<double>().Order()];
-        double usual = others is [] ? Block.MaxInterval.TotalSeconds : others[others.Length / 2];
+        double[] normalIntervals =
+            [.. Enumerable.Range(0, written.Length).Except(limited).Select(IntervalBefore).OfType<double>().Order()];
+        double medianInterval =
+            normalIntervals is [] ? Block.MaxInterval.TotalSeconds : normalIntervals[normalIntervals.Length / 2];
         Header[] restored = [.. written];
-        foreach (int i in limited.Where(i => StepTo(i + 1) is not null).Reverse())
-            restored[i] = written[i] with { Seconds = Math.Max(written[i].Seconds, restored[i + 1].Seconds - usual) };
+        foreach (int i in limited.Where(i => IntervalBefore(i + 1) is not null).Reverse())
+            restored[i] =
+                written[i] with { Seconds = Math.Max(written[i].Seconds, restored[i + 1].Seconds - medianInterval) };
         return restored;
 
         // Null at the ends of the data, and at a gap in the heights.
-        double? StepTo(int i) => i > 0 && i < written.Length && written[i].Height == written[i - 1].Height + 1
+        double? IntervalBefore(int i) => i > 0 && i < written.Length && written[i].Height == written[i - 1].Height + 1
             ? written[i].Seconds - written[i - 1].Seconds
             : null;
     }
 
-    private static bool IsLimited(double? step) => step - Block.MaxInterval.TotalSeconds is > -Rounding and < Rounding;
+    private static bool IsLimited(double? intervalSeconds) =>
+        intervalSeconds - Block.MaxInterval.TotalSeconds is > -RoundingSeconds and < RoundingSeconds;
 }

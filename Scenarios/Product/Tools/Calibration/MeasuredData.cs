@@ -8,16 +8,16 @@ namespace FlowSim.Scenarios.Calibration;
 /// <summary>Block headers, metrics and pings of a network, streamed from files of any supported format.</summary>
 internal sealed class MeasuredData
 {
-    private const string Supported = "expected block headers with a height and a time each (JSON or a table), "
+    private const string SupportedFormats = "expected block headers with a height and a time each (JSON or a table), "
         + "Prometheus series with flow-go's metric names (query_range JSON, OpenMetrics, or a CSV whose columns are "
         + "named after the series), the output of ping, or a table of pings with a heading such as 'rtt (ms)'";
 
     /// <summary>Matches JSON at the start of a file, or after an error page.</summary>
-    private static readonly Regex Json = new(
+    private static readonly Regex JsonStart = new(
         @"\A\s*(\{\s*[""}]|\[\s*(\{\s*""|[\[\]]))|[{,]\s*""(height|resultType)""\s*:", RegexOptions.IgnoreCase);
 
     /// <summary>Matches lists and dictionaries as Python or JavaScript print them.</summary>
-    private static readonly Regex Printed = new(@"\A\s*(\[\s*)?\{\s*('|\w+:)");
+    private static readonly Regex PrintedObjectStart = new(@"\A\s*(\[\s*)?\{\s*('|\w+:)");
 
     private static readonly Regex ErrorPage = new(
         @"\A\s*(<(!doctype|html|head)|ERROR:|curl: \(|upstream |.{0,40}(too many requests|bad gateway|unavailable))",
@@ -39,14 +39,14 @@ internal sealed class MeasuredData
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException)
             {
-                throw new ScenarioException($"'{name}' cannot be read: {InputFile.Reason(e, name, name)}");
+                throw new ScenarioException($"'{name}' cannot be read: {InputFile.DescribeIoError(e, name, name)}");
             }
 
             if (headers.Current.Count > 0) RecordHeaders(name, headers.Current);
         }
 
         Chain = new ObservedChain(headers.Files);
-        bool hasNoData = Chain.Count == 0 && metrics.IsEmpty && pings.IsEmpty;
+        bool hasNoData = Chain.UsableCount == 0 && metrics.IsEmpty && pings.IsEmpty;
         if (hasNoData && Use.Ignored is [var firstProblem, ..]
             && Use.Ignored.All(data => data.Reason is IgnoredAs.FailedRequest or IgnoredAs.CutOff))
             throw new ScenarioException($"no usable data: {firstProblem}; fetch the data again");
@@ -81,7 +81,7 @@ internal sealed class MeasuredData
     /// <summary>
     /// The network paths with enough precise pings. The first access records them in <see cref="Use"/>.
     /// </summary>
-    public IReadOnlyList<PingPath> Paths => field ??= pings.Usable();
+    public IReadOnlyList<PingPath> PingPaths => field ??= pings.SelectUsable();
 
     /// <summary>The measurements that candidate models can be compared with.</summary>
     /// <param name="viewSeconds">Mean time of a view.</param>
@@ -89,17 +89,18 @@ internal sealed class MeasuredData
     {
         List<IObservation> observations = [];
         foreach ((IgnoredAs reason, string text) in Chain.Ignored) Use.Ignore(reason, text, text);
-        if (Steady.Dropped > 0)
+        if (Steady.DroppedCount > 0)
             Use.Ignore(IgnoredAs.Disturbed, "", FormattableString.Invariant(
-                $"{Steady.Dropped:N0} of {Chain.Intervals.Count:N0} block intervals: near lost views or stalls"));
-        if (Steady.Seconds.Count >= BlockIntervalStatistics.Min) observations.Add(new BlockTimes(Steady.Seconds));
-        else if (Chain.Count > 0 && !Chain.IsCoarse && !Steady.IsDisturbed)
+                $"{Steady.DroppedCount:N0} of {Chain.Intervals.Count:N0} block intervals: near lost views or stalls"));
+        if (Steady.Seconds.Count >= BlockIntervalStatistics.MinIntervals)
+            observations.Add(new BlockTimes(Steady.Seconds));
+        else if (Chain.UsableCount > 0 && !Chain.IsCoarse && !Steady.IsDisturbed)
             Use.Ignore(IgnoredAs.TooFew, "", FormattableString.Invariant(
                 $"{Steady.Seconds.Count} block intervals: too few to test assumptions, ")
-                + FormattableString.Invariant($"which takes {BlockIntervalStatistics.Min} ")
+                + FormattableString.Invariant($"which takes {BlockIntervalStatistics.MinIntervals} ")
                 + "(better 1,000)");
-        observations.AddRange(Dashboard.Figures(viewSeconds, Chain.Lost));
-        observations.AddRange(Paths.Select(path => new Pings(path.Times, path.Rounding)));
+        observations.AddRange(Dashboard.ListObservations(viewSeconds, Chain.LostViewsPerThousand));
+        observations.AddRange(PingPaths.Select(path => new Pings(path.Times, path.RelativeResolution)));
         return observations;
     }
 
@@ -114,7 +115,7 @@ internal sealed class MeasuredData
     {
         (ulong lowest, ulong highest) = (ofFile.Min(header => header.Height), ofFile.Max(header => header.Height));
         string details = ofFile[0] is { View: not null, Proposer: not null } ? ", with views and proposers" : "";
-        Use.Use($"{name}: {ofFile.Count:N0} headers, heights {lowest} to {highest}{details}");
+        Use.RecordUsed($"{name}: {ofFile.Count:N0} headers, heights {lowest} to {highest}{details}");
     }
 
     private static FileStream Open(string path)
@@ -131,10 +132,10 @@ internal sealed class MeasuredData
         headers.BeginFile();
         if (string.IsNullOrWhiteSpace(file.Head))
             Use.Ignore(IgnoredAs.FailedRequest, file.Name, $"{file.Name}: the file is empty");
-        else if (Json.IsMatch(file.Head)) ReadJson(file);
-        else if (Printed.IsMatch(file.Head)) ReadPrinted(file);
+        else if (JsonStart.IsMatch(file.Head)) ReadJson(file);
+        else if (PrintedObjectStart.IsMatch(file.Head)) ReadPrinted(file);
         else if (PingLog.HasReply(file.Head)) pings.Read(file);
-        else if (MetricText.IsIn(file.Head)) MetricText.Read(file, metrics, Use);
+        else if (MetricText.IsFormatOf(file.Head)) MetricText.Read(file, metrics, Use);
         else if (new TableData(file, headers, metrics, pings, Use).Read()) return;
         else if (ErrorPage.IsMatch(file.Head)) Use.Ignore(IgnoredAs.FailedRequest, file.Name,
             $"{file.Name}: a failed request: {DataUse.Excerpt(Regex.Replace(file.Head, "<[^<>]*>", " "))}");
@@ -145,10 +146,10 @@ internal sealed class MeasuredData
 
     private void ReadJson(DataFile file)
     {
-        int ignored = Use.Ignored.Count;
+        int ignoredBefore = Use.Ignored.Count;
         JsonRecords records = new(file.Name, headers, metrics, Use);
         new JsonData(file, records, Use).Read();
-        if (records.Count == 0 && Use.Ignored.Count == ignored) throw Unsupported(file);
+        if (records.Count == 0 && Use.Ignored.Count == ignoredBefore) throw Unsupported(file);
     }
 
     /// <summary>Reads objects printed by Python or JavaScript, by converting them to JSON line by line.</summary>
@@ -166,7 +167,7 @@ internal sealed class MeasuredData
                 _ => $"\"{word.Value}\"",
             });
             json.Write(Encoding.UTF8.GetBytes(quoted + "\n"));
-            if (json.Length > InputFile.MaxData)
+            if (json.Length > InputFile.MaxDataBytes)
                 throw new ScenarioException($"{file.Name}: not JSON, and too large to convert; save it as JSON");
         }
 
@@ -174,5 +175,6 @@ internal sealed class MeasuredData
         ReadJson(new DataFile(file.Name, json));
     }
 
-    private static ScenarioException Unsupported(DataFile file) => new($"{file.Name}: no usable data; {Supported}");
+    private static ScenarioException Unsupported(DataFile file) =>
+        new($"{file.Name}: no usable data; {SupportedFormats}");
 }

@@ -37,7 +37,7 @@ internal sealed class MetricSeries(SortedDictionary<string, string> labels)
     public void Add(double seconds, double value)
     {
         if (!double.IsFinite(value) || !double.IsFinite(seconds)) return;
-        seconds = Moment.OfNumber(seconds);
+        seconds = Timestamps.NumberToSeconds(seconds);
         isSorted &= samples.Count == 0 || samples[^1].Seconds < seconds;
         samples.Add(new MetricSample(seconds, value));
     }
@@ -52,11 +52,11 @@ internal sealed class MetricSeries(SortedDictionary<string, string> labels)
 internal sealed class MetricSamples(DataUse use)
 {
     public const string NameLabel = "__name__";
-    public const string View = "consensus_hotstuff_cur_view";
-    public const string Height = "consensus_compliance_finalized_height";
-    public const string Timeouts = "consensus_hotstuff_timeouts_total";
-    public const string Target = "consensus_cruisectl_target_proposal_dur_s";
-    public const string Delay = "consensus_cruisectl_proposal_publication_delay_s";
+    public const string ViewMetric = "consensus_hotstuff_cur_view";
+    public const string HeightMetric = "consensus_compliance_finalized_height";
+    public const string TimeoutsMetric = "consensus_hotstuff_timeouts_total";
+    public const string TargetDurationMetric = "consensus_cruisectl_target_proposal_dur_s";
+    public const string PublicationDelayMetric = "consensus_cruisectl_proposal_publication_delay_s";
 
     /// <summary>
     /// A flow-go metric that is not used: it summarizes 1 / interval, so neither its quantiles nor its mean are the
@@ -69,8 +69,8 @@ internal sealed class MetricSamples(DataUse use)
     private readonly Dictionary<string, MetricSeries> seriesByLabels = [];
     private readonly List<MetricSeries> series = [];
     private readonly SortedSet<string> unreadNames = new(StringComparer.Ordinal);
-    private readonly HashSet<string> distributions = [];
-    private int count;
+    private readonly HashSet<string> distributionNames = [];
+    private int sampleCount;
 
     public IReadOnlyList<MetricSeries> Series => series;
 
@@ -78,16 +78,17 @@ internal sealed class MetricSamples(DataUse use)
     public bool IsEmpty => series.Count + unreadNames.Count == 0;
 
     /// <summary>Whether the samples of a series are needed.</summary>
-    public static bool IsRead(SortedDictionary<string, string> labels) =>
-        IsRead(labels.GetValueOrDefault(NameLabel, ""));
+    public static bool IsNeeded(SortedDictionary<string, string> labels) =>
+        IsNeeded(labels.GetValueOrDefault(NameLabel, ""));
 
     /// <summary>Whether <c>fit</c> uses the named metric.</summary>
-    public static bool IsRead(string name) => name is View or Height or Timeouts or Target or Delay;
+    public static bool IsNeeded(string name) =>
+        name is ViewMetric or HeightMetric or TimeoutsMetric or TargetDurationMetric or PublicationDelayMetric;
 
     /// <summary>Records a <c># TYPE</c> line.</summary>
-    public void Declare(string name, string type)
+    public void DeclareType(string name, string type)
     {
-        if (type is "summary" or "histogram" or "gaugehistogram") distributions.Add(name);
+        if (type is "summary" or "histogram" or "gaugehistogram") distributionNames.Add(name);
     }
 
     /// <summary>The series with these labels; null if its samples are not needed.</summary>
@@ -97,8 +98,8 @@ internal sealed class MetricSamples(DataUse use)
         if (name.Length == 0)
             use.Ignore(IgnoredAs.OtherMetric, file + " unnamed", $"{file}: a series without a metric name; query the "
                 + "metric itself, without a function or aggregation");
-        else if (!IsRead(name)) Skip(name);
-        else if (labels.ContainsKey("quantile") || labels.ContainsKey("le") || distributions.Contains(name))
+        else if (!IsNeeded(name)) Skip(name);
+        else if (labels.ContainsKey("quantile") || labels.ContainsKey("le") || distributionNames.Contains(name))
             use.Ignore(IgnoredAs.NotAMean, name, $"{name}: a summary or histogram, where flow-go has a plain value");
         else
         {
@@ -115,21 +116,21 @@ internal sealed class MetricSamples(DataUse use)
     public void Skip(string name) => unreadNames.Add(name);
 
     /// <summary>Counts one more sample, and throws if the input has too many.</summary>
-    public void Reserve(string file)
+    public void CountSample(string file)
     {
-        if (++count > MaxSamples)
+        if (++sampleCount > MaxSamples)
             throw new ScenarioException(FormattableString.Invariant(
                 $"{file}: more than {MaxSamples:N0} samples; query fewer nodes, or use a larger step"));
     }
 
     /// <summary>Records the metrics that <c>fit</c> does not read as ignored input.</summary>
-    public void ListOthers()
+    public void ReportUnreadMetrics()
     {
         if (unreadNames.RemoveWhere(name => name.StartsWith(BlockRate, StringComparison.Ordinal)) > 0)
             use.Ignore(IgnoredAs.NotAMean, BlockRate, $"{BlockRate}: a summary of 1 / interval, whose quantiles are "
-                + $"not the mean block rate; query {View}");
+                + $"not the mean block rate; query {ViewMetric}");
         if (unreadNames.Count > 0)
             use.Ignore(IgnoredAs.OtherMetric, "", Words.List([.. unreadNames.Select(DataUse.Excerpt)], 3)
-                + $": not among the metrics that fit reads ({View}, {Height}, {Timeouts}, {Target}, {Delay})");
+                + $": not among the metrics that fit reads ({ViewMetric}, {HeightMetric}, {TimeoutsMetric}, {TargetDurationMetric}, {PublicationDelayMetric})");
     }
 }

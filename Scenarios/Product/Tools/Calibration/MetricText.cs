@@ -6,25 +6,25 @@ namespace FlowSim.Scenarios.Calibration;
 /// 1767225600</c>: the selector of its series, a value, and an optional timestamp.</summary>
 internal static class MetricText
 {
-    private const string Name = "[a-zA-Z_:][a-zA-Z0-9_:]*";
-    private const string Quoted = @"(?>[^""\\\n]+|\\.)*";
-    private const string Labels = $@"\{{(?>[^""}}\n]+|""{Quoted}"")*\}}";
-    private const string Value = @"(?:[-+]?[0-9.]+(?:[eE][-+]?[0-9]+)?|NaN|[-+]?Inf)";
+    private const string NamePattern = "[a-zA-Z_:][a-zA-Z0-9_:]*";
+    private const string QuotedTextPattern = @"(?>[^""\\\n]+|\\.)*";
+    private const string LabelsPattern = $@"\{{(?>[^""}}\n]+|""{QuotedTextPattern}"")*\}}";
+    private const string NumberPattern = @"(?:[-+]?[0-9.]+(?:[eE][-+]?[0-9]+)?|NaN|[-+]?Inf)";
 
-    private static readonly Regex Sample = new(
-        $@"^[ \t]*(?<series>(?<name>{Name})(?:[ \t]*{Labels})?)[ \t]+(?<value>{Value})"
-        + $@"(?:[ \t]+(?<time>{Value}))?[ \t]*(?:#.*)?\z", RegexOptions.ExplicitCapture);
+    private static readonly Regex SampleLine = new(
+        $@"^[ \t]*(?<series>(?<name>{NamePattern})(?:[ \t]*{LabelsPattern})?)[ \t]+(?<value>{NumberPattern})"
+        + $@"(?:[ \t]+(?<time>{NumberPattern}))?[ \t]*(?:#.*)?\z", RegexOptions.ExplicitCapture);
 
-    private static readonly Regex Type = new($@"^[ \t]*# TYPE ({Name}) (\w+)", RegexOptions.Multiline);
-    private static readonly Regex Label = new($@"(?<![\w:])({Name}) *= *""({Quoted})""");
-    private static readonly Regex WholeSelector = new($@"^({Name})? *({Labels})?\z");
+    private static readonly Regex TypeLine = new($@"^[ \t]*# TYPE ({NamePattern}) (\w+)", RegexOptions.Multiline);
+    private static readonly Regex Label = new($@"(?<![\w:])({NamePattern}) *= *""({QuotedTextPattern})""");
+    private static readonly Regex WholeSelector = new($@"^({NamePattern})? *({LabelsPattern})?\z");
 
     /// <summary>Whether the beginning of a file is in this format.</summary>
-    public static bool IsIn(string head) => Type.IsMatch(head) || head.Split('\n', '\r').Any(line =>
-        Sample.Match(line) is { Success: true } sample && IsSelector(sample.Groups["series"].Value));
+    public static bool IsFormatOf(string head) => TypeLine.IsMatch(head) || head.Split('\n', '\r').Any(line =>
+        SampleLine.Match(line) is { Success: true } sample && IsSelector(sample.Groups["series"].Value));
 
     /// <summary>The labels of <c>name{label="value"}</c>; null if the text does not look like a metric.</summary>
-    public static SortedDictionary<string, string>? Selector(string text)
+    public static SortedDictionary<string, string>? ParseSelector(string text)
     {
         if (!IsSelector(text) || WholeSelector.Match(text) is not { Success: true, Groups: var parts }) return null;
         SortedDictionary<string, string> labels = new(StringComparer.Ordinal);
@@ -44,25 +44,25 @@ internal static class MetricText
             lineNumber++;
             if (line.AsSpan().TrimStart() is [] or ['#', ..])
             {
-                if (Type.Match(line) is { Success: true, Groups: var type })
-                    metrics.Declare(type[1].Value, type[2].Value);
+                if (TypeLine.Match(line) is { Success: true, Groups: var type })
+                    metrics.DeclareType(type[1].Value, type[2].Value);
             }
             else if (file.EndsWithinLine && seriesBySelector.Count > 0 && !IsComplete(line, seriesBySelector))
-                use.Ignore(IgnoredAs.CutOff, file.Name, $"{At()}: the file ends within this line");
-            else if (Sample.Match(line) is not { Success: true, Groups: var parts })
-                use.Ignore(IgnoredAs.DamagedRow, file.Name, $"{At()}: not a sample: {DataUse.Excerpt(line)}");
-            else if (!MetricSamples.IsRead(parts["name"].Value)) metrics.Skip(parts["name"].Value);
+                use.Ignore(IgnoredAs.CutOff, file.Name, $"{Position()}: the file ends within this line");
+            else if (SampleLine.Match(line) is not { Success: true, Groups: var parts })
+                use.Ignore(IgnoredAs.DamagedRow, file.Name, $"{Position()}: not a sample: {DataUse.Excerpt(line)}");
+            else if (!MetricSamples.IsNeeded(parts["name"].Value)) metrics.Skip(parts["name"].Value);
             else
             {
                 string selector = parts["series"].Value;
                 if (!seriesBySelector.TryGetValue(selector, out MetricSeries? series))
-                    seriesBySelector[selector] = series = metrics.SeriesOf(file.Name, Selector(selector)!);
-                metrics.Reserve(file.Name);
+                    seriesBySelector[selector] = series = metrics.SeriesOf(file.Name, ParseSelector(selector)!);
+                metrics.CountSample(file.Name);
                 series?.Add(ParseNumber(parts["time"].Value), ParseNumber(parts["value"].Value));
             }
         }
 
-        string At() => FormattableString.Invariant($"{file.Name}:{lineNumber}");
+        string Position() => FormattableString.Invariant($"{file.Name}:{lineNumber}");
     }
 
     /// <summary>
@@ -71,10 +71,11 @@ internal static class MetricText
     /// </summary>
     private static bool IsComplete(string line, Dictionary<string, MetricSeries?> seriesBySelector)
     {
-        if (Sample.Match(line) is not { Success: true, Groups: var parts }) return false;
+        if (SampleLine.Match(line) is not { Success: true, Groups: var parts }) return false;
         if (seriesBySelector.GetValueOrDefault(parts["series"].Value)?.Samples is not [.., var previous]) return true;
         double time = ParseNumber(parts["time"].Value);
-        return double.IsFinite(time) && Math.Abs(Moment.OfNumber(time) - previous.Seconds) < previous.Seconds / 2;
+        return double.IsFinite(time)
+            && Math.Abs(Timestamps.NumberToSeconds(time) - previous.Seconds) < previous.Seconds / 2;
     }
 
     /// <summary>Whether a text has labels or flow-go's prefix, and so is no ordinary word of another format.</summary>

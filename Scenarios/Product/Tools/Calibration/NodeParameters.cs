@@ -20,17 +20,17 @@ internal sealed record GivenParameters(
     /// <summary>Parses the options <c>--flags</c> and <c>--gains</c>; pass null for an omitted one.</summary>
     /// <exception cref="ScenarioException">One is malformed.</exception>
     public static GivenParameters Of(string? flags, string? gains) => new(
-        flags is null or AsProfile ? [] : FlagsOf(flags), gains is null or AsProfile ? [] : GainsOf(gains),
+        flags is null or AsProfile ? [] : ParseFlags(flags), gains is null or AsProfile ? [] : ParseGains(gains),
         flags is AsProfile, gains is AsProfile)
-    { Line = flags is null or AsProfile ? null : Yaml.Quoted(flags) };
+    { FlagsText = flags is null or AsProfile ? null : Yaml.Quoted(flags) };
 
     /// <summary>The flags as given; null for none.</summary>
-    internal YamlScalar? Line { get; private init; }
+    internal YamlScalar? FlagsText { get; private init; }
 
-    public bool Has(string key) => (GainNames.Contains(key) ? HasProfileGains : HasProfileFlags)
+    public bool IsKnown(string key) => (GainNames.Contains(key) ? HasProfileGains : HasProfileFlags)
         || Flags.Concat(Gains).Any(entry => entry.Key.Text == key);
 
-    private static IReadOnlyList<YamlEntry> FlagsOf(string text)
+    private static IReadOnlyList<YamlEntry> ParseFlags(string text)
     {
         YamlMapping flags =
             Format.Flags.Shape.Read(new YamlScalar(new SourcePosition("--flags", 1, 1), text, IsQuoted: true));
@@ -38,14 +38,15 @@ internal sealed record GivenParameters(
         return flags.Entries;
     }
 
-    private static List<YamlEntry> GainsOf(string text)
+    private static List<YamlEntry> ParseGains(string text)
     {
         SourcePosition at = new("--gains", 1, 1);
         List<YamlEntry> gains = [];
         // Accepts "KP=2,KI=0.6" as well as "KP: 2; KI: 0.6".
         foreach (string part in Regex.Split(Regex.Replace(text.Trim(), " *[=:] *", "="), "[,; ]+"))
         {
-            if (part.Split('=') is not [var written, var value] || Suggestions.Same(written, GainNames) is not { } name
+            if (part.Split('=') is not [var written, var value]
+                || Suggestions.FindSame(written, GainNames) is not { } name
                 || !double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out _))
                 throw new ScenarioException(
                     $"--gains: '{part}' is not a gain with a value; write KP=2,KI=0.6,KD=3, or '{AsProfile}'");
@@ -66,7 +67,7 @@ internal sealed record UnknownParameter(string Key, IReadOnlyList<double> Levels
     public bool IsGain => Key is ['K', _];
 
     /// <summary>Formats a value for a scenario file.</summary>
-    public string Text(double value) =>
+    public string Format(double value) =>
         IsGain ? FormattableString.Invariant($"{value:0.###}") : FormattableString.Invariant($"{1000 * value:0}ms");
 }
 
@@ -87,8 +88,8 @@ internal sealed class NodeParameters
     private static readonly SourcePosition Origin = new("the fitted parameters", 1, 1);
 
     /// <summary>The profile's parameters with the given ones over them, as YAML and parsed.</summary>
-    private readonly YamlMapping written;
-    private readonly Parameters start;
+    private readonly YamlMapping knownKeys;
+    private readonly Parameters startParameters;
 
     /// <summary>The flags that are no consensus parameters, which the fitted profile keeps.</summary>
     private readonly YamlScalar? roleFlags;
@@ -103,19 +104,21 @@ internal sealed class NodeParameters
         YamlMapping mapping = profile.Model.Find(ModelFormat.Parameters.Key) is YamlMapping section
             ? Flags.Expand(section)
             : new YamlMapping(Origin, []);
-        Parameters profileParameters = ParameterFormat.Section.Read(RelativeDuration.In(mapping, epoch.TargetView));
-        written = Override(mapping, given.Flags, given.Gains);
-        roleFlags = Flags.Remaining(profile.Model.Find(ModelFormat.Parameters.Key),
-            Yaml.Mapping(("flags", given.Line)));
-        start = ParameterFormat.Section.Read(
-            RelativeDuration.In(written, new SimDuration((long)(viewSeconds * SimDuration.NanosecondsPerSecond))));
-        knowsTimeout = given.Has(TimeoutFlag);
+        Parameters profileParameters =
+            ParameterFormat.Section.Read(RelativeDuration.ResolveAll(mapping, epoch.TargetView));
+        knownKeys = Override(mapping, given.Flags, given.Gains);
+        roleFlags = Flags.FormatRoleFlags(profile.Model.Find(ModelFormat.Parameters.Key),
+            Yaml.Mapping(("flags", given.FlagsText)));
+        startParameters = ParameterFormat.Section.Read(
+            RelativeDuration
+                .ResolveAll(knownKeys, new SimDuration((long)(viewSeconds * SimDuration.NanosecondsPerSecond))));
+        knowsTimeout = given.IsKnown(TimeoutFlag);
         double profileMaxView = profileParameters.CruiseControl.MaxViewDuration.TotalSeconds;
         margin = PositiveOr(profileParameters.Pacemaker.MinTimeout.TotalSeconds - profileMaxView, DefaultMargin);
         double headroom = PositiveOr(profileMaxView - (double)epoch.TargetViewTime, DefaultHeadroom);
-        CruiseControlConfig cruise = start.CruiseControl;
-        double floor = given.Has(MinViewFlag) ? cruise.MinViewDuration.TotalSeconds : 0;
-        double ceiling = given.Has(MaxViewFlag) ? cruise.MaxViewDuration.TotalSeconds : double.MaxValue;
+        CruiseControlConfig cruise = startParameters.CruiseControl;
+        double floor = given.IsKnown(MinViewFlag) ? cruise.MinViewDuration.TotalSeconds : 0;
+        double ceiling = given.IsKnown(MaxViewFlag) ? cruise.MaxViewDuration.TotalSeconds : double.MaxValue;
         double minView = Math.Min(cruise.MinViewDuration.TotalSeconds, 0.6 * viewSeconds);
         double delay = cruise.FallbackProposalDelay.TotalSeconds;
         // The levels to simulate, the most plausible first. Without cruise control, only the fallback delay matters.
@@ -131,52 +134,53 @@ internal sealed class NodeParameters
                 CreateUnknown("KD", Multiples(cruise.Kd, 1, 0.25, 2)),
             ]
             : [CreateUnknown(FallbackFlag, [delay, 0, delay / 2, delay + 0.1, delay + 0.3, viewSeconds])];
-        Unknown = [.. all.Where(parameter => !given.Has(parameter.Key) && parameter.Levels.Count > 1)];
+        Unknown = [.. all.Where(parameter => !given.IsKnown(parameter.Key) && parameter.Levels.Count > 1)];
     }
 
     /// <summary>The flags and gains that were not given, which the fit varies.</summary>
     public IReadOnlyList<UnknownParameter> Unknown { get; }
 
     /// <summary>The most plausible value of each unknown parameter.</summary>
-    public double[] Plausible => [.. Unknown.Select(parameter => parameter.Levels[0])];
+    public double[] MostPlausibleValues => [.. Unknown.Select(parameter => parameter.Levels[0])];
 
     /// <summary>The parameters of a candidate model.</summary>
     /// <remarks>Candidates are compared with periods in which no view timed out, so an unknown timeout is set too long
     /// to expire.</remarks>
     /// <param name="values">A value for each unknown parameter.</param>
-    public YamlMapping OfCandidate(IReadOnlyList<double> values) => WithValues(values, maxView => 3 * maxView);
+    public YamlMapping ForCandidate(IReadOnlyList<double> values) => WithValues(values, maxView => 3 * maxView);
 
     /// <summary>
     /// The parameters of the fitted profile. If the minimum timeout is unknown, it is set at least <c>margin</c> above
     /// the maximum view duration.
     /// </summary>
     /// <param name="values">A value for each unknown parameter.</param>
-    public YamlMapping OfProfile(IReadOnlyList<double> values) =>
+    public YamlMapping ForProfile(IReadOnlyList<double> values) =>
         WithValues(values, maxView => maxView + margin).With("flags", roleFlags);
 
     private YamlMapping WithValues(IReadOnlyList<double> values, Func<double, double> minTimeoutFor)
     {
         List<YamlEntry> flags = [], gains = [];
-        double maxView = start.CruiseControl.MaxViewDuration.TotalSeconds;
+        double maxView = startParameters.CruiseControl.MaxViewDuration.TotalSeconds;
         foreach ((UnknownParameter parameter, double value) in Unknown.Zip(values))
         {
-            (parameter.IsGain ? gains : flags).Add(Entry(parameter.Key, parameter.Text(value)));
+            (parameter.IsGain ? gains : flags).Add(Entry(parameter.Key, parameter.Format(value)));
             if (parameter.Key is MaxViewFlag) maxView = value;
         }
 
-        double timeout = Math.Round(Math.Min(minTimeoutFor(maxView), start.Pacemaker.MaxTimeout.TotalSeconds), 3);
-        if (!knowsTimeout && timeout > start.Pacemaker.MinTimeout.TotalSeconds)
+        double timeout =
+            Math.Round(Math.Min(minTimeoutFor(maxView), startParameters.Pacemaker.MaxTimeout.TotalSeconds), 3);
+        if (!knowsTimeout && timeout > startParameters.Pacemaker.MinTimeout.TotalSeconds)
             flags.Add(Entry(TimeoutFlag, FormattableString.Invariant($"{1000 * timeout:0}ms")));
-        return Override(written, flags, gains);
+        return Override(knownKeys, flags, gains);
     }
 
-    private static YamlMapping Override(YamlMapping under, IReadOnlyList<YamlEntry> flags,
+    private static YamlMapping Override(YamlMapping mapping, IReadOnlyList<YamlEntry> flags,
         IReadOnlyList<YamlEntry> gains)
     {
         string key = ParameterFormat.Constants.Key;
-        YamlMapping changed = flags.Aggregate(under, (all, flag) => Yaml.With(all, flag.Key.Text, flag.Value));
+        YamlMapping changed = flags.Aggregate(mapping, (all, flag) => Yaml.With(all, flag.Key.Text, flag.Value));
         if (gains.Count == 0) return changed;
-        YamlMapping constants = under.Find(key) as YamlMapping ?? new YamlMapping(Origin, []);
+        YamlMapping constants = mapping.Find(key) as YamlMapping ?? new YamlMapping(Origin, []);
         return changed.With(key, gains.Aggregate(constants, (all, gain) => all.With(gain.Key.Text, gain.Value)));
     }
 

@@ -32,13 +32,13 @@ internal sealed class BlockTimes(IReadOnlyList<double> times) : IObservation
         double varianceFactor =
             1.0 / (times.Count / windowLength) + 1.0 / ComputeWindows(baseModel, windowLength).Length;
         return new Covariance([.. choices.Select(choice => ComputeWindows(choice, shortLength))],
-            varianceFactor * shortLength / windowLength, BlockIntervalStatistics.Resolution);
+            varianceFactor * shortLength / windowLength, BlockIntervalStatistics.ModelErrors);
     }
 
     private static double[][] ComputeWindows(Candidate choice, int windowLength) =>
     [
         // A run with many failed views may have too few intervals for one window, so use the intervals that it has.
-        .. choice.Runs.Select(CandidateModels.TimesOf).SelectMany(run =>
+        .. choice.Runs.Select(CandidateModels.BlockIntervalsOf).SelectMany(run =>
             run.Length < windowLength ? [BlockIntervalStatistics.Compute(run.Length > 0 ? run : [1.0])]
                 : BlockIntervalStatistics.ComputePerWindow(run, windowLength)),
     ];
@@ -70,7 +70,7 @@ internal static class BlockIntervalStatistics
     /// The fewest block intervals that distinguish models. In a trial with only 23 intervals per sample, 2 of 15
     /// samples were assigned to the wrong model.
     /// </summary>
-    public const int Min = 100;
+    public const int MinIntervals = 100;
 
     private static readonly double[] Quantiles = [0.02, 0.05, 0.1, 0.5, 0.65, 0.8, 0.9, 0.95];
     private static readonly double[] FractionsOfMean = [0.5, 0.75, 1];
@@ -78,14 +78,14 @@ internal static class BlockIntervalStatistics
     public static IReadOnlyList<string> Names { get; } =
     [
         .. Quantiles.Select(share => FormattableString.Invariant($"p{100 * share:0} of block intervals, s")),
-        .. FractionsOfMean.Select(part =>
-            FormattableString.Invariant($"share of intervals below {100 * part:0} % of the mean")),
+        .. FractionsOfMean.Select(fraction =>
+            FormattableString.Invariant($"share of intervals below {100 * fraction:0} % of the mean")),
         "autocorrelation of intervals at lag 1", "autocorrelation of intervals at lag 2",
     ];
 
     /// <summary>The model error of each statistic: flow-go's event loop alone takes some milliseconds that the
     /// simulator omits.</summary>
-    public static IReadOnlyList<double> Resolution { get; } =
+    public static IReadOnlyList<double> ModelErrors { get; } =
         [.. Quantiles.Select(_ => 0.005), .. FractionsOfMean.Select(_ => 0.01), 0.02, 0.02];
 
     public static double[] Compute(IReadOnlyList<double> intervals)
@@ -99,7 +99,7 @@ internal static class BlockIntervalStatistics
         return
         [
             .. Quantiles.Select(share => Quantile(sorted, share)),
-            .. FractionsOfMean.Select(part => (double)sorted.Count(time => time < part * mean) / sorted.Length),
+            .. FractionsOfMean.Select(fraction => (double)sorted.Count(time => time < fraction * mean) / sorted.Length),
             Correlation(capped, mean, 1), Correlation(capped, mean, 2),
         ];
     }
@@ -110,8 +110,8 @@ internal static class BlockIntervalStatistics
     public static double[][] ComputePerWindow(IReadOnlyList<double> intervals, int windowLength) =>
         [.. intervals.Chunk(windowLength).Where(window => window.Length == windowLength).Select(Compute)];
 
-    public static double[] Mean(IReadOnlyList<double[]> all) =>
-        [.. Enumerable.Range(0, all[0].Length).Select(i => all.Average(values => values[i]))];
+    public static double[] Mean(IReadOnlyList<double[]> windows) =>
+        [.. Enumerable.Range(0, windows[0].Length).Select(i => windows.Average(values => values[i]))];
 
     private static double Quantile(double[] sorted, double share)
     {
@@ -136,7 +136,7 @@ internal static class BlockIntervalStatistics
 internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObservation
 {
     /// <summary>The fewest pings from which tail quantiles are estimated.</summary>
-    public const int Min = 50;
+    public const int MinPings = 50;
 
     private const int SampleCount = 50;
     private const double Million = 1e6;
@@ -144,11 +144,11 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
     /// <summary>The most pings in a simulated sample. Beyond that, model error exceeds sampling error.</summary>
     private const int MaxPingsPerSample = 2_000;
 
-    private static readonly double[] Shares = [0.9, 0.95, 0.99];
+    private static readonly double[] TailQuantiles = [0.9, 0.95, 0.99];
 
     private readonly Dictionary<(double, double, double, double), double[][]> samplesByJitter = [];
 
-    public IReadOnlyList<string> Names { get; } = [.. Shares.Select(share =>
+    public IReadOnlyList<string> Names { get; } = [.. TailQuantiles.Select(share =>
         FormattableString.Invariant($"p{100 * share:0} of pings as a multiple of their median"))];
 
     public double[] Measured { get; } = ComputeTailQuantiles([.. times]);
@@ -158,7 +158,8 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
     public double[] Predict(Candidate choice) => BlockIntervalStatistics.Mean(SimulateSamples(choice));
 
     public Covariance CovarianceOf(IReadOnlyList<Candidate> choices, Candidate baseModel) =>
-        new([SimulateSamples(baseModel)], varianceFactor: 1, modelErrors: [.. Shares.Select(_ => 0.005 + rounding)]);
+        new([SimulateSamples(baseModel)], varianceFactor: 1,
+            modelErrors: [.. TailQuantiles.Select(_ => 0.005 + rounding)]);
 
     /// <summary>Statistics of simulated ping samples of the measured size, up to <see cref="MaxPingsPerSample"/>.
     /// </summary>
@@ -173,18 +174,19 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
         if (samplesByJitter.TryGetValue(jitter, out double[][]? cached)) return cached;
         int pingCount = Math.Min(times.Count, MaxPingsPerSample);
         return samplesByJitter[jitter] =
-            [.. Enumerable.Range(0, SampleCount).Select(set => ComputeTailQuantiles(DrawRoundTrips(set)))];
+            [.. Enumerable.Range(0, SampleCount).Select(sample => ComputeTailQuantiles(DrawRoundTrips(sample)))];
 
-        double[] DrawRoundTrips(int set) =>
-            [.. Enumerable.Range(0, pingCount).Select(ping => OneWay(set, ping, 0) + OneWay(set, ping, 1))];
+        double[] DrawRoundTrips(int sample) =>
+            [.. Enumerable.Range(0, pingCount)
+                .Select(ping => DrawOneWayDelay(sample, ping, 0) + DrawOneWayDelay(sample, ping, 1))];
 
         // As a multiple of the base latency.
-        double OneWay(int set, int ping, int direction)
+        double DrawOneWayDelay(int sample, int ping, int direction)
         {
             ulong randomKey = (ulong)(2 * ping + direction);
-            bool isSpike = KeyedRandom.Below(draws.Draw(1, (ulong)set, randomKey),
+            bool isSpike = KeyedRandom.Below(draws.Draw(1, (ulong)sample, randomKey),
                 1_000_000) < network.SpikeChancePerMillion;
-            return 1 + network.JitterPerMillion.Value(draws.Draw(0, (ulong)set, randomKey)) / Million
+            return 1 + network.JitterPerMillion.Value(draws.Draw(0, (ulong)sample, randomKey)) / Million
                 + (isSpike ? network.SpikeExtraPerMillion / Million : 0);
         }
     }
@@ -192,7 +194,7 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
     private static double[] ComputeTailQuantiles(double[] times)
     {
         Array.Sort(times);
-        return [.. Shares.Select(share => times[(int)(share * (times.Length - 1))] / times[times.Length / 2])];
+        return [.. TailQuantiles.Select(share => times[(int)(share * (times.Length - 1))] / times[times.Length / 2])];
     }
 }
 
@@ -202,7 +204,7 @@ internal sealed class Pings(IReadOnlyList<double> times, double rounding) : IObs
 /// <param name="error">Its standard error.</param>
 internal sealed class DashboardFigure(MetricDefinition metric, double value, double error) : IObservation
 {
-    public IReadOnlyList<string> Names { get; } = [$"{metric.DisplayName}, {metric.Unit} ({metric.FlowGo})"];
+    public IReadOnlyList<string> Names { get; } = [$"{metric.DisplayName}, {metric.Unit} ({metric.PrometheusName})"];
 
     public double[] Measured { get; } = [value];
 
@@ -225,7 +227,7 @@ internal sealed class DashboardFigure(MetricDefinition metric, double value, dou
     /// </summary>
     private double ComputeScrapedMean(Measurement run)
     {
-        if (metric.FlowGo is not MetricSamples.Target) return run[metric.Name] ?? value;
+        if (metric.PrometheusName is not MetricSamples.TargetDurationMetric) return run[metric.Name] ?? value;
         ViewRow[] views = [.. run.Views.Rows.Where(view => double.IsFinite(view.TargetSeconds + view.PublishedSeconds))
             .TakeLast(CandidateModels.IntervalsPerRun)];
         if (views.Length < 2) return value;

@@ -9,10 +9,10 @@ internal sealed class ObservedChain
 {
     /// <summary>Two files are from the same chain if their timestamps for equal heights have a constant offset, within
     /// this many seconds.</summary>
-    private const double SameClock = 0.2;
+    private const double OffsetToleranceSeconds = 0.2;
 
     /// <summary>The headers with usable timestamps, each with the index of its file.</summary>
-    private readonly List<(Header Header, int File)> headers = [];
+    private readonly List<(Header Header, int File)> usableHeaders = [];
     private readonly List<string> notes = [];
     private readonly List<(IgnoredAs, string)> ignored = [];
 
@@ -22,7 +22,7 @@ internal sealed class ObservedChain
     public ObservedChain(IReadOnlyList<IReadOnlyList<Header>> files)
     {
         Dictionary<ulong, Header> merged = new(files.Sum(file => file.Count));
-        headers.Capacity = files.Sum(file => file.Count);
+        usableHeaders.Capacity = files.Sum(file => file.Count);
         for (int file = 0; file < files.Count; file++)
         {
             Dictionary<ulong, Header> ofFile = new(files[file].Count);
@@ -37,27 +37,28 @@ internal sealed class ObservedChain
             foreach (Header header in ofFile.Values)
             {
                 Header aligned = offset == 0 ? header : header with { Seconds = header.Seconds - offset };
-                if (merged.TryAdd(header.Height, aligned)) headers.Add((aligned, file));
+                if (merged.TryAdd(header.Height, aligned)) usableHeaders.Add((aligned, file));
             }
         }
 
-        headers.Sort((entry, other) => entry.Header.Height.CompareTo(other.Header.Height));
+        usableHeaders.Sort((entry, other) => entry.Header.Height.CompareTo(other.Header.Height));
         NotesOfFiles = [.. notes];
-        Header[] all = [.. headers.Select(entry => entry.Header)];
-        RejectViewJumps(all);
-        bool IsRounded(double step) => Array.TrueForAll(all, header =>
+        Header[] allHeaders = [.. usableHeaders.Select(entry => entry.Header)];
+        RejectViewJumps(allHeaders);
+        bool AreAllMultiplesOf(double step) => Array.TrueForAll(allHeaders, header =>
             Math.Abs(header.Seconds / step - Math.Round(header.Seconds / step)) < 1e-4);
         // Few headers could be multiples of a tenth by chance, so they are tested for whole seconds.
-        IsCoarse = all.Length > 2 && IsRounded(all.Length > BlockIntervalStatistics.Min ? 0.1 : 1);
-        all = LimitedTimestamps.Restored(all);
-        for (int i = 0; i < all.Length; i++) headers[i] = (all[i], headers[i].File);
+        IsCoarse = allHeaders.Length > 2
+            && AreAllMultiplesOf(allHeaders.Length > BlockIntervalStatistics.MinIntervals ? 0.1 : 1);
+        allHeaders = LimitedTimestamps.Restore(allHeaders);
+        for (int i = 0; i < allHeaders.Length; i++) usableHeaders[i] = (allHeaders[i], usableHeaders[i].File);
         if (IsCoarse)
             ignored.Add((IgnoredAs.TooCoarse, "all block intervals: the times are rounded to seconds or tenths, which "
                 + "gives only the view time; export them with milliseconds"));
         else LeaveOutMisdated();
-        Blocks = InterpolateMisdated(all);
+        Blocks = InterpolateMisdated(allHeaders);
         Intervals = IsCoarse ? []
-            : [.. Pairs.Select(pair => new BlockInterval(pair.Seconds, pair.To.View - pair.From.View))];
+            : [.. ConsecutivePairs.Select(pair => new BlockInterval(pair.Seconds, pair.To.View - pair.From.View))];
         Speed = EstimateSpeed();
     }
 
@@ -75,7 +76,7 @@ internal sealed class ObservedChain
     public IReadOnlyList<Header> Blocks { get; }
 
     /// <summary>The number of blocks with usable timestamps.</summary>
-    public int Count => headers.Count;
+    public int UsableCount => usableHeaders.Count;
 
     /// <summary>Whether times are rounded to seconds or tenths, as spreadsheets do.</summary>
     public bool IsCoarse { get; }
@@ -87,7 +88,7 @@ internal sealed class ObservedChain
     public IReadOnlyList<string> Proposers => [.. Blocks.Select(header => header.Proposer).OfType<string>().Distinct()];
 
     /// <summary>Failed views (without a block) per 1,000; null if views are unknown.</summary>
-    public double? Lost
+    public double? LostViewsPerThousand
     {
         get
         {
@@ -105,18 +106,19 @@ internal sealed class ObservedChain
     public ChainSpeed? Speed { get; }
 
     /// <summary>Consecutive blocks within a file.</summary>
-    private IEnumerable<(Header From, Header To, double Seconds)> Pairs => headers.Zip(headers.Skip(1))
+    private IEnumerable<(Header From, Header To, double Seconds)> ConsecutivePairs => usableHeaders
+        .Zip(usableHeaders.Skip(1))
         .Where(pair => pair.First.File == pair.Second.File
             && pair.Second.Header.Height == pair.First.Header.Height + 1)
         .Select(pair => (pair.First.Header, pair.Second.Header,
             pair.Second.Header.Seconds - pair.First.Header.Seconds));
 
-    private static void RejectViewJumps(Header[] all)
+    private static void RejectViewJumps(Header[] allHeaders)
     {
         // The most views between consecutive blocks: a day of timeouts.
         const ulong MaxViewGap = 100_000;
         Header? last = null;
-        foreach (Header header in all.Where(header => header.View is not null))
+        foreach (Header header in allHeaders.Where(header => header.View is not null))
         {
             if (last is not null && (header.View <= last.View
                 || (header.Height == last.Height + 1 && header.View - last.View > MaxViewGap)))
@@ -130,21 +132,23 @@ internal sealed class ObservedChain
     private ChainSpeed? EstimateSpeed()
     {
         const double StallFactor = 10;
-        (Header From, Header To)[] steps = [.. headers.Zip(headers.Skip(1))
+        (Header From, Header To)[] steps = [.. usableHeaders.Zip(usableHeaders.Skip(1))
             .Where(pair => pair.First.File == pair.Second.File)
             .Select(pair => (From: pair.First.Header, To: pair.Second.Header))
             .Where(step => step.To.Seconds >= step.From.Seconds)];
         if (steps.Length == 0) return null;
         steps = KeepLatestRate(steps);
-        double usual = Math.Max(steps.Select(SecondsPerBlock).Order().ElementAt(steps.Length / 2), IsCoarse ? 1 : 0);
-        (Header From, Header To)[] moving = [.. steps.Where(step => SecondsPerBlock(step) < StallFactor * usual)];
-        double stalledSeconds = steps.Where(step => SecondsPerBlock(step) >= StallFactor * usual)
+        double medianPerBlock =
+            Math.Max(steps.Select(SecondsPerBlock).Order().ElementAt(steps.Length / 2), IsCoarse ? 1 : 0);
+        (Header From, Header To)[] moving =
+            [.. steps.Where(step => SecondsPerBlock(step) < StallFactor * medianPerBlock)];
+        double stalledSeconds = steps.Where(step => SecondsPerBlock(step) >= StallFactor * medianPerBlock)
             .Sum(step => step.To.Seconds - step.From.Seconds);
         if (moving.Length == 0) return null;
         if (stalledSeconds > 0)
             notes.Add(FormattableString.Invariant(
                 $"the chain stalled for {stalledSeconds:N0} s, which the view time excludes"));
-        bool knowsViews = headers.TrueForAll(entry => entry.Header.View is not null);
+        bool knowsViews = usableHeaders.TrueForAll(entry => entry.Header.View is not null);
         double views = moving.Sum(step =>
             knowsViews ? (double)(step.To.View!.Value - step.From.View!.Value) : step.To.Height - step.From.Height);
         return new ChainSpeed(views, knowsViews, moving.Sum(step => step.To.Seconds - step.From.Seconds));
@@ -160,12 +164,12 @@ internal sealed class ObservedChain
         const double RateTolerance = 0.1;
         if (Array.FindLast(steps, IsLong) is not { From: not null } last) return steps;
         double latestPerBlock = SecondsPerBlock(last);
-        (Header From, Header To)[] same = [.. steps.Where(step =>
+        (Header From, Header To)[] atLatestRate = [.. steps.Where(step =>
             !IsLong(step) || Math.Abs(SecondsPerBlock(step) / latestPerBlock - 1) < RateTolerance)];
-        if (same.Length < steps.Length)
+        if (atLatestRate.Length < steps.Length)
             notes.Add("the block rate changed; only periods count in which a block takes "
                 + FormattableString.Invariant($"about {latestPerBlock:0.000} s, as in the latest"));
-        return same;
+        return atLatestRate;
 
         static bool IsLong((Header From, Header To) step) => step.To.Height - step.From.Height >= LongGapBlocks;
     }
@@ -180,7 +184,7 @@ internal sealed class ObservedChain
             .Select(header => header.Seconds - merged[header.Height].Seconds).Order()];
         if (offsets.Length == 0) return 0;
         double median = offsets[offsets.Length / 2];
-        if (offsets[^1] - offsets[0] > SameClock)
+        if (offsets[^1] - offsets[0] > OffsetToleranceSeconds)
             throw ofFile.Values.First().At.Error(
                 "this file and an earlier one have different times for the same heights, "
                 + "and no clock offset explains it; they are from two chains");
@@ -192,16 +196,17 @@ internal sealed class ObservedChain
     }
 
     /// <summary>The blocks, with unusable timestamps interpolated.</summary>
-    private Header[] InterpolateMisdated(Header[] all)
+    private Header[] InterpolateMisdated(Header[] allHeaders)
     {
-        if (headers.Count is 0 || headers.Count == all.Length) return all;
+        if (usableHeaders.Count is 0 || usableHeaders.Count == allHeaders.Length) return allHeaders;
         // The index of the next usable header. Both lists are in height order.
         int next = 0;
-        return [.. all.Select(header =>
+        return [.. allHeaders.Select(header =>
         {
-            if (next < headers.Count && ReferenceEquals(headers[next].Header, header)) return headers[next++].Header;
-            Header before = headers[Math.Max(0, next - 1)].Header;
-            Header after = headers[Math.Min(next, headers.Count - 1)].Header;
+            if (next < usableHeaders.Count && ReferenceEquals(usableHeaders[next].Header, header))
+                return usableHeaders[next++].Header;
+            Header before = usableHeaders[Math.Max(0, next - 1)].Header;
+            Header after = usableHeaders[Math.Min(next, usableHeaders.Count - 1)].Header;
             double blocks = Math.Max(1, after.Height - before.Height);
             double fraction = next == 0 ? 0 : (header.Height - before.Height) / blocks;
             return header with { Seconds = before.Seconds + Math.Min(1, fraction) * (after.Seconds - before.Seconds) };
@@ -211,16 +216,17 @@ internal sealed class ObservedChain
     /// <summary>Excludes blocks with inaccurate timestamps.</summary>
     private void LeaveOutMisdated()
     {
-        LeaderClocks clocks = new([.. Pairs]);
-        notes.AddRange(clocks.Wrong.Select(wrong => wrong.ToString()));
-        HashSet<string?> skewed = new(clocks.Wrong.Select(wrong => wrong.Leader));
-        int bySkewed = headers.RemoveAll(entry => skewed.Contains(entry.Header.Proposer));
+        LeaderClocks clocks = new([.. ConsecutivePairs]);
+        notes.AddRange(clocks.SkewedClocks.Select(wrong => wrong.ToString()));
+        HashSet<string?> skewed = new(clocks.SkewedClocks.Select(wrong => wrong.Leader));
+        int bySkewed = usableHeaders.RemoveAll(entry => skewed.Contains(entry.Header.Proposer));
         if (bySkewed > 0)
             ignored.Add((IgnoredAs.Misdated,
                 $"the times of {Words.Count(bySkewed, "block")}: proposer with clock skew"));
-        int others = headers.RemoveAll(entry => clocks.Misdated.Contains(entry.Header));
-        if (others > 0)
-            ignored.Add((IgnoredAs.Misdated, $"the times of {Words.Count(others, "block")}: far closer to a neighbour "
+        int implausiblyClose = usableHeaders.RemoveAll(entry => clocks.Misdated.Contains(entry.Header));
+        if (implausiblyClose > 0)
+            ignored.Add((IgnoredAs.Misdated,
+                $"the times of {Words.Count(implausiblyClose, "block")}: far closer to a neighbour "
                 + "than the other blocks are"));
     }
 }
@@ -236,5 +242,5 @@ internal readonly record struct BlockInterval(double Seconds, ulong? Views);
 internal sealed record ChainSpeed(double Views, bool KnowsViews, double Seconds)
 {
     /// <summary>Seconds per view.</summary>
-    public double PerView => Seconds / Views;
+    public double SecondsPerView => Seconds / Views;
 }

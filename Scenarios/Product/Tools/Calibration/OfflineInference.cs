@@ -23,7 +23,7 @@ internal sealed class OfflineInference
 
     private readonly IReadOnlyList<Header> blocks;
     private readonly List<Absence> absences = [];
-    private readonly List<MissedTurn> missed = [];
+    private readonly List<MissedTurn> missedTurns = [];
     private readonly Silence[] silences;
 
     /// <summary>
@@ -43,33 +43,33 @@ internal sealed class OfflineInference
         double median = MedianOf(steps.Select(step => step.To.Seconds - step.From.Seconds));
         foreach ((Header from, Header to) in steps)
         {
-            ulong lost = to.View!.Value - from.View!.Value - 1;
-            if (to.Seconds - from.Seconds > StallFactor * median * (lost + 1))
+            ulong lostViews = to.View!.Value - from.View!.Value - 1;
+            if (to.Seconds - from.Seconds > StallFactor * median * (lostViews + 1))
             {
                 int thirdOfNodes = Leaders.Count / 3 + 1;
                 absences.Add(new Absence(Node: null, thirdOfNodes, from.Seconds, to.Seconds) { IsHalt = true });
             }
-            else if (lost > 0)
+            else if (lostViews > 0)
             {
                 // An offline leader also orphans the previous block, whose votes were sent to it. So one of several
                 // lost views is no missed turn.
-                for (ulong turn = 1; turn < Math.Max(2, lost); turn++)
-                    missed.Add(new MissedTurn(from.View.Value + turn, from.Seconds));
+                for (ulong turn = 1; turn < Math.Max(2, lostViews); turn++)
+                    missedTurns.Add(new MissedTurn(from.View.Value + turn, from.Seconds));
             }
         }
 
-        offlineAtTurn = new int[missed.Count];
-        Unexplained = missed.Count;
+        offlineAtTurn = new int[missedTurns.Count];
+        UnexplainedTurnCount = missedTurns.Count;
         silences = [.. FindSilences().Select(entry => new Silence(entry.Leader, entry.From, entry.Until,
                 CountTurnsBefore(turn => turn.View <= entry.From.View),
                 CountTurnsBefore(turn => turn.View < entry.Until.View)))
-            .Where(silence => silence.End > silence.First && missed[silence.End - 1].View
-                - missed[silence.First].View >= MinSilentViews)];
-        absences.ForEach(Attribute);
+            .Where(silence => silence.EndTurn > silence.FirstTurn && missedTurns[silence.EndTurn - 1].View
+                - missedTurns[silence.FirstTurn].View >= MinSilentViews)];
+        absences.ForEach(AttributeTurnsTo);
         while (FindLikeliestOutage() is { } found) Add(found);
         FindBursts().ForEach(Add);
         absences.Sort((absence, other) => (absence.From, absence.Node).CompareTo((other.From, other.Node)));
-        Late = [.. FindLateLeaders()];
+        LateLeaders = [.. FindLateLeaders()];
     }
 
     /// <summary>The distinct proposers.</summary>
@@ -82,12 +82,12 @@ internal sealed class OfflineInference
     public IReadOnlyList<Absence> Absences => absences;
 
     /// <summary>Leaders whose blocks always came late, and by how many seconds.</summary>
-    public IReadOnlyList<(string Leader, double Seconds)> Late { get; }
+    public IReadOnlyList<(string Leader, double Seconds)> LateLeaders { get; }
 
-    public int Missed => missed.Count;
+    public int MissedTurnCount => missedTurns.Count;
 
     /// <summary>The number of missed leader turns that no outage explains.</summary>
-    public int Unexplained { get; private set; }
+    public int UnexplainedTurnCount { get; private set; }
 
     private double LeaderChance => 1.0 / Leaders.Count;
 
@@ -95,7 +95,7 @@ internal sealed class OfflineInference
     /// The shortest outage, in views, that can be attributed to a node. An outage extends beyond its first and last
     /// missed turn, so this adds the mean gap between a node's turns at each end.
     /// </summary>
-    public double ShortestNamed => MinSilentViews + 2 * Leaders.Count;
+    public double ShortestAttributableViews => MinSilentViews + 2 * Leaders.Count;
 
     /// <summary>
     /// The fewest views that an outage's missed turns must span to identify the offline node. An online node is
@@ -106,11 +106,11 @@ internal sealed class OfflineInference
     /// <summary>Binary search: the index of the first missed turn that fails the predicate.</summary>
     private int CountTurnsBefore(Predicate<MissedTurn> isBefore)
     {
-        (int low, int high) = (0, missed.Count);
+        (int low, int high) = (0, missedTurns.Count);
         while (low < high)
         {
             int middle = (low + high) / 2;
-            (low, high) = isBefore(missed[middle]) ? (middle + 1, high) : (low, middle);
+            (low, high) = isBefore(missedTurns[middle]) ? (middle + 1, high) : (low, middle);
         }
 
         return low;
@@ -119,25 +119,25 @@ internal sealed class OfflineInference
     private void Add(Absence absence)
     {
         absences.Add(absence);
-        Attribute(absence);
+        AttributeTurnsTo(absence);
     }
 
     /// <summary>Counts an outage's nodes as offline at the missed turns, and in the silences, that it
     /// overlaps.</summary>
-    private void Attribute(Absence absence)
+    private void AttributeTurnsTo(Absence absence)
     {
         int end = CountTurnsBefore(turn => turn.Seconds <= absence.Until);
         for (int i = CountTurnsBefore(turn => turn.Seconds < absence.From); i < end; i++)
         {
-            if (offlineAtTurn[i] == 0) Unexplained--;
-            offlineAtTurn[i] += absence.Nodes;
+            if (offlineAtTurn[i] == 0) UnexplainedTurnCount--;
+            offlineAtTurn[i] += absence.NodeCount;
         }
 
         foreach (Silence silence in silences)
         {
             double share = absence.ShareOf(silence.From.Seconds, silence.Until.Seconds);
             if (!(share > 0)) continue;
-            silence.MeanOffline += absence.Nodes * share;
+            silence.MeanOffline += absence.NodeCount * share;
             silence.HasOutage |= absence.Matches(silence.Leader);
         }
     }
@@ -146,9 +146,9 @@ internal sealed class OfflineInference
     /// significant.</summary>
     private Absence? FindLikeliestOutage()
     {
-        double backgroundRate = Math.Max(1, Unexplained) / (double)Math.Max(1, Views);
+        double backgroundRate = Math.Max(1, UnexplainedTurnCount) / (double)Math.Max(1, Views);
         // The log likelihood ratio of one missed turn, with one more node offline against as many as are known.
-        double[] weights = [.. Enumerable.Range(0, offlineAtTurn.DefaultIfEmpty().Max() + 1)
+        double[] evidenceByOfflineCount = [.. Enumerable.Range(0, offlineAtTurn.DefaultIfEmpty().Max() + 1)
             .Select(nodes => Math.Log(1 + LeaderChance / (backgroundRate + nodes * LeaderChance)))];
         (double Evidence, Silence? Found) best = (MinEvidence, null);
         foreach (Silence silence in silences.Where(silence => !silence.HasOutage))
@@ -156,32 +156,33 @@ internal sealed class OfflineInference
             double expectedTurns = (silence.Until.View!.Value - silence.From.View!.Value) * LeaderChance;
             // Skip this period without proposals if too few leader turns were missed: a node outside the committee
             // proposes nothing either, but misses no turns.
-            double unexplainedTurns = silence.End - silence.First - silence.MeanOffline * expectedTurns;
+            double unexplainedTurns = silence.EndTurn - silence.FirstTurn - silence.MeanOffline * expectedTurns;
             if (unexplainedTurns < expectedTurns / 2) continue;
             double evidence = 0;
-            for (int i = silence.First; i < silence.End; i++) evidence += weights[offlineAtTurn[i]];
+            for (int i = silence.FirstTurn; i < silence.EndTurn; i++)
+                evidence += evidenceByOfflineCount[offlineAtTurn[i]];
             if (evidence > best.Evidence) best = (evidence, silence);
         }
 
         if (best.Found is not { } found) return null;
         found.HasOutage = true;
         // The outage begins and ends halfway between the leader's blocks and the outermost missed turns.
-        return new Absence(found.Leader, 1, (found.From.Seconds + missed[found.First].Seconds) / 2,
-            (missed[found.End - 1].Seconds + found.Until.Seconds) / 2);
+        return new Absence(found.Leader, 1, (found.From.Seconds + missedTurns[found.FirstTurn].Seconds) / 2,
+            (missedTurns[found.EndTurn - 1].Seconds + found.Until.Seconds) / 2);
     }
 
     /// <summary>Periods in which a leader proposed no block.</summary>
     private IEnumerable<(string Leader, Header From, Header Until)> FindSilences()
     {
-        var last = Leaders.ToDictionary(leader => leader, _ => blocks[0]);
+        var lastBlockByLeader = Leaders.ToDictionary(leader => leader, _ => blocks[0]);
         foreach (Header block in blocks)
         {
-            if (block.View - last[block.Proposer!].View >= MinSilentViews)
-                yield return (block.Proposer!, last[block.Proposer!], block);
-            last[block.Proposer!] = block;
+            if (block.View - lastBlockByLeader[block.Proposer!].View >= MinSilentViews)
+                yield return (block.Proposer!, lastBlockByLeader[block.Proposer!], block);
+            lastBlockByLeader[block.Proposer!] = block;
         }
 
-        foreach ((string leader, Header from) in last)
+        foreach ((string leader, Header from) in lastBlockByLeader)
         {
             if (blocks[^1].View - from.View >= MinSilentViews) yield return (leader, from, blocks[^1]);
         }
@@ -194,7 +195,7 @@ internal sealed class OfflineInference
         ulong maxGap = (ulong)Math.Max(2, Leaders.Count / 3);
         List<Absence> found = [];
         List<MissedTurn> group = [];
-        foreach (MissedTurn turn in missed.Where((_, i) => offlineAtTurn[i] == 0))
+        foreach (MissedTurn turn in missedTurns.Where((_, i) => offlineAtTurn[i] == 0))
         {
             if (group.Count > 0 && turn.View - group[^1].View > maxGap) CloseBurst();
             group.Add(turn);
@@ -227,15 +228,15 @@ internal sealed class OfflineInference
         const double MinDeviations = 5;
         const double UpperQuartile = 0.75;
         (string Leader, double Seconds)[] leaders = [.. blocks.Zip(blocks.Skip(1), blocks.Skip(2))
-            .Where(three => three.Third.View == three.First.View + 2)
-            .GroupBy(three => three.Second.Proposer!, three => three.Third.Seconds - three.First.Seconds)
+            .Where(triple => triple.Third.View == triple.First.View + 2)
+            .GroupBy(triple => triple.Second.Proposer!, triple => triple.Third.Seconds - triple.First.Seconds)
             .Where(group => group.Count() >= MinCount).Select(group => (group.Key, Quantile(UpperQuartile, group)))];
         if (leaders.Length < 3) yield break;
         double median = MedianOf(leaders.Select(leader => leader.Seconds));
-        double scatter = MedianOf(leaders.Select(leader => Math.Abs(leader.Seconds - median)));
+        double medianDeviation = MedianOf(leaders.Select(leader => Math.Abs(leader.Seconds - median)));
         foreach ((string leader, double seconds) in leaders.OrderByDescending(leader => leader.Seconds))
         {
-            if (seconds - median > Math.Max(MinDelaySeconds, MinDeviations * scatter))
+            if (seconds - median > Math.Max(MinDelaySeconds, MinDeviations * medianDeviation))
                 yield return (leader, seconds - median);
         }
     }
@@ -249,7 +250,7 @@ internal sealed class OfflineInference
     }
 
     /// <summary>A period in which a leader proposed no block, with the index range of its missed turns.</summary>
-    private sealed record Silence(string Leader, Header From, Header Until, int First, int End)
+    private sealed record Silence(string Leader, Header From, Header Until, int FirstTurn, int EndTurn)
     {
         /// <summary>The mean number of nodes offline during this period, in the outages found so far.</summary>
         public double MeanOffline { get; set; }
@@ -264,10 +265,10 @@ internal sealed class OfflineInference
 
 /// <summary>An outage of one or more nodes.</summary>
 /// <param name="Node">The node; null if unidentified.</param>
-/// <param name="Nodes">The number of offline nodes.</param>
+/// <param name="NodeCount">The number of offline nodes.</param>
 /// <param name="From">The start, on the headers' clock.</param>
 /// <param name="Until">The end.</param>
-internal sealed record Absence(string? Node, int Nodes, double From, double Until)
+internal sealed record Absence(string? Node, int NodeCount, double From, double Until)
 {
     /// <summary>Whether the chain stalled, which implies that at least a third of the nodes were offline.</summary>
     public bool IsHalt { get; init; }

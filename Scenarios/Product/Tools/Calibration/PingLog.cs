@@ -12,7 +12,7 @@ internal sealed record PingPath(string File, string Host, List<double> Times)
     public double Median => Times.Order().ElementAt(Times.Count / 2);
 
     /// <summary>The resolution of the round-trip times at or above the median, as a share of the median.</summary>
-    public double Rounding
+    public double RelativeResolution
     {
         get
         {
@@ -30,7 +30,7 @@ internal sealed record PingPath(string File, string Host, List<double> Times)
 internal sealed class PingLog(DataUse use)
 {
     private const int MaxPings = 10_000_000;
-    private const int LongestLine = 500;
+    private const int MaxLineLength = 500;
 
     /// <summary>
     /// The coarsest usable rounding, as a share of the round-trip time. Coarser rounding is as large as the jitter.
@@ -43,7 +43,7 @@ internal sealed class PingLog(DataUse use)
     /// Matches a reply's round-trip time. Spanish Windows truncates the unit to "m", and an unknown code page turns it
     /// into any two characters.
     /// </summary>
-    private static readonly Regex Time = new(
+    private static readonly Regex RoundTripTime = new(
         $@"[=<] ?{Number}(?: ?(?:ms|мс|毫秒|ミリ秒)|(?:m|[^\x00-\x7F]{{2}})(?= TTL=| *\z))"
         + $@"|bytes, {Number} ms \(",
         RegexOptions.ExplicitCapture);
@@ -64,12 +64,12 @@ internal sealed class PingLog(DataUse use)
 
     /// <summary>For each host, the path to which the current ping run adds.</summary>
     private readonly Dictionary<(string File, string Host), PingPath> currentPaths = [];
-    private int count;
+    private int pingCount;
 
-    public bool IsEmpty => count == 0;
+    public bool IsEmpty => pingCount == 0;
 
     /// <summary>Whether the beginning of a file has a ping reply.</summary>
-    public static bool HasReply(string head) => head.Split('\n', '\r').Any(line => ReplyIn(line) is not null);
+    public static bool HasReply(string head) => head.Split('\n', '\r').Any(line => ParseReply(line) is not null);
 
     /// <summary>Whether the beginning of a file looks like ping output, with or without replies.</summary>
     public static bool HasBanner(string head) => Banner.IsMatch(head);
@@ -78,10 +78,11 @@ internal sealed class PingLog(DataUse use)
     {
         foreach (string line in file.Lines())
         {
-            if (ReplyIn(line) is not var (host, time))
+            if (ParseReply(line) is not var (host, time))
             {
                 // A non-reply line with an address marks the start or end of a ping run, perhaps from another machine.
-                if (line.Length <= LongestLine && AddressIn(line) is { } named) currentPaths.Remove((file.Name, named));
+                if (line.Length <= MaxLineLength && FindAddress(line) is { } address)
+                    currentPaths.Remove((file.Name, address));
             }
             else if (line.Contains("DUP"))
                 use.Ignore(IgnoredAs.DuplicateReply, file.Name, $"{file.Name}: a duplicate reply from {host}");
@@ -91,7 +92,7 @@ internal sealed class PingLog(DataUse use)
 
     public void Add(string file, string host, double time)
     {
-        if (++count > MaxPings)
+        if (++pingCount > MaxPings)
             throw new ScenarioException(FormattableString.Invariant(
                 $"{file}: more than {MaxPings:N0} pings; 1,000 per path are enough"));
         if (!currentPaths.TryGetValue((file, host), out PingPath? path))
@@ -100,7 +101,7 @@ internal sealed class PingLog(DataUse use)
     }
 
     /// <summary>The paths that can show jitter. Lists them as used, and the others as ignored.</summary>
-    public IReadOnlyList<PingPath> Usable()
+    public IReadOnlyList<PingPath> SelectUsable()
     {
         List<PingPath> usable = [];
         foreach (PingPath path in paths.GroupBy(path => (path.File, path.Host)).SelectMany(MergeRuns))
@@ -108,16 +109,16 @@ internal sealed class PingLog(DataUse use)
             string description = FormattableString.Invariant($"{path.File}: {path.Times.Count:N0} ping")
                 + (path.Times.Count == 1 ? "" : "s")
                 + (path.Host.Length == 0 ? "" : $" ({DataUse.Excerpt(path.Host)})");
-            if (path.Times.Count < Pings.Min)
+            if (path.Times.Count < Pings.MinPings)
                 use.Ignore(IgnoredAs.TooFew, path.File,
-                    FormattableString.Invariant($"{description}: too few; a path needs {Pings.Min}"));
-            else if (path.Rounding > CoarsestRounding)
+                    FormattableString.Invariant($"{description}: too few; a path needs {Pings.MinPings}"));
+            else if (path.RelativeResolution > CoarsestRounding)
                 use.Ignore(IgnoredAs.TooCoarse, path.File,
                     $"{description}: the times are too coarse to show jitter; use a "
                     + "ping that prints fractions of a millisecond, or a path of 20 ms or more");
             else
             {
-                use.Use($"{description}, median {path.Median:0.###} ms, for jitter");
+                use.RecordUsed($"{description}, median {path.Median:0.###} ms, for jitter");
                 usable.Add(path);
             }
         }
@@ -129,31 +130,31 @@ internal sealed class PingLog(DataUse use)
     private static IEnumerable<PingPath> MergeRuns(IEnumerable<PingPath> runs)
     {
         const double MaxMedianRatio = 1.1;
-        (double Median, PingPath? Path) joined = (0, null);
+        (double Median, PingPath? Path) merged = (0, null);
         foreach ((double median, PingPath run) in runs.Select(run => (run.Median, run)).OrderBy(run => run.Median))
         {
-            if (joined.Path is not null && median <= MaxMedianRatio * joined.Median)
-                joined.Path.Times.AddRange(run.Times);
+            if (merged.Path is not null && median <= MaxMedianRatio * merged.Median)
+                merged.Path.Times.AddRange(run.Times);
             else
             {
-                if (joined.Path is not null) yield return joined.Path;
-                joined = (median, run with { Times = [.. run.Times] });
+                if (merged.Path is not null) yield return merged.Path;
+                merged = (median, run with { Times = [.. run.Times] });
             }
         }
 
-        yield return joined.Path!;
+        yield return merged.Path!;
     }
 
-    private static (string Host, double Time)? ReplyIn(string line)
+    private static (string Host, double Time)? ParseReply(string line)
     {
-        if (line.Length > LongestLine || Time.Matches(line) is not [var time]) return null;
-        string? host = AddressIn(line[..time.Index])
+        if (line.Length > MaxLineLength || RoundTripTime.Matches(line) is not [var time]) return null;
+        string? host = FindAddress(line[..time.Index])
             ?? (NamedHost.Match(line) is { Success: true } named ? named.Groups["host"].Value : null);
         return host is null ? null
             : (host, double.Parse(time.Groups["ms"].Value.Replace(',', '.'), CultureInfo.InvariantCulture));
     }
 
-    private static string? AddressIn(string line) => Address.Matches(line)
+    private static string? FindAddress(string line) => Address.Matches(line)
         .Select(match => WithoutFinalColon(match.Value)).FirstOrDefault(text => IPAddress.TryParse(text, out _));
 
     /// <summary>Drops the colon that ping prints after an address. An IPv6 address may itself end in two.</summary>

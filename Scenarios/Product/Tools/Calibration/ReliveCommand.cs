@@ -26,7 +26,7 @@ namespace FlowSim.Scenarios.Calibration;
 internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, InputFile File) profile, string? flags,
     int seeds, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
-    private const string Page = "relive";
+    private const string ReportName = "relive";
 
     /// <summary>The minimum number of consecutive headers.</summary>
     private const int MinHeaders = 100;
@@ -48,43 +48,43 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
         }
 
         RejectIncomplete(data.Chain.Blocks);
-        (IReadOnlyList<Header> blocks, double totalSeconds, string? gap) =
+        (IReadOnlyList<Header> blocks, double totalSeconds, string? gapNote) =
             ContiguousHeaders.Of(data.Chain.Blocks, MinHeaders);
-        if (gap is not null) data.Use.Ignore(IgnoredAs.TooFew, "", FormattableString.Invariant(
+        if (gapNote is not null) data.Use.Ignore(IgnoredAs.TooFew, "", FormattableString.Invariant(
             $"{data.Chain.Blocks.Count - blocks.Count:N0} headers outside the longest complete stretch"));
         List<string> notes = [.. data.Chain.NotesOfFiles];
-        if (gap is not null) notes.Add(gap);
+        if (gapNote is not null) notes.Add(gapNote);
         blocks = WithValidIds(blocks, notes);
         Profile baseProfile = Profile.Read(profile.File);
         OfflineInference inference = new(blocks);
-        PastDays days = new(blocks, inference, profile.Name,
+        RecordedScenario scenario = new(blocks, inference, profile.Name,
             EpochFormat.Section.Read(baseProfile.Model.Find(ModelFormat.Epoch.Key)!));
-        string nodes = $"{Path.GetFileNameWithoutExtension(options.File)}-nodes.csv";
-        string nodeList = Path.Combine(options.Out, nodes);
-        bool isEdited = IsEdited(nodeList, inference.Leaders);
+        string nodesFileName = $"{Path.GetFileNameWithoutExtension(options.File)}-nodes.csv";
+        string nodeListPath = Path.Combine(options.Out, nodesFileName);
+        bool isEdited = IsEdited(nodeListPath, inference.Leaders);
         ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
-        results.Reserve(options.File, ResultsFolder.FilesOf(Page));
+        results.Reserve(options.File, ResultsFolder.FilesOf(ReportName));
         NewFile.Reserve([options.File]);
-        if (isEdited) error.Write($"note: {nodeList} was edited, and is used as it is\n");
-        else NewFile.Overwrite(nodeList, stream => stream.Write(Encoding.UTF8.GetBytes(days.Nodes)));
-        NewFile.ReplaceText(options.File, days.Text(command, nodes, flags, seeds));
-        ReliveText text = new(blocks, gap is null ? null : totalSeconds, inference, days);
+        if (isEdited) error.Write($"note: {nodeListPath} was edited, and is used as it is\n");
+        else NewFile.Overwrite(nodeListPath, stream => stream.Write(Encoding.UTF8.GetBytes(scenario.NodesCsv)));
+        NewFile.ReplaceText(options.File, scenario.ToYamlText(command, nodesFileName, flags, seeds));
+        ReliveText text = new(blocks, gapNote is null ? null : totalSeconds, inference, scenario);
         foreach (string note in notes) error.Write($"note: {note}\n");
-        output.Write($"{text.Lead}\n");
+        output.Write($"{text.Summary}\n");
         data.Use.Write(output);
         Batch batch = new(ScenarioFile.Load(options.File), options, output, error, columns) { PrintsPage = false };
         Measurement[] runs = [];
-        IReadOnlyList<string> difference = [];
+        IReadOnlyList<string> effectOfFlags = [];
         foreach (ScenarioRuns simulated in batch.Simulate(batch.Plan, cancel))
         {
             runs = simulated.Measured;
             ScenarioOutcome outcome = Evaluator.Evaluate(simulated);
             // Without other flags there is only one set, so the answer uses the result without a comparison.
-            ScenarioResult commonResult = Evaluator.CommonOutcome(simulated).Result;
+            ScenarioResult commonResult = Evaluator.CreateCommonOutcome(simulated).Result;
             ComposedAnswer composed =
                 ResultText.Of(flags is null ? commonResult : outcome.Result, batch.Terminal.Context);
-            if (flags is not null) difference = [composed.Answer, .. composed.Details, .. composed.Drawbacks];
-            AnswerParts answer = text.AddedTo(composed.Parts, runs);
+            if (flags is not null) effectOfFlags = [composed.Answer, .. composed.Details, .. composed.Drawbacks];
+            AnswerParts answer = text.AddTo(composed.Parts, runs);
             string details = $"{CommandHint.Executable} run {CommandHint.Arguments(options)} --details";
             output.Write("\n");
             batch.Terminal.Print(commonResult, answer with { Next = [.. answer.Next, new("details", details)] });
@@ -93,9 +93,9 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
 
         int code = batch.Finish();
         if (runs.Length == 0) return code;
-        string names = string.Join(", ", files.Select(Path.GetFileName));
-        Sheet page = text.Page($"Re-simulation of {names}", runs, difference, notes, data.Use);
-        output.Write($"\nHTML report: {results.Write(options.File, page, Page)}\n"
+        string dataFileNames = string.Join(", ", files.Select(Path.GetFileName));
+        Sheet page = text.CreateReport($"Re-simulation of {dataFileNames}", runs, effectOfFlags, notes, data.Use);
+        output.Write($"\nHTML report: {results.Write(options.File, page, ReportName)}\n"
             + $"Scenario, to edit and run: {options.File}\n");
         return code;
     }
@@ -104,13 +104,13 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
     /// <exception cref="ScenarioException">The list is invalid or lacks a proposer.</exception>
     private static bool IsEdited(string path, IReadOnlyList<string> leaders)
     {
-        if (!File.Exists(path) || PastDays.IsAsWritten(File.ReadAllText(path))) return false;
+        if (!File.Exists(path) || RecordedScenario.IsUnedited(File.ReadAllText(path))) return false;
         var nodeList = NodeList.Read(InputFile.Read(path, path, problem => new ScenarioException(problem)));
-        string[] lacking = [.. leaders.Except(nodeList.Nodes
+        string[] missingLeaders = [.. leaders.Except(nodeList.Nodes
             .Where(node => node is { Role: Role.Consensus, Weight: > 0 }).Select(node => node.Id.Text))];
-        if (lacking.Length == 0) return true;
+        if (missingLeaders.Length == 0) return true;
         throw new ScenarioException(
-            $"{path}: this edited list lacks {Words.Count(lacking.Length, "proposer")}, such as {lacking[0]}; add "
+            $"{path}: this edited list lacks {Words.Count(missingLeaders.Length, "proposer")}, such as {missingLeaders[0]}; add "
             + "them as consensus nodes, or delete the file to regenerate it");
     }
 
@@ -122,9 +122,9 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
         foreach (string id in taken.Order(StringComparer.Ordinal).ToArray())
         {
             // A table's reader would take these two characters for Markdown.
-            if (Scalars.Label.Takes(Yaml.Word(id)) && !id.AsSpan().ContainsAny('*', '[')) continue;
-            string plain = "node-" + string.Concat(id.Where(char.IsAsciiLetterOrDigit).Take(64)), name = plain;
-            for (int i = 2; !taken.Add(name); i++) name = FormattableString.Invariant($"{plain}-{i}");
+            if (Scalars.Label.Accepts(Yaml.Word(id)) && !id.AsSpan().ContainsAny('*', '[')) continue;
+            string baseName = "node-" + string.Concat(id.Where(char.IsAsciiLetterOrDigit).Take(64)), name = baseName;
+            for (int i = 2; !taken.Add(name); i++) name = FormattableString.Invariant($"{baseName}-{i}");
             renamed[id] = name;
         }
 

@@ -12,9 +12,9 @@ namespace FlowSim.Scenarios.Calibration;
 /// <param name="blocks">The recorded blocks.</param>
 /// <param name="totalSeconds">The time that all headers span, if some are missing; else null.</param>
 /// <param name="inference">The inferred leaders and outages.</param>
-/// <param name="days">The generated scenario.</param>
+/// <param name="scenario">The generated scenario.</param>
 internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeconds, OfflineInference inference,
-    PastDays days)
+    RecordedScenario scenario)
 {
     private const int MaxRows = 28;
 
@@ -24,46 +24,47 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
     private const string UnreliableWarning =
         "The effect of the other flags is unreliable, because the simulation does not match";
 
-    private static readonly MetricDefinition Lost = FinalizedChain.LostViews;
+    private static readonly MetricDefinition LostViews = FinalizedChain.LostViews;
 
     /// <summary>The time steps that a table's rows may have, shortest first.</summary>
-    private static readonly (long Seconds, string Name)[] Periods =
+    private static readonly (long Seconds, string Name)[] RowLengths =
     [
         (60, "a minute"), (300, "5 minutes"), (900, "15 minutes"), (3600, "an hour"), (21_600, "6 hours"),
         (86_400, "a day"),
     ];
 
-    private readonly double start = blocks[0].Seconds;
+    private readonly double startSeconds = blocks[0].Seconds;
 
     /// <summary>A short summary of the headers.</summary>
-    public string Lead
+    public string Summary
     {
         get
         {
-            Absence[] named = [.. inference.Absences.Where(absence => absence.Node is not null)];
+            Absence[] attributed = [.. inference.Absences.Where(absence => absence.Node is not null)];
             Absence[] halts = [.. inference.Absences.Where(absence => absence.IsHalt)];
             string ofTotal = totalSeconds is { } total ? $" of {Words.Time(total)} (headers are missing)" : "";
             string stalls = halts.Length == 0 ? "" : $", {Words.Count(halts.Length, "stall")}";
-            return FormattableString.Invariant($"{Words.Time(days.Seconds)}{ofTotal}: {blocks.Count:N0} blocks by ")
+            return FormattableString.Invariant($"{Words.Time(scenario.Seconds)}{ofTotal}: {blocks.Count:N0} blocks by ")
                 + FormattableString.Invariant($"{inference.Leaders.Count} nodes, {LostPerThousand:0.0} lost views per ")
-                + $"1,000, {Words.Count(named.Length, "outage")} attributed to a node{stalls}.";
+                + $"1,000, {Words.Count(attributed.Length, "outage")} attributed to a node{stalls}.";
         }
     }
 
     /// <summary>The metrics on which the recorded and simulated periods are compared.</summary>
-    private IReadOnlyList<RecordedMetric> Figures
+    private IReadOnlyList<RecordedMetric> ComparedMetrics
     {
         get
         {
-            double rate = blocks.Count / (double)days.Seconds;
+            double rate = blocks.Count / (double)scenario.Seconds;
             double longest = blocks.Zip(blocks.Skip(1)).Max(step => step.Second.Seconds - step.First.Seconds);
             // Two standard deviations of the difference between two Poisson counts of missed leader turns, each of
             // which loses two views.
-            double lostViewTolerance = 1000 * 2 * 2 * Math.Sqrt(2 * inference.Missed) / Math.Max(1, inference.Views);
+            double lostViewTolerance =
+                1000 * 2 * 2 * Math.Sqrt(2 * inference.MissedTurnCount) / Math.Max(1, inference.Views);
             return
             [
                 new RecordedMetric("Blocks per second", rate, BlockRate.Rate, "0.000", 0.02 * rate),
-                new RecordedMetric("Lost views per 1,000", LostPerThousand, Lost, "0.0",
+                new RecordedMetric("Lost views per 1,000", LostPerThousand, LostViews, "0.0",
                     Math.Max(1, lostViewTolerance)),
                 new RecordedMetric("Longest time without a new block, s", longest, FinalizedChain.LongestGap, "0",
                     Math.Max(5, 0.25 * longest)),
@@ -71,48 +72,49 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
         }
     }
 
-    private double ShortestNamed => inference.ShortestNamed * days.Seconds / Math.Max(1, inference.Views);
+    private double ShortestAttributableSeconds =>
+        inference.ShortestAttributableViews * scenario.Seconds / Math.Max(1, inference.Views);
 
     private double LostPerThousand => 1000 * (1 - (blocks.Count - 1) / (double)Math.Max(1, inference.Views));
 
     /// <summary>The HTML report.</summary>
-    /// <param name="difference">Sentences on the effect of other flags; empty if none were given.</param>
+    /// <param name="effectOfFlags">Sentences on the effect of other flags; empty if none were given.</param>
     /// <param name="notes">Caveats about the data.</param>
     /// <param name="use">What was used and ignored.</param>
-    public Sheet Page(string title, IReadOnlyList<Measurement> runs, IReadOnlyList<string> difference,
+    public Sheet CreateReport(string title, IReadOnlyList<Measurement> runs, IReadOnlyList<string> effectOfFlags,
         IReadOnlyList<string> notes, DataUse use)
     {
         List<SheetPart> parts = [BuildComparisonPart(runs)];
-        if (difference.Count > 0)
+        if (effectOfFlags.Count > 0)
         {
-            string effect = string.Join(" ", difference);
+            string effect = string.Join(" ", effectOfFlags);
             if (ListMisfits(runs).Count > 0) effect = $"{UnreliableWarning}. {effect}";
             parts.Add(new SheetPart("What would the other flags have changed?", effect) { IsSimulated = true });
         }
 
-        parts.AddRange([BuildBlockRatePart(runs), BuildOutagePart(), BuildLimitsPart(), use.Part]);
-        return new Sheet(title, Lead, [.. parts], [$"Simulated with {Build.Name}.", .. notes]);
+        parts.AddRange([BuildBlockRatePart(runs), BuildOutagePart(), BuildLimitsPart(), use.ReportSection]);
+        return new Sheet(title, Summary, [.. parts], [$"Simulated with {Build.Name}.", .. notes]);
     }
 
     /// <summary>Opens an answer with whether the simulation matches, and adds the compared values to its Results.
     /// </summary>
-    public AnswerParts AddedTo(AnswerParts answer, IReadOnlyList<Measurement> runs)
+    public AnswerParts AddTo(AnswerParts answer, IReadOnlyList<Measurement> runs)
     {
         KeyTable table = answer.Results ?? new KeyTable("", [], [], []);
         string[] match = AnswerLines.Split(DescribeMatch(runs));
         return answer with
         {
             Answer = [.. match, .. answer.Answer],
-            Decision = [match[0], .. answer.Decision],
-            Results = table with { Blocks = [.. table.Blocks, .. Figures.Select(BlockOf)] },
+            ClosingLines = [match[0], .. answer.ClosingLines],
+            Results = table with { Blocks = [.. table.Blocks, .. ComparedMetrics.Select(BlockOf)] },
         };
 
-        ResultBlock BlockOf(RecordedMetric figure)
+        ResultBlock BlockOf(RecordedMetric compared)
         {
             IEnumerable<BlockRow> simulated = SetsOf(runs)
-                .Select(set => new BlockRow(set, FormatRange(ValuesOf(figure.Metric, runs, set), figure.Format)));
-            BlockRow[] rows = [new("recorded", figure.RecordedText), .. simulated];
-            return new ResultBlock($"{figure.Name} (whole period)", "range of the runs", Level: "", rows, Notes: []);
+                .Select(set => new BlockRow(set, FormatRange(ValuesOf(compared.Metric, runs, set), compared.Format)));
+            BlockRow[] rows = [new("recorded", compared.RecordedText), .. simulated];
+            return new ResultBlock($"{compared.Name} (whole period)", "range of the runs", Level: "", rows, Notes: []);
         }
     }
 
@@ -140,10 +142,10 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
             Table =
             [
                 ["", "recorded", .. sets],
-                .. Figures.Select(figure => (string[])
+                .. ComparedMetrics.Select(compared => (string[])
                 [
-                    figure.Name, figure.RecordedText,
-                    .. sets.Select(set => FormatRange(ValuesOf(figure.Metric, runs, set), figure.Format)),
+                    compared.Name, compared.RecordedText,
+                    .. sets.Select(set => FormatRange(ValuesOf(compared.Metric, runs, set), compared.Format)),
                 ]),
             ],
         };
@@ -152,12 +154,12 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
     /// <summary>The metrics whose recorded value is outside the simulated range by more than the margin.</summary>
     private IReadOnlyList<string> ListMisfits(IReadOnlyList<Measurement> runs) =>
     [
-        .. from figure in Figures
-           let values = ValuesOf(figure.Metric, runs, PastDays.AsItWas)
-           where values.Length == 0 || figure.Recorded < values.Min() - figure.Margin
-               || figure.Recorded > values.Max() + figure.Margin
-           select $"{MetricFormatter.InLowerCase(figure.Name)}: {figure.RecordedText} recorded, "
-               + $"{FormatRange(values, figure.Format)} simulated",
+        .. from compared in ComparedMetrics
+           let values = ValuesOf(compared.Metric, runs, RecordedScenario.RecordedSet)
+           where values.Length == 0 || compared.Recorded < values.Min() - compared.Margin
+               || compared.Recorded > values.Max() + compared.Margin
+           select $"{MetricFormatter.InLowerCase(compared.Name)}: {compared.RecordedText} recorded, "
+               + $"{FormatRange(values, compared.Format)} simulated",
     ];
 
     private static double[] ValuesOf(MetricDefinition metric, IReadOnlyList<Measurement> runs, string set) =>
@@ -166,15 +168,16 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
     /// <summary>The block rate over time.</summary>
     private SheetPart BuildBlockRatePart(IReadOnlyList<Measurement> runs)
     {
-        (long length, string name) = Periods.FirstOrDefault(
-            period => days.Seconds / period.Seconds < MaxRows, Periods[^1]);
+        (long stepSeconds, string name) = RowLengths.FirstOrDefault(
+            period => scenario.Seconds / period.Seconds < MaxRows, RowLengths[^1]);
         string[] sets = SetsOf(runs);
-        int rows = (int)Math.Max(1, Math.Round(days.Seconds / (double)length));
+        int rows = (int)Math.Max(1, Math.Round(scenario.Seconds / (double)stepSeconds));
         // The extra element collects the blocks beyond the last row.
         double[] recorded = new double[rows + 1];
-        foreach (Header block in blocks) recorded[Math.Min(rows, (int)((block.Seconds - start) / length))]++;
+        foreach (Header block in blocks)
+            recorded[Math.Min(rows, (int)((block.Seconds - startSeconds) / stepSeconds))]++;
         double[][] simulated =
-            [.. sets.Select(set => CountBlocksPerStep(runs.Where(run => IsOfSet(run, set)), length, rows))];
+            [.. sets.Select(set => CountBlocksPerStep(runs.Where(run => IsOfSet(run, set)), stepSeconds, rows))];
         return new SheetPart("How did the block rate develop?", $"Blocks per minute, in steps of {name}.")
         {
             IsSimulated = true,
@@ -183,15 +186,16 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
                 ["From", "recorded", .. sets, "Offline"],
                 .. Enumerable.Range(0, rows).Select(i => (string[])
                 [
-                    TimeText(start + i * length), PerMinute(recorded[i], i),
+                    TimeText(startSeconds + i * stepSeconds), PerMinute(recorded[i], i),
                     .. simulated.Select(values => PerMinute(values[i], i)),
-                    ListOfflineIn(start + i * length, start + (i + 1) * length),
+                    ListOfflineIn(startSeconds + i * stepSeconds, startSeconds + (i + 1) * stepSeconds),
                 ]),
             ],
         };
 
         // The table's last time step may be shorter than the others.
-        string PerMinute(double count, int step) => (60 * count / Math.Min(length, days.Seconds - step * length))
+        string PerMinute(double count,
+            int step) => (60 * count / Math.Min(stepSeconds, scenario.Seconds - step * stepSeconds))
             .ToString("0.0", CultureInfo.InvariantCulture);
     }
 
@@ -208,7 +212,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
         ],
         Points =
         [
-            .. inference.Late.Select(late => ("Slow leader", FormattableString.Invariant(
+            .. inference.LateLeaders.Select(late => ("Slow leader", FormattableString.Invariant(
                 $"The blocks of {late.Leader} are {late.Seconds:0.00} s late."))),
         ],
     };
@@ -217,10 +221,10 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
     {
         Points =
         [
-            ("Short outages", inference.Unexplained == 0 ? "The outages above explain all missed proposals."
+            ("Short outages", inference.UnexplainedTurnCount == 0 ? "The outages above explain all missed proposals."
                 : FormattableString.Invariant(
-                    $"{inference.Unexplained} of {inference.Missed} missed proposals are from ")
-                + $"nodes that were offline for less than about {Words.Time(ShortestNamed)}. "
+                    $"{inference.UnexplainedTurnCount} of {inference.MissedTurnCount} missed proposals are from ")
+                + $"nodes that were offline for less than about {Words.Time(ShortestAttributableSeconds)}. "
                 + "The simulation has as many, at random times and nodes."),
             ("Nodes offline throughout", "They appear in no header, and are not simulated."),
             ("Causes", "A crashed, a partitioned and a very slow node look the same. All are simulated as crashes."),
@@ -238,15 +242,15 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
     }
 
     private static string NameOf(Absence absence) => absence.Node
-        ?? (absence.IsHalt ? "a third or more" : Words.Count(absence.Nodes, "unidentified node"));
+        ?? (absence.IsHalt ? "a third or more" : Words.Count(absence.NodeCount, "unidentified node"));
 
     /// <summary>A date if the headers have Unix times, and otherwise the time since the first block.</summary>
     private string TimeText(double seconds) => seconds > 1e8
         ? DateTime.UnixEpoch.AddSeconds(seconds).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
-        : Words.Time(seconds - start);
+        : Words.Time(seconds - startSeconds);
 
     /// <summary>Finalized blocks per time step, averaged over runs. Long runs record only every nth view.</summary>
-    private static double[] CountBlocksPerStep(IEnumerable<Measurement> runs, long length, int rows)
+    private static double[] CountBlocksPerStep(IEnumerable<Measurement> runs, long stepSeconds, int rows)
     {
         double[] sum = new double[rows + 1];
         int runCount = 0;
@@ -254,7 +258,7 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
         {
             runCount++;
             foreach (ViewRow view in run.Views.Rows.Where(view => view.Finalized))
-                sum[Math.Clamp((int)(view.MadeSeconds / length), 0, rows)] += run.Views.Stride;
+                sum[Math.Clamp((int)(view.MadeSeconds / stepSeconds), 0, rows)] += run.Views.Stride;
         }
 
         return [.. sum.Select(count => count / Math.Max(1, runCount))];

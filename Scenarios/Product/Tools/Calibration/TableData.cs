@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Calibration;
 /// damaged rows are tolerated, as an interrupted download leaves them.</remarks>
 internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples metrics, PingLog pings, DataUse use)
 {
-    private const int BlockSize = 16 * 1024;
+    private const int BlockChars = 16 * 1024;
 
     /// <summary>
     /// How many damaged rows are tolerated, in addition to 1 % of the good rows. More indicate a wrong format, not an
@@ -22,20 +22,20 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     private const int MinGoodRows = 5;
 
     /// <summary>Larger numbers of milliseconds are timestamps, not round-trip times.</summary>
-    private const double MaxRoundTrip = 60_000;
+    private const double MaxRoundTripMs = 60_000;
 
-    private static readonly string[] RoundTrip = ["rtt", "rtt ms", "ping", "ping ms", "ms"];
+    private static readonly string[] RoundTripNames = ["rtt", "rtt ms", "ping", "ping ms", "ms"];
 
     /// <summary>The names of the columns that identify a ping's network path; one column of each group is
     /// used.</summary>
-    private static readonly string[][] PathEnds =
+    private static readonly string[][] PathColumnNames =
     [
         ["source", "src", "from"], ["node", "node id", "instance"],
         ["host", "hostname", "target", "destination", "dest", "dst", "to", "address", "addr", "ip"],
         ["peer", "peer id", "remote", "server", "endpoint", "path", "route", "link"],
     ];
 
-    private static readonly Regex Unit = new(@" ?ms\z");
+    private static readonly Regex TrailingUnit = new(@" ?ms\z");
 
     /// <summary>Matches the unit as a word of a heading: <c>latency(ms)</c>, <c>avg_ms</c>, <c>delayMs</c>.</summary>
     private static readonly Regex InMilliseconds = new(
@@ -44,7 +44,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     /// <summary>Reads one row; null until a heading is found.</summary>
     private Action<IReadOnlyList<YamlScalar>>? readRow;
     private IReadOnlyList<YamlScalar> heading = [];
-    private IReadOnlyList<YamlScalar> previous = [];
+    private IReadOnlyList<YamlScalar> previousRow = [];
     private string headingText = "";
     private ScenarioException? firstDamage;
     private int damagedRows;
@@ -60,9 +60,9 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         foreach (string line in file.Lines())
         {
             // A quoted cell may span lines; an unclosed quote must not block the stream.
-            if (size > BlockSize && block.Count > MinGoodRows && (quotes % 2 == 0 || size > 4 * BlockSize))
+            if (size > BlockChars && block.Count > MinGoodRows && (quotes % 2 == 0 || size > 4 * BlockChars))
             {
-                ReadBlock(block, firstLine, isCut: false);
+                ReadBlock(block, firstLine, endsWithinLine: false);
                 if (readRow is null) return false;
                 (firstLine, size, quotes) = (firstLine + block.Count, 0, 0);
                 block.Clear();
@@ -77,7 +77,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         return readRow is not null;
     }
 
-    private void ReadBlock(List<string> lines, int firstLine, bool isCut)
+    private void ReadBlock(List<string> lines, int firstLine, bool endsWithinLine)
     {
         IReadOnlyList<IReadOnlyList<YamlScalar>> rows;
         try
@@ -89,10 +89,10 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
             if (lines.Count > 1)
             {
                 // Bisect to find the lines that cannot be split into cells.
-                ReadBlock(lines[..(lines.Count / 2)], firstLine, isCut: false);
-                ReadBlock(lines[(lines.Count / 2)..], firstLine + lines.Count / 2, isCut);
+                ReadBlock(lines[..(lines.Count / 2)], firstLine, endsWithinLine: false);
+                ReadBlock(lines[(lines.Count / 2)..], firstLine + lines.Count / 2, endsWithinLine);
             }
-            else if (isCut) IgnoreCut(firstLine);
+            else if (endsWithinLine) IgnoreCut(firstLine);
             else if (readRow is not null)
             {
                 // The error's own position is relative to the block, so replace it.
@@ -108,7 +108,8 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         foreach ((int index, IReadOnlyList<YamlScalar> row) in rows.Index())
         {
             if (readRow is null) TryHeading(row, rows.Skip(index + 1), lines, firstLine);
-            else if (isCut && row[0].At.Line == firstLine + lines.Count - 1 && IsShort(row)) IgnoreCut(row[0].At.Line);
+            else if (endsWithinLine && row[0].At.Line == firstLine + lines.Count - 1 && IsShort(row))
+                IgnoreCut(row[0].At.Line);
             // Concatenated downloads repeat the heading.
             else if (!row.Select(cell => cell.Text).SequenceEqual(heading.Select(cell => cell.Text))) ReadRow(row);
         }
@@ -134,9 +135,9 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     private void TryHeading(
         IReadOnlyList<YamlScalar> row, IEnumerable<IReadOnlyList<YamlScalar>> below, List<string> lines, int firstLine)
     {
-        readRow = HeaderReader(row) ?? SeriesReader(row) ?? PingReader(row, below);
+        readRow = TryCreateHeaderReader(row) ?? TryCreateSeriesReader(row) ?? TryCreatePingReader(row, below);
         if (readRow is null) return;
-        (heading, previous) = (row, []);
+        (heading, previousRow) = (row, []);
         headingText = string.Concat(lines[(row[0].At.Line - firstLine)..(row[^1].At.Line - firstLine + 1)]
             .Select(line => line + "\n"));
         // Close a quoted last cell that spans lines.
@@ -146,12 +147,12 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     private void ReadRow(IReadOnlyList<YamlScalar> row)
     {
         readRow!(row);
-        previous = row;
+        previousRow = row;
     }
 
-    private Action<IReadOnlyList<YamlScalar>>? HeaderReader(IReadOnlyList<YamlScalar> names)
+    private Action<IReadOnlyList<YamlScalar>>? TryCreateHeaderReader(IReadOnlyList<YamlScalar> names)
     {
-        int[] columns = [.. HeaderList.Names.Select(field => FindColumn(names, field))];
+        int[] columns = [.. HeaderList.FieldNames.Select(field => FindColumn(names, field))];
         if (columns[(int)HeaderField.Height] < 0 || columns[(int)HeaderField.Time] < 0) return null;
         return row =>
         {
@@ -179,42 +180,44 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
 
     /// <summary>Whether a restarted download appended its first line to the previous download's truncated
     /// line.</summary>
-    private bool IsSpliced(IReadOnlyList<YamlScalar> row, int time, Header header)
+    private bool IsSpliced(IReadOnlyList<YamlScalar> row, int timeColumn, Header header)
     {
         const double MostBlocksPerSecond = 1000;
         int extra = row.Count - heading.Count;
-        bool hasGrown = extra > 0 && row.Count > previous.Count && previous.Count > 0;
+        bool hasGrown = extra > 0 && row.Count > previousRow.Count && previousRow.Count > 0;
         if (hasGrown && EndsInRowOrHeading()) return true;
         // Two heights that were joined read as one far larger number.
         return headers.Current is [.., var last] && header.Height > 5 * last.Height
             && header.Height - last.Height > MostBlocksPerSecond * (1 + Math.Abs(header.Seconds - last.Seconds));
 
         bool EndsInRowOrHeading() =>
-            Moment.Parse(row[extra + time].Text) is not null || Suggestions.IsSame(row[^1].Text, heading[^1].Text);
+            Timestamps.TryParseSeconds(row[extra + timeColumn].Text) is not null
+                || Suggestions.IsSame(row[^1].Text, heading[^1].Text);
     }
 
     /// <summary>
     /// A row reader for Grafana's CSV, which has a time column and a column per series selector; null for other
     /// headings.
     /// </summary>
-    private Action<IReadOnlyList<YamlScalar>>? SeriesReader(IReadOnlyList<YamlScalar> names)
+    private Action<IReadOnlyList<YamlScalar>>? TryCreateSeriesReader(IReadOnlyList<YamlScalar> names)
     {
-        int time = FindColumn(names, HeaderList.Names[(int)HeaderField.Time]);
-        SortedDictionary<string, string>?[] labels = [.. names.Select(name => MetricText.Selector(name.Text))];
-        if (time < 0 || Array.TrueForAll(labels, lookup => lookup is null)) return null;
+        int timeColumn = FindColumn(names, HeaderList.FieldNames[(int)HeaderField.Time]);
+        SortedDictionary<string, string>?[] labels = [.. names.Select(name => MetricText.ParseSelector(name.Text))];
+        if (timeColumn < 0 || Array.TrueForAll(labels, columnLabels => columnLabels is null)) return null;
         MetricSeries?[] series =
-            [.. labels.Select(lookup => lookup is null ? null : metrics.SeriesOf(file.Name, lookup))];
-        foreach (YamlScalar name in names.Where((_, i) => i != time && labels[i] is null))
+            [.. labels.Select(columnLabels => columnLabels is null ? null : metrics.SeriesOf(file.Name, columnLabels))];
+        foreach (YamlScalar name in names.Where((_, i) => i != timeColumn && labels[i] is null))
             use.Ignore(IgnoredAs.OtherMetric, file.Name, $"{name.At}: column {name.Found} names no metric");
         return row =>
         {
             try
             {
-                double seconds = Moment.Seconds(Cell(row, time) ?? throw row[0].At.Error("this line has no time"));
+                double seconds =
+                    Timestamps.ParseSeconds(Cell(row, timeColumn) ?? throw row[0].At.Error("this line has no time"));
                 for (int i = 0; i < Math.Min(row.Count, series.Length); i++)
                 {
                     if (series[i] is null || NumberIn(row[i]) is not { } value) continue;
-                    metrics.Reserve(file.Name);
+                    metrics.CountSample(file.Name);
                     series[i]!.Add(seconds, value);
                 }
 
@@ -230,22 +233,22 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     private static double? NumberIn(YamlScalar cell)
     {
         if (cell.Text is "" or "null" or "undefined" or "NaN") return null;
-        string? number = Numeral.Plain(cell.Text, DecimalSign.Point);
+        string? number = Numeral.Normalize(cell.Text, DecimalSign.Point);
         if (double.TryParse(number, CultureInfo.InvariantCulture, out double value)) return value;
         throw cell.At.Error($"{cell.Found} is not a number; in Grafana, turn off 'Formatted data' before the "
             + "download, or save the result of Prometheus' query_range");
     }
 
-    private Action<IReadOnlyList<YamlScalar>>? PingReader(
+    private Action<IReadOnlyList<YamlScalar>>? TryCreatePingReader(
         IReadOnlyList<YamlScalar> names, IEnumerable<IReadOnlyList<YamlScalar>> below)
     {
-        int named = FindColumn(names, RoundTrip);
-        int column = named >= 0 ? named : FindOnlyColumnInMilliseconds(names, below);
+        int namedColumn = FindColumn(names, RoundTripNames);
+        int column = namedColumn >= 0 ? namedColumn : FindOnlyColumnInMilliseconds(names, below);
         if (column < 0) return null;
         // The unit alone does not prove that these are pings, so the report says which column was taken.
-        string source = named >= 0 ? file.Name : $"{file.Name}, column {Quoted(names[column])}";
-        int[] ends = EndsIn(names);
-        string[] unused = [.. names.Where((name, i) => i != column && !ends.Contains(i) && name.Text.Length > 0)
+        string source = namedColumn >= 0 ? file.Name : $"{file.Name}, column {Quoted(names[column])}";
+        int[] pathColumns = FindPathColumns(names);
+        string[] unused = [.. names.Where((name, i) => i != column && !pathColumns.Contains(i) && name.Text.Length > 0)
             .Select(Quoted)];
         if (unused.Length > 0)
             use.Ignore(IgnoredAs.NotNeeded, file.Name, $"{file.Name}: {(unused.Length == 1 ? "column" : "columns")} "
@@ -255,7 +258,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
             if (Cell(row, column) is not { Text.Length: > 0 } cell) return;
             if (RoundTripIn(cell) is { } time)
             {
-                pings.Add(source, string.Join(" to ", ends.Select(end => Cell(row, end)?.Text)), time);
+                pings.Add(source, string.Join(" to ", pathColumns.Select(end => Cell(row, end)?.Text)), time);
                 goodRows++;
             }
             else use.Ignore(IgnoredAs.NoReplies, file.Name, $"{cell.At}: {cell.Found} is not a round-trip time");
@@ -270,12 +273,12 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         if (HasHeight(names)) return -1;
         // The units may have their own row below the names.
         IReadOnlyList<YamlScalar> units = names;
-        if (below.FirstOrDefault() is { } next && FindColumn(next, ["ms"]) >= 0 && EndsIn(next) is [])
+        if (below.FirstOrDefault() is { } next && FindColumn(next, ["ms"]) >= 0 && FindPathColumns(next) is [])
             (units, below) = (next, below.Skip(1));
         // A title may name the unit too, but another heading separates it from the numbers.
-        var data = below.TakeWhile(row => FindColumn(row, RoundTrip) < 0 && !HasHeight(row) && !row.Any(HasUnit));
+        var data = below.TakeWhile(row => FindColumn(row, RoundTripNames) < 0 && !HasHeight(row) && !row.Any(HasUnit));
         int[] columns = [.. Enumerable.Range(0, Math.Min(names.Count, units.Count)).Where(column =>
-            HasUnit(units[column]) && data.Any(row => RoundTripIn(Cell(row, column)) is > 0 and < MaxRoundTrip))];
+            HasUnit(units[column]) && data.Any(row => RoundTripIn(Cell(row, column)) is > 0 and < MaxRoundTripMs))];
         if (columns.Length < 2) return columns.FirstOrDefault(-1);
         throw names[columns[0]].At.Error($"columns {Words.List([.. columns.Select(column => Quoted(names[column]))])} "
             + "are in milliseconds; rename the one with the round-trip time of each ping to 'rtt'");
@@ -283,14 +286,14 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         static bool HasUnit(YamlScalar cell) => InMilliseconds.IsMatch(cell.Text) && RoundTripIn(cell) is null;
 
         static bool HasHeight(IReadOnlyList<YamlScalar> row) =>
-            FindColumn(row, HeaderList.Names[(int)HeaderField.Height]) >= 0;
+            FindColumn(row, HeaderList.FieldNames[(int)HeaderField.Height]) >= 0;
     }
 
-    private static int[] EndsIn(IReadOnlyList<YamlScalar> names) =>
-        [.. PathEnds.Select(end => FindColumn(names, end)).Where(end => end >= 0)];
+    private static int[] FindPathColumns(IReadOnlyList<YamlScalar> names) =>
+        [.. PathColumnNames.Select(end => FindColumn(names, end)).Where(end => end >= 0)];
 
     private static double? RoundTripIn(YamlScalar? cell) =>
-        double.TryParse(Unit.Replace(cell?.Text ?? "", "").Replace(',', '.'), NumberStyles.Float,
+        double.TryParse(TrailingUnit.Replace(cell?.Text ?? "", "").Replace(',', '.'), NumberStyles.Float,
             CultureInfo.InvariantCulture, out double time) && double.IsFinite(time) && time >= 0 ? time : null;
 
     private static string Quoted(YamlScalar name) => $"'{DataUse.Excerpt(name.Text)}'";
@@ -299,8 +302,8 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     /// Whether the last row is shorter than the previous one, and so may be truncated. A truncated number would still
     /// parse.
     /// </summary>
-    private bool IsShort(IReadOnlyList<YamlScalar> row) => previous.Count > 0
-        && (row.Count < previous.Count || (!row[^1].IsQuoted && row[^1].Text.Length < previous[^1].Text.Length));
+    private bool IsShort(IReadOnlyList<YamlScalar> row) => previousRow.Count > 0
+        && (row.Count < previousRow.Count || (!row[^1].IsQuoted && row[^1].Text.Length < previousRow[^1].Text.Length));
 
     private void IgnoreCut(int line) => use.Ignore(IgnoredAs.CutOff, file.Name,
         $"{new SourcePosition(file.Name, line, 1)}: the file ends within this line");

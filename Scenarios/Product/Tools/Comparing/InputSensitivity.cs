@@ -20,12 +20,12 @@ internal sealed class InputSensitivity
     {
         this.scenario = scenario;
         SourceFiles files = SourceFiles.Unpack(source.Files);
-        IReadOnlyList<Assumption> all = StudyInputs.Select(source.Text, source.Profile, files);
-        Unused = [.. all.Where(input => input.Instead.Count == 0).Select(input => input.Name.Text)];
-        double[]? baseShares = IsDecidedByDivergence ? EstimateShares(scenario) : null;
+        IReadOnlyList<Assumption> inputs = StudyInputs.Select(source.Text, source.Profile, files);
+        UnusedInputs = [.. inputs.Where(input => input.Instead.Count == 0).Select(input => input.Name.Text)];
+        double[]? baseShares = CanEstimateVerdict ? EstimateShares(scenario) : null;
         (List<string> estimated, List<EstimatedReversal> reversals, List<SkippedVariant> skipped) = ([], [], []);
         List<(string Name, string Assumption, string Instead)> simulated = [];
-        foreach ((string name, string input, string instead) in ModelVariants.List(all))
+        foreach ((string name, string input, string instead) in ModelVariants.List(inputs))
         {
             try
             {
@@ -50,18 +50,19 @@ internal sealed class InputSensitivity
         // Variants under 'assumed' are always simulated. Estimate their divergence too, so that the list of estimated
         // verdict reversals is complete.
         IEnumerable<Assumption> changingStudy = source.Text.Assumed.Select(assumption =>
-            assumption with { Instead = [.. assumption.Instead.Where(other => other.Study is not null)] });
+            assumption with { Instead = [.. assumption.Instead.Where(alternative => alternative.Study is not null)] });
         foreach ((string name, _, _) in ModelVariants.List(changingStudy))
         {
             if (baseShares is null) continue;
             Scenario varied = ResolveVariant(name);
             if (EstimateShares(varied) is not { } variedShares) continue;
             // Leave out the sets that override the assumption.
-            reversals.AddRange(FindReversals(name, baseShares, variedShares).Where(reversal => !varied.Cancelled
+            reversals.AddRange(FindReversals(name, baseShares, variedShares)
+                .Where(reversal => !varied.CancelledOverrides
                 .Any(cancelled => cancelled.Set == reversal.Set || cancelled.Set == reversal.Reference)));
         }
 
-        Simulated = simulated;
+        VariantsToSimulate = simulated;
         Result = new VariedInputs([.. simulated.Select(entry => entry.Name)], estimated, reversals, skipped);
 
         Scenario ResolveVariant(string variant) => new ScenarioResolver(files, scenario.Format)
@@ -69,15 +70,15 @@ internal sealed class InputSensitivity
     }
 
     /// <summary>The variants that need simulation.</summary>
-    public IReadOnlyList<(string Name, string Assumption, string Instead)> Simulated { get; }
+    public IReadOnlyList<(string Name, string Assumption, string Instead)> VariantsToSimulate { get; }
 
     /// <summary>The names of inputs that do not apply to this study, and so are not varied.</summary>
-    public IReadOnlyList<string> Unused { get; }
+    public IReadOnlyList<string> UnusedInputs { get; }
 
     public VariedInputs Result { get; }
 
     /// <summary>The estimates alone, as a result without runs.</summary>
-    public ScenarioResult WithoutRuns => new()
+    public ScenarioResult EstimatesAsResult => new()
     {
         Scenario = scenario.Name,
         Question = scenario.Question,
@@ -88,10 +89,10 @@ internal sealed class InputSensitivity
         PlannedRuns = 0,
         Sets = [.. scenario.Sets.Select(set => set.Name)],
         Arms = [.. scenario.Arms.Select((arm, i) =>
-            arm with { IsInFlowGo = StrategyRules.Ahead(FirstRun(scenario, i)) is null })],
-        ScheduleEstimates = StudyEstimates.Of(scenario).Ranked(),
+            arm with { IsInFlowGo = StrategyRules.FindFeatureNotInFlowGo(FirstRun(scenario, i)) is null })],
+        ScheduleEstimates = StudyEstimates.Of(scenario).WithInputEffects(),
         Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
-        Sensitivity = new SensitivityResult([]) { Inputs = Result, NotVaried = Unused },
+        Sensitivity = new SensitivityResult([]) { Inputs = Result, NotVaried = UnusedInputs },
     };
 
     /// <summary>
@@ -99,8 +100,8 @@ internal sealed class InputSensitivity
     /// <c>decides</c> must name nothing but divergence. Also, operators must not restart verification nodes, as that
     /// can halt sealing without a diverged execution node.
     /// </summary>
-    private bool IsDecidedByDivergence => StudyEstimates.Of(scenario).All.Count > 0
-        && scenario.Decides.All(metric => metric.Text == WindowMetrics.Diverged.Name)
+    private bool CanEstimateVerdict => StudyEstimates.Of(scenario).All.Count > 0
+        && scenario.Decides.All(metric => metric.Text == WindowMetrics.DivergedExecutionShare.Name)
         && !scenario.HasRunbook && !scenario.ArmMechanisms.Any(arm => arm.SwapsVerifiers);
 
     /// <summary>The analysis for an upgrade study; null for other scenarios.</summary>
@@ -108,7 +109,7 @@ internal sealed class InputSensitivity
         scenario.StudySource is { } source ? new InputSensitivity(file, scenario, source) : null;
 
     private static PlannedRun FirstRun(Scenario study, int arm) =>
-        Plan.BySeed(study, study.Sets[arm], checksInvariants: false)(study.Seeds[0]);
+        Plan.CreatePlannerForSet(study, study.Sets[arm], checksInvariants: false)(study.Seeds[0]);
 
     /// <summary>
     /// The estimated fraction of execution nodes that diverge, per parameter set; null if any set needs simulation.
@@ -138,7 +139,8 @@ internal sealed class InputSensitivity
     private VerdictKind JudgeArm(double[] shares, int arm)
     {
         double baseline = shares[0];
-        if (Math.Abs(shares[arm] - baseline) <= scenario.Criteria.Get(WindowMetrics.Diverged).Margin.InUnit(baseline))
+        if (Math.Abs(shares[arm] - baseline) <= scenario.Criteria.Get(WindowMetrics.DivergedExecutionShare).Margin
+            .InUnit(baseline))
             return VerdictKind.Equivalent;
         return shares[arm] < baseline ? VerdictKind.Better : VerdictKind.Worse;
     }

@@ -21,22 +21,23 @@ internal sealed class ModelVariants
 
     /// <summary>Varies one assumption at a time, dropping variants whose runs equal the base case's.</summary>
     public ModelVariants(
-        ScenarioFile file, Scenario scenario, params IEnumerable<(string Name, string Assumption, string Instead)> more)
+        ScenarioFile file, Scenario scenario,
+        params IEnumerable<(string Name, string Assumption, string Instead)> extraVariants)
     {
-        alternatives.AddRange(List(scenario.Assumed).Concat(more));
-        Unfit = [.. List(scenario.Assumed.Where(assumption => InputFile.IsBuiltIn(assumption.Name.At.File)))
-            .Select(variant => variant.Name).Where(variant => !Fits(file, scenario, variant))];
-        alternatives.RemoveAll(variant => Unfit.Contains(variant.Name));
+        alternatives.AddRange(List(scenario.Assumed).Concat(extraVariants));
+        NotApplicable = [.. List(scenario.Assumed.Where(assumption => InputFile.IsBuiltIn(assumption.Name.At.File)))
+            .Select(variant => variant.Name).Where(variant => !IsApplicable(file, scenario, variant))];
+        alternatives.RemoveAll(variant => NotApplicable.Contains(variant.Name));
         ScenarioFile varied = file.With(scenario, Names);
         ILookup<string, string> runs = Plan.Of(varied).ToLookup(run => run.Scenario.Name, run => run.Id);
         bool HasBaseRuns(string name) =>
             runs[ScenarioVariants.NameIn(scenario.Name, name)].SequenceEqual(runs[scenario.Name]);
         NotVaried = [.. alternatives.GroupBy(variant => variant.Assumption, variant => variant.Name)
-            .Where(variants => variants.All(HasBaseRuns)).Select(variants => variants.Key), .. Unfit];
+            .Where(variants => variants.All(HasBaseRuns)).Select(variants => variants.Key), .. NotApplicable];
         // A variant whose change the parameter sets override needs no runs, but must be reported as not tested.
         alternatives.RemoveAll(variant => HasBaseRuns(variant.Name) && !IsCancelled(variant.Name));
 
-        bool IsCancelled(string name) => varied.Scenarios.Any(candidate => candidate.Cancelled.Count > 0
+        bool IsCancelled(string name) => varied.Scenarios.Any(candidate => candidate.CancelledOverrides.Count > 0
             && candidate.Name.Equals(ScenarioVariants.NameIn(scenario.Name, name), Ordinal));
     }
 
@@ -48,15 +49,15 @@ internal sealed class ModelVariants
         if (inputs is null) return new ModelVariants(file, scenario);
         try
         {
-            ModelVariants all = new(file, scenario, inputs.Simulated);
-            all.NotVaried = [.. all.NotVaried, .. inputs.Unused];
-            all.Inputs = inputs.Result with
+            ModelVariants variants = new(file, scenario, inputs.VariantsToSimulate);
+            variants.NotVaried = [.. variants.NotVaried, .. inputs.UnusedInputs];
+            variants.Inputs = inputs.Result with
             {
-                Simulated = [.. inputs.Result.Simulated.Intersect(all.Names)],
+                Simulated = [.. inputs.Result.Simulated.Intersect(variants.Names)],
             };
-            return all;
+            return variants;
         }
-        catch (ScenarioException error) when (inputs.Simulated.Count > 0)
+        catch (ScenarioException error) when (inputs.VariantsToSimulate.Count > 0)
         {
             // Varying the inputs can exceed the file's run limit; report them as skipped.
             return new ModelVariants(file, scenario)
@@ -75,7 +76,7 @@ internal sealed class ModelVariants
     /// Whether a built-in profile's variant applies to a scenario and its conditions. A share of a small network may be
     /// less than one node, for example, and the user cannot edit the profile.
     /// </summary>
-    private static bool Fits(ScenarioFile file, Scenario scenario, string variant)
+    private static bool IsApplicable(ScenarioFile file, Scenario scenario, string variant)
     {
         WrittenScenario text = ScenarioFormat.Section.Read(LoneScenario.Read(file.Files.Root, scenario));
         try
@@ -112,18 +113,21 @@ internal sealed class ModelVariants
 
     /// <summary>Validates all selected scenarios, then varies each in turn.</summary>
     /// <returns>The most severe exit code.</returns>
-    public static int ForEach(RunOptions options, Action<Scenario> check, Func<ScenarioFile, Scenario, int> vary)
+    public static int VaryEachScenario(RunOptions options, Action<Scenario> validate,
+        Func<ScenarioFile, Scenario, int> vary)
     {
         Selection everything = new(Scenario: null, Set: null, Seed: null) { Seeds = options.Selection.Seeds };
         var file = ScenarioFile.Load(options.File, everything);
         Scenario[] scenarios = [.. options.Selection.Filter(Plan.Of(file)).Select(run => run.Scenario).Distinct()];
-        if (Array.Find(scenarios, scenario => !scenario.ComparesSets) is { } cells)
-            throw new ScenarioException($"scenario {cells.Name} is a {cells.CellKind}, which has no single answer; "
-                + (cells.Strata is null ? "choose another with --scenario" : "remove 'rare-cause' to vary its inputs"));
+        if (Array.Find(scenarios, scenario => !scenario.ComparesSets) is { } withoutComparison)
+            throw new ScenarioException(
+                $"scenario {withoutComparison.Name} is a {withoutComparison.CellKind}, which has no single answer; "
+                + (withoutComparison.Strata is null ? "choose another with --scenario"
+                    : "remove 'rare-cause' to vary its inputs"));
         // Reject sets with different node counts, and sweeps that have a verdict for each level.
-        Array.ForEach(scenarios, scenario => CommitteeFormat.ValidateFor("A test of the assumptions", scenario));
-        Array.ForEach(scenarios, scenario => SweepRules.ValidateFor("a test of the assumptions", scenario));
-        Array.ForEach(scenarios, check);
+        Array.ForEach(scenarios, scenario => CommitteeFormat.RequirePairedRuns("A test of the assumptions", scenario));
+        Array.ForEach(scenarios, scenario => SweepRules.RejectIfCurve("a test of the assumptions", scenario));
+        Array.ForEach(scenarios, validate);
         int code = ExitCode.Ok;
         foreach (Scenario scenario in scenarios)
         {
@@ -144,7 +148,7 @@ internal sealed class ModelVariants
 
     /// <summary>The built-in profile's variants that cannot be planned for this network. <see cref="NotVaried"/>
     /// includes them.</summary>
-    internal IReadOnlyList<string> Unfit { get; }
+    internal IReadOnlyList<string> NotApplicable { get; }
 
     /// <summary>How an upgrade study's inputs are varied; null if they are not.</summary>
     public VariedInputs? Inputs { get; private set; }
@@ -159,7 +163,7 @@ internal sealed class ModelVariants
     /// <summary>
     /// Drops the variants of study inputs not listed under <c>assumed</c>, which must not affect the exit code.
     /// </summary>
-    public SensitivityStudy Listed(SensitivityStudy study) => study with
+    public SensitivityStudy KeepListed(SensitivityStudy study) => study with
     {
         Answers = [.. study.Answers.Select(answer =>
             answer with { Others = [.. answer.Others.Where(other => !VariesStudyInput(other.Name))] })],
@@ -177,20 +181,21 @@ internal sealed class ModelVariants
         foreach (VariedAnswer answer in study.Answers)
         {
             string suffix = study.Answers.Count == 1 ? "" : $" {answer.Question.Metric.Name} of {answer.Question.Text}";
-            foreach ((string end, IReadOnlyList<VariantAnswer> variants) in answer.Extremes)
+            foreach ((string extremeName, IReadOnlyList<VariantAnswer> variants) in answer.Extremes)
             {
                 string name =
-                    ScenarioVariants.NameOf(variants.Select(variant => (variant.Assumption, variant.Instead)));
+                    ScenarioVariants.NameOf(variants.Select(variant => (variant.Assumption, variant.Alternative)));
                 if (Names.Contains(name)) continue;
-                alternatives.Add((name, VariedAnswer.Together, end + suffix));
-                combined.Add(new CombinedVariant(end + suffix,
-                    [.. variants.Select(variant => ScenarioVariants.NameOf((variant.Assumption, variant.Instead)))]));
+                alternatives.Add((name, VariedAnswer.AllTogether, extremeName + suffix));
+                combined.Add(new CombinedVariant(extremeName + suffix,
+                    [.. variants
+                        .Select(variant => ScenarioVariants.NameOf((variant.Assumption, variant.Alternative)))]));
             }
         }
     }
 
     /// <summary>Builds the sensitivity study from the runs of all variants.</summary>
-    public SensitivityStudy StudyOf(ScenarioRuns simulated) => SensitivityStudy.Of(simulated.Comparable,
+    public SensitivityStudy BuildStudy(ScenarioRuns simulated) => SensitivityStudy.Of(simulated.Comparable,
     [
         .. from variant in alternatives
            from other in simulated.Variants

@@ -25,33 +25,34 @@ internal sealed class BlockRateForecast
     {
         this.viewSeconds = viewSeconds;
         targetViewSeconds = request.At.Lengths.ViewTime.TotalSeconds;
-        Default = config.MinViewDuration;
-        SimDuration[] tried = [.. ShortestViews.Below(request.At.Lengths.ViewTime, config)];
-        Tried = [.. tried.Append(Default).Select(
-            duration => new TriedView(duration, SecondsOf(duration),
-                request.CanLoseANode ? SecondsOf(duration, isOneOffline: true) : null))];
+        ConfiguredMinimum = config.MinViewDuration;
+        SimDuration[] tried = [.. MinViewScenario.ListMinimums(request.At.Lengths.ViewTime, config)];
+        Tried = [.. tried.Append(ConfiguredMinimum).Select(
+            duration => new TriedView(duration, ViewSecondsWith(duration),
+                request.CanLoseANode ? ViewSecondsWith(duration, isOneOffline: true) : null))];
         // The first step is the shortest minimum that prevents a surge, among those that keep the schedule.
         SimDuration[] firstStep = [.. tried.Where(KeepsUp).Reverse().SkipWhile(IsTooFast).Take(1)];
-        Steps = firstStep is [var first] ? [.. tried.SkipWhile(duration => duration > first), Default] : [];
+        Steps = firstStep is [var first] ? [.. tried.SkipWhile(duration => duration > first), ConfiguredMinimum] : [];
         // What a view takes beyond the minimum duration.
-        var delay = new SimDuration(long.Max(0, (long)(SecondsOf(Default) * 1e9) - Default.Nanoseconds));
-        Deadlines = new Deadlines(request, config, SecondsOf(Default));
+        var propagationDelay = new SimDuration(long
+            .Max(0, (long)(ViewSecondsWith(ConfiguredMinimum) * 1e9) - ConfiguredMinimum.Nanoseconds));
+        Deadlines = new Deadlines(request, config, ViewSecondsWith(ConfiguredMinimum));
         // If the recovery must wait for the next extension, the forecast begins at its earliest time.
-        FallbackState state = request.IsMissed
+        FallbackState state = request.IsTooLate
             ? request.At with { Now = Deadlines.Earliest(request.At.View) } : request.At;
-        WithCurrentSchedule = Predict([Default], isMoved: false);
-        WithMovedSchedule = Predict([Default], isMoved: true);
-        WithRateLimit = Steps.Count == 0 ? null : Predict(Steps, isMoved: true);
+        WithCurrentSchedule = Predict([ConfiguredMinimum], isScheduleMoved: false);
+        WithMovedSchedule = Predict([ConfiguredMinimum], isScheduleMoved: true);
+        WithRateLimit = Steps.Count == 0 ? null : Predict(Steps, isScheduleMoved: true);
 
-        Forecast Predict(IReadOnlyList<SimDuration> minViewDuration, bool isMoved) =>
-            Forecast.Of(state, request.Recovery, config, delay, minViewDuration, isMoved);
+        Forecast Predict(IReadOnlyList<SimDuration> minViewDuration, bool isScheduleMoved) =>
+            Forecast.Of(state, request.Recovery, config, propagationDelay, minViewDuration, isScheduleMoved);
     }
 
     /// <summary>The earliest start times of views.</summary>
     public Deadlines Deadlines { get; }
 
     /// <summary>The nodes' configured minimum view duration.</summary>
-    public SimDuration Default { get; }
+    public SimDuration ConfiguredMinimum { get; }
 
     /// <summary>Each simulated minimum view duration, longest first, with the mean view time that it yields.</summary>
     public IReadOnlyList<TriedView> Tried { get; }
@@ -85,7 +86,8 @@ internal sealed class BlockRateForecast
     /// The peak views per second if the nodes use the minimum view duration <c>Steps[0]</c>; null if <c>Steps</c> is
     /// empty.
     /// </summary>
-    public double? RateLimit => WithRateLimit is null ? null : Math.Max(WithRateLimit.Fastest, 1 / SecondsOf(Steps[0]));
+    public double? RateLimit =>
+        WithRateLimit is null ? null : Math.Max(WithRateLimit.PeakRate, 1 / ViewSecondsWith(Steps[0]));
 
     /// <summary>
     /// Seconds needed to recover a one-hour lag behind the epoch schedule; null if views are too slow.
@@ -93,35 +95,36 @@ internal sealed class BlockRateForecast
     public double? SecondsPerHourLate(double viewSeconds) =>
         viewSeconds < targetViewSeconds ? 3600 * viewSeconds / (targetViewSeconds - viewSeconds) : null;
 
-    private bool KeepsUp(SimDuration minViewDuration) => SecondsOf(minViewDuration) < targetViewSeconds;
+    private bool KeepsUp(SimDuration minViewDuration) => ViewSecondsWith(minViewDuration) < targetViewSeconds;
 
     private bool IsTooFast(SimDuration minViewDuration) =>
-        targetViewSeconds / SecondsOf(minViewDuration) > Forecast.TooFast;
+        targetViewSeconds / ViewSecondsWith(minViewDuration) > Forecast.SurgeFactor;
 
-    private double SecondsOf(SimDuration minViewDuration, bool isOneOffline = false) =>
-        viewSeconds[(minViewDuration == Default ? ShortestViews.Default : ShortestViews.SetOf(minViewDuration),
+    private double ViewSecondsWith(SimDuration minViewDuration, bool isOneOffline = false) =>
+        viewSeconds[(minViewDuration == ConfiguredMinimum ? MinViewScenario.ConfiguredSet
+            : MinViewScenario.SetNameOf(minViewDuration),
             isOneOffline)];
 }
 
 /// <summary>A minimum view duration, and the resulting view time while behind schedule.</summary>
 /// <param name="Seconds">With all nodes online.</param>
 /// <param name="SecondsWithOneOffline">With a consensus node offline; null if the committee needs them all.</param>
-internal sealed record TriedView(SimDuration Shortest, double Seconds, double? SecondsWithOneOffline);
+internal sealed record TriedView(SimDuration MinViewDuration, double Seconds, double? SecondsWithOneOffline);
 
 /// <summary>Generates the scenario that tests several minimum view durations on a network behind schedule.</summary>
-internal static class ShortestViews
+internal static class MinViewScenario
 {
     /// <summary>The name of the parameter set with the profile's minimum view duration.</summary>
-    public const string Default = "usual";
+    public const string ConfiguredSet = "usual";
 
     /// <summary>The name of the condition with one consensus node offline.</summary>
-    public const string Away = "one-away";
+    public const string OneOfflineCondition = "one-away";
 
     private const long StepMilliseconds = 100;
 
     /// <summary>Multiples of 100 ms between the nodes' minimum view duration and the target view time, the longest
     /// first.</summary>
-    public static IReadOnlyList<SimDuration> Below(SimDuration viewTime, CruiseControlConfig config)
+    public static IReadOnlyList<SimDuration> ListMinimums(SimDuration viewTime, CruiseControlConfig config)
     {
         List<SimDuration> steps = [];
         long max = long.Min(viewTime.Nanoseconds - 1, config.MaxViewDuration.Nanoseconds)
@@ -132,7 +135,7 @@ internal static class ShortestViews
         return steps;
     }
 
-    public static string SetOf(SimDuration minViewDuration) => $"shortest-{GoDuration.FormatFlag(minViewDuration)}";
+    public static string SetNameOf(SimDuration minViewDuration) => $"shortest-{GoDuration.FormatFlag(minViewDuration)}";
 
     /// <summary>The scenario file.</summary>
     /// <remarks>A network that is an hour behind schedule runs at its minimum view duration for the whole run.
@@ -140,31 +143,33 @@ internal static class ShortestViews
     /// <param name="command">The command line, for the file's header.</param>
     /// <param name="folder">The folder of the file.</param>
     /// <param name="steps">The minimum view durations to simulate besides the profile's.</param>
-    public static string FileOf(RecoveryRequest request, string command,
+    public static string ToYamlText(RecoveryRequest request, string command,
         string folder, IReadOnlyList<SimDuration> steps)
     {
         EpochLengths lengths = request.At.Lengths;
         // Join short epochs into one, so that the run stays within it and can start an hour behind schedule.
-        ulong joined = ulong.Min(7200 / lengths.Seconds + 1, 100_000_000 / lengths.Views);
-        ulong behind = ulong.Min(3600, joined * lengths.Seconds / 2);
+        ulong epochsJoined = ulong.Min(7200 / lengths.Seconds + 1, 100_000_000 / lengths.Views);
+        ulong secondsBehind = ulong.Min(3600, epochsJoined * lengths.Seconds / 2);
         object profile = ProfileName.IsPath(request.Profile)
             ? Quoted(Path.GetRelativePath(folder, request.Profile).Replace('\\', '/'))
             : request.Profile;
         YamlMapping crash = Mapping(("crash", Mapping(("role", "consensus"), ("count", 1))), ("during", "0s.."));
         IEnumerable<YamlMapping> sets = steps.Select(step =>
-            Mapping(("name", SetOf(step)), ("cruise-ctl-min-view-duration", GoDuration.FormatFlag(step))));
+            Mapping(("name", SetNameOf(step)), ("cruise-ctl-min-view-duration", GoDuration.FormatFlag(step))));
         YamlMapping scenario = Mapping(("name", "late"),
             ("question", "What is the block rate while the network is behind schedule?"),
             ("profile", profile),
             ("nodes", request.Nodes),
             ("pipeline", request.SimulatedClusters is { } clusters ? Mapping(("clusters", clusters)) : null),
-            ("epoch", Mapping(("views", joined * lengths.Views), ("target-duration", $"{joined * lengths.Seconds}s"),
-                ("behind-schedule", $"{behind}s"))),
+            ("epoch", Mapping(("views", epochsJoined * lengths.Views),
+                ("target-duration", $"{epochsJoined * lengths.Seconds}s"),
+                ("behind-schedule", $"{secondsBehind}s"))),
             ("seeds", FormattableString.Invariant($"1..{request.Seeds}")),
             ("duration", Mapping(("time", "2m"))), ("decides", List("block-rate")),
-            ("conditions", request.CanLoseANode ? List(Mapping(("name", Away), ("faults", List(crash)))) : null),
-            ("sets", sets.Prepend(Mapping(("name", Default)))));
-        return BlockText.OfCommand(command, "Copy it before you edit it; 'flowsim run' runs it.", [scenario],
+            ("conditions", request.CanLoseANode ? List(Mapping(("name", OneOfflineCondition), ("faults", List(crash))))
+                : null),
+            ("sets", sets.Prepend(Mapping(("name", ConfiguredSet)))));
+        return BlockText.FormatGeneratedFile(command, "Copy it before you edit it; 'flowsim run' runs it.", [scenario],
             "epoch", "conditions", "conditions[]", "sets");
     }
 }

@@ -25,7 +25,7 @@ namespace FlowSim.Scenarios.EpochRecovery;
 internal sealed class RecoverCommand(
     RecoveryRequest request, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
-    private const string Page = "recover";
+    private const string RunbookName = "recover";
 
     /// <summary>What the last <see cref="Run"/> found; null if it did not finish.</summary>
     internal BlockRateForecast? Forecast { get; private set; }
@@ -38,18 +38,18 @@ internal sealed class RecoverCommand(
     public int Run(string command, CancellationToken cancel)
     {
         RecoveryRules.Enforce(request.At, request.Recovery);
-        RecoveryRules.Enforce(request.At.Extended, request.Later);
-        string file = Path.Combine(options.Out, options.File);
+        RecoveryRules.Enforce(request.At.AfterNextExtension, request.RecoveryIfMissed);
+        string scenarioPath = Path.Combine(options.Out, options.File);
         // Validates the results folder before anything is written there.
         ResultsFolder results = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
-        results.Reserve(file, [NodeScripts.Check, .. ResultsFolder.FilesOf(Page)]);
+        results.Reserve(scenarioPath, [NodeScripts.CheckScript, .. ResultsFolder.FilesOf(RunbookName)]);
         // The durations to try depend on the profile's flags, so first load a scenario without any.
         CruiseControlConfig config = WriteScenario([]).Scenarios[0].Sets[0].Parameters.CruiseControl;
         if (!config.Enabled)
             throw new ScenarioException($"--profile: {request.Profile} disables the block-time controller, which the "
                 + "deadlines depend on; set cruise-ctl-enabled to true");
-        Batch batch = new(WriteScenario(ShortestViews.Below(request.At.Lengths.ViewTime, config)),
-            options with { File = file }, options.ProgressOutput?.Writer ?? output, error, columns)
+        Batch batch = new(WriteScenario(MinViewScenario.ListMinimums(request.At.Lengths.ViewTime, config)),
+            options with { File = scenarioPath }, options.ProgressOutput?.Writer ?? output, error, columns)
         {
             // The simulation report is secondary, so its path is printed last.
             PrintsPage = false,
@@ -76,20 +76,21 @@ internal sealed class RecoverCommand(
         if (batch.Plan.Any(run => !viewSeconds.ContainsKey((run.Set.Name, run.Scenario.Variant is not null))))
             return code;
         Forecast = new BlockRateForecast(request, config, viewSeconds);
-        Sheet sheet = new RecoverSheet(request, Forecast).Make();
-        results.Write(file, NodeScripts.Check,
-            stream => stream.Write(Encoding.UTF8.GetBytes(NodeScripts.TextOf(NodeScripts.Check))));
-        string page = results.Write(file, sheet, Page);
+        Sheet sheet = new RecoverSheet(request, Forecast).Create();
+        results.Write(scenarioPath, NodeScripts.CheckScript,
+            stream => stream.Write(Encoding.UTF8.GetBytes(NodeScripts.TextOf(NodeScripts.CheckScript))));
+        string page = results.Write(scenarioPath, sheet, RunbookName);
         SheetText.WriteOpening(output, sheet, columns);
-        output.Write($"Runbook: {page} (as Markdown: {Page}.md); send {NodeScripts.Check} with it\n"
-            + $"Simulation report: {batch.PageFile} (scenario: {file})\n");
+        output.Write($"Runbook: {page} (as Markdown: {RunbookName}.md); send {NodeScripts.CheckScript} with it\n"
+            + $"Simulation report: {batch.PageFile} (scenario: {scenarioPath})\n");
         return code;
 
-        ScenarioFile WriteScenario(IReadOnlyList<SimDuration> steps)
+        ScenarioFile WriteScenario(IReadOnlyList<SimDuration> minViewDurations)
         {
-            NewFile.Replace(file, stream =>
-                stream.Write(Encoding.UTF8.GetBytes(ShortestViews.FileOf(request, command, options.Out, steps))));
-            return ScenarioFile.Load(file);
+            NewFile.Replace(scenarioPath, stream =>
+                stream.Write(Encoding.UTF8
+                    .GetBytes(MinViewScenario.ToYamlText(request, command, options.Out, minViewDurations))));
+            return ScenarioFile.Load(scenarioPath);
         }
     }
 }
@@ -97,11 +98,11 @@ internal sealed class RecoverCommand(
 /// <summary>A request to plan an EFM recovery.</summary>
 /// <param name="At">The network's state before the next epoch extension that the recovery can still prevent.</param>
 /// <param name="Recovery">The recovery epoch to submit.</param>
-/// <param name="AfterStaking">The views after the staking phase.</param>
+/// <param name="ViewsAfterStaking">The views after the staking phase.</param>
 /// <param name="Profile">The profile that models the network.</param>
 /// <param name="Seeds">Runs per minimum view duration.</param>
 internal sealed record RecoveryRequest(
-    FallbackState At, RecoveryEpoch Recovery, ulong AfterStaking, string Profile, int Seeds)
+    FallbackState At, RecoveryEpoch Recovery, ulong ViewsAfterStaking, string Profile, int Seeds)
 {
     /// <summary>The time of the request, on the network's clock.</summary>
     public required long RequestedAt { get; init; }
@@ -117,7 +118,7 @@ internal sealed record RecoveryRequest(
     public bool KnowsTargetEnd { get; init; }
 
     /// <summary>Whether it is too late to submit a recovery before the next epoch extension.</summary>
-    public bool IsMissed { get; init; }
+    public bool IsTooLate { get; init; }
 
     /// <summary>
     /// The network's observed state. <see cref="At"/> may instead be the state after the next extension.
@@ -140,7 +141,8 @@ internal sealed record RecoveryRequest(
     internal RecoverSources Sources { get; init; } = new([], [], [], []);
 
     /// <summary>The recovery epoch to submit if the epoch is extended again first.</summary>
-    internal RecoveryEpoch Later => RecoveryEpoch.EndingFrom(At.Extended, Recovery.TargetEnd, AfterStaking);
+    internal RecoveryEpoch RecoveryIfMissed =>
+        RecoveryEpoch.EndingAtOrAfter(At.AfterNextExtension, Recovery.TargetEnd, ViewsAfterStaking);
 }
 
 /// <summary>The inputs of a recovery by their origin, in words.</summary>

@@ -12,24 +12,26 @@ namespace FlowSim.Scenarios.EpochRecovery;
 /// what to do otherwise.</remarks>
 internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast forecast)
 {
-    private const string Overwrite = "unsafeAllowOverwrite";
+    private const string OverwriteArgument = "unsafeAllowOverwrite";
     private const string IfMissed = "What if you miss the deadline?", IfRejected = "What if the recovery is rejected?";
 
     /// <summary>The network's state in which the recovery is submitted.</summary>
     private readonly FallbackState at = request.At;
     private readonly RecoveryEpoch recovery = request.Recovery;
-    private readonly RecoveryEpoch later = request.Later;
+    private readonly RecoveryEpoch recoveryIfMissed = request.RecoveryIfMissed;
     private readonly Deadlines deadlines = forecast.Deadlines;
 
     private readonly IReadOnlyList<string> memberProblems =
         request.Snapshot is { } snapshot ? RecoveryRules.MemberProblems(snapshot) : [];
 
-    private string CurrentCounter => request.Counter is { } counter ? Plain(counter) : "the nodes' epoch counter";
+    private string CurrentCounter =>
+        request.Counter is { } counter ? WithoutSeparators(counter) : "the nodes' epoch counter";
 
-    private string RecoveryCounter => request.Counter is { } counter ? Plain(counter + 1) : "the nodes' counter + 1";
+    private string RecoveryCounter =>
+        request.Counter is { } counter ? WithoutSeparators(counter + 1) : "the nodes' counter + 1";
 
-    public Sheet Make() => new("Recovery from epoch fallback mode (EFM)", Lead(),
-        [ArgumentsPart(), Steps(), MissedPart(), RejectedPart(), SurgePart(), InputsPart()],
+    public Sheet Create() => new("Recovery from epoch fallback mode (EFM)", DescribeDeadline(),
+        [ArgumentsPart(), StepsPart(), MissedPart(), RejectedPart(), SurgePart(), InputsPart()],
         [
             $"Simulated with {Build.Name} and profile {request.Profile}, {Words.Count(request.Seeds, "seed")} per "
                 + "minimum view duration. The length of a surge is calculated with the block-time controller alone.",
@@ -39,25 +41,26 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         Summary = [.. Summary()],
         Facts =
         [
-            ("Submit by", TimeOf(deadlines.Earliest(at.LastToSubmit))),
-            ("Recovery epoch begins, at the earliest", TimeOf(deadlines.Earliest(recovery.FirstView))),
-            ("Its target end", TimeOf(recovery.TargetEnd)), ("Its target end on a retry", TimeOf(later.TargetEnd)),
+            ("Submit by", FormatTime(deadlines.Earliest(at.LastViewToSubmit))),
+            ("Recovery epoch begins, at the earliest", FormatTime(deadlines.Earliest(recovery.FirstView))),
+            ("Its target end", FormatTime(recovery.TargetEnd)),
+            ("Its target end on a retry", FormatTime(recoveryIfMissed.TargetEnd)),
         ],
     };
 
-    private string Lead()
+    private string DescribeDeadline()
     {
-        string missed = request.IsMissed
-            ? $"It is too late for the current extension. Wait for view {Number(at.View)}, at the earliest "
-                + $"{When(at.View)}. "
+        string missed = request.IsTooLate
+            ? $"It is too late for the current extension. Wait for view {WithSeparators(at.View)}, at the earliest "
+                + $"{DescribeEarliest(at.View)}. "
             : "";
         string clock = request.HasClock
-            ? $" Relative times count from {TimeOf(request.RequestedAt)} UTC, when the view was read."
+            ? $" Relative times count from {FormatTime(request.RequestedAt)} UTC, when the view was read."
             : "";
         string warning = memberProblems.Count > 0
             ? $" Warning: nodes would reject a recovery with the current members: {JoinSentence(memberProblems)}"
             : "";
-        return $"{missed}Submit the recovery before view {Number(at.LastToSubmit)}, {When(at.LastToSubmit)}."
+        return $"{missed}Submit the recovery before view {WithSeparators(at.LastViewToSubmit)}, {DescribeEarliest(at.LastViewToSubmit)}."
             + DescribeLag() + clock + warning;
     }
 
@@ -65,9 +68,9 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
     {
         if (!request.KnowsTargetEnd)
             return " This assumes that the network is on schedule. If it is behind, that view can come as early as "
-                + $"{TimeOf(deadlines.EarliestIfBehind(at.LastToSubmit))}; give --snapshot or --target-end to be sure.";
+                + $"{FormatTime(deadlines.EarliestIfBehind(at.LastViewToSubmit))}; give --snapshot or --target-end to be sure.";
         return deadlines.SecondsBehind >= 60
-            ? $" The network is {SnapshotLayer.Lag(deadlines.SecondsBehind)} and catches up, so views are shorter "
+            ? $" The network is {SnapshotLayer.DescribeLag(deadlines.SecondsBehind)} and catches up, so views are shorter "
                 + "than their target."
             : "";
     }
@@ -84,22 +87,23 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
     }
 
     private SheetPart ArgumentsPart() => new("What do you submit?",
-        $"The recoverEpoch transaction (recover_epoch.cdc), for an epoch of {Number(recovery.Views)} views with a "
-        + $"staking phase of {Number(recovery.StakingViews)} views.")
+        $"The recoverEpoch transaction (recover_epoch.cdc), for an epoch of {WithSeparators(recovery.Views)} views with a "
+        + $"staking phase of {WithSeparators(recovery.StakingViews)} views.")
     {
         Table =
         [
             ["", "Submit by", "before view", "First view", "Views", "Staking views", "Duration", "Target end"],
-            Row(request.IsMissed ? "After the extension" : "Now", at, recovery), Row("If missed", at.Extended, later),
+            Row(request.IsTooLate ? "After the extension" : "Now", at, recovery),
+            Row("If missed", at.AfterNextExtension, recoveryIfMissed),
         ],
         Points =
         [
             ("Checked", "The views satisfy the contract's isValidPhaseConfiguration, follow the current final view, "
-                + "and leave time for the DKG before the commit deadline. " + MembersChecked()),
+                + "and leave time for the DKG before the commit deadline. " + DescribeMemberCheck()),
         ],
     };
 
-    private string MembersChecked()
+    private string DescribeMemberCheck()
     {
         if (request.Snapshot is not { Members.Count: > 0 } snapshot) return "Members and keys were not checked.";
         if (memberProblems.Count > 0) return "The members failed the check; see the warning above.";
@@ -122,36 +126,39 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         $"util epochs efm-recover-tx-args --recovery-epoch-counter {(request.Counter is null ? "N" : RecoveryCounter)} "
         + FormattableString.Invariant($"--epoch-length {epoch.Views} --epoch-staking-phase-length ")
         + FormattableString.Invariant($"{epoch.StakingViews} --epoch-timing-recovery-duration {epoch.Seconds} ")
-        + $"--collection-clusters {(request.Snapshot?.Clusters is { } clusters ? Plain((ulong)clusters) : "CLUSTERS")} "
+        + $"--collection-clusters {(request.Snapshot?.Clusters is { } clusters ? WithoutSeparators((ulong)clusters) : "CLUSTERS")} "
         + $"--root-chain-id {request.Snapshot?.ChainId ?? "CHAIN"} --access-address HOST:PORT --access-network-key KEY "
         + "--config FILE --internal-priv-dir DIR";
 
     private string[] Row(string name, FallbackState state, RecoveryEpoch epoch) =>
     [
-        name, TimeOf(deadlines.Earliest(state.LastToSubmit)), Number(state.LastToSubmit), Number(epoch.FirstView),
-        Number(epoch.Views), Number(epoch.StakingViews), $"{Number((ulong)epoch.Seconds)} s", TimeOf(epoch.TargetEnd),
+        name, FormatTime(deadlines.Earliest(state.LastViewToSubmit)), WithSeparators(state.LastViewToSubmit),
+        WithSeparators(epoch.FirstView),
+        WithSeparators(epoch.Views), WithSeparators(epoch.StakingViews), $"{WithSeparators((ulong)epoch.Seconds)} s",
+        FormatTime(epoch.TargetEnd),
     ];
 
-    private SheetPart Steps() =>
-        new("What are the steps?", $"{NodeScripts.Untried} Run it on {NodeScripts.Witness}. No step stops a node. "
+    private SheetPart StepsPart() =>
+        new("What are the steps?",
+            $"{NodeScripts.UntriedNotice} Run it on {NodeScripts.WitnessNode}. No step stops a node. "
             + "Restart none to open its admin port: a consensus node without a random beacon key would exit.")
-        { Steps = [FetchTool, .. RateLimit(), .. Submission(), .. Afterwards()] };
+        { Steps = [FetchTool, .. RateLimitSteps(), .. SubmissionSteps(), .. FollowUpSteps()] };
 
     private static SheetStep FetchTool => NodeScripts.FetchTool(Actor.Governance, "the consensus nodes' version",
         "Get it before anything else: it generates the arguments.");
 
-    private static string CommandToLimit(SimDuration shortest) => NodeScripts.Admin("set-config",
+    private static string CommandToLimit(SimDuration shortest) => NodeScripts.AdminCommand("set-config",
         $$"""{"cruise-ctl-min-view-duration": "{{GoDuration.FormatFlag(shortest)}}"}""");
 
-    private IEnumerable<SheetStep> RateLimit()
+    private IEnumerable<SheetStep> RateLimitSteps()
     {
         if (forecast.WithRateLimit is not { } limited) yield break;
-        string offline = forecast.WithOneOffline is { } safe && safe.Shortest < forecast.Steps[0]
-            ? $" While a consensus node is offline, use {GoDuration.FormatFlag(safe.Shortest)}, or the network falls "
+        string offline = forecast.WithOneOffline is { } safe && safe.MinViewDuration < forecast.Steps[0]
+            ? $" While a consensus node is offline, use {GoDuration.FormatFlag(safe.MinViewDuration)}, or the network falls "
                 + "behind schedule."
             : "";
-        string updated = recovery.AheadOfSchedule(at) != 0 && forecast.RateLimit - limited.Fastest >= 0.1
-            ? FormattableString.Invariant($", and about {limited.Fastest:0.0} with the timing config updated")
+        string updated = recovery.AheadOfSchedule(at) != 0 && forecast.RateLimit - limited.PeakRate >= 0.1
+            ? FormattableString.Invariant($", and about {limited.PeakRate:0.0} with the timing config updated")
             : "";
         yield return new("Limit the block rate", Actor.Consensus,
             $"Send the admin command set-config to every node, and again after any restart.{offline}",
@@ -160,15 +167,15 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
             "Tell the coordinator that this node has no limit.");
     }
 
-    private SheetStep WaitFor(FallbackState extended) => new("Wait for the extension", Actor.Coordinator,
-        $"It comes at view {Number(extended.View)}, at the earliest {When(extended.View)}.",
-        NodeScripts.State, $"Epoch phase 'fallback' and final view {Plain(extended.FinalView)}.",
+    private SheetStep WaitStep(FallbackState extended) => new("Wait for the extension", Actor.Coordinator,
+        $"It comes at view {WithSeparators(extended.View)}, at the earliest {DescribeEarliest(extended.View)}.",
+        NodeScripts.StateCommand, $"Epoch phase 'fallback' and final view {WithoutSeparators(extended.FinalView)}.",
         "If the final view is higher, write this runbook again from a new snapshot.");
 
-    private IEnumerable<SheetStep> Submission()
+    private IEnumerable<SheetStep> SubmissionSteps()
     {
         // The arguments follow the final view, which the extension has yet to move.
-        if (request.IsMissed) yield return WaitFor(at);
+        if (request.IsTooLate) yield return WaitStep(at);
         yield return new("Find the members that have unstaked", Actor.Governance,
             "Read FlowIDTableStaking.NodeInfo(nodeID: ID).initialWeight for every current member, of every role. The "
                 + "tool does not, and the transaction fails if one has weight 0. In a staking auction, it first gives "
@@ -187,61 +194,64 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
             "Do not submit. If a cluster lacks internal nodes, exclude partner collection nodes. In any other case, "
                 + "write this runbook again from a new snapshot.");
         yield return new("Check the counter", Actor.Governance, "Read FlowEpoch.currentEpochCounter.", null,
-            $"It is {CurrentCounter}. Set {Overwrite} to false.",
-            $"If it is {RecoveryCounter}, set {Overwrite} to true. With any other value the transaction fails.");
-        yield return new("Check the network", Actor.Coordinator, "Do so just before the submission.", NodeScripts.State,
-            $"HEALTHY, with epoch phase 'fallback' and final view {Plain(at.FinalView)}.",
+            $"It is {CurrentCounter}. Set {OverwriteArgument} to false.",
+            $"If it is {RecoveryCounter}, set {OverwriteArgument} to true. With any other value the transaction fails.");
+        yield return new("Check the network", Actor.Coordinator, "Do so just before the submission.",
+            NodeScripts.StateCommand,
+            $"HEALTHY, with epoch phase 'fallback' and final view {WithoutSeparators(at.FinalView)}.",
             "If no node answers, write this runbook again from a new snapshot, and compare the arguments. After any "
                 + $"other answer, do not submit. If the final view is higher, go to '{IfMissed}'");
         yield return new("Submit", Actor.Governance, "Send the transaction, and check a node once it is sealed.",
-            NodeScripts.State, "Epoch phase 'committed', within minutes. The recovery epoch begins with view "
-                + $"{Number(recovery.FirstView)}, at the earliest {When(recovery.FirstView)}.",
+            NodeScripts.StateCommand, "Epoch phase 'committed', within minutes. The recovery epoch begins with view "
+                + $"{WithSeparators(recovery.FirstView)}, at the earliest {DescribeEarliest(recovery.FirstView)}.",
             $"Go to '{IfRejected}'");
     }
 
-    private IEnumerable<SheetStep> Afterwards()
+    private IEnumerable<SheetStep> FollowUpSteps()
     {
-        long ahead = recovery.AheadOfSchedule(at);
-        if (ahead != 0)
+        long secondsAhead = recovery.AheadOfSchedule(at);
+        if (secondsAhead != 0)
         {
             yield return new("Update the timing config", Actor.Governance,
-                $"Once the phase is committed, submit update_epoch_timing_config.cdc with {TimingOf(recovery)}. If the "
+                $"Once the phase is committed, submit update_epoch_timing_config.cdc with {DescribeTimingConfig(recovery)}. If the "
                     + "config now has another duration, keep that one.", null,
-                $"It is sealed before view {Number(recovery.StakingEndView)}, {When(recovery.StakingEndView)}.",
+                $"It is sealed before view {WithSeparators(recovery.StakingEndView)}, {DescribeEarliest(recovery.StakingEndView)}.",
                 "Submit it again. Without it, later epochs get target end times "
-                    + $"{Words.Time(Math.Abs(ahead))} too {(ahead > 0 ? "early" : "late")}.");
+                    + $"{Words.Time(Math.Abs(secondsAhead))} too {(secondsAhead > 0 ? "early" : "late")}.");
         }
 
-        if (forecast.WithRateLimit is not { Lowered: [var first, ..] }) yield break;
+        if (forecast.WithRateLimit is not { LoweringTimes: [var first, ..] }) yield break;
         string values = string.Join(", then ", forecast.Steps.Skip(1).Select(GoDuration.FormatFlag));
         yield return new("Lift the limit", Actor.Consensus,
-            $"{(ahead == 0 ? "Send" : "After the timing config is updated, send")} {values}, each after "
+            $"{(secondsAhead == 0 ? "Send" : "After the timing config is updated, send")} {values}, each after "
                 + $"{Forecast.SettledMinutes} minutes at the target rate. The first is due "
-                + $"{(request.HasClock ? "around " : "")}{TimeOf(first)}.", CommandToLimit(forecast.Steps[1]),
+                + $"{(request.HasClock ? "around " : "")}{FormatTime(first)}.", CommandToLimit(forecast.Steps[1]),
             "The block rate stays at its target.", "Send no lower value until it is back there.");
     }
 
-    private string TimingOf(RecoveryEpoch epoch) =>
-        $"duration {Plain(at.Lengths.Seconds)}, refCounter {RecoveryCounter} and refTimestamp "
-        + (request.KnowsTargetEnd ? Plain((ulong)epoch.TargetEnd) : "equal to targetEndTime");
+    private string DescribeTimingConfig(RecoveryEpoch epoch) =>
+        $"duration {WithoutSeparators(at.Lengths.Seconds)}, refCounter {RecoveryCounter} and refTimestamp "
+        + (request.KnowsTargetEnd ? WithoutSeparators((ulong)epoch.TargetEnd) : "equal to targetEndTime");
 
     /// <summary>The runbook's section on what to do if the epoch is extended again before the recovery.</summary>
     private SheetPart MissedPart()
     {
-        FallbackState extended = at.Extended;
-        string end = later.TargetEnd == recovery.TargetEnd ? "The target end stays the same, with a shorter epoch."
+        FallbackState extended = at.AfterNextExtension;
+        string end = recoveryIfMissed.TargetEnd == recovery.TargetEnd
+            ? "The target end stays the same, with a shorter epoch."
             : "The original target end is then out of reach, so it moves by "
-                + $"{Words.Time(later.TargetEnd - recovery.TargetEnd)}.";
+                + $"{Words.Time(recoveryIfMissed.TargetEnd - recovery.TargetEnd)}.";
         return new SheetPart(IfMissed, $"Nodes then reject the old startView. {end}")
         {
             Steps =
             [
-                WaitFor(extended),
+                WaitStep(extended),
                 new("Generate new arguments", Actor.Governance,
                     "First look for unstaked members once more. "
-                        + $"Then check the counter, and submit before view {Number(extended.LastToSubmit)}, "
-                        + $"{When(extended.LastToSubmit)}. For the timing config, use {TimingOf(later)}.",
-                    CommandOf(later), ArgumentsOf(later), "Do not submit. Write this runbook again."),
+                        + $"Then check the counter, and submit before view {WithSeparators(extended.LastViewToSubmit)}, "
+                        + $"{DescribeEarliest(extended.LastViewToSubmit)}. For the timing config, use {DescribeTimingConfig(recoveryIfMissed)}.",
+                    CommandOf(recoveryIfMissed), ArgumentsOf(recoveryIfMissed),
+                    "Do not submit. Write this runbook again."),
             ],
         };
     }
@@ -257,14 +267,14 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         Steps =
         [
             new("Confirm the rejection", Actor.Coordinator, "Nodes log why they rejected EpochRecover, as a warning.",
-                NodeScripts.State, "HEALTHY, with epoch phase 'fallback'.",
+                NodeScripts.StateCommand, "HEALTHY, with epoch phase 'fallback'.",
                 "Do not retry. Overwriting a recovery that succeeded makes the contract disagree with the nodes."),
             new("Retry",
                 Actor.Governance, "Look for unstaked members once more. Generate all arguments again, as for a "
                     + "missed deadline if the final view is "
-                    + $"no longer {Plain(at.FinalView)}. Keep recoveryEpochCounter at {RecoveryCounter}, and set "
-                    + $"{Overwrite} to true (--unsafe-overwrite-epoch-data). Submit, and check a node after the seal.",
-                NodeScripts.State, "Epoch phase 'committed'.", "Repeat these two steps."),
+                    + $"no longer {WithoutSeparators(at.FinalView)}. Keep recoveryEpochCounter at {RecoveryCounter}, and set "
+                    + $"{OverwriteArgument} to true (--unsafe-overwrite-epoch-data). Submit, and check a node after the seal.",
+                NodeScripts.StateCommand, "Epoch phase 'committed'.", "Repeat these two steps."),
         ],
     };
 
@@ -275,12 +285,12 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
             (forecast.WithCurrentSchedule.Surge, forecast.WithMovedSchedule.Surge) switch
             {
                 (null, null) => FormattableString.Invariant(
-                    $"No. It peaks at {forecast.WithCurrentSchedule.Fastest:0.0} blocks/s; the target is {target}."),
+                    $"No. It peaks at {forecast.WithCurrentSchedule.PeakRate:0.0} blocks/s; the target is {target}."),
                 ({ } surge, null) =>
-                    $"Yes, unless you update the timing config: {Describe(forecast.WithCurrentSchedule, surge)} The "
+                    $"Yes, unless you update the timing config: {DescribeSurge(forecast.WithCurrentSchedule, surge)} The "
                     + $"target is {target}.",
                 (_, { } surge) =>
-                    $"Yes, because the network is behind schedule: {Describe(forecast.WithMovedSchedule, surge)} The "
+                    $"Yes, because the network is behind schedule: {DescribeSurge(forecast.WithMovedSchedule, surge)} The "
                     + $"target is {target}.",
             })
         {
@@ -293,8 +303,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
                 ],
                 .. forecast.Tried.Select(IReadOnlyList<string> (tried) =>
                 [
-                    $"{GoDuration.FormatFlag(tried.Shortest)}"
-                        + $"{(tried.Shortest == forecast.Default ? " (profile)" : "")}",
+                    $"{GoDuration.FormatFlag(tried.MinViewDuration)}"
+                        + $"{(tried.MinViewDuration == forecast.ConfiguredMinimum ? " (profile)" : "")}",
                     FormattableString.Invariant($"{1 / tried.Seconds:0.0}"),
                     tried.SecondsWithOneOffline is { } slow ? FormattableString.Invariant($"{1 / slow:0.0}")
                         : "no quorum",
@@ -323,20 +333,21 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         return new SheetPart("What is this based on?", "") { Points = points };
     }
 
-    private string Describe(Forecast forecast, (long From, long Until) surge) =>
-        FormattableString.Invariant($"up to {forecast.Fastest:0.0} blocks/s, ")
-        + $"{From(surge.From)}, for {(forecast.IsOver ? Words.Time(surge.Until - surge.From) : "two weeks or more")}.";
+    private string DescribeSurge(Forecast forecast, (long From, long Until) surge) =>
+        FormattableString.Invariant($"up to {forecast.PeakRate:0.0} blocks/s, ")
+        + $"{DescribeStart(surge.From)}, for {(forecast.EndsOnTarget ? Words.Time(surge.Until - surge.From) : "two weeks or more")}.";
 
     /// <summary>A view's earliest time, absolute and relative to the observation.</summary>
-    private string When(ulong view)
+    private string DescribeEarliest(ulong view)
     {
         long time = deadlines.Earliest(view);
-        return request.HasClock ? $"on {TimeOf(time)} UTC ({TimeLeft(time)})" : TimeLeft(time);
+        return request.HasClock ? $"on {FormatTime(time)} UTC ({TimeLeft(time)})" : TimeLeft(time);
     }
 
-    private string From(long time) => time <= request.RequestedAt ? "starting now" : $"starting {TimeOf(time)}";
+    private string DescribeStart(long time) =>
+        time <= request.RequestedAt ? "starting now" : $"starting {FormatTime(time)}";
 
-    private string TimeOf(long time) => request.HasClock
+    private string FormatTime(long time) => request.HasClock
         ? DateTime.UnixEpoch.AddSeconds(time).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture)
         : TimeLeft(time);
 
@@ -351,7 +362,7 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
 
     private static string JoinSentence(IReadOnlyList<string> items) => string.Join("; ", items) + ".";
 
-    private static string Number(ulong number) => number.ToString("N0", CultureInfo.InvariantCulture);
+    private static string WithSeparators(ulong number) => number.ToString("N0", CultureInfo.InvariantCulture);
 
-    private static string Plain(ulong number) => number.ToString(CultureInfo.InvariantCulture);
+    private static string WithoutSeparators(ulong number) => number.ToString(CultureInfo.InvariantCulture);
 }

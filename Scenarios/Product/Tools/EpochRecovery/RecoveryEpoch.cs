@@ -18,22 +18,23 @@ internal sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong Staking
     /// <remarks>Nodes aim at the current epoch's target end time, so the duration counts from there, not from
     /// now.</remarks>
     /// <param name="end">The target end time.</param>
-    public static RecoveryEpoch? Ending(FallbackState state, long end, ulong afterStaking)
+    public static RecoveryEpoch? TryEndingAt(FallbackState state, long end, ulong viewsAfterStaking)
     {
         long seconds = end - state.TargetEnd;
         ulong views = seconds > 0 ? state.Lengths.ViewsIn(seconds) : 0;
-        return views > afterStaking
-            ? new RecoveryEpoch(state.FinalView + 1, views, views - afterStaking, seconds, end)
+        return views > viewsAfterStaking
+            ? new RecoveryEpoch(state.FinalView + 1, views, views - viewsAfterStaking, seconds, end)
             : null;
     }
 
-    /// <summary>Like <see cref="Ending"/>, but postpones the end by whole regular epochs until a staking phase fits.
+    /// <summary>Like <see cref="TryEndingAt"/>, but postpones the end by whole regular epochs until a staking phase
+    /// fits.
     /// </summary>
-    public static RecoveryEpoch EndingFrom(FallbackState state, long end, ulong afterStaking)
+    public static RecoveryEpoch EndingAtOrAfter(FallbackState state, long end, ulong viewsAfterStaking)
     {
         while (true)
         {
-            if (Ending(state, end, afterStaking) is { } recovery) return recovery;
+            if (TryEndingAt(state, end, viewsAfterStaking) is { } recovery) return recovery;
             end += (long)state.Lengths.Seconds;
         }
     }
@@ -43,7 +44,7 @@ internal sealed record RecoveryEpoch(ulong FirstView, ulong Views, ulong Staking
     /// lengthens that epoch.
     /// </summary>
     public long AheadOfSchedule(FallbackState state) =>
-        TargetEnd + (long)state.Lengths.Seconds - state.Scheduled(epochsLater: 2);
+        TargetEnd + (long)state.Lengths.Seconds - state.ScheduledEndOf(epochsLater: 2);
 }
 
 /// <summary>The state of a network in epoch fallback mode (EFM). Times are seconds on one clock.</summary>
@@ -59,38 +60,38 @@ internal sealed record FallbackState(EpochLengths Lengths, long Now, ulong View,
 {
     /// <summary>The current epoch's timing as it was set up, without extensions; null if unknown.</summary>
     /// <remarks>It makes target end times exact even if earlier extensions had another length.</remarks>
-    internal EpochTiming? Setup { get; init; }
+    internal EpochTiming? OriginalTiming { get; init; }
 
     /// <summary>
     /// The last view in which to submit the recovery: one safety threshold before the next extension, to allow for
     /// sealing.
     /// </summary>
-    public ulong LastToSubmit => FinalView - 2 * Lengths.SafetyThreshold;
+    public ulong LastViewToSubmit => FinalView - 2 * Lengths.SafetyThreshold;
 
     /// <summary>The view whose block extends the epoch again, if no recovery is sealed by then.</summary>
-    public ulong NextExtension => FinalView - Lengths.SafetyThreshold;
+    public ulong NextExtensionView => FinalView - Lengths.SafetyThreshold;
 
     /// <summary>Whether there is time to submit before the next extension.</summary>
-    public bool IsOpen => View <= LastToSubmit;
+    public bool CanSubmitInTime => View <= LastViewToSubmit;
 
     /// <summary>The state after the next extension.</summary>
-    public FallbackState Extended => this with
+    public FallbackState AfterNextExtension => this with
     {
-        Now = When(NextExtension),
-        View = NextExtension,
+        Now = StartOf(NextExtensionView),
+        View = NextExtensionView,
         FinalView = FinalView + Lengths.ExtensionViews,
-        TargetEnd = Setup?.Extended(new View(FinalView + Lengths.ExtensionViews)).TargetEnd
+        TargetEnd = OriginalTiming?.Extended(new View(FinalView + Lengths.ExtensionViews)).TargetEnd
             ?? TargetEnd + Lengths.ExtensionSeconds,
         Extensions = Extensions + 1,
     };
 
     /// <summary>When a view begins if the view time stays constant. Deadlines use <see cref="Deadlines"/>.</summary>
-    public long When(ulong view) =>
+    public long StartOf(ulong view) =>
         Now + (long)((Int128)(view - View) * ViewTime.Nanoseconds / SimDuration.NanosecondsPerSecond);
 
     /// <summary>The contract's scheduled end time of the nth epoch after the current one.</summary>
     /// <remarks>The contract counts epochs and ignores extensions (FlowEpoch.cdc, getTargetEndTimeForEpoch).</remarks>
-    public long Scheduled(int epochsLater) =>
-        (Setup?.TargetEnd ?? TargetEnd - (long)Extensions * Lengths.ExtensionSeconds)
+    public long ScheduledEndOf(int epochsLater) =>
+        (OriginalTiming?.TargetEnd ?? TargetEnd - (long)Extensions * Lengths.ExtensionSeconds)
         + epochsLater * (long)Lengths.Seconds;
 }

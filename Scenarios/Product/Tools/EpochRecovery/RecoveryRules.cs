@@ -11,27 +11,27 @@ internal static class RecoveryRules
     private static readonly Role[] NeededRoles = [Role.Consensus, Role.Collection, Role.Execution, Role.Verification];
 
     /// <summary>The first rule that the recovery epoch's views and times break, in words; null if none.</summary>
-    public static string? Violation(FallbackState at, RecoveryEpoch epoch)
+    public static string? FirstViolation(FallbackState fallback, RecoveryEpoch epoch)
     {
-        ulong dkg = at.Lengths.DkgViews;
+        ulong dkgViews = fallback.Lengths.DkgViews;
         if (epoch.StakingViews == 0) return "the contract requires stakingEndView to be at least startView";
-        if (epoch.StakingViews + dkg >= epoch.Views)
+        if (epoch.StakingViews + dkgViews >= epoch.Views)
             return "the contract's isValidPhaseConfiguration requires the epoch to be longer than its staking phase "
-                + FormattableString.Invariant($"plus three DKG phases ({dkg} views)");
-        if (epoch.FirstView != at.FinalView + 1)
-            return FormattableString.Invariant($"nodes require startView to be {at.FinalView + 1}");
-        if (epoch.StakingViews + dkg + at.Lengths.SafetyThreshold >= epoch.Views)
+                + FormattableString.Invariant($"plus three DKG phases ({dkgViews} views)");
+        if (epoch.FirstView != fallback.FinalView + 1)
+            return FormattableString.Invariant($"nodes require startView to be {fallback.FinalView + 1}");
+        if (epoch.StakingViews + dkgViews + fallback.Lengths.SafetyThreshold >= epoch.Views)
             return "the DKG would end after the commit deadline, so the network would enter fallback again";
-        return epoch.Seconds > 0 && epoch.TargetEnd == at.TargetEnd + epoch.Seconds
+        return epoch.Seconds > 0 && epoch.TargetEnd == fallback.TargetEnd + epoch.Seconds
             ? null
             : "targetEndTime must be the current epoch's target end time plus a positive targetDuration";
     }
 
     /// <summary>Validates the recovery epoch.</summary>
     /// <exception cref="ScenarioException">The views or times break a rule.</exception>
-    public static void Enforce(FallbackState at, RecoveryEpoch epoch)
+    public static void Enforce(FallbackState fallback, RecoveryEpoch epoch)
     {
-        if (Violation(at, epoch) is { } rule)
+        if (FirstViolation(fallback, epoch) is { } rule)
             throw new ScenarioException($"the recovery arguments are invalid: {rule}; change --duration or "
                 + "--after-staking");
     }
@@ -43,20 +43,20 @@ internal static class RecoveryRules
     public static IReadOnlyList<string> MemberProblems(ProtocolSnapshot snapshot)
     {
         if (snapshot.Members.Count == 0) return [];
-        List<string> problems = [.. NeededRoles.Where(role => snapshot.Active(role) == 0)
+        List<string> problems = [.. NeededRoles.Where(role => snapshot.CountActive(role) == 0)
             .Select(role => $"no {NodesFormat.NameOf(role)} node is left")];
-        if (snapshot.Active(Role.Execution) == 1)
+        if (snapshot.CountActive(Role.Execution) == 1)
             problems.Add("one execution node is left, and a seal needs receipts from two");
-        int collectors = snapshot.Active(Role.Collection);
+        int collectors = snapshot.CountActive(Role.Collection);
         if (collectors > 0 && snapshot.Clusters is { } clusters && collectors < clusters)
             problems.Add(FormattableString.Invariant($"{clusters} clusters cannot be formed from {collectors} nodes"));
-        HashSet<string> holders = new(snapshot.BeaconHolders);
-        int kept = snapshot.Members.Count(
-            member => member is { Role: Role.Consensus, IsActive: true } && holders.Contains(member.Id));
-        int needed = EpochValidity.RandomBeaconSafetyThreshold(holders.Count);
-        if (kept < needed)
+        HashSet<string> beaconKeyHolders = new(snapshot.BeaconHolders);
+        int activeHolders = snapshot.Members.Count(
+            member => member is { Role: Role.Consensus, IsActive: true } && beaconKeyHolders.Contains(member.Id));
+        int requiredHolders = EpochValidity.RandomBeaconSafetyThreshold(beaconKeyHolders.Count);
+        if (activeHolders < requiredHolders)
             problems.Add(FormattableString.Invariant(
-                $"{kept} of the {holders.Count} holders of a random beacon key are left, and {needed} are required"));
+                $"{activeHolders} of the {beaconKeyHolders.Count} holders of a random beacon key are left, and {requiredHolders} are required"));
         return problems;
     }
 }

@@ -4,14 +4,14 @@ namespace FlowSim.Scenarios.Exporting;
 internal static class FlowGoMetrics
 {
     public const string Up = "up";
-    public const string Collections = "collection_proposal_guarantees_size_transactions";
+    public const string CollectionSize = "collection_proposal_guarantees_size_transactions";
     public const string TimeToFinalized = "access_transaction_timing_time_to_finalized_seconds";
     public const string TimeToExecuted = "access_transaction_timing_time_to_executed_seconds";
     public const string TimeToFinalizedExecuted = "access_transaction_timing_time_to_finalized_executed_seconds";
     public const string TimeToSeal = "access_transaction_timing_time_to_seal_seconds";
 
     /// <summary>The upper bounds of the histogram of collection sizes.</summary>
-    public static readonly IReadOnlyList<(double Bound, string Label)> Buckets =
+    public static readonly IReadOnlyList<(double Bound, string Label)> CollectionSizeBuckets =
     [
         (1, "le=\"1\""), (2, "le=\"2\""), (5, "le=\"5\""), (10, "le=\"10\""), (20, "le=\"20\""),
         (double.PositiveInfinity, "le=\"+Inf\""),
@@ -24,61 +24,63 @@ internal static class FlowGoMetrics
     /// <summary>All metrics. Users' C# programs index this list, so new ones go last.</summary>
     public static readonly IReadOnlyList<ScrapedMetric> All =
     [
-        OfChain("consensus_hotstuff_cur_view", "The current view; 0 from a start until the first view change."),
-        OfChain("consensus_hotstuff_qc_view", "View of the last quorum certificate (QC) that caused a view change."),
-        OfChain("consensus_hotstuff_tc_view", "View of the last timeout certificate (TC) that caused a view change."),
-        OfChain("consensus_hotstuff_timeouts_total", "View changes caused by a TC."),
-        OfChain("consensus_hotstuff_skips_total", "View changes caused by a QC, whether or not views were skipped."),
-        OfChain("consensus_hotstuff_timeout_seconds", "The local timeout of the current view."),
+        PerChain("consensus_hotstuff_cur_view", "The current view; 0 from a start until the first view change."),
+        PerChain("consensus_hotstuff_qc_view", "View of the last quorum certificate (QC) that caused a view change."),
+        PerChain("consensus_hotstuff_tc_view", "View of the last timeout certificate (TC) that caused a view change."),
+        PerChain("consensus_hotstuff_timeouts_total", "View changes caused by a TC."),
+        PerChain("consensus_hotstuff_skips_total", "View changes caused by a QC, whether or not views were skipped."),
+        PerChain("consensus_hotstuff_timeout_seconds", "The local timeout of the current view."),
         new("consensus_cruisectl_proportional_err_s", "The block rate controller's proportional error term."),
         new("consensus_cruisectl_integral_err_s", "The controller's integral error term."),
         new("consensus_cruisectl_derivative_err_per_s", "The controller's derivative error term."),
         new("consensus_cruisectl_controller_output_s", "The controller output, subtracted from the ideal view time."),
         new("consensus_cruisectl_target_proposal_dur_s", "The controller's target view time, within its limits."),
         new("consensus_cruisectl_proposal_publication_delay_s", "Publication delay of the node's last proposal."),
-        Stored("consensus_compliance_finalized_height", "The latest finalized height."),
+        Persistent("consensus_compliance_finalized_height", "The latest finalized height."),
         new("consensus_compliance_finalized_blocks_total", "Blocks finalized."),
-        Stored("consensus_compliance_sealed_height", "The latest sealed height."),
+        Persistent("consensus_compliance_sealed_height", "The latest sealed height."),
         new("consensus_compliance_sealed_blocks_total", "Blocks sealed."),
-        Stored("consensus_compliance_current_epoch_counter", "The current epoch's counter."),
-        Stored("consensus_compliance_current_epoch_phase", "1 staking, 2 setup, 3 committed, 4 fallback."),
-        Stored("consensus_compliance_current_epoch_final_view", "The current epoch's final view, with extensions."),
-        Stored("consensus_compliance_epoch_fallback_triggered", "1 in epoch fallback mode (EFM), else 0."),
-        Stored("consensus_compliance_protocol_state_version", "The protocol state version."),
-        Stored("execution_runtime_last_executed_block_height", "Height of the last executed block."),
+        Persistent("consensus_compliance_current_epoch_counter", "The current epoch's counter."),
+        Persistent("consensus_compliance_current_epoch_phase", "1 staking, 2 setup, 3 committed, 4 fallback."),
+        Persistent("consensus_compliance_current_epoch_final_view", "The current epoch's final view, with extensions."),
+        Persistent("consensus_compliance_epoch_fallback_triggered", "1 in epoch fallback mode (EFM), else 0."),
+        Persistent("consensus_compliance_protocol_state_version", "The protocol state version."),
+        Persistent("execution_runtime_last_executed_block_height", "Height of the last executed block."),
         new("verification_verifier_result_approvals_total", "Result approvals sent."),
         new(Up, "1 if the node answered the scrape, else 0."),
-        Stored("consensus_compliance_current_dkg_phase1_final_view", "Final view of phase 1 of this epoch's DKG."),
-        Stored("consensus_compliance_current_dkg_phase2_final_view", "Final view of phase 2 of this epoch's DKG."),
-        Stored("consensus_compliance_current_dkg_phase3_final_view", "Final view of phase 3 of this epoch's DKG."),
-        OfChain("collection_proposal_finalized_height", "The latest finalized height of the cluster's chain."),
-        .. ExpandFamily(Collections, "histogram", "Transactions per finalized cluster block.", "_bucket",
-            Buckets.Select(bucket => bucket.Label)).Select(part => part with { HasChain = true }),
+        Persistent("consensus_compliance_current_dkg_phase1_final_view", "Final view of phase 1 of this epoch's DKG."),
+        Persistent("consensus_compliance_current_dkg_phase2_final_view", "Final view of phase 2 of this epoch's DKG."),
+        Persistent("consensus_compliance_current_dkg_phase3_final_view", "Final view of phase 3 of this epoch's DKG."),
+        PerChain("collection_proposal_finalized_height", "The latest finalized height of the cluster's chain."),
+        .. ExpandFamily(CollectionSize, "histogram", "Transactions per finalized cluster block.", "_bucket",
+            CollectionSizeBuckets.Select(bucket => bucket.Label)).Select(part => part with { HasChain = true }),
         // A counter in flow-go. It is exported with type "unknown", as an OpenMetrics counter's name must end in
         // _total.
         new("execution_runtime_total_executed_transactions", "Transactions executed, system transactions included.")
         {
-            Group = ("execution_runtime_total_executed_transactions", "unknown"),
+            ExplicitFamily = ("execution_runtime_total_executed_transactions", "unknown"),
         },
         new("verification_assigner_finalized_height", "The last finalized height scanned for assigned chunks."),
         new("verification_assigner_chunk_assigned_total", "Chunks assigned to the node."),
-        .. Latency(TimeToFinalized, "finalized"), .. Latency(TimeToExecuted, "executed"),
-        .. Latency(TimeToFinalizedExecuted, "both finalized and executed"), .. Latency(TimeToSeal, "sealed"),
+        .. LatencySummary(TimeToFinalized, "finalized"), .. LatencySummary(TimeToExecuted, "executed"),
+        .. LatencySummary(TimeToFinalizedExecuted, "both finalized and executed"),
+        .. LatencySummary(TimeToSeal, "sealed"),
     ];
 
-    private static readonly Dictionary<(string Name, string Label), int> Places =
+    private static readonly Dictionary<(string Name, string Label), int> Indexes =
         All.Select((metric, i) => ((metric.Name, metric.Label), i)).ToDictionary();
 
     /// <summary>A metric's index in <see cref="All"/>.</summary>
-    public static int PlaceOf(string name, string label = "") => Places[(name, label)];
+    public static int IndexOf(string name, string label = "") => Indexes[(name, label)];
 
     /// <summary>A metric with a <c>chain</c> label: the main chain or a cluster's.</summary>
-    private static ScrapedMetric OfChain(string name, string meaning) => new(name, meaning) { HasChain = true };
+    private static ScrapedMetric PerChain(string name, string meaning) => new(name, meaning) { HasChain = true };
 
     /// <summary>A metric whose value comes from the node's database, and so survives a restart.</summary>
-    private static ScrapedMetric Stored(string name, string meaning) => new(name, meaning) { IsStored = true };
+    private static ScrapedMetric Persistent(string name, string meaning) =>
+        new(name, meaning) { SurvivesRestart = true };
 
-    private static IEnumerable<ScrapedMetric> Latency(string name, string state) => ExpandFamily(name, "summary",
+    private static IEnumerable<ScrapedMetric> LatencySummary(string name, string state) => ExpandFamily(name, "summary",
         $"Time from receiving a transaction until it is {state}; quantiles of the last 10 minutes.", "",
         Quantiles.Select(quantile => quantile.Label));
 
@@ -90,7 +92,8 @@ internal static class FlowGoMetrics
         return [.. labels.Select(label => Series(family + suffix, label)),
             Series(family + "_sum", label: ""), Series(family + "_count", label: "")];
 
-        ScrapedMetric Series(string name, string label) => new(name, meaning) { Group = (family, type), Label = label };
+        ScrapedMetric Series(string name, string label) =>
+            new(name, meaning) { ExplicitFamily = (family, type), Label = label };
     }
 }
 
@@ -100,11 +103,11 @@ internal sealed class MetricValues
     private readonly double[] values = [.. FlowGoMetrics.All.Select(_ => double.NaN)];
 
     public void Set(string metric, double value, string label = "") =>
-        values[FlowGoMetrics.PlaceOf(metric, label)] = value;
+        values[FlowGoMetrics.IndexOf(metric, label)] = value;
 
     public void Add(string metric, double increment, string label = "")
     {
-        ref double total = ref values[FlowGoMetrics.PlaceOf(metric, label)];
+        ref double total = ref values[FlowGoMetrics.IndexOf(metric, label)];
         total = (double.IsNaN(total) ? 0 : total) + increment;
     }
 
@@ -126,14 +129,14 @@ internal sealed class TransactionTimings(MetricValues values)
     /// <summary>flow-go's summaries drop observations after this time.</summary>
     private static readonly SimDuration MaxAge = SimDuration.FromSeconds(600);
 
-    private readonly Dictionary<TransactionId, SimTime> received = [];
-    private readonly Dictionary<string, Queue<(SimTime At, double Seconds)>> recent = [];
+    private readonly Dictionary<TransactionId, SimTime> receivedAt = [];
+    private readonly Dictionary<string, Queue<(SimTime At, double Seconds)>> recentLatenciesBySummary = [];
 
-    public void Received(TransactionId transaction, SimTime now) => received.TryAdd(transaction, now);
+    public void RecordSubmission(TransactionId transaction, SimTime now) => receivedAt.TryAdd(transaction, now);
 
-    public void Changed(Notice.StatusChanged change, SimTime now)
+    public void RecordStatusChange(Notice.StatusChanged change, SimTime now)
     {
-        if (!received.TryGetValue(change.TransactionId, out SimTime since)) return;
+        if (!receivedAt.TryGetValue(change.TransactionId, out SimTime submittedAt)) return;
         if (change.Status == TransactionStatus.Finalized) Observe(FlowGoMetrics.TimeToFinalized, now);
         if (change.Status == TransactionStatus.Executed)
         {
@@ -142,22 +145,23 @@ internal sealed class TransactionTimings(MetricValues values)
         }
 
         if (change.Status == TransactionStatus.Sealed) Observe(FlowGoMetrics.TimeToSeal, now);
-        if (change.Status >= TransactionStatus.Sealed) received.Remove(change.TransactionId);
+        if (change.Status >= TransactionStatus.Sealed) receivedAt.Remove(change.TransactionId);
 
         void Observe(string summary, SimTime until)
         {
-            double seconds = (until - since).TotalSeconds;
+            double seconds = (until - submittedAt).TotalSeconds;
             values.Add(summary + "_sum", seconds);
             values.Add(summary + "_count", 1);
-            if (!recent.TryGetValue(summary, out Queue<(SimTime, double)>? queue)) recent[summary] = queue = [];
+            if (!recentLatenciesBySummary.TryGetValue(summary, out Queue<(SimTime, double)>? queue))
+                recentLatenciesBySummary[summary] = queue = [];
             queue.Enqueue((now, seconds));
         }
     }
 
     /// <summary>Recomputes the quantiles for a scrape.</summary>
-    public void Update(SimTime now)
+    public void UpdateQuantiles(SimTime now)
     {
-        foreach ((string summary, Queue<(SimTime At, double Seconds)> queue) in recent)
+        foreach ((string summary, Queue<(SimTime At, double Seconds)> queue) in recentLatenciesBySummary)
         {
             while (queue.TryPeek(out (SimTime At, double) oldest) && oldest.At + MaxAge < now) queue.Dequeue();
             double[] sorted = [.. queue.Select(entry => entry.Seconds).Order()];

@@ -15,11 +15,12 @@ namespace FlowSim.Scenarios.Regression;
 /// <param name="InputHash">A hash of the run's inputs, independent of the build.</param>
 /// <param name="Digest">The digest of the whole trace.</param>
 /// <param name="Checkpoints">The first digits of the digest at every thousandth view.</param>
-/// <param name="Wrong">Codes from <see cref="RunFailureCode"/>; usually none.</param>
-/// <param name="Figures">The measured values, by metric.</param>
-/// <param name="Plan">The parameters and scenario as text, used to describe edits.</param>
+/// <param name="FailureCodes">Codes from <see cref="RunFailureCode"/>; usually none.</param>
+/// <param name="MetricValues">The measured values, by metric.</param>
+/// <param name="PlanLines">The parameters and scenario as text, used to describe edits.</param>
 internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, IReadOnlyList<Checkpoint> Checkpoints,
-    IReadOnlyList<string> Wrong, IReadOnlyDictionary<string, CensoredValue> Figures, IReadOnlyList<string> Plan)
+    IReadOnlyList<string> FailureCodes, IReadOnlyDictionary<string, CensoredValue> MetricValues,
+    IReadOnlyList<string> PlanLines)
 {
     /// <summary>Whether the digest is in an earlier format and cannot be compared.</summary>
     public bool IsDigestOld { get; init; }
@@ -35,13 +36,15 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
 
     /// <summary>The numerator and denominator of a rate; null if the run has no value or no counts for it.</summary>
     internal RateCount? CountOf(string rate) =>
-        Figures.ContainsKey(rate) && Counts is not null && Counts.TryGetValue(rate, out RateCount count) ? count : null;
+        MetricValues.ContainsKey(rate) && Counts is not null && Counts.TryGetValue(rate, out RateCount count) ? count
+            : null;
 
-    /// <summary>The prefix of the <see cref="Plan"/> line that holds a hash of the scenario's YAML.</summary>
-    internal const string WrittenMark = "as written: ";
+    /// <summary>The prefix of the <see cref="PlanLines"/> line that holds a hash of the scenario's YAML.</summary>
+    internal const string YamlHashPrefix = "as written: ";
 
     /// <summary>The plan line with the hash of the scenario's YAML; null if it is not stored.</summary>
-    internal string? Written => Plan.FirstOrDefault(line => line.StartsWith(WrittenMark, StringComparison.Ordinal));
+    internal string? YamlHashLine =>
+        PlanLines.FirstOrDefault(line => line.StartsWith(YamlHashPrefix, StringComparison.Ordinal));
 
     /// <summary>
     /// Whether the run was generated from an <c>upgrade-study</c>; always false for a run read from a baseline file.
@@ -52,7 +55,7 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
     internal PlannedRun? Planned { get; private init; }
 
     /// <summary>The symptoms for which a current run misses an expectation.</summary>
-    internal IReadOnlyList<RunSymptom> Unexpected { get; private init; } = [];
+    internal IReadOnlyList<RunSymptom> UnexpectedSymptoms { get; private init; } = [];
 
     /// <summary>The whole-run values, the length of any recovery, and the periods that the scenario names.</summary>
     private static IEnumerable<MetricValue> ValuesOf(PlannedRun planned, Measurement run) => run.Values.Concat(
@@ -65,21 +68,22 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
 
     /// <summary>Creates the baseline entry of a completed run.</summary>
     /// <param name="unmet">The expectations of the run's set that this run fails.</param>
-    internal static BaselineRun Of(PlannedRun run, RunRecord record, IReadOnlyList<string> plan, Expectation[] unmet)
+    internal static BaselineRun Of(PlannedRun run, RunRecord record, IReadOnlyList<string> planLines,
+        Expectation[] unmet)
     {
         Measurement measured = record.Measurement;
         string inputHash = Build.ShortOf(run.InputHash);
         Checkpoint[] checkpoints = [.. record.Checkpoints.Select(at => at with { Digest = Build.ShortOf(at.Digest) })];
-        string[] failureCodes = [.. RunFailureCode.Words(run, record, unmet)];
+        string[] failureCodes = [.. RunFailureCode.FindAll(run, record, unmet)];
         Dictionary<string, CensoredValue> values = ValuesOf(run, measured).Where(value => double.IsFinite(value.Value))
             .ToDictionary(value => value.Name, value => value.Number with { Value = MetricToken.Rounded(value.Value) });
         bool failsBySymptom = unmet.Any(expectation => expectation.Limit.IsFailedBySymptom(measured));
-        return new BaselineRun(run.Key, inputHash, record.Digest, checkpoints, failureCodes, values, plan)
+        return new BaselineRun(run.Key, inputHash, record.Digest, checkpoints, failureCodes, values, planLines)
         {
             Planned = run,
             Counts = measured.Counts,
             EndsHalted = RunStalls.FindAll(measured).Any(stall => stall is { IsHalt: true, IsOpen: true }),
-            Unexpected = failsBySymptom ? Symptoms.InSet(measured) : [],
+            UnexpectedSymptoms = failsBySymptom ? Symptoms.InSet(measured) : [],
         };
     }
 
@@ -87,9 +91,10 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
     /// Creates the baseline entry of a run that violated an invariant because more nodes were faulty than the protocol
     /// tolerates.
     /// </summary>
-    public static BaselineRun OfBroken(PlannedRun run, Failure failure, IReadOnlyList<string> plan) => new(
+    public static BaselineRun OfViolation(PlannedRun run, Failure failure, IReadOnlyList<string> planLines) => new(
         run.Key, Build.ShortOf(run.InputHash),
-        failure.Digest!, Checkpoints: [], [RunFailureCode.Broken], new Dictionary<string, CensoredValue>(), plan)
+        failure.Digest!, Checkpoints: [], [RunFailureCode.InvariantViolated], new Dictionary<string, CensoredValue>(),
+        planLines)
     {
         Planned = run,
     };
@@ -100,14 +105,14 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
     /// <summary>
     /// Whether a current run has the same inputs as this run, even if another FlowSim release hashed them.
     /// </summary>
-    internal bool HasInputsOf(BaselineRun now) =>
-        now.Planned is { } run ? HasInputsOf(run) : InputHash == now.InputHash;
+    internal bool HasInputsOf(BaselineRun current) =>
+        current.Planned is { } run ? HasInputsOf(run) : InputHash == current.InputHash;
 
-    public bool Is(string word) => Wrong.Contains(word);
+    public bool HasFailure(string code) => FailureCodes.Contains(code);
 
     /// <summary>Converts the run to a measurement of the named set, without time series, for paired tests.</summary>
-    public Measurement As(string set) => new(Key with { Set = set },
-        [.. Figures.Select(figure => new MetricValue(figure.Key, figure.Value.Value, figure.Value.Censoring))],
+    public Measurement ToMeasurement(string set) => new(Key with { Set = set },
+        [.. MetricValues.Select(figure => new MetricValue(figure.Key, figure.Value.Value, figure.Value.Censoring))],
         new DurationHistogram(), new ViewSeries(1, []))
     {
         Digest = Digest,
@@ -115,5 +120,5 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
     };
 
     private bool HasInputsOf(PlannedRun run) =>
-        run.InputHashesOfAllReleases.Any(asked => Build.ShortOf(asked) == InputHash);
+        run.InputHashesOfAllReleases.Any(hash => Build.ShortOf(hash) == InputHash);
 }

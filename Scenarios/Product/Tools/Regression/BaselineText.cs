@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Regression;
 /// row per other metric with a column per seed.</summary>
 internal static class BaselineText
 {
-    private const string Family = "flowsim baseline ";
-    private const string Format = Family + "3";
+    private const string FormatPrefix = "flowsim baseline ";
+    private const string CurrentFormat = FormatPrefix + "3";
 
     /// <summary>Marks a digest that cannot be compared. A scenario keeps it until an <c>--accept</c> includes it.
     /// </summary>
@@ -23,11 +23,11 @@ internal static class BaselineText
     private const string FilesMark = "files: ";
     private const string ReversalMark = "turned: ";
     private const string MetricsMark = "metrics: ";
-    private const string FigureHeading = "figure";
+    private const string MetricTableHeading = "figure";
 
     /// <summary>A run's first columns: its seed, input hash, trace digest and failure codes.</summary>
     private static readonly string[] LeadingColumns = ["seed", "asked", "digest", "wrong"];
-    private const string Checkpoints = "checkpoints";
+    private const string CheckpointsHeading = "checkpoints";
     private const string RestoreAdvice = "restore the file from version control, or delete it and create a new one "
         + "with --accept";
 
@@ -36,22 +36,22 @@ internal static class BaselineText
 
     public static void Write(TextWriter text, Baseline baseline)
     {
-        text.Write($"{Format}\n");
-        foreach (Acceptance acceptance in baseline.Accepted)
-            text.Write($"{AcceptedMark}{acceptance.Date:yyyy-MM-dd}: {acceptance.Why}\n");
-        text.Write($"{FilesMark}{baseline.Files}\n");
-        foreach (string line in baseline.Turned) text.Write($"{ReversalMark}{line}\n");
-        foreach (IGrouping<(string Scenario, string Set), BaselineRun> block in
+        text.Write($"{CurrentFormat}\n");
+        foreach (Acceptance acceptance in baseline.Acceptances)
+            text.Write($"{AcceptedMark}{acceptance.Date:yyyy-MM-dd}: {acceptance.Reason}\n");
+        text.Write($"{FilesMark}{baseline.FilesHash}\n");
+        foreach (string line in baseline.ReversalKeys) text.Write($"{ReversalMark}{line}\n");
+        foreach (IGrouping<(string Scenario, string Set), BaselineRun> setRuns in
             baseline.Runs.GroupBy(run => (run.Key.Scenario, run.Key.Set)))
         {
-            text.Write($"\n{ScenarioMark}{block.Key.Scenario}\n{SetMark}{block.Key.Set}\n");
-            text.Write($"{ReleaseMark}{block.First().Release}\n");
-            foreach (string line in block.First().Plan) text.Write($"{PlanMark}{line}\n");
+            text.Write($"\n{ScenarioMark}{setRuns.Key.Scenario}\n{SetMark}{setRuns.Key.Set}\n");
+            text.Write($"{ReleaseMark}{setRuns.First().Release}\n");
+            foreach (string line in setRuns.First().PlanLines) text.Write($"{PlanMark}{line}\n");
             text.Write("\n");
-            WriteSetTables(text, [.. block], baseline.Metrics);
+            WriteSetTables(text, [.. setRuns], baseline.KnownMetrics);
         }
 
-        text.Write($"\n{MetricsMark}{string.Join(' ', baseline.Metrics)}\n");
+        text.Write($"\n{MetricsMark}{string.Join(' ', baseline.KnownMetrics)}\n");
     }
 
     /// <summary>Parses a baseline file.</summary>
@@ -63,18 +63,18 @@ internal static class BaselineText
         string files = "";
         List<string> reversals = [];
         string[] lines = file.Text.ReplaceLineEndings("\n").Split('\n');
-        bool isKnown = lines[0] is Format or BaselineMigration.First or BaselineMigration.UpTo0120;
-        if (lines[0].StartsWith(Family, StringComparison.Ordinal) && !isKnown)
+        bool isKnownFormat = lines[0] is CurrentFormat or BaselineMigration.Format1 or BaselineMigration.Format2;
+        if (lines[0].StartsWith(FormatPrefix, StringComparison.Ordinal) && !isKnownFormat)
             throw new SourcePosition(file.Name, 1, 1).Error($"this baseline was written by another version of FlowSim "
-                + $"('{lines[0]}'); {Build.Name} reads '{Format}'. Update FlowSim");
+                + $"('{lines[0]}'); {Build.Name} reads '{CurrentFormat}'. Update FlowSim");
         BlockReader blocks = new();
         for (int i = 0; i < lines.Length; i++)
         {
             string line = lines[i];
             try
             {
-                if (i == 0) Require(isKnown);
-                else if (ValueAfter(AcceptedMark, line) is { } acceptance) accepted.Add(AcceptanceOf(acceptance));
+                if (i == 0) Require(isKnownFormat);
+                else if (ValueAfter(AcceptedMark, line) is { } acceptance) accepted.Add(ParseAcceptance(acceptance));
                 else if (ValueAfter(MetricsMark, line) is { } names) metrics = names.Split(' ');
                 else if (ValueAfter(FilesMark, line) is { } hash) files = hash;
                 else if (ValueAfter(ReversalMark, line) is { } verdict) reversals.Add(verdict);
@@ -102,7 +102,7 @@ internal static class BaselineText
     private static string? ValueAfter(string mark, string line) =>
         line.StartsWith(mark, StringComparison.Ordinal) ? line[mark.Length..] : null;
 
-    private static Acceptance AcceptanceOf(string text)
+    private static Acceptance ParseAcceptance(string text)
     {
         string[] parts = text.Split(": ", 2);
         return new Acceptance(DateOnly.ParseExact(parts[0], "yyyy-MM-dd", CultureInfo.InvariantCulture), parts[1]);
@@ -115,21 +115,22 @@ internal static class BaselineText
 
     private static void WriteSetTables(TextWriter text, BaselineRun[] runs, IReadOnlyList<string> metrics)
     {
-        string[] measured = [.. metrics.Where(metric => runs.Any(run => run.Figures.ContainsKey(metric)))];
+        string[] measured = [.. metrics.Where(metric => runs.Any(run => run.MetricValues.ContainsKey(metric)))];
         string[] headline = [.. measured.Where(HeadlineMetrics.Contains)];
-        WriteAligned(text, [[.. LeadingColumns, .. headline, Checkpoints], .. runs.Select(RunRow)]);
+        WriteAligned(text, [[.. LeadingColumns, .. headline, CheckpointsHeading], .. runs.Select(RunRow)]);
         string[] others = [.. measured.Where(metric => !HeadlineMetrics.Contains(metric))];
         if (others.Length == 0) return;
         text.Write("\n");
         WriteAligned(text,
         [
-            [FigureHeading, .. runs.Select(SeedCell)], .. others.Select(MetricRow), .. HaltRow(runs),
-            .. others.Where(RateMetrics.Has).Select(CountRow),
+            [MetricTableHeading, .. runs.Select(SeedCell)], .. others.Select(MetricRow), .. HaltRow(runs),
+            .. others.Where(RateMetrics.IsRate).Select(CountRow),
         ]);
 
         string[] RunRow(BaselineRun run) =>
         [
-            SeedCell(run), run.InputHash, (run.IsDigestOld ? OldDigestMark : "") + run.Digest, JoinCell(run.Wrong),
+            SeedCell(run), run.InputHash, (run.IsDigestOld ? OldDigestMark : "")
+                + run.Digest, JoinCell(run.FailureCodes),
             .. headline.Select(metric => FormatValue(run, metric)),
             JoinCell(run.Checkpoints.Select(at => FormattableString.Invariant($"{at.View.Value}:{at.Digest}"))),
         ];
@@ -146,31 +147,31 @@ internal static class BaselineText
     private static IEnumerable<string[]> HaltRow(BaselineRun[] runs)
     {
         if (runs.All(run => run.EndsHalted is null)) return [];
-        IEnumerable<string> words =
+        IEnumerable<string> cells =
             runs.Select(run => run.EndsHalted switch { true => "1", false => "0", null => MetricToken.None });
-        return [[SafetyMeasure.HaltedAtEnd.Name, .. words]];
+        return [[SafetyMeasure.HaltedAtEnd.Name, .. cells]];
     }
 
     private static string FormatValue(BaselineRun run, string metric) =>
-        MetricToken.Format(run.Figures.TryGetValue(metric, out CensoredValue value) ? value : null);
+        MetricToken.Format(run.MetricValues.TryGetValue(metric, out CensoredValue value) ? value : null);
 
-    private static string JoinCell(IEnumerable<string> words) =>
-        string.Join(',', words) is { Length: > 0 } joined ? joined : MetricToken.None;
+    private static string JoinCell(IEnumerable<string> cells) =>
+        string.Join(',', cells) is { Length: > 0 } joined ? joined : MetricToken.None;
 
     private static void WriteAligned(TextWriter text, string[][] rows)
     {
         int[] widths = [.. rows[0].Select((_, column) => rows.Max(row => row[column].Length))];
         foreach (string[] row in rows)
-            text.Write(string.Join("  ", row.Select((word, i) => word.PadRight(widths[i]))).TrimEnd() + "\n");
+            text.Write(string.Join("  ", row.Select((cell, i) => cell.PadRight(widths[i]))).TrimEnd() + "\n");
     }
 
     /// <summary>Reads the runs of a baseline file by joining the two tables of each parameter set.</summary>
     private sealed class BlockReader
     {
         private readonly List<BaselineRun> runs = [];
-        private readonly Dictionary<RunKey, Dictionary<string, CensoredValue>> figures = [];
+        private readonly Dictionary<RunKey, Dictionary<string, CensoredValue>> metricValues = [];
         private readonly Dictionary<RunKey, Dictionary<string, RateCount>> counts = [];
-        private readonly Dictionary<RunKey, bool?> halts = [];
+        private readonly Dictionary<RunKey, bool?> endsHalted = [];
 
         /// <summary>The header row of the current table; empty between tables.</summary>
         private string[] header = [];
@@ -192,55 +193,56 @@ internal static class BaselineText
         } = "";
 
         public IReadOnlyList<BaselineRun> Runs =>
-            [.. runs.Select(run => run with { EndsHalted = halts.GetValueOrDefault(run.Key) })];
+            [.. runs.Select(run => run with { EndsHalted = endsHalted.GetValueOrDefault(run.Key) })];
 
         public void AddPlanLine(string line) => plan.Add(line);
 
-        public void ReadRow(string[] words)
+        public void ReadRow(string[] cells)
         {
-            if (words.Length == 0) header = [];
-            else if (header.Length == 0) TakeHeader(words);
-            else if (words.Length != header.Length) throw new FormatException();
-            else if (header[0] is FigureHeading) TakeFigure(words);
-            else TakeRun(words);
+            if (cells.Length == 0) header = [];
+            else if (header.Length == 0) ReadHeader(cells);
+            else if (cells.Length != header.Length) throw new FormatException();
+            else if (header[0] is MetricTableHeading) ReadMetricRow(cells);
+            else ReadRunRow(cells);
         }
 
-        private void TakeHeader(string[] words)
+        private void ReadHeader(string[] cells)
         {
-            Require(words[0] is FigureHeading || words.AsSpan().StartsWith(LeadingColumns));
-            header = words;
+            Require(cells[0] is MetricTableHeading || cells.AsSpan().StartsWith(LeadingColumns));
+            header = cells;
         }
 
-        private void TakeFigure(string[] words)
+        private void ReadMetricRow(string[] cells)
         {
-            string rowName = words[0];
-            for (int i = 1; i < words.Length; i++)
+            string rowName = cells[0];
+            for (int i = 1; i < cells.Length; i++)
             {
                 RunKey key = KeyOf(header[i]);
                 if (rowName == SafetyMeasure.HaltedAtEnd.Name)
-                    halts.Add(key, MetricToken.Parse(words[i]) is { } flag ? flag.Value > 0 : null);
-                else if (CountToken.RateOf(rowName) is not { } rate) AddIfMeasured(figures[key], rowName, words[i]);
-                else if (CountToken.Parse(words[i]) is { } count) counts[key].Add(rate, count);
+                    endsHalted.Add(key, MetricToken.Parse(cells[i]) is { } flag ? flag.Value > 0 : null);
+                else if (CountToken.RateOf(rowName) is not { } rate)
+                    AddIfMeasured(metricValues[key], rowName, cells[i]);
+                else if (CountToken.Parse(cells[i]) is { } count) counts[key].Add(rate, count);
             }
         }
 
-        private void TakeRun(string[] words)
+        private void ReadRunRow(string[] cells)
         {
             Dictionary<string, CensoredValue> measured = [];
-            for (int i = LeadingColumns.Length; i < words.Length - 1; i++) AddIfMeasured(measured, header[i], words[i]);
+            for (int i = LeadingColumns.Length; i < cells.Length - 1; i++) AddIfMeasured(measured, header[i], cells[i]);
             (string seed, string inputHash, string digest, string failureCell) =
-                (words[0], words[1], words[2], words[3]);
+                (cells[0], cells[1], cells[2], cells[3]);
             RunKey key = KeyOf(seed);
-            figures.Add(key, measured);
+            metricValues.Add(key, measured);
             counts.Add(key, []);
             string[] failures = SplitCell(failureCell);
             // This throws for an unknown code.
-            foreach (string code in failures) RunFailureCode.Sentence(code);
-            string? old = ValueAfter(OldDigestMark, digest);
-            Checkpoint[] checkpoints = [.. SplitCell(words[^1]).Select(CheckpointOf)];
-            runs.Add(new BaselineRun(key, inputHash, old ?? digest, checkpoints, failures, measured, plan)
+            foreach (string code in failures) RunFailureCode.JsonText(code);
+            string? oldDigest = ValueAfter(OldDigestMark, digest);
+            Checkpoint[] checkpoints = [.. SplitCell(cells[^1]).Select(ParseCheckpoint)];
+            runs.Add(new BaselineRun(key, inputHash, oldDigest ?? digest, checkpoints, failures, measured, plan)
             {
-                IsDigestOld = old is not null,
+                IsDigestOld = oldDigest is not null,
                 Release = Release,
                 Counts = counts[key],
             });
@@ -249,16 +251,16 @@ internal static class BaselineText
         private RunKey KeyOf(string seed) =>
             new(Scenario, Set, ulong.Parse(seed, NumberStyles.None, CultureInfo.InvariantCulture));
 
-        private static void AddIfMeasured(Dictionary<string, CensoredValue> figures, string metric, string word)
+        private static void AddIfMeasured(Dictionary<string, CensoredValue> metricValues, string metric, string cell)
         {
-            if (MetricToken.Parse(word) is { } value) figures.Add(metric, value);
+            if (MetricToken.Parse(cell) is { } value) metricValues.Add(metric, value);
         }
 
-        private static string[] SplitCell(string word) => word is MetricToken.None ? [] : word.Split(',');
+        private static string[] SplitCell(string cell) => cell is MetricToken.None ? [] : cell.Split(',');
 
-        private static Checkpoint CheckpointOf(string word)
+        private static Checkpoint ParseCheckpoint(string cell)
         {
-            string[] parts = word.Split(':');
+            string[] parts = cell.Split(':');
             return new Checkpoint(new View(ulong.Parse(parts[0], CultureInfo.InvariantCulture)), parts[1]);
         }
     }

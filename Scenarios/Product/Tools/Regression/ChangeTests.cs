@@ -13,8 +13,8 @@ namespace FlowSim.Scenarios.Regression;
 /// </remarks>
 internal sealed class ChangeTests
 {
-    private const string Baseline = "baseline";
-    private const string Current = "tonight";
+    private const string BaselineSideName = "baseline";
+    private const string CurrentSideName = "tonight";
 
     private readonly ChangedMetric[] metricTests, divergenceTests;
 
@@ -22,7 +22,7 @@ internal sealed class ChangeTests
     /// <param name="criteria">The comparison criteria, by scenario.</param>
     public ChangeTests(IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
     {
-        Pairs[] pairs = [.. ChangedSets(runs).SelectMany(set => PairsOf(set, criteria[set[0].Key.Scenario]))
+        PairedMetric[] pairs = [.. ChangedSets(runs).SelectMany(set => PairMetrics(set, criteria[set[0].Key.Scenario]))
             .OrderByDescending(candidate => candidate.IsPrimary)];
         HypothesisFamily family = new([.. pairs.Select(pair => (Differences[])[pair.Differences])],
             pairs.Count(pair => pair.IsPrimary));
@@ -31,13 +31,13 @@ internal sealed class ChangeTests
             .Select(pair => Find(divergenceTests, pair.Key, pair.Metric) ?? pair.Judge(family))];
         var catalogueOrder = MetricCatalogue.WithPeriods.Index()
             .ToDictionary(entry => entry.Item, entry => entry.Index);
-        Moved =
+        ChangedMetrics =
         [
             .. metricTests.Where(change => catalogueOrder.ContainsKey(change.Metric))
                 .OrderByDescending(change => change.IsPrimary)
                 .ThenByDescending(change => change.VerdictKind is VerdictKind.Worse)
                 .ThenByDescending(change => change.IsLikelyLoss)
-                .ThenBy(change => PlaceOf(change.VerdictKind))
+                .ThenBy(change => SortRank(change.VerdictKind))
                 .ThenByDescending(change => change.Metric.IsWindowMetric)
                 .ThenByDescending(change => change.Metric.IsHeadline)
                 .ThenBy(change => catalogueOrder[change.Metric]),
@@ -45,7 +45,7 @@ internal sealed class ChangeTests
     }
 
     /// <summary>The metrics that changed by more than their margin, in the order of reports.</summary>
-    public IReadOnlyList<ChangedMetric> Moved { get; }
+    public IReadOnlyList<ChangedMetric> ChangedMetrics { get; }
 
     /// <summary>
     /// For each parameter set with a changed run, the runs that are in both the baseline and the scenario file.
@@ -59,7 +59,7 @@ internal sealed class ChangeTests
         Find(metricTests, run, metric) ?? Find(divergenceTests, run, metric);
 
     /// <summary>A verdict's position in lists: worse first, and those without a significant change last.</summary>
-    public static int PlaceOf(VerdictKind verdict) => verdict switch
+    public static int SortRank(VerdictKind verdict) => verdict switch
     {
         VerdictKind.Worse => 0,
         VerdictKind.Differs => 1,
@@ -76,17 +76,18 @@ internal sealed class ChangeTests
     private static ChangedMetric[] TestDivergedRuns(
         IReadOnlyList<ComparedRun> runs, IReadOnlyDictionary<string, Criteria> criteria)
     {
-        MetricDefinition share = RateMetrics.DivergedRun;
-        Pairs[] pairs =
+        MetricDefinition divergedRunShare = RateMetrics.DivergedRun;
+        PairedMetric[] pairs =
         [
             .. from set in ChangedSets(runs)
                let ownCriteria = criteria[set[0].Key.Scenario]
-               let sides = BuildSamples(set, DivergedRun.AddedTo)
-               let paired = Pairs.Of(set[0].Key, sides.Before, sides.Now, share, ownCriteria, longer: 0)
+               let sides = BuildSamples(set, DivergedRun.AddMetricTo)
+               let paired =
+                   PairedMetric.Of(set[0].Key, sides.Before, sides.Now, divergedRunShare, ownCriteria, stallSign: 0)
                where paired is not null
-               select paired with { IsPrimary = ownCriteria.IsPrimary(share.Name) },
+               select paired with { IsPrimary = ownCriteria.IsPrimary(divergedRunShare.Name) },
         ];
-        HypothesisFamily family = new([[.. pairs.Select(pair => pair.Differences)]], decisive: 1);
+        HypothesisFamily family = new([[.. pairs.Select(pair => pair.Differences)]], primaryCount: 1);
         return [.. pairs.Where(pair => pair.IsBeyondMargin).Select(pair => pair.Judge(family))];
     }
 
@@ -95,28 +96,30 @@ internal sealed class ChangeTests
     private static (SetSample Before, SetSample Now) BuildSamples(
         ComparedRun[] set, Func<BaselineRun, ComparedRun, BaselineRun> addDerived)
     {
-        return (Side(Baseline, run => run.Before!), Side(Current, run => run.Now!));
+        return (Side(BaselineSideName, run => run.Before!), Side(CurrentSideName, run => run.Now!));
 
         // Give both sides the same run key, so that a renamed run stays paired with its baseline run.
-        SetSample Side(string name, Func<ComparedRun, BaselineRun> line) => new(name, [.. set.Select(run =>
-            addDerived(line(run), run).As(name) with { Key = run.Key with { Set = name } })]);
+        SetSample Side(string name, Func<ComparedRun, BaselineRun> selectSide) => new(name, [.. set.Select(run =>
+            addDerived(selectSide(run), run).ToMeasurement(name) with { Key = run.Key with { Set = name } })]);
     }
 
     /// <summary>The paired values of every metric that a set has on both sides.</summary>
-    private static IEnumerable<Pairs> PairsOf(ComparedRun[] set, Criteria criteria)
+    private static IEnumerable<PairedMetric> PairMetrics(ComparedRun[] set, Criteria criteria)
     {
-        (SetSample before, SetSample now) = BuildSamples(set, SafetyMeasure.WithHalt);
-        Pairs? stalls = Pairs.Of(set[0].Key, before, now, StallGuard.Metric, criteria, longer: 0);
-        int longer = stalls is null ? 0 : StallGuard.Longer(stalls.Differences);
-        Pairs[] pairs = [.. MetricCatalogue.WithPeriods.Append(SafetyMeasure.HaltedAtEnd)
+        (SetSample before, SetSample now) = BuildSamples(set, SafetyMeasure.WithHaltedAtEnd);
+        PairedMetric? stalls = PairedMetric.Of(set[0].Key, before, now, StallGuard.Metric, criteria, stallSign: 0);
+        int stallSign = stalls is null ? 0 : StallGuard.WhichStalledLonger(stalls.Differences);
+        PairedMetric[] pairs = [.. MetricCatalogue.WithPeriods.Append(SafetyMeasure.HaltedAtEnd)
             .Where(metric => metric != HealthObserver.Symptoms || criteria.Decides.Contains(metric.Name))
-            .Select(metric => Pairs.Of(set[0].Key, before, now, metric, criteria, longer)).OfType<Pairs>()];
+            .Select(metric => PairedMetric.Of(set[0].Key, before, now, metric, criteria, stallSign))
+            .OfType<PairedMetric>()];
         // With an upgrade, divergence and halts are primary metrics too. Each has several possible metrics, so take the
         // first one that the baseline contains.
-        bool hasUpgrade = set[0].Now!.Figures.ContainsKey(DivergenceMetrics.DivergedNodes.Name);
+        bool hasUpgrade = set[0].Now!.MetricValues.ContainsKey(DivergenceMetrics.DivergedNodes.Name);
         MetricDefinition?[] upgradeMetrics = !hasUpgrade ? [] :
         [
-            FirstAvailable(WindowMetrics.Diverged, DivergenceMetrics.DivergedNodes, PipelineMetrics.DivergedExecutors),
+            FirstAvailable(WindowMetrics.DivergedExecutionShare, DivergenceMetrics.DivergedNodes,
+                PipelineMetrics.DivergedExecutors),
             FirstAvailable(WindowMetrics.Halted, SafetyMeasure.HaltedAtEnd),
         ];
         return pairs.Select(pair => pair with
@@ -131,10 +134,10 @@ internal sealed class ChangeTests
 
     /// <summary>The paired values of one metric in one parameter set: baseline and current.</summary>
     /// <param name="Key">Any run of the set.</param>
-    /// <param name="Longer">1 if the current runs stalled longer than the baseline's, -1 if shorter, else 0. A verdict
-    /// must not favour the side that stalled longer.</param>
-    private sealed record Pairs(RunKey Key, MetricDefinition Metric, Criterion Criterion, Estimate Before,
-        Estimate Now, Differences Differences, int Longer)
+    /// <param name="StallSign">1 if the current runs stalled longer than the baseline's, -1 if shorter, else 0. A
+    /// verdict must not favour the side that stalled longer.</param>
+    private sealed record PairedMetric(RunKey Key, MetricDefinition Metric, Criterion Criterion, Estimate Before,
+        Estimate Now, Differences Differences, int StallSign)
     {
         public bool IsPrimary { get; init; }
 
@@ -143,19 +146,19 @@ internal sealed class ChangeTests
 
         /// <summary>Whether the change exceeds the equivalence margin, or the value's censoring changed.</summary>
         public bool IsBeyondMargin => Now.Censoring != Before.Censoring
-            || Math.Abs(Differences.Typical!.Value) > (Differences.Margin ?? 0);
+            || Math.Abs(Differences.TypicalDifference!.Value) > (Differences.Margin ?? 0);
 
-        public static Pairs? Of(
-            RunKey set, SetSample before, SetSample now, MetricDefinition metric, Criteria criteria, int longer)
+        public static PairedMetric? Of(
+            RunKey set, SetSample before, SetSample now, MetricDefinition metric, Criteria criteria, int stallSign)
         {
             if (SetEstimate.Of(before, metric) is not { Estimate: { } baselineValue } baselineEstimate
                 || SetEstimate.Of(now, metric) is not { Estimate: { } value } current) return null;
             Criterion criterion = criteria.Get(metric);
             var differences = Differences.Of(
                 now, before, before.CommonSeeds(now), metric, criterion.Margin.InUnit(baselineValue.Value));
-            return differences.Typical is null
+            return differences.TypicalDifference is null
                 ? null
-                : new Pairs(set, metric, criterion, baselineValue, value, differences, longer)
+                : new PairedMetric(set, metric, criterion, baselineValue, value, differences, stallSign)
                 {
                     Absolute = baselineEstimate.Absolute is { } absolute ? (absolute, current.Absolute!) : null,
                 };
@@ -169,8 +172,8 @@ internal sealed class ChangeTests
             int? moreSeeds = seedsNeeded is { } total
                 ? Math.Max(1, total - Differences.Sample!.N - Differences.EmptySeeds)
                 : null;
-            return new ChangedMetric(Key.Scenario, Key.Set, Metric, Before, Now, Differences.Typical!,
-                Differences.Margin, StallGuard.Reserved(verdict, Metric, Longer), moreSeeds)
+            return new ChangedMetric(Key.Scenario, Key.Set, Metric, Before, Now, Differences.TypicalDifference!,
+                Differences.Margin, StallGuard.Guarded(verdict, Metric, StallSign), moreSeeds)
             { IsPrimary = IsPrimary, Absolute = Absolute };
         }
     }

@@ -11,9 +11,10 @@ namespace FlowSim.Scenarios.Regression;
 /// <param name="Date">The date of the check.</param>
 /// <param name="Runs">Every run of the file or the baseline.</param>
 /// <param name="ChangedMetrics">Metrics that changed by more than their equivalence margins.</param>
-/// <param name="Missed">A line for each expectation that is missed and was not when the baseline was accepted.</param>
+/// <param name="NewlyMissed">A line for each expectation that is missed and was not when the baseline was
+/// accepted.</param>
 internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IReadOnlyList<ComparedRun> Runs,
-    IReadOnlyList<ChangedMetric> ChangedMetrics, IReadOnlyList<RunNote> Missed)
+    IReadOnlyList<ChangedMetric> ChangedMetrics, IReadOnlyList<RunNote> NewlyMissed)
 {
     /// <summary>
     /// A line for each run with a new (date-derived) seed that fails the check by a halt, a fork, an invariant
@@ -27,10 +28,10 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
     internal (RunKey Run, Func<int?, IReadOnlyList<string>> LinesAtWidth)? Story { get; init; }
 
     /// <summary>The finished runs with new seeds. Only those in <see cref="NewSeedFailures"/> fail the check.</summary>
-    internal IReadOnlyList<NewRun> NewRuns { get; init; } = [];
+    internal IReadOnlyList<NewSeedRun> NewSeedRuns { get; init; } = [];
 
     /// <summary>The runs with new seeds that have no result.</summary>
-    internal IReadOnlyList<RunKey> Unfinished { get; init; } = [];
+    internal IReadOnlyList<RunKey> UnfinishedNewSeeds { get; init; } = [];
 
     /// <summary>Each scenario's history, including this check; empty if this check could not be added.</summary>
     internal IReadOnlyList<ScenarioHistory> History { get; init; } = [];
@@ -39,7 +40,7 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
     internal IReadOnlyList<string> HistoryNotes { get; init; } = [];
 
     /// <summary>A line for each run that has no result.</summary>
-    public IReadOnlyList<RunNote> Failed { get; init; } = [];
+    public IReadOnlyList<RunNote> RunsWithoutResult { get; init; } = [];
 
     /// <summary>Changes in halts, incorrect seals and divergence, the gravest first. They lead every report.</summary>
     internal IReadOnlyList<SafetyChange> SafetyChanges { get; init; } = [];
@@ -54,16 +55,16 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
     public string? WhyIncomplete { get; init; }
 
     /// <summary>A line for each scenario with a <c>tune</c> search, which a check does not repeat.</summary>
-    internal IReadOnlyList<string> Searches { get; init; } = [];
+    internal IReadOnlyList<string> SearchNotes { get; init; } = [];
 
     /// <summary>
     /// Whether any run changed in a <c>rare-cause</c> study, whose seeds are a stratified sample.
     /// <see cref="ChangedMetrics"/> omits such studies.
     /// </summary>
-    internal bool HasScreenedChanges { get; init; }
+    internal bool HasRareCauseChanges { get; init; }
 
     /// <summary>The command-line options that make a suggested command select the same runs.</summary>
-    internal string Options { get; init; } = "";
+    internal string SelectionOptions { get; init; } = "";
 
     /// <summary>The edits to the scenario file since the last passing check, if a copy was saved then.</summary>
     public IReadOnlyList<string> Edits { get; init; } = [];
@@ -84,13 +85,13 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
     public IReadOnlyList<string> ReevaluatedVerdicts { get; init; } = [];
 
     /// <summary>For each changed run, the date since which it has had its current digest, if known.</summary>
-    public IReadOnlyDictionary<RunKey, DateOnly> Since { get; init; } = new Dictionary<RunKey, DateOnly>();
+    public IReadOnlyDictionary<RunKey, DateOnly> DigestSince { get; init; } = new Dictionary<RunKey, DateOnly>();
 
     /// <summary>
     /// Report lines that say where the trace of run <see cref="RunToReplay"/> first differs between this build and an
     /// older one; empty without an older build.
     /// </summary>
-    public IReadOnlyList<string> Beginning { get; init; } = [];
+    public IReadOnlyList<string> FirstDifferenceLines { get; init; } = [];
 
     /// <summary>
     /// Of the changed runs with unedited inputs, the one whose trace differs earliest; null if there is none.
@@ -99,7 +100,7 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
         .Where(run => run is { Before: not null, Now: not null, HasOtherInputs: false }
             && run.HostChange is not { IsCertain: true } && (run.HasOtherTrace || run.DifferingMetrics.Count > 0))
         // Traces that differ only after the last checkpoint come next to last, and runs with equal traces last.
-        .MinBy(run => run.HasOtherTrace ? run.PartedBefore?.Value ?? ulong.MaxValue - 1 : ulong.MaxValue);
+        .MinBy(run => run.HasOtherTrace ? run.FirstDifferingCheckpoint?.Value ?? ulong.MaxValue - 1 : ulong.MaxValue);
 
     /// <summary>
     /// The run to replay with an older build: <see cref="EarliestDifferingRun"/>, or else a changed run with
@@ -112,8 +113,8 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
 
     /// <summary>Whether the check is complete, matches the baseline, and has no failure with a new seed. A symptom or
     /// invariant violation that leaves an expectation unmet fails it too, even if the baseline has the same.</summary>
-    public bool IsUnchanged => WhyIncomplete is null && !HasChanged && NewSeedFailures.Count == 0
-        && !Runs.Any(run => run.Now?.Unexpected.Count > 0) && !Bounds.Any(bound => bound.HasViolation);
+    public bool HasPassed => WhyIncomplete is null && !HasChanged && NewSeedFailures.Count == 0
+        && !Runs.Any(run => run.Now?.UnexpectedSymptoms.Count > 0) && !Bounds.Any(bound => bound.HasViolation);
 
     /// <summary>Whether any run or verdict differs from the baseline.</summary>
     public bool HasChanged => ChangedRuns.Count > 0 || ReversedVerdicts.Count > 0;
@@ -121,7 +122,7 @@ internal sealed record Check(string File, DateOnly Date, Baseline Baseline, IRea
 
 /// <summary>Reasons for an incomplete check. These values are part of the released <c>check.json</c> format;
 /// <see cref="Text"/> gives the wording for users.</summary>
-internal static class Incomplete
+internal static class IncompleteReason
 {
     public const string InternalError = "FlowSim is wrong, so this night is not judged";
     public const string RunsMissing = "not all runs were made, so this night is not judged";
@@ -167,7 +168,7 @@ internal sealed record ChangedMetric(string Scenario, string Set, MetricDefiniti
     internal (Estimate Before, Estimate Now) Compared => Absolute ?? (Before, Now);
 
     /// <summary>The size of the change, as a multiple of the equivalence margin; 0 without a margin.</summary>
-    internal double InMargins => Margin > 0 ? Math.Abs(Difference.Value) / Margin.Value : 0;
+    internal double ChangeInMargins => Margin > 0 ? Math.Abs(Difference.Value) / Margin.Value : 0;
 
     /// <summary>
     /// Whether a primary, headline or failure metric probably worsened: the confidence interval of its change excludes
@@ -188,7 +189,7 @@ internal sealed record ChangedMetric(string Scenario, string Set, MetricDefiniti
     }
 
     /// <summary>The verdict as reports word it. check.json uses the names of <see cref="CompareTable"/>.</summary>
-    internal string Verdict => VerdictKind switch
+    internal string VerdictText => VerdictKind switch
     {
         _ when IsLikelyLoss => "likely worse",
         VerdictKind.Undecided => "inconclusive",

@@ -13,11 +13,12 @@ using static System.FormattableString;
 namespace FlowSim.Scenarios.Regression;
 
 /// <summary>The options specific to <c>flowsim check</c>.</summary>
-/// <param name="Accept">The reason for accepting the current results as the baseline; null to accept nothing.</param>
+/// <param name="AcceptReason">The reason for accepting the current results as the baseline; null to accept
+/// nothing.</param>
 /// <param name="NewSeeds">The number of additional, date-derived seeds per set.</param>
 /// <param name="Budget">The wall-clock limit; null for none.</param>
 /// <param name="Date">The date of the check.</param>
-internal sealed record CheckOptions(string? Accept, int NewSeeds, TimeSpan? Budget, DateOnly Date);
+internal sealed record CheckOptions(string? AcceptReason, int NewSeeds, TimeSpan? Budget, DateOnly Date);
 
 /// <summary>The <c>check</c> command: simulates a file's runs and compares each with the baseline.</summary>
 /// <remarks>Only what needs attention goes to stderr, so a passing cron job sends no mail.</remarks>
@@ -42,38 +43,38 @@ internal sealed class CheckCommand(
         CheckFiles.Delete(run);
         // A selected condition shares the baseline of its whole scenario, so both must judge it alike.
         var file = ScenarioFile.Load(run.File, run.Selection);
-        string path = Baseline.PathOf(run.File);
+        string baselinePath = Baseline.PathOf(run.File);
         ReportPlace.Reserve(run.Out, run.File,
-            [CheckFiles.Json, CheckFiles.Xml, CheckFiles.Markdown, ReportPlace.Accepted]);
+            [CheckFiles.Json, CheckFiles.Xml, CheckFiles.Markdown, ReportPlace.AcceptedCopyFile]);
         // --accept may overwrite any baseline file that can be read, even if somebody has edited it.
-        if (options.Accept is not null) NewFile.ValidateInput(path, option: null);
-        Baseline baseline = File.Exists(path)
-            ? BaselineText.Read(InputFile.Read(path, path, problem => new ScenarioException(problem)))
+        if (options.AcceptReason is not null) NewFile.RejectIfInput(baselinePath, option: null);
+        Baseline baseline = File.Exists(baselinePath)
+            ? BaselineText.Read(InputFile.Read(baselinePath, baselinePath, problem => new ScenarioException(problem)))
             : Baseline.None;
         using var budget = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         if (options.Budget is { } max) budget.CancelAfter(max);
         CurrentResults current = new(file, run, baseline, output, error, columns);
-        int code = current.Make(budget.Token);
-        NewSeeds seeds = new(file, run, current.AsBaseline, output, error, columns);
-        bool hasAllFileRuns = code <= ExitCode.ExpectationMissed;
+        int fileSeedCode = current.Simulate(budget.Token);
+        NewSeeds newSeeds = new(file, run, current.AsBaseline, output, error, columns);
+        bool hasAllFileRuns = fileSeedCode <= ExitCode.ExpectationMissed;
         int newSeedCode = hasAllFileRuns && options.NewSeeds > 0
-            ? seeds.Try(options.Date, options.NewSeeds, budget.Token)
+            ? newSeeds.Simulate(options.Date, options.NewSeeds, budget.Token)
             : ExitCode.Ok;
-        bool hasInternalError = code is ExitCode.Inconsistent || newSeedCode is ExitCode.Inconsistent;
-        bool wasStopped = code is ExitCode.Interrupted || newSeedCode is ExitCode.Interrupted;
+        bool hasInternalError = fileSeedCode is ExitCode.Inconsistent || newSeedCode is ExitCode.Inconsistent;
+        bool wasStopped = fileSeedCode is ExitCode.Interrupted || newSeedCode is ExitCode.Interrupted;
         bool isInterrupted = wasStopped && cancel.IsCancellationRequested;
-        if (isInterrupted && code is ExitCode.Interrupted) return ExitCode.Interrupted;
+        if (isInterrupted && fileSeedCode is ExitCode.Interrupted) return ExitCode.Interrupted;
         if (wasStopped && !isInterrupted)
             error.Write("the time limit (--budget) was reached; repeat the command to resume\n");
 
-        string? whyIncomplete = hasAllFileRuns ? null : Incomplete.RunsMissing;
-        Check check = RequireFinishedSeeds(current.Compared(options.Date, baseline) with
+        string? whyIncomplete = hasAllFileRuns ? null : IncompleteReason.RunsMissing;
+        Check check = RequireFinishedSeeds(current.CompareWith(options.Date, baseline) with
         {
-            NewSeedFailures = seeds.Found,
-            NewRuns = seeds.Runs,
-            Unfinished = seeds.Unfinished,
-            Failed = [.. current.Failed.Concat(seeds.Failed).Select(RunNote.Of)],
-            WhyIncomplete = hasInternalError ? Incomplete.InternalError : whyIncomplete,
+            NewSeedFailures = newSeeds.FailureNotes,
+            NewSeedRuns = newSeeds.Runs,
+            UnfinishedNewSeeds = newSeeds.Unfinished,
+            RunsWithoutResult = [.. current.Failed.Concat(newSeeds.Failed).Select(RunNote.Of)],
+            WhyIncomplete = hasInternalError ? IncompleteReason.InternalError : whyIncomplete,
         });
         string? folder = ResultsFolder.Find(run.Out, run.File);
         if (isInterrupted)
@@ -87,53 +88,56 @@ internal sealed class CheckCommand(
 
         LastPassingBuild? lastPassing = folder is null ? null : new LastPassingBuild(Path.Combine(folder, "program"));
         AcceptedFile? acceptedFile = folder is null ? null
-            : new AcceptedFile(Path.Combine(folder, ReportPlace.Accepted));
-        byte[] text = file.Files.Pack().Root;
+            : new AcceptedFile(Path.Combine(folder, ReportPlace.AcceptedCopyFile));
+        byte[] scenarioBytes = file.Files.Pack().Root;
         if (acceptedFile is not null)
-            check = check with { Edits = acceptedFile.Edits(Path.GetFileName(run.File), text) };
+            check = check with { Edits = acceptedFile.Edits(Path.GetFileName(run.File), scenarioBytes) };
         if (lastPassing?.Older is { } older && check.RunToReplay is { } first)
-            check = check with { Beginning = DescribeOnset(current.Planned(first.Key), first, older, cancel) };
+            check =
+                check with { FirstDifferenceLines = DescribeFirstDifference(current.FindPlanned(first.Key), first, older, cancel) };
         // Update the history even if runs with new seeds did not finish. Skip the update if runs with the file's seeds
         // are missing, as their median would be partial.
         string? saveError = null;
         if (folder is not null && hasAllFileRuns)
             saveError = TrySave(() => check = WithHistory(check, file, current, folder));
         // A failing check prints current.Notes with its changes, so do not print them here too.
-        IEnumerable<string> commaNotes = current.CommaNotes.Except(check.IsUnchanged ? [] : current.Notes);
+        IEnumerable<string> commaNotes = current.CommaNotes.Except(check.HasPassed ? [] : current.Notes);
         foreach (string note in commaNotes.Concat(current.ScopeIn(baseline).Notes())) output.Write($"{note}\n");
-        if (!wasStopped && !check.IsUnchanged)
-            check = CheckStory.Added(check, options.Accept is null ? current : null, seeds, run, error, budget.Token);
+        if (!wasStopped && !check.HasPassed)
+            check = CheckStory.AddTo(check, options.AcceptReason is null ? current
+                : null, newSeeds, run, error, budget.Token);
         Print(check, current.Notes);
-        if (check.WhyIncomplete is null && options.Accept is { } why)
-            check = RequireFinishedSeeds(current.Compared(options.Date, Accept(path, current, check, why)) with
+        if (check.WhyIncomplete is null && options.AcceptReason is { } why)
+            check =
+                RequireFinishedSeeds(current.CompareWith(options.Date, Accept(baselinePath, current, check, why)) with
             {
-                NewSeedFailures = seeds.Found,
-                NewRuns = seeds.Runs,
-                Unfinished = seeds.Unfinished,
+                NewSeedFailures = newSeeds.FailureNotes,
+                NewSeedRuns = newSeeds.Runs,
+                UnfinishedNewSeeds = newSeeds.Unfinished,
                 Story = check.Story,
                 History = check.History,
                 HistoryNotes = check.HistoryNotes,
             });
-        if (options.Accept is not null && check.IsUnchanged && check.Bounds.Any(bound => bound.FailsRun))
+        if (options.AcceptReason is not null && check.HasPassed && check.Bounds.Any(bound => bound.IsUnmetExpectation))
             output.Write("note: the expectations that are not met no longer fail this check; they still fail 'run'\n");
         saveError = TrySave(() =>
         {
-            current.Keep(options.Date);
+            current.SaveSnapshot(options.Date);
             if (check is not { WhyIncomplete: null, HasChanged: false } || !run.Selection.HasAllScenarios) return;
-            lastPassing?.Keep();
-            acceptedFile?.Keep(text);
+            lastPassing?.Save();
+            acceptedFile?.Save(scenarioBytes);
         }) ?? saveError;
-        if (saveError is not null && check.IsUnchanged) check = check with { WhyIncomplete = saveError };
+        if (saveError is not null && check.HasPassed) check = check with { WhyIncomplete = saveError };
         else if (saveError is not null) error.Write($"{saveError}\n");
         check = CheckFiles.Write(run, check, current.Page!, line => error.Write(line + "\n"));
-        if (check.WhyIncomplete is { } unjudged) error.Write(Incomplete.Text(unjudged) + "\n");
+        if (check.WhyIncomplete is { } reason) error.Write(IncompleteReason.Text(reason) + "\n");
         if (hasInternalError) return ExitCode.Inconsistent;
         if (check.WhyIncomplete is not null) return ExitCode.InputOutputFailure;
-        return check.IsUnchanged ? ExitCode.Ok : ExitCode.ExpectationMissed;
+        return check.HasPassed ? ExitCode.Ok : ExitCode.ExpectationMissed;
 
         // A check cannot pass with unfinished new seeds, even after --accept.
-        Check RequireFinishedSeeds(Check candidate) => candidate.IsUnchanged && newSeedCode > ExitCode.ExpectationMissed
-            ? candidate with { WhyIncomplete = Incomplete.SeedsMissing }
+        Check RequireFinishedSeeds(Check candidate) => candidate.HasPassed && newSeedCode > ExitCode.ExpectationMissed
+            ? candidate with { WhyIncomplete = IncompleteReason.SeedsMissing }
             : candidate;
     }
 
@@ -141,17 +145,17 @@ internal sealed class CheckCommand(
     private Check WithHistory(Check check, ScenarioFile file, CurrentResults current, string folder)
     {
         PlannedRun[][] scenarios =
-            [.. current.Chosen.GroupBy(planned => planned.Scenario).Select(group => group.ToArray())];
+            [.. current.SelectedRuns.GroupBy(planned => planned.Scenario).Select(group => group.ToArray())];
         IReadOnlyList<BaselineRun> results = current.AsBaseline.Runs;
         HistoryFolder history = new(Path.Combine(folder, HistoryFolder.Name));
-        PastChecks past = new(history.Add(check.Date,
+        PastChecks pastChecks = new(history.Add(check.Date,
             [.. scenarios.Select(planned => HistoryEntry.Checked.Of(file, planned, results, check))]));
-        ScenarioHistory[] pools = [.. scenarios.Select(planned => new ScenarioHistory(planned, past))];
+        ScenarioHistory[] histories = [.. scenarios.Select(planned => new ScenarioHistory(planned, pastChecks))];
         return check with
         {
-            History = pools,
+            History = histories,
             HistoryNotes = [.. history.Notes, .. history.IsNew ? AdviseOnNewHistory(check, folder) : [],
-                .. pools.SelectMany(pool => pool.Notes)],
+                .. histories.SelectMany(pool => pool.Notes)],
         };
     }
 
@@ -180,18 +184,18 @@ internal sealed class CheckCommand(
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException)
         {
-            return $"{run.Out}: the check could not be saved ({InputFile.Reason(failed, run.Out, run.Out)})";
+            return $"{run.Out}: the check could not be saved ({InputFile.DescribeIoError(failed, run.Out, run.Out)})";
         }
     }
 
-    private IReadOnlyList<string> DescribeOnset(
+    private IReadOnlyList<string> DescribeFirstDifference(
         PlannedRun first, ComparedRun compared, OlderBuild older, CancellationToken cancel)
     {
         if (compared.Before!.IsDigestOld) return [$"{first.Name}: the baseline's build is too old to compare traces"];
         try
         {
             return FirstDifference.Of(run.File, first, older, cancel) is { } difference
-                ? [$"{first.Name}: {difference}", .. difference.Story(run.File, older, cancel)]
+                ? [$"{first.Name}: {difference}", .. difference.ReportLines(run.File, older, cancel)]
                 : [$"{first.Name}: the build of the last passing check agrees, so FlowSim is not the cause"];
         }
         catch (Exception unreported) when (unreported is ScenarioException or WorkFailedException)
@@ -202,7 +206,7 @@ internal sealed class CheckCommand(
 
     private Baseline Accept(string path, CurrentResults current, Check check, string why)
     {
-        Baseline accepted = current.ScopeIn(check.Baseline).Accepting(current.AsBaseline, new(options.Date, why));
+        Baseline accepted = current.ScopeIn(check.Baseline).WithAccepted(current.AsBaseline, new(options.Date, why));
         NewFile.Overwrite(path, stream =>
         {
             using StreamWriter text = new(stream, new UTF8Encoding(false), leaveOpen: true);
@@ -215,39 +219,39 @@ internal sealed class CheckCommand(
     private void Print(Check check, IEnumerable<string> notes)
     {
         string answer = $"{CheckText.Answer(check)}\n";
-        foreach (string line in check.Searches) output.Write($"{line}\n");
+        foreach (string line in check.SearchNotes) output.Write($"{line}\n");
         string[] bounds = [.. CheckText.Bounds(check)];
         if (bounds.Length > 0) output.Write("\nBounds:\n");
         foreach (string line in bounds) output.Write($"  {line}\n");
-        if (check.IsUnchanged)
+        if (check.HasPassed)
         {
-            foreach (string line in NewSeedText.Terminal(check)) output.Write($"{line}\n");
+            foreach (string line in NewSeedText.TerminalLines(check)) output.Write($"{line}\n");
             output.Write($"\n{answer}");
             return;
         }
 
         bool hasPlanNotes = notes.Any();
-        TextWriter writer = options.Accept is null || check.NewSeedFailures.Count > 0 ? error : output;
+        TextWriter writer = options.AcceptReason is null || check.NewSeedFailures.Count > 0 ? error : output;
         writer.Write($"\n{run.File}: {answer}");
         foreach (string line in CheckText.Warnings(check).Concat(CheckText.Changes(check)))
             writer.Write($"  {line}\n");
         foreach (string edit in check.Edits.Take(MaxEdits)) writer.Write($"  {edit}\n");
         foreach (string note in notes) writer.Write($"{note}\n");
-        if (CheckText.TabulateChanges(check) is { } moved)
+        if (CheckText.TabulateChanges(check) is { } changeTable)
         {
             writer.Write("\nMetrics that changed by more than their margin:\n");
-            moved.WriteText(writer);
+            changeTable.WriteText(writer);
         }
 
-        foreach (string line in check.Missed.Concat(check.NewSeedFailures).Select(note => note.Line)
+        foreach (string line in check.NewlyMissed.Concat(check.NewSeedFailures).Select(note => note.Line)
             .Concat(check.ReversedVerdicts))
             writer.Write($"{line}\n");
-        foreach (string line in NewSeedText.Terminal(check)) writer.Write($"{line}\n");
+        foreach (string line in NewSeedText.TerminalLines(check)) writer.Write($"{line}\n");
         if (check.Story is { } story) writer.Write($"\n{string.Join('\n', story.LinesAtWidth(columns))}\n");
-        if (options.Accept is not null || check is not { WhyIncomplete: null, HasChanged: true }) return;
+        if (options.AcceptReason is not null || check is not { WhyIncomplete: null, HasChanged: true }) return;
         writer.Write("\n");
-        foreach (string line in check.Beginning) writer.Write($"{line}\n");
-        if (check.Beginning.Count == 0 && CheckText.DiffCommandFor(check) is { } command)
+        foreach (string line in check.FirstDifferenceLines) writer.Write($"{line}\n");
+        if (check.FirstDifferenceLines.Count == 0 && CheckText.DiffCommandFor(check) is { } command)
         {
             bool isBuildTheCause = !hasPlanNotes && check.EarliestDifferingRun is { HostChange: null }
                 && !check.Runs.Any(comparedRun => comparedRun.IsCauseUnknown);
@@ -262,40 +266,41 @@ internal sealed class CheckCommand(
 /// <summary>A copy of the scenario file from the last passing check, used to list later edits.</summary>
 internal sealed class AcceptedFile(string path)
 {
-    public void Keep(byte[] text) => NewFile.Replace(path, stream => stream.Write(text));
+    public void Save(byte[] text) => NewFile.Replace(path, stream => stream.Write(text));
 
     /// <summary>Describes each changed line, ignoring comments; empty if no copy was saved.</summary>
     public IReadOnlyList<string> Edits(string name, byte[] text) =>
-        File.Exists(path) ? [.. CompareLines(name, Lines(File.ReadAllBytes(path)), Lines(text))] : [];
+        File.Exists(path) ? [.. CompareLines(name, NonCommentLines(File.ReadAllBytes(path)), NonCommentLines(text))]
+            : [];
 
     /// <summary>A line diff based on the longest common subsequence.</summary>
     private static IEnumerable<string> CompareLines(
-        string name, (int Number, string Text)[] old, (int Number, string Text)[] now)
+        string name, (int Number, string Text)[] old, (int Number, string Text)[] current)
     {
         Queue<string> removed = [];
         Queue<(int Number, string Text)> added = [];
         int index = 0;
-        string[] older = [.. old.Select(line => line.Text)], newer = [.. now.Select(line => line.Text)];
+        string[] older = [.. old.Select(line => line.Text)], newer = [.. current.Select(line => line.Text)];
         foreach (string marked in LineDifference.Compare(older, newer))
         {
             if (marked[0] is '-') removed.Enqueue(marked[2..]);
-            else if (marked[0] is '+') added.Enqueue(now[index++]);
-            else foreach (string edit in Describe(now[index++].Number)) yield return edit;
+            else if (marked[0] is '+') added.Enqueue(current[index++]);
+            else foreach (string edit in FlushEdits(current[index++].Number)) yield return edit;
         }
 
-        foreach (string edit in Describe(now.Length == 0 ? 1 : now[^1].Number)) yield return edit;
+        foreach (string edit in FlushEdits(current.Length == 0 ? 1 : current[^1].Number)) yield return edit;
 
-        IEnumerable<string> Describe(int next)
+        IEnumerable<string> FlushEdits(int nextLineNumber)
         {
             while (added.TryDequeue(out (int Number, string Text) line))
                 yield return Invariant($"{name}:{line.Number} is now '{line.Text}'")
                     + (removed.TryDequeue(out string? before) ? $" (was '{before}')" : "");
             while (removed.TryDequeue(out string? before))
-                yield return Invariant($"{name}:{next}: removed '{before}'");
+                yield return Invariant($"{name}:{nextLineNumber}: removed '{before}'");
         }
     }
 
-    private static (int Number, string Text)[] Lines(byte[] text) =>
+    private static (int Number, string Text)[] NonCommentLines(byte[] text) =>
     [
         .. Encoding.UTF8.GetString(text).ReplaceLineEndings("\n").Split('\n')
             .Select((line, i) => (Number: i + 1, Text: line.Split(" #")[0].Trim()))
@@ -310,60 +315,62 @@ internal sealed class LastPassingBuild(string folder)
 {
     private const string Name = Build.Executable;
 
-    private static readonly string RunningBuild = Build.Id;
+    private static readonly string RunningBuildId = Build.Id;
 
     /// <summary>The saved build, if it differs from the running one; otherwise null.</summary>
     public OlderBuild? Older => (
-        from kept in SavedCopies
-        where !HasName(kept, RunningBuild)
+        from savedCopy in SavedCopies
+        where !HasName(savedCopy, RunningBuildId)
         from file in (string[])[$"{Name}.dll", Name]
-        let program = Path.GetFullPath(Path.Combine(kept, file))
+        let program = Path.GetFullPath(Path.Combine(savedCopy, file))
         where File.Exists(program)
-        select new OlderBuild(kept, program)).FirstOrDefault();
+        select new OlderBuild(savedCopy, program)).FirstOrDefault();
 
     /// <summary>The folders of complete copies, which are named by their build.</summary>
     private string[] SavedCopies => !Directory.Exists(folder) ? [] :
     [
         .. Directory.EnumerateDirectories(folder).Order(StringComparer.Ordinal)
-            .Where(kept => Signatures.IsStored(Path.Combine(kept, Name))),
+            .Where(savedCopy => Signatures.IsDataFile(Path.Combine(savedCopy, Name))),
     ];
 
     /// <summary>Replaces the saved build with the running one.</summary>
-    public void Keep()
+    public void Save()
     {
         // Save nothing if FlowSim is used as a library: the host program has different files.
-        if (!Build.IsRunning) return;
-        string place = Path.Combine(folder, RunningBuild);
-        if (Directory.Exists(place)) return;
-        string[] before = SavedCopies;
-        string copy = NewFile.Beside(place);
-        Directory.CreateDirectory(copy);
+        if (!Build.IsFlowSimExecutable) return;
+        string destination = Path.Combine(folder, RunningBuildId);
+        if (Directory.Exists(destination)) return;
+        string[] previousCopies = SavedCopies;
+        string temporaryCopy = NewFile.TemporaryPathFor(destination);
+        Directory.CreateDirectory(temporaryCopy);
         try
         {
             // A native AOT build is a single file.
-            if (!RuntimeFeature.IsDynamicCodeSupported) File.Copy(Environment.ProcessPath!, Path.Combine(copy, Name));
-            else CopyFiles(copy);
-            Directory.Move(copy, place);
-            foreach (string older in before) Directory.Delete(older, recursive: true);
+            if (!RuntimeFeature.IsDynamicCodeSupported)
+                File.Copy(Environment.ProcessPath!, Path.Combine(temporaryCopy, Name));
+            else CopyFiles(temporaryCopy);
+            Directory.Move(temporaryCopy, destination);
+            foreach (string older in previousCopies) Directory.Delete(older, recursive: true);
         }
-        catch (IOException) when (Directory.Exists(place))
+        catch (IOException) when (Directory.Exists(destination))
         {
             // A concurrent check of this file saved the build first.
         }
         finally
         {
-            if (Directory.Exists(copy)) Directory.Delete(copy, recursive: true);
+            if (Directory.Exists(temporaryCopy)) Directory.Delete(temporaryCopy, recursive: true);
         }
     }
 
     /// <summary>Copies the files listed in deps.json, since the program's folder may contain unrelated files.</summary>
-    private static void CopyFiles(string copy)
+    private static void CopyFiles(string temporaryCopy)
     {
-        string list = $"{Name}.deps.json";
-        using JsonDocument needs = JsonDocument.Parse(File.ReadAllBytes(Path.Combine(AppContext.BaseDirectory, list)));
+        string depsFile = $"{Name}.deps.json";
+        using JsonDocument dependencies =
+            JsonDocument.Parse(File.ReadAllBytes(Path.Combine(AppContext.BaseDirectory, depsFile)));
         string[] libraries =
         [
-            .. from target in needs.RootElement.GetProperty("targets").EnumerateObject()
+            .. from target in dependencies.RootElement.GetProperty("targets").EnumerateObject()
                from library in target.Value.EnumerateObject()
                from kind in library.Value.EnumerateObject()
                where kind.Name is "runtime" or "native"
@@ -371,8 +378,8 @@ internal sealed class LastPassingBuild(string folder)
                select Path.GetFileName(file.Name),
         ];
         foreach (string file in libraries.Where(file => File.Exists(Path.Combine(AppContext.BaseDirectory, file)))
-            .Concat([list, $"{Name}.runtimeconfig.json"]).Distinct())
-            File.Copy(Path.Combine(AppContext.BaseDirectory, file), Path.Combine(copy, file));
+            .Concat([depsFile, $"{Name}.runtimeconfig.json"]).Distinct())
+            File.Copy(Path.Combine(AppContext.BaseDirectory, file), Path.Combine(temporaryCopy, file));
     }
 
     private static bool HasName(string path, string name) => Path.GetFileName(path) == name;

@@ -22,9 +22,9 @@ internal static class CheckFiles
 
     /// <summary>Writes the reports into the scenario file's results folder.</summary>
     /// <returns>The check, changed from passed to incomplete if a file could not be written.</returns>
-    internal static Check Write(RunOptions run, Check check, PageReport page, Action<string> report)
+    internal static Check Write(RunOptions run, Check check, PageReport page, Action<string> reportError)
     {
-        ResultsFolder folder = new(run.Out, report, hasFigures: false);
+        ResultsFolder folder = new(run.Out, reportError, hasFigures: false);
         page.News = CheckSummary.ValuesOf(check);
         // Write the HTML report first, so that the other files can report its absence.
         if (!page.IsEmpty) folder.Write(check.File, page);
@@ -35,8 +35,8 @@ internal static class CheckFiles
         return WithWriteFailure();
 
         Check WithWriteFailure() =>
-            folder.HasFailed && check.IsUnchanged
-                ? check with { WhyIncomplete = Incomplete.ReportsMissing } : check;
+            folder.HasFailed && check.HasPassed
+                ? check with { WhyIncomplete = IncompleteReason.ReportsMissing } : check;
     }
 }
 
@@ -45,14 +45,15 @@ internal static class CheckFiles
 internal sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<string> Lines)
 {
     /// <summary>Limits the metrics listed per set; check.json has all of them.</summary>
-    private const int MaxFigures = 12;
+    private const int MaxListedMetrics = 12;
 
     /// <summary>All sets, in the order of the plan.</summary>
     public static IReadOnlyList<CheckedSet> List(Check check)
     {
-        ILookup<(string, string), ChangedMetric> moved =
+        ILookup<(string, string), ChangedMetric> changedMetrics =
             check.ChangedMetrics.ToLookup(change => (change.Scenario, change.Set));
-        ILookup<(string, string), RunNote> missed = check.Missed.ToLookup(note => (note.Run.Scenario, note.Run.Set));
+        ILookup<(string, string), RunNote> missed =
+            check.NewlyMissed.ToLookup(note => (note.Run.Scenario, note.Run.Set));
         return [.. check.Runs.GroupBy(run => (run.Key.Scenario, run.Key.Set))
             .Select(runs => Describe(runs.Key.Scenario, runs.Key.Set, [.. runs]))];
 
@@ -60,13 +61,15 @@ internal sealed record CheckedSet(string Scenario, string Set, IReadOnlyList<str
         {
             List<string> lines =
             [
-                .. CheckText.DescribeSet(check, runs, hasSafety: true), .. CheckText.Unexpected(runs),
-                .. CheckText.Violated(check.Bounds.Where(bound => bound.Matches(scenario, set))),
+                .. CheckText.DescribeSet(check, runs, includeSafety: true),
+                .. CheckText.DescribeUnexpectedSymptoms(runs),
+                .. CheckText.DescribeViolations(check.Bounds.Where(bound => bound.BelongsTo(scenario, set))),
             ];
             if (check.Story is { } story && runs.Any(run => run.Key == story.Run))
                 lines.AddRange(story.LinesAtWidth(null));
-            if (runs.Contains(check.RunToReplay)) lines.AddRange(check.Beginning);
-            lines.AddRange(moved[(scenario, set)].Where((change, i) => change.IsPrimary || i < MaxFigures)
+            if (runs.Contains(check.RunToReplay)) lines.AddRange(check.FirstDifferenceLines);
+            lines
+                .AddRange(changedMetrics[(scenario, set)].Where((change, i) => change.IsPrimary || i < MaxListedMetrics)
                 .Select(CheckText.DescribeMetric));
             lines.AddRange(missed[(scenario, set)].Select(note => note.Line));
             lines.AddRange(check.ReversalsByScenario?[scenario] ?? []);
@@ -89,9 +92,10 @@ internal static class CheckMarkdown
         StringBuilder text = new();
         int bytes = 0, omitted = 0;
         IEnumerable<string> findings =
-            check.Findings.Select(entry => $"{entry.Scenario}: {CheckText.Line(entry.Finding)}");
-        foreach (string line in Lines(check).Concat(NewSeedText.Markdown(check))
-            .Concat(List("Bounds:", CheckText.Bounds(check))).Concat(List("Findings, accepted or not:", findings)))
+            check.Findings.Select(entry => $"{entry.Scenario}: {CheckText.DescribeFinding(entry.Finding)}");
+        foreach (string line in ComparisonLines(check).Concat(NewSeedText.MarkdownLines(check))
+            .Concat(BulletList("Bounds:", CheckText.Bounds(check)))
+            .Concat(BulletList("Findings, accepted or not:", findings)))
         {
             int lineBytes = Encoding.UTF8.GetByteCount(line) + 1;
             if (omitted > 0 || bytes + lineBytes > MaxBytes)
@@ -108,39 +112,40 @@ internal static class CheckMarkdown
         return text.ToString();
     }
 
-    private static IEnumerable<string> Lines(Check check)
+    private static IEnumerable<string> ComparisonLines(Check check)
     {
         yield return "### " + Quote.Markdown($"{Path.GetFileName(check.File)}: {CheckText.Answer(check)}");
-        if (check.WhyIncomplete is { } why) yield return $"\n**{Quote.Markdown(Incomplete.Text(why))}**";
-        foreach (string line in List("", check.Failed.Select(note => note.Line))) yield return line;
-        if (check.IsUnchanged) yield break;
-        foreach (string line in List("", CheckText.Changes(check))) yield return line;
-        foreach (string line in List("Changed in the file:", check.Edits)) yield return line;
-        foreach (string line in List("Failures with new seeds:", check.NewSeedFailures.Select(note => note.Line)))
+        if (check.WhyIncomplete is { } why) yield return $"\n**{Quote.Markdown(IncompleteReason.Text(why))}**";
+        foreach (string line in BulletList("", check.RunsWithoutResult.Select(note => note.Line))) yield return line;
+        if (check.HasPassed) yield break;
+        foreach (string line in BulletList("", CheckText.Changes(check))) yield return line;
+        foreach (string line in BulletList("Changed in the file:", check.Edits)) yield return line;
+        foreach (string line in BulletList("Failures with new seeds:", check.NewSeedFailures.Select(note => note.Line)))
             yield return line;
         if (check.Story is { } story)
             yield return $"\nWhat happened:\n\n    {string.Join("\n    ", story.LinesAtWidth(null))}";
-        if (check.Beginning.Count > 0)
-            yield return $"\nFirst difference:\n\n```text\n{string.Join('\n', check.Beginning)}\n```";
+        if (check.FirstDifferenceLines.Count > 0)
+            yield return $"\nFirst difference:\n\n```text\n{string.Join('\n', check.FirstDifferenceLines)}\n```";
         else if (CheckText.DiffCommandFor(check) is { } command)
             yield return $"\nTo find the first difference: {Quote.Markdown(command, MarkdownPlace.Code)}";
-        foreach (string line in List("Reversed verdicts:", check.ReversedVerdicts)) yield return line;
+        foreach (string line in BulletList("Reversed verdicts:", check.ReversedVerdicts)) yield return line;
         if (check is { WhyIncomplete: null, HasChanged: true })
             yield return "\nTo accept the change: "
                 + Quote.Markdown(CheckText.AcceptCommand(check), MarkdownPlace.Code);
-        if (CheckText.TabulateChanges(check, MaxChangedMetrics) is { } moved)
+        if (CheckText.TabulateChanges(check, MaxChangedMetrics) is { } changedMetrics)
         {
             yield return "\nMetrics that changed by more than their margin:\n";
             using StringWriter table = new();
-            moved.WriteMarkdown(table);
+            changedMetrics.WriteMarkdown(table);
             foreach (string line in table.ToString().TrimEnd().Split('\n')) yield return line;
         }
 
-        foreach (string line in List("Missed expectations:", check.Missed.Select(note => note.Line))) yield return line;
+        foreach (string line in BulletList("Missed expectations:", check.NewlyMissed.Select(note => note.Line)))
+            yield return line;
     }
 
     /// <summary>A list under its title, if that is not empty; nothing at all without lines.</summary>
-    private static IEnumerable<string> List(string title, IEnumerable<string> lines)
+    private static IEnumerable<string> BulletList(string title, IEnumerable<string> lines)
     {
         string heading = title.Length > 0 ? $"\n{title}\n\n" : "\n";
         return lines.Select((line, i) => (i == 0 ? heading : "") + $"- {Quote.Markdown(line)}");

@@ -33,7 +33,7 @@ internal sealed partial record CheckJson(
     [property: Description("A line for each run without a result, after a lost worker or an internal error.")]
     IReadOnlyList<string> Failed)
 {
-    private static readonly CheckFileJson Readable = new(new JsonSerializerOptions(JsonSerializerDefaults.Web)
+    private static readonly CheckFileJson IndentedJson = new(new JsonSerializerOptions(JsonSerializerDefaults.Web)
     {
         WriteIndented = true,
         NewLine = "\n",
@@ -63,24 +63,25 @@ internal sealed partial record CheckJson(
     internal IReadOnlyList<Judged> Bounds { get; init; } = [];
 
     public static void Write(Stream stream, Check check) =>
-        JsonSerializer.Serialize(stream, Of(check), Readable.CheckJson);
+        JsonSerializer.Serialize(stream, Of(check), IndentedJson.CheckJson);
 
     private static CheckJson Of(Check check) => new("flowsim-check/1", check.File, check.Date, Build.Name,
-        check.IsUnchanged, check.WhyIncomplete, CheckText.Answer(check),
-        Runs: [.. check.Runs.Select(run => Run.Of(run, check.Since))],
-        Moved: [.. check.ChangedMetrics.OrderBy(change => ChangeTests.PlaceOf(change.VerdictKind)).Select(Figure.Of)],
-        check.Beginning,
-        Missed: [.. check.Missed.Select(note => note.Line)],
+        check.HasPassed, check.WhyIncomplete, CheckText.Answer(check),
+        Runs: [.. check.Runs.Select(run => Run.Of(run, check.DigestSince))],
+        Moved: [.. check.ChangedMetrics.OrderBy(change => ChangeTests.SortRank(change.VerdictKind)).Select(Figure.Of)],
+        check.FirstDifferenceLines,
+        Missed: [.. check.NewlyMissed.Select(note => note.Line)],
         Turned: check.ReversedVerdicts,
         Found: [.. check.NewSeedFailures.Select(note => note.Line)],
-        Failed: [.. check.Failed.Select(note => note.Line)])
+        Failed: [.. check.RunsWithoutResult.Select(note => note.Line)])
     {
         // The count of diverged runs goes last, so that the entries of earlier releases keep their indexes.
         Safety = [.. check.SafetyChanges
             .OrderBy(change => change.Measure.Metric == Analysis.Metrics.RateMetrics.DivergedRun)
             .Select(Count.Of)],
-        NewSeeds = [.. check.NewRuns.Select(run =>
-            new NewSeed(run.Key.Scenario, run.Key.Set, run.Key.Seed, run.Stored.Events, run.Finding, run.Replay))],
+        NewSeeds = [.. check.NewSeedRuns.Select(run =>
+            new NewSeed(run.Key.Scenario, run.Key.Set, run.Key.Seed, run.HistoryRecord.Events, run.Finding,
+                run.Replay))],
         Pooled = [.. check.History.SelectMany(pool => pool.Rates, Rate.Of)],
         Story = check.Story?.LinesAtWidth(null) ?? [],
         Bounds = [.. check.Bounds.Select(Judged.Of)],
@@ -191,9 +192,9 @@ internal sealed partial record CheckJson(
     {
         internal static Run Of(ComparedRun run, IReadOnlyDictionary<RunKey, DateOnly> since) => new(
             run.Key.Scenario, run.Key.Set, run.Key.Seed, StateOf(run), run.Now?.Digest, run.Before?.Digest,
-            run.HasOtherTrace ? run.PartedBefore?.Value : null,
+            run.HasOtherTrace ? run.FirstDifferingCheckpoint?.Value : null,
             since.TryGetValue(run.Key, out DateOnly date) ? date : null, run.DifferingMetrics,
-            [.. (run.Now?.Wrong ?? []).Select(RunFailureCode.Sentence)]);
+            [.. (run.Now?.FailureCodes ?? []).Select(RunFailureCode.JsonText)]);
 
         private static string StateOf(ComparedRun run) => run switch
         {
@@ -218,11 +219,13 @@ internal sealed partial record CheckJson(
         [property: Description("The verdict on the change: `worse`, `better`, `differs`, `undecided`.")]
         string Verdict)
     {
-        internal static Figure Of(ChangedMetric moved) => new(moved.Scenario, moved.Set, moved.Metric.Name,
-            moved.Metric.Unit, Finite(moved.Before), Finite(moved.Now), Finite(moved.Difference), moved.Margin,
-            CompareTable.Name(moved.VerdictKind));
+        internal static Figure Of(ChangedMetric change) => new(change.Scenario, change.Set, change.Metric.Name,
+            change.Metric.Unit, FiniteOrNull(change.Before), FiniteOrNull(change.Now), FiniteOrNull(change.Difference),
+            change.Margin,
+            CompareTable.Name(change.VerdictKind));
 
-        private static double? Finite(Estimate figure) => double.IsFinite(figure.Value) ? figure.Value : null;
+        private static double? FiniteOrNull(Estimate estimate) =>
+            double.IsFinite(estimate.Value) ? estimate.Value : null;
     }
 
     [JsonSerializable(typeof(CheckJson))]

@@ -12,36 +12,36 @@ internal static class CheckSummary
     /// <summary>Limits the listed changes, to leave room for the plots.</summary>
     private const int MaxLines = 4;
 
-    private const int MaxSentences = 3;
+    private const int MaxLinesPerKind = 3;
 
-    private const int MaxSets = 3;
+    private const int MaxNamedSets = 3;
 
-    private const int MaxPictures = 2;
+    private const int MaxCharts = 2;
 
     public static PageNews ValuesOf(Check check)
     {
         (ScenarioName Scenario, string Text)[] severe = [.. DescribeSafetyChanges(check)
-            .Concat(DescribeNewFailures(check)).Concat(DescribeWindowChanges(check)).Take(MaxSentences)];
+            .Concat(DescribeNewFailures(check)).Concat(DescribeWindowChanges(check)).Take(MaxLinesPerKind)];
         (ScenarioName Scenario, string Text)[] others =
             [.. check.Baseline.Runs.Count == 0 ? [] : DescribeOtherChanges(check)];
         ChangedMetric[] notable = NotableMetrics(check);
         string headline = Headline(check);
         MetricHistory[] charts =
-            [.. check.History.Where(history => history.HasCourse).SelectMany(history => history.Charts())];
+            [.. check.History.Where(history => history.HasChart).SelectMany(history => history.Charts())];
         string[] changes =
         [
-            .. severe.Select(change => change.Text), .. DescribeEdits(check).Take(MaxSentences),
-            .. others.Take(MaxSentences - severe.Length).Select(change => change.Text),
-            .. notable.Skip(MaxPictures).Take(MaxLines).Select(Line),
+            .. severe.Select(change => change.Text), .. DescribeEdits(check).Take(MaxLinesPerKind),
+            .. others.Take(MaxLinesPerKind - severe.Length).Select(change => change.Text),
+            .. notable.Skip(MaxCharts).Take(MaxLines).Select(DescribeMetric),
         ];
         ScenarioName? mostChanged = check.SafetyChanges.FirstOrDefault(change => change.IsRise)?.Run.Origin
             ?? severe.Concat(others).FirstOrDefault().Scenario;
-        return new PageNews(headline, !check.IsUnchanged)
+        return new PageNews(headline, !check.HasPassed)
         {
-            Changes = [.. changes.Take(MaxLines), .. check.Searches, .. check.HistoryNotes.Take(1)],
-            Pictures = [.. notable.Take(MaxPictures).Select(change => Picture(check, change))],
-            Opens = mostChanged?.InFile,
-            Numbers = [.. Numbers(check)],
+            Changes = [.. changes.Take(MaxLines), .. check.SearchNotes, .. check.HistoryNotes.Take(1)],
+            Pictures = [.. notable.Take(MaxCharts).Select(change => ChartOf(check, change))],
+            FirstScenario = mostChanged?.NameInFile,
+            Numbers = [.. KeyNumbers(check)],
             Sets = [.. check.Runs.GroupBy(run => $"{run.Key.Scenario}, {run.Key.Set}")
                 .Select(set => (set.Key, set.Count(run => !run.IsUnchanged), set.Count()))],
             History = charts.Length > 0 ? new History(charts) : null,
@@ -52,9 +52,10 @@ internal static class CheckSummary
     /// <summary>The verdict with its date. It names only one safety change, as the lines below give the rest.</summary>
     private static string Headline(Check check)
     {
-        string incomplete = check.WhyIncomplete is { } reason ? $"{Incomplete.Text(reason)}; " : "";
+        string incomplete = check.WhyIncomplete is { } reason ? $"{IncompleteReason.Text(reason)}; " : "";
         string answer = check.SafetyChanges.Count == 0 ? CheckText.Answer(check)
-            : HaltSummary.Opening(check) + CheckText.Lead(check, max: 1) + NewSeedText.Clause(check);
+            : HaltSummary.OpeningClauses(check) + CheckText.SafetyHeadline(check, max: 1)
+                + NewSeedText.VerdictClause(check);
         return $"Check of {check.Date:yyyy-MM-dd}: {incomplete}{answer}";
     }
 
@@ -68,46 +69,51 @@ internal static class CheckSummary
 
     private static SeedPools? NewSeedSection(Check check)
     {
-        if (check.NewRuns.Count + check.HistoryNotes.Count == 0 && !NewSeedText.Pools(check).Any()) return null;
+        if (check.NewSeedRuns.Count + check.HistoryNotes.Count == 0 && !NewSeedText.ScenariosWithPools(check).Any())
+            return null;
         IEnumerable<SeedFinding> findings =
-            NewSeedText.Findings(check.NewRuns).Select(run => new SeedFinding(run.Finding!, run.Hint));
+            NewSeedText.RunsWithFindings(check.NewSeedRuns)
+                .Select(run => new SeedFinding(run.Finding!, run.SuggestedCommand));
         IEnumerable<SeedPool> pools =
-            NewSeedText.Pools(check).Select(pool => new SeedPool(pool.Heading, [.. pool.Rates.Select(pool.Line)]));
+            NewSeedText.ScenariosWithPools(check)
+                .Select(pool => new SeedPool(pool.Heading, [.. pool.Rates.Select(pool.Line)]));
         return new SeedPools(NewSeedText.Heading(check) ?? "", [.. findings], [.. pools], check.HistoryNotes);
     }
 
-    private static IEnumerable<KeyNumber> Numbers(Check check)
+    private static IEnumerable<KeyNumber> KeyNumbers(Check check)
     {
         int worse = check.ChangedMetrics.Count(change => change.VerdictKind is VerdictKind.Worse);
-        int likely = check.ChangedMetrics.Count(change => change.IsLikelyLoss);
+        int likelyWorse = check.ChangedMetrics.Count(change => change.IsLikelyLoss);
         int failed = check.ChangedRuns.Count(run => run.NewFailures.Any()) + check.NewSeedFailures.Count;
-        if (check.SafetyChanges is [var lead, ..])
+        if (check.SafetyChanges is [var gravestChange, ..])
         {
-            yield return new KeyNumber(char.ToUpperInvariant(lead.Measure.Noun[0]) + lead.Measure.Noun[1..],
-                lead.Now.ToString(), $"{lead.Before} in the baseline")
-            { Tone = lead.IsRise ? Tone.Bad : Tone.Good };
+            yield return new KeyNumber(char.ToUpperInvariant(gravestChange.Measure.Noun[0])
+                + gravestChange.Measure.Noun[1..],
+                gravestChange.Now.ToString(), $"{gravestChange.Before} in the baseline")
+            { Tone = gravestChange.IsRise ? Tone.Bad : Tone.Good };
         }
 
         yield return new KeyNumber("Runs that differ from the baseline",
             Invariant($"{check.ChangedRuns.Count} of {check.Runs.Count}"),
             Invariant($"{check.Runs.Count(run => run.Before is null)} new, ")
                 + Invariant($"{check.Runs.Count(run => run.Now is null)} removed"))
-        { Tone = check.IsUnchanged ? Tone.Good : Tone.Plain };
+        { Tone = check.HasPassed ? Tone.Good : Tone.Plain };
         KeyNumber worseMetrics = new("Metrics that are significantly worse", Invariant($"{worse}"),
-            (likely > 0 ? Invariant($"{likely} likely worse; ") : "")
+            (likelyWorse > 0 ? Invariant($"{likelyWorse} likely worse; ") : "")
                 + Invariant($"{check.ChangedMetrics.Count} changed by more than their margin"))
         { Tone = worse > 0 ? Tone.Bad : Tone.Plain };
         KeyNumber failures = new("Runs with a new failure", Invariant($"{failed}"),
             "halts, forks and missed expectations")
         { Tone = failed > 0 ? Tone.Bad : Tone.Plain };
-        int findings = NewSeedText.Findings(check.NewRuns).Count;
-        KeyNumber added = new("Findings in runs with new seeds", Invariant($"{findings} of {check.NewRuns.Count}"),
+        int findings = NewSeedText.RunsWithFindings(check.NewSeedRuns).Count;
+        KeyNumber newSeedFindings = new("Findings in runs with new seeds",
+            Invariant($"{findings} of {check.NewSeedRuns.Count}"),
             "halts, divergence and missed expectations")
         { Tone = findings > 0 ? Tone.Bad : Tone.Plain };
         // The summary has room for only three key numbers. If a safety change takes one, show only one of the next two.
         if (check.SafetyChanges.Count == 0 || failed == 0) yield return worseMetrics;
         if (check.SafetyChanges.Count == 0 || failed > 0)
-            yield return failed == 0 && check.NewRuns.Count > 0 ? added : failures;
+            yield return failed == 0 && check.NewSeedRuns.Count > 0 ? newSeedFindings : failures;
     }
 
     /// <summary>The changes in halts, incorrect seals and divergence, except the first, which is in the headline. One
@@ -117,7 +123,7 @@ internal static class CheckSummary
             .Select(change => (change.Run.Origin, $"{change.Run.Scenario}, set {change.Run.Set}: {change.Text}"));
 
     private static IEnumerable<(ScenarioName Scenario, string Text)> DescribeWindowChanges(Check check) =>
-        check.ChangedRuns.Select(run => (Scenario: run.Key.Origin, Text: CountedWindow.Change(run)))
+        check.ChangedRuns.Select(run => (Scenario: run.Key.Origin, Text: CountedWindow.DescribeChange(run)))
             .Where(entry => entry.Text is not null)
             .Distinct().Select(entry => (entry.Scenario, $"{entry.Scenario}: {entry.Text}"));
 
@@ -126,8 +132,8 @@ internal static class CheckSummary
         (from run in check.ChangedRuns
          from code in run.NewFailures
          group run by (Scenario: run.Key.Origin, Code: code) into runs
-         orderby RunFailureCode.IsMissed(runs.Key.Code)
-         select (runs.Key.Scenario, $"{NameOf([.. runs])}: {CheckText.DescribeFailure(runs.Key.Code, runs.Count())}"))
+         orderby RunFailureCode.IsMissedExpectation(runs.Key.Code)
+         select (runs.Key.Scenario, $"{NameSets([.. runs])}: {CheckText.DescribeFailure(runs.Key.Code, runs.Count())}"))
         .Concat(check.NewSeedFailures.Select(note => (note.Run.Origin, note.Line)));
 
     /// <summary>A line per scenario on its changes other than new failures, then a line on where a trace first differs
@@ -139,11 +145,12 @@ internal static class CheckSummary
         {
             HashSet<RunKey> sets = [.. changed.Select(run => run.Key.WithoutSeed())];
             ComparedRun[] runsOfSets = [.. check.Runs.Where(run => sets.Contains(run.Key.WithoutSeed()))];
-            string firstChange = CheckText.DescribeSet(check, runsOfSets, hasSafety: false).First();
-            yield return (changed.Key, $"{NameOf([.. changed])}: {firstChange}");
+            string firstChange = CheckText.DescribeSet(check, runsOfSets, includeSafety: false).First();
+            yield return (changed.Key, $"{NameSets([.. changed])}: {firstChange}");
         }
 
-        if (check.Beginning is [var firstDifference, ..]) yield return (check.RunToReplay!.Key.Origin, firstDifference);
+        if (check.FirstDifferenceLines is [var firstDifference, ..])
+            yield return (check.RunToReplay!.Key.Origin, firstDifference);
     }
 
     /// <summary>Edits to the scenario file: the changed lines if known, or else the plan differences.</summary>
@@ -152,40 +159,42 @@ internal static class CheckSummary
         if (!check.HasChanged) return [];
         if (check.Edits.Count > 0) return check.Edits;
         return check.ChangedRuns.Where(run => run is { HasOtherInputs: true, Before: not null, Now: not null })
-            .Select(run => CheckText.PlanChange(run.Before!.Plan, run.Now!.Plan)).Distinct();
+            .Select(run => CheckText.DescribePlanChange(run.Before!.PlanLines, run.Now!.PlanLines)).Distinct();
     }
 
-    private static string Line(ChangedMetric moved) => $"{moved.Verdict}: "
-        + PageNews.Moved(moved.Metric, moved.Before, moved.Now) + $" ({moved.Scenario}, set {moved.Set})";
+    private static string DescribeMetric(ChangedMetric changedMetric) => $"{changedMetric.VerdictText}: "
+        + PageNews.DescribeBeforeAndNow(changedMetric.Metric, changedMetric.Before, changedMetric.Now)
+        + $" ({changedMetric.Scenario}, set {changedMetric.Set})";
 
     /// <summary>A plot of a changed metric, with a dot per run.</summary>
-    private static BeforeAfterChart Picture(Check check, ChangedMetric moved)
+    private static BeforeAfterChart ChartOf(Check check, ChangedMetric changedMetric)
     {
         ComparedRun[] runs = [.. check.Runs.Where(run => run is { Before: not null, Now: not null }
-            && run.Key.Scenario == moved.Scenario
-            && run.Key.Set == moved.Set)];
-        string scenario = check.Runs.All(run => run.Key.Scenario == moved.Scenario)
+            && run.Key.Scenario == changedMetric.Scenario
+            && run.Key.Set == changedMetric.Set)];
+        string scenario = check.Runs.All(run => run.Key.Scenario == changedMetric.Scenario)
             ? ""
-            : $"{moved.Scenario}, ";
-        return new BeforeAfterChart($"{moved.Verdict}: {PageNews.NameOf(moved.Metric)} "
-            + $"({scenario}set {moved.Set})", moved.Metric, ValuesOf(run => run.Before!), ValuesOf(run => run.Now!))
-        { Censoring = (moved.Before.Censoring, moved.Now.Censoring) };
+            : $"{changedMetric.Scenario}, ";
+        return new BeforeAfterChart($"{changedMetric.VerdictText}: {PageNews.NameOf(changedMetric.Metric)} "
+            + $"({scenario}set {changedMetric.Set})", changedMetric.Metric, ValuesOf(run => run.Before!),
+            ValuesOf(run => run.Now!))
+        { Censoring = (changedMetric.Before.Censoring, changedMetric.Now.Censoring) };
 
         double[] ValuesOf(Func<ComparedRun, BaselineRun> side) =>
         [
             .. from run in runs
-               where side(run).Figures.ContainsKey(moved.Metric.Name)
-               select side(run).Figures[moved.Metric.Name].Value,
+               where side(run).MetricValues.ContainsKey(changedMetric.Metric.Name)
+               select side(run).MetricValues[changedMetric.Metric.Name].Value,
         ];
     }
 
-    private static string NameOf(IReadOnlyList<ComparedRun> runs)
+    private static string NameSets(IReadOnlyList<ComparedRun> runs)
     {
         string[] sets = [.. runs.Select(run => run.Key.Set).Distinct()];
         return $"{runs[0].Key.Scenario}, " + sets.Length switch
         {
             1 => $"set {sets[0]}",
-            <= MaxSets => $"sets {string.Join(", ", sets)}",
+            <= MaxNamedSets => $"sets {string.Join(", ", sets)}",
             _ => Invariant($"{sets.Length} sets"),
         };
     }

@@ -19,15 +19,15 @@ internal static class CheckXml
             NewLineChars = "\n",
             Encoding = new UTF8Encoding(false),
         });
-        new XElement("testsuites", new XAttribute("name", Clean(file)), Counts(suites), suites).Save(xml);
+        new XElement("testsuites", new XAttribute("name", ToXmlText(file)), TotalAttributes(suites), suites).Save(xml);
     }
 
     /// <summary>A suite with one error if the check is incomplete; otherwise none.</summary>
     private static XElement[] IncompleteSuite(Check check, string file)
     {
         if (check.WhyIncomplete is not { } why) return [];
-        string[] lines = [Incomplete.Text(why), .. check.Failed.Select(note => note.Line)];
-        return [Suite(file, [Case(file, "all runs", "error", lines)])];
+        string[] lines = [IncompleteReason.Text(why), .. check.RunsWithoutResult.Select(note => note.Line)];
+        return [Suite(file, [TestCase(file, "all runs", "error", lines)])];
     }
 
     private static IEnumerable<XElement> FileSeedSuites(Check check) =>
@@ -40,36 +40,38 @@ internal static class CheckXml
         IEnumerable<(string Scenario, XElement Test)> failures =
             from note in check.NewSeedFailures
             let name = FormattableString.Invariant($"{note.Run.Set}, seed {note.Run.Seed}")
-            select (note.Run.Scenario, Case(note.Run.Scenario, name, "failure", [note.Line]));
-        IEnumerable<(string Scenario, string Set)> sets = check.NewRuns.Select(run => run.Key).Concat(check.Unfinished)
+            select (note.Run.Scenario, TestCase(note.Run.Scenario, name, "failure", [note.Line]));
+        IEnumerable<(string Scenario, string Set)> sets = check.NewSeedRuns.Select(run => run.Key)
+            .Concat(check.UnfinishedNewSeeds)
             .Select(run => (run.Scenario, run.Set))
-            .Union(HaltSummary.Pooled(check).Select(halts => (halts.Scenario, halts.Set)));
+            .Union(HaltSummary.SetsWithPooledHalts(check).Select(halts => (halts.Scenario, halts.Set)));
         return failures.Concat(sets.Select(set => (set.Scenario, Test: NewSeedCase(check, set.Scenario, set.Set))))
             .GroupBy(entry => entry.Scenario, entry => entry.Test)
             .Select(scenario => Suite($"{scenario.Key}, new seeds", [.. scenario]));
     }
 
     private static XElement Suite(string name, XElement[] cases) =>
-        new("testsuite", new XAttribute("name", Clean(name)), Counts(cases), cases);
+        new("testsuite", new XAttribute("name", ToXmlText(name)), TotalAttributes(cases), cases);
 
     /// <summary>
     /// A JUnit test case, which passes if there are no lines. GitLab shows a failure's text but not its message
     /// attribute, so the text has every line.
     /// </summary>
-    private static XElement Case(string scenario, string name, string kind, IReadOnlyList<string> lines) => new(
-        "testcase", new XAttribute("classname", Clean(scenario)), new XAttribute("name", Clean(name)),
+    private static XElement TestCase(string scenario, string name, string problemElement,
+        IReadOnlyList<string> lines) => new(
+        "testcase", new XAttribute("classname", ToXmlText(scenario)), new XAttribute("name", ToXmlText(name)),
         new XAttribute("time", 0),
-        lines.Count == 0 ? null : new XElement(kind, new XAttribute("message", Clean(lines[0])),
-            Clean(string.Join('\n', lines))));
+        lines.Count == 0 ? null : new XElement(problemElement, new XAttribute("message", ToXmlText(lines[0])),
+            ToXmlText(string.Join('\n', lines))));
 
     /// <summary>The test case of a set, with its findings and the verdict on each bound as output.</summary>
     private static XElement SetCase(Check check, CheckedSet set)
     {
-        XElement test = Case(set.Scenario, set.Set, "failure", set.Lines);
+        XElement test = TestCase(set.Scenario, set.Set, "failure", set.Lines);
         string[] findings = [.. check.Findings.Where(entry => Matches(entry.Scenario, entry.Finding.Scope))
-            .Select(entry => CheckText.Line(entry.Finding)),
-            .. check.Bounds.Where(bound => bound.Matches(set.Scenario, set.Set)).Select(bound => bound.Text)];
-        if (findings.Length > 0) test.Add(new XElement("system-out", Clean(string.Join('\n', findings))));
+            .Select(entry => CheckText.DescribeFinding(entry.Finding)),
+            .. check.Bounds.Where(bound => bound.BelongsTo(set.Scenario, set.Set)).Select(bound => bound.Text)];
+        if (findings.Length > 0) test.Add(new XElement("system-out", ToXmlText(string.Join('\n', findings))));
         return test;
 
         // A finding without a set applies to all sets.
@@ -84,8 +86,9 @@ internal static class CheckXml
     /// </summary>
     private static XElement NewSeedCase(Check check, string scenario, string set)
     {
-        XElement test = Case(scenario, $"{set}, new seeds", "failure", []);
-        test.Add(new XElement("system-out", Clean(string.Join('\n', NewSeedText.OfSet(check, scenario, set)))));
+        XElement test = TestCase(scenario, $"{set}, new seeds", "failure", []);
+        test.Add(
+            new XElement("system-out", ToXmlText(string.Join('\n', NewSeedText.JUnitLines(check, scenario, set)))));
         return test;
     }
 
@@ -93,14 +96,14 @@ internal static class CheckXml
     /// The totals of the given tests. Some JUnit parsers require a time; it is 0, because records store no wall-clock
     /// duration.
     /// </summary>
-    private static XAttribute[] Counts(XElement[] within) =>
+    private static XAttribute[] TotalAttributes(XElement[] tests) =>
     [
-        new("tests", within.Sum(element => element.DescendantsAndSelf("testcase").Count())),
-        new("failures", within.Sum(element => element.Descendants("failure").Count())),
-        new("errors", within.Sum(element => element.Descendants("error").Count())), new("time", 0),
+        new("tests", tests.Sum(element => element.DescendantsAndSelf("testcase").Count())),
+        new("failures", tests.Sum(element => element.Descendants("failure").Count())),
+        new("errors", tests.Sum(element => element.Descendants("error").Count())), new("time", 0),
     ];
 
     /// <summary>Replaces characters that XML forbids, which file names may contain, with spaces.</summary>
-    private static string Clean(string text) =>
-        string.Concat(text.Select(letter => XmlConvert.IsXmlChar(letter) ? letter : ' '));
+    private static string ToXmlText(string text) =>
+        string.Concat(text.Select(character => XmlConvert.IsXmlChar(character) ? character : ' '));
 }

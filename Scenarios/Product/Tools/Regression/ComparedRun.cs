@@ -32,11 +32,11 @@ internal sealed record ComparedRun(
     public bool HasOtherTrace => Before is { IsDigestOld: false } && Now is not null && Before.Digest != Now.Digest;
 
     /// <summary>Failures of this run that the baseline does not have.</summary>
-    public IEnumerable<string> NewFailures => (Now?.Wrong ?? []).Where(word => Before?.Is(word) != true);
+    public IEnumerable<string> NewFailures => (Now?.FailureCodes ?? []).Where(code => Before?.HasFailure(code) != true);
 
     /// <summary>Failures in the baseline that no longer occur.</summary>
     public IEnumerable<string> ResolvedFailures =>
-        Before is null || Now is null ? [] : Before.Wrong.Where(word => !Now.Is(word));
+        Before is null || Now is null ? [] : Before.FailureCodes.Where(code => !Now.HasFailure(code));
 
     /// <summary>Whether the run's failures differ from the accepted ones.</summary>
     public bool HasOtherFailures => NewFailures.Concat(ResolvedFailures).Any();
@@ -45,7 +45,7 @@ internal sealed record ComparedRun(
         && !HasOtherTrace && !HasOtherFailures && DifferingMetrics.Count == 0;
 
     /// <summary>The first checkpoint at which the traces differ; null if they agree at all checkpoints.</summary>
-    public View? PartedBefore => Before!.Checkpoints.Zip(Now!.Checkpoints)
+    public View? FirstDifferingCheckpoint => Before!.Checkpoints.Zip(Now!.Checkpoints)
         .Where(pair => pair.First != pair.Second).Select(pair => (View?)pair.First.View).FirstOrDefault();
 
     /// <summary>Pairs the current runs with the baseline's.</summary>
@@ -53,37 +53,37 @@ internal sealed record ComparedRun(
     /// Runs are matched by name, even if their inputs changed. A run with a new name is matched against the removed
     /// runs by its inputs or, since another build may hash inputs differently, by its digest.
     /// </remarks>
-    /// <param name="current">The current results.</param>
+    /// <param name="currentResults">The current results.</param>
     /// <param name="requested">The keys of all planned runs, including those without a result.</param>
     /// <param name="isSelected">Whether a scenario is selected. Runs of other scenarios do not count as
     /// removed.</param>
     public static IReadOnlyList<ComparedRun> Pair(
-        Baseline baseline, Baseline current, IReadOnlySet<RunKey> requested, Predicate<string> isSelected)
+        Baseline baseline, Baseline currentResults, IReadOnlySet<RunKey> requested, Predicate<string> isSelected)
     {
         Dictionary<RunKey, BaselineRun> byKey = baseline.Runs.ToDictionary(run => run.Key);
         List<BaselineRun> removed =
             [.. baseline.Runs.Where(run => isSelected(run.Key.Scenario) && !requested.Contains(run.Key))];
-        HashSet<string> baselineMetrics = [.. baseline.Metrics];
-        bool isSameFile = baseline.Files == current.Files;
+        HashSet<string> baselineMetrics = [.. baseline.KnownMetrics];
+        bool isSameFile = baseline.FilesHash == currentResults.FilesHash;
         List<ComparedRun> compared = [];
-        foreach (BaselineRun now in current.Runs)
+        foreach (BaselineRun current in currentResults.Runs)
         {
-            if (!byKey.TryGetValue(now.Key, out BaselineRun? before))
+            if (!byKey.TryGetValue(current.Key, out BaselineRun? before))
             {
-                before = FindRenamed(now, removed);
+                before = FindRenamed(current, removed);
                 if (before is not null) removed.Remove(before);
             }
 
-            string[] differing = before is null ? [] : FindDifferingMetrics(before, now, baselineMetrics);
+            string[] differing = before is null ? [] : FindDifferingMetrics(before, current, baselineMetrics);
             // A changed expected downtime may mean an edit even if this run's inputs are the same: that metric also
             // depends on the probabilities and runs of the scenario's conditions.
-            bool mayBeEdited = before is not null && !isSameFile && !HasSameYaml(before, now)
-                && (!before.HasInputsOf(now) || differing.Contains(WindowMetrics.Downtime.Name));
-            bool isUnknown = mayBeEdited && before!.Written is null && now.BelongsToStudy;
-            compared.Add(new ComparedRun(before, now, differing, HasOtherInputs: mayBeEdited && !isUnknown)
+            bool mayBeEdited = before is not null && !isSameFile && !HasSameYaml(before, current)
+                && (!before.HasInputsOf(current) || differing.Contains(WindowMetrics.Downtime.Name));
+            bool isUnknown = mayBeEdited && before!.YamlHashLine is null && current.BelongsToStudy;
+            compared.Add(new ComparedRun(before, current, differing, HasOtherInputs: mayBeEdited && !isUnknown)
             {
                 IsCauseUnknown = isUnknown,
-                HostChange = HostChange.Between(before, now, mayBeEdited),
+                HostChange = HostChange.Between(before, current, mayBeEdited),
             });
         }
 
@@ -99,7 +99,7 @@ internal sealed record ComparedRun(
     }
 
     private static bool HasSameYaml(BaselineRun before, BaselineRun now) =>
-        before.Written is not null && before.Written == now.Written;
+        before.YamlHashLine is not null && before.YamlHashLine == now.YamlHashLine;
 
     /// <summary>
     /// Whether two sets of an upgrade study have the same strategy. Ignores the share of affected chunks at the end of
@@ -112,13 +112,13 @@ internal sealed record ComparedRun(
     private static string[] FindDifferingMetrics(BaselineRun before, BaselineRun now,
         HashSet<string> baselineMetrics) =>
     [
-        .. before.Figures.Keys.Union(now.Figures.Keys.Where(baselineMetrics.Contains))
-            .Where(metric => before.Figures.TryGetValue(metric, out CensoredValue was)
-                != now.Figures.TryGetValue(metric, out CensoredValue value) || was != value)
+        .. before.MetricValues.Keys.Union(now.MetricValues.Keys.Where(baselineMetrics.Contains))
+            .Where(metric => before.MetricValues.TryGetValue(metric, out CensoredValue was)
+                != now.MetricValues.TryGetValue(metric, out CensoredValue value) || was != value)
             // A period's metric exists only while the scenario names it, so its absence on one side is no change.
-            .Where(metric => !RunPeriods.Has(metric)
-                || (before.Figures.ContainsKey(metric) && now.Figures.ContainsKey(metric)))
-            .Where(metric => !RedefinedMetrics.Has(metric, before, now)),
+            .Where(metric => !RunPeriods.IsMetricByPeriod(metric)
+                || (before.MetricValues.ContainsKey(metric) && now.MetricValues.ContainsKey(metric)))
+            .Where(metric => !RedefinedMetrics.WasRedefined(metric, before, now)),
     ];
 }
 

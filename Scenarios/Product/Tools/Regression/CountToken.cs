@@ -11,12 +11,12 @@ internal static class CountToken
     /// <summary>The counts of the rate <c>X</c> are stored under the name <c>X-counts</c>.</summary>
     public const string Suffix = "-counts";
 
-    private static readonly Regex Form =
+    private static readonly Regex CountsPattern =
         new(@"^(?<events>[0-9]{1,6})/(?<total>[0-9]{1,6})(?:\+(?<censored>[0-9]{1,6})\?)?$");
 
     /// <summary>The rate whose counts have this name; null for any other name.</summary>
     public static string? RateOf(string name) =>
-        name.EndsWith(Suffix, StringComparison.Ordinal) && RateMetrics.Has(name[..^Suffix.Length])
+        name.EndsWith(Suffix, StringComparison.Ordinal) && RateMetrics.IsRate(name[..^Suffix.Length])
             ? name[..^Suffix.Length]
             : null;
 
@@ -24,15 +24,15 @@ internal static class CountToken
     {
         null => MetricToken.None,
         { Censored: 0 } exact => FormattableString.Invariant($"{exact.Events}/{exact.Total}"),
-        { } bound => FormattableString.Invariant($"{bound.Events}/{bound.Total}+{bound.Censored}?"),
+        { } censored => FormattableString.Invariant($"{censored.Events}/{censored.Total}+{censored.Censored}?"),
     };
 
     /// <summary>Parses counts; null if they were not measured.</summary>
     /// <exception cref="FormatException">The text is no count, or has more events than cases.</exception>
-    public static RateCount? Parse(string word)
+    public static RateCount? Parse(string token)
     {
-        if (word is MetricToken.None) return null;
-        Match match = Form.Match(word);
+        if (token is MetricToken.None) return null;
+        Match match = CountsPattern.Match(token);
         RateCount count = new(Number("events"), Number("total"), Number("censored"));
         return match.Success && count.AtWorst.Events <= count.Total ? count : throw new FormatException();
 

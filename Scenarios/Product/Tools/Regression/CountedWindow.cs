@@ -12,30 +12,31 @@ namespace FlowSim.Scenarios.Regression;
 /// <param name="Period">The window as text, in real (uncompressed) time.</param>
 internal sealed record CountedWindow(string Period, int Executors, int Verifiers)
 {
-    public const string Mark = "counted in: ";
+    public const string PlanLinePrefix = "counted in: ";
 
-    private static readonly Regex Form =
-        new($"^{Mark}(?<period>.+); execution (?<executors>[0-9]{{1,9}}), verification (?<verifiers>[0-9]{{1,9}})$");
+    private static readonly Regex PlanLinePattern =
+        new($"^{PlanLinePrefix}(?<period>.+); execution (?<executors>[0-9]{{1,9}}), verification (?<verifiers>[0-9]{{1,9}})$");
 
-    public string Line =>
-        FormattableString.Invariant($"{Mark}{Period}; execution {Executors}, verification {Verifiers}");
+    public string PlanLine =>
+        FormattableString.Invariant($"{PlanLinePrefix}{Period}; execution {Executors}, verification {Verifiers}");
 
     /// <summary>Converts a window in simulated time to real time, and adds the scenario's node counts.</summary>
     public static CountedWindow Of(DivergenceWindow window, Scenario scenario)
     {
-        string period = WindowFormat.Format(new Window(Real(window.From), Real(window.Until)));
+        string period = WindowFormat.Format(new Window(ToRealTime(window.From), ToRealTime(window.Until)));
         if (window.LastHeight is { } last) period += FormattableString.Invariant($" (last height {last})");
         return new CountedWindow(period,
             scenario.Nodes.Count(node => node.Role == Role.Execution),
             scenario.Nodes.Count(node => node.Role == Role.Verification));
 
-        SimTime Real(SimTime at) => scenario.Compression?.RealTime(at) ?? at;
+        SimTime ToRealTime(SimTime at) => scenario.Compression?.RealTime(at) ?? at;
     }
 
     /// <summary>Parses a run's stored window; null without an upgrade, or if it is not stored.</summary>
     public static CountedWindow? Of(BaselineRun run)
     {
-        Match? match = run.Plan.Select(line => Form.Match(line)).FirstOrDefault(candidate => candidate.Success);
+        Match? match =
+            run.PlanLines.Select(line => PlanLinePattern.Match(line)).FirstOrDefault(candidate => candidate.Success);
         if (match is null) return null;
         return new CountedWindow(match.Groups["period"].Value, Number("executors"), Number("verifiers"));
 
@@ -43,7 +44,7 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
     }
 
     /// <summary>Describes how a run's divergence window changed; null if unchanged or unknown.</summary>
-    public static string? Change(ComparedRun run)
+    public static string? DescribeChange(ComparedRun run)
     {
         if (run.Before is null || run.Now is null) return null;
         if (Of(run.Before)?.Period is not { } before || Of(run.Now)?.Period is not { } now) return null;

@@ -16,8 +16,8 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Regression;
 
-/// <summary>Simulates a scenario file's runs with its own seeds (<see cref="Make"/>), judges its bounds, and compares
-/// the results with a baseline (<see cref="Compared"/>).</summary>
+/// <summary>Simulates a scenario file's runs with its own seeds (<see cref="Simulate"/>), judges its bounds, and
+/// compares the results with a baseline (<see cref="CompareWith"/>).</summary>
 /// <param name="output">Receives progress.</param>
 /// <param name="error">Receives errors; must be synchronized.</param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>
@@ -25,23 +25,23 @@ internal sealed class CurrentResults(
     ScenarioFile file, RunOptions run, Baseline baseline, TextWriter output, TextWriter error, int? columns)
 {
     private readonly Dictionary<RunKey, BaselineRun> results = [];
-    private readonly List<RunNote> missed = [];
+    private readonly List<RunNote> missedExpectations = [];
     private readonly List<CheckedBound> bounds = [];
 
     /// <summary>The verdicts that a model variant reverses: the line that a baseline stores, and that for
     /// users.</summary>
     private readonly List<(string Scenario, string Key, string Line)> reversals = [];
 
-    private readonly List<string> searches = [];
+    private readonly List<string> searchNotes = [];
     private readonly Dictionary<string, string> yamlHashes = [];
     private readonly string filesHash = HashOf(file.Files.Pack());
     private IReadOnlyList<PlannedRun> plan = [];
 
-    /// <summary><see cref="Chosen"/> plus the runs of their conditions and model variants.</summary>
-    private IReadOnlyList<PlannedRun> requested = [];
+    /// <summary><see cref="SelectedRuns"/> plus the runs of their conditions and model variants.</summary>
+    private IReadOnlyList<PlannedRun> requestedRuns = [];
     private CheckSnapshots? snapshots;
 
-    /// <summary>The HTML report; null before <see cref="Make"/>.</summary>
+    /// <summary>The HTML report; null before <see cref="Simulate"/>.</summary>
     public PageReport? Page { get; private set; }
 
     /// <summary>Runs that have no result.</summary>
@@ -50,18 +50,19 @@ internal sealed class CurrentResults(
     /// <summary>
     /// The runs that the command line selects, without the extra runs for conditions and model variants.
     /// </summary>
-    public IReadOnlyList<PlannedRun> Chosen { get; private set; } = [];
+    public IReadOnlyList<PlannedRun> SelectedRuns { get; private set; } = [];
 
     /// <summary>The current results in baseline form.</summary>
-    public Baseline AsBaseline => new(Accepted: [], filesHash,
-        Turned: [.. reversals.Select(entry => entry.Key)],
-        Runs: [.. requested.Where(planned => results.ContainsKey(planned.Key)).Select(planned => results[planned.Key])],
-        Metrics: [.. MetricCatalogue.WithPeriods.Select(metric => metric.Name).Where(metric =>
-            !Baseline.IsOnRequest(metric) || results.Values.Any(run => run.Figures.ContainsKey(metric)))]);
+    public Baseline AsBaseline => new(Acceptances: [], filesHash,
+        ReversalKeys: [.. reversals.Select(entry => entry.Key)],
+        Runs: [.. requestedRuns.Where(planned => results.ContainsKey(planned.Key))
+            .Select(planned => results[planned.Key])],
+        KnownMetrics: [.. MetricCatalogue.WithPeriods.Select(metric => metric.Name).Where(metric =>
+            !Baseline.IsOnRequest(metric) || results.Values.Any(run => run.MetricValues.ContainsKey(metric)))]);
 
     /// <summary>Notes on likely mistakes in the file, if it changed since the last acceptance.</summary>
-    public IEnumerable<string> Notes => filesHash == baseline.Files ? [] :
-        from scenario in requested.Where(planned => planned.Scenario.Variant is null)
+    public IEnumerable<string> Notes => filesHash == baseline.FilesHash ? [] :
+        from scenario in requestedRuns.Where(planned => planned.Scenario.Variant is null)
             .GroupBy(planned => planned.Scenario)
         from note in PlanNotes.Describe(scenario)
         select $"{scenario.Key.Name}: note: {note}";
@@ -71,31 +72,32 @@ internal sealed class CurrentResults(
     /// if the file is unchanged since the last acceptance.
     /// </summary>
     public IEnumerable<string> CommaNotes =>
-        from scenario in Chosen.Select(planned => planned.Scenario).Distinct()
-        from note in scenario.CommaNotes
+        from scenario in SelectedRuns.Select(planned => planned.Scenario).Distinct()
+        from note in scenario.AmbiguityWarnings
         select $"{scenario.Name}: note: {note}";
 
     /// <summary>The scenarios of a baseline that this check must cover.</summary>
     public CheckScope ScopeIn(Baseline accepted) => new(run.Selection, plan, accepted);
 
-    public PlannedRun Planned(RunKey key) => requested.First(planned => planned.Key == key);
+    public PlannedRun FindPlanned(RunKey key) => requestedRuns.First(planned => planned.Key == key);
 
     /// <summary>Simulates the runs that are not cached.</summary>
     /// <returns>An <see cref="ExitCode"/>, which ignores halts and missed expectations of individual runs.</returns>
-    public int Make(CancellationToken cancel)
+    public int Simulate(CancellationToken cancel)
     {
-        BaselineRun[] broken = [.. baseline.Runs.Where(line => line.Is(RunFailureCode.Broken))];
+        BaselineRun[] broken =
+            [.. baseline.Runs.Where(acceptedRun => acceptedRun.HasFailure(RunFailureCode.InvariantViolated))];
         Batch batch = new(file, run, output, error, columns)
         {
             IsContinued = true,
             PublishesFailures = true,
-            IsKnownToBreak = planned => broken.Any(line => line.Matches(planned)),
+            IsKnownViolation = planned => broken.Any(acceptedRun => acceptedRun.Matches(planned)),
         };
         Page = batch.NewPage();
         plan = batch.Plan;
-        Chosen = run.Selection.Filter(plan);
-        requested = [.. Chosen, .. ScenarioVariants.FindAll(Chosen, plan)];
-        foreach (ScenarioRuns simulated in batch.Simulate(Chosen, cancel))
+        SelectedRuns = run.Selection.Filter(plan);
+        requestedRuns = [.. SelectedRuns, .. ScenarioVariants.FindRepeatsUnderVariants(SelectedRuns, plan)];
+        foreach (ScenarioRuns simulated in batch.Simulate(SelectedRuns, cancel))
         {
             snapshots = new CheckSnapshots(Path.Combine(batch.Folder.FolderOf(run.File), "nights"));
             ILookup<RunKey, Expectation> unmet = JudgeBounds(simulated);
@@ -107,82 +109,84 @@ internal sealed class CurrentResults(
             {
                 string name = simulated.Scenario.Name;
                 reversals.AddRange(simulated.Comparison.Challenged.Where(answer => answer.IsReversed).Select(answer =>
-                    (name, ReversalKey.Format(name, answer), SensitivityText.Turns(name, [answer]).Single())));
+                    (name, ReversalKey.Format(name, answer), SensitivityText.ListReversals(name, [answer]).Single())));
             }
 
             if (SavedSearch.Find(run.Out, file, simulated.Scenario) is { } search
                 && search.Runs.Any(planned => batch.Folder.Records.Has(planned.Id)))
             {
-                Page.Add(Evaluator.Evaluate(search.In(batch.Folder.Records)), search);
-                searches.Add($"{search.Name}: only the sets in the file are checked; the report keeps the result of "
+                Page.Add(Evaluator.Evaluate(search.LoadRuns(batch.Folder.Records)), search);
+                searchNotes.Add($"{search.Name}: only the sets in the file are checked; the report keeps the result of "
                     + "the last 'tune' search");
                 continue;
             }
 
             Page.Add(Evaluator.Evaluate(simulated));
             if (simulated.Scenario.Tune is not null)
-                searches.Add(SavedSearch.Missing(run.Out, file, simulated.Scenario));
+                searchNotes.Add(SavedSearch.DescribeMissing(run.Out, file, simulated.Scenario));
         }
 
         int code = batch.Finish();
-        Failed = batch.Failed;
-        foreach (FinishedRun done in batch.Broken)
-            results[done.Run.Key] = BaselineRun.OfBroken(done.Run, done.Failure!, PlanOf(done.Run));
+        Failed = batch.FailedRuns;
+        foreach (FinishedRun done in batch.ViolatingRuns)
+            results[done.Run.Key] = BaselineRun.OfViolation(done.Run, done.Failure!, PlanLinesOf(done.Run));
         return code;
     }
 
     /// <summary>Compares the current results with a baseline. Runs without a result are omitted.</summary>
-    public Check Compared(DateOnly date, Baseline accepted)
+    public Check CompareWith(DateOnly date, Baseline accepted)
     {
         Baseline current = AsBaseline;
         CheckScope scope = ScopeIn(accepted);
         ComparedRun[] runs =
         [
-            .. ComparedRun.Pair(accepted, current, requested.Select(planned => planned.Key).ToHashSet(), scope.Includes)
+            .. ComparedRun.Pair(accepted, current, requestedRuns.Select(planned => planned.Key).ToHashSet(),
+                scope.Includes)
                 .Select(comparedRun => comparedRun.Now is null
                     ? comparedRun with { LostTag = scope.LostTag(comparedRun.Key.Scenario) } : comparedRun),
         ];
         // If neither the file nor a scenario's runs changed, a new reversal can only come from FlowSim's evaluation.
-        var newReversals = reversals.FindAll(entry => !accepted.Turned.Contains(entry.Key));
+        var newReversals = reversals.FindAll(entry => !accepted.ReversalKeys.Contains(entry.Key));
         string[] reevaluated =
             [.. newReversals.Where(entry => IsUnchanged(entry.Scenario)).Select(entry => entry.Line)];
         string[] reversed = [.. newReversals.Where(entry => !IsUnchanged(entry.Scenario)).Select(entry => entry.Line)];
         BaselineRun[] withOtherTrace =
             [.. runs.Where(comparedRun => comparedRun.HasOtherTrace).Select(comparedRun => comparedRun.Now!)];
-        HashSet<string> screened =
+        HashSet<string> rareCauseStudies =
             new(file.Scenarios.Where(scenario => scenario.Strata is not null).Select(scenario => scenario.Name));
-        ChangeTests tests = new([.. runs.Where(comparedRun => !screened.Contains(comparedRun.Key.Scenario))],
-            requested.Select(planned => planned.Scenario).Distinct()
+        ChangeTests tests = new([.. runs.Where(comparedRun => !rareCauseStudies.Contains(comparedRun.Key.Scenario))],
+            requestedRuns.Select(planned => planned.Scenario).Distinct()
                 .ToDictionary(scenario => scenario.Name, scenario => scenario.Criteria));
-        ILookup<RunKey, RunNote> notes = missed.ToLookup(note => note.Run);
+        ILookup<RunKey, RunNote> notes = missedExpectations.ToLookup(note => note.Run);
         RunNote[] newlyMissed = [.. runs.Where(comparedRun => comparedRun.NewFailures.Any())
             .SelectMany(comparedRun => notes[comparedRun.Key]).DistinctBy(note => (note.Run.Scenario, note.Line))];
-        return new Check(run.File, date, accepted, runs, tests.Moved, newlyMissed)
+        return new Check(run.File, date, accepted, runs, tests.ChangedMetrics, newlyMissed)
         {
             Bounds = bounds,
-            Since = snapshots?.Since(withOtherTrace, date) ?? new Dictionary<RunKey, DateOnly>(),
-            SafetyChanges = SafetyChange.FindAll(runs, tests, screened),
+            DigestSince = snapshots?.FindDigestDates(withOtherTrace, date) ?? new Dictionary<RunKey, DateOnly>(),
+            SafetyChanges = SafetyChange.FindAll(runs, tests, rareCauseStudies),
             Findings = [.. (Page?.Results ?? []).SelectMany(ResultText.FindingsOf,
                 (result, finding) => (result.Scenario, finding))],
-            Searches = searches,
-            HasScreenedChanges =
-                runs.Any(comparedRun => !comparedRun.IsUnchanged && screened.Contains(comparedRun.Key.Scenario)),
-            Options = CommandHint.Options(run.Selection, run.Out),
+            SearchNotes = searchNotes,
+            HasRareCauseChanges =
+                runs.Any(comparedRun => !comparedRun.IsUnchanged
+                    && rareCauseStudies.Contains(comparedRun.Key.Scenario)),
+            SelectionOptions = CommandHint.Options(run.Selection, run.Out),
             ReversedVerdicts = reversed,
             ReversalsByScenario = reversals.IntersectBy(reversed, entry => entry.Line)
                 .ToLookup(entry => entry.Scenario, entry => entry.Line),
             ReevaluatedVerdicts = reevaluated,
         };
 
-        bool IsUnchanged(string scenario) => accepted.Files == current.Files
-            && runs.All(comparedRun => comparedRun.IsUnchanged || comparedRun.Key.Origin.InFile != scenario);
+        bool IsUnchanged(string scenario) => accepted.FilesHash == current.FilesHash
+            && runs.All(comparedRun => comparedRun.IsUnchanged || comparedRun.Key.Origin.NameInFile != scenario);
     }
 
     /// <summary>Saves the results for later checks. Partial results are not saved, since they would look complete.
     /// </summary>
-    public void Keep(DateOnly date)
+    public void SaveSnapshot(DateOnly date)
     {
-        if (results.Count == requested.Count && run.Selection.HasAllScenarios) snapshots?.Keep(date, AsBaseline);
+        if (results.Count == requestedRuns.Count && run.Selection.HasAllScenarios) snapshots?.Save(date, AsBaseline);
     }
 
     internal static string HashOf(PackedFiles packed)
@@ -202,7 +206,7 @@ internal sealed class CurrentResults(
     /// A run's plan lines, with a hash of its scenario's YAML. The hash distinguishes an edit of the scenario from a
     /// build that plans it differently. It ignores comments and other scenarios.
     /// </summary>
-    private IReadOnlyList<string> PlanOf(PlannedRun planned)
+    private IReadOnlyList<string> PlanLinesOf(PlannedRun planned)
     {
         string name = planned.Scenario.NameInFile;
         if (!yamlHashes.TryGetValue(name, out string? hash))
@@ -211,8 +215,9 @@ internal sealed class CurrentResults(
             yamlHashes.Add(name, hash = HashOf(file.Files.Pack() with { Root = yaml }));
         }
 
-        return [.. PlanText.Describe(planned.Scenario.In(planned.Set), planned.Set), BaselineRun.WrittenMark + hash,
-            CheckScope.Line(planned), .. HostChange.Lines(planned)];
+        return [.. PlanText.Describe(planned.Scenario.WithSet(planned.Set), planned.Set), BaselineRun.YamlHashPrefix
+            + hash,
+            CheckScope.TagLine(planned), .. HostChange.PlanLines(planned)];
     }
 
     /// <summary>Adds the verdicts on a scenario's bounds, and returns the expectations that each run fails.</summary>
@@ -225,9 +230,9 @@ internal sealed class CurrentResults(
             bounds.Add(new CheckedBound(variant.Name, bound));
             if (bound.Key is not BoundKey.Expect) continue;
             Expectation expectation = variant.Expectations[bound.Entry];
-            unmet.AddRange(bound.Check.Failing.Select(check => (check.Key, expectation)));
-            missed.AddRange(
-                Expected.Lines(variant, bound)
+            unmet.AddRange(bound.Check.FailingRuns.Select(check => (check.Key, expectation)));
+            missedExpectations.AddRange(
+                Expected.DescribeMiss(variant, bound)
                     .SelectMany(line => line.Runs, (line, key) => new RunNote(key, line.Text)));
         }
 
@@ -243,7 +248,7 @@ internal sealed class CurrentResults(
         {
             if (results.TryGetValue(accepted.Key, out BaselineRun? now) && now.Digest == accepted.Digest)
                 results[now.Key] =
-                    now with { Wrong = [.. now.Wrong.Union(accepted.Wrong.Where(RunFailureCode.IsMissed))] };
+                    now with { FailureCodes = [.. now.FailureCodes.Union(accepted.FailureCodes.Where(RunFailureCode.IsMissedExpectation))] };
         }
     }
 
@@ -253,15 +258,16 @@ internal sealed class CurrentResults(
     /// </summary>
     private void AddResults(ScenarioRuns simulated, ILookup<RunKey, Expectation> unmet)
     {
-        Dictionary<ParameterSet, IReadOnlyList<string>> plans = [];
+        Dictionary<ParameterSet, IReadOnlyList<string>> planLinesBySet = [];
         RunCompletion completion = new(simulated.EvaluationPlan);
         DivergenceWindow? window = simulated.EvaluationPlan.HasUpgrade ? simulated.EvaluationPlan.Window : null;
         foreach ((PlannedRun planned, RunRecord record) in simulated.Completed.Select(completion.AddBaselineMetrics))
         {
-            if (!plans.TryGetValue(planned.Set, out IReadOnlyList<string>? lines))
+            if (!planLinesBySet.TryGetValue(planned.Set, out IReadOnlyList<string>? lines))
             {
-                string[] counted = window is null ? [] : [CountedWindow.Of(window, planned.EffectiveScenario).Line];
-                plans.Add(planned.Set, lines = [.. PlanOf(planned), .. counted]);
+                string[] windowLine =
+                    window is null ? [] : [CountedWindow.Of(window, planned.EffectiveScenario).PlanLine];
+                planLinesBySet.Add(planned.Set, lines = [.. PlanLinesOf(planned), .. windowLine]);
             }
 
             results[planned.Key] = BaselineRun.Of(planned, record, lines, [.. unmet[planned.Key]]);
@@ -276,23 +282,23 @@ internal sealed class CurrentResults(
 internal sealed class CheckSnapshots(string folder)
 {
     private const string DateFormat = "yyyy-MM-dd";
-    private const string Ending = ".baseline";
+    private const string Extension = ".baseline";
 
-    public void Keep(DateOnly date, Baseline current)
+    public void Save(DateOnly date, Baseline current)
     {
         using StringWriter text = new();
         BaselineText.Write(text, current);
         string content = text.ToString();
         Directory.CreateDirectory(folder);
-        (DateOnly Date, string Path)[] kept = ListUntil(date);
-        if (kept.Length > 0 && File.ReadAllText(kept[^1].Path) == content)
+        (DateOnly Date, string Path)[] earlierSnapshots = ListUntil(date);
+        if (earlierSnapshots.Length > 0 && File.ReadAllText(earlierSnapshots[^1].Path) == content)
             return;
         NewFile.ReplaceText(PathOf(date), content);
     }
 
     /// <summary>For each run, the date since which it has had its current digest.</summary>
     /// <param name="current">The date of the current check.</param>
-    public IReadOnlyDictionary<RunKey, DateOnly> Since(IEnumerable<BaselineRun> runs, DateOnly current)
+    public IReadOnlyDictionary<RunKey, DateOnly> FindDigestDates(IEnumerable<BaselineRun> runs, DateOnly current)
     {
         Dictionary<RunKey, BaselineRun> pending = runs.ToDictionary(run => run.Key);
         Dictionary<RunKey, DateOnly> since = [];
@@ -331,7 +337,7 @@ internal sealed class CheckSnapshots(string folder)
     {
         if (!Directory.Exists(folder)) return [];
         List<(DateOnly Date, string Path)> files = [];
-        foreach (string path in Directory.EnumerateFiles(folder, $"*{Ending}"))
+        foreach (string path in Directory.EnumerateFiles(folder, $"*{Extension}"))
         {
             bool isSnapshot = DateOnly.TryParseExact(Path.GetFileNameWithoutExtension(path), DateFormat,
                 CultureInfo.InvariantCulture, DateTimeStyles.None, out DateOnly date);
@@ -342,5 +348,5 @@ internal sealed class CheckSnapshots(string folder)
     }
 
     private string PathOf(DateOnly date) =>
-        Path.Combine(folder, date.ToString(DateFormat, CultureInfo.InvariantCulture) + Ending);
+        Path.Combine(folder, date.ToString(DateFormat, CultureInfo.InvariantCulture) + Extension);
 }

@@ -16,21 +16,22 @@ internal sealed record PooledHalts(string Scenario, string Set, int Count, int R
 /// <summary>The halts with which a check's verdict opens, in every format.</summary>
 internal static class HaltSummary
 {
-    private const int MaxSets = 3;
+    private const int MaxNamedSets = 3;
 
     /// <summary>The clauses on halts, each followed by a semicolon; empty without any.</summary>
-    public static string Opening(Check check) =>
-        string.Concat(WithFileSeeds(check).Concat(WithNewSeeds(check)).Select(clause => $"{clause}; "));
+    public static string OpeningClauses(Check check) =>
+        string.Concat(DescribeFileSeedHalts(check).Concat(DescribeNewSeedHalts(check)).Select(clause => $"{clause}; "));
 
     /// <summary>The sets whose pools have halts, the largest share first.</summary>
-    public static IEnumerable<PooledHalts> Pooled(Check check)
+    public static IEnumerable<PooledHalts> SetsWithPooledHalts(Check check)
     {
         IEnumerable<PooledHalts> sets = check.History.SelectMany(scenario => scenario.Halts,
             (scenario, rate) => new PooledHalts(scenario.Name, rate.Set, rate.Count, rate.Runs));
         // If the history could not be saved, only the runs of this check are known.
         if (check.History.Count == 0)
         {
-            sets = check.NewRuns.GroupBy(run => (run.Key.Scenario, run.Key.Set), run => run.Stored).Select(set =>
+            sets = check.NewSeedRuns.GroupBy(run => (run.Key.Scenario, run.Key.Set), run => run.HistoryRecord)
+                .Select(set =>
                 new PooledHalts(set.Key.Scenario, set.Key.Set, set.Count(run => run.Has(RunEvent.Halt)), set.Count()));
         }
 
@@ -39,25 +40,25 @@ internal static class HaltSummary
 
     /// <summary>A clause for each of the first sets. Sets share their seeds, so their counts are never summed.
     /// </summary>
-    private static IEnumerable<string> WithNewSeeds(Check check)
+    private static IEnumerable<string> DescribeNewSeedHalts(Check check)
     {
-        PooledHalts[] sets = [.. Pooled(check)];
-        RunKey[] all =
+        PooledHalts[] sets = [.. SetsWithPooledHalts(check)];
+        RunKey[] checkedSets =
             [.. check.Runs.Where(run => run.Now is not null).Select(run => run.Key.WithoutSeed()).Distinct()];
-        bool isOneScenario = all.DistinctBy(set => set.Origin.InFile).Count() == 1;
-        foreach (PooledHalts set in sets.Take(MaxSets))
+        bool isOneScenario = checkedSets.DistinctBy(set => set.Origin.NameInFile).Count() == 1;
+        foreach (PooledHalts set in sets.Take(MaxNamedSets))
         {
-            if (all.Length == 1) yield return set.Text;
+            if (checkedSets.Length == 1) yield return set.Text;
             else yield return $"{set.Text} in {(isOneScenario ? "" : $"{set.Scenario}, ")}set {set.Set}";
         }
 
-        if (sets.Length > MaxSets)
-            yield return $"pooled runs halted in {Words.Count(sets.Length - MaxSets, "more set")}";
+        if (sets.Length > MaxNamedSets)
+            yield return $"pooled runs halted in {Words.Count(sets.Length - MaxNamedSets, "more set")}";
     }
 
     /// <summary>A clause such as "2 of 10 runs with the file's seeds halted", if any of these halts is new or misses an
     /// expectation.</summary>
-    private static IEnumerable<string> WithFileSeeds(Check check)
+    private static IEnumerable<string> DescribeFileSeedHalts(Check check)
     {
         // If a rise in halts is the first safety change, the verdict's headline already reports it.
         if (check.SafetyChanges is [{ IsRise: true, Measure.Metric: var metric }, ..]
@@ -69,7 +70,7 @@ internal static class HaltSummary
                 + "with the file's seeds halted";
 
         static bool HasUnexpectedHalt(ComparedRun run) =>
-            run.Now!.Unexpected.Any(symptom => symptom.Kind is SymptomKind.Halt);
+            run.Now!.UnexpectedSymptoms.Any(symptom => symptom.Kind is SymptomKind.Halt);
 
         static bool IsNew(ComparedRun run) => !run.IsUnchanged && run.Before?.EndsHalted is not true;
     }

@@ -16,13 +16,13 @@ namespace FlowSim.Scenarios.Regression;
 /// <remarks>Runs with new seeds are pooled across dates if their inputs and the simulator are the same, which the
 /// stored hashes decide. The descriptions become the manual's reference page.</remarks>
 internal sealed record HistoryEntry(
-    [property: Description($"`{HistoryEntry.Current}`.")] string Format,
+    [property: Description($"`{HistoryEntry.CurrentFormat}`.")] string Format,
     [property: Description("The date of the check.")] DateOnly Night,
     [property: Description("The scenarios that were checked on that date.")]
     IReadOnlyList<HistoryEntry.Checked> Scenarios)
 {
-    internal const string Family = "flowsim-history/";
-    internal const string Current = Family + "1";
+    internal const string FormatPrefix = "flowsim-history/";
+    internal const string CurrentFormat = FormatPrefix + "1";
 
     /// <summary>The scenario keys that <see cref="Checked.Inputs"/> leaves out, as in stored histories.</summary>
     private static readonly HashSet<string> UnhashedKeys =
@@ -30,7 +30,8 @@ internal sealed record HistoryEntry(
 
     private static readonly DurationHistogram EmptyHistogram = new();
 
-    private static readonly string UnjudgedValue = MetricToken.Format(new CensoredValue(0, CensoringKind.AtLeast));
+    private static readonly string UnjudgedScheduleToken =
+        MetricToken.Format(new CensoredValue(0, CensoringKind.AtLeast));
 
     [Description("Earlier checks of that date with another text, other inputs or another simulator, in the same form. "
         + "Their runs stay in their pools. Absent if there are none.")]
@@ -61,23 +62,23 @@ internal sealed record HistoryEntry(
     internal IEnumerable<Checked> AllChecks() => Scenarios.Concat(Superseded ?? []);
 
     /// <summary>The metrics that the history tracks: the primary ones and those with an expectation.</summary>
-    internal static IReadOnlyList<MetricDefinition> MetricsOf(PlannedRun run)
+    internal static IReadOnlyList<MetricDefinition> TrackedMetrics(PlannedRun run)
     {
         Scenario scenario = run.Scenario;
         bool hasUpgrade = run.Spec.Upgrade is not null;
         List<string> names = [.. scenario.Criteria.Decides];
-        if (scenario.Map is { } map) names.Add(map.Text.Outcome.Metric.Name);
+        if (scenario.Map is { } map) names.Add(map.Map.Outcome.Metric.Name);
         if (hasUpgrade) names.AddRange(WindowMetrics.Primary);
         names.AddRange(scenario.Expectations.Select(expectation => expectation.Metric));
-        if (!hasUpgrade) names.AddRange(scenario.Criteria.Deciding.Decides);
+        if (!hasUpgrade) names.AddRange(scenario.Criteria.WithDefaultPrimary.Decides);
         return [.. names.Distinct().Select(MetricCatalogue.Named)];
     }
 
     /// <summary>The tracked metrics that have a finite value, formatted as text.</summary>
     internal static IReadOnlyDictionary<string, string> ValuesOf(
-        PlannedRun run, Func<MetricDefinition, CensoredValue?> find) => MetricsOf(run)
+        PlannedRun run, Func<MetricDefinition, CensoredValue?> find) => TrackedMetrics(run)
         .Select(metric => (metric.Name, Value: find(metric)))
-        .Where(entry => entry.Value is { } known && double.IsFinite(known.Value))
+        .Where(entry => entry.Value is { } value && double.IsFinite(value.Value))
         .ToDictionary(entry => entry.Name, entry => MetricToken.Format(entry.Value));
 
     /// <summary>A run's tracked metrics, with the counts behind its rates and a mark for an unjudged schedule.
@@ -85,16 +86,17 @@ internal sealed record HistoryEntry(
     internal static IReadOnlyDictionary<string, string> ValuesOf(PlannedRun run, Measurement measured)
     {
         Dictionary<string, string> values = ValuesOf(run, metric => measured.Find(metric.Name)).Concat(
-            from rate in MetricsOf(run)
+            from rate in TrackedMetrics(run)
             where RatioOfSums.HasCase(measured, rate.Name)
             select KeyValuePair.Create(rate.Name + CountToken.Suffix, CountToken.Format(measured.Counts![rate.Name])))
             .ToDictionary();
-        if (run.HasSchedule && !ScheduleDrift.IsKnown(measured)) values[ScheduleDrift.OffSchedule.Name] = UnjudgedValue;
+        if (run.HasSchedule && !ScheduleDrift.IsKnown(measured))
+            values[ScheduleDrift.OffSchedule.Name] = UnjudgedScheduleToken;
         return values;
     }
 
     /// <summary>The rate over all cases of some runs; null without a case.</summary>
-    internal static CensoredValue? Pooled(IEnumerable<RateCount?> runs)
+    internal static CensoredValue? PooledRate(IEnumerable<RateCount?> runs)
     {
         RateCount[] counts = [.. runs.OfType<RateCount>().Where(count => count.Total > 0)];
         return counts.Length == 0 ? null : new CensoredValue(
@@ -103,7 +105,7 @@ internal sealed record HistoryEntry(
     }
 
     /// <summary>The median or mean over runs, computed as in other reports; null without runs.</summary>
-    internal static CensoredValue? Centre(MetricDefinition metric, IEnumerable<CensoredValue> runs)
+    internal static CensoredValue? MedianOrMean(MetricDefinition metric, IEnumerable<CensoredValue> runs)
     {
         Estimate? estimate = SetEstimate.Of(new SetSample("", [.. runs.Select(ToMeasurement)]), metric).Estimate;
         return estimate is null ? null : new CensoredValue(estimate.Value, estimate.Censoring);
@@ -145,19 +147,21 @@ internal sealed record HistoryEntry(
             Scenario scenario = planned[0].Scenario;
             PlannedRun[] sets = [.. planned.DistinctBy(run => run.Set)];
             ILookup<RunKey, BaselineRun> fileSeedRuns = results.ToLookup(run => run.Key.WithoutSeed());
-            ILookup<RunKey, Run> newSeedRuns = check.NewRuns.ToLookup(run => run.Key.WithoutSeed(), run => run.Stored);
+            ILookup<RunKey, Run> newSeedRuns =
+                check.NewSeedRuns.ToLookup(run => run.Key.WithoutSeed(), run => run.HistoryRecord);
             ILookup<RunKey, ulong> unfinishedSeeds =
-                check.Unfinished.ToLookup(run => run.WithoutSeed(), run => run.Seed);
+                check.UnfinishedNewSeeds.ToLookup(run => run.WithoutSeed(), run => run.Seed);
             string? window = sets.SelectMany(set => fileSeedRuns[set.Key.WithoutSeed()]).Select(CountedWindow.Of)
                 .FirstOrDefault(countedWindow => countedWindow is not null)?.Period;
-            YamlMapping written = LoneScenario.Read(file.Files.Root, scenario.NameInFile);
+            YamlMapping scenarioYaml = LoneScenario.Read(file.Files.Root, scenario.NameInFile);
             IEnumerable<string> hashesOfSeedOne =
-                sets.Select(run => Plan.BySeed(scenario, run.Set, checksInvariants: true)(1).InputHash);
-            string[] planning = [window ?? "", .. hashesOfSeedOne];
-            return new Checked(scenario.Name, HashInputs(file, written, planning), Build.ShortOf(Build.Hash), Order: 0,
+                sets.Select(run => Plan.CreatePlannerForSet(scenario, run.Set, checksInvariants: true)(1).InputHash);
+            string[] planHashes = [window ?? "", .. hashesOfSeedOne];
+            return new Checked(scenario.Name, HashInputs(file, scenarioYaml, planHashes), Build.ShortOf(Build.Hash),
+                Order: 0,
                 Replaces: null, [.. sets.Select(ResultsOf)])
             {
-                SortedInputs = HashInputs(file, (YamlMapping)SortKeys(written), planning),
+                SortedInputs = HashInputs(file, (YamlMapping)SortKeys(scenarioYaml), planHashes),
                 Release = Build.Version,
             };
 
@@ -175,15 +179,15 @@ internal sealed record HistoryEntry(
             }
 
             static CensoredValue? Summarize(IEnumerable<BaselineRun> runs, MetricDefinition metric) =>
-                RateMetrics.Has(metric.Name)
-                    ? Pooled(runs.Select(run => run.CountOf(metric.Name)))
-                    : Centre(metric, runs.Where(run => run.Figures.ContainsKey(metric.Name))
-                        .Select(run => run.Figures[metric.Name]));
+                RateMetrics.IsRate(metric.Name)
+                    ? PooledRate(runs.Select(run => run.CountOf(metric.Name)))
+                    : MedianOrMean(metric, runs.Where(run => run.MetricValues.ContainsKey(metric.Name))
+                        .Select(run => run.MetricValues[metric.Name]));
         }
 
         /// <summary>The value of <see cref="Replaces"/> after another check of the same date.</summary>
         internal string? ChangeFrom(Checked other) =>
-            PastChecks.NameChange(Inputs != other.Inputs, Simulator != other.Simulator);
+            PastChecks.NameWhatChanged(Inputs != other.Inputs, Simulator != other.Simulator);
 
         /// <summary>Whether another check has the same text, simulator and sets.</summary>
         internal bool Repeats(Checked other) => ChangeFrom(other) is null
@@ -197,23 +201,24 @@ internal sealed record HistoryEntry(
             Sets = [.. Sets.Zip(earlier.Sets, (set, before) => set.MergeWith(before))],
         };
 
-        internal OfSet? Find(string set) => Sets.FirstOrDefault(ofSet => ofSet.Set == set);
+        internal OfSet? Find(string set) => Sets.FirstOrDefault(candidate => candidate.Set == set);
 
         /// <summary>
         /// Hashes a scenario's YAML text and each set's planned run with seed 1. This must not change, as some
         /// stored checks have no other hash by which to join a pool.
         /// </summary>
-        private static string HashInputs(ScenarioFile file, YamlMapping written, string[] planning)
+        private static string HashInputs(ScenarioFile file, YamlMapping scenarioYaml, string[] planHashes)
         {
-            string text = BlockText.Format(written with
+            string text = BlockText.Format(scenarioYaml with
             {
-                Entries = [.. written.Entries.Where(entry => !UnhashedKeys.Contains(entry.Key.Text)).Select(entry =>
+                Entries =
+                    [.. scenarioYaml.Entries.Where(entry => !UnhashedKeys.Contains(entry.Key.Text)).Select(entry =>
                     entry.Key.Text is "sets" ? entry with { Value = WithoutDescriptions(entry.Value) } : entry)],
             });
             PackedFiles files = file.Files.Pack();
             return CurrentResults.HashOf(files with
             {
-                Root = Encoding.UTF8.GetBytes(string.Join('\n', [text, .. planning])),
+                Root = Encoding.UTF8.GetBytes(string.Join('\n', [text, .. planHashes])),
                 Included = files.Included.Where(pair => text.Contains(pair.Key))
                     .ToDictionary(),
             });
@@ -291,7 +296,8 @@ internal sealed record HistoryEntry(
             + "could not be judged.")]
         IReadOnlyDictionary<string, string> Values)
     {
-        internal bool IsScheduleUnjudged => UnjudgedValue == Values.GetValueOrDefault(ScheduleDrift.OffSchedule.Name);
+        internal bool IsScheduleUnjudged =>
+            UnjudgedScheduleToken == Values.GetValueOrDefault(ScheduleDrift.OffSchedule.Name);
 
         internal bool Has(RunEvent runEvent) => Events.Contains(runEvent.Name);
     }

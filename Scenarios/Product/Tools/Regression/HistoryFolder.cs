@@ -40,21 +40,22 @@ internal sealed partial class HistoryFolder(string folder)
         Directory.CreateDirectory(folder);
         using FileStream folderLock = Lock();
         NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
-        SortedDictionary<DateOnly, HistoryEntry> all = [];
+        SortedDictionary<DateOnly, HistoryEntry> entriesByDate = [];
         bool mayWrite = true;
         foreach (string path in Directory.GetFiles(folder, "*.json").Order(StringComparer.Ordinal))
         {
             if (!DateOnly.TryParseExact(Path.GetFileNameWithoutExtension(path), DateFormat,
                 CultureInfo.InvariantCulture, DateTimeStyles.None, out DateOnly date)) continue;
-            (HistoryEntry? read, string? newer) = Read(path, date);
-            if (read is not null)
+            (HistoryEntry? storedEntry, string? newerFormat) = Read(path, date);
+            if (storedEntry is not null)
             {
-                all.Add(date, read);
+                entriesByDate.Add(date, storedEntry);
             }
-            else if (newer is not null)
+            else if (newerFormat is not null)
             {
                 mayWrite &= date != checkDate;
-                notes.Add($"{path} has the format {newer}, and this build reads {HistoryEntry.Current}: that night is "
+                notes
+                    .Add($"{path} has the format {newerFormat}, and this build reads {HistoryEntry.CurrentFormat}: that night is "
                     + $"left out{(date == checkDate ? ", and this check is not saved" : "")}. Update FlowSim");
             }
             else
@@ -63,23 +64,24 @@ internal sealed partial class HistoryFolder(string folder)
             }
         }
 
-        IsNew = all.Count + notes.Count == 0;
-        ILookup<string, HistoryEntry.Checked> earlier = all.Values.SelectMany(entry => entry.AllChecks())
+        IsNew = entriesByDate.Count + notes.Count == 0;
+        ILookup<string, HistoryEntry.Checked> earlierChecks = entriesByDate.Values
+            .SelectMany(entry => entry.AllChecks())
             .OrderBy(scenario => scenario.Order).ToLookup(entry => entry.Scenario);
-        long order = all.Values.SelectMany(entry => entry.Scenarios).Select(scenario => scenario.Order)
+        long order = entriesByDate.Values.SelectMany(entry => entry.Scenarios).Select(scenario => scenario.Order)
             .DefaultIfEmpty().Max() + 1;
-        all.TryAdd(checkDate, new HistoryEntry(HistoryEntry.Current, checkDate, []));
+        entriesByDate.TryAdd(checkDate, new HistoryEntry(HistoryEntry.CurrentFormat, checkDate, []));
         foreach (HistoryEntry.Checked entry in scenarios)
         {
-            HistoryEntry.Checked migrated = HistoryMigration.KeepHash(entry, earlier[entry.Scenario]);
-            all[checkDate] = all[checkDate].With(migrated with { Order = order });
+            HistoryEntry.Checked migrated = HistoryMigration.ReuseEarlierTextHash(entry, earlierChecks[entry.Scenario]);
+            entriesByDate[checkDate] = entriesByDate[checkDate].With(migrated with { Order = order });
         }
 
         if (mayWrite)
             NewFile.Replace(
                 Path.Combine(folder, checkDate.ToString(DateFormat, CultureInfo.InvariantCulture) + ".json"),
-                stream => JsonSerializer.Serialize(stream, all[checkDate], Json.HistoryEntry));
-        return [.. all.Values];
+                stream => JsonSerializer.Serialize(stream, entriesByDate[checkDate], Json.HistoryEntry));
+        return [.. entriesByDate.Values];
     }
 
     /// <summary>Returns the note on a damaged file, and sets the file aside if this check replaces it.</summary>
@@ -100,8 +102,8 @@ internal sealed partial class HistoryFolder(string folder)
         try
         {
             using var json = JsonDocument.Parse(
-                InputFile.Read(path, path, problem => new ScenarioException(problem), InputFile.MaxData).Text);
-            if (json.RootElement.GetProperty("format").GetString() is { } format and not HistoryEntry.Current)
+                InputFile.Read(path, path, problem => new ScenarioException(problem), InputFile.MaxDataBytes).Text);
+            if (json.RootElement.GetProperty("format").GetString() is { } format and not HistoryEntry.CurrentFormat)
                 return (Entry: null, Newer: IsNewerFormat(format) ? format : null);
             HistoryEntry entry = json.Deserialize(Json.HistoryEntry)!;
             return (Entry: entry.Night == date && IsValid(entry) ? entry : null, Newer: null);
@@ -114,8 +116,9 @@ internal sealed partial class HistoryFolder(string folder)
     }
 
     private static bool IsNewerFormat(string format) =>
-        format.StartsWith(HistoryEntry.Family, StringComparison.Ordinal)
-        && uint.TryParse(format.AsSpan(HistoryEntry.Family.Length), NumberStyles.None, CultureInfo.InvariantCulture,
+        format.StartsWith(HistoryEntry.FormatPrefix, StringComparison.Ordinal)
+        && uint.TryParse(format.AsSpan(HistoryEntry.FormatPrefix.Length), NumberStyles.None,
+            CultureInfo.InvariantCulture,
             out uint version)
         && version > 1;
 
@@ -142,24 +145,24 @@ internal sealed partial class HistoryFolder(string folder)
         static bool IsValidRun(HistoryEntry.Run run) =>
             AreNumbers(run.Values) && RunEvent.All.Count(run.Has) == run.Events.Count;
 
-        static bool AreValidAndDistinct<T, TKey>(IReadOnlyList<T> all, Func<T, TKey> key, Func<T, bool> isValid) =>
-            all.All(item => item is not null && isValid(item)) && all.DistinctBy(key).Count() == all.Count;
+        static bool AreValidAndDistinct<T, TKey>(IReadOnlyList<T> items, Func<T, TKey> key, Func<T, bool> isValid) =>
+            items.All(item => item is not null && isValid(item)) && items.DistinctBy(key).Count() == items.Count;
 
         static bool AreNumbers(IReadOnlyDictionary<string, string> values) =>
             values.All(pair => pair.Value is not null && IsNumber(pair.Key, pair.Value));
 
-        static bool IsNumber(string name, string word) => CountToken.RateOf(name) is not null
-            ? CountToken.Parse(word) is not null
-            : MetricToken.Parse(word) is { } number && double.IsFinite(number.Value);
+        static bool IsNumber(string name, string token) => CountToken.RateOf(name) is not null
+            ? CountToken.Parse(token) is not null
+            : MetricToken.Parse(token) is { } number && double.IsFinite(number.Value);
     }
 
     /// <summary>Renames a damaged file and returns its new name.</summary>
     private static string SetAside(string path)
     {
-        string aside = $"{path}.damaged";
-        while (Path.Exists(aside)) aside += "~";
-        File.Move(path, aside);
-        return Path.GetFileName(aside);
+        string newPath = $"{path}.damaged";
+        while (Path.Exists(newPath)) newPath += "~";
+        File.Move(path, newPath);
+        return Path.GetFileName(newPath);
     }
 
     /// <summary>Waits for exclusive access to the folder. The lock is released if the process exits.</summary>

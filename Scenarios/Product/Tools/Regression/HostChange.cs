@@ -10,32 +10,34 @@ namespace FlowSim.Scenarios.Regression;
 internal sealed record HostChange(string Rules, bool IsCertain)
 {
     /// <summary>A baseline stores a run's rules as the line "own rules: BUILD name=hash name=hash".</summary>
-    public const string Mark = "own rules: ";
+    public const string PlanLinePrefix = "own rules: ";
 
     public string Text =>
         $"the program with {Rules} changed" + (IsCertain ? "" : ", or was built with another FlowSim");
 
     /// <summary>That line for a run; none if it uses no rule of the host.</summary>
-    public static string[] Lines(PlannedRun run) => OwnRules.Select(run) is [_, ..] rules
-        ? [$"{Mark}{Build.Id} {string.Join(' ', rules.Select(rule => $"{rule.Name}={Build.ShortOf(rule.Code)}"))}"]
+    public static string[] PlanLines(PlannedRun run) => OwnRules.UsedByRuns(run) is [_, ..] rules
+        ? [$"{PlanLinePrefix}{Build.Id} {string.Join(' ', rules.Select(rule => $"{rule.Name}={Build.ShortOf(rule.Code)}"))}"]
         : [];
 
     /// <summary>The change between two results of a run; null for none.</summary>
     /// <param name="mayBeEdited">Whether an edit of the scenario explains different inputs.</param>
-    public static HostChange? Between(BaselineRun? before, BaselineRun now, bool mayBeEdited)
+    public static HostChange? Between(BaselineRun? before, BaselineRun current, bool mayBeEdited)
     {
-        if (before is null || now.Planned is not { } run || WordsOf(now) is not [var build, .. var rules]) return null;
-        HostChange change = new(OwnRules.Text(OwnRules.Select(run)), IsCertain: false);
+        if (before is null || current.Planned is not { } run
+            || ReadBuildAndRules(current) is not [var build, .. var rules]) return null;
+        HostChange change = new(OwnRules.Describe(OwnRules.UsedByRuns(run)), IsCertain: false);
         // If the baseline lacks the line, blame the host only for changed inputs that no edit explains.
-        if (WordsOf(before) is not [var older, .. var accepted])
-            return mayBeEdited || before.HasInputsOf(now) ? null : change;
+        if (ReadBuildAndRules(before) is not [var acceptedBuild, .. var acceptedRules])
+            return mayBeEdited || before.HasInputsOf(current) ? null : change;
         // A rule's code changed if the baseline has its name with another hash.
-        bool hasOtherCode = rules.Except(accepted).IntersectBy(accepted.Select(NameOf), NameOf).Any();
-        return hasOtherCode ? change with { IsCertain = build == older } : null;
+        bool hasOtherCode = rules.Except(acceptedRules).IntersectBy(acceptedRules.Select(NameOf), NameOf).Any();
+        return hasOtherCode ? change with { IsCertain = build == acceptedBuild } : null;
 
         static string NameOf(string rule) => rule.Split('=')[0];
     }
 
-    private static string[]? WordsOf(BaselineRun run) =>
-        run.Plan.FirstOrDefault(line => line.StartsWith(Mark, StringComparison.Ordinal))?[Mark.Length..].Split(' ');
+    private static string[]? ReadBuildAndRules(BaselineRun run) =>
+        run.PlanLines.FirstOrDefault(line =>
+            line.StartsWith(PlanLinePrefix, StringComparison.Ordinal))?[PlanLinePrefix.Length..].Split(' ');
 }

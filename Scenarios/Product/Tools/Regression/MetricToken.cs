@@ -9,36 +9,36 @@ internal static class MetricToken
     /// <summary>Marks a value that was not measured.</summary>
     public const string None = "-";
 
-    private const double FirstWithoutFraction = 1e6;
+    private const double WholeNumberThreshold = 1e6;
 
     /// <summary>Rounds to the precision of a baseline file.</summary>
-    public static double Rounded(double value) => double.Parse(Digits(value), CultureInfo.InvariantCulture);
+    public static double Rounded(double value) => double.Parse(FormatNumber(value), CultureInfo.InvariantCulture);
 
-    public static string Format(CensoredValue? figure) =>
-        figure is { } known ? Mark(known.Censoring) + Digits(known.Value) : None;
+    public static string Format(CensoredValue? value) =>
+        value is { } measured ? CensoringMark(measured.Censoring) + FormatNumber(measured.Value) : None;
 
     /// <summary>Parses a metric value; null if it was not measured.</summary>
     /// <exception cref="FormatException">The text is not a metric value.</exception>
-    public static CensoredValue? Parse(string word)
+    public static CensoredValue? Parse(string token)
     {
-        if (word is None) return null;
+        if (token is None) return null;
         foreach (CensoringKind censoring in Enum.GetValues<CensoringKind>())
         {
-            string mark = Mark(censoring);
-            if (mark.Length > 0 && word.StartsWith(mark, StringComparison.Ordinal))
-                return new CensoredValue(Number(word[mark.Length..]), censoring);
+            string mark = CensoringMark(censoring);
+            if (mark.Length > 0 && token.StartsWith(mark, StringComparison.Ordinal))
+                return new CensoredValue(ParseNumber(token[mark.Length..]), censoring);
         }
 
-        return Number(word);
+        return ParseNumber(token);
     }
 
-    private static double Number(string digits) =>
+    private static double ParseNumber(string digits) =>
         double.Parse(digits, NumberStyles.Float, CultureInfo.InvariantCulture);
 
-    private static string Digits(double value) =>
-        value.ToString(Math.Abs(value) < FirstWithoutFraction ? "G7" : "F0", CultureInfo.InvariantCulture);
+    private static string FormatNumber(double value) =>
+        value.ToString(Math.Abs(value) < WholeNumberThreshold ? "G7" : "F0", CultureInfo.InvariantCulture);
 
-    private static string Mark(CensoringKind censoring) => censoring switch
+    private static string CensoringMark(CensoringKind censoring) => censoring switch
     {
         CensoringKind.None => "",
         CensoringKind.AtLeast => "≥",

@@ -17,7 +17,7 @@ namespace FlowSim.Scenarios.Regression;
 /// <summary>Simulates every set with seeds derived from the date.</summary>
 /// <remarks>These runs have no baseline. A seed is the date followed by a counter, so each run is reproducible.
 /// </remarks>
-/// <param name="current">
+/// <param name="fileSeedResults">
 /// The results with the file's seeds. A failure that occurs with all of those seeds is known, and does not fail the
 /// check again.
 /// </param>
@@ -25,22 +25,22 @@ namespace FlowSim.Scenarios.Regression;
 /// <param name="error">Receives errors; must be synchronized.</param>
 /// <param name="columns">The terminal width; null if output is redirected.</param>
 internal sealed class NewSeeds(
-    ScenarioFile file, RunOptions run, Baseline current, TextWriter output, TextWriter error, int? columns)
+    ScenarioFile file, RunOptions run, Baseline fileSeedResults, TextWriter output, TextWriter error, int? columns)
 {
-    private const ulong PerCheck = 1000;
+    private const ulong SeedsPerDate = 1000;
 
-    private readonly List<RunNote> found = [];
-    private readonly List<NewRun> runs = [];
+    private readonly List<RunNote> failureNotes = [];
+    private readonly List<NewSeedRun> runs = [];
     private readonly List<RunKey> unfinished = [];
 
     /// <summary>A line for each run that fails the check.</summary>
-    public IReadOnlyList<RunNote> Found => found;
+    public IReadOnlyList<RunNote> FailureNotes => failureNotes;
 
     /// <summary>The runs with new seeds.</summary>
     public IReadOnlyList<PlannedRun> Planned { get; private set; } = [];
 
     /// <summary>Runs that have a result, in the order of the plan.</summary>
-    public IReadOnlyList<NewRun> Runs => runs;
+    public IReadOnlyList<NewSeedRun> Runs => runs;
 
     /// <summary>Runs without a result: they failed, were stopped or never began.</summary>
     public IReadOnlyList<RunKey> Unfinished => unfinished;
@@ -50,48 +50,50 @@ internal sealed class NewSeeds(
 
     /// <summary>The date's first seeds: 20261227001, 20261227002 and so on for 27 December 2026.</summary>
     public static IReadOnlyList<ulong> Derive(DateOnly date, int count) =>
-        [.. Enumerable.Range(1, count).Select(number => DateAsNumber(date) * PerCheck + (ulong)number)];
+        [.. Enumerable.Range(1, count).Select(number => DateAsNumber(date) * SeedsPerDate + (ulong)number)];
 
     /// <summary>Whether a seed was derived from the given date.</summary>
-    public static bool IsDerivedFrom(DateOnly date, ulong seed) => seed / PerCheck == DateAsNumber(date);
+    public static bool IsDerivedFrom(DateOnly date, ulong seed) => seed / SeedsPerDate == DateAsNumber(date);
 
     /// <summary>The smallest <c>--new-seeds</c> that includes the given seed.</summary>
-    public static int CountFor(ulong seed) => (int)(seed % PerCheck);
+    public static int CountFor(ulong seed) => (int)(seed % SeedsPerDate);
 
     /// <summary>Simulates the date's new seeds.</summary>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
-    public int Try(DateOnly date, int count, CancellationToken cancel)
+    public int Simulate(DateOnly date, int count, CancellationToken cancel)
     {
         IReadOnlyList<ulong> seeds = Derive(date, count);
         Batch batch = new(file.With(seeds), run, output, error, columns)
         {
             IsContinued = true,
             Variants = [],
-            IsKnownToBreak = planned => IsKnown(planned, RunFailureCode.Broken),
+            IsKnownViolation = planned => OccursWithAllFileSeeds(planned, RunFailureCode.InvariantViolated),
         };
         PlannedRun[] chosen = [.. run.Selection.Filter(batch.Plan).Where(planned => seeds.Contains(planned.Spec.Seed))];
         Planned = chosen;
         batch.Simulate(chosen, cancel);
         int code = batch.Finish();
         // Collect the finished runs even if time ran out: checks on later dates use other seeds.
-        RecordStore records = new(Path.Combine(run.Out, RecordStore.Name), warning => error.Write(warning + "\n"));
-        HashSet<RunKey> broken = [.. batch.Broken.Select(done => done.Run.Key)];
-        foreach (PlannedRun[] all in chosen.GroupBy(planned => planned.Scenario).Select(group => group.ToArray()))
+        RecordStore records =
+            new(Path.Combine(run.Out, RecordStore.FolderName), warning => error.Write(warning + "\n"));
+        HashSet<RunKey> violatingRuns = [.. batch.ViolatingRuns.Select(done => done.Run.Key)];
+        foreach (PlannedRun[] scenarioRuns in chosen.GroupBy(planned => planned.Scenario)
+            .Select(group => group.ToArray()))
         {
-            Dictionary<RunKey, RunRecord> completed = Complete(batch, all, records);
-            foreach (PlannedRun planned in all)
+            Dictionary<RunKey, RunRecord> completed = LoadCompletedRecords(batch, scenarioRuns, records);
+            foreach (PlannedRun planned in scenarioRuns)
             {
                 if (completed.TryGetValue(planned.Key, out RunRecord? record))
                 {
                     bool drifts = record.Measurement.SetDrifts is true;
-                    NewRun newRun = NewRun.Of(planned, record, batch.TimelineLine(planned), drifts);
-                    runs.Add(newRun with { Hint = CommandHint.OnRun("explain", run, planned.Key) });
+                    NewSeedRun newRun = NewSeedRun.Of(planned, record, batch.TimelineLine(planned), drifts);
+                    runs.Add(newRun with { SuggestedCommand = CommandHint.CommandForRun("explain", run, planned.Key) });
                     if ((DescribeNewHarm(planned, record) ?? DescribeNewDivergence(planned, record)) is { } text)
-                        Add(planned, text);
+                        AddFailure(planned, text);
                 }
-                else if (broken.Contains(planned.Key))
+                else if (violatingRuns.Contains(planned.Key))
                 {
-                    runs.Add(NewRun.OfViolation(planned, batch.TimelineLine(planned)));
+                    runs.Add(NewSeedRun.OfViolation(planned, batch.TimelineLine(planned)));
                 }
                 else
                 {
@@ -101,18 +103,21 @@ internal sealed class NewSeeds(
         }
 
         foreach (FinishedRun done in
-            batch.Broken.Where(finishedRun => !IsKnown(finishedRun.Run, RunFailureCode.Broken)))
-            Add(done.Run, RunFailureCode.Text(RunFailureCode.Broken));
-        Failed = batch.Failed;
+            batch.ViolatingRuns
+                .Where(finishedRun => !OccursWithAllFileSeeds(finishedRun.Run, RunFailureCode.InvariantViolated)))
+            AddFailure(done.Run, RunFailureCode.Text(RunFailureCode.InvariantViolated));
+        Failed = batch.FailedRuns;
         return code;
 
-        void Add(PlannedRun planned, string text) =>
-            found.Add(new RunNote(planned.Key, $"{planned.Name}: {text}; to reduce it: {batch.ShrinkLine(planned)}"));
+        void AddFailure(PlannedRun planned, string text) =>
+            failureNotes
+                .Add(new RunNote(planned.Key, $"{planned.Name}: {text}; to reduce it: {batch.ShrinkLine(planned)}"));
     }
 
     /// <summary>A scenario's cached runs as <c>run</c> would judge them, together with those of the file's seeds.
     /// </summary>
-    private static Dictionary<RunKey, RunRecord> Complete(Batch batch, PlannedRun[] chosen, RecordStore records)
+    private static Dictionary<RunKey, RunRecord> LoadCompletedRecords(Batch batch, PlannedRun[] chosen,
+        RecordStore records)
     {
         IEnumerable<Scenario> variants = batch.FindVariantRuns(chosen).Select(planned => planned.Scenario).Distinct();
         var loaded = ScenarioRuns.LoadWithVariants(
@@ -125,15 +130,17 @@ internal sealed class NewSeeds(
     /// null for none.</summary>
     private string? DescribeNewHarm(PlannedRun planned, RunRecord record)
     {
-        if (RunFailureCode.OfChain(planned, record).ToArray() is [_, ..] words)
-            return words.Where(code => !IsKnown(planned, code)).Select(RunFailureCode.Text).FirstOrDefault();
-        IReadOnlyList<SharedSymptom> symptoms = Symptoms.Shared(Symptoms.InSet(record.Measurement), ofRuns: 1);
+        if (RunFailureCode.FindChainFailures(planned, record).ToArray() is [_, ..] codes)
+            return codes.Where(code => !OccursWithAllFileSeeds(planned, code)).Select(RunFailureCode.Text)
+                .FirstOrDefault();
+        IReadOnlyList<SharedSymptom> symptoms = Symptoms.GroupByKind(Symptoms.InSet(record.Measurement), ofRuns: 1);
         // A symptom is new if any of the file's seeds has none, even if that seed misses the same expectation.
-        bool isNew = symptoms.Count > 0 && FileSeedRunsOf(planned).Any(fileRun => fileRun.Unexpected.Count == 0);
-        foreach ((Expectation expectation, RunCheck check) in RunFailureCode.Unmet(planned, record))
+        bool isNew =
+            symptoms.Count > 0 && FileSeedRunsOf(planned).Any(fileRun => fileRun.UnexpectedSymptoms.Count == 0);
+        foreach ((Expectation expectation, RunCheck check) in RunFailureCode.UnmetExpectations(planned, record))
         {
             if (check.AwaitsRollout || !expectation.Limit.IsFailedBySymptom(record.Measurement)) continue;
-            if (!isNew && IsKnown(planned, RunFailureCode.CodeOf(expectation))) continue;
+            if (!isNew && OccursWithAllFileSeeds(planned, RunFailureCode.CodeOf(expectation))) continue;
             return symptoms.Count > 0 ? SymptomText.Clauses(symptoms).Text : DescribeMiss(expectation, check);
         }
 
@@ -144,10 +151,10 @@ internal sealed class NewSeeds(
     /// </summary>
     private string? DescribeNewDivergence(PlannedRun planned, RunRecord record)
     {
-        foreach ((Expectation expectation, RunCheck check) in RunFailureCode.Unmet(planned, record))
+        foreach ((Expectation expectation, RunCheck check) in RunFailureCode.UnmetExpectations(planned, record))
         {
             if (check.Verdict is not BoundVerdict.Missed || !expectation.Limit.ForbidsDivergence()) continue;
-            if (!FileSeedRunsOf(planned).Any(fileRun => fileRun.Is(RunFailureCode.CodeOf(expectation))))
+            if (!FileSeedRunsOf(planned).Any(fileRun => fileRun.HasFailure(RunFailureCode.CodeOf(expectation))))
                 return DescribeMiss(expectation, check);
         }
 
@@ -155,17 +162,18 @@ internal sealed class NewSeeds(
     }
 
     private static string DescribeMiss(Expectation expectation, RunCheck check) =>
-        $"{expectation.Metric} {Expected.Miss(expectation, check)}";
+        $"{expectation.Metric} {Expected.FormatMiss(expectation, check)}";
 
     private static ulong DateAsNumber(DateOnly date) => (ulong)(date.Year * 10_000 + date.Month * 100 + date.Day);
 
     /// <summary>
     /// Whether the run's set has this failure with every seed of the file, so that it is not a new finding.
     /// </summary>
-    private bool IsKnown(PlannedRun planned, string code) => FileSeedRunsOf(planned).All(fileRun => fileRun.Is(code));
+    private bool OccursWithAllFileSeeds(PlannedRun planned, string code) =>
+        FileSeedRunsOf(planned).All(fileRun => fileRun.HasFailure(code));
 
     private IEnumerable<BaselineRun> FileSeedRunsOf(PlannedRun planned) =>
-        current.Runs.Where(fileRun => fileRun.Key.WithoutSeed() == planned.Key.WithoutSeed());
+        fileSeedResults.Runs.Where(fileRun => fileRun.Key.WithoutSeed() == planned.Key.WithoutSeed());
 }
 
 /// <summary>An adverse event in a run with a new seed, whether or not it fails the check.</summary>
@@ -179,56 +187,56 @@ internal sealed record RunEvent(string Name, string Verb)
     public static readonly RunEvent IncorrectSeal = Of(SymptomKind.IncorrectSeal);
     public static readonly RunEvent CalledOff = Of(SymptomKind.CalledOff);
     public static readonly RunEvent OffSchedule = Of(SymptomKind.OffSchedule);
-    public static readonly RunEvent Keyless = new(BeaconKeyFindings.Code, "left nodes without a beacon key");
+    public static readonly RunEvent MissingBeaconKey = new(BeaconKeyFindings.Code, "left nodes without a beacon key");
     public static readonly RunEvent Divergence = new("divergence", "had a diverged node");
-    public static readonly RunEvent Miss = new("missed-expectation", "missed an expectation");
+    public static readonly RunEvent MissedExpectation = new("missed-expectation", "missed an expectation");
     public static readonly RunEvent EarlyEnd = new("early-end", "ended early");
 
     private static readonly RunEvent[] MostSevere =
     [
         Violation, Fork, Halt, IncorrectSeal, Of(SymptomKind.SealingStall), Of(SymptomKind.CollectionStall), CalledOff,
-        OffSchedule, Divergence, Of(SymptomKind.UnverifiedSeals), Miss, EarlyEnd,
+        OffSchedule, Divergence, Of(SymptomKind.UnverifiedSeals), MissedExpectation, EarlyEnd,
     ];
 
     /// <summary>All event kinds, the most severe first.</summary>
     public static readonly IReadOnlyList<RunEvent> All =
-        [.. MostSevere.Union(SymptomKinds.All.Select(row => Of(row.Kind))), Keyless];
+        [.. MostSevere.Union(SymptomKinds.All.Select(row => Of(row.Kind))), MissingBeaconKey];
 
-    private static RunEvent Of(SymptomKind kind) => new(kind.Row().Code, kind.Row().Past);
+    private static RunEvent Of(SymptomKind kind) => new(kind.Row().Code, kind.Row().PastTense);
 }
 
 /// <summary>A run with a new seed.</summary>
-/// <param name="Stored">The run's entry in the history.</param>
+/// <param name="HistoryRecord">The run's entry in the history.</param>
 /// <param name="Finding">What went wrong, as a line; null if nothing did.</param>
 /// <param name="Replay">The command that replays the run.</param>
-internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Finding, string Replay)
+internal sealed record NewSeedRun(RunKey Key, HistoryEntry.Run HistoryRecord, string? Finding, string Replay)
 {
     /// <summary>The command that reports suggest for the run.</summary>
-    public string Hint { get; init; } = Replay;
+    public string SuggestedCommand { get; init; } = Replay;
 
     /// <summary>Summarizes a finished run.</summary>
     /// <param name="record">The run's record, with window metrics if it has an upgrade.</param>
-    /// <param name="driftCounts">Whether the set as a whole drifts from the epoch schedule. If not, this run's drift is
-    /// an adverse event only if it has wrong clocks.</param>
-    public static NewRun Of(PlannedRun run, RunRecord record, string replay, bool driftCounts = true)
+    /// <param name="isDriftAdverse">Whether the set as a whole drifts from the epoch schedule. If not, this run's drift
+    /// is an adverse event only if it has wrong clocks.</param>
+    public static NewSeedRun Of(PlannedRun run, RunRecord record, string replay, bool isDriftAdverse = true)
     {
-        bool keepsOffSchedule = driftCounts || record.Measurement.Health is { HasWrongClocks: true };
+        bool keepsOffSchedule = isDriftAdverse || record.Measurement.Health is { HasWrongClocks: true };
         (RunEvent Event, string Text)[] events =
             [.. EventsOf(run, record).Where(entry => keepsOffSchedule || entry.Event != RunEvent.OffSchedule)];
         return Of(run, events, HistoryEntry.ValuesOf(run, record.Measurement), replay);
     }
 
-    public static NewRun OfViolation(PlannedRun run, string replay) => Of(run,
-        [(RunEvent.Violation, RunFailureCode.Text(RunFailureCode.Broken))],
+    public static NewSeedRun OfViolation(PlannedRun run, string replay) => Of(run,
+        [(RunEvent.Violation, RunFailureCode.Text(RunFailureCode.InvariantViolated))],
         HistoryEntry.ValuesOf(run, _ => null), replay);
 
-    private static NewRun Of(PlannedRun run, (RunEvent Event, string Text)[] events,
+    private static NewSeedRun Of(PlannedRun run, (RunEvent Event, string Text)[] events,
         IReadOnlyDictionary<string, string> values, string replay)
     {
         HistoryEntry.Run stored = new(run.Spec.Seed, [.. events.Select(entry => entry.Event.Name).Distinct()], values);
         string? finding =
             events.Length == 0 ? null : $"{run.Name}: {string.Join("; ", events.Select(entry => entry.Text))}";
-        return new NewRun(run.Key, stored, finding, replay);
+        return new NewSeedRun(run.Key, stored, finding, replay);
     }
 
     private static string TextOf(RunStall halt) => halt switch
@@ -259,11 +267,12 @@ internal sealed record NewRun(RunKey Key, HistoryEntry.Run Stored, string? Findi
         double? diverged =
             measured[DivergenceMetrics.DivergedNodes.Name] ?? measured[PipelineMetrics.DivergedExecutors.Name];
         if (diverged > 0) yield return (RunEvent.Divergence, $"{Words.Count((int)diverged, "node")} diverged");
-        foreach ((Expectation missed, RunCheck check) in RunFailureCode.Unmet(run, record))
-            yield return (RunEvent.Miss, $"{missed.Metric} {Expected.Miss(missed, check)}");
+        foreach ((Expectation missed, RunCheck check) in RunFailureCode.UnmetExpectations(run, record))
+            yield return (RunEvent.MissedExpectation, $"{missed.Metric} {Expected.FormatMiss(missed, check)}");
         if (CutShort.IsCutShort(run, record)) yield return (RunEvent.EarlyEnd, RunFailureCode.Text("cut-short"));
         List<string> reported = [Harm.IncorrectSeal.Code, Harm.CalledOff.Code];
-        if (CrashLoops.SymptomOf(measured) is { FollowsDivergence: true } loop) reported.Add(loop.Kind.Row().Code);
+        if (CrashLoops.SymptomOf(measured) is { FollowsDivergence: true } crashLoop)
+            reported.Add(crashLoop.Kind.Row().Code);
         foreach (ResultFinding finding in RunFindings.Detect(measured)
             .Where(resultFinding => !reported.Contains(resultFinding.Code)))
         {

@@ -12,22 +12,22 @@ internal sealed class PastChecks
 {
     /// <summary>Both lookups are in the order in which the checks ran. That differs from the order of their dates if an
     /// old date was checked again.</summary>
-    private readonly ILookup<string, PastCheck> byName;
+    private readonly ILookup<string, PastCheck> checksByScenario;
 
-    private readonly ILookup<string?, PastSet> byInputs;
+    private readonly ILookup<string?, PastSet> setsByInputHash;
 
     public PastChecks(IReadOnlyList<HistoryEntry> entries)
     {
-        PastCheck[] all = HistoryMigration.Migrate([.. entries
+        PastCheck[] checks = HistoryMigration.Migrate([.. entries
             .SelectMany(entry => entry.AllChecks(), (entry, check) => new PastCheck(entry.Night, check))
             .OrderBy(check => check.Stored.Order)]);
-        byName = all.ToLookup(check => check.Stored.Scenario);
-        byInputs = all.SelectMany(check => check.Stored.Sets, (check, set) => new PastSet(check, set))
+        checksByScenario = checks.ToLookup(check => check.Stored.Scenario);
+        setsByInputHash = checks.SelectMany(check => check.Stored.Sets, (check, set) => new PastSet(check, set))
             .ToLookup(set => set.Stored.RunInputs);
     }
 
     /// <summary>The stored word for what changed between two checks; null for nothing.</summary>
-    public static string? NameChange(bool scenarioDiffers, bool simulatorDiffers) =>
+    public static string? NameWhatChanged(bool scenarioDiffers, bool simulatorDiffers) =>
         (scenarioDiffers, simulatorDiffers) switch
         {
             (true, true) => "scenario and simulator",
@@ -37,14 +37,14 @@ internal sealed class PastChecks
         };
 
     /// <summary>The checks of a scenario, in the order in which they ran.</summary>
-    public IEnumerable<PastCheck> Named(string scenario) => byName[scenario];
+    public IEnumerable<PastCheck> ChecksOf(string scenario) => checksByScenario[scenario];
 
     /// <summary>The new seeds of all checks with a set's inputs and simulator.</summary>
-    public SetPool PoolFor(PastSet now) => Pool(now, _ => true);
+    public SetPool PoolFor(PastSet current) => Pool(current, _ => true);
 
     /// <summary>The part of a set's pool from checks that also had the set's current expectations.</summary>
-    public SetPool PoolUnderSameExpectations(PastSet now) =>
-        Pool(now, set => set.Expectations == now.Stored.Expectations);
+    public SetPool PoolUnderSameExpectations(PastSet current) =>
+        Pool(current, set => set.Expectations == current.Stored.Expectations);
 
     /// <summary>The set's pooled runs from its own date only, which several checks of that date may have
     /// added.</summary>
@@ -54,12 +54,12 @@ internal sealed class PastChecks
     /// <summary>For each date, a scenario's last check, with the counterpart of each current set in it, or null. A
     /// renamed scenario or set is recognized by its inputs.</summary>
     /// <param name="current">The sets of the scenario's current check.</param>
-    public IEnumerable<(PastCheck Check, PastSet?[] Sets)> CourseFor(PastSet[] current)
+    public IEnumerable<(PastCheck Check, PastSet?[] Sets)> LastCheckPerDate(PastSet[] current)
     {
         string name = current[0].Check.Stored.Scenario;
         IEnumerable<PastCheck> related =
-            current.SelectMany(set => byInputs[set.Stored.RunInputs], (_, set) => set.Check);
-        return Named(name).Concat(related).GroupBy(check => check.Date).OrderBy(date => date.Key)
+            current.SelectMany(set => setsByInputHash[set.Stored.RunInputs], (_, set) => set.Check);
+        return ChecksOf(name).Concat(related).GroupBy(check => check.Date).OrderBy(date => date.Key)
             // A check under the current name is preferred, and then the latest.
             .Select(date => date.MaxBy(check => (check.Stored.Scenario == name, check.Stored.Order))!)
             .Select(check => (check, Array.ConvertAll(current, set => FindCounterpart(check, set.Stored))));
@@ -74,22 +74,26 @@ internal sealed class PastChecks
     }
 
     private IEnumerable<PastSet> FindWithSameInputs(PastSet set) =>
-        byInputs[set.Stored.RunInputs].Where(pastSet => pastSet.Check.Stored.Simulator == set.Check.Stored.Simulator);
+        setsByInputHash[set.Stored.RunInputs]
+            .Where(pastSet => pastSet.Check.Stored.Simulator == set.Check.Stored.Simulator);
 
-    private SetPool Pool(PastSet now, Func<HistoryEntry.OfSet, bool> isIncluded)
+    private SetPool Pool(PastSet current, Func<HistoryEntry.OfSet, bool> isIncluded)
     {
-        PastSet[] members = [.. FindWithSameInputs(now).Where(set => isIncluded(set.Stored))];
-        HistoryEntry.Checked start = members.FirstOrDefault(set => set.Stored.HasNewSeeds, now).Check.Stored;
+        PastSet[] members = [.. FindWithSameInputs(current).Where(set => isIncluded(set.Stored))];
+        HistoryEntry.Checked firstPooled = members.FirstOrDefault(set => set.Stored.HasNewSeeds, current).Check.Stored;
         // To say why the pool starts there, find the last earlier check with other inputs or another simulator.
-        HistoryEntry.Checked? excluded = Named(now.Check.Stored.Scenario).Concat(Named(start.Scenario))
+        HistoryEntry.Checked? lastExcluded = ChecksOf(current.Check.Stored.Scenario)
+            .Concat(ChecksOf(firstPooled.Scenario))
             .Select(check => check.Stored)
-            .Where(check => check.Order < start.Order && ChangeSince(check) is not null).MaxBy(check => check.Order);
+            .Where(check => check.Order < firstPooled.Order && ChangeSince(check) is not null)
+            .MaxBy(check => check.Order);
         // Without one, the first member may have replaced a check that is no longer stored, and says what changed.
-        return new SetPool(members, excluded is null ? members[0].Check.Stored.Replaces : ChangeSince(excluded));
+        return new SetPool(members, lastExcluded is null ? members[0].Check.Stored.Replaces
+            : ChangeSince(lastExcluded));
 
-        string? ChangeSince(HistoryEntry.Checked check) => NameChange(
-            !check.Sets.Any(set => set.RunInputs == now.Stored.RunInputs && isIncluded(set)),
-            check.Simulator != start.Simulator);
+        string? ChangeSince(HistoryEntry.Checked check) => NameWhatChanged(
+            !check.Sets.Any(set => set.RunInputs == current.Stored.RunInputs && isIncluded(set)),
+            check.Simulator != firstPooled.Simulator);
     }
 }
 

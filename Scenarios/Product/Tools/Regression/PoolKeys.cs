@@ -13,36 +13,36 @@ internal static class PoolKeys
 {
     /// <summary>Hashes a set's inputs for every seed, and the other settings that decide whether a run has an adverse
     /// event.</summary>
-    public static string HashInputs(PlannedRun set)
+    public static string HashInputs(PlannedRun runOfSet)
     {
-        Scenario scenario = set.Scenario;
+        Scenario scenario = runOfSet.Scenario;
         // Two studies with different time compression can have the same runs, whose stalls then differ in real time.
-        RealClock? clock = scenario.Clocks?.GetValueOrDefault(set.Set.Name);
+        RealClock? clock = scenario.Clocks?.GetValueOrDefault(runOfSet.Set.Name);
         return Hash(
         [
-            .. SetInputs.Describe(scenario, set.Set),
+            .. SetInputs.Describe(scenario, runOfSet.Set),
             Invariant($"{scenario.Compression?.Factor} {clock?.Downtime.Value:R} {clock?.SwapDelay.Value:R}"),
-            set.HasSchedule ? "scheduled" : "unscheduled",
+            runOfSet.HasSchedule ? "scheduled" : "unscheduled",
         ]);
     }
 
     /// <summary>Hashes the expectations on a set's single runs, in any order, and the rules that judge them.</summary>
     /// <param name="window">The scenario's divergence window; null without an upgrade.</param>
-    public static string HashExpectations(PlannedRun set, string? window) => Hash(
+    public static string HashExpectations(PlannedRun runOfSet, string? window) => Hash(
     [
-        .. ExpectationsFor(set)
+        .. ExpectationsFor(runOfSet)
             .Select(expectation => RunFailureCode.CodeOf(expectation)
                 + (expectation.Limit.Metric.IsWindowMetric ? $" in {window}" : ""))
             .Distinct().Order(StringComparer.Ordinal),
         // "False" has no meaning, but the hashes in stored histories include it.
-        $"False {set.Scenario.MayHalt}",
+        $"False {runOfSet.Scenario.MayHalt}",
     ]);
 
     /// <summary>The expectations that judge a single run of the set. Those with <c>than</c> compare two sets, and so
     /// are left out.</summary>
-    public static IEnumerable<Expectation> ExpectationsFor(PlannedRun set) => set.Scenario.Expectations
+    public static IEnumerable<Expectation> ExpectationsFor(PlannedRun runOfSet) => runOfSet.Scenario.Expectations
         .Where(expectation => expectation.Than is null
-            && expectation.AsSetLimit.Judges(set.Set.Name, set.Scenario.Condition));
+            && expectation.AsSetLimit.Judges(runOfSet.Set.Name, runOfSet.Scenario.Condition));
 
     private static string Hash(string[] lines) =>
         Build.ShortOf(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines)))));

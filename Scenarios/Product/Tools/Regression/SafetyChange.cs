@@ -35,27 +35,29 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
         (InWindow:
             [
                 new(RateMetrics.DivergedRun, "runs with a divergence", OnePerRun),
-                new(WindowMetrics.Diverged, "diverged execution nodes", run => CountedWindow.Of(run)?.Executors),
-                new(WindowMetrics.Verifiers, "diverged verification nodes", run => CountedWindow.Of(run)?.Verifiers),
+                new(WindowMetrics.DivergedExecutionShare, "diverged execution nodes",
+                    run => CountedWindow.Of(run)?.Executors),
+                new(WindowMetrics.DivergedVerificationShare, "diverged verification nodes",
+                    run => CountedWindow.Of(run)?.Verifiers),
             ],
             InRun:
             [
                 new(DivergenceMetrics.DivergedNodes, "diverged nodes of any role in whole runs"),
                 new(PipelineMetrics.DivergedExecutors, "execution nodes that detected their divergence"),
             ]),
-        (InWindow: [], InRun: [new(CollectionWatch.Longest, "seconds of collection outage")]),
+        (InWindow: [], InRun: [new(CollectionWatch.LongestOutage, "seconds of collection outage")]),
         (InWindow: [], InRun: [new(RecoveryMetrics.CalledOff, "called-off upgrades", OnePerRun)]),
         (InWindow: [], InRun: [new(ScheduleDrift.OffSchedule, "runs off schedule", OnePerRun)]),
     ];
 
     /// <summary>Returns one side of a pair with <see cref="HaltedAtEnd"/>. If the baseline does not store it, both
     /// sides infer it, so that they are comparable.</summary>
-    public static BaselineRun WithHalt(BaselineRun run, ComparedRun pair)
+    public static BaselineRun WithHaltedAtEnd(BaselineRun run, ComparedRun pair)
     {
         bool? isHalted = pair.Before?.EndsHalted is null ? BaselineMigration.InferHalt(run) : run.EndsHalted;
         return isHalted is null ? run : run with
         {
-            Figures = new Dictionary<string, CensoredValue>(run.Figures)
+            MetricValues = new Dictionary<string, CensoredValue>(run.MetricValues)
             {
                 [HaltedAtEnd.Name] = isHalted.Value ? 1 : 0,
             },
@@ -63,11 +65,11 @@ internal sealed record SafetyMeasure(MetricDefinition Metric, string Noun, Func<
     }
 
     /// <summary>The count in one run; null if the run lacks the metric, or a halt hid what it counts.</summary>
-    public SafetyTally? In(BaselineRun run)
+    public SafetyTally? TallyIn(BaselineRun run)
     {
-        if (!run.Figures.TryGetValue(Metric.Name, out CensoredValue value)) return null;
+        if (!run.MetricValues.TryGetValue(Metric.Name, out CensoredValue value)) return null;
         bool isCensoredZero = value is { Value: 0, Censoring: not CensoringKind.None };
-        if (isCensoredZero && UnobservedZeros.Concern(Metric.Name)) return null;
+        if (isCensoredZero && UnobservedZeros.IsBlindInHalt(Metric.Name)) return null;
         if (Denominator is null) return new SafetyTally((int)value.Value, null);
         return Denominator(run) is { } denominator
             ? new SafetyTally((int)Math.Round(value.Value * denominator), denominator) : null;
@@ -100,7 +102,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     /// <summary>
     /// Whether the seeds are the stratified sample of a <c>rare-cause</c> study, which invalidates the test.
     /// </summary>
-    public bool IsScreened { get; init; }
+    public bool IsRareCauseStudy { get; init; }
 
     public bool IsRise => Now.Rate > Before.Rate;
 
@@ -108,49 +110,52 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
 
     public string Significance => Test switch
     {
-        _ when IsScreened => "screened seeds, not tested",
+        _ when IsRareCauseStudy => "screened seeds, not tested",
         null => "not significant",
         _ when IsSignificant => "significant",
-        { MoreSeeds: { } more } => Invariant($"{Test.Verdict}; about {more} more seeds needed"),
-        _ => Test.Verdict,
+        { MoreSeeds: { } more } => Invariant($"{Test.VerdictText}; about {more} more seeds needed"),
+        _ => Test.VerdictText,
     };
 
     /// <summary>The change in words, as in <c>diverged execution nodes rose from 0 of 60 to 18 of 60</c>.</summary>
-    public string What => $"{Measure.Noun} {(IsRise ? "rose" : "fell")} from {Before} to {Now}";
+    public string Description => $"{Measure.Noun} {(IsRise ? "rose" : "fell")} from {Before} to {Now}";
 
     /// <summary>Whether this counts diverged nodes, and the share of runs with a divergence changed significantly in
     /// the same direction.</summary>
-    public bool IsDetail { get; private init; }
+    public bool DetailsSignificantChange { get; private init; }
 
     /// <summary>The significance in parentheses; empty if only the test of the diverged runs is significant.</summary>
-    public string Verdict => IsDetail && !IsSignificant ? "" : $" ({Significance})";
+    public string SignificanceSuffix => DetailsSignificantChange && !IsSignificant ? "" : $" ({Significance})";
 
-    public string Text => What + Verdict;
+    public string Text => Description + SignificanceSuffix;
 
     private bool CountsDivergedNodes =>
-        Measure.Metric == WindowMetrics.Diverged || Measure.Metric == WindowMetrics.Verifiers;
+        Measure.Metric == WindowMetrics.DivergedExecutionShare
+            || Measure.Metric == WindowMetrics.DivergedVerificationShare;
 
-    private VerdictKind Direction => IsRise ? VerdictKind.Worse : VerdictKind.Better;
+    private VerdictKind VerdictIfSignificant => IsRise ? VerdictKind.Worse : VerdictKind.Better;
 
     /// <summary>All safety changes: rises before falls, then by severity, then the largest first.</summary>
     /// <param name="runs">The runs, compared with the baseline.</param>
     /// <param name="tests">The paired tests of those runs.</param>
-    /// <param name="screened">The names of the <c>rare-cause</c> studies.</param>
+    /// <param name="rareCauseStudies">The names of the <c>rare-cause</c> studies.</param>
     public static IReadOnlyList<SafetyChange> FindAll(
-        IReadOnlyList<ComparedRun> runs, ChangeTests tests, IReadOnlySet<string> screened)
+        IReadOnlyList<ComparedRun> runs, ChangeTests tests, IReadOnlySet<string> rareCauseStudies)
     {
-        List<SafetyMeasure> order = [.. SafetyMeasure.Concerns.SelectMany(entry => entry.InWindow.Concat(entry.InRun))];
+        List<SafetyMeasure> bySeverity =
+            [.. SafetyMeasure.Concerns.SelectMany(entry => entry.InWindow.Concat(entry.InRun))];
         return
         [
             .. ChangeTests.ChangedSets(runs).SelectMany(FindInSet)
                 .Select(change => change with
                 {
                     Test = tests.Find(change.Run, change.Measure.Metric),
-                    IsScreened = screened.Contains(change.Run.Scenario),
-                    IsDetail = change.CountsDivergedNodes && !screened.Contains(change.Run.Scenario)
-                        && tests.Find(change.Run, RateMetrics.DivergedRun)?.VerdictKind == change.Direction,
+                    IsRareCauseStudy = rareCauseStudies.Contains(change.Run.Scenario),
+                    DetailsSignificantChange =
+                        change.CountsDivergedNodes && !rareCauseStudies.Contains(change.Run.Scenario)
+                        && tests.Find(change.Run, RateMetrics.DivergedRun)?.VerdictKind == change.VerdictIfSignificant,
                 })
-                .OrderByDescending(change => change.IsRise).ThenBy(change => order.IndexOf(change.Measure))
+                .OrderByDescending(change => change.IsRise).ThenBy(change => bySeverity.IndexOf(change.Measure))
                 .ThenByDescending(change => Math.Abs(change.Now.Rate - change.Before.Rate)),
         ];
     }
@@ -163,7 +168,8 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
     {
         // Without an upgrade, a disallowed halt is already reported as a failure of its run, so do not report it twice.
         if (set.All(run => CountedWindow.Of(run.Now!) is null)
-            && set.Any(run => run.Now!.Is(RunFailureCode.ChainStopped) || run.Before!.Is(RunFailureCode.ChainStopped)))
+            && set.Any(run => run.Now!.HasFailure(RunFailureCode.ChainStopped)
+                || run.Before!.HasFailure(RunFailureCode.ChainStopped)))
             yield break;
         (BaselineRun Before, BaselineRun Now)[] pairs =
             [.. set.Select(run => (WithDerivedMetrics(run.Before!, run), WithDerivedMetrics(run.Now!, run)))];
@@ -177,7 +183,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
         }
 
         static BaselineRun WithDerivedMetrics(BaselineRun run, ComparedRun pair) =>
-            DivergedRun.AddedTo(SafetyMeasure.WithHalt(run, pair), pair);
+            DivergedRun.AddMetricTo(SafetyMeasure.WithHaltedAtEnd(run, pair), pair);
 
         static bool Differs(SafetyChange change) => change.Before.Rate != change.Now.Rate;
 
@@ -186,7 +192,8 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
             SafetyChange? sum = null;
             foreach ((BaselineRun Before, BaselineRun Now) pair in pairs)
             {
-                if (measure.In(pair.Before) is not { } before || measure.In(pair.Now) is not { } now) continue;
+                if (measure.TallyIn(pair.Before) is not { } before || measure.TallyIn(pair.Now) is not { } now)
+                    continue;
                 sum = sum is null ? new SafetyChange(set[0].Key, measure, before, now)
                     : sum with { Before = sum.Before + before, Now = sum.Now + now };
             }

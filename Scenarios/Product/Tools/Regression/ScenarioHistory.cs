@@ -11,14 +11,14 @@ namespace FlowSim.Scenarios.Regression;
 /// with new seeds from all checks with the same inputs and simulator.</summary>
 internal sealed class ScenarioHistory
 {
-    private const int MaxChecks = 90;
+    private const int MaxChartedChecks = 90;
 
-    private const int MaxSets = 6;
+    private const int MaxSetsPerChart = 6;
 
     /// <summary>One run of each parameter set.</summary>
     private readonly PlannedRun[] sets;
 
-    private readonly PastChecks past;
+    private readonly PastChecks pastChecks;
 
     /// <summary>The pool of each set.</summary>
     private readonly SetPool[] pools;
@@ -28,18 +28,18 @@ internal sealed class ScenarioHistory
 
     /// <summary>Collects a scenario's checks from the history.</summary>
     /// <param name="planned">The current runs of a scenario.</param>
-    /// <param name="past">The history; the current check must be the most recently added.</param>
-    public ScenarioHistory(IEnumerable<PlannedRun> planned, PastChecks past)
+    /// <param name="pastChecks">The history; the current check must be the most recently added.</param>
+    public ScenarioHistory(IEnumerable<PlannedRun> planned, PastChecks pastChecks)
     {
         sets = [.. planned.DistinctBy(run => run.Set)];
-        this.past = past;
-        PastCheck now = past.Named(Name).Last();
-        PastSet[] current = [.. sets.Select(run => new PastSet(now, now.Stored.Find(run.Set.Name)!))];
-        pools = [.. current.Select(past.PoolFor)];
-        checksByDate = [.. past.CourseFor(current)];
+        this.pastChecks = pastChecks;
+        PastCheck latest = pastChecks.ChecksOf(Name).Last();
+        PastSet[] current = [.. sets.Select(run => new PastSet(latest, latest.Stored.Find(run.Set.Name)!))];
+        pools = [.. current.Select(pastChecks.PoolFor)];
+        checksByDate = [.. pastChecks.LastCheckPerDate(current)];
         Dates = [.. pools.SelectMany(pool => pool.Dates).Distinct().Order()];
         Rates = [.. sets.Index().SelectMany(set =>
-            RatesOf(set.Item, pools[set.Index], past.PoolUnderSameExpectations(current[set.Index])))];
+            RatesOf(set.Item, pools[set.Index], pastChecks.PoolUnderSameExpectations(current[set.Index])))];
     }
 
     public string Name => sets[0].Scenario.Name;
@@ -54,19 +54,19 @@ internal sealed class ScenarioHistory
     public IEnumerable<PooledRate> Halts => Rates.Where(rate => rate.Event == RunEvent.Halt && rate.Count > 0);
 
     /// <summary>Whether any check had new seeds.</summary>
-    public bool HasPool => Dates.Count > 0 || past.Named(Name).Any(check => check.Stored.HasNewSeeds);
+    public bool HasPool => Dates.Count > 0 || pastChecks.ChecksOf(Name).Any(check => check.Stored.HasNewSeeds);
 
     /// <summary>Whether there is a history to chart: several checks, or runs with new seeds.</summary>
-    public bool HasCourse => checksByDate.Length > 1 || HasPool;
+    public bool HasChart => checksByDate.Length > 1 || HasPool;
 
     /// <summary>A heading that states which dates' runs are pooled, and which change excludes earlier runs.</summary>
     public string Heading => Dates switch
     {
-        [] when Change is null => $"{Name}: no new seeds with the current scenario and simulator",
-        [] => $"{Name}: no new seeds since the {Change} changed",
+        [] when CommonChange is null => $"{Name}: no new seeds with the current scenario and simulator",
+        [] => $"{Name}: no new seeds since the {CommonChange} changed",
         var dates => $"{Name}: new seeds of {Words.Count(dates.Count, "night")} pooled ("
             + (dates.Count == 1 ? "" : Invariant($"{dates[0]:yyyy-MM-dd} to ")) + Invariant($"{dates[^1]:yyyy-MM-dd})")
-            + (Change is null ? "" : $"; the {Change} changed, which started a new pool"),
+            + (CommonChange is null ? "" : $"; the {CommonChange} changed, which started a new pool"),
     };
 
     /// <summary>Instructions for completing any unfinished runs of the pooled checks.</summary>
@@ -87,7 +87,8 @@ internal sealed class ScenarioHistory
 
     /// <summary>What changed before the pools of all sets began; null if nothing did, or if they differ in that.
     /// </summary>
-    private string? Change => pools.Select(pool => pool.Change).Distinct().ToArray() is [var shared] ? shared : null;
+    private string? CommonChange =>
+        pools.Select(pool => pool.Change).Distinct().ToArray() is [var shared] ? shared : null;
 
     /// <summary>A rate as a line under the <see cref="Heading"/>, which may cover dates that this rate lacks.</summary>
     public string Line(PooledRate rate) => $"set {rate.Set}: {rate.Text}"
@@ -96,21 +97,21 @@ internal sealed class ScenarioHistory
     /// <summary>A chart for each metric that is primary or has an expectation.</summary>
     public IEnumerable<MetricHistory> Charts()
     {
-        (PastCheck Check, PastSet?[] Sets)[] shown = [.. checksByDate.TakeLast(MaxChecks)];
-        return sets.SelectMany(HistoryEntry.MetricsOf).Distinct()
-            .SelectMany(_ => Enumerable.Range(0, sets.Length).Chunk(MaxSets), Chart)
+        (PastCheck Check, PastSet?[] Sets)[] shown = [.. checksByDate.TakeLast(MaxChartedChecks)];
+        return sets.SelectMany(HistoryEntry.TrackedMetrics).Distinct()
+            .SelectMany(_ => Enumerable.Range(0, sets.Length).Chunk(MaxSetsPerChart), Chart)
             .Where(chart => chart.Nights.Any(point => point.Marks.Count > 0));
 
         MetricHistory Chart(MetricDefinition metric, int[] setIndexes)
         {
             string[] setNames = Array.ConvertAll(setIndexes, index => sets[index].Set.Name);
             string range = setNames.Length > 1 ? $"{setNames[0]} to {setNames[^1]}" : setNames[0];
-            return MetricHistory.Of(sets.Length <= MaxSets ? Name : $"{Name}, {range}", metric, setNames,
+            return MetricHistory.Of(sets.Length <= MaxSetsPerChart ? Name : $"{Name}, {range}", metric, setNames,
                 [.. shown.Select((entry, i) => new HistoryPoint(entry.Check.Date, i == 0 ? null : ChangeBefore(i),
-                    [.. setIndexes.SelectMany((index, series) => Marks(metric, series, entry.Sets[index]))]))]);
+                    [.. setIndexes.SelectMany((index, series) => ChartMarks(metric, series, entry.Sets[index]))]))]);
         }
 
-        string? ChangeBefore(int point) => PastChecks.NameChange(
+        string? ChangeBefore(int point) => PastChecks.NameWhatChanged(
             !InputsOn(point).SequenceEqual(InputsOn(point - 1)),
             shown[point].Check.Stored.Simulator != shown[point - 1].Check.Stored.Simulator);
 
@@ -122,21 +123,22 @@ internal sealed class ScenarioHistory
     /// counts as unknown for events that it did not have.
     /// </summary>
     /// <param name="withSameExpectations">The part of the pool that had the current expectations.</param>
-    private static IEnumerable<PooledRate> RatesOf(PlannedRun set, SetPool whole, SetPool withSameExpectations)
+    private static IEnumerable<PooledRate> RatesOf(PlannedRun set, SetPool wholePool, SetPool withSameExpectations)
     {
         bool hasExpectations = PoolKeys.ExpectationsFor(set).Any();
         return
             from kind in RunEvent.All
-            let pool = kind == RunEvent.Miss ? withSameExpectations : whole
-            let without = pool.Runs.Where(run => !run.Has(kind)).ToArray()
-            let unreported = without.Count(IsBroken)
-            let unjudged = without.Count(run =>
-                kind == RunEvent.OffSchedule && run.IsScheduleUnjudged && !IsBroken(run))
+            let pool = kind == RunEvent.MissedExpectation ? withSameExpectations : wholePool
+            let runsWithoutEvent = pool.Runs.Where(run => !run.Has(kind)).ToArray()
+            let forkedOrViolated = runsWithoutEvent.Count(ForkedOrViolated)
+            let unjudged = runsWithoutEvent.Count(run =>
+                kind == RunEvent.OffSchedule && run.IsScheduleUnjudged && !ForkedOrViolated(run))
             let rate = new PooledRate(
-                set.Set.Name, kind, pool.Runs.Count - without.Length, pool.Runs.Count - unreported - unjudged)
+                set.Set.Name, kind, pool.Runs.Count - runsWithoutEvent.Length,
+                pool.Runs.Count - forkedOrViolated - unjudged)
             {
                 Unfinished = pool.Unfinished.Count,
-                Broken = unreported,
+                ForkedOrViolated = forkedOrViolated,
                 Unjudged = unjudged,
                 Dates = pool.Dates,
                 Change = pool.Change,
@@ -144,28 +146,29 @@ internal sealed class ScenarioHistory
             where rate.Runs > 0 && (rate.Count > 0 || IsShownAtZero(kind))
             select rate;
 
-        bool IsShownAtZero(RunEvent kind) => kind == RunEvent.Halt || (kind == RunEvent.Miss && hasExpectations)
+        bool IsShownAtZero(RunEvent kind) => kind == RunEvent.Halt
+            || (kind == RunEvent.MissedExpectation && hasExpectations)
             || (kind == RunEvent.Divergence && set.Spec.Upgrade is not null);
 
-        static bool IsBroken(HistoryEntry.Run run) => run.Has(RunEvent.Violation) || run.Has(RunEvent.Fork);
+        static bool ForkedOrViolated(HistoryEntry.Run run) => run.Has(RunEvent.Violation) || run.Has(RunEvent.Fork);
     }
 
     /// <summary>A set's marks on one date: the result of the file's seeds, and that of the date's new seeds.</summary>
     /// <param name="place">The set's index within its chart.</param>
-    private IEnumerable<HistoryMark> Marks(MetricDefinition metric, int place, PastSet? set)
+    private IEnumerable<HistoryMark> ChartMarks(MetricDefinition metric, int place, PastSet? set)
     {
         if (set is null) yield break;
         if (Find(set.Stored.Values) is { } value) yield return HistoryMark.Of(metric, place, value, [], "");
-        IReadOnlyList<HistoryEntry.Run> newSeeds = past.RunsOnItsDate(set);
+        IReadOnlyList<HistoryEntry.Run> newSeeds = pastChecks.RunsOnItsDate(set);
         CensoredValue[] runs = [.. newSeeds.Select(run => Find(run.Values)).OfType<CensoredValue>()];
-        CensoredValue? all = !RateMetrics.Has(metric.Name) ? HistoryEntry.Centre(metric, runs)
-            : HistoryEntry.Pooled(newSeeds.Select(run =>
+        CensoredValue? summary = !RateMetrics.IsRate(metric.Name) ? HistoryEntry.MedianOrMean(metric, runs)
+            : HistoryEntry.PooledRate(newSeeds.Select(run =>
                 CountToken.Parse(run.Values.GetValueOrDefault(metric.Name + CountToken.Suffix, MetricToken.None))));
-        if (runs.Length > 0 && all is { } centre)
-            yield return HistoryMark.Of(metric, place, centre, runs, NewSeedText.Events(newSeeds));
+        if (runs.Length > 0 && summary is { } centre)
+            yield return HistoryMark.Of(metric, place, centre, runs, NewSeedText.CountEvents(newSeeds));
 
         CensoredValue? Find(IReadOnlyDictionary<string, string> values) =>
-            values.TryGetValue(metric.Name, out string? word) ? MetricToken.Parse(word) : null;
+            values.TryGetValue(metric.Name, out string? token) ? MetricToken.Parse(token) : null;
     }
 }
 
@@ -177,7 +180,7 @@ internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Run
     public int Unfinished { get; init; }
 
     /// <summary>Runs whose outcome a fork or violation left unknown, not counted in <see cref="Runs"/>.</summary>
-    public int Broken { get; init; }
+    public int ForkedOrViolated { get; init; }
 
     /// <summary>Runs whose epoch schedule could not be judged, not counted in <see cref="Runs"/>.</summary>
     public int Unjudged { get; init; }
@@ -188,7 +191,7 @@ internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Run
     /// <summary>What changed (scenario, simulator or both) before the pool began; null if nothing did.</summary>
     public string? Change { get; init; }
 
-    public int Unknown => Unfinished + Broken + Unjudged;
+    public int Unknown => Unfinished + ForkedOrViolated + Unjudged;
 
     /// <summary>The rate with an anytime-valid confidence interval, which holds across all checks at once.</summary>
     public Estimate Share => Proportion.Anytime(Count, Runs, Unknown);
@@ -204,7 +207,8 @@ internal sealed record PooledRate(string Set, RunEvent Event, int Count, int Run
             string counts = Invariant($"{Count} of {Words.Count(Runs, "run")} {Event.Verb}");
             if (Unfinished != 0) counts += Invariant($", {Unfinished} more did not finish");
             if (Unjudged != 0) counts += Invariant($", {Unjudged} more could not be judged");
-            if (Broken != 0) counts += Invariant($", {Broken} more forked or violated an invariant");
+            if (ForkedOrViolated != 0)
+                counts += Invariant($", {ForkedOrViolated} more forked or violated an invariant");
             if (Count == 0) return $"{counts}: below {high} ({level})";
             if (Count == Runs) return $"{counts}: above {low} ({level})";
             return $"{counts}: {Percent(share.Value, Math.Round)} ({level} {low} to {high})";

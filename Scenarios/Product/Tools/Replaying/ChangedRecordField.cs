@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Replaying;
 /// <param name="Newer">This build's value; null if absent.</param>
 internal sealed record ChangedRecordField(string Name, string? Older, string? Newer)
 {
-    private const string Metrics = "metrics";
+    private const string MetricsField = "metrics";
 
     /// <summary>
     /// Record fields that are not compared: they identify the build or run, or derive from other fields.
@@ -18,7 +18,7 @@ internal sealed record ChangedRecordField(string Name, string? Older, string? Ne
         ["haltedSince_ns", "awaitedTimeout_ns", "unsealedSince_ns", "forkedSince_ns"];
 
     /// <summary>The differences between two run records, ignoring fields that the older build never writes.</summary>
-    internal static IReadOnlyList<ChangedRecordField> KnownToBoth(string older, byte[] newer) =>
+    internal static IReadOnlyList<ChangedRecordField> CompareKnownFields(string older, byte[] newer) =>
         Between(older, newer, member => OptionalFields.Contains(member));
 
     public override string ToString() =>
@@ -42,22 +42,25 @@ internal sealed record ChangedRecordField(string Name, string? Older, string? Ne
             };
 
         IEnumerable<ChangedRecordField> CompareMembers(string name, JsonElement older, JsonElement newer) =>
-            Names(older).Union(Names(newer).Where(countsIfNew))
-                .SelectMany(member => Compare(PathOf(name, member), Member(older, member), Member(newer, member)));
+            ComparedMemberNames(older).Union(ComparedMemberNames(newer).Where(countsIfNew))
+                .SelectMany(member =>
+                    Compare(PathOf(name, member), MemberOrNull(older, member), MemberOrNull(newer, member)));
 
         IEnumerable<ChangedRecordField> FirstItemDifference(string name, JsonElement older, JsonElement newer) =>
             Enumerable.Range(0, Math.Max(older.GetArrayLength(), newer.GetArrayLength()))
-                .SelectMany(i => Compare(FormattableString.Invariant($"{name}[{i}]"), Item(older, i), Item(newer, i)))
+                .SelectMany(i =>
+                    Compare(FormattableString.Invariant($"{name}[{i}]"), ItemOrNull(older, i), ItemOrNull(newer, i)))
                 .Take(1);
     }
 
-    private static IEnumerable<string> Names(JsonElement json) =>
+    private static IEnumerable<string> ComparedMemberNames(JsonElement json) =>
         json.EnumerateObject().Select(member => member.Name).Except(IgnoredFields);
 
-    private static string PathOf(string name, string member) => name is "" or Metrics ? member : $"{name}.{member}";
+    private static string PathOf(string name, string member) =>
+        name is "" or MetricsField ? member : $"{name}.{member}";
 
-    private static JsonElement? Member(JsonElement json, string name) =>
+    private static JsonElement? MemberOrNull(JsonElement json, string name) =>
         json.TryGetProperty(name, out JsonElement member) ? member : null;
 
-    private static JsonElement? Item(JsonElement json, int i) => i < json.GetArrayLength() ? json[i] : null;
+    private static JsonElement? ItemOrNull(JsonElement json, int i) => i < json.GetArrayLength() ? json[i] : null;
 }

@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Replaying;
 internal sealed class CheckpointEmitter(PlannedRun run)
 {
     /// <summary>The hidden command by which one build queries another.</summary>
-    public const string Verb = "trail";
+    public const string CommandName = "trail";
 
     /// <summary>
     /// Prints digest checkpoints and the record, or one view's trace, for another build's <c>diff</c> to read.
@@ -23,11 +23,11 @@ internal sealed class CheckpointEmitter(PlannedRun run)
     {
         if (view is { } wanted)
         {
-            foreach (string line in Within(wanted, cancel).Lines) output.Write($"{line}\n");
+            foreach (string line in TraceView(wanted, cancel).Lines) output.Write($"{line}\n");
             return ExitCode.Ok;
         }
 
-        RunRecord? record = Views(checkpoint =>
+        RunRecord? record = SimulateByView(checkpoint =>
         {
             output.Write($"{checkpoint}\n");
             return true;
@@ -39,11 +39,11 @@ internal sealed class CheckpointEmitter(PlannedRun run)
     /// <summary>Simulates the run, with a checkpoint at each new highest view and at the end.</summary>
     /// <param name="onCheckpoint">Receives each checkpoint; returns false to stop.</param>
     /// <returns>The run's record; null if it was stopped or violated an invariant.</returns>
-    public RunRecord? Views(Func<DigestCheckpoint, bool> onCheckpoint, CancellationToken cancel)
+    public RunRecord? SimulateByView(Func<DigestCheckpoint, bool> onCheckpoint, CancellationToken cancel)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         var observer = new RunObserver(run.Key, run.Spec, run.Scenario.WarmupViews);
-        View highest = default;
+        View highestView = default;
         try
         {
             RunResult result =
@@ -51,9 +51,9 @@ internal sealed class CheckpointEmitter(PlannedRun run)
             return onCheckpoint(new DigestCheckpoint(result.Digest, "end")) ? RunRecord.Of(run, result, observer)
                 : null;
         }
-        catch (InvariantViolation broken)
+        catch (InvariantViolation violation)
         {
-            onCheckpoint(CheckpointOf(broken));
+            onCheckpoint(CheckpointOf(violation));
             return null;
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
@@ -63,8 +63,8 @@ internal sealed class CheckpointEmitter(PlannedRun run)
 
         void OnDigest(in DigestEntry entry, TraceDigest digest)
         {
-            if (entry.What is not Notice.EnteredView { View: var view } || view <= highest) return;
-            highest = view;
+            if (entry.What is not Notice.EnteredView { View: var view } || view <= highestView) return;
+            highestView = view;
             if (!stop.IsCancellationRequested && !onCheckpoint(new DigestCheckpoint(digest.Text, $"{view}")))
                 stop.Cancel();
         }
@@ -74,41 +74,41 @@ internal sealed class CheckpointEmitter(PlannedRun run)
     /// Simulates the run, with a digest checkpoint at every event while the given view is the highest. The event that
     /// ends the view is included.
     /// </summary>
-    public ViewStory Within(View view, CancellationToken cancel)
+    public ViewStory TraceView(View view, CancellationToken cancel)
     {
         var directory = new NodeDirectory(run.Spec);
         var observer = new ViewObserver(directory, view);
         List<DigestCheckpoint> events = [];
-        View highest = directory.FirstView;
-        SimTime last = default;
+        View highestView = directory.FirstView;
+        SimTime lastEventTime = default;
         try
         {
             RunResult result =
                 Simulation.Run(run.Spec, [observer], TestHooks.Default with { DigestListener = OnDigest }, cancel);
-            if (highest == view) events.Add(new DigestCheckpoint(result.Digest, "the run ends"));
+            if (highestView == view) events.Add(new DigestCheckpoint(result.Digest, "the run ends"));
         }
-        catch (InvariantViolation broken)
+        catch (InvariantViolation violation)
         {
-            if (highest == view) events.Add(CheckpointOf(broken));
-            observer.End(last);
+            if (highestView == view) events.Add(CheckpointOf(violation));
+            observer.End(lastEventTime);
         }
 
         return new ViewStory(events, Explanation.Describe(observer.Facts));
 
         void OnDigest(in DigestEntry entry, TraceDigest digest)
         {
-            last = entry.At;
-            View before = highest;
-            if (entry.What is Notice.EnteredView { View: var entered }) highest = View.Max(highest, entered);
-            bool isWithinView = before == view || (highest == view && before < view);
+            lastEventTime = entry.At;
+            View previousHighest = highestView;
+            if (entry.What is Notice.EnteredView { View: var entered }) highestView = View.Max(highestView, entered);
+            bool isWithinView = previousHighest == view || (highestView == view && previousHighest < view);
             if (isWithinView)
                 events.Add(new DigestCheckpoint(digest.Text,
                     $"{TimeText.Absolute(entry.At)}  {DigestEntryText.Describe(entry, directory)}"));
         }
     }
 
-    private static DigestCheckpoint CheckpointOf(InvariantViolation broken) =>
-        new(broken.Digest!, $"the run breaks off: {ScenarioException.OneLine(broken.Message)}");
+    private static DigestCheckpoint CheckpointOf(InvariantViolation violation) =>
+        new(violation.Digest!, $"the run breaks off: {ScenarioException.OneLine(violation.Message)}");
 }
 
 /// <summary>A point in a run, with the digest of all earlier events.</summary>
@@ -136,18 +136,19 @@ internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> DigestEntries, 
     /// <summary>Parses the output of <c>Lines</c>.</summary>
     public static ViewStory Of(IReadOnlyList<string> lines)
     {
-        int empty = lines.TakeWhile(line => line.Length > 0).Count();
-        return new ViewStory([.. lines.Take(empty).Select(DigestCheckpoint.Of)], [.. lines.Skip(empty + 1)]);
+        int separatorIndex = lines.TakeWhile(line => line.Length > 0).Count();
+        return new ViewStory([.. lines.Take(separatorIndex).Select(DigestCheckpoint.Of)],
+            [.. lines.Skip(separatorIndex + 1)]);
     }
 
     /// <summary>Describes the differences from an older build.</summary>
-    public IEnumerable<string> Since(ViewStory older)
+    public IEnumerable<string> DescribeDifferencesFrom(ViewStory older)
     {
         // A digest covers only earlier events, so the first differing event may be at the last matching checkpoint.
         int matching = older.DigestEntries.Zip(DigestEntries)
             .TakeWhile(pair => pair.First.Digest == pair.Second.Digest).Count();
-        int first = Math.Max(matching - 1, 0);
-        int firstNamedDifferently = first;
+        int lastMatching = Math.Max(matching - 1, 0);
+        int firstNamedDifferently = lastMatching;
         while (firstNamedDifferently < older.DigestEntries.Count && firstNamedDifferently < DigestEntries.Count
             && older.DigestEntries[firstNamedDifferently].Name == DigestEntries[firstNamedDifferently].Name)
             firstNamedDifferently++;
@@ -157,9 +158,9 @@ internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> DigestEntries, 
             yield return $"this build:   {DigestEntries[firstNamedDifferently].Name}";
         }
         else
-            yield return $"same event, different content:  {DigestEntries[first].Name}";
+            yield return $"same event, different content:  {DigestEntries[lastMatching].Name}";
         yield return "";
-        if (older.DigestEntries.Zip(DigestEntries).Take(first).Any(pair => pair.First.Name != pair.Second.Name))
+        if (older.DigestEntries.Zip(DigestEntries).Take(lastMatching).Any(pair => pair.First.Name != pair.Second.Name))
             yield return "The two builds word their output differently, so lines may differ in wording only.";
         yield return Sentences.SequenceEqual(older.Sentences)
             ? "Both builds explain the view the same way:"
@@ -174,7 +175,7 @@ internal static class LineDifference
     /// <summary>The lines of both in order: '-' marks those of the older text only, '+' those of the newer.</summary>
     public static IEnumerable<string> Compare(IReadOnlyList<string> older, IReadOnlyList<string> newer)
     {
-        int[,] shared = ComputeCommonLengths(older, newer);
+        int[,] commonLengths = ComputeCommonLengths(older, newer);
         int i = 0;
         int j = 0;
         while (i < older.Count || j < newer.Count)
@@ -184,7 +185,7 @@ internal static class LineDifference
                 yield return $"  {older[i++]}";
                 j++;
             }
-            else if (j == newer.Count || (i < older.Count && shared[i + 1, j] >= shared[i, j + 1]))
+            else if (j == newer.Count || (i < older.Count && commonLengths[i + 1, j] >= commonLengths[i, j + 1]))
                 yield return $"- {older[i++]}";
             else
                 yield return $"+ {newer[j++]}";
@@ -194,15 +195,15 @@ internal static class LineDifference
     /// <summary>The longest common subsequence's length for each pair of suffixes.</summary>
     private static int[,] ComputeCommonLengths(IReadOnlyList<string> older, IReadOnlyList<string> newer)
     {
-        int[,] shared = new int[older.Count + 1, newer.Count + 1];
+        int[,] commonLengths = new int[older.Count + 1, newer.Count + 1];
         for (int i = older.Count - 1; i >= 0; i--)
         {
             for (int j = newer.Count - 1; j >= 0; j--)
-                shared[i, j] = older[i] == newer[j]
-                    ? shared[i + 1, j + 1] + 1
-                    : Math.Max(shared[i + 1, j], shared[i, j + 1]);
+                commonLengths[i, j] = older[i] == newer[j]
+                    ? commonLengths[i + 1, j + 1] + 1
+                    : Math.Max(commonLengths[i + 1, j], commonLengths[i, j + 1]);
         }
 
-        return shared;
+        return commonLengths;
     }
 }

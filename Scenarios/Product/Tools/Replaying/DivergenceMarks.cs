@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Replaying;
 /// rejoin.</summary>
 internal sealed class DivergenceMarks : IProbe
 {
-    private readonly TextWriter text;
+    private readonly TextWriter output;
     private readonly RunSpec spec;
     private readonly ViewRange range;
 
@@ -20,24 +20,25 @@ internal sealed class DivergenceMarks : IProbe
     /// them.</summary>
     private readonly DivergenceObserver? observer;
 
-    private readonly Queue<DivergenceCase> pending = new();
+    private readonly Queue<DivergenceCase> unprinted = new();
     private readonly List<(View View, DivergenceCase Case)> marks = [];
-    private readonly string? node;
+    private readonly string? shownNode;
     private DivergenceLog? log;
-    private View highest;
+    private View highestView;
 
-    /// <param name="text">Receives the timeline.</param>
+    /// <param name="output">Receives the timeline.</param>
     /// <param name="range">The views that the timeline shows.</param>
-    /// <param name="node">The node that it shows; null for all.</param>
-    public DivergenceMarks(TextWriter text, RunSpec spec, ViewRange range, string? node, CancellationToken cancel)
+    /// <param name="shownNode">The node that it shows; null for all.</param>
+    public DivergenceMarks(TextWriter output, RunSpec spec, ViewRange range, string? shownNode,
+        CancellationToken cancel)
     {
-        (this.text, this.spec, this.range, this.node) = (text, spec, range, node);
+        (this.output, this.spec, this.range, this.shownNode) = (output, spec, range, shownNode);
         if (spec.Upgrade is null) return;
         observer = new DivergenceObserver(spec, [])
         {
             Diverged = nodeCase =>
             {
-                if (IsReported(nodeCase)) pending.Enqueue(nodeCase);
+                if (IsOfShownNode(nodeCase)) unprinted.Enqueue(nodeCase);
             },
         };
         if (!spec.Upgrade.HasNetworkReference) return;
@@ -49,12 +50,13 @@ internal sealed class DivergenceMarks : IProbe
 
     public void On(in TraceEvent entry)
     {
-        if (entry.Notice is Notice.EnteredView { View: var entered }) highest = View.Max(highest, entered);
+        if (entry.Notice is Notice.EnteredView { View: var entered }) highestView = View.Max(highestView, entered);
         observer?.On(in entry);
-        while (pending.TryPeek(out DivergenceCase? nodeCase) && IsDue(nodeCase, entry))
+        while (unprinted.TryPeek(out DivergenceCase? nodeCase) && IsDue(nodeCase, entry))
         {
-            marks.Add((highest, pending.Dequeue()));
-            if (range.Contains(highest)) RunTimeline.Write(text, nodeCase.Divergence!.At, highest, Line(nodeCase));
+            marks.Add((highestView, unprinted.Dequeue()));
+            if (range.Contains(highestView))
+                RunTimeline.Write(output, nodeCase.Divergence!.At, highestView, DescribeDivergence(nodeCase));
         }
     }
 
@@ -65,23 +67,23 @@ internal sealed class DivergenceMarks : IProbe
     }
 
     /// <summary>Lists the run's divergences and stuck nodes, which are easy to miss in a long timeline.</summary>
-    public void Recap()
+    public void WriteRecap()
     {
         if (log?.Heights?.UnplannedChange is { } height)
-            text.Write(FormattableString.Invariant(
+            output.Write(FormattableString.Invariant(
                 $"the sealed chain follows the new rules from height {height}, which nobody chose\n"));
         foreach (DivergenceCase nodeCase in (log?.Cases ?? [])
-            .Where(candidate => candidate.IsStuck && IsReported(candidate)).DistinctBy(candidate => candidate.Node))
+            .Where(candidate => candidate.IsStuck && IsOfShownNode(candidate)).DistinctBy(candidate => candidate.Node))
         {
-            text.Write(FormattableString.Invariant(
+            output.Write(FormattableString.Invariant(
                 $"STUCK {nodeCase.Node}: no work since {nodeCase.Idle!.Value.From.TotalSeconds:0.#} s ")
-                    + FormattableString.Invariant($"{CaseOf(nodeCase)}\n"));
+                    + FormattableString.Invariant($"{DescribeCase(nodeCase)}\n"));
         }
 
         if (marks.Count == 0) return;
-        text.Write("divergences in the whole run:\n");
+        output.Write("divergences in the whole run:\n");
         foreach ((View view, DivergenceCase nodeCase) in marks)
-            RunTimeline.Write(text, nodeCase.Divergence!.At, view, Line(nodeCase));
+            RunTimeline.Write(output, nodeCase.Divergence!.At, view, DescribeDivergence(nodeCase));
     }
 
     /// <summary>A divergence found during the replay is due at once. One from the earlier run waits until the replay
@@ -90,13 +92,13 @@ internal sealed class DivergenceMarks : IProbe
         || nodeCase.Divergence!.At < entry.At
         || (nodeCase.Divergence.At == entry.At && nodeCase.Node == spec.Nodes[entry.Node.Index].Name);
 
-    private static string Line(DivergenceCase nodeCase) => FormattableString.Invariant(
+    private static string DescribeDivergence(DivergenceCase nodeCase) => FormattableString.Invariant(
         $"DIVERGED {nodeCase.Node}: first incorrect result at height {nodeCase.Divergence!.Height} ")
-        + CaseOf(nodeCase);
+        + DescribeCase(nodeCase);
 
-    private bool IsReported(DivergenceCase nodeCase) => node is null || node == nodeCase.Node;
+    private bool IsOfShownNode(DivergenceCase nodeCase) => shownNode is null || shownNode == nodeCase.Node;
 
-    private static string CaseOf(DivergenceCase nodeCase) => FormattableString.Invariant(
+    private static string DescribeCase(DivergenceCase nodeCase) => FormattableString.Invariant(
         $"(case: {Strings.NameOf(nodeCase.Kind)} at {nodeCase.BeganAt.TotalSeconds:0.#} s, image {nodeCase.Image})");
 
     /// <summary>Passes a run's events on to the observer.</summary>

@@ -20,38 +20,39 @@ internal static class RunExplainer
     /// <param name="complete">Adds the metrics that depend on the scenario to a measurement.</param>
     /// <exception cref="InvariantViolation">FlowSim failed, or the run differs from its record.</exception>
     public static RunStory Story(
-        OneRun entry, Func<PlannedRun, Measurement, Measurement> complete, TextWriter error, CancellationToken cancel)
+        OneRun selected, Func<PlannedRun, Measurement, Measurement> complete, TextWriter error,
+        CancellationToken cancel)
     {
-        PlannedRun run = entry.Run;
+        PlannedRun run = selected.Run;
         RunObserver observer = new(run.Key, run.Spec, run.Scenario.WarmupViews) { Cancel = cancel };
-        LastEvent last = new();
-        IReadOnlyList<IProbe> oracles = entry.IsCached ? [] : OracleCatalogue.All(run.Spec);
+        LastEvent lastEvent = new();
+        IReadOnlyList<IProbe> oracles = selected.IsCached ? [] : OracleCatalogue.All(run.Spec);
         RunResult result;
         try
         {
-            result = Simulation.Run(run.Spec, [observer, last, .. oracles], cancel: cancel);
+            result = Simulation.Run(run.Spec, [observer, lastEvent, .. oracles], cancel: cancel);
         }
-        catch (InvariantViolation broken) when (RunRecorder.IsResult(broken, observer))
+        catch (InvariantViolation violation) when (RunRecorder.IsExpectedOutcome(violation, observer))
         {
-            observer.End(last.At);
+            observer.End(lastEvent.At);
             return StoryOf(observer.Measure()) with
             {
-                Headline = $"More nodes were faulty than the protocol tolerates: {broken.Message.TrimEnd('.')}.",
+                Headline = $"More nodes were faulty than the protocol tolerates: {violation.Message.TrimEnd('.')}.",
                 View = observer.HighestView,
             };
         }
 
-        entry.Confirm(result.Digest, error, cancel);
+        selected.ConfirmDigest(result.Digest, error, cancel);
         return StoryOf(observer.Measure(result));
 
         RunStory StoryOf(Measurement measured) =>
-            RunStory.Of(run.Spec, complete(run, measured), RecordedTimeline.Of(measured.Course)!);
+            RunStory.Of(run.Spec, complete(run, measured), RecordedTimeline.Of(measured.PackedTimeline)!);
     }
 
     /// <summary>The printed story.</summary>
     /// <param name="replay">The command that replays the run.</param>
     /// <param name="columns">The terminal's width; null for none.</param>
-    public static IReadOnlyList<string> Lines(RunStory story, string title, string replay, int? columns)
+    public static IReadOnlyList<string> FormatStory(RunStory story, string title, string replay, int? columns)
     {
         List<string> lines = [title, .. story.Lines(MaxLines - 2, columns)];
         // Suggest the five views before the story's key view, from view 1 at the earliest, and the one after it.

@@ -8,10 +8,10 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>A conflict between a plan and what the real chain requires or has scheduled.</summary>
 /// <param name="Reason">What would happen, and what to do, in sentences.</param>
-/// <param name="Blocks">Whether the plan is certain to fail, so that nobody should follow it.</param>
-internal sealed record ActivationConflict(string Reason, bool Blocks = false)
+/// <param name="IsBlocking">Whether the plan is certain to fail, so that nobody should follow it.</param>
+internal sealed record ActivationConflict(string Reason, bool IsBlocking = false)
 {
-    public string Text => $"{(Blocks ? "Do not begin" : "Conflict")}: {Reason}";
+    public string Text => $"{(IsBlocking ? "Do not begin" : "Conflict")}: {Reason}";
 }
 
 /// <summary>Checks an upgrade plan against a snapshot of the real chain, by the simulator's rules.</summary>
@@ -27,7 +27,7 @@ internal sealed class ActivationConflicts
     private readonly SnapshotVersions snapshot;
 
     /// <summary>The boundary of an HCU; null under other strategies, and if the snapshot has no height.</summary>
-    private readonly PlannedBoundary? planned;
+    private readonly PlannedBoundary? plannedBoundary;
 
     /// <summary>The latest beacon once governance has done its part of the plan.</summary>
     private readonly ServiceEvent.VersionBeacon beacon;
@@ -35,39 +35,41 @@ internal sealed class ActivationConflicts
     private ActivationConflicts(RunbookRequest request, SnapshotVersions snapshot)
     {
         (this.request, plan, this.snapshot) = (request, request.Plan, snapshot);
-        if (plan.Boundary is { } version && snapshot.Height is { } head)
-            planned = new PlannedBoundary(request, snapshot, version, new Height(head));
-        beacon = planned?.Beacon ?? new ServiceEvent.VersionBeacon(snapshot.Boundaries, 0);
+        if (plan.Boundary is { } version && snapshot.Height is { } snapshotHeight)
+            plannedBoundary = new PlannedBoundary(request, snapshot, version, new Height(snapshotHeight));
+        beacon = plannedBoundary?.Beacon ?? new ServiceEvent.VersionBeacon(snapshot.Boundaries, 0);
     }
 
     private IEnumerable<NodeSpec> Executors => request.Inventory.NodesOf(Role.Execution);
 
     /// <summary>All conflicts, those that block the plan first; none without a snapshot.</summary>
-    public static IReadOnlyList<ActivationConflict> FindAll(RunbookRequest request) => request.Versions is { } snapshot
+    public static IReadOnlyList<ActivationConflict> FindAll(
+        RunbookRequest request) => request.SnapshotVersions is { } snapshot
         ? [.. new ActivationConflicts(request, snapshot).FindConflicts()
-            .OrderByDescending(conflict => conflict.Blocks)]
+            .OrderByDescending(conflict => conflict.IsBlocking)]
         : [];
 
     private IEnumerable<ActivationConflict> FindConflicts()
     {
-        SemanticVersion[] installed = [.. Executors.Except(plan.KeptNewer.Select(kept => kept.Node))
-            .Select(node => BuildOf(node, request.Inventory.To))];
-        SemanticVersion[] reverted = [.. plan.Nodes(StepKind.Revert).Intersect(Executors)
-            .Select(node => BuildOf(node, plan.Previous))];
-        SemanticVersion[] current = [.. Executors.Except(plan.Nodes(StepKind.Revert))
-            .Select(node => BuildOf(node, request.Inventory.Current(node))), .. reverted];
+        SemanticVersion[] installedBuilds = [.. Executors.Except(plan.KeptNewer.Select(kept => kept.Node))
+            .Select(node => BuildOf(node, request.Inventory.Target))];
+        SemanticVersion[] revertedBuilds = [.. plan.NodesIn(StepKind.Revert).Intersect(Executors)
+            .Select(node => BuildOf(node, plan.PreviousVersion))];
+        SemanticVersion[] currentBuilds = [.. Executors.Except(plan.NodesIn(StepKind.Revert))
+            .Select(node => BuildOf(node, request.Inventory.CurrentVersionOf(node))), .. revertedBuilds];
 
         // Nodes that revert are meant to stop at a boundary that lies ahead, so only a passed one counts for them.
         IEnumerable<SemanticVersion> revertedAndStopped =
-            reverted.Where(build => FindStop(build) is { BlocksAhead: null });
-        SemanticVersion oldestInstalled = installed.Concat(revertedAndStopped).Min() ?? request.Inventory.To;
+            revertedBuilds.Where(build => FindStop(build) is { BlocksAhead: null });
+        SemanticVersion oldestInstalled = installedBuilds.Concat(revertedAndStopped).Min() ?? request.Inventory.Target;
         Stop? plannedStop = FindStop(oldestInstalled);
-        IEnumerable<Stop> currentStops = current.Order().Select(FindStop).OfType<Stop>().DistinctBy(stop => stop.Height)
+        IEnumerable<Stop> currentStops = currentBuilds.Order().Select(FindStop).OfType<Stop>()
+            .DistinctBy(stop => stop.Height)
             .Where(stop => stop.Height != plannedStop?.Height);
         ActivationConflict?[] found =
         [
-            plannedStop is null ? null : CheckInstalledBuild(plannedStop, isOnExecutors: installed.Length > 0),
-            planned is null ? null : CheckPlannedBoundary(planned),
+            plannedStop is null ? null : CheckInstalledBuild(plannedStop, isOnExecutors: installedBuilds.Length > 0),
+            plannedBoundary is null ? null : CheckPlannedBoundary(plannedBoundary),
             .. currentStops.Select(CheckCurrentBuild),
             snapshot.Pending is { } upgrade ? CheckPendingVersion(upgrade) : null,
         ];
@@ -76,14 +78,15 @@ internal sealed class ActivationConflicts
 
     private ActivationConflict CheckInstalledBuild(Stop stop, bool isOnExecutors)
     {
-        string fact = stop.Fact;
+        string fact = stop.Description;
         if (request.Strategy is BySpork)
             return new($"{fact} Execution nodes stop if the new network announces it again.");
         if (!isOnExecutors) return new($"{fact} Install it on no execution node.");
         if (stop.BlocksAhead is not { } blocks)
             return new($"{fact} Execution nodes on that build stop at once, {SealingHalts}. Write a runbook that "
-                + $"installs only builds of at least {stop.Required}.", Blocks: true);
-        return new($"{fact} Execution nodes on that build stop there, {When(blocks)}, {SealingHalts}. Begin only if "
+                + $"installs only builds of at least {stop.Required}.", IsBlocking: true);
+        return new(
+            $"{fact} Execution nodes on that build stop there, {DescribeTimeOf(blocks)}, {SealingHalts}. Begin only if "
             + "that height is still ahead, and another upgrade or governance will resolve this in time.");
     }
 
@@ -96,32 +99,33 @@ internal sealed class ActivationConflicts
         if (boundary.Rejection is { } rejection)
             return new(Invariant($"{subject} but the snapshot is at height {snapshot.Height}. The contract rejects ")
                 + $"that boundary, as {rejection.Reason}. Choose a later height.",
-                Blocks: boundary is { IsEstimated: false, Existing: null });
+                IsBlocking: boundary is { IsEstimated: false, ExistingVersion: null });
         if (boundary.IsBeaconInvalid)
             return new($"{subject} but versions must not fall from one boundary to the next, and the snapshot has "
                 + $"{snapshot.BoundaryList}. The beacon would be invalid: no node would learn of the plan's boundary, "
                 + "and every block's system transaction would fail, which also prepares the next epoch. Have "
-                + "governance delete or change the other boundary first.", Blocks: !boundary.IsEstimated);
-        if (boundary.Existing?.WithoutBuild().CompareTo(request.Inventory.To) > 0)
-            return new($"{subject} and so replaces the boundary of a newer release, {boundary.Existing}. Choose "
+                + "governance delete or change the other boundary first.", IsBlocking: !boundary.IsEstimated);
+        if (boundary.ExistingVersion?.WithoutBuild().CompareTo(request.Inventory.Target) > 0)
+            return new($"{subject} and so replaces the boundary of a newer release, {boundary.ExistingVersion}. Choose "
                 + "another height, unless that upgrade is cancelled.");
         return null;
     }
 
     private ActivationConflict? CheckCurrentBuild(Stop stop)
     {
-        if (stop.Height >= planned?.Height) return null;
-        string fact = $"The current build {stop.Fact}";
+        if (stop.Height >= plannedBoundary?.Height) return null;
+        string fact = $"The current build {stop.Description}";
         if (stop.BlocksAhead is not { } blocks)
             return new($"{fact} The snapshot has passed that height, so execution nodes on that build have stopped. "
                 + "Check the versions in the node list.");
 
         // No old build runs after a spork.
         if (request.Strategy is BySpork && SecondsOf(blocks) > snapshot.SecondsUntil(request.At)) return null;
-        string outcome = $"{fact} Execution nodes on that build stop there, {When(blocks)}, {SealingHalts}.";
-        if (planned is not null)
-            return new(Invariant($"{outcome} That is {(planned.IsEstimated ? "about " : "")}")
-                + Invariant($"{planned.Height.Value - stop.Height.Value:N0} blocks before the plan's height. Plan the ")
+        string outcome = $"{fact} Execution nodes on that build stop there, {DescribeTimeOf(blocks)}, {SealingHalts}.";
+        if (plannedBoundary is not null)
+            return new(Invariant($"{outcome} That is {(plannedBoundary.IsEstimated ? "about " : "")}")
+                + Invariant(
+                    $"{plannedBoundary.Height.Value - stop.Height.Value:N0} blocks before the plan's height. Plan the ")
                 + "upgrade for that boundary's height and time, or have governance delete it.");
         return new(request.Strategy is BySpork
             ? $"{outcome} Have governance delete that boundary, or spork earlier."
@@ -133,7 +137,7 @@ internal sealed class ActivationConflicts
     {
         ulong views = upgrade.ActivationView.Value - snapshot.View;
         string fact = Invariant($"Protocol version {upgrade.Version} is already set to activate at view ")
-            + Invariant($"{upgrade.ActivationView.Value}, {When(views)}.");
+            + Invariant($"{upgrade.ActivationView.Value}, {DescribeTimeOf(views)}.");
         if (request.Strategy is BySpork && SecondsOf(views) > snapshot.SecondsUntil(request.At))
             return new($"{fact} A spork's root has no pending version, so that activation will not take place. Begin "
                 + "only if the root has that version, or governance will set it again.");
@@ -143,7 +147,7 @@ internal sealed class ActivationConflicts
     }
 
     private SemanticVersion BuildOf(NodeSpec node, SemanticVersion version) =>
-        NodeImage.Reported(version, request.Inventory.FlavourOf(node));
+        NodeImage.ReportedVersion(version, request.Inventory.BuildSuffixOf(node));
 
     /// <summary>Where an execution node with a build stops; null if it does not.</summary>
     private Stop? FindStop(SemanticVersion build)
@@ -158,11 +162,11 @@ internal sealed class ActivationConflicts
 
     /// <summary>When the chain will be a number of views or blocks past the snapshot, as in "about 2 h after the
     /// snapshot (30 min before the upgrade's time)".</summary>
-    private string When(ulong views)
+    private string DescribeTimeOf(ulong views)
     {
         string after = $"about {Words.Time(SecondsOf(views))} after the snapshot";
-        return SecondsOf(views) - snapshot.SecondsUntil(request.At) is { } late
-            ? $"{after} ({Words.Time(Math.Abs(late))} {(late < 0 ? "before" : "after")} the upgrade's time)"
+        return SecondsOf(views) - snapshot.SecondsUntil(request.At) is { } secondsAfterUpgrade
+            ? $"{after} ({Words.Time(Math.Abs(secondsAfterUpgrade))} {(secondsAfterUpgrade < 0 ? "before" : "after")} the upgrade's time)"
             : after;
     }
 
@@ -170,7 +174,8 @@ internal sealed class ActivationConflicts
     /// <param name="BlocksAhead">Its distance from the snapshot; null if the snapshot has passed it.</param>
     private sealed record Stop(SemanticVersion Build, Height Height, SemanticVersion Required, ulong? BlocksAhead)
     {
-        public string Fact => Invariant($"{Build} is below the version boundary {Required} of height {Height.Value}.")
+        public string Description =>
+            Invariant($"{Build} is below the version boundary {Required} of height {Height.Value}.")
             + (Build.WithoutBuild().CompareTo(Required) >= 0 ? " flow-go reads a build suffix as a pre-release." : "");
     }
 }

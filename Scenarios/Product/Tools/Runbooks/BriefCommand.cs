@@ -21,14 +21,14 @@ namespace FlowSim.Scenarios.Runbooks;
 internal sealed class BriefCommand(
     RunbookRequest request, RunOptions options, TextWriter output, TextWriter error, int? columns)
 {
-    private const string Page = "brief";
+    private const string RunbookPage = "brief";
 
     /// <summary>Where an unfinished runbook goes if it would replace a finished one.</summary>
     private const string DraftPage = "brief-draft";
 
     private readonly TextWriter error = TextWriter.Synchronized(error);
     private readonly TextWriter progress = options.ProgressOutput?.Writer ?? output;
-    private readonly RunbookRequest requested = request.Checked();
+    private readonly RunbookRequest checkedRequest = request.Validated();
 
     /// <summary>Simulates the uncached runs and writes the runbook.</summary>
     /// <param name="command">The command line, for the scenario file's header.</param>
@@ -36,76 +36,79 @@ internal sealed class BriefCommand(
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public int Run(string command, CancellationToken cancel)
     {
-        RunbookRequest upgrade = requested;
+        RunbookRequest upgrade = checkedRequest;
         string name = $"{Path.GetFileNameWithoutExtension(options.File)}-{upgrade.Strategy.Name}.yaml";
         string file = Path.Combine(options.Out, name);
         // Open the results folder first, so that its problems are reported before anything is written.
         ResultsFolder folder = new(options.Out, line => error.Write(line + "\n"), hasFigures: false);
-        string[] scripts = [.. NodeScripts.CalledBy(upgrade).Append(NodeScripts.Compare)];
+        string[] scripts = [.. NodeScripts.CalledBy(upgrade).Append(NodeScripts.CompareScript)];
         NewFile.Reserve([file, StudyPathOf(file), ProceduresPathOf(file)]);
         folder.Reserve(file,
-            [.. scripts, .. ((string[])[Page, DraftPage, EvidenceSheet.Page]).SelectMany(ResultsFolder.FilesOf)]);
+            [.. scripts, .. ((string[])[RunbookPage, DraftPage, EvidenceSheet.PageName])
+                .SelectMany(ResultsFolder.FilesOf)]);
         foreach (string script in scripts)
             folder.Write(file, script, stream => stream.Write(Encoding.UTF8.GetBytes(NodeScripts.TextOf(script))));
-        if (new BriefSheet(upgrade, outcomes: []) is { NeedsNoRuns: true } withoutRuns)
+        if (new BriefSheet(upgrade, outcomes: []) is { NeedsNoRuns: true } sheetWithoutRuns)
         {
-            Remove(file, DraftPage);
-            Remove(file, EvidenceSheet.Page);
-            Publish(upgrade, withoutRuns.Make(), folder, file, Page);
+            RemovePage(file, DraftPage);
+            RemovePage(file, EvidenceSheet.PageName);
+            Publish(upgrade, sheetWithoutRuns.Make(), folder, file, RunbookPage);
             return ExitCode.Ok;
         }
 
-        bool compares = upgrade is { Strategy: ByHeight, Chosen: null };
-        string unfinished = HasFinishedPage(folder, file) ? DraftPage : Page;
-        Sheet draft = new BriefSheet(upgrade with { IsTimingOpen = compares }, outcomes: []).Make();
-        progress.Write($"Draft, until the simulation has finished: {folder.Write(file, draft, unfinished)}\n");
-        string? study = WriteStudy(upgrade, file, command);
-        FileResults? compared = null;
+        bool comparesProcedures = upgrade is { Strategy: ByHeight, ChosenTiming: null };
+        string draftPageName = HasFinishedPage(folder, file) ? DraftPage : RunbookPage;
+        Sheet draft = new BriefSheet(upgrade with { IsTimingUndecided = comparesProcedures }, outcomes: []).Make();
+        progress.Write($"Draft, until the simulation has finished: {folder.Write(file, draft, draftPageName)}\n");
+        string? studyPath = WriteStudy(upgrade, file, command);
+        FileResults? procedureResults = null;
         if (upgrade.Strategy is ByHeight)
         {
-            progress.Write(compares ? "Comparing procedures.\n" : "Estimating the halt risk.\n");
+            progress.Write(comparesProcedures ? "Comparing procedures.\n" : "Estimating the halt risk.\n");
             ProcedureComparison? comparison = new ProcedureStudy(upgrade).Run(procedures =>
             {
-                compared = SimulateProcedures(ProceduresPathOf(file), command, procedures, cancel);
-                return compared.Code is ExitCode.Ok ? compared.Scenarios : null;
+                procedureResults = SimulateProcedures(ProceduresPathOf(file), command, procedures, cancel);
+                return procedureResults.Code is ExitCode.Ok ? procedureResults.Scenarios : null;
             });
             upgrade = upgrade with { Comparison = comparison };
-            if (upgrade.Comparison is null) return compared!.Code;
+            if (upgrade.Comparison is null) return procedureResults!.Code;
             progress.Write($"Simulating the chosen procedure, {upgrade.Comparison.Best.Name}, with all nodes.\n");
         }
 
-        IReadOnlyList<RunbookScenario> rehearsals = upgrade.Strategy.Rehearsals(upgrade.Rehearsed);
-        RunbookScenario[] all = [.. rehearsals, .. EmergencyCases.Rehearsals(upgrade.Rehearsed)];
-        FileResults results = SimulatePlan(upgrade, file, command, all, isContinued: false, cancel);
+        IReadOnlyList<RunbookScenario> rehearsals = upgrade.Strategy.Rehearsals(upgrade.AsSimulated);
+        RunbookScenario[] scenarios = [.. rehearsals, .. EmergencyCases.Rehearsals(upgrade.AsSimulated)];
+        FileResults results = SimulatePlan(upgrade, file, command, scenarios, isContinued: false, cancel);
         string plannedScenario = rehearsals[0].Name;
         if (results.Folder is null || !results.Outcomes.ContainsKey(plannedScenario)) return results.Code;
         RunbookResult[] outcomes =
             [.. rehearsals.Select(scenario => results.Outcomes.GetValueOrDefault(scenario.Name))
                 .OfType<RunbookResult>()];
-        RunbookScenario[] trials =
-            [.. FailureCause.FindAll(upgrade, outcomes).Select(cause => cause.Trial(upgrade))
+        RunbookScenario[] recoveryTrials =
+            [.. FailureCause.FindAll(upgrade, outcomes).Select(cause => cause.RecoveryTrial(upgrade))
                 .OfType<RunbookScenario>()];
-        if (results.Code == ExitCode.Ok && trials.Length > 0)
+        if (results.Code == ExitCode.Ok && recoveryTrials.Length > 0)
         {
             progress.Write("Simulating the runbook's recovery steps.\n");
-            results = SimulatePlan(upgrade, file, command, [.. all, .. trials], isContinued: true, cancel);
+            results =
+                SimulatePlan(upgrade, file, command, [.. scenarios, .. recoveryTrials], isContinued: true, cancel);
             if (results.Folder is null) return results.Code;
         }
 
-        string page = results.Code is ExitCode.Interrupted or ExitCode.InputOutputFailure ? unfinished : Page;
-        if (page is Page) Remove(file, DraftPage);
+        string page = results.Code is ExitCode.Interrupted or ExitCode.InputOutputFailure ? draftPageName : RunbookPage;
+        if (page is RunbookPage) RemovePage(file, DraftPage);
         progress.Write("\n");
         Publish(upgrade, new BriefSheet(upgrade, outcomes).Make(), results.Folder, file, page);
-        if (page is Page)
+        if (page is RunbookPage)
         {
             Sheet evidence = new EvidenceSheet(upgrade, outcomes, results.Outcomes).Make();
-            output.Write($"Results and assumptions: {results.Folder.Write(file, evidence, EvidenceSheet.Page)}\n");
+            output.Write($"Results and assumptions: {results.Folder.Write(file, evidence, EvidenceSheet.PageName)}\n");
         }
 
-        output.Write($"Simulation report: {results.Page}\nScenarios: {file}\n");
-        if (compared is not null)
-            output.Write($"{(compares ? "Comparison of procedures" : "Halt risk")}: {compared.Page}\n");
-        if (study is not null) output.Write($"The execution nodes' plan as a study: {study}\n");
+        output.Write($"Simulation report: {results.RunbookPage}\nScenarios: {file}\n");
+        if (procedureResults is not null)
+            output.Write(
+                $"{(comparesProcedures ? "Comparison of procedures" : "Halt risk")}: {procedureResults.RunbookPage}\n");
+        if (studyPath is not null) output.Write($"The execution nodes' plan as a study: {studyPath}\n");
         return results.Code;
     }
 
@@ -113,7 +116,7 @@ internal sealed class BriefCommand(
 
     private static string ProceduresPathOf(string file) => $"{Path.ChangeExtension(file, null)}-procedures.yaml";
 
-    private void Remove(string file, string page) =>
+    private void RemovePage(string file, string page) =>
         ResultsFolder.Remove(options.Out, file, ResultsFolder.FilesOf(page));
 
     /// <summary>Saves the runbook, and prints its verdict and its path.</summary>
@@ -130,10 +133,12 @@ internal sealed class BriefCommand(
     {
         foreach (string note in request.Epoch?.Notes ?? []) yield return ("Note", note);
         if (sheet.Parts.Count == 0) yield break;
-        if (request.Strategy is ByHeight) yield return ("Release", EvidenceSheet.AssumedShare(request));
-        if (request.Plan.InTurns is not null) yield return ("Restarts", EvidenceSheet.AssumedLoading(request));
+        if (request.Strategy is ByHeight) yield return ("Release", EvidenceSheet.DescribeChangedShare(request));
+        if (request.Plan.StepWithTurns is not null)
+            yield return ("Restarts", EvidenceSheet.DescribeStateLoading(request));
         if (request is { Strategy.HasDeadline: true, Plan.Steps.Count: > 0 })
-            yield return ("Activation", $"{LateNodes.MaySet} {new LateNodes(request, request.Clusters).Verdict}");
+            yield return ("Activation",
+                $"{LateNodes.ActivationQuestion} {new LateNodes(request, request.Clusters).Verdict}");
         List<string> missingOptions = [];
         if (request.Announced is null) missingOptions.Add("--announced");
         if (request.Contact is null) missingOptions.Add("--call");
@@ -145,16 +150,16 @@ internal sealed class BriefCommand(
     /// <summary>Saves a rolling upgrade's plan as a study, and returns its path; null for other plans.</summary>
     private static string? WriteStudy(RunbookRequest request, string file, string command)
     {
-        if (NodeByNode.TimesOf(request) is not { } times) return null;
-        string study = StudyPathOf(file), text = RollingStudy.FileOf(request, times, command);
-        NewFile.ReplaceText(study, text);
-        return study;
+        if (NodeByNode.RollingTimesOf(request) is not { } times) return null;
+        string studyPath = StudyPathOf(file), text = RollingStudy.FileOf(request, times, command);
+        NewFile.ReplaceText(studyPath, text);
+        return studyPath;
     }
 
     private static bool HasFinishedPage(ResultsFolder folder, string file)
     {
-        string path = Path.Combine(folder.FolderOf(file), $"{Page}.html");
-        return File.Exists(path) && !File.ReadAllText(path).Contains(BriefSheet.Draft);
+        string path = Path.Combine(folder.FolderOf(file), $"{RunbookPage}.html");
+        return File.Exists(path) && !File.ReadAllText(path).Contains(BriefSheet.DraftNotice);
     }
 
     private FileResults SimulatePlan(RunbookRequest request, string file, string command,
@@ -178,7 +183,8 @@ internal sealed class BriefCommand(
     private FileResults SimulateProcedures(string file, string command, IReadOnlyList<YamlMapping> scenarios,
         CancellationToken cancel) =>
         WriteAndSimulate(options with { File = file, PrintsCost = false },
-            BlockText.OfCommand(command, RunbookScenario.Advice, scenarios, StudyFormat.Key.Key, "sets", "upgrade",
+            BlockText.FormatGeneratedFile(command, RunbookScenario.HeaderAdvice, scenarios, StudyFormat.Key.Key, "sets",
+                "upgrade",
                 "images", "rollouts"), isContinued: true, cancel);
 
     /// <summary>Writes a scenario file, and simulates and evaluates it as <c>run</c> does.</summary>
@@ -205,9 +211,9 @@ internal sealed class BriefCommand(
     /// <param name="Code">One of <see cref="ExitCode"/>.</param>
     /// <param name="Scenarios">The scenarios that have runs.</param>
     /// <param name="Folder">Where results go; null if there are none.</param>
-    /// <param name="Page">The path of the HTML report.</param>
+    /// <param name="RunbookPage">The path of the HTML report.</param>
     private sealed record FileResults(int Code, IReadOnlyList<ScenarioOutcome> Scenarios, ResultsFolder? Folder,
-        string? Page)
+        string? RunbookPage)
     {
         /// <summary>The runs of each simulated scenario, by scenario name.</summary>
         public Dictionary<string, RunbookResult> Outcomes { get; init; } = [];

@@ -11,13 +11,13 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
     /// <summary>A blank to fill in by hand.</summary>
     public const string Blank = "________________";
 
-    public const string Draft = "Draft: wait for the simulation to finish, and send the finished runbook.";
+    public const string DraftNotice = "Draft: wait for the simulation to finish, and send the finished runbook.";
 
     /// <summary>Above these limits, the operators' rows of the table of duties move behind the steps.</summary>
-    private const int MaxRows = 8, MaxPerRow = 120;
+    private const int MaxOperatorRows = 8, MaxCharactersPerRow = 120;
 
     private readonly FleetSchedule plan = request.Plan;
-    private readonly Preparations checks = new(request, request.Clusters);
+    private readonly Preparations preparations = new(request, request.Clusters);
     private readonly BriefVerdict verdict = new(request, outcomes);
 
     /// <summary>Whether there is nothing to simulate: no node is outdated, or nobody should begin.</summary>
@@ -33,37 +33,39 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
         if (verdict.IsBlocked) return sheet;
         sheet = sheet with { Facts = [.. Facts()] };
         if (plan.Steps.Count == 0)
-            return sheet with { Summary = [.. StopText.OfRepairs(request)], Parts = [.. PartsAfterRollout()] };
-        string source = outcomes.Count == 0
+            return sheet with { Summary = [.. StopText.DescribeRepairCost(request)], Parts = [.. PartsAfterRollout()] };
+        string provenance = outcomes.Count == 0
             ? "If the simulation was interrupted, repeat the command; finished runs are kept."
-            : $"Written by {Build.Name}. The simulation's results and assumptions are in {EvidenceSheet.Page}.html.";
-        return sheet with { Summary = [.. Summary()], Parts = [.. Parts()], Small = [source, .. sheet.Small] };
+            : $"Written by {Build.Name}. The simulation's results and assumptions are in {EvidenceSheet.PageName}.html.";
+        return sheet with { Summary = [.. Summary()], Parts = [.. Parts()], SmallPrint = [provenance, .. sheet.SmallPrint] };
     }
 
     public static string TitleOf(RunbookRequest request) =>
-        $"{(request.Plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {request.Inventory.To}"
+        $"{(request.Plan.IsDowngrade ? "Downgrade" : "Upgrade")} to {request.Inventory.Target}"
             + (request.At is { } at ? FormattableString.Invariant($" on {at:yyyy-MM-dd HH:mm} UTC") : "");
 
     /// <summary>Whether a rolling plan fits its window, and which bugs it finds; empty for other plans.</summary>
     public static IEnumerable<(string Name, string Text)> DescribeCoverage(RunbookRequest request) =>
-        RestartText.Overrun(request)
-            .Concat(NodeByNode.TimesOf(request) is { } times ? RollingText.DescribeCoverage(request, times) : []);
+        RestartText.DescribeOverrun(request)
+            .Concat(NodeByNode.RollingTimesOf(request) is { } times ? RollingText.DescribeCoverage(request, times)
+                : []);
 
     /// <summary>Summarizes the versions that were read from the node list.</summary>
     private static IEnumerable<string> DescribeVersions(FleetSchedule plan)
     {
         Inventory inventory = plan.Inventory;
-        yield return "Current versions: " + string.Join(", ", inventory.Nodes.Select(inventory.Current).Order()
+        yield return "Current versions: " + string.Join(", ", inventory.Nodes.Select(inventory.CurrentVersionOf).Order()
             .GroupBy(version => version.ToString())
-            .Select(same => $"{Words.Count(same.Count(), "node")} on {same.Key}")) + ".";
-        if (inventory.Flavours.Count > 0)
-            yield return $"Build suffixes ({string.Join(", ", inventory.Flavours.Values
+            .Select(nodesOnVersion => $"{Words.Count(nodesOnVersion.Count(), "node")} on {nodesOnVersion.Key}")) + ".";
+        if (inventory.BuildSuffixes.Count > 0)
+            yield return $"Build suffixes ({string.Join(", ", inventory.BuildSuffixes.Values
                 .Distinct().Order(StringComparer.Ordinal))}) mark builds of the same release; "
                 + "each node keeps its suffix.";
         string[] kept = [.. plan.KeptNewer.Select(entry => entry.Node.Name)];
         if (kept.Length > 0)
-            yield return $"Newer than {inventory.To}, and assumed compatible with it: {Words.List(kept)}. The plan "
-                + "does not change them." + (inventory.IsDone ? " To downgrade them, use --strategy rolling." : "");
+            yield return $"Newer than {inventory.Target}, and assumed compatible with it: {Words.List(kept)}. The plan "
+                + "does not change them."
+                + (inventory.HasNoOlderNodes ? " To downgrade them, use --strategy rolling." : "");
     }
 
     private IEnumerable<(string, string)> Summary()
@@ -71,12 +73,14 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
         yield return ("Plan", request.Strategy.Introduce(request));
         foreach ((string, string) line in DescribeCoverage(request)) yield return line;
         if (outcomes.Count > 0)
-            yield return (Headlines.Downtime, Headlines.DowntimeOf(request, outcomes, verdict.Risk?.Chance ?? 0));
-        if (new RunSections(request, outcomes).UnderBugs is { Length: > 0 } bugs) yield return ("With a bug", bugs);
-        foreach ((string, string) line in StopText.OfRepairs(request)) yield return line;
-        if (request.Drains) yield return (Headlines.Bug, Headlines.DrainTrade);
-        if ((checks.RepairInDkg ?? checks.RestartsInDkg) is { } warning) yield return ("Timing", warning);
-        foreach ((string, string) line in Headlines.Upgraded(plan)) yield return line;
+            yield return (Headlines.DowntimeLabel,
+                Headlines.DescribeDowntime(request, outcomes, verdict.Risk?.Chance ?? 0));
+        if (new RunSections(request, outcomes).BugSummary is { Length: > 0 } bugs) yield return ("With a bug", bugs);
+        foreach ((string, string) line in StopText.DescribeRepairCost(request)) yield return line;
+        if (request.Drains) yield return (Headlines.IncorrectSealLabel, Headlines.DrainTradeOff);
+        if ((preparations.RepairInDkgWarning ?? preparations.RestartsInDkgWarning) is { } warning)
+            yield return ("Timing", warning);
+        foreach ((string, string) line in Headlines.DescribeUpgradedNodes(plan)) yield return line;
     }
 
     private IEnumerable<(string, string)> Facts()
@@ -89,7 +93,7 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
             yield return ("Version boundary", boundary.ToString());
         }
 
-        if (request.Versions is { } versions) yield return ("In the snapshot", versions.Summary);
+        if (request.SnapshotVersions is { } versions) yield return ("In the snapshot", versions.Summary);
         if (request.Strategy is ByProtocolVersion)
             yield return ("New protocol version",
                 request.ProtocolVersion?.ToString(CultureInfo.InvariantCulture) ?? Blank);
@@ -103,50 +107,55 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
         else if (plan.RevertsExecutors) parts.Add(RollingSteps.BeforeRevert(request));
         (SheetPart duties, SheetPart[] operatorTable) = DutyTables();
         parts.Add(duties);
-        if (checks.All is [_, ..] points) parts.Add(new("What must the coordinator know?", "") { Points = points });
+        if (preparations.Warnings is [_, ..] points)
+            parts.Add(new("What must the coordinator know?", "") { Points = points });
         if (!request.HasNodeSteps)
         {
             // A downgrade still runs the script, to choose the root state.
-            if (plan.IsDowngrade) parts.Insert(1, NodeScripts.Answers);
-            return [.. parts, BySpork.Referral, .. operatorTable, .. Activation()];
+            if (plan.IsDowngrade) parts.Insert(1, NodeScripts.AnswersSection);
+            return [.. parts, BySpork.GuideSection, .. operatorTable, .. OutdatedNodeSections()];
         }
 
-        parts.AddRange([CommonSteps.Preparation(request), CommonSteps.AfterRestart(request), NodeScripts.Answers]);
-        if (plan.InTurns is { } turns) parts.Add(RollingText.Turns(request, plan, turns));
-        HeightSteps? height = request.Strategy is ByHeight ? new(request) : null;
-        parts.AddRange(height is null ? RestartText.Part(plan, request.RestartRule) : [height.Upgrade]);
-        parts.AddRange([.. operatorTable, .. Activation()]);
-        parts.AddRange([.. height?.Contingencies ?? [], .. StallSteps.Parts(request, outcomes)]);
+        parts.AddRange([CommonSteps.Preparation(request), CommonSteps.AfterRestart(request),
+            NodeScripts.AnswersSection]);
+        if (plan.StepWithTurns is { } turns) parts.Add(RollingText.TurnsSection(request, plan, turns));
+        HeightSteps? hcuSteps = request.Strategy is ByHeight ? new(request) : null;
+        parts.AddRange(hcuSteps is null ? RestartText.Section(plan, request.RestartRule) : [hcuSteps.UpgradeSection]);
+        parts.AddRange([.. operatorTable, .. OutdatedNodeSections()]);
+        parts.AddRange([.. hcuSteps?.Contingencies ?? [], .. StallSteps.Sections(request, outcomes)]);
         return parts;
     }
 
     /// <summary>The sections once no node is left to upgrade. A repair still needs its tool, and restarts nodes.
     /// </summary>
-    private SheetPart[] PartsAfterRollout() => !request.HasNodeSteps ? Activation() :
+    private SheetPart[] PartsAfterRollout() => !request.HasNodeSteps ? OutdatedNodeSections() :
     [
-        CommonSteps.Preparation(request), .. Activation(), CommonSteps.AfterRestart(request), NodeScripts.Answers,
-        .. StallSteps.Parts(request, outcomes),
+        CommonSteps.Preparation(request), .. OutdatedNodeSections(), CommonSteps.AfterRestart(request),
+        NodeScripts.AnswersSection,
+        .. StallSteps.Sections(request, outcomes),
     ];
 
     /// <summary>The table of duties. If the operators' rows are too many, they go into a second table.</summary>
     private (SheetPart Duties, SheetPart[] OperatorTable) DutyTables()
     {
-        IReadOnlyList<IReadOnlyList<string>> table = Duties.List(request), operatorRows = [.. table.Skip(Duties.Heads)];
-        SheetPart whole = new("Who does what?", "") { Table = table, Heads = Duties.Heads };
-        if (operatorRows.Count <= MaxRows
-            && operatorRows.Sum(row => row.Sum(cell => cell.Length)) <= MaxRows * MaxPerRow)
+        IReadOnlyList<IReadOnlyList<string>> table = Duties.BuildTable(request), operatorRows =
+            [.. table.Skip(Duties.HeaderRowCount)];
+        SheetPart whole = new("Who does what?", "") { Table = table, HeaderRows = Duties.HeaderRowCount };
+        if (operatorRows.Count <= MaxOperatorRows
+            && operatorRows.Sum(row => row.Sum(cell => cell.Length)) <= MaxOperatorRows * MaxCharactersPerRow)
             return (whole, []);
         IReadOnlyList<string> headings = table[0];
-        return (whole with { Table = [["", .. headings.Skip(1)], .. table.Take(1..Duties.Heads)] },
+        return (whole with { Table = [["", .. headings.Skip(1)], .. table.Take(1..Duties.HeaderRowCount)] },
             [new("Which nodes are yours?", "") { Table = [headings, .. operatorRows], IsOnNewSheet = true }]);
     }
 
     /// <summary>The sections on how many nodes may stay outdated, and on activating a protocol version; none if no role
     /// needs the new version.</summary>
-    private SheetPart[] Activation()
+    private SheetPart[] OutdatedNodeSections()
     {
         if (request.Strategy.Needed.Count == 0 && plan.Steps.Count > 0) return [];
-        SheetPart late = new LateNodes(request, request.Clusters).Part;
-        return request.Strategy is ByProtocolVersion ? [ByProtocolVersion.Activation(request), late] : [late];
+        SheetPart outdatedNodes = new LateNodes(request, request.Clusters).Section;
+        return request.Strategy is ByProtocolVersion ? [ByProtocolVersion.ActivationSection(request), outdatedNodes]
+            : [outdatedNodes];
     }
 }

@@ -9,17 +9,18 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <param name="outcomes">The simulated scenarios' outcomes, the plan's first; empty until they finish.</param>
 internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes)
 {
-    private const string MayHalt = "Will the network halt?";
+    private const string HaltQuestion = "Will the network halt?";
 
-    private readonly Preparations checks = new(request, request.Clusters);
+    private readonly Preparations preparations = new(request, request.Clusters);
     private readonly IReadOnlyList<ActivationConflict> conflicts = ActivationConflicts.FindAll(request);
 
     /// <summary>Whether a conflict with the snapshot means that nobody should begin.</summary>
-    public bool IsBlocked => conflicts.Any(conflict => conflict.Blocks);
+    public bool IsBlocked => conflicts.Any(conflict => conflict.IsBlocking);
 
     /// <summary>Any conflicts and warnings, and then the answer in a paragraph of its own.</summary>
-    public string Text => Join(Sheet.ParagraphBreak,
-        [.. conflicts.Select(conflict => conflict.Text), .. Paragraphs().Select(sentences => Join(" ", sentences))]);
+    public string Text => JoinNonEmpty(Sheet.ParagraphBreak,
+        [.. conflicts.Select(conflict => conflict.Text), .. Paragraphs()
+            .Select(sentences => JoinNonEmpty(" ", sentences))]);
 
     /// <summary>The risk that the plan halts sealing; null unless it is an HCU.</summary>
     public HaltRisk? Risk
@@ -27,9 +28,9 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
         get
         {
             if (request.Strategy is not ByHeight) return null;
-            string? change = request.ShareOfAllChunks > 0 ? request.Change : null;
+            string? change = request.ShareOfAllChunks > 0 ? request.ChangeText : null;
             bool hasComparison = request.Comparison?.Covers(request.ChunkShare) == true;
-            return new HaltRisk(change, Planned.Halts, hasComparison ? request.Comparison : null);
+            return new HaltRisk(change, PlannedOutcome.StuckRate, hasComparison ? request.Comparison : null);
         }
     }
 
@@ -39,54 +40,58 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
         get
         {
             string advice = request.Strategy is ByHeight && !request.Timing.Drains ? "; try --procedure drain" : "";
-            string halts = Planned.Stuck == 0 ? ""
-                : $"Warning: this plan halted in {HaltRisk.Runs(Planned.Halts)}{advice}. ";
-            if (request.Strategy is NodeByNode && Planned.Stopped > 0)
-                halts += $"Warning: without a bug, the rollout was stopped in {Words.Count(Planned.Stopped, "run")}. ";
+            string halts = PlannedOutcome.StuckRunCount == 0 ? ""
+                : $"Warning: this plan halted in {HaltRisk.FormatRuns(PlannedOutcome.StuckRate)}{advice}. ";
+            if (request.Strategy is NodeByNode && PlannedOutcome.StoppedRolloutCount > 0)
+                halts += $"Warning: without a bug, the rollout was stopped in {Words.Count(PlannedOutcome.StoppedRolloutCount, "run")}. ";
 
             // A spork stops finalization on purpose, and the answer says for how long.
-            string others = SymptomSentences.Under("Warning: with this plan", Planned.OtherSymptoms
+            string otherSymptoms = SymptomSentences
+                .DescribeUnder("Warning: with this plan", PlannedOutcome.OtherSymptoms
                 .Where(symptom => request.Strategy is not BySpork
                     || symptom.Kind is not SymptomKind.FinalizationStall));
-            return others.Length == 0 ? halts : $"{halts}{others} ";
+            return otherSymptoms.Length == 0 ? halts : $"{halts}{otherSymptoms} ";
         }
     }
 
-    private RunbookResult Planned => outcomes[0];
+    private RunbookResult PlannedOutcome => outcomes[0];
 
     /// <summary>What the plan's own runs assume.</summary>
     private string Condition => request.IsRollingDowngrade
-        ? $"if {request.Inventory.To} can run on this chain, and no bug of {request.Plan.Abandoned} has struck or "
+        ? $"if {request.Inventory.Target} can run on this chain, and no bug of {request.Plan.AbandonedVersions} has struck or "
             + $"strikes"
-        : FirstAnswer.AsPlanned;
+        : HaltAnswer.AsPlanned;
 
     private string SimulatedAnswer
     {
         get
         {
             if (Risk is { } risk) return risk.Text;
-            if (request.Factor != 1) return new LongAnswer(request, Planned, checks).Text;
+            if (request.CompressionFactor != 1)
+                return new CompressedHaltAnswer(request, PlannedOutcome, preparations).Text;
             bool isSpork = request.Strategy is BySpork;
-            return new FirstAnswer(Planned, isSpork, checks.Fatal) { Condition = Condition }.Text;
+            return new HaltAnswer(PlannedOutcome, isSpork,
+                preparations.DkgFailureWarning) { Condition = Condition }.Text;
         }
     }
 
-    private static string Join(string separator, IEnumerable<string> texts) =>
+    private static string JoinNonEmpty(string separator, IEnumerable<string> texts) =>
         string.Join(separator, texts.Select(text => text.Trim()).Where(text => text.Length > 0));
 
     /// <summary>The paragraphs that follow the conflicts, each as sentences, some of which may be empty.</summary>
     private string[][] Paragraphs()
     {
         if (IsBlocked) return [];
-        string restarts = StopText.Warning(request), fatal = checks.Fatal ?? "";
-        string premise = request.Strategy is ByProtocolVersion ? ByProtocolVersion.Assumption(request) : "";
+        string stopWarning = StopText.Warning(request), dkgFailure = preparations.DkgFailureWarning ?? "";
+        string premise = request.Strategy is ByProtocolVersion ? ByProtocolVersion.DescribeAssumption(request) : "";
         if (request.Plan.Steps.Count == 0)
-            return [[LateNodes.MaySet, new LateNodes(request, request.Clusters).Verdict, premise]];
-        if (outcomes.Count == 0) return [[restarts], [BriefSheet.Draft, fatal, premise]];
+            return [[LateNodes.ActivationQuestion, new LateNodes(request, request.Clusters).Verdict, premise]];
+        if (outcomes.Count == 0) return [[stopWarning], [BriefSheet.DraftNotice, dkgFailure, premise]];
         if (conflicts.Count > 0)
-            return [["The simulation leaves out what the snapshot has scheduled.", restarts, Warning, fatal, premise]];
-        if (premise is "") return [[restarts, Warning], [MayHalt, SimulatedAnswer]];
-        return [[restarts, Warning],
-            [MayHalt, "That depends on the build.", premise, "If it passes that check:", SimulatedAnswer]];
+            return [["The simulation leaves out what the snapshot has scheduled.", stopWarning, Warning, dkgFailure,
+                premise]];
+        if (premise is "") return [[stopWarning, Warning], [HaltQuestion, SimulatedAnswer]];
+        return [[stopWarning, Warning],
+            [HaltQuestion, "That depends on the build.", premise, "If it passes that check:", SimulatedAnswer]];
     }
 }

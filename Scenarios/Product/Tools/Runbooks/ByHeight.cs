@@ -16,13 +16,14 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     /// <summary>The share of chunks that the new rules change, unless the user gives one.</summary>
     /// <remarks>ASSUMPTION: it depends on the release. Mainnet's record is consistent with it (<c>hcu-record</c> in
     /// VALIDATION.md).</remarks>
-    public const double Sensitivity = 0.0001;
+    public const double DefaultChangedShare = 0.0001;
 
     /// <summary>The downtime of a restart by script.</summary>
     private static readonly SimDuration ScriptedDowntime = SimDuration.FromSeconds(10);
 
     /// <summary>The <c>operators</c> section for restarts by script.</summary>
-    internal static readonly YamlMapping Scripts = Mapping(("swap-delay", "0s"), ("downtime", ScriptedDowntime));
+    internal static readonly YamlMapping ScriptedOperators =
+        Mapping(("swap-delay", "0s"), ("downtime", ScriptedDowntime));
 
     /// <summary>The delay of scripts that read the height from Prometheus instead of the node.</summary>
     private static readonly SimDuration ScriptDelay = SimDuration.FromSeconds(20);
@@ -31,7 +32,7 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     /// How many blocks before the height governance must send a change: the version beacon contract's usual freeze
     /// period, plus 100 for the transaction to reach a block.
     /// </summary>
-    internal const long FreezeLead = (long)Contracts.ContractsSpec.DefaultFreezePeriod + 100;
+    internal const long MinNoticeBlocks = (long)Contracts.ContractsSpec.DefaultFreezePeriod + 100;
 
     /// <summary>The earliest simulated time at which a node reverts to the previous version.</summary>
     private static readonly SimDuration EarliestRevert = SimDuration.FromSeconds(10);
@@ -55,25 +56,25 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     public override string Introduce(RunbookRequest request) =>
         (request.Timing.Drains ? "Execution nodes stop executing at " : "Execution nodes stop automatically at ")
         + (request.Height is { } height ? FormattableString.Invariant($"height {height}") : "the announced height")
-        + $", and resume with {request.Inventory.To}{(request.Timing.Drains ? " after the verification nodes" : "")}. "
+        + $", and resume with {request.Inventory.Target}{(request.Timing.Drains ? " after the verification nodes" : "")}. "
         + "Consensus and collection nodes keep their version.";
 
     public override IReadOnlyList<Role> Needed => [Role.Execution, Role.Verification];
 
-    public override double ChunksRefused => Sensitivity;
+    public override double ChunksRefused => DefaultChangedShare;
 
     public override SimDuration MomentIn(RunbookRequest request) =>
-        SimDuration.Max(Start + HalfPeriod(request), EarliestRevert - PlanFor(request).Steps[0].From);
+        SimDuration.Max(StartTime + HalfWindow(request), EarliestRevert - PlanFor(request).Steps[0].From);
 
     public override IReadOnlyList<RestartWindow> Duties(RunbookRequest request) =>
     [
         new RestartWindow(Role.Execution, SimDuration.Zero, SimDuration.Zero),
         new RestartWindow(Role.Verification, SimDuration.Zero - request.Timing.Before, request.Timing.After),
-        new RestartWindow(Role.Access, SimDuration.Zero, HalfPeriod(request)),
+        new RestartWindow(Role.Access, SimDuration.Zero, HalfWindow(request)),
     ];
 
     internal override StrategyRunbook For(Inventory inventory) =>
-        PreviousOf(inventory, Role.Execution, Role.Verification) is null && !inventory.IsDowngrade
+        FindPreviousVersion(inventory, Role.Execution, Role.Verification) is null && !inventory.IsDowngrade
             ? new AfterHeight()
             : this;
 
@@ -83,21 +84,26 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     internal override FleetSchedule PlanFor(RunbookRequest request)
     {
         Inventory inventory = request.Inventory;
-        if (inventory.IsDowngrade && PreviousOf(inventory, Role.Execution) is null)
-            throw new ScenarioException($"{inventory.File}: {inventory.To} is a downgrade from {inventory.Replaced}, "
+        if (inventory.IsDowngrade && FindPreviousVersion(inventory, Role.Execution) is null)
+            throw new ScenarioException(
+                $"{inventory.File}: {inventory.Target} is a downgrade from {inventory.ReplacedVersion}, "
                 + "and a version boundary stops only nodes that are too old; use --strategy rolling or spork");
-        SemanticVersion previous = PreviousOf(inventory, Role.Execution, Role.Verification) ?? inventory.CommonVersion;
-        PlanStep[] reverts = EarlyNodes.Reverts(request, previous, SimDuration.Zero - HalfPeriod(request));
+        SemanticVersion previous =
+            FindPreviousVersion(inventory, Role.Execution, Role.Verification) ?? inventory.CommonVersion;
+        PlanStep[] reverts = EarlyNodes.PlanReverts(request, previous, SimDuration.Zero - HalfWindow(request));
         IEnumerable<NodeSpec> early = reverts.SelectMany(step => step.Nodes);
         return new FleetSchedule(inventory, previous,
         [
             .. reverts,
-            new(StepKind.AtHeight, [.. inventory.NodesOf(Role.Execution)], inventory.To,
+            new(StepKind.AtHeight, [.. inventory.NodesOf(Role.Execution)], inventory.Target,
                 SimDuration.Zero, SimDuration.Zero),
-            .. Restarts(request, inventory.NodesOf(Role.Verification).Intersect([.. inventory.Older, .. early]),
+            .. RestartsAtRandomTimes(request, inventory.NodesOf(Role.Verification)
+                .Intersect([.. inventory.OlderNodes, .. early]),
                     SimDuration.Zero - request.Timing.Before, request.Timing.After)
-                .Select(step => request.Timing.IsScripted ? step with { Limits = [], IsScripted = true } : step),
-            .. InBatches(request, inventory.Older.Where(node => node.Role == Role.Access), HalfPeriod(request),
+                .Select(step => request.Timing.IsScripted ? step with { OperatorLimits = [], IsScripted = true }
+                    : step),
+            .. RestartsInBatches(request, inventory.OlderNodes.Where(node => node.Role == Role.Access),
+                HalfWindow(request),
                 ScriptedDowntime),
         ])
         {
@@ -110,9 +116,10 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     /// The most common outdated version in the first of the given roles that has outdated nodes. Callers omit roles
     /// that are not upgraded in HCUs, as their versions may be too old to execute current blocks.
     /// </summary>
-    private static SemanticVersion? PreviousOf(Inventory inventory, params Role[] roles) => roles
+    private static SemanticVersion? FindPreviousVersion(Inventory inventory, params Role[] roles) => roles
         .Select(
-            role => Inventory.MostCommon(inventory.Older.Intersect(inventory.NodesOf(role)).Select(inventory.Current)))
+            role => Inventory.MostCommon(inventory.OlderNodes.Intersect(inventory.NodesOf(role))
+                .Select(inventory.CurrentVersionOf)))
         .FirstOrDefault(version => version is not null);
 
     /// <summary>
@@ -125,9 +132,9 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
         NodeSpec[] executors = [.. inventory.NodesOf(Role.Execution)];
         SemanticVersion newestOld = executors.SelectMany(IEnumerable<SemanticVersion> (node) =>
         {
-            SemanticVersion current = inventory.Current(node);
-            SemanticVersion before = current.CompareTo(inventory.To) < 0 ? current : previous;
-            return [before, NodeImage.Reported(before, inventory.FlavourOf(node))];
+            SemanticVersion current = inventory.CurrentVersionOf(node);
+            SemanticVersion before = current.CompareTo(inventory.Target) < 0 ? current : previous;
+            return [before, NodeImage.ReportedVersion(before, inventory.BuildSuffixOf(node))];
         }).Max()!;
         SemanticVersion required = OldestNew(executors),
             withAccess = OldestNew([.. executors, .. inventory.NodesOf(Role.Access)]);
@@ -138,14 +145,16 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
             + "version");
 
         SemanticVersion OldestNew(NodeSpec[] nodes) => nodes
-            .Select(node => NodeImage.Reported(inventory.To, inventory.FlavourOf(node))).Prepend(inventory.To).Min()!;
+            .Select(node => NodeImage.ReportedVersion(inventory.Target, inventory.BuildSuffixOf(node)))
+            .Prepend(inventory.Target).Min()!;
     }
 
     public override IReadOnlyList<OperatorTask> Day(RunbookRequest request)
     {
         const string Pending = "To be determined by the simulation";
         IReadOnlyList<PlanStep> steps = PlanFor(request).Steps;
-        string height = request.Height is { } known ? FormattableString.Invariant($"height {known}") : "the height";
+        string height =
+            request.Height is { } givenHeight ? FormattableString.Invariant($"height {givenHeight}") : "the height";
         int revertBatches = steps.Count(step => step is { Kind: StepKind.Revert, Roles: [Role.Execution] });
         string old = revertBatches > 0 ? "the old version" : "the current version";
         return [.. steps.Select((step, index) => step.Kind switch
@@ -153,13 +162,13 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
             StepKind.Revert => RevertTask(step, step.Roles[0], index),
             StepKind.AtHeight when request.Timing.Drains => OperatorTask.Of(step, "Execution nodes",
                 $"Keep the node up with {old}, also after it stops executing. Then restart it with {step.Version}.",
-                $"On the coordinator's signal, after {height}{Expected(step)}", NodeScripts.Passed),
+                $"On the coordinator's signal, after {height}{Expected(step)}", NodeScripts.HealthyCondition),
             StepKind.AtHeight => OperatorTask.Of(step, "Execution nodes",
                 $"Keep {old}, also across restarts, until the node stops at the height. Then start {step.Version}.",
-                request.IsTimingOpen ? Pending : $"At {height}{Expected(step)}", NodeScripts.Passed),
-            _ => OperatorTask.Of(step, $"{Sentence(NodesFormat.NameOf(step.Roles[0]))} nodes",
-                $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.{RestartText.Limits(step)}",
-                RestartTime(step), NodeScripts.Passed),
+                request.IsTimingUndecided ? Pending : $"At {height}{Expected(step)}", NodeScripts.HealthyCondition),
+            _ => OperatorTask.Of(step, $"{Capitalize(NodesFormat.NameOf(step.Roles[0]))} nodes",
+                $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.{RestartText.DescribeLimits(step)}",
+                RestartTime(step), NodeScripts.HealthyCondition),
         })];
 
         // The execution nodes' batches are the plan's first steps.
@@ -171,111 +180,119 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
             if (isExecutionBatch)
                 start = index == 0 ? "Now, after the comparison" : "Once the previous batch has caught up";
             string deadline = request.Timing.Drains && role == Role.Execution ? ", and before you set the stop"
-                : $", at the latest {request.Clock.Text(step.From)}";
-            return OperatorTask.Of(step, $"{Sentence(NodesFormat.NameOf(role))} nodes to revert{batch}",
-                $"Restart with {step.Version}.{RestartText.Limits(step)}", start + deadline, NodeScripts.Passed);
+                : $", at the latest {request.Clock.Phrase(step.From)}";
+            return OperatorTask.Of(step, $"{Capitalize(NodesFormat.NameOf(role))} nodes to revert{batch}",
+                $"Restart with {step.Version}.{RestartText.DescribeLimits(step)}", start
+                    + deadline, NodeScripts.HealthyCondition);
         }
 
         string RestartTime(PlanStep step)
         {
-            if (step.Roles[0] == Role.Verification && request.IsTimingOpen) return Pending;
-            if (!step.IsScripted) return Sentence(request.Clock.Text(step.From, step.Until));
+            if (step.Roles[0] == Role.Verification && request.IsTimingUndecided) return Pending;
+            if (!step.IsScripted) return Capitalize(request.Clock.Phrase(step.From, step.Until));
             string trigger = request.Timing.Drains ? $"the block before {height} is sealed"
-                : $"the node finalizes {Trigger(request)}";
+                : $"the node finalizes {DescribeTriggerHeight(request)}";
             return $"Within {Words.Time(step.Until - step.From)} after {trigger}{Expected(step)}";
         }
 
-        string Expected(PlanStep step) => request.At is null ? "" : $", expected {request.Clock.Text(step.From)}";
+        string Expected(PlanStep step) => request.At is null ? "" : $", expected {request.Clock.Phrase(step.From)}";
     }
 
     /// <summary>How many blocks before the upgrade height verification nodes begin to restart.</summary>
-    internal static long Lead(RunbookRequest request) => ViewAt(request, request.Timing.Before);
+    internal static long VerifierLeadBlocks(RunbookRequest request) => ViewAt(request, request.Timing.Before);
 
     /// <summary>The fault that leaves a backlog at the upgrade height: execution pauses from 40 s before it.</summary>
-    internal static YamlMapping Backlog(SimDuration height) => Mapping(("pause", Mapping(("role", "execution"))),
-        ("during", FormattableString.Invariant($"{height.TotalSeconds - 40:0}s..{height.TotalSeconds + 15:0}s")));
+    internal static YamlMapping BacklogFault(
+        SimDuration heightTime) => Mapping(("pause", Mapping(("role", "execution"))),
+        ("during",
+            FormattableString.Invariant($"{heightTime.TotalSeconds - 40:0}s..{heightTime.TotalSeconds + 15:0}s")));
 
     /// <summary>The height at which a scripted restart begins, as text for the runbook.</summary>
-    private static string Trigger(RunbookRequest request)
+    private static string DescribeTriggerHeight(RunbookRequest request)
     {
-        long lead = Lead(request);
-        if (request.Height is { } known) return FormattableString.Invariant($"height {Math.Max(1, known - lead)}");
+        long lead = VerifierLeadBlocks(request);
+        if (request.Height is { } givenHeight)
+            return FormattableString.Invariant($"height {Math.Max(1, givenHeight - lead)}");
         return lead == 0 ? "the height" : FormattableString.Invariant($"the height minus {lead}");
     }
 
     /// <remarks>The contract counts blocks, so the time is only an estimate.</remarks>
     public override string CallOff(RunbookRequest request)
     {
-        var lead = SimDuration.FromSeconds((long)request.Lengths.SecondsOf(FreezeLead));
-        string deadline = request.Height is { } known
-            ? FormattableString.Invariant($"height {Math.Max(1, known - FreezeLead)}")
-            : FormattableString.Invariant($"{FreezeLead:N0} blocks before the height");
+        var lead = SimDuration.FromSeconds((long)request.ProfileLengths.SecondsOf(MinNoticeBlocks));
+        string deadline = request.Height is { } givenHeight
+            ? FormattableString.Invariant($"height {Math.Max(1, givenHeight - MinNoticeBlocks)}")
+            : FormattableString.Invariant($"{MinNoticeBlocks:N0} blocks before the height");
         string time = request is { At: null, Height: null } ? Words.Time(lead)
             : request.Clock.Time(SimDuration.Zero - lead);
         return $"Governance only, until {deadline} (about {time}). Do not cancel during a sealing stall.";
     }
 
     public override string InsteadOfFaulty(RunbookRequest request) =>
-        $"Wait for a fixed release: {PlanFor(request).Previous} cannot execute beyond the height.";
+        $"Wait for a fixed release: {PlanFor(request).PreviousVersion} cannot execute beyond the height.";
 
     public override IReadOnlyList<RunbookScenario> Rehearsals(RunbookRequest request)
     {
         FleetSchedule plan = PlanFor(request);
-        SimDuration height = MomentIn(request);
-        PlannedChange change = ChangeOf(request, height, request.ChunkShare) with
+        SimDuration heightTime = MomentIn(request);
+        PlannedChange change = ChangeOf(request, heightTime, request.ChunkShare) with
         { Version = plan.Boundary!.ToString() };
-        UpgradePlan upgrade = StrategySetup.Hcu.PlanFor(change).With("operators", Scripts) with
+        UpgradePlan upgrade = StrategySetup.Hcu.PlanFor(change).With("operators", ScriptedOperators) with
         {
             // Set no strategy options: the runbook is for today's flow-go, which lacks them.
-            Options = Mapping(),
-            Rollouts = RolloutsOf(request, height),
+            StrategyOptions = Mapping(),
+            Rollouts = RolloutsOf(request, heightTime),
             // Publish the release after nodes have reverted: a node ignores a release that is older than its last
             // rollout.
-            ReleaseAt = plan.Nodes(StepKind.Revert).Any() ? height - HalfPeriod(request) : SimDuration.Zero,
+            ReleaseAt = plan.NodesIn(StepKind.Revert).Any() ? heightTime - HalfWindow(request) : SimDuration.Zero,
         };
         if (request.Timing.Drains) upgrade = WithDrain();
         // Spread restarts have begun before this backlog forms, so it is too late for a drain.
         bool switchesToDrain = request.Timing is { IsScripted: true, Drains: false };
         var planned = RunbookScenario.AsPlanned(upgrade,
-            height + SimDuration.Max(HalfPeriod(request), plan.End) + plan.Overrun + Rest);
-        IGrouping<string, NodeSpec> largest = request.Inventory.NodesOf(Role.Execution)
+            heightTime + SimDuration.Max(HalfWindow(request), plan.End) + plan.TimeAfterWindow + TimeAfterLastChange);
+        IGrouping<string, NodeSpec> largestOperator = request.Inventory.NodesOf(Role.Execution)
             .GroupBy(node => node.Operator).OrderByDescending(group => group.Count())
             .ThenBy(group => group.Key, StringComparer.Ordinal).First();
         return
         [
             planned with
             {
-                Choice = "If the execution nodes have a ledger service, and a script restarts them "
+                OperatorChoice = "If the execution nodes have a ledger service, and a script restarts them "
                     + (request.Timing.Drains ? "on an instant signal" : "at once"),
             },
-            (planned with { Choice = "If they have the script but no ledger service", HasLedgerService = false })
-                .Variant("no-ledger-service", "If execution nodes have no ledger service", upgrade, Rest.Times(3)),
+            (planned with { OperatorChoice = "If they have the script but no ledger service", HasLedgerService = false })
+                .Variant("no-ledger-service", "If execution nodes have no ledger service", upgrade,
+                    TimeAfterLastChange.Times(3)),
             // The 13 min swap delay matches mainnet's HCU pauses up to 2026-02-13 (hcu-backtest in VALIDATION.md).
-            (planned with { Choice = "If restarts take as long as on mainnet until February 2026" }).Variant("by-hand",
+            (planned with { OperatorChoice = "If restarts take as long as on mainnet until February 2026" })
+                .Variant("by-hand",
                 "If execution nodes are restarted manually and load their state, as until February 2026",
-                upgrade.With("operators", Scripts.With(Slow("swap-delay", "13m", 0.6))), Rest.Times(3)),
-            .. WithoutThoseBehind(request, planned, height),
-            SlowBlocks(planned),
+                upgrade.With("operators", ScriptedOperators.With(LogNormalDelay("swap-delay", "13m", 0.6))),
+                TimeAfterLastChange.Times(3)),
+            .. LeftBehindVariant(request, planned, heightTime),
+            SlowBlocksVariant(planned),
             planned.Variant("too-early",
-                $"If {largest.Key} upgrades its execution nodes {Words.Time(HalfPeriod(request))} too early",
-                TooEarly(request, upgrade, largest)),
+                $"If {largestOperator.Key} upgrades its execution nodes {Words.Time(HalfWindow(request))} too early",
+                WithEarlyNodes(request, upgrade, largestOperator)),
             .. request.Timing.Drains ? [SharedBug()] : (RunbookScenario[])[],
             // Keep the run short: unsealed blocks make each further minute slower to simulate.
-            (planned with { Length = height + Rest }).Variant("bug",
-                $"If {request.Inventory.To} has a bug, and executes 1 chunk in 500 non-deterministically",
+            (planned with { Length = heightTime + TimeAfterLastChange }).Variant("bug",
+                $"If {request.Inventory.Target} has a bug, and executes 1 chunk in 500 non-deterministically",
                 upgrade.WithBug("slip", 0.002, ("effect", "random-result"))),
             WithBacklog(), .. ProcedureHazards(),
             planned.Variant("slow-restarts", "If a verification node takes 2 min to restart",
-                upgrade.With("operators", Scripts.With(Slow("downtime", "2m", sigma: 0.5)))),
+                upgrade.With("operators", ScriptedOperators.With(LogNormalDelay("downtime", "2m", sigma: 0.5)))),
         ];
 
-        RunbookScenario SharedBug() => (planned with { Length = height + Rest }).Variant("shared-bug",
-            $"If {request.Inventory.To} has a bug that all nodes share, in 1 chunk of 50",
+        RunbookScenario SharedBug() => (planned with { Length = heightTime + TimeAfterLastChange })
+            .Variant("shared-bug",
+            $"If {request.Inventory.Target} has a bug that all nodes share, in 1 chunk of 50",
             upgrade.WithBug("slip", 0.02));
 
         RunbookScenario WithBacklog()
         {
-            RunbookScenario behind = planned with { Faults = List(Backlog(height)) };
+            RunbookScenario behind = planned with { Faults = List(BacklogFault(heightTime)) };
             const string Condition = "If execution is 40 s behind at the height";
             if (!switchesToDrain) return behind.Variant("backlog", Condition, upgrade);
             return behind.Variant("backlog", $"{Condition}, and the coordinator orders a drain in time",
@@ -289,94 +306,100 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
                 return [planned.Variant("late-scripts",
                     $"If the scripts stop verification nodes {Words.Time(ScriptDelay)} late",
                     upgrade with { Rollouts = [.. upgrade.Rollouts.Select(Delayed)] })];
-            YamlMapping everyChunkChanges = ChangeOf(request, height, chunksAffected: 1).Rules();
+            YamlMapping everyChunkChanges = ChangeOf(request, heightTime, chunksAffected: 1).BehavioursKey();
             return
             [
                 planned.Variant("lost-stop", "If a restart erases an execution node's stop, and every chunk changes",
-                    WithDrain(("lost-stops", 1)) with { New = everyChunkChanges }),
+                    WithDrain(("lost-stops", 1)) with { NewImageKeys = everyChunkChanges }),
                 planned.Variant("auto-upgrade", "If an execution node upgrades automatically, and every chunk changes",
-                    WithDrain(("auto-upgrades", 1)) with { New = everyChunkChanges }),
-                .. WithChangedBoundary(request, planned, height),
+                    WithDrain(("auto-upgrades", 1)) with { NewImageKeys = everyChunkChanges }),
+                .. ChangedBoundaryVariants(request, planned, heightTime),
             ];
         }
 
         UpgradePlan WithDrain(params IReadOnlyList<(string, object?)> hazards) => upgrade with
         {
             Drain = Mapping([("window", VerifierTiming.Drain.After), .. hazards]),
-            Rollouts = RolloutsOf(request with { Timing = VerifierTiming.Drain }, height),
+            Rollouts = RolloutsOf(request with { Timing = VerifierTiming.Drain }, heightTime),
         };
 
-        PlannedRollout Delayed(PlannedRollout rollout) => rollout.NotBefore is { } block
-            ? rollout with { From = rollout.From + ScriptDelay, NotBefore = block + ViewAt(request, ScriptDelay) }
+        PlannedRollout Delayed(PlannedRollout rollout) => rollout.NotBeforeHeight is { } block
+            ? rollout with { From = rollout.From + ScriptDelay, NotBeforeHeight = block + ViewAt(request, ScriptDelay) }
             : rollout;
     }
 
     /// <summary>The variants of a drain in which governance postpones it, and cancels it.</summary>
-    private IEnumerable<RunbookScenario> WithChangedBoundary(RunbookRequest request,
-        RunbookScenario planned, SimDuration height)
+    private IEnumerable<RunbookScenario> ChangedBoundaryVariants(RunbookRequest request,
+        RunbookScenario planned, SimDuration heightTime)
     {
-        (UpgradePlan upgrade, SimDuration later) = (planned.Upgrade, height + Postponement);
-        YamlNode[] deleted =
-            [.. upgrade.Governance, Mapping(("at", BoundaryChangeAt), ("delete-boundary", ViewAt(request, height)))];
-        YamlMapping set = Mapping(("at", BoundaryChangeAt), ("version-boundary",
-            Mapping(("height", ViewAt(request, later)), ("version", PlanFor(request).Boundary!.ToString()))));
+        (UpgradePlan upgrade, SimDuration postponedTime) = (planned.Upgrade, heightTime + Postponement);
+        YamlNode[] withDeletion =
+            [.. upgrade.Governance,
+                Mapping(("at", BoundaryChangeAt), ("delete-boundary", ViewAt(request, heightTime)))];
+        YamlMapping setBoundary = Mapping(("at", BoundaryChangeAt), ("version-boundary",
+            Mapping(("height", ViewAt(request, postponedTime)), ("version", PlanFor(request).Boundary!.ToString()))));
         yield return planned.Variant("postponed", $"If the upgrade is postponed by {Words.Time(Postponement)}",
-            upgrade with { Governance = [.. deleted, set], Rollouts = RolloutsOf(request, later) }, Postponement);
-        string release = RunbookScenario.ImageOf(request.Inventory.To);
-        yield return (planned with { Length = height + Rest }).Variant("cancelled", "If the upgrade is cancelled",
+            upgrade with { Governance = [.. withDeletion, setBoundary], Rollouts = RolloutsOf(request, postponedTime) },
+            Postponement);
+        string release = RunbookScenario.ImageNameOf(request.Inventory.Target);
+        yield return (planned with { Length = heightTime + TimeAfterLastChange })
+            .Variant("cancelled", "If the upgrade is cancelled",
             upgrade with
             {
-                Governance = deleted,
+                Governance = withDeletion,
                 Rollouts = [.. upgrade.Rollouts.Where(rollout => rollout.Image != release)],
             });
     }
 
     /// <summary>The plan in which some nodes start the release half a window before the height.</summary>
-    internal static UpgradePlan TooEarly(RunbookRequest request, UpgradePlan upgrade, IEnumerable<NodeSpec> nodes) =>
+    internal static UpgradePlan WithEarlyNodes(RunbookRequest request, UpgradePlan upgrade,
+        IEnumerable<NodeSpec> nodes) =>
         upgrade.With(
-            "mistakes", List(Mapping(("act", "swap"), ("of", UpgradePlan.Named(nodes.Select(node => node.Name))),
-            ("at", RunbookScenario.Text(request.Strategy.MomentIn(request) - HalfPeriod(request))),
-            ("image", RunbookScenario.ImageOf(request.Inventory.To)))));
+            "mistakes",
+            List(Mapping(("act", "swap"), ("of", UpgradePlan.SelectorOfNames(nodes.Select(node => node.Name))),
+            ("at", RunbookScenario.FormatSeconds(request.Strategy.MomentIn(request) - HalfWindow(request))),
+            ("image", RunbookScenario.ImageNameOf(request.Inventory.Target)))));
 
     /// <summary>
     /// The plan's rollouts. As in an upgrade study, restarts near the upgrade height wait for both their scheduled time
     /// and the height expected by then, in case the chain is late.
     /// </summary>
-    private PlannedRollout[] RolloutsOf(RunbookRequest request, SimDuration height, params NodeSpec[] without)
+    private PlannedRollout[] RolloutsOf(RunbookRequest request, SimDuration heightTime, params NodeSpec[] absentNodes)
     {
         FleetSchedule plan = PlanFor(request);
         if (request.Timing.Drains) plan = plan with { Steps = [.. plan.Steps.Where(step => !step.IsScripted)] };
-        return [.. plan.Rollouts(height, without).Select(rollout => rollout.From < height - request.Timing.Before
+        return [.. plan.Rollouts(heightTime, absentNodes)
+            .Select(rollout => rollout.From < heightTime - request.Timing.Before
             ? rollout
-            : rollout with { NotBefore = ViewAt(request, height) - ViewAt(request, height - rollout.From) })];
+            : rollout with { NotBeforeHeight = ViewAt(request, heightTime) - ViewAt(request, heightTime - rollout.From) })];
     }
 
     /// <summary>
     /// A variant in which verification nodes that missed the previous upgrade miss this one too. At least 1% of chunks
     /// change, so that a run of minutes shows the effect of days.
     /// </summary>
-    private IEnumerable<RunbookScenario> WithoutThoseBehind(RunbookRequest request,
-        RunbookScenario planned, SimDuration height)
+    private IEnumerable<RunbookScenario> LeftBehindVariant(RunbookRequest request,
+        RunbookScenario planned, SimDuration heightTime)
     {
-        NodeSpec[] behind = [.. request.Inventory.LeftBehind.Where(node => node.Role == Role.Verification)];
+        NodeSpec[] behind = [.. request.Inventory.NodesLeftBehind.Where(node => node.Role == Role.Verification)];
         if (behind.Length == 0) yield break;
         double share = Math.Max(0.01, request.ChunkShare);
-        YamlMapping rules = ChangeOf(request, height, share).Rules();
-        yield return (planned with { Absent = behind }).Variant("left-behind",
+        YamlMapping rules = ChangeOf(request, heightTime, share).BehavioursKey();
+        yield return (planned with { AbsentNodes = behind }).Variant("left-behind",
             $"If {Words.Nodes(behind)} {(behind.Length == 1 ? "misses" : "miss")} this upgrade too, and the new "
                 + FormattableString.Invariant($"rules change {100 * share:0.####} % of chunks"),
-            planned.Upgrade with { New = rules, Rollouts = RolloutsOf(request, height, behind) },
-            request.Timing.Drains && behind.Length >= Preparations.PerChunk
+            planned.Upgrade with { NewImageKeys = rules, Rollouts = RolloutsOf(request, heightTime, behind) },
+            request.Timing.Drains && behind.Length >= Preparations.VerifiersPerChunk
                 ? VerifierTiming.DrainTimes.LongestWait
                 : SimDuration.Zero);
     }
 
     /// <summary>The part of the window that an HCU uses. Its restarts belong near the height, however much time
     /// operators have.</summary>
-    internal static SimDuration Period(RunbookRequest request) =>
-        request.IsShort ? request.Window : SimDuration.FromSeconds(1_800);
+    internal static SimDuration UsedWindow(RunbookRequest request) =>
+        request.HasShortWindow ? request.Window : SimDuration.FromSeconds(1_800);
 
     internal override BriefClock ClockFor(RunbookRequest request) => BriefClock.RealTime;
 
-    private static SimDuration HalfPeriod(RunbookRequest request) => new(Period(request).Nanoseconds / 2);
+    private static SimDuration HalfWindow(RunbookRequest request) => new(UsedWindow(request).Nanoseconds / 2);
 }

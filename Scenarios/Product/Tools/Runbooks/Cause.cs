@@ -14,7 +14,8 @@ internal abstract class Cause(string name)
 {
     /// <summary>All causes, most severe first. A run is attributed to the first that matches.</summary>
     public static IReadOnlyList<Cause> All { get; } =
-        [new FaultyVersion(), new EarlyExecution(), new RefusingVerifiers(), new OutdatedNodes(), DivergedNode.Only];
+        [new FaultyVersion(), new EarlyExecution(), new RefusingVerifiers(), new OutdatedNodes(),
+            DivergedNode.Instance];
 
     public string Name => name;
 
@@ -45,15 +46,15 @@ internal sealed class EarlyExecution() : Cause("early-execution")
     public override bool Threatens(StrategyRunbook strategy) => strategy is ByHeight;
 
     public override IReadOnlyList<ProcessStart> FindResponsible(Measurement run) =>
-        [.. run.Starts.Where(start => start is { IsManifest: true, IsExposed: true, Role: Role.Execution })];
+        [.. run.Starts.Where(start => start is { HasDiverged: true, IsExposed: true, Role: Role.Execution })];
 
     public override string DescribeSymptom(RunbookRequest request) =>
-        $"Sealing has stalled, and execution nodes ran {request.Inventory.To} before the height.";
+        $"Sealing has stalled, and execution nodes ran {request.Inventory.Target} before the height.";
 
     internal override IncidentCause Diagnosis => IncidentCause.WrongVersion;
 
     public override string Remedy(RunbookRequest request) =>
-        $"Revert these nodes to {request.Plan.Previous} for the blocks before the height.{RepairSteps.Then(Diagnosis)}";
+        $"Revert these nodes to {request.Plan.PreviousVersion} for the blocks before the height.{RepairSteps.StepsSentence(Diagnosis)}";
 }
 
 /// <summary>A release has a bug: it computes incorrect results for blocks that it should support.</summary>
@@ -64,20 +65,20 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
     public override IReadOnlyList<ProcessStart> FindResponsible(Measurement run) =>
     [
         .. run.Starts.GroupBy(start => start.Node)
-            .Where(node => node.Any(start => start.IsManifest) && !node.Any(start => start.IsExposed))
-            .Select(node => node.First(start => start.IsManifest)),
+            .Where(node => node.Any(start => start.HasDiverged) && !node.Any(start => start.IsExposed))
+            .Select(node => node.First(start => start.HasDiverged)),
     ];
 
     public override string DescribeSymptom(RunbookRequest request) =>
         (request.Strategy is ByHeight ? "No execution node upgraded early" : "The nodes run the planned versions")
             + ", but a node prints DIVERGED or DISAGREES, or keeps crashing. Consensus nodes may exit with "
-            + $"'{RepairSteps.Fork}'.";
+            + $"'{RepairSteps.ForkLogLine}'.";
 
     internal override IncidentCause Diagnosis => IncidentCause.FaultyRelease;
 
     public override string Remedy(RunbookRequest request) =>
         $"{request.Suspicion.Faulty} has a bug. {request.Strategy.InsteadOfFaulty(request)} While sealing is live: "
-            + $"{RepairSteps.NamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.Names(Diagnosis)}.";
+            + $"{RepairSteps.ListStepNamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.ListStepNames(Diagnosis)}.";
 }
 
 /// <summary>All verifiers of a correct chunk reject it: their version is wrong for its height, or has a bug.</summary>
@@ -94,14 +95,17 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     {
         if (run[MissingApproval.Kind.Name] is not > 0) return [];
         ProcessStart[] diverged =
-            [.. run.Starts.Where(start => start is { IsManifest: true, Role: Role.Verification })];
+            [.. run.Starts.Where(start => start is { HasDiverged: true, Role: Role.Verification })];
         ProcessStart[][] rejectersByBlock =
         [
-            .. from height in diverged.SelectMany(start => start.Wrong).Select(range => range.First).Distinct().Order()
-               select diverged.Where(start => start.Wrong.Any(range => range.First <= height && height <= range.Last))
+            .. from height in diverged.SelectMany(start => start.IncorrectBlocks).Select(range => range.First)
+                .Distinct().Order()
+               select diverged
+                   .Where(start => start.IncorrectBlocks.Any(range => range.First <= height && height <= range.Last))
                    .ToArray(),
         ];
-        return rejectersByBlock.FirstOrDefault(rejecters => rejecters.Length >= Preparations.PerChunk) ?? diverged;
+        return rejectersByBlock.FirstOrDefault(rejecters => rejecters.Length >= Preparations.VerifiersPerChunk)
+            ?? diverged;
     }
 
     public override string DescribeSymptom(RunbookRequest request) => (RepairSteps.IsRolling(request)
@@ -112,19 +116,19 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     internal override IncidentCause Diagnosis => IncidentCause.RefusingVerifiers;
 
     public override string Remedy(RunbookRequest request) =>
-        RepairSteps.IsRolling(request) ? InRollout(request) : AtHeight(request);
+        RepairSteps.IsRolling(request) ? RemedyInRollout(request) : RemedyInHcu(request);
 
-    private string InRollout(RunbookRequest request) =>
+    private string RemedyInRollout(RunbookRequest request) =>
         $"Stop the rollout. If only nodes on {request.Suspicion.Faulty} reject chunks, it has a bug: give the "
-            + $"verification nodes {request.AfterRepair}. While sealing is live: "
-            + $"{RepairSteps.NamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.Names(Diagnosis)}. If other "
+            + $"verification nodes {request.VersionAfterRepair}. While sealing is live: "
+            + $"{RepairSteps.ListStepNamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.ListStepNames(Diagnosis)}. If other "
             + "verification nodes reject chunks too, suspect the execution nodes, and repair as after DIVERGED.";
 
-    private string AtHeight(RunbookRequest request) => "Do not roll back the upgrade. A block needs "
-        + $"{request.Inventory.To} from the height on, and {request.Plan.Previous} before it."
-        + (!RepairSteps.OffersEmergency(request) ? RepairSteps.Then(Diagnosis)
-            : $" Steps: {RepairSteps.Emergency}. If that "
-            + $"fails, or no block may go unverified: {RepairSteps.Names(Diagnosis)}.");
+    private string RemedyInHcu(RunbookRequest request) => "Do not roll back the upgrade. A block needs "
+        + $"{request.Inventory.Target} from the height on, and {request.Plan.PreviousVersion} before it."
+        + (!RepairSteps.OffersEmergencySealing(request) ? RepairSteps.StepsSentence(Diagnosis)
+            : $" Steps: {RepairSteps.EmergencySealStep}. If that "
+            + $"fails, or no block may go unverified: {RepairSteps.ListStepNames(Diagnosis)}.");
 }
 
 /// <summary>Too many nodes have stopped because their version is too old.</summary>
@@ -145,30 +149,30 @@ internal sealed class OutdatedNodes() : Cause("outdated-nodes")
 
     public override string Remedy(RunbookRequest request) => (request switch
     {
-        { Drains: true } => $"{HeightSteps.UntilSignal(request.Plan)} After the signal, start it with "
-            + $"{request.Inventory.To}, without that flag. Start access nodes with {request.Inventory.To} at once.",
-        { Strategy: ByHeight } => $"Start them with {request.Inventory.To}, and also any that stop later. If the "
+        { Drains: true } => $"{HeightSteps.LostStopAdvice(request.Plan)} After the signal, start it with "
+            + $"{request.Inventory.Target}, without that flag. Start access nodes with {request.Inventory.Target} at once.",
+        { Strategy: ByHeight } => $"Start them with {request.Inventory.Target}, and also any that stop later. If the "
             + "coordinator has ordered a drain, execution nodes get it only with the signal.",
-        _ => $"Start them with {request.Inventory.To}, and also any that stop later.",
-    }) + RepairSteps.Then(Diagnosis);
+        _ => $"Start them with {request.Inventory.Target}, and also any that stop later.",
+    }) + RepairSteps.StepsSentence(Diagnosis);
 }
 
 /// <summary>An execution node ran the wrong version and diverged, while the network stays live.</summary>
 internal sealed class DivergedNode() : Cause("diverged-node")
 {
-    public static readonly DivergedNode Only = new();
+    public static readonly DivergedNode Instance = new();
 
     internal override IncidentCause Diagnosis => IncidentCause.DivergedNode;
 
     public override bool Threatens(StrategyRunbook strategy) => strategy is ByHeight;
 
     public override IReadOnlyList<ProcessStart> FindResponsible(Measurement run) =>
-        RunbookResult.IsStuck(run) ? [] : [.. RunbookResult.DivergedIn(run).Where(start => start.IsExposed)];
+        RunbookResult.IsStuck(run) ? [] : [.. RunbookResult.DivergedExecutorsIn(run).Where(start => start.IsExposed)];
 
     public override string DescribeSymptom(RunbookRequest request) =>
         "Sealing is live, but an execution node that ran the wrong version prints DIVERGED or keeps exiting.";
 
     public override string Remedy(RunbookRequest request) =>
-        $"Leave all other nodes running.{RepairSteps.Then(Diagnosis)} If "
-        + $"that would stop an execution node that sealing needs: {RepairSteps.NamesWhileSealing(Diagnosis)}.";
+        $"Leave all other nodes running.{RepairSteps.StepsSentence(Diagnosis)} If "
+        + $"that would stop an execution node that sealing needs: {RepairSteps.ListStepNamesWhileSealing(Diagnosis)}.";
 }

@@ -10,25 +10,28 @@ namespace FlowSim.Scenarios.Runbooks;
 /// stop_control.go.</remarks>
 internal static class ChangeSteps
 {
-    public const string Question = "What if the upgrade is moved or cancelled?";
+    public const string Heading = "What if the upgrade is moved or cancelled?";
 
-    public static SheetPart Part(RunbookRequest request, FleetSchedule plan) =>
-        new(Question, "Follow the plan until the coordinator says that the change is sealed, or that no boundary will "
+    public static SheetPart Section(RunbookRequest request, FleetSchedule plan) =>
+        new(Heading, "Follow the plan until the coordinator says that the change is sealed, or that no boundary will "
             + "be set. Then act before the chain reaches the old height, or an earlier new one.")
         { Steps = [.. Steps(request, plan)] };
 
     private static IEnumerable<SheetStep> Steps(RunbookRequest request, FleetSchedule plan)
     {
-        string[] early = [.. plan.Inventory.NodesOf(Role.Verification).Except(plan.Inventory.Older)
-            .Except(plan.Nodes(StepKind.Revert)).Select(node => $"{node.Name} ({node.Operator})")];
+        string[] alreadyUpgradedVerifiers = [.. plan.Inventory.NodesOf(Role.Verification)
+            .Except(plan.Inventory.OlderNodes)
+            .Except(plan.NodesIn(StepKind.Revert)).Select(node => $"{node.Name} ({node.Operator})")];
         yield return new("Change the boundary", Actor.Governance,
-            Invariant($"Delete it. For a move, also set the new one, at least {ByHeight.FreezeLead:N0} blocks ahead."),
+            Invariant(
+                $"Delete it. For a move, also set the new one, at least {ByHeight.MinNoticeBlocks:N0} blocks ahead."),
             Command: null, Expected: "All of that is sealed. For a move, the coordinator sends a new runbook.",
             Otherwise: "Keep to the plan.");
         yield return new("Call off the restarts", "all operators, verification first",
-            $"End {NodeScripts.Watch} and any other restart script: a restart at the old height can halt sealing. "
-                + $"If you have already upgraded a node, return it to {plan.Previous}."
-                + (early.Length > 0 ? $" If it is cancelled, also return {Words.List(early, early.Length)}." : "")
+            $"End {NodeScripts.WatchScript} and any other restart script: a restart at the old height can halt sealing. "
+                + $"If you have already upgraded a node, return it to {plan.PreviousVersion}."
+                + (alreadyUpgradedVerifiers.Length > 0
+                    ? $" If it is cancelled, also return {Words.List(alreadyUpgradedVerifiers, alreadyUpgradedVerifiers.Length)}." : "")
                 + $" {StopText.Condition(request.RestartRule, Role.Verification)}",
             Command: null, Expected: "No restart is set for the old height. After a move, set it for the new one.",
             Otherwise: "Call.");
@@ -36,10 +39,11 @@ internal static class ChangeSteps
         {
             yield return new("Move the stop", Actor.Execution,
                 "Send this only on the coordinator's word, and without a restart. "
-                    + Invariant($"If the upgrade is cancelled, NEW_HEIGHT is {Upgrades.Drain.Never.Value}."),
-                NodeScripts.StopAt("NEW_HEIGHT"), Expected: "'ok'.",
+                    + Invariant(
+                        $"If the upgrade is cancelled, NEW_HEIGHT is {Upgrades.Drain.UnreachableHeight.Value}."),
+                NodeScripts.StopAtCommand("NEW_HEIGHT"), Expected: "'ok'.",
                 Otherwise: "After 'new stop height is later', send it with NEW_HEIGHT minus 1, and at once with "
-                    + $"NEW_HEIGHT. After 'already stopped' or 'stopping commenced', restart with {plan.Previous}, "
+                    + $"NEW_HEIGHT. After 'already stopped' or 'stopping commenced', restart with {plan.PreviousVersion}, "
                     + "without --pause-execution, and send it again. Call unless that ends in 'ok'.");
         }
 

@@ -15,22 +15,22 @@ internal static class EmergencyCases
 {
     /// <summary>The value of the scenario switch <c>emergency-sealing</c>. One node is enough, as the others accept its
     /// seals.</summary>
-    public static readonly YamlMapping OneNode = Mapping(("role", "consensus"), ("count", 1));
+    public static readonly YamlMapping OneConsensusNode = Mapping(("role", "consensus"), ("count", 1));
 
-    private const string Planned = "as-planned", EveryChunk = "every-chunk", Early = "all-early",
+    private const string AsPlannedCase = "as-planned", EveryChunkCase = "every-chunk", AllEarlyCase = "all-early",
         EmergencySuffix = "-emergency";
 
     private static readonly (string Name, string If)[] Cases =
     [
-        (Planned, "If all goes as planned"), (EveryChunk, "If the release changes every chunk"),
-        (Early, "If it changes every chunk, and all execution nodes start it too early"),
+        (AsPlannedCase, "If all goes as planned"), (EveryChunkCase, "If the release changes every chunk"),
+        (AllEarlyCase, "If it changes every chunk, and all execution nodes start it too early"),
     ];
 
     /// <summary>A note on whether the runs have emergency sealing, and on how to see whether the real network
     /// has.</summary>
-    public static string Note(RunbookRequest request) =>
+    public static string DescribeAssumption(RunbookRequest request) =>
         $"Assumed: {(request.EmergencySealing is true ? "one" : "no")} consensus node runs with "
-            + $"--emergency-sealing-active, and all require approvals. If {NodeScripts.Check} shows 'seals without "
+            + $"--emergency-sealing-active, and all require approvals. If {NodeScripts.CheckScript} shows 'seals without "
             + "approvals' rising, verifiers can neither halt sealing nor prevent an incorrect seal.";
 
     /// <summary>The scenarios beside the plan's own. None if emergency sealing is known to be off.</summary>
@@ -38,37 +38,38 @@ internal static class EmergencyCases
     {
         if (request is not { Strategy: ByHeight, EmergencySealing: not false }) return [];
         RunbookScenario everyChunk =
-            request.Strategy.Rehearsals(request with { ChunksAffected = StudyFormat.Everything })[0];
+            request.Strategy.Rehearsals(request with { ChunksAffected = StudyFormat.OneInMillionths })[0];
         RunbookScenario asPlanned = request.Strategy.Rehearsals(request)[0];
         RunbookScenario allEarly = everyChunk with
         {
-            Upgrade = ByHeight.TooEarly(request, everyChunk.Upgrade, request.Inventory.NodesOf(Role.Execution)),
+            Upgrade = ByHeight.WithEarlyNodes(request, everyChunk.Upgrade, request.Inventory.NodesOf(Role.Execution)),
         };
         // The extreme cases get one run each, as unsealed blocks are slow to simulate.
         RunbookScenario[] cases = [.. Cases.Zip([asPlanned, everyChunk, allEarly], (named, scenario) =>
-            scenario with { Name = named.Name, If = named.If, Seed = named.Name is Planned ? null : 1 })];
+            scenario with { Name = named.Name, Condition = named.If, Seed = named.Name is AsPlannedCase ? null : 1 })];
         // The plan itself is simulated anyway. If the network's setting is unknown, simulate both.
         IEnumerable<RunbookScenario> extremeCases = cases.Skip(1);
         if (request.EmergencySealing is true) return extremeCases;
         return extremeCases.Concat(cases.Select(scenario => scenario with
         {
             Name = scenario.Name + EmergencySuffix,
-            If = $"{scenario.If}, with emergency sealing",
+            Condition = $"{scenario.Condition}, with emergency sealing",
             HasEmergencySealing = true,
         }));
     }
 
     /// <summary>The runbook's section; empty without runs.</summary>
     /// <param name="outcomes">All simulated scenarios, by name.</param>
-    public static IEnumerable<SheetPart> Part(RunbookRequest request,
+    public static IEnumerable<SheetPart> Section(RunbookRequest request,
         IReadOnlyDictionary<string, RunbookResult> outcomes)
     {
         bool isOn = request.EmergencySealing is true;
-        if (outcomes.GetValueOrDefault(isOn ? Planned : Planned + EmergencySuffix) is not { } planned
-            || outcomes.GetValueOrDefault(isOn ? Early : Early + EmergencySuffix) is not { } early) yield break;
-        string unknown = isOn ? "" : "Mainnet may have it on; the other answers assume that it is off. ";
-        yield return new SheetPart("What does emergency sealing change?", unknown
-            + $"With it on one consensus node, the plan halted in {HaltRisk.Runs(planned.Halts)}. It seals rejected "
+        if (outcomes.GetValueOrDefault(isOn ? AsPlannedCase : AsPlannedCase + EmergencySuffix) is not { } planned
+            || outcomes.GetValueOrDefault(isOn ? AllEarlyCase : AllEarlyCase
+                + EmergencySuffix) is not { } early) yield break;
+        string caveat = isOn ? "" : "Mainnet may have it on; the other answers assume that it is off. ";
+        yield return new SheetPart("What does emergency sealing change?", caveat
+            + $"With it on one consensus node, the plan halted in {HaltRisk.FormatRuns(planned.StuckRate)}. It seals rejected "
             + "blocks unverified" + (early.Runs.Any(Harm.IncorrectSeal.IsIn)
                 ? ", and sealed incorrect results when the execution nodes upgraded too early." : "."))
         {
@@ -83,8 +84,9 @@ internal static class EmergencyCases
                    select (string[])
                    [
                        entry.If, isOn || suffix is EmergencySuffix ? "on" : "off",
-                       Invariant($"{outcome.Stuck} of {outcome.Runs.Count}"),
-                       outcome.MedianText(DivergenceMetrics.SealingLost), Invariant($"{Unverified(outcome)}"),
+                       Invariant($"{outcome.StuckRunCount} of {outcome.Runs.Count}"),
+                       outcome.MedianText(DivergenceMetrics.SealingDowntime),
+                       Invariant($"{MaxUnverifiedSeals(outcome)}"),
                        Invariant($"{outcome.Runs.Count(Harm.IncorrectSeal.IsIn)} of {outcome.Runs.Count}"),
                    ],
             ],
@@ -93,6 +95,6 @@ internal static class EmergencyCases
     }
 
     /// <summary>The most blocks that any run sealed without approvals.</summary>
-    public static int Unverified(RunbookResult outcome) =>
+    public static int MaxUnverifiedSeals(RunbookResult outcome) =>
         (int)outcome.Runs.Max(run => run[PipelineMetrics.EmergencySeals.Name] ?? 0);
 }

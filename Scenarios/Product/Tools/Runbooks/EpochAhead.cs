@@ -9,8 +9,8 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <summary>The schedule of the epoch in which an upgrade takes place.</summary>
 /// <param name="DkgStart">The start of the DKG for the next epoch, UTC.</param>
 /// <param name="DkgEnd">The end of the DKG.</param>
-/// <param name="Ends">The end of the epoch; in epoch fallback mode, its next extension.</param>
-internal sealed record EpochAhead(DateTime DkgStart, DateTime DkgEnd, DateTime Ends)
+/// <param name="End">The end of the epoch; in epoch fallback mode, its next extension.</param>
+internal sealed record EpochAhead(DateTime DkgStart, DateTime DkgEnd, DateTime End)
 {
     /// <summary>Whether the network is in epoch fallback mode (EFM), in which no DKG runs and the epoch is extended
     /// repeatedly.</summary>
@@ -26,35 +26,35 @@ internal sealed record EpochAhead(DateTime DkgStart, DateTime DkgEnd, DateTime E
     /// The scenario's <c>state</c> section for a run. Null if no DKG start or epoch extension falls within the run, or
     /// if the run would begin after the staking phase or in its last minute.
     /// </summary>
-    internal YamlMapping? FirstState(DateTime begin, SimDuration length, EpochLengths lengths)
+    internal YamlMapping? FirstState(DateTime runStart, SimDuration length, EpochLengths lengths)
     {
-        DateTime runEnd = begin.AddSeconds(length.TotalSeconds);
-        ulong ViewsTo(DateTime time) => lengths.ViewsIn((long)(time - begin).TotalSeconds);
+        DateTime runEnd = runStart.AddSeconds(length.TotalSeconds);
+        ulong ViewsTo(DateTime time) => lengths.ViewsIn((long)(time - runStart).TotalSeconds);
         if (IsFallback)
         {
-            if (Ends <= begin || Ends >= runEnd) return null;
+            if (End <= runStart || End >= runEnd) return null;
             return Yaml.Mapping(
-                ("view", 0), ("final-view", ViewsTo(Ends) + lengths.SafetyThreshold), ("phase", "fallback"));
+                ("view", 0), ("final-view", ViewsTo(End) + lengths.SafetyThreshold), ("phase", "fallback"));
         }
 
-        if (DkgStart <= begin.AddMinutes(1) || DkgStart >= runEnd) return null;
-        return Yaml.Mapping(("view", 0), ("final-view", ViewsTo(Ends)), ("staking-ends", ViewsTo(DkgStart)));
+        if (DkgStart <= runStart.AddMinutes(1) || DkgStart >= runEnd) return null;
+        return Yaml.Mapping(("view", 0), ("final-view", ViewsTo(End)), ("staking-ends", ViewsTo(DkgStart)));
     }
 
     /// <summary>This epoch and its successors, as long as their DKG starts before the given time.</summary>
-    public IEnumerable<EpochAhead> Until(DateTime time, EpochLengths profileLengths)
+    public IEnumerable<EpochAhead> EpochsUntil(DateTime time, EpochLengths profileLengths)
     {
         EpochLengths lengths = Lengths ?? profileLengths;
         EpochAhead epoch = this;
         while (epoch.DkgStart < time)
         {
             yield return epoch;
-            epoch = Ending(epoch.Ends.AddSeconds(lengths.Seconds), lengths);
+            epoch = FromEnd(epoch.End.AddSeconds(lengths.Seconds), lengths);
         }
     }
 
     /// <summary>The schedule of a regular epoch, derived from its end time.</summary>
-    public static EpochAhead Ending(DateTime end, EpochLengths lengths)
+    public static EpochAhead FromEnd(DateTime end, EpochLengths lengths)
     {
         DateTime dkgStart = end.AddSeconds(-lengths.SecondsOf(lengths.Views - lengths.StakingViews));
         return new EpochAhead(dkgStart, dkgStart.AddSeconds(lengths.SecondsOf(lengths.DkgViews)), end);
@@ -66,7 +66,7 @@ internal sealed record EpochAhead(DateTime DkgStart, DateTime DkgEnd, DateTime E
     public static EpochAhead At(DateTime time, SavedState saved, EpochLengths profileLengths)
     {
         EpochLengths lengths = profileLengths.With(saved);
-        return Of(time, saved, lengths) with { Lengths = lengths };
+        return Forecast(time, saved, lengths) with { Lengths = lengths };
     }
 
     /// <summary>The epoch at a time, from a snapshot file.</summary>
@@ -80,50 +80,54 @@ internal sealed record EpochAhead(DateTime DkgStart, DateTime DkgEnd, DateTime E
         Profile builtIn = Profile.Named(profile);
         List<string> notes =
             [.. new SnapshotLayer(snapshot, builtIn, new SourcePosition(path, 1, 1), takesMembers: false).Notes];
-        string members = SnapshotLayer.ByRole(snapshot.Active);
-        string listed = SnapshotLayer.ByRole(role => nodes.Count(node => node.Role == role && node.Weight > 0));
-        if (members.Length > 0 && members != listed)
-            notes.Add($"{path}: its members ({members}) differ from the node list ({listed}); the list is simulated");
+        string snapshotMembers = SnapshotLayer.DescribeCounts(snapshot.CountActive);
+        string listedMembers =
+            SnapshotLayer.DescribeCounts(role => nodes.Count(node => node.Role == role && node.Weight > 0));
+        if (snapshotMembers.Length > 0 && snapshotMembers != listedMembers)
+            notes
+                .Add($"{path}: its members ({snapshotMembers}) differ from the node list ({listedMembers}); the list is simulated");
         if (snapshot is { Phase: SnapshotPhase.Committed, IsFallbackTriggered: true })
             notes.Add($"{path}: epoch fallback mode (EFM) is triggered; the committed next epoch begins, but no DKG "
                 + "takes place until the network is recovered");
-        double age = (time - DateTime.UnixEpoch).TotalSeconds - snapshot.Seconds;
-        if (age < 0 || age > snapshot.Epoch.Timing.TargetDurationSeconds)
-            notes.Add($"{path}: its newest block is from {Words.Time(Math.Abs(age))} {(age < 0 ? "after" : "before")} "
+        double ageSeconds = (time - DateTime.UnixEpoch).TotalSeconds - snapshot.Seconds;
+        if (ageSeconds < 0 || ageSeconds > snapshot.Epoch.Timing.TargetDurationSeconds)
+            notes
+                .Add($"{path}: its newest block is from {Words.Time(Math.Abs(ageSeconds))} {(ageSeconds < 0 ? "after" : "before")} "
                 + "the upgrade, so the epoch times are extrapolated; check them with a snapshot from that epoch");
         return At(time, SavedState.Of(snapshot), EpochLengths.Of(builtIn)!) with { Notes = notes };
     }
 
     /// <summary>The epoch that contains the time: the saved one, its successor, or a later one by extrapolation. In
     /// EFM, it ends with the first extension after that time.</summary>
-    private static EpochAhead Of(DateTime time, SavedState saved, EpochLengths lengths)
+    private static EpochAhead Forecast(DateTime time, SavedState saved, EpochLengths lengths)
     {
         // Widen flow-go's default view duration limits to include the target view time, assuming that the network's
         // flags allow it.
-        double target = saved.Planned.TargetViewTimeSeconds;
+        double targetViewSeconds = saved.Planned.TargetViewTimeSeconds;
         CruiseControlConfig limits = CruiseControlConfig.Default;
-        ulong final = saved.Timing.FinalView.Value;
-        ViewSchedule schedule = new(saved.Seconds, saved.View, final, saved.Timing.TargetEnd, target,
-            Math.Min(target, limits.MinViewDuration.TotalSeconds),
-            Math.Max(target, limits.MaxViewDuration.TotalSeconds));
+        ulong finalView = saved.Timing.FinalView.Value;
+        ViewSchedule schedule = new(saved.Seconds, saved.View, finalView, saved.Timing.TargetEnd, targetViewSeconds,
+            Math.Min(targetViewSeconds, limits.MinViewDuration.TotalSeconds),
+            Math.Max(targetViewSeconds, limits.MaxViewDuration.TotalSeconds));
         if (saved.IsFallback || saved.IsFallbackTriggered)
         {
             // In EFM, a committed next epoch still begins. It runs no DKG, and is the epoch that gets extended.
             if (saved.Next is { Timing: var committed })
             {
-                final = committed.FinalView.Value;
-                schedule = schedule with { FinalView = final, TargetEnd = committed.TargetEnd };
+                finalView = committed.FinalView.Value;
+                schedule = schedule with { FinalView = finalView, TargetEnd = committed.TargetEnd };
             }
 
             // Each extension is added one safety threshold before the final view.
-            ulong view = final + 1 - ulong.Min(final, lengths.SafetyThreshold);
-            double passedExtensions = (time - TimeOf(view)).TotalSeconds / schedule.Slowest / lengths.ExtensionViews;
+            ulong view = finalView + 1 - ulong.Min(finalView, lengths.SafetyThreshold);
+            double passedExtensions =
+                (time - TimeOf(view)).TotalSeconds / schedule.MaxViewSeconds / lengths.ExtensionViews;
             view += (ulong)Math.Max(0, passedExtensions) * lengths.ExtensionViews;
             while (TimeOf(view) <= time) view += lengths.ExtensionViews;
             return new EpochAhead(time, time, TimeOf(view)) { IsFallback = true };
         }
 
-        if (time < TimeOf(final + 1)) return FromViews(saved.StakingEndView, lengths.DkgViews, final);
+        if (time < TimeOf(finalView + 1)) return FromViews(saved.StakingEndView, lengths.DkgViews, finalView);
         DateTime end = DateTime.UnixEpoch.AddSeconds(saved.Timing.TargetEnd);
         if (saved.Next is { Timing: var timing } next)
         {
@@ -134,12 +138,12 @@ internal sealed record EpochAhead(DateTime DkgStart, DateTime DkgEnd, DateTime E
         }
 
         double epochsLater = Math.Max(1, Math.Floor((time - end).TotalSeconds / lengths.Seconds) + 1);
-        return Ending(end.AddSeconds(epochsLater * lengths.Seconds), lengths);
+        return FromEnd(end.AddSeconds(epochsLater * lengths.Seconds), lengths);
 
         DateTime TimeOf(ulong view) => DateTime.UnixEpoch.AddSeconds(Math.Round(schedule.TimeOf(view)));
 
-        EpochAhead FromViews(ulong stakingEnd, ulong dkgViews, ulong last) =>
-            new(TimeOf(stakingEnd + 1), TimeOf(stakingEnd + 1 + dkgViews), TimeOf(last + 1));
+        EpochAhead FromViews(ulong stakingEnd, ulong dkgViews, ulong lastView) =>
+            new(TimeOf(stakingEnd + 1), TimeOf(stakingEnd + 1 + dkgViews), TimeOf(lastView + 1));
     }
 }
 
@@ -152,14 +156,14 @@ internal sealed record EpochAhead(DateTime DkgStart, DateTime DkgEnd, DateTime E
 internal sealed record EpochLengths(
     ulong Views, ulong Seconds, ulong DkgPhaseViews, ulong SafetyThreshold, ulong ExtensionViews)
 {
-    private const ulong Phases = 3;
+    private const ulong DkgPhaseCount = 3;
 
     /// <summary>The number of views in the staking phase, which precedes the DKG.</summary>
     public ulong StakingViews { get; init; }
 
     /// <summary>The next epoch cannot begin if at least this fraction of consensus nodes lacks a random beacon key.
     /// </summary>
-    public double MayLackKeys { get; init; }
+    public double FatalShareWithoutKeys { get; init; }
 
     /// <summary>A copy with the epoch lengths of a saved protocol state.</summary>
     public EpochLengths With(SavedState saved) => this with
@@ -173,18 +177,18 @@ internal sealed record EpochLengths(
     };
 
     /// <summary>The number of views in the whole DKG.</summary>
-    public ulong DkgViews => Phases * DkgPhaseViews;
+    public ulong DkgViews => DkgPhaseCount * DkgPhaseViews;
 
     /// <summary>
     /// The DKG's views plus twice the safety threshold. An epoch needs more views than this after its staking phase.
     /// </summary>
-    public ulong MinAfterStaking => DkgViews + 2 * SafetyThreshold;
+    public ulong MinViewsAfterStaking => DkgViews + 2 * SafetyThreshold;
 
     /// <summary>
     /// The default number of views after the staking phase: 150% of the minimum, to allow for nodes that finish the DKG
     /// late.
     /// </summary>
-    public ulong DefaultAfterStaking => MinAfterStaking + MinAfterStaking / 2;
+    public ulong DefaultViewsAfterStaking => MinViewsAfterStaking + MinViewsAfterStaking / 2;
 
     /// <summary>The target view time.</summary>
     public SimDuration ViewTime => SimDuration.FromSeconds((long)Seconds).Times(1, (long)Views);
@@ -202,14 +206,14 @@ internal sealed record EpochLengths(
     public static EpochLengths? Of(Profile profile)
     {
         const double Million = 1e6;
-        if (profile.Model.Find(ModelFormat.Protocol.Key) is not { } written) return null;
+        if (profile.Model.Find(ModelFormat.Protocol.Key) is not { } protocolYaml) return null;
         EpochPlan epoch = EpochFormat.Section.Read(profile.Model.Find(ModelFormat.Epoch.Key)!);
-        ProtocolSpec protocol = ProtocolFormat.Section.Read(written).Spec;
+        ProtocolSpec protocol = ProtocolFormat.Section.Read(protocolYaml).Spec;
         return new EpochLengths(epoch.Views, (ulong)epoch.TargetSeconds, protocol.DkgPhaseViews,
             protocol.SafetyThreshold, protocol.ExtensionViews)
         {
             StakingViews = protocol.StakingViews,
-            MayLackKeys = 1 - Math.Max(0.5, protocol.DkgAgreementPerMillion / Million),
+            FatalShareWithoutKeys = 1 - Math.Max(0.5, protocol.DkgAgreementPerMillion / Million),
         };
     }
 }

@@ -5,28 +5,28 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>Builds the page behind a runbook's verdict: the simulation's results and assumptions.</summary>
 /// <param name="outcomes">The outcomes of the plan, and then of its variants.</param>
-/// <param name="trials">The outcomes of all scenarios. A scenario that tries a repair has the name of its
+/// <param name="outcomesByName">The outcomes of all scenarios. A scenario that tries a repair has the name of its
 /// cause.</param>
 internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<RunbookResult> outcomes,
-    IReadOnlyDictionary<string, RunbookResult> trials)
+    IReadOnlyDictionary<string, RunbookResult> outcomesByName)
 {
-    public const string Page = "brief-evidence";
+    public const string PageName = "brief-evidence";
 
     public Sheet Make()
     {
         string verdict = new BriefVerdict(request, outcomes).Text;
         List<SheetPart> sections = [.. new RunSections(request, outcomes).All];
-        if (request.HasNodeSteps) sections.Add(Repairs());
-        sections.AddRange(EmergencyCases.Part(request, trials));
-        if (request is { Comparison: { } compared, Chosen: null }) sections.Add(compared.Part);
+        if (request.HasNodeSteps) sections.Add(RepairSection());
+        sections.AddRange(EmergencyCases.Section(request, outcomesByName));
+        if (request is { Comparison: { } compared, ChosenTiming: null }) sections.Add(compared.Section);
         return new Sheet($"{BriefSheet.TitleOf(request)}: the evidence", verdict, sections, [.. Assumptions()]);
     }
 
-    private SheetPart Repairs()
+    private SheetPart RepairSection()
     {
         IReadOnlyList<string>[] rows = [.. FailureCause.FindAll(request, outcomes)
-            .Select(failure => failure.Row(request, trials.GetValueOrDefault(failure.Cause.Name)))];
-        int unexplained = FailureCause.Unexplained(outcomes);
+            .Select(failure => failure.Row(request, outcomesByName.GetValueOrDefault(failure.Cause.Name)))];
+        int unexplained = FailureCause.CountUnexplained(outcomes);
         string[] lastRow = ["Anything else", unexplained > 0 ? $"In {Words.Count(unexplained, "run")}." : "In no run."];
         return new SheetPart("Do the runbook's repairs work?", "")
         {
@@ -44,51 +44,52 @@ internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<Runboo
         if (!request.HasProfileDkgLength)
             yield return "The DKG and the epoch switchover are not simulated: the snapshot's DKG duration differs from "
                 + $"that of the profile {request.Profile}.";
-        if (request.Plan.Nodes(StepKind.Revert).Any())
+        if (request.Plan.NodesIn(StepKind.Revert).Any())
             yield return "Assumed: nodes that were upgraded too early revert "
                 + (request.Timing.Drains ? "minutes before the height" : "at the latest time in the table")
                 + ", and have not diverged by then.";
         foreach (string assumption in request.Strategy.Assumed) yield return assumption;
         if (request.Strategy is ByHeight)
         {
-            yield return AssumedShare(request);
+            yield return DescribeChangedShare(request);
             yield return $"Assumed: {request.TransactionRate} transactions per second. A higher load makes more "
                 + "chunks, and so more halts.";
         }
 
-        yield return EmergencyCases.Note(request);
+        yield return EmergencyCases.DescribeAssumption(request);
         yield return "Backups are not simulated. In a simulated repair, all consensus nodes clear the fork together; "
             + "restarting them in batches takes longer.";
-        if (request is { Strategy: ByHeight, Chosen.Name: var chosen })
+        if (request is { Strategy: ByHeight, ChosenTiming.Name: var chosen })
             yield return $"The procedure '{chosen}' was set with --procedure, and not compared with others.";
         if (request.Comparison is { } compared) yield return compared.Assumptions;
     }
 
-    public static string AssumedShare(RunbookRequest request) =>
-        request.Replay is { } measured ? $"{measured} Simulated: {request.Change}."
-            : $"Assumed: the release changes the result of {request.Change}. Measure it, and use --replay-log.";
+    public static string DescribeChangedShare(RunbookRequest request) =>
+        request.ReplaySummary is { } measured ? $"{measured} Simulated: {request.ChangeText}."
+            : $"Assumed: the release changes the result of {request.ChangeText}. Measure it, and use --replay-log.";
 
     /// <summary>The assumptions behind the schedule's times, and how they are simulated.</summary>
     private IEnumerable<string> TimeNotes()
     {
-        if (request.Factor > 1)
+        if (request.CompressionFactor > 1)
         {
-            yield return FormattableString.Invariant($"Time is compressed {request.Factor} times, so restarts follow ")
+            yield return FormattableString
+                .Invariant($"Time is compressed {request.CompressionFactor} times, so restarts follow ")
                 + "each other more closely than in reality, and no DKG is simulated.";
         }
 
-        if (request is { Factor: > 1, Strategy: ByProtocolVersion })
+        if (request is { CompressionFactor: > 1, Strategy: ByProtocolVersion })
             yield return "The wait for the activation view is not compressed, so the report dates it too late.";
         if (request.Strategy is ByHeight)
         {
-            if (request.IsShort) yield break;
-            yield return $"The plan uses {Words.Time(ByHeight.Period(request))} of the window of "
+            if (request.HasShortWindow) yield break;
+            yield return $"The plan uses {Words.Time(ByHeight.UsedWindow(request))} of the window of "
                 + $"{Words.Time(request.Window)}, because an HCU's restarts belong near the height.";
             yield break;
         }
 
-        yield return AssumedLoading(request);
-        if (NodeByNode.TimesOf(request) is not { } times) yield break;
+        yield return DescribeStateLoading(request);
+        if (NodeByNode.RollingTimesOf(request) is not { } times) yield break;
         yield return FormattableString.Invariant($"Assumed: {times.ChunksPerSecond:0.#} chunks per second, from ")
             + $"{request.TransactionRate} transactions per second and one cluster. A block has one chunk per "
             + "collection, and one more. With half as many chunks, soak twice as long.";
@@ -96,7 +97,7 @@ internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<Runboo
         yield return "The runs with a bug end with the third turn, so their delays cover only a part of the plan.";
     }
 
-    public static string AssumedLoading(RunbookRequest request) => request.LoadState is { } time
+    public static string DescribeStateLoading(RunbookRequest request) => request.StateLoadTime is { } time
         ? $"Assumed: an execution node loads its state for {Words.Time(time)} at each start."
         : "Assumed: a ledger service keeps each execution node's state. If nodes load it, use --load-state.";
 }

@@ -5,50 +5,50 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>How execution nodes take turns in a rolling upgrade or downgrade: in each turn, one restarts and then runs
 /// for a while (the soak), after which all compare their results with the seal.</summary>
-/// <param name="Restart">The time allowed for a node to restart, load its state and catch up.</param>
-/// <param name="Plan">The soak and the comparison. Null in a downgrade, where waiting would only prolong the exposure
-/// to the faulty version.</param>
-internal sealed record ExecutionTurns(SimDuration Restart, RollingPlan? Plan)
+/// <param name="RestartTime">The time allowed for a node to restart, load its state and catch up.</param>
+/// <param name="SoakPlan">The soak and the comparison. Null in a downgrade, where waiting would only prolong the
+/// exposure to the faulty version.</param>
+internal sealed record ExecutionTurns(SimDuration RestartTime, RollingPlan? SoakPlan)
 {
     /// <summary>How many nodes have a turn of their own. The others share the last one.</summary>
-    public int Alone { get; init; } = int.MaxValue;
+    public int SingleNodeTurns { get; init; } = int.MaxValue;
 
     /// <summary>The length of one turn.</summary>
-    public SimDuration Length => Restart + (Plan?.Soak ?? SimDuration.Zero);
+    public SimDuration TurnLength => RestartTime + (SoakPlan?.Soak ?? SimDuration.Zero);
 
     /// <summary>Orders nodes so that operators alternate. Each operator's platform then meets the release early.
     /// </summary>
-    public static NodeSpec[] InOrder(IEnumerable<NodeSpec> nodes) =>
+    public static NodeSpec[] AlternateOperators(IEnumerable<NodeSpec> nodes) =>
     [
         .. nodes.GroupBy(node => node.Operator).SelectMany(group => group.Index())
             .OrderBy(entry => entry.Index).Select(entry => entry.Item),
     ];
 
     /// <summary>The nodes of each turn.</summary>
-    public NodeSpec[][] Split(IEnumerable<NodeSpec> nodes) =>
-        [.. nodes.Index().GroupBy(entry => Math.Min(entry.Index, Alone), entry => entry.Item)
+    public NodeSpec[][] SplitIntoTurns(IEnumerable<NodeSpec> nodes) =>
+        [.. nodes.Index().GroupBy(entry => Math.Min(entry.Index, SingleNodeTurns), entry => entry.Item)
             .Select(turn => turn.ToArray())];
 
     public ExecutionTurns Compressed(BriefClock clock) => this with
     {
-        Restart = clock.Simulated(Restart),
-        Plan = Plan is null ? null : new RollingPlan(clock.Simulated(Plan.Soak)),
+        RestartTime = clock.ToSimulated(RestartTime),
+        SoakPlan = SoakPlan is null ? null : new RollingPlan(clock.ToSimulated(SoakPlan.Soak)),
     };
 
     /// <summary>One rollout per turn, each of which waits for the one before.</summary>
     public IEnumerable<PlannedRollout> Rollouts(string image, IEnumerable<NodeSpec> nodes, SimDuration from)
     {
-        foreach ((int turn, NodeSpec[] members) in Split(nodes).Index())
+        foreach ((int turn, NodeSpec[] members) in SplitIntoTurns(nodes).Index())
         {
-            PlannedRollout rollout = new(image, UpgradePlan.Named(members.Select(node => node.Name)),
+            PlannedRollout rollout = new(image, UpgradePlan.SelectorOfNames(members.Select(node => node.Name)),
                 from, SimDuration.Zero)
             {
                 AwaitsPrevious = turn > 0,
                 Waves = [new Upgrades.Wave.Rest(SimDuration.Zero)],
                 WaitsForCatchUp = true,
             };
-            yield return Plan is null ? rollout
-                : Plan.Applied(rollout with { From = from + Length.Times(turn), WaveTime = Restart });
+            yield return SoakPlan is null ? rollout
+                : SoakPlan.ApplyTo(rollout with { From = from + TurnLength.Times(turn), WaveTime = RestartTime });
         }
     }
 }

@@ -16,7 +16,7 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     /// The diagnosis time when recovery is simulated. It is long enough that any halt caused by a diverged node occurs
     /// before operators act.
     /// </summary>
-    public static readonly SimDuration Diagnosis = SimDuration.FromSeconds(600);
+    public static readonly SimDuration DiagnosisTime = SimDuration.FromSeconds(600);
 
     /// <summary>
     /// The causes that can occur under the upgrade strategy or did occur in simulation, the easiest to repair first.
@@ -34,17 +34,18 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     }
 
     /// <summary>The number of halted runs that match no known cause.</summary>
-    public static int Unexplained(IReadOnlyList<RunbookResult> outcomes) => outcomes.Sum(outcome =>
+    public static int CountUnexplained(IReadOnlyList<RunbookResult> outcomes) => outcomes.Sum(outcome =>
         outcome.Runs.Count(run => RunbookResult.IsStuck(run) && Cause.Of(run) is null));
 
     /// <summary>A scenario that repeats the first affected run, with operators following the runbook; null if there is
     /// none.</summary>
-    public RunbookScenario? Trial(RunbookRequest request)
+    public RunbookScenario? RecoveryTrial(RunbookRequest request)
     {
         if (FindScenarioToRepeat(request) is not { } scenario) return null;
-        string opening = scenario.If.Length == 0 ? "If" : $"{scenario.If}, and";
-        YamlMapping recovery = Yaml.Mapping(("diagnosis", RunbookScenario.Text(Diagnosis)), ("fix-after", "0s"),
-            ("seal-without-approvals", Cause is RefusingVerifiers && RepairSteps.OffersEmergency(request)));
+        string opening = scenario.Condition.Length == 0 ? "If" : $"{scenario.Condition}, and";
+        YamlMapping recovery = Yaml.Mapping(("diagnosis", RunbookScenario.FormatSeconds(DiagnosisTime)),
+            ("fix-after", "0s"),
+            ("seal-without-approvals", Cause is RefusingVerifiers && RepairSteps.OffersEmergencySealing(request)));
         return scenario.Variant(Cause.Name, $"{opening} operators follow the recovery steps",
             scenario.Upgrade.With(RunbookFormat.Key, recovery));
     }
@@ -58,9 +59,10 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     private static Cause? CauseOf(Measurement run, RunbookRequest request)
     {
         // A rolling plan stops a bug before it halts the network, but leaves a diverged node.
-        if (RunbookResult.IsStuck(run) || (request.Strategy is NodeByNode && RunbookResult.DivergedIn(run).Any()))
+        if (RunbookResult.IsStuck(run)
+            || (request.Strategy is NodeByNode && RunbookResult.DivergedExecutorsIn(run).Any()))
             return Cause.Of(run);
-        return DivergedNode.Only.FindResponsible(run).Count > 0 ? DivergedNode.Only : null;
+        return DivergedNode.Instance.FindResponsible(run).Count > 0 ? DivergedNode.Instance : null;
     }
 
     /// <summary>The scenario and seed of the first affected run.</summary>
@@ -71,7 +73,7 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
         if (Affected is [var (scenario, run), ..]) return scenario with { Seed = run.Key.Seed };
         if (Cause is not FaultyVersion || request.Strategy is not NodeByNode) return null;
         RunbookScenario withBug =
-            request.Strategy.Rehearsals(request).First(candidate => candidate.Name is NodeByNode.Bug);
+            request.Strategy.Rehearsals(request).First(candidate => candidate.Name is NodeByNode.BugScenario);
         return withBug with { Seed = 1 };
     }
 
@@ -79,15 +81,15 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
     private string DescribeOccurrences()
     {
         if (Affected.Count == 0) return "In no run.";
-        string[] when = [.. Affected.GroupBy(entry => entry.Rehearsal.If).Select(group =>
+        string[] occurrences = [.. Affected.GroupBy(entry => entry.Rehearsal.Condition).Select(group =>
             $"{Words.Count(group.Count(), "run")} "
                 + (group.Key.Length == 0 ? "as planned" : $"{char.ToLowerInvariant(group.Key[0])}{group.Key[1..]}"))];
-        return $"In {string.Join("; in ", when)}. Nodes involved in the first: "
+        return $"In {string.Join("; in ", occurrences)}. Nodes involved in the first: "
             + $"{Words.Nodes(Cause.FindResponsible(Affected[0].Run).Select(start => start.Node))}.";
     }
 
     private static string DescribeDowntime(RunbookResult trial) => trial.Scenario.Compression is null
-        ? trial.MedianText(DivergenceMetrics.SealingLost)
+        ? trial.MedianText(DivergenceMetrics.SealingDowntime)
         : trial.LongestSealingStall;
 
     private string DescribeTrial(RunbookRequest request, RunbookResult? trial)
@@ -97,8 +99,8 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
         bool wasRepaired = trialRun[RecoveryMetrics.Outages.Name] + trialRun[RecoveryMetrics.RepairedNodes.Name] != 0;
         if (wasRepaired || RunbookResult.IsStuck(trialRun))
         {
-            string fix = Cause is FaultyVersion ? " and no wait for the fix" : "";
-            return $"With the repair after a diagnosis of {Words.Time(Diagnosis)}{fix}, {DescribeEnding(trial)}"
+            string fixClause = Cause is FaultyVersion ? " and no wait for the fix" : "";
+            return $"With the repair after a diagnosis of {Words.Time(DiagnosisTime)}{fixClause}, {DescribeEnding(trial)}"
                 + DescribeReload(request, trialRun) + harm;
         }
 
@@ -117,19 +119,19 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
         if (run[RecoveryMetrics.Sporks.Name] > 0) return "the network needed a spork.";
         if (run[RecoveryMetrics.Outages.Name] > 0)
         {
-            int unverified = EmergencyCases.Unverified(trial);
+            int unverified = EmergencyCases.MaxUnverifiedSeals(trial);
             return $"sealing was down for {DescribeDowntime(trial)}"
                 + (unverified > 0 ? $", and {Words.Count(unverified, "block")} went unverified." : ".");
         }
 
-        if (run[DivergenceMetrics.NotBack.Name] > 0) return "a node did not recover.";
+        if (run[DivergenceMetrics.UnrecoveredExecutors.Name] > 0) return "a node did not recover.";
         return "all nodes recovered without a halt.";
     }
 
     private static string DescribeReload(RunbookRequest request, Measurement trialRun)
     {
         if (trialRun[RecoveryMetrics.RepairedNodes.Name] is not > 0) return "";
-        SimDuration time = request.LoadState ?? StudyClock.Median(request.Processing.LoadState);
+        SimDuration time = request.StateLoadTime ?? StudyClock.Median(request.Processing.LoadState);
         return $" Each rolled-back node loaded its state for {Words.Time(time)}.";
     }
 }

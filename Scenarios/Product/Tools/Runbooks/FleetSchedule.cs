@@ -35,7 +35,7 @@ internal sealed record PlanStep(
 
     /// <summary>Operators who must not restart all their nodes of a role at once, if no coordinator calls them.
     /// </summary>
-    public IReadOnlyList<OperatorLimit> Limits { get; init; } = [];
+    public IReadOnlyList<OperatorLimit> OperatorLimits { get; init; } = [];
 
     /// <summary>Whether scripts restart all of this step's nodes at once, at a block height.</summary>
     public bool IsScripted { get; init; }
@@ -58,9 +58,10 @@ internal sealed record OperatorLimit(IReadOnlyList<NodeSpec> Nodes, int MaxOffli
 /// <summary>Which node starts which version, and when. Both the runbook and the simulated scenario derive from this
 /// schedule.</summary>
 /// <param name="Inventory">The nodes with their current versions.</param>
-/// <param name="Previous">The version to return to if the change is cancelled.</param>
+/// <param name="PreviousVersion">The version to return to if the change is cancelled.</param>
 /// <param name="Steps">The steps, in the order of the table's columns. A node in no step keeps its version.</param>
-internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previous, IReadOnlyList<PlanStep> Steps)
+internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion PreviousVersion,
+    IReadOnlyList<PlanStep> Steps)
 {
     private const long Million = 1_000_000;
 
@@ -76,30 +77,30 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     /// <summary>
     /// The extra time that a run needs after a restart window, for the last batch of nodes to come back online.
     /// </summary>
-    public SimDuration Overrun => Steps.SelectMany(step => step.Limits,
+    public SimDuration TimeAfterWindow => Steps.SelectMany(step => step.OperatorLimits,
             (step, limit) => limit.LengthWith(RestartTimes.DefaultDowntime) - (step.Until - step.From).Times(1, 2))
         .Aggregate(SimDuration.Zero, SimDuration.Max);
 
     /// <summary>The versions that a downgrade leaves, as in <c>0.45.0 or 0.46.0</c>.</summary>
-    public string Abandoned => string.Join(" or ", Inventory.Newer.Select(entry => entry.Version).Order()
+    public string AbandonedVersions => string.Join(" or ", Inventory.NewerNodes.Select(entry => entry.Version).Order()
         .Select(version => version.ToString()).Distinct());
 
     /// <summary>Whether execution nodes were upgraded before the height, and must revert.</summary>
-    public bool RevertsExecutors => Nodes(StepKind.Revert).Any(node => node.Role == Role.Execution);
+    public bool RevertsExecutors => NodesIn(StepKind.Revert).Any(node => node.Role == Role.Execution);
 
     /// <summary>When the last step ends.</summary>
     public SimDuration End => Steps.Select(step => step.Until).Aggregate(SimDuration.Zero, SimDuration.Max);
 
     /// <summary>The step in which execution nodes take turns; null for none.</summary>
-    public PlanStep? InTurns => Steps.FirstOrDefault(step => step.Turns is not null);
+    public PlanStep? StepWithTurns => Steps.FirstOrDefault(step => step.Turns is not null);
 
     /// <summary>The schedule in simulated time.</summary>
     public FleetSchedule Compressed(BriefClock clock) => this with
     {
         Steps = [.. Steps.Select(step => step with
         {
-            From = clock.Simulated(step.From),
-            Until = clock.Simulated(step.Until),
+            From = clock.ToSimulated(step.From),
+            Until = clock.ToSimulated(step.Until),
             Turns = step.Turns?.Compressed(clock),
         })],
     };
@@ -108,67 +109,69 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
     /// </summary>
     public SimDuration LengthWith(RestartTimes restarts)
     {
-        (SimDuration previous, SimDuration last) = (SimDuration.Zero, End);
+        (SimDuration previousEnd, SimDuration latestEnd) = (SimDuration.Zero, End);
         foreach (PlanStep step in Steps)
         {
-            SimDuration from = step.AwaitsPrevious ? SimDuration.Max(step.From, previous) : step.From;
-            previous = from + TimeNeeded(step);
-            last = SimDuration.Max(last, previous);
+            SimDuration from = step.AwaitsPrevious ? SimDuration.Max(step.From, previousEnd) : step.From;
+            previousEnd = from + TimeNeeded(step);
+            latestEnd = SimDuration.Max(latestEnd, previousEnd);
         }
 
-        return last + Downtime.Times(2);
+        return latestEnd + Downtime.Times(2);
 
         SimDuration TimeNeeded(PlanStep step)
         {
             SimDuration period = step.Until - step.From;
             if (step.Turns is not { } turns)
                 return step.Batches.Select(role => role.LengthWith(Downtime)).Aggregate(period, SimDuration.Max);
-            SimDuration delayPerTurn = SimDuration.Max(SimDuration.Zero, restarts.CaughtUp(Downtime) - turns.Restart);
-            return period + delayPerTurn.Times(turns.Split(step.Nodes).Length);
+            SimDuration delayPerTurn =
+                SimDuration.Max(SimDuration.Zero, restarts.TimeUntilCaughtUp(Downtime) - turns.RestartTime);
+            return period + delayPerTurn.Times(turns.SplitIntoTurns(step.Nodes).Length);
         }
     }
 
     /// <summary>The nodes that are newer than the target version and that the plan leaves unchanged.</summary>
     public IEnumerable<(NodeSpec Node, SemanticVersion Version)> KeptNewer =>
-        Inventory.Newer.Where(entry => !Steps.Any(step => step.Nodes.Contains(entry.Node)));
+        Inventory.NewerNodes.Where(entry => !Steps.Any(step => step.Nodes.Contains(entry.Node)));
 
-    public IEnumerable<NodeSpec> Nodes(StepKind kind) =>
+    public IEnumerable<NodeSpec> NodesIn(StepKind kind) =>
         Steps.Where(step => step.Kind == kind).SelectMany(step => step.Nodes);
 
     /// <summary>The nodes of a role that restart while the others stay online.</summary>
-    public IReadOnlyList<NodeSpec> Restarting(Role role) =>
-        [.. Nodes(StepKind.Restart).Where(node => node.Role == role)];
+    public IReadOnlyList<NodeSpec> RestartingNodes(Role role) =>
+        [.. NodesIn(StepKind.Restart).Where(node => node.Role == role)];
 
     /// <summary>
     /// Whether a version behaves like the target version. Newer versions do, unless this is a downgrade.
     /// </summary>
     public bool IsLikeTarget(SemanticVersion version) =>
-        IsDowngrade ? version.CompareTo(Inventory.To) == 0 : version.CompareTo(Inventory.To) >= 0;
+        IsDowngrade ? version.CompareTo(Inventory.Target) == 0 : version.CompareTo(Inventory.Target) >= 0;
 
     /// <summary>
     /// The plan's restart and revert steps as rollouts. The upgrade strategy performs the other steps.
     /// </summary>
-    /// <param name="moment">The strategy's reference time in the simulation.</param>
-    /// <param name="without">Nodes whose operators do nothing.</param>
-    public IReadOnlyList<PlannedRollout> Rollouts(SimDuration moment, params NodeSpec[] without) =>
+    /// <param name="referenceTime">The strategy's reference time in the simulation.</param>
+    /// <param name="absentNodes">Nodes whose operators do nothing.</param>
+    public IReadOnlyList<PlannedRollout> Rollouts(SimDuration referenceTime, params NodeSpec[] absentNodes) =>
     [
         .. Steps.Where(step => step.Kind is StepKind.Restart or StepKind.Revert)
-            .SelectMany(step => RolloutsOf(step, moment, [.. step.Nodes.Except(without)])),
+            .SelectMany(step => RolloutsOf(step, referenceTime, [.. step.Nodes.Except(absentNodes)])),
     ];
 
-    private IEnumerable<PlannedRollout> RolloutsOf(PlanStep step, SimDuration moment, NodeSpec[] nodes)
+    private IEnumerable<PlannedRollout> RolloutsOf(PlanStep step, SimDuration referenceTime, NodeSpec[] nodes)
     {
         if (step.Turns is { } turns)
-            return turns.Rollouts(RunbookScenario.ImageOf(step.Version), nodes, moment + step.From);
+            return turns.Rollouts(RunbookScenario.ImageNameOf(step.Version), nodes, referenceTime + step.From);
 
         // In a rolling upgrade, a failed check stops all roles.
         RolloutGate? gate = IsDowngrade || Boundary is not null ? null : RolloutGate.Exit;
         IEnumerable<PlannedRollout> inBatches =
             from batches in step.Batches
-            let present = batches with { Nodes = [.. batches.Nodes.Intersect(nodes)] }
-            where present.Count > 0
-            select present.Applied(Rollout([.. present.Nodes], limit: null) with { Gate = gate }, Downtime);
-        NodeSpec[] unlimited = [.. nodes.Except(step.Limits.SelectMany(limit => limit.Nodes))
+            let presentBatches = batches with { Nodes = [.. batches.Nodes.Intersect(nodes)] }
+            where presentBatches.BatchCount > 0
+            select presentBatches.ApplyTo(Rollout([.. presentBatches.Nodes], limit: null) with { Gate = gate },
+                Downtime);
+        NodeSpec[] unlimited = [.. nodes.Except(step.OperatorLimits.SelectMany(limit => limit.Nodes))
             .Except(step.Batches.SelectMany(batches => batches.Nodes))];
         IEnumerable<PlannedRollout> atRandomTimes =
             from role in step.Roles
@@ -176,28 +179,28 @@ internal sealed record FleetSchedule(Inventory Inventory, SemanticVersion Previo
             where ofRole.Length > 0
             select Rollout(ofRole, limit: null);
         IEnumerable<PlannedRollout> limitedByOperator =
-            from limit in step.Limits
-            let share = ShareOf(limit)
+            from limit in step.OperatorLimits
+            let share = OfflineShareOf(limit)
             let ofOperator = limit.Nodes.Intersect(nodes).ToArray()
             where ofOperator.Length > 0
             select Rollout(ofOperator, share);
         return inBatches.Concat(atRandomTimes).Concat(limitedByOperator);
 
         PlannedRollout Rollout(NodeSpec[] selectedNodes, long? limit) =>
-            new(RunbookScenario.ImageOf(step.Version), SelectorOf(selectedNodes),
-                moment + step.From, step.Until - step.From, limit)
+            new(RunbookScenario.ImageNameOf(step.Version), SelectorOf(selectedNodes),
+                referenceTime + step.From, step.Until - step.From, limit)
             { AwaitsPrevious = step.AwaitsPrevious };
     }
 
     private YamlMapping SelectorOf(NodeSpec[] nodes) => Inventory.NodesOf(nodes[0].Role).SequenceEqual(nodes)
         ? Yaml.Mapping(("role", NodesFormat.NameOf(nodes[0].Role)))
-        : UpgradePlan.Named(nodes.Select(node => node.Name));
+        : UpgradePlan.SelectorOfNames(nodes.Select(node => node.Name));
 
     /// <summary>
     /// Converts a limit on the number of offline nodes to a limit on their weight, in millionths of the role's weight.
     /// The limit admits only <c>MaxOffline</c> of the lightest nodes. A heavier node restarts alone.
     /// </summary>
-    private long ShareOf(OperatorLimit limit)
+    private long OfflineShareOf(OperatorLimit limit)
     {
         NodeSpec[] byWeight = [.. limit.Nodes.OrderBy(node => node.Weight)];
         ulong total = RestartRule.WeightOf(Inventory.NodesOf(byWeight[0].Role));

@@ -5,9 +5,9 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <summary>Answers whether the network halts, for an upgrade whose window is so long that the simulation compresses
 /// time. Restarts overlap more often in such runs, so it adds closed-form estimates.</summary>
 /// <param name="planned">The outcome of the planned upgrade in the compressed window.</param>
-internal sealed class LongAnswer(RunbookRequest request, RunbookResult planned, Preparations checks)
+internal sealed class CompressedHaltAnswer(RunbookRequest request, RunbookResult planned, Preparations estimates)
 {
-    private const double Rare = 0.01;
+    private const double NegligibleChance = 0.01;
 
     private readonly string window = Words.Time(request.Window);
 
@@ -16,42 +16,49 @@ internal sealed class LongAnswer(RunbookRequest request, RunbookResult planned, 
     {
         get
         {
-            string[] sentences = request.Strategy is BySpork ? [DescribeStop()] : [DescribeHalts(), DescribeEstimate()];
-            return string.Join(' ', sentences.Prepend(checks.Fatal ?? "").Where(sentence => sentence.Length > 0));
+            string[] sentences =
+                request.Strategy is BySpork ? [DescribeSpork()] : [DescribeHalts(), DescribeEstimate()];
+            return string.Join(' ', sentences.Prepend(estimates.DkgFailureWarning ?? "")
+                .Where(sentence => sentence.Length > 0));
         }
     }
 
-    private string DescribeStop()
+    private string DescribeSpork()
     {
-        if (planned.Stuck > 0) return $"{FirstAnswer.Unplanned} It did not in {HaltRisk.Runs(planned.Halts)}.";
-        return FirstAnswer.Downtime(planned.Pauses) ?? $"Yes, as planned: no new blocks for more than {window}.";
+        if (planned.StuckRunCount > 0)
+            return $"{HaltAnswer.NoRecoveryAnswer} It did not in {HaltRisk.FormatRuns(planned.StuckRate)}.";
+        return HaltAnswer.DescribePlannedStop(planned.FinalizationStallSeconds)
+            ?? $"Yes, as planned: no new blocks for more than {window}.";
     }
 
-    private string DescribeHalts() => planned.Stuck == 0 ? "" : "Possibly, and without recovering: that happened in "
-        + FormattableString.Invariant($"{planned.Stuck} of {Words.Count(planned.Runs.Count, "run")}.");
+    private string DescribeHalts() => planned.StuckRunCount == 0 ? ""
+        : "Possibly, and without recovering: that happened in "
+        + FormattableString.Invariant($"{planned.StuckRunCount} of {Words.Count(planned.Runs.Count, "run")}.");
 
     private string DescribeEstimate()
     {
         if (request.Strategy is ByHeight) return DescribeSealingRisk();
-        return checks.LimitsConsensus ? $"{No}The limit on offline consensus nodes keeps their quorum."
+        return estimates.KeepsConsensusQuorum
+            ? $"{UnlikelyOpening}The limit on offline consensus nodes keeps their quorum."
             : DescribeStallRisk();
     }
 
     /// <summary>A sentence on the probability that an HCU halts sealing. The runbook uses <see cref="HaltRisk"/>
     /// instead.</summary>
     private string DescribeSealingRisk() => $"The probability that sealing halts in {window} is "
-        + $"{Preparations.Percent(checks.SealingHaltChance)}, if the new rules "
-        + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.Sensitivity:N0}.");
+        + $"{Preparations.Percent(estimates.SealingHaltChance)}, if the new rules "
+        + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.DefaultChangedShare:N0}.");
 
-    private string DescribeStallRisk() => checks.StallChance < Rare
-        ? $"{No}The probability that too many consensus nodes restart at the same time is {Preparations.Percent(0)}, "
+    private string DescribeStallRisk() => estimates.StallChance < NegligibleChance
+        ? $"{UnlikelyOpening}The probability that too many consensus nodes restart at the same time is {Preparations.Percent(0)}, "
             + "if the restarts are spread as planned."
         : "Finalization may stall for some minutes, whenever too many consensus nodes restart at once: the "
-            + $"probability is {Preparations.Percent(checks.StallChance)}.";
+            + $"probability is {Preparations.Percent(estimates.StallChance)}.";
 
     /// <summary>
     /// The opening sentence of <c>Text</c>, which calls a halt unlikely; empty if a DKG failure is expected or a run
     /// halted.
     /// </summary>
-    private string No => checks.Fatal is null && planned.Stuck == 0 ? "Unlikely, if all goes as planned. " : "";
+    private string UnlikelyOpening =>
+        estimates.DkgFailureWarning is null && planned.StuckRunCount == 0 ? "Unlikely, if all goes as planned. " : "";
 }

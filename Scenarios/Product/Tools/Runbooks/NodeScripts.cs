@@ -8,27 +8,28 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <remarks>The admin commands are in flow-go's admin/commands, and the metrics in its module/metrics.</remarks>
 internal static class NodeScripts
 {
-    public const string Check = "check-node.sh", Compare = "compare-result.sh", Watch = "watch-height.sh";
+    public const string CheckScript = "check-node.sh", CompareScript = "compare-result.sh", WatchScript =
+        "watch-height.sh";
 
     /// <summary>The flag that turns a node's admin server on, for its own machine only.</summary>
     public const string AdminFlag = $"--admin-addr {AdminAddress}";
 
-    public const string State = $"sh {Check} state http://{AdminAddress} {Metrics}";
-    public const string Result = $"sh {Check} result http://{AdminAddress} RESULT";
+    public const string StateCommand = $"sh {CheckScript} state http://{AdminAddress} {MetricsUrl}";
+    public const string ResultCommand = $"sh {CheckScript} result http://{AdminAddress} RESULT";
 
     /// <summary>Saves the live settings. If that fails, those saved earlier remain.</summary>
-    public const string Settings =
-        $"sh {Check} settings http://{AdminAddress} > settings.new && mv settings.new settings.sh";
+    public const string SaveSettingsCommand =
+        $"sh {CheckScript} settings http://{AdminAddress} > settings.new && mv settings.new settings.sh";
 
-    /// <summary>The last argument of <see cref="State"/> for a node that neither votes nor verifies.</summary>
+    /// <summary>The last argument of <see cref="StateCommand"/> for a node that neither votes nor verifies.</summary>
     public const string ChainOnly = "chain-only";
 
     /// <summary>What follows LAGGING if a consensus node has caught up, but does not vote.</summary>
-    public const string Fails = "fails at its job";
+    public const string NotVotingPhrase = "fails at its job";
 
     /// <summary>What follows LAGGING if a verifier is either busy or has rejected chunks. Its counters are the same in
     /// both cases, so only its log can tell.</summary>
-    public const string Unapproved = "has unapproved chunks";
+    public const string UnapprovedPhrase = "has unapproved chunks";
 
     /// <summary>What a verifier logs if it does not approve a chunk.</summary>
     /// <remarks>See flow-go's engine/verification/verifier/engine.go. The first is a warning or an error, by the kind
@@ -42,12 +43,13 @@ internal static class NodeScripts
 
     /// <summary>The kind of node on which the coordinator checks the whole network. It is no verifier, whose answer
     /// also reflects its earlier chunks.</summary>
-    public const string Witness = "a node with --admin-addr that is no verification node";
+    public const string WitnessNode = "a node with --admin-addr that is no verification node";
 
-    public const string Passed = $"{Check} prints HEALTHY";
-    public const string Untried = $"{Check} only reads. It was tested against mocks, and no real node has run it.";
+    public const string HealthyCondition = $"{CheckScript} prints HEALTHY";
+    public const string UntriedNotice =
+        $"{CheckScript} only reads. It was tested against mocks, and no real node has run it.";
 
-    public const string Fetching = "Fetch the tool";
+    public const string FetchToolStep = "Fetch the tool";
 
     /// <summary>The caution at the top of every runbook.</summary>
     public const string Caution = "This runbook is a draft: rehearse it on a test network first. FlowSim's runbooks "
@@ -62,11 +64,11 @@ internal static class NodeScripts
         "It cannot see whether other nodes accept a node's work, so the chain's progress "
         + "decides whether a rollout continues.";
 
-    private const string AdminAddress = "localhost:9002", Metrics = "http://localhost:8080/metrics";
+    private const string AdminAddress = "localhost:9002", MetricsUrl = "http://localhost:8080/metrics";
 
     /// <summary>The section that explains the script's answers.</summary>
-    public static SheetPart Answers =>
-        new("What do the script's answers mean?", $"{Untried} {ScriptLimit} {MeaningOfWorks}")
+    public static SheetPart AnswersSection =>
+        new("What do the script's answers mean?", $"{UntriedNotice} {ScriptLimit} {MeaningOfWorks}")
         {
             Table =
             [
@@ -77,11 +79,11 @@ internal static class NodeScripts
                         + "an approval for every chunk that it received", "Continue",
                 ],
                 [
-                    $"LAGGING: the node {Fails}", "A consensus node does not vote",
+                    $"LAGGING: the node {NotVotingPhrase}", "A consensus node does not vote",
                     "Call at once, even where a step says to wait for LAGGING",
                 ],
                 [
-                    $"LAGGING: the node {Unapproved}", "A verification node is busy, or has rejected chunks",
+                    $"LAGGING: the node {UnapprovedPhrase}", "A verification node is busy, or has rejected chunks",
                     $"Search its log since its start for {FaultLines}. If it has either, report a chunk fault at once. "
                         + $"If it has neither under {LogFlag}, the node counts as HEALTHY in every step, unless the "
                         + "answer says to repeat the check",
@@ -100,7 +102,7 @@ internal static class NodeScripts
     /// <summary>The step that gets flow-go's tool for repairs.</summary>
     /// <remarks>See flow-go's cmd/Dockerfile, Makefile and .github/workflows/tools.yml.</remarks>
     /// <param name="versions">The versions whose tool is needed, as a phrase.</param>
-    public static SheetStep FetchTool(string who, string versions, string otherwise) => new(Fetching, who,
+    public static SheetStep FetchTool(string actor, string versions, string otherwise) => new(FetchToolStep, actor,
         $"Node images do not contain flow-go's 'util'. Get it for {versions}. On amd64, unpack "
             + "gs://flow-genesis-bootstrap/tools/TAG/util.tar, where TAG is the release's tag. If that is missing, or "
             + "on other processors, run 'make cmd/util/util' in the release's source. Put it on the PATH of the "
@@ -108,22 +110,23 @@ internal static class NodeScripts
         "A list of commands.", otherwise);
 
     /// <summary>The scripts that a runbook's steps call.</summary>
-    public static string[] CalledBy(RunbookRequest request) => request.Strategy is ByHeight ? [Check, Watch] : [Check];
+    public static string[] CalledBy(RunbookRequest request) =>
+        request.Strategy is ByHeight ? [CheckScript, WatchScript] : [CheckScript];
 
     /// <summary>A script's text. It includes what it sources, so that operators can copy it alone.</summary>
     public static string TextOf(string name)
     {
-        string sourceLine = $". \"$(dirname \"$0\")/{Check}\"";
-        string checkWithoutShebang = InputFile.BuiltIn("Runbooks", Check).Text.Split('\n', 2)[1];
+        string sourceLine = $". \"$(dirname \"$0\")/{CheckScript}\"";
+        string checkWithoutShebang = InputFile.BuiltIn("Runbooks", CheckScript).Text.Split('\n', 2)[1];
         return InputFile.BuiltIn("Runbooks", name).Text.Replace(sourceLine, checkWithoutShebang);
     }
 
-    public static string Watching(string arguments) => $"sh {Watch} {Metrics} {arguments}";
+    public static string WatchCommand(string arguments) => $"sh {WatchScript} {MetricsUrl} {arguments}";
 
     /// <summary>The command that sets a stop at which the process stays up.</summary>
-    public static string StopAt(string height) =>
-        Admin("stop-at-height", $$"""{"height": {{height}}, "crash": false}""");
+    public static string StopAtCommand(string height) =>
+        AdminCommand("stop-at-height", $$"""{"height": {{height}}, "crash": false}""");
 
-    public static string Admin(string command, string data) => $"curl {AdminAddress}/admin/run_command -H "
+    public static string AdminCommand(string command, string data) => $"curl {AdminAddress}/admin/run_command -H "
         + $$"""'Content-Type: application/json' -d '{"commandName": "{{command}}", "data": {{data}}}'""";
 }

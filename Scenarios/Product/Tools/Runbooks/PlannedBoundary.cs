@@ -14,20 +14,24 @@ internal sealed class PlannedBoundary
     private const double DriftShare = 0.05, RoundingSeconds = 900;
 
     /// <param name="version">The version that the plan's boundary requires.</param>
-    public PlannedBoundary(RunbookRequest request, SnapshotVersions snapshot, SemanticVersion version, Height head)
+    public PlannedBoundary(RunbookRequest request, SnapshotVersions snapshot, SemanticVersion version,
+        Height snapshotHeight)
     {
         IsEstimated = request.Height is null;
-        Height = request.Height is { } given ? new Height((ulong)given) : Estimate(request, snapshot, version, head);
-        Existing = snapshot.Boundaries.Where(boundary => boundary.Height == Height)
+        Height = request.Height is { } given ? new Height((ulong)given)
+            : EstimateHeight(request, snapshot, version, snapshotHeight);
+        ExistingVersion = snapshot.Boundaries.Where(boundary => boundary.Height == Height)
             .Select(boundary => SemanticVersion.Parse(boundary.Version)).FirstOrDefault();
 
         // Governance has set this very boundary already, so it need send nothing.
-        if (Existing?.CompareTo(version) == 0) return;
+        if (ExistingVersion?.CompareTo(version) == 0) return;
 
-        BoundaryCalls contract = new(VersionTable.Of(snapshot.Boundaries, head, ContractsSpec.DefaultFreezePeriod));
-        Rejection = contract.Execute(new ContractCall.SetBoundary(new(Height, version.ToString())), head.Next);
+        BoundaryCalls contract =
+            new(VersionTable.Of(snapshot.Boundaries, snapshotHeight, ContractsSpec.DefaultFreezePeriod));
+        Rejection =
+            contract.Execute(new ContractCall.SetBoundary(new(Height, version.ToString())), snapshotHeight.Next);
         if (Rejection is not null) return;
-        Beacon = contract.Table.Heartbeat(head.Next)?.Beacon;
+        Beacon = contract.Table.Heartbeat(snapshotHeight.Next)?.Beacon;
         IsBeaconInvalid = Beacon is null;
     }
 
@@ -37,7 +41,7 @@ internal sealed class PlannedBoundary
     public bool IsEstimated { get; }
 
     /// <summary>The version of the snapshot's boundary at the same height; null for none.</summary>
-    public SemanticVersion? Existing { get; }
+    public SemanticVersion? ExistingVersion { get; }
 
     /// <summary>The transaction, if the contract reverts it.</summary>
     public RevertedCall? Rejection { get; }
@@ -52,18 +56,20 @@ internal sealed class PlannedBoundary
     /// <summary>Guesses the upgrade height. If the snapshot has a boundary with the plan's version at about the
     /// upgrade's time, that is it. Otherwise it is the height expected at that time or, without a time, the first that
     /// governance can set.</summary>
-    private static Height Estimate(RunbookRequest request, SnapshotVersions snapshot,
-        SemanticVersion version, Height head)
+    private static Height EstimateHeight(RunbookRequest request, SnapshotVersions snapshot,
+        SemanticVersion version, Height snapshotHeight)
     {
-        double? lead = snapshot.SecondsUntil(request.At);
-        foreach (VersionBoundary boundary in snapshot.Boundaries.Where(boundary => boundary.Height > head))
+        double? secondsUntilUpgrade = snapshot.SecondsUntil(request.At);
+        foreach (VersionBoundary boundary in snapshot.Boundaries.Where(boundary => boundary.Height > snapshotHeight))
         {
-            double seconds = request.ChainLengths.SecondsOf(boundary.Height.Value - head.Value);
-            bool isOnTime = lead is null || Math.Abs(seconds - lead.Value) <= RoundingSeconds + (DriftShare * seconds);
+            double seconds = request.ChainLengths.SecondsOf(boundary.Height.Value - snapshotHeight.Value);
+            bool isOnTime = secondsUntilUpgrade is null
+                || Math.Abs(seconds - secondsUntilUpgrade.Value) <= RoundingSeconds + (DriftShare * seconds);
             if (isOnTime && version.CompareTo(SemanticVersion.Parse(boundary.Version)) == 0) return boundary.Height;
         }
 
-        return new Height(head.Value
-            + (lead is null ? ByHeight.FreezeLead : request.ChainLengths.ViewsIn((long)Math.Max(0, lead.Value))));
+        return new Height(snapshotHeight.Value
+            + (secondsUntilUpgrade is null ? ByHeight.MinNoticeBlocks
+                : request.ChainLengths.ViewsIn((long)Math.Max(0, secondsUntilUpgrade.Value))));
     }
 }

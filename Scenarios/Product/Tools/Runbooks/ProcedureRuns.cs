@@ -12,43 +12,46 @@ internal sealed record ProcedureRuns(VerifierTiming Timing, StressCondition Stre
     /// <summary>Whether all runs counted their critical chunks, which would halt sealing if the release changed them.
     /// These give the risk for any share of changed chunks. Otherwise the risk is the share of runs that
     /// halted.</summary>
-    public bool IsEstimated => Runs.All(run => run.Risk is RiskBasis.Counted);
+    public bool HasRiskEstimate => Runs.All(run => run.Risk is RiskBasis.Counted);
 
-    public Frequency Halts => Frequency.OfRuns(Runs.Select(RunbookResult.HasHalted));
+    public Frequency HaltRate => Frequency.OfRuns(Runs.Select(RunbookResult.HasHalted));
 
     public IReadOnlyList<SharedSymptom> Symptoms => Analysis.Comparison.Symptoms.Detect(Runs);
 
     /// <summary>The runs that sealed a block without approvals.</summary>
-    public int Unverified => Runs.Count(RunbookResult.IsUnverified);
+    public int RunsWithUnverifiedSeals => Runs.Count(RunbookResult.HasUnverifiedSeal);
 
     /// <summary>The runs that halted, or sealed an unverified or incorrect result.</summary>
-    public int Failures =>
-        Runs.Count(run => RunbookResult.HasHalted(run) || RunbookResult.IsUnverified(run)
+    public int FailedRuns =>
+        Runs.Count(run => RunbookResult.HasHalted(run) || RunbookResult.HasUnverifiedSeal(run)
             || Harm.IncorrectSeal.IsIn(run));
 
-    /// <summary>The mean number of critical chunks; null unless <see cref="IsEstimated"/>.</summary>
-    public double? Critical => IsEstimated ? Runs.Average(run => ((RiskBasis.Counted)run.Risk!).Critical) : null;
+    /// <summary>The mean number of critical chunks; null unless <see cref="HasRiskEstimate"/>.</summary>
+    public double? MeanCriticalChunks =>
+        HasRiskEstimate ? Runs.Average(run => ((RiskBasis.Counted)run.Risk!).Critical) : null;
 
-    public bool Has(SymptomKind kind) => Symptoms.Any(symptom => symptom.Kind == kind);
+    public bool HasSymptom(SymptomKind kind) => Symptoms.Any(symptom => symptom.Kind == kind);
 
     /// <summary>The probability of a halt, with its confidence interval.</summary>
-    public Estimate Risk(double share) =>
-        IsEstimated ? SetEstimate.Of(At(share), WindowMetrics.HaltRisk).Estimate! : Halts.Rate!;
+    public Estimate HaltRiskAt(double changedShare) =>
+        HasRiskEstimate ? SetEstimate.Of(SampleAtShare(changedShare), WindowMetrics.HaltRisk).Estimate!
+            : HaltRate.Rate!;
 
     /// <summary>Each run's expected downtime of sealing, in seconds, given the length of a halt.</summary>
-    public double[] Downtimes(double share, SimDuration outage)
+    public double[] DowntimeSeconds(double changedShare, SimDuration haltLength)
     {
-        return IsEstimated ? [.. At(share).Runs.Select(Estimated)] : [.. Runs.Select(Observed)];
+        return HasRiskEstimate ? [.. SampleAtShare(changedShare).Runs.Select(Estimated)] : [.. Runs.Select(Observed)];
 
         double Estimated(Measurement run)
         {
-            RiskBasis.Counted basis = (RiskBasis.Counted)run.Risk! with { OutageSeconds = outage.TotalSeconds };
+            RiskBasis.Counted basis = (RiskBasis.Counted)run.Risk! with { OutageSeconds = haltLength.TotalSeconds };
             return basis.Estimate(WindowMetrics.Downtime)!.Value;
         }
 
         double Observed(Measurement run) =>
-            RunbookResult.HasHalted(run) ? outage.TotalSeconds : run[DivergenceMetrics.SealingLost.Name] ?? 0;
+            RunbookResult.HasHalted(run) ? haltLength.TotalSeconds : run[DivergenceMetrics.SealingDowntime.Name] ?? 0;
     }
 
-    private SetSample At(double share) => HaltEstimator.At(new SetSample(Timing.Name, Runs), share);
+    private SetSample SampleAtShare(double changedShare) =>
+        HaltEstimator.AtShare(new SetSample(Timing.Name, Runs), changedShare);
 }

@@ -14,57 +14,58 @@ namespace FlowSim.Scenarios.Runbooks;
 /// affect the results and are reduced.</remarks>
 internal sealed class ProcedureStudy(RunbookRequest request)
 {
-    /// <summary>The names of the parameter sets in <see cref="Precautions"/>.</summary>
-    public const string Careful = "careful", Staged = "staged", Restoring = "restores-and-joins";
+    /// <summary>The names of the parameter sets in <see cref="BuildPrecautionsStudy"/>.</summary>
+    public const string CarefulSet = "careful", StagedSet = "staged", RestoringSet = "restores-and-joins";
 
     /// <summary>How long a halt lasts. ASSUMPTION: the recovery runbook's default alert and mean diagnosis.</summary>
-    public static readonly SimDuration Outage = SimDuration.FromSeconds(45 * 60);
+    public static readonly SimDuration AssumedHaltLength = SimDuration.FromSeconds(45 * 60);
 
     /// <summary>How long mainnet's one outage in an HCU lasted.</summary>
-    public static readonly SimDuration RecordedOutage = SimDuration.FromSeconds(4 * 3_600);
+    public static readonly SimDuration MainnetHaltLength = SimDuration.FromSeconds(4 * 3_600);
 
-    /// <summary>The mean time between restarts, and between restores, of one node in <see cref="Precautions"/>. It is
-    /// far shorter than on a real network, so that a run of minutes has some.</summary>
-    public static readonly SimDuration Stress = SimDuration.FromSeconds(20 * 60);
+    /// <summary>The mean time between restarts, and between restores, of one node in
+    /// <see cref="BuildPrecautionsStudy"/>. It is far shorter than on a real network, so that a run of minutes has
+    /// some.</summary>
+    public static readonly SimDuration StressInterval = SimDuration.FromSeconds(20 * 60);
 
     /// <summary>How long before the height the stress test stages the release.</summary>
     public static readonly SimDuration StagedFor = SimDuration.FromSeconds(5 * 60);
 
     private const int MinSeeds = 4;
 
-    /// <summary>The part of <see cref="Outage"/> after the alert.</summary>
-    private static readonly SimDuration Diagnosis = SimDuration.FromSeconds(40 * 60);
+    /// <summary>The part of <see cref="AssumedHaltLength"/> after the alert.</summary>
+    private static readonly SimDuration DiagnosisTime = SimDuration.FromSeconds(40 * 60);
 
     /// <summary>How long before the others early verifiers run the release. More would only widen the intervals.
     /// </summary>
     private static readonly SimDuration EarlyBy = SimDuration.FromSeconds(20);
 
     /// <summary>The time before the first restart, in which the version beacon is sealed and a backlog forms.</summary>
-    private static readonly SimDuration Lead = SimDuration.FromSeconds(80);
+    private static readonly SimDuration LeadTime = SimDuration.FromSeconds(80);
 
     /// <summary>The time after the last restart in which a halt shows. Emergency sealing needs it twice.</summary>
     private static readonly SimDuration ObservationTime = SimDuration.FromSeconds(120);
 
-    private readonly NodeSpec[] restarting =
-        [.. request.Plan.Restarting(Role.Verification).Where(node => node.Weight > 0)];
+    private readonly NodeSpec[] restartingVerifiers =
+        [.. request.Plan.RestartingNodes(Role.Verification).Where(node => node.Weight > 0)];
 
     /// <summary>How many verification nodes already run the release, and keep it.</summary>
-    private int EarlyVerifiers => CountStaked(Role.Verification) - restarting.Length;
+    private int EarlyVerifiers => CountStaked(Role.Verification) - restartingVerifiers.Length;
 
     /// <summary>The share of changed chunks, in millionths. Emergency sealing needs direct runs, which cover only one
     /// share, so an unknown release then changes every chunk.</summary>
-    private long Affected =>
-        request.EmergencySealing is true && ChoosesForAnyShare ? StudyFormat.Everything : request.ChunksAffected;
+    private long AffectedMillionths =>
+        request.EmergencySealing is true && ChoosesForAnyShare ? StudyFormat.OneInMillionths : request.ChunksAffected;
 
-    private bool ChoosesForAnyShare => request is { IsShareKnown: false, Chosen: null };
+    private bool ChoosesForAnyShare => request is { IsShareKnown: false, ChosenTiming: null };
 
-    private double Share => (double)Affected / StudyFormat.Everything;
+    private double Share => (double)AffectedMillionths / StudyFormat.OneInMillionths;
 
     /// <summary>Compares the procedures, or tries only the chosen one; null if a simulation failed.</summary>
     /// <param name="simulate">Simulates scenarios and returns their outcomes in order; null on failure.</param>
     public ProcedureComparison? Run(Func<IReadOnlyList<YamlMapping>, IReadOnlyList<ScenarioOutcome>?> simulate)
     {
-        IReadOnlyList<VerifierTiming> timings = request.Chosen is { } verifierTiming
+        IReadOnlyList<VerifierTiming> timings = request.ChosenTiming is { } verifierTiming
             ? [verifierTiming] : VerifierTiming.Candidates(request);
         (VerifierTiming Timing, StressCondition Stress)[] cells =
         [
@@ -73,33 +74,36 @@ internal sealed class ProcedureStudy(RunbookRequest request)
                where stress != StressCondition.Healthy
                select (timing, stress),
         ];
-        YamlMapping[] scenarios = [BuildHealthyStudy(timings), .. cells.Select(cell => Cell(cell.Timing, cell.Stress))];
+        YamlMapping[] scenarios =
+            [BuildHealthyStudy(timings), .. cells.Select(cell => BuildAdverseScenario(cell.Timing, cell.Stress))];
         if (simulate(scenarios) is not { } outcomes) return null;
-        ProcedureComparison compared = new(Share,
+        ProcedureComparison comparison = new(Share,
         [
             .. timings.Select(timing => new ProcedureRuns(timing, StressCondition.Healthy,
                 [.. outcomes[0].Runs.Where(run => run.Key.Set == timing.Name)])),
-            .. cells.Zip(outcomes.Skip(1), (cell, done) => new ProcedureRuns(cell.Timing, cell.Stress, done.Runs)),
+            .. cells
+                .Zip(outcomes.Skip(1), (cell, outcome) => new ProcedureRuns(cell.Timing, cell.Stress, outcome.Runs)),
         ], request.IsShareKnown)
-        { MaxShare = (double)request.MostAffected / StudyFormat.Everything };
-        if (request.Chosen is not null) return compared;
+        { MaxShare = (double)request.MaxChunksAffected / StudyFormat.OneInMillionths };
+        if (request.ChosenTiming is not null) return comparison;
         // Without estimates for other shares, compare again in the worst case, where every chunk changes.
-        if (ChoosesForAnyShare && Share < 1 && !compared.Cells.All(cell => cell.IsEstimated))
-            return new ProcedureStudy(request with { ChunksAffected = StudyFormat.Everything }).Run(simulate);
-        return simulate([.. scenarios, Precautions(compared.Best)]) is [.., var stressed]
-            ? compared with { Precautions = stressed.Result }
+        if (ChoosesForAnyShare && Share < 1 && !comparison.Cells.All(cell => cell.HasRiskEstimate))
+            return new ProcedureStudy(request with { ChunksAffected = StudyFormat.OneInMillionths }).Run(simulate);
+        return simulate([.. scenarios, BuildPrecautionsStudy(comparison.Best)]) is [.., var stressTest]
+            ? comparison with { Precautions = stressTest.Result }
             : null;
     }
 
     /// <summary>One procedure under an adverse condition. Each is a scenario of its own, as most need a third of the
     /// longest one's time.</summary>
-    public YamlMapping Cell(VerifierTiming timing, StressCondition stress)
+    public YamlMapping BuildAdverseScenario(VerifierTiming timing, StressCondition stress)
     {
-        (SimDuration height, SimDuration delay) = (Lead + timing.Before, stress.Late ?? SimDuration.Zero);
-        int lateVerifiers = stress.Late is null ? 0 : restarting.CountBy(node => node.Operator)
+        (SimDuration heightTime, SimDuration delay) =
+            (LeadTime + timing.Before, stress.OperatorDelay ?? SimDuration.Zero);
+        int lateVerifiers = stress.OperatorDelay is null ? 0 : restartingVerifiers.CountBy(node => node.Operator)
             .Select(pair => pair.Value).DefaultIfEmpty().Max();
         string version = PlannedChange.NewVersion(isPatch: false);
-        PlannedChange change = new(version, HeightAt(height), Share)
+        PlannedChange change = new(version, HeightAt(heightTime), Share)
         {
             SwapsVerifiers = true,
             ChangesSystemChunk = request.ChangesSystemChunk,
@@ -107,28 +111,32 @@ internal sealed class ProcedureStudy(RunbookRequest request)
         // Verifiers are numbered: first the early ones, then the punctual ones, then the late operator's.
         SimDuration window = timing.Before + timing.After;
         List<PlannedRollout> rollouts =
-            [.. Restarts(skipped: 0, EarlyVerifiers, SimDuration.FromSeconds(1), SimDuration.Zero)];
+            [.. VerifierRollout(skipped: 0, EarlyVerifiers, SimDuration.FromSeconds(1), SimDuration.Zero)];
         if (!timing.Drains)
         {
-            rollouts.AddRange(Restarts(skipped: EarlyVerifiers, restarting.Length - lateVerifiers, Lead, window));
+            rollouts.AddRange(VerifierRollout(skipped: EarlyVerifiers, restartingVerifiers.Length - lateVerifiers,
+                LeadTime, window));
             int beforeLate = CountStaked(Role.Verification) - lateVerifiers;
-            rollouts.AddRange(Restarts(skipped: beforeLate, lateVerifiers, Lead + delay, window));
+            rollouts.AddRange(VerifierRollout(skipped: beforeLate, lateVerifiers, LeadTime + delay, window));
         }
 
         YamlMapping? drain = !timing.Drains ? null
-            : Mapping(("window", timing.After), ("absent-verifiers", lateVerifiers), ("absent-for", stress.Late));
+            : Mapping(("window", timing.After), ("absent-verifiers", lateVerifiers),
+                ("absent-for", stress.OperatorDelay));
         UpgradePlan plan = StrategySetup.Hcu.PlanFor(change)
-            .With("operators", ByHeight.Scripts.With(Mapping(("downtime", stress.Downtime))))
-            .With(HaltRiskFormat.Key.Key, request.ChangesSystemChunk ? null : HaltRiskFormat.Word);
+            .With("operators", ByHeight.ScriptedOperators.With(Mapping(("downtime", stress.RestartDowntime))))
+            .With(HaltRiskFormat.Key.Key, request.ChangesSystemChunk ? null : HaltRiskFormat.ByCriticalChunks);
         plan = plan with { Drain = drain, Rollouts = [.. rollouts] };
-        SimDuration length = height + timing.After + delay + (stress.Downtime ?? SimDuration.Zero)
+        SimDuration length = heightTime + timing.After + delay + (stress.RestartDowntime ?? SimDuration.Zero)
             + ObservationTime.Times(request.EmergencySealing is true ? 2 : 1);
         YamlNode[] images = [plan.Image("old", PlannedChange.OldVersion, false), plan.Image("new", version, true)];
-        return Scenario($"{timing.Name}-{stress.Name}", $"What if verifiers restart {timing.Text}? {stress.Heading}.",
+        return BaseScenario($"{timing.Name}-{stress.Name}",
+            $"What if verifiers restart {timing.Text}? {stress.Heading}.",
             Math.Max(MinSeeds, request.Seeds)).With(Mapping(
-                ("protocol", Mapping(("staking-views", request.Lengths.StakingViews), ("governance", plan.Governance))),
-                ("upgrade", plan.Written(images, "new", RunbookScenario.Text)),
-                ("faults", stress == StressCondition.Backlog ? List(ByHeight.Backlog(height)) : null),
+                ("protocol",
+                    Mapping(("staking-views", request.ProfileLengths.StakingViews), ("governance", plan.Governance))),
+                ("upgrade", plan.ToYaml(images, "new", RunbookScenario.FormatSeconds)),
+                ("faults", stress == StressCondition.Backlog ? List(ByHeight.BacklogFault(heightTime)) : null),
                 ("duration", Mapping(("time", length))), ("sets", List(Set(timing.Name, null))), ("may-halt", true)));
     }
 
@@ -136,52 +144,53 @@ internal sealed class ProcedureStudy(RunbookRequest request)
         Mapping(("name", name), (StudyFormat.Key.Key, keys));
 
     /// <summary>The study of all procedures on a healthy network.</summary>
-    private YamlMapping BuildHealthyStudy(IEnumerable<VerifierTiming> timings) => Scenario("procedures",
+    private YamlMapping BuildHealthyStudy(IEnumerable<VerifierTiming> timings) => BaseScenario("procedures",
         "Which procedure loses the least time on a healthy network?", Math.Max(MinSeeds, request.Seeds)).With(Mapping(
-            ("decides", List(DivergenceMetrics.SealingLost.Name)),
-            (StudyFormat.Key.Key, Study(Affected, Diagnosis).With(Mapping(
+            ("decides", List(DivergenceMetrics.SealingDowntime.Name)),
+            (StudyFormat.Key.Key, StudySection(AffectedMillionths, DiagnosisTime).With(Mapping(
                 ("rollout", Mapping(("roles", "execution-and-verification"), ("waves", 1), ("over", "1m"))),
-                (HaltRiskFormat.Key.Key, request.ChangesSystemChunk ? null : HaltRiskFormat.Word)))),
-            ("sets", timings.Select(timing => Set(timing.Name, timing.Written.With("early",
+                (HaltRiskFormat.Key.Key, request.ChangesSystemChunk ? null : HaltRiskFormat.ByCriticalChunks)))),
+            ("sets", timings.Select(timing => Set(timing.Name, timing.StudySettings.With("early",
                 EarlyVerifiers > 0 ? Mapping(("before", timing.Before + EarlyBy)) : null))))));
 
-    private YamlMapping Study(long affected, SimDuration diagnosis) => Mapping(
+    private YamlMapping StudySection(long affected, SimDuration diagnosis) => Mapping(
         ("strategies", List(request.Strategy.Name)),
         ("change", Mapping(("chunks-affected", Scalars.Percent.TextOf(affected)),
             (ImageFormat.SystemChunk.Key, request.ChangesSystemChunk))),
         ("verifiers", "by-operator"), ("early", EarlyVerifiers > 0 ? Mapping(("verification", EarlyVerifiers)) : null),
-        ("operators", ByHeight.Scripts), (RunbookFormat.Key, Mapping(("diagnosis", diagnosis))));
+        ("operators", ByHeight.ScriptedOperators), (RunbookFormat.Key, Mapping(("diagnosis", diagnosis))));
 
     /// <summary>The study that stress-tests a procedure with staged releases, restores and joining nodes.</summary>
-    private YamlMapping Precautions(VerifierTiming best) => Scenario("precautions",
+    private YamlMapping BuildPrecautionsStudy(VerifierTiming best) => BaseScenario("precautions",
         "Do staging, restores and joins make execution nodes diverge?",
         Math.Clamp(MinSeeds, request.SeedsPerVariant, request.Seeds)).With(Mapping(
             // Restores this frequent would leave no node to seal if each loaded its state for minutes.
-            ("processing", Mapping(("load-state", "8s"))), ("decides", List(WindowMetrics.Diverged.Name)),
-            (StudyFormat.Key.Key, Study(Math.Max(request.ChunksAffected, 10_000), FailureCause.Diagnosis)
-                .With("restarts", Mapping(("every", Stress))).With(best.Written)),
-            ("sets", List(Set(Careful, null), Set(Staged, Mapping(("rollout", Mapping(("staged", StagedFor))))),
-                Set(Restoring, Mapping(("restores", Mapping(("every", Stress))),
+            ("processing", Mapping(("load-state", "8s"))), ("decides", List(WindowMetrics.DivergedExecutionShare.Name)),
+            (StudyFormat.Key.Key, StudySection(Math.Max(request.ChunksAffected, 10_000), FailureCause.DiagnosisTime)
+                .With("restarts", Mapping(("every", StressInterval))).With(best.StudySettings)),
+            ("sets", List(Set(CarefulSet, null), Set(StagedSet, Mapping(("rollout", Mapping(("staged", StagedFor))))),
+                Set(RestoringSet, Mapping(("restores", Mapping(("every", StressInterval))),
                     ("joiners", Mapping(("on-old-image", "0%")))))))));
 
-    private PlannedRollout[] Restarts(int skipped, int count, SimDuration from, SimDuration window) => count == 0 ? [] :
+    private PlannedRollout[] VerifierRollout(int skipped, int count, SimDuration from, SimDuration window) => count == 0
+        ? [] :
     [
-        new("new", UpgradePlan.Named(Enumerable.Range(skipped + 1, count)
+        new("new", UpgradePlan.SelectorOfNames(Enumerable.Range(skipped + 1, count)
             .Select(number => FormattableString.Invariant($"verification-{number:D3}"))), from, window)
-        { NotBefore = from < Lead ? null : HeightAt(from) },
+        { NotBeforeHeight = from < LeadTime ? null : HeightAt(from) },
     ];
 
-    private long HeightAt(SimDuration time) => (long)request.Lengths.ViewsIn((long)time.TotalSeconds);
+    private long HeightAt(SimDuration time) => (long)request.ProfileLengths.ViewsIn((long)time.TotalSeconds);
 
     private int CountStaked(Role role) => request.Inventory.NodesOf(role).Count(node => node.Weight > 0);
 
-    private YamlMapping Scenario(string name, string question, int seeds) => Mapping(("name", name),
+    private YamlMapping BaseScenario(string name, string question, int seeds) => Mapping(("name", name),
         ("question", Quoted(question)), ("profile", request.Profile),
         ("nodes", Mapping(("consensus", 5), ("collection", request.Clusters),
             ("execution", CountStaked(Role.Execution)), ("verification", CountStaked(Role.Verification)),
             ("access", 1))),
         ("pipeline", Mapping(("clusters", request.Clusters), ("workload", Mapping(("rate", request.TransactionRate))),
             ("switches", Mapping(("ledger", "service"),
-                ("emergency-sealing", request.EmergencySealing is true ? EmergencyCases.OneNode : null))))),
+                ("emergency-sealing", request.EmergencySealing is true ? EmergencyCases.OneConsensusNode : null))))),
         ("seeds", FormattableString.Invariant($"1..{seeds}")));
 }

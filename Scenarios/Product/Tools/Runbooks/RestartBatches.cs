@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>The nodes of one role, restarted in batches whose size the <see cref="RestartRule"/> limits. A batch begins
 /// only once the one before has caught up.</summary>
-internal sealed record RestartBatches(IReadOnlyList<NodeSpec> Nodes, int Size)
+internal sealed record RestartBatches(IReadOnlyList<NodeSpec> Nodes, int MaxBatchSize)
 {
     /// <summary>The least time allowed for catching up, since syncing takes a few rounds however short the downtime.
     /// </summary>
@@ -13,12 +13,12 @@ internal sealed record RestartBatches(IReadOnlyList<NodeSpec> Nodes, int Size)
 
     public Role Role => Nodes[0].Role;
 
-    public int Count => (Nodes.Count + Size - 1) / Size;
+    public int BatchCount => (Nodes.Count + MaxBatchSize - 1) / MaxBatchSize;
 
     /// <summary>The batches of each role among some nodes.</summary>
-    public static RestartBatches[] Split(IEnumerable<NodeSpec> nodes, RestartRule rule) =>
+    public static RestartBatches[] ByRole(IEnumerable<NodeSpec> nodes, RestartRule rule) =>
     [
-        .. nodes.Where(RestartRule.Covers).GroupBy(node => node.Role)
+        .. nodes.Where(RestartRule.HasWeight).GroupBy(node => node.Role)
             .Select(role => new RestartBatches([.. role], rule.MaxTogether(role.Key))),
     ];
 
@@ -26,22 +26,24 @@ internal sealed record RestartBatches(IReadOnlyList<NodeSpec> Nodes, int Size)
     /// </summary>
     public SimDuration LengthWith(SimDuration medianDowntime)
     {
-        SimDuration slowest = RestartTimes.SlowestOf(Math.Min(Size, Nodes.Count), medianDowntime);
-        return (slowest + SimDuration.Max(slowest.Times(1, 4), MinCatchUp)).Times(Count);
+        SimDuration slowestRestart =
+            RestartTimes.LongestDowntimeOf(Math.Min(MaxBatchSize, Nodes.Count), medianDowntime);
+        return (slowestRestart + SimDuration.Max(slowestRestart.Times(1, 4), MinCatchUp)).Times(BatchCount);
     }
 
     /// <summary>Gives a rollout a wave per batch, with pauses that spread the waves over its window.</summary>
-    public PlannedRollout Applied(PlannedRollout rollout, SimDuration medianDowntime)
+    public PlannedRollout ApplyTo(PlannedRollout rollout, SimDuration medianDowntime)
     {
-        SimDuration spare = SimDuration.Max(SimDuration.Zero, rollout.Window!.Value - LengthWith(medianDowntime));
-        var pause = SimDuration.FromSeconds((long)spare.TotalSeconds / Count);
+        SimDuration slack = SimDuration.Max(SimDuration.Zero, rollout.Window!.Value - LengthWith(medianDowntime));
+        var pause = SimDuration.FromSeconds((long)slack.TotalSeconds / BatchCount);
         // A Canaries wave has a fixed size, and a Rest wave takes all remaining nodes. Fixed waves before a Rest wave
         // would be reported as canaries, so only a single batch is a Rest wave.
-        Wave last = Count == 1 ? new Wave.Rest(SimDuration.Zero) : new Wave.Canaries(Size, SimDuration.Zero);
+        Wave lastWave =
+            BatchCount == 1 ? new Wave.Rest(SimDuration.Zero) : new Wave.Canaries(MaxBatchSize, SimDuration.Zero);
         return rollout with
         {
             Window = SimDuration.Zero,
-            Waves = [.. Enumerable.Repeat(new Wave.Canaries(Size, pause), Count - 1), last],
+            Waves = [.. Enumerable.Repeat(new Wave.Canaries(MaxBatchSize, pause), BatchCount - 1), lastWave],
             WaitsForCatchUp = true,
         };
     }

@@ -9,70 +9,72 @@ namespace FlowSim.Scenarios.Runbooks;
 /// <see cref="RestartRule"/>.</summary>
 internal static class RestartText
 {
-    public const string Question = "How many nodes may restart together?";
-    public const string Rechecking = "Check the role again";
+    public const string Heading = "How many nodes may restart together?";
+    public const string RecheckStep = "Check the role again";
 
     /// <summary>The section with each role's batches; empty if the plan has none.</summary>
-    public static SheetPart[] Part(FleetSchedule plan, RestartRule rule)
+    public static SheetPart[] Section(FleetSchedule plan, RestartRule rule)
     {
         IReadOnlyList<string>[] rows = [.. plan.Steps.SelectMany(step => step.Batches).Select(Row)];
         if (rows.Length == 0) return [];
         string answer = "The limits hold for the whole network, and include nodes that are already offline.";
-        if (!plan.Nodes(StepKind.Restart).All(RestartRule.Covers)) answer += " A node of weight 0 needs no batch.";
-        SheetStep[] again = CheckAgain(plan);
-        SheetStep call = new("Call each batch", Actor.Coordinator,
-            $"Spread a role's batches evenly over its period. First collect the reports of '{CommonSteps.Checking}'"
-                + (again.Length > 0 ? $" and '{Rechecking}'." : ".")
-                + (plan.Restarting(Role.Consensus).Count > 0 ? StopText.Keys(rule) : ""),
+        if (!plan.NodesIn(StepKind.Restart).All(RestartRule.HasWeight)) answer += " A node of weight 0 needs no batch.";
+        SheetStep[] recheckSteps = RecheckSteps(plan);
+        SheetStep callBatchStep = new("Call each batch", Actor.Coordinator,
+            $"Spread a role's batches evenly over its period. First collect the reports of '{CommonSteps.CheckNodeStep}'"
+                + (recheckSteps.Length > 0 ? $" and '{RecheckStep}'." : ".")
+                + (plan.RestartingNodes(Role.Consensus).Count > 0 ? StopText.BeaconKeyRule(rule) : ""),
             Command: null,
-            Expected: $"{CommonSteps.Progress} Every node of the previous batch is HEALTHY"
-                + (again.Length > 0 ? ", and so is every node that was checked again." : "."),
-            Otherwise: $"If {CommonSteps.NoProgress}, or a node {NodeScripts.Fails} or reports a chunk fault, stop "
-                + $"the restarts of all roles, and go to '{StallSteps.Question}' For any other node, wait, even if "
+            Expected: $"{CommonSteps.ProgressCondition} Every node of the previous batch is HEALTHY"
+                + (recheckSteps.Length > 0 ? ", and so is every node that was checked again." : "."),
+            Otherwise: $"If {CommonSteps.StallCondition}, or a node {NodeScripts.NotVotingPhrase} or reports a chunk fault, stop "
+                + $"the restarts of all roles, and go to '{StallSteps.Heading}' For any other node, wait, even if "
                 + "that is late. If a node was offline before the upgrade and cannot return, restart one node of its "
                 + "role at a time, and expect stalls. Even then, over two thirds of the consensus weight and of each "
                 + "cluster must stay online, and one node of each other role. A restart that would leave less waits "
                 + "until the offline node is replaced.");
-        IReadOnlyList<string> heads = ["Role", "At most", "Batches"];
-        return [new(Question, answer) { Table = [heads, .. rows], Steps = [.. again, call] }];
+        IReadOnlyList<string> headings = ["Role", "At most", "Batches"];
+        return [new(Heading, answer) { Table = [headings, .. rows], Steps = [.. recheckSteps, callBatchStep] }];
     }
 
     /// <summary>A step's limits as a sentence, with a leading space; empty if each role is one batch.</summary>
-    public static string Limits(PlanStep step)
+    public static string DescribeLimits(PlanStep step)
     {
         string[] limits =
-            [.. step.Batches.Where(batches => batches.Count > 1).Select(batches => Nodes(batches.Size, batches.Role))];
+            [.. step.Batches.Where(batches => batches.BatchCount > 1)
+                .Select(batches => CountNodes(batches.MaxBatchSize, batches.Role))];
         return limits.Length == 0 ? ""
             : $" In the whole network, at most {Words.List(limits)} may be offline or catching up.";
     }
 
     /// <summary>Says that the schedule exceeds the window; empty if it fits.</summary>
-    public static IEnumerable<(string Name, string Text)> Overrun(RunbookRequest request)
+    public static IEnumerable<(string Name, string Text)> DescribeOverrun(RunbookRequest request)
     {
         if (request.Strategy is not NodeByNode || request.Plan.End <= request.Window) yield break;
-        yield return ("The window is too short", $"The schedule takes {RollingText.Duration(request.Plan.End)}, not "
-            + $"{RollingText.Duration(request.Window)}. Keep every wait and every limit all the same.");
+        yield return ("The window is too short",
+            $"The schedule takes {RollingText.FormatDuration(request.Plan.End)}, not "
+            + $"{RollingText.FormatDuration(request.Window)}. Keep every wait and every limit all the same.");
     }
 
     /// <summary>The step that checks consensus and verification nodes again, as a fault may show only minutes after the
     /// first check; none if neither role restarts.</summary>
-    private static SheetStep[] CheckAgain(FleetSchedule plan)
+    private static SheetStep[] RecheckSteps(FleetSchedule plan)
     {
         string[] roles = [.. ((Role[])[Role.Consensus, Role.Verification])
-            .Where(role => plan.Restarting(role).Any(RestartRule.Covers)).Select(NodesFormat.NameOf)];
+            .Where(role => plan.RestartingNodes(role).Any(RestartRule.HasWeight)).Select(NodesFormat.NameOf)];
         if (roles.Length == 0) return [];
         return
         [
-            new(Rechecking, $"{Words.List(roles)} operators", "Do so just before each batch of your node's role, and "
-                    + $"after the last. Check every node of that role that has {plan.Inventory.To} and --admin-addr, "
-                    + "and report the output.", NodeScripts.State, "HEALTHY.",
-                $"If the node {NodeScripts.Fails}, call at once. If it {NodeScripts.Unapproved}, search its log as the "
+            new(RecheckStep, $"{Words.List(roles)} operators", "Do so just before each batch of your node's role, and "
+                    + $"after the last. Check every node of that role that has {plan.Inventory.Target} and --admin-addr, "
+                    + "and report the output.", NodeScripts.StateCommand, "HEALTHY.",
+                $"If the node {NodeScripts.NotVotingPhrase}, call at once. If it {NodeScripts.UnapprovedPhrase}, search its log as the "
                     + "table of answers says. Repeat the check after any other LAGGING, or else call."),
         ];
     }
 
     private static string[] Row(RestartBatches batches) =>
-        [batches.Role.ToString(), Invariant($"{batches.Size}"), Invariant($"{batches.Count}")];
+        [batches.Role.ToString(), Invariant($"{batches.MaxBatchSize}"), Invariant($"{batches.BatchCount}")];
 
-    public static string Nodes(int count, Role role) => Words.Count(count, $"{NodesFormat.NameOf(role)} node");
+    public static string CountNodes(int count, Role role) => Words.Count(count, $"{NodesFormat.NameOf(role)} node");
 }

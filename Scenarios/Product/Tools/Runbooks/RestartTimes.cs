@@ -13,43 +13,46 @@ internal sealed class RestartTimes
     /// <summary>The median downtime of a restart, which is the default of a scripted upgrade.</summary>
     public static readonly SimDuration DefaultDowntime = StudyClock.Median(new OperatorSpec().Downtime);
 
-    private readonly SimDuration loading, reloading, busyPerView, view;
+    private readonly SimDuration stateTimeAtStart, stateTimeAfterRollback, executionTimePerView, viewTime;
 
-    /// <param name="slower">How much longer than in the profile a block takes to execute.</param>
-    public RestartTimes(RunbookRequest request, SimDuration slower = default)
+    /// <param name="extraBlockTime">How much longer than in the profile a block takes to execute.</param>
+    public RestartTimes(RunbookRequest request, SimDuration extraBlockTime = default)
     {
-        ProcessingSpec work = request.Processing;
+        ProcessingSpec processing = request.Processing;
         // A node either loads its state at each start, or only connects to a ledger service that keeps it. That service
         // must load the state after a rollback. The profile's times are taken at their 99th percentile.
-        loading = request.LoadState ?? StudyNetwork.Long(work.ReachLedger);
-        reloading = request.LoadState is null ? StudyNetwork.Long(work.LoadState) : SimDuration.Zero;
-        view = request.Lengths.ViewTime;
-        busyPerView = StudyNetwork.ExecutionTime(request.PipelineSpec.Workload, work, view) + slower;
+        stateTimeAtStart = request.StateLoadTime ?? StudyNetwork.Percentile99(processing.ReachLedger);
+        stateTimeAfterRollback =
+            request.StateLoadTime is null ? StudyNetwork.Percentile99(processing.LoadState) : SimDuration.Zero;
+        viewTime = request.ProfileLengths.ViewTime;
+        executionTimePerView =
+            StudyNetwork.ExecutionTime(request.PipelineSpec.Workload, processing, viewTime) + extraBlockTime;
     }
 
     /// <summary>What a rollback adds to a restart: a ledger service loads the state, and the node executes the blocks
     /// that it missed meanwhile.</summary>
-    public SimDuration Reload => reloading + RoleWaves.Replay(reloading, busyPerView, view);
+    public SimDuration ExtraTimeAfterRollback =>
+        stateTimeAfterRollback + RoleWaves.ReplayTime(stateTimeAfterRollback, executionTimePerView, viewTime);
 
     /// <summary>The log-normal distribution of downtimes with a given median, as YAML for <c>operators</c>.</summary>
     public static YamlMapping Distribution(SimDuration median) =>
         Yaml.Mapping(("lognormal", Yaml.Mapping(("median", median), ("sigma", 0.5))));
 
     /// <summary>The longest of n downtimes. The quantile 2n/(2n+1) lies a little above its mean.</summary>
-    public static SimDuration SlowestOf(int restarts, SimDuration median)
+    public static SimDuration LongestDowntimeOf(int restarts, SimDuration median)
     {
         ulong quantile = ulong.MaxValue - (ulong.MaxValue / (ulong)((2 * restarts) + 1));
         return new SimDuration(Distributions.OfLongDurations.Read(Distribution(median)).Value(quantile));
     }
 
     /// <summary>The time from a node's stop until it has its state, in 99% of restarts.</summary>
-    public SimDuration Offline(SimDuration medianDowntime) =>
-        StudyNetwork.Long(Distributions.OfLongDurations.Read(Distribution(medianDowntime))) + loading;
+    public SimDuration TimeOffline(SimDuration medianDowntime) =>
+        StudyNetwork.Percentile99(Distributions.OfLongDurations.Read(Distribution(medianDowntime))) + stateTimeAtStart;
 
     /// <summary>The time until it has also caught up.</summary>
-    public SimDuration CaughtUp(SimDuration medianDowntime)
+    public SimDuration TimeUntilCaughtUp(SimDuration medianDowntime)
     {
-        SimDuration offline = Offline(medianDowntime);
-        return RoleWaves.CaughtUp(offline, RoleWaves.Replay(offline, busyPerView, view));
+        SimDuration offline = TimeOffline(medianDowntime);
+        return RoleWaves.TimeUntilCaughtUp(offline, RoleWaves.ReplayTime(offline, executionTimePerView, viewTime));
     }
 }

@@ -11,25 +11,27 @@ internal static class RollingStudy
     /// </summary>
     public static string FileOf(RunbookRequest request, RollingTimes times, string command)
     {
-        int Count(Role role) => request.Inventory.NodesOf(role).Count(node => node.Weight > 0);
+        int CountStaked(Role role) => request.Inventory.NodesOf(role).Count(node => node.Weight > 0);
         // The bug is the rarest one that the plan's soak should find.
-        long share = (long)Math.Ceiling(times.Plan.ShareFound(times.ChunksPerSecond) * StudyFormat.Everything);
-        YamlMapping bug = Mapping(("chunks-affected", Scalars.Percent.TextOf(share)), ("difference", "events"));
+        long bugMillionths =
+            (long)Math.Ceiling(times.Plan.SmallestDetectedShare(times.ChunksPerSecond) * StudyFormat.OneInMillionths);
+        YamlMapping bug = Mapping(("chunks-affected", Scalars.Percent.TextOf(bugMillionths)), ("difference", "events"));
         YamlMapping study = Mapping(("strategies", List(StrategySetup.Rolling.Name)),
-            ("change", Mapping(("chunks-affected", "0%"), ("bug", bug))), ("rollout", times.Plan.InStudy),
+            ("change", Mapping(("chunks-affected", "0%"), ("bug", bug))), ("rollout", times.Plan.StudyRolloutKeys),
             ("operators", Mapping(("downtime", RestartTimes.Distribution(RestartTimes.DefaultDowntime)))));
         YamlMapping nodes = Mapping(("consensus", 4), ("collection", request.Clusters),
-            ("execution", Count(Role.Execution)), ("verification", Count(Role.Verification)), ("access", 1));
-        YamlMapping switches = Mapping(("ledger", request.LoadState is null ? "service" : "in-process"),
-            ("emergency-sealing", request.EmergencySealing is true ? EmergencyCases.OneNode : null));
+            ("execution", CountStaked(Role.Execution)), ("verification", CountStaked(Role.Verification)),
+            ("access", 1));
+        YamlMapping switches = Mapping(("ledger", request.StateLoadTime is null ? "service" : "in-process"),
+            ("emergency-sealing", request.EmergencySealing is true ? EmergencyCases.OneConsensusNode : null));
         YamlMapping pipeline = Mapping(("clusters", request.Clusters),
             ("workload", Mapping(("rate", request.TransactionRate))), ("switches", switches));
         YamlMapping scenario = Mapping(("name", "one-by-one"),
             ("question", Quoted("Does the plan stop a bug that changes only events?")), ("profile", request.Profile),
             ("nodes", nodes), ("pipeline", pipeline),
-            ("processing", request.LoadState is { } time ? Mapping(("load-state", time)) : null),
+            ("processing", request.StateLoadTime is { } loadTime ? Mapping(("load-state", loadTime)) : null),
             ("seeds", FormattableString.Invariant($"1..{request.Seeds}")), ("decides", List("halt-or-incorrect-seal")),
             (StudyFormat.Key.Key, study));
-        return BlockText.OfCommand(command, RunbookScenario.Advice, [scenario], StudyFormat.Key.Key);
+        return BlockText.FormatGeneratedFile(command, RunbookScenario.HeaderAdvice, [scenario], StudyFormat.Key.Key);
     }
 }

@@ -8,86 +8,87 @@ namespace FlowSim.Scenarios.Runbooks;
 /// node runs for a while (the soak) before the next follows, and that time decides which bugs the plan finds.</summary>
 internal static class RollingText
 {
-    public const string Order = "In which order do execution nodes restart?";
+    public const string OrderHeading = "In which order do execution nodes restart?";
 
     /// <summary>Which bugs the soak finds in the window.</summary>
     public static IEnumerable<(string Name, string Text)> DescribeCoverage(RunbookRequest request, RollingTimes times)
     {
-        string window = Duration(request.Window);
+        string window = FormatDuration(request.Window);
         double chunks = times.Plan.Soak.TotalSeconds * times.ChunksPerSecond;
-        string finds = Invariant($"A soak of {Duration(times.Plan.Soak)} has about {chunks:N0} chunks. With 98 % ")
-            + $"probability, it finds a bug that affects {Share(times.Plan.ShareFound(times.ChunksPerSecond))} of "
+        string coverage =
+            Invariant($"A soak of {FormatDuration(times.Plan.Soak)} has about {chunks:N0} chunks. With 98 % ")
+            + $"probability, it finds a bug that affects {FormatShare(times.Plan.SmallestDetectedShare(times.ChunksPerSecond))} of "
             + "them at random. It can miss a rarer bug, or one that needs a longer uptime or a periodic job. Such a "
             + "bug can halt the network, or get an incorrect result sealed.";
-        string missed = times.Wanted is { } wanted && wanted != times.Plan
-            ? $"{window} is too short to find a bug in {ProcedureComparison.Percent(request.BugShare!.Value)} of "
-                + $"chunks, which needs a window of {Duration(times.LengthOf(wanted))}. "
+        string windowWarning = times.RequestedPlan is { } wanted && wanted != times.Plan
+            ? $"{window} is too short to find a bug in {ProcedureComparison.FormatMillionths(request.BugShare!.Value)} of "
+                + $"chunks, which needs a window of {FormatDuration(times.LengthOf(wanted))}. "
             : "";
-        yield return ("Which bugs the plan finds", missed + finds);
+        yield return ("Which bugs the plan finds", windowWarning + coverage);
         if (WhyUnprotected(request.Inventory) is { } why) yield return ("Finding a bug may not prevent a halt", why);
     }
 
     /// <summary>A share in percent, rounded up to two significant digits, so that it does not promise to find a rarer
     /// bug.</summary>
-    public static string Share(double share)
+    public static string FormatShare(double share)
     {
-        (decimal percent, decimal unit) = (100 * (decimal)share, 1);
-        while (percent < 10 * unit) unit /= 10;
-        return Invariant($"{Math.Ceiling(percent / unit) * unit:0.##########} %");
+        (decimal percent, decimal lastDigit) = (100 * (decimal)share, 1);
+        while (percent < 10 * lastDigit) lastDigit /= 10;
+        return Invariant($"{Math.Ceiling(percent / lastDigit) * lastDigit:0.##########} %");
     }
 
     /// <summary>A duration to the minute, as in <c>2 days 3 h 5 min</c>.</summary>
-    public static string Duration(SimDuration time)
+    public static string FormatDuration(SimDuration time)
     {
         var span = TimeSpan.FromSeconds(time.TotalSeconds);
         if (span.Days < 2) return Words.Time(time);
-        double rest = (span - TimeSpan.FromDays(span.Days)).TotalSeconds;
-        return Words.Count(span.Days, "day") + (rest > 0 ? $" {Words.Time(rest)}" : "");
+        double restSeconds = (span - TimeSpan.FromDays(span.Days)).TotalSeconds;
+        return Words.Count(span.Days, "day") + (restSeconds > 0 ? $" {Words.Time(restSeconds)}" : "");
     }
 
     /// <summary>The section with every execution node's turn.</summary>
-    public static SheetPart Turns(RunbookRequest request, FleetSchedule plan, PlanStep step)
+    public static SheetPart TurnsSection(RunbookRequest request, FleetSchedule plan, PlanStep step)
     {
         ExecutionTurns turns = step.Turns!;
-        string unit = request.At is null ? "time after the start" : "UTC";
-        string Time(SimDuration at) => request.At is null ? Duration(at) : request.Clock.Time(at);
+        string timeBasis = request.At is null ? "time after the start" : "UTC";
+        string Time(SimDuration at) => request.At is null ? FormatDuration(at) : request.Clock.Time(at);
         IReadOnlyList<string> Row(NodeSpec node, int turn)
         {
-            SimDuration from = turns.Length.Times(turn);
-            string[] who = [Invariant($"{turn + 1}"), node.Name, node.Operator];
-            return turns.Plan is null ? [.. who, Time(from + turns.Restart)]
-                : [.. who, Time(from), Time(from + turns.Restart), Time(from + turns.Length)];
+            SimDuration from = turns.TurnLength.Times(turn);
+            string[] nodeCells = [Invariant($"{turn + 1}"), node.Name, node.Operator];
+            return turns.SoakPlan is null ? [.. nodeCells, Time(from + turns.RestartTime)]
+                : [.. nodeCells, Time(from), Time(from + turns.RestartTime), Time(from + turns.TurnLength)];
         }
 
-        string[] heads = turns.Plan is null ? [$"Caught up by ({unit})"]
-            : [$"Restart not before ({unit})", "Caught up by", "End of the turn"];
-        SheetPart part = new(Order, DescribeOrder(step, turns))
+        string[] timeHeadings = turns.SoakPlan is null ? [$"Caught up by ({timeBasis})"]
+            : [$"Restart not before ({timeBasis})", "Caught up by", "End of the turn"];
+        SheetPart part = new(OrderHeading, DescribeOrder(step, turns))
         {
-            Table = [["Turn", "Node", "Operator", .. heads],
-                .. turns.Split(step.Nodes).SelectMany((nodes, turn) => nodes.Select(node => Row(node, turn)))],
+            Table = [["Turn", "Node", "Operator", .. timeHeadings],
+                .. turns.SplitIntoTurns(step.Nodes).SelectMany((nodes, turn) => nodes.Select(node => Row(node, turn)))],
         };
-        return turns.Plan is { } rolling
-            ? part with { Steps = [.. RollingSteps.OfUpgrade(request, rolling)] }
-            : part with { Steps = [.. RollingSteps.OfDowngrade(plan, request.RestartRule)] };
+        return turns.SoakPlan is { } rolling
+            ? part with { Steps = [.. RollingSteps.UpgradeTurnSteps(request, rolling)] }
+            : part with { Steps = [.. RollingSteps.DowngradeTurnSteps(plan, request.RestartRule)] };
     }
 
     /// <summary>Why a bug can halt the network although the soak finds it; null if it cannot.</summary>
     private static string? WhyUnprotected(Inventory inventory)
     {
-        NodeSpec[] all = [.. inventory.NodesOf(Role.Execution).Where(node => node.Weight > 0)];
-        if (all.Length == 2) return "A seal needs both execution nodes, so sealing halts if one diverges.";
-        NodeSpec[] ahead = [.. all.Except(inventory.Older)];
-        return ahead.Length == 0 ? null
+        NodeSpec[] executors = [.. inventory.NodesOf(Role.Execution).Where(node => node.Weight > 0)];
+        if (executors.Length == 2) return "A seal needs both execution nodes, so sealing halts if one diverges.";
+        NodeSpec[] alreadyUpgraded = [.. executors.Except(inventory.OlderNodes)];
+        return alreadyUpgraded.Length == 0 ? null
             : "That needs a soak in which only one execution node has the release, and it is already on "
-                + $"{Words.Nodes(ahead)}. Begin only after a full soak there, and HEALTHY. The simulated bugs assume "
+                + $"{Words.Nodes(alreadyUpgraded)}. Begin only after a full soak there, and HEALTHY. The simulated bugs assume "
                 + "that there was no such soak.";
     }
 
     private static string DescribeOrder(PlanStep step, ExecutionTurns turns)
     {
-        if (turns.Plan is not null) return "One at a time in the whole network, each on the coordinator's word.";
-        string trusted = $"two nodes on {step.Version} are HEALTHY";
-        return turns.Alone == 0 ? $"All together, on the coordinator's word, once {trusted}."
-            : $"One at a time until {trusted}, and then all others together. The coordinator calls each turn.";
+        if (turns.SoakPlan is not null) return "One at a time in the whole network, each on the coordinator's word.";
+        string condition = $"two nodes on {step.Version} are HEALTHY";
+        return turns.SingleNodeTurns == 0 ? $"All together, on the coordinator's word, once {condition}."
+            : $"One at a time until {condition}, and then all others together. The coordinator calls each turn.";
     }
 }

@@ -14,50 +14,55 @@ internal sealed class RollingTimes
 
     private static readonly SimDuration Minute = SimDuration.FromSeconds(60);
 
-    private readonly int executors;
-    private readonly SimDuration restart, minForVerifiers;
+    private readonly int executorCount;
+    private readonly SimDuration restartTime, minVerifierTime;
 
-    /// <param name="executors">How many execution nodes restart; at least one.</param>
-    /// <param name="minForVerifiers">The time that the verification nodes' batches need; zero without any.</param>
-    public RollingTimes(RunbookRequest request, int executors, SimDuration minForVerifiers)
+    /// <param name="executorCount">How many execution nodes restart; at least one.</param>
+    /// <param name="minVerifierTime">The time that the verification nodes' batches need; zero without any.</param>
+    public RollingTimes(RunbookRequest request, int executorCount, SimDuration minVerifierTime)
     {
-        (this.executors, this.minForVerifiers) = (executors, Minutes(minForVerifiers));
-        restart = Minutes(new RestartTimes(request).CaughtUp(RestartTimes.DefaultDowntime));
+        (this.executorCount, this.minVerifierTime) = (executorCount, CeilingToMinutes(minVerifierTime));
+        restartTime = CeilingToMinutes(new RestartTimes(request).TimeUntilCaughtUp(RestartTimes.DefaultDowntime));
         // Each block has a system chunk, and one chunk per collection.
-        ChunksPerSecond = (1 / request.Lengths.ViewTime.TotalSeconds) + CollectionsPerSecond(request);
-        Wanted = request.BugShare is { } share ? RollingPlan.Finding(share / 1e6, ChunksPerSecond) : null;
-        Plan = Wanted is not null && LengthOf(Wanted) <= request.Window ? Wanted : LongestIn(request.Window);
+        ChunksPerSecond = (1 / request.ProfileLengths.ViewTime.TotalSeconds) + CollectionsPerSecond(request);
+        RequestedPlan =
+            request.BugShare is { } bugMillionths ? RollingPlan.ToDetect(bugMillionths / 1e6, ChunksPerSecond) : null;
+        Plan = RequestedPlan is not null && LengthOf(RequestedPlan) <= request.Window ? RequestedPlan
+            : LongestSoakIn(request.Window);
     }
 
     public double ChunksPerSecond { get; }
 
     /// <summary>The plan that would find a bug in the user's share of chunks; null if the user gave none.</summary>
-    public RollingPlan? Wanted { get; }
+    public RollingPlan? RequestedPlan { get; }
 
     /// <summary>The requested plan if it fits the window; otherwise the one with the longest soak that does.</summary>
     public RollingPlan Plan { get; }
 
-    public ExecutionTurns Turns => new(restart, Plan);
+    public ExecutionTurns Turns => new(restartTime, Plan);
 
     /// <summary>Rounds up to whole minutes.</summary>
-    public static SimDuration Minutes(SimDuration time) => Minute.Times((long)Math.Ceiling(time.TotalSeconds / 60));
+    public static SimDuration CeilingToMinutes(SimDuration time) =>
+        Minute.Times((long)Math.Ceiling(time.TotalSeconds / 60));
 
     /// <summary>The time for all execution and verification nodes.</summary>
     public SimDuration LengthOf(RollingPlan plan)
     {
-        SimDuration turns = (restart + plan.Soak).Times(executors);
-        if (minForVerifiers == SimDuration.Zero) return turns;
-        return turns + SimDuration.Max(minForVerifiers, Minutes(turns.Times(1, VerifierDivisor)));
+        SimDuration turns = (restartTime + plan.Soak).Times(executorCount);
+        if (minVerifierTime == SimDuration.Zero) return turns;
+        return turns + SimDuration.Max(minVerifierTime, CeilingToMinutes(turns.Times(1, VerifierDivisor)));
     }
 
     /// <summary>The collections that the load yields, but at most one per block. That holds for mainnet's single
     /// cluster, whatever the profile has, and too low a rate only lengthens the soak.</summary>
     private static double CollectionsPerSecond(RunbookRequest request) =>
-        Math.Min(ScheduleEstimator.Collections(request.PipelineSpec), 1 / request.Lengths.ViewTime.TotalSeconds);
+        Math.Min(ScheduleEstimator.CollectionsPerSecond(request.PipelineSpec),
+            1 / request.ProfileLengths.ViewTime.TotalSeconds);
 
-    private RollingPlan LongestIn(SimDuration window)
+    private RollingPlan LongestSoakIn(SimDuration window)
     {
-        for (SimDuration soak = Minutes(window.Times(1, executors)); soak > RollingPlan.Tested.Soak; soak -= Minute)
+        for (SimDuration soak =
+            CeilingToMinutes(window.Times(1, executorCount)); soak > RollingPlan.Tested.Soak; soak -= Minute)
         {
             RollingPlan plan = new(soak);
             if (LengthOf(plan) <= window) return plan;

@@ -30,7 +30,7 @@ internal sealed record RunbookRequest(
     internal long? ProtocolVersion { get; init; }
 
     /// <summary>What the real chain requires of the software; null without a snapshot.</summary>
-    internal SnapshotVersions? Versions { get; init; }
+    internal SnapshotVersions? SnapshotVersions { get; init; }
 
     /// <summary>Where the upgrade is announced; null if not given.</summary>
     public string? Announced { get; init; }
@@ -39,10 +39,11 @@ internal sealed record RunbookRequest(
     public string? Contact { get; init; }
 
     /// <summary>The share of chunks whose result the release changes, in millionths.</summary>
-    internal long ChunksAffected { get; init; } = (long)Math.Round(ByHeight.Sensitivity * StudyFormat.Everything);
+    internal long ChunksAffected { get; init; } =
+        (long)Math.Round(ByHeight.DefaultChangedShare * StudyFormat.OneInMillionths);
 
     /// <summary><see cref="ChunksAffected"/> as a fraction.</summary>
-    internal double ChunkShare => ChunksAffected / (double)StudyFormat.Everything;
+    internal double ChunkShare => ChunksAffected / (double)StudyFormat.OneInMillionths;
 
     /// <summary>Whether every system chunk changes; <see cref="ChunksAffected"/> is then of the others.</summary>
     internal bool ChangesSystemChunk { get; init; }
@@ -52,24 +53,24 @@ internal sealed record RunbookRequest(
         ChangesSystemChunk ? (1 + (Clusters * ChunkShare)) / (1 + Clusters) : ChunkShare;
 
     /// <summary>What the release changes, such as <c>1 % of chunks</c>.</summary>
-    internal string Change => ChangesSystemChunk
-        ? $"every system chunk and {ProcedureComparison.Percent(ChunksAffected)} of the others"
-        : $"{ProcedureComparison.Percent(ChunksAffected)} of chunks";
+    internal string ChangeText => ChangesSystemChunk
+        ? $"every system chunk and {ProcedureComparison.FormatMillionths(ChunksAffected)} of the others"
+        : $"{ProcedureComparison.FormatMillionths(ChunksAffected)} of chunks";
 
     /// <summary>Whether the user gave or measured the share.</summary>
-    internal bool IsShareKnown { get => field || Replay is not null; private init; }
+    internal bool IsShareKnown { get => field || ReplaySummary is not null; private init; }
 
     /// <summary>The upper confidence limit of a measured share, in millionths; 0 without a log.</summary>
-    internal long MostAffected { get; private init; }
+    internal long MaxChunksAffected { get; private init; }
 
     /// <summary>What the replay log showed, as a sentence; null without a log.</summary>
-    internal string? Replay { get; init; }
+    internal string? ReplaySummary { get; init; }
 
     /// <summary>Whether a consensus node has emergency sealing; null if unknown.</summary>
     internal bool? EmergencySealing { get; init; }
 
     /// <summary>How long an execution node loads its state at each start; null if a ledger service keeps it.</summary>
-    internal SimDuration? LoadState { get; init; }
+    internal SimDuration? StateLoadTime { get; init; }
 
     /// <summary>The share of chunks in which a rolling upgrade should find a bug, in millionths; null for the smallest
     /// that the window allows.</summary>
@@ -82,15 +83,15 @@ internal sealed record RunbookRequest(
     /// <summary>
     /// Whether HCU procedures are still being compared, so the runbook must not yet say when verifiers restart.
     /// </summary>
-    internal bool IsTimingOpen { get; init; }
+    internal bool IsTimingUndecided { get; init; }
 
     /// <summary>The HCU procedure that the user chose, so that none are compared; otherwise null.</summary>
-    internal VerifierTiming? Chosen { get; init; }
+    internal VerifierTiming? ChosenTiming { get; init; }
 
     /// <summary>When verification nodes restart in an HCU.</summary>
     internal VerifierTiming Timing
     {
-        get => field ?? Chosen ?? Comparison?.Best ?? VerifierTiming.Spread(ByHeight.Period(this));
+        get => field ?? ChosenTiming ?? Comparison?.Best ?? VerifierTiming.Spread(ByHeight.UsedWindow(this));
         init;
     }
 
@@ -108,32 +109,34 @@ internal sealed record RunbookRequest(
 
     /// <summary>The version that is blamed if results differ, and the one to return to.</summary>
     internal (string Faulty, SemanticVersion Trusted) Suspicion =>
-        IsRollingDowngrade ? (Plan.Abandoned, Inventory.To) : (Inventory.To.ToString(), Plan.Previous);
+        IsRollingDowngrade ? (Plan.AbandonedVersions, Inventory.Target)
+            : (Inventory.Target.ToString(), Plan.PreviousVersion);
 
     /// <summary>The version that a repaired node starts, as a phrase.</summary>
-    internal string AfterRepair => Strategy is ByProtocolVersion
-        ? $"{Replaced} (once the view is set, {Inventory.To} or its fix)"
+    internal string VersionAfterRepair => Strategy is ByProtocolVersion
+        ? $"{ReplacedVersionText} (once the view is set, {Inventory.Target} or its fix)"
         : Suspicion.Trusted.ToString();
 
     /// <summary>The version before an upgrade, which a list without outdated nodes no longer names.</summary>
-    internal string Replaced => Plan.Steps.Count == 0 ? "the previous version" : Plan.Previous.ToString();
+    internal string ReplacedVersionText =>
+        Plan.Steps.Count == 0 ? "the previous version" : Plan.PreviousVersion.ToString();
 
     /// <summary>Which node starts which version, and when.</summary>
     internal FleetSchedule Plan => Strategy.PlanFor(this);
 
     /// <summary>A copy with the upgrade strategy that applies to the nodes' current versions.</summary>
     /// <exception cref="ScenarioException">The strategy cannot reach the target, or has nothing to do.</exception>
-    public RunbookRequest Checked()
+    public RunbookRequest Validated()
     {
         RunbookRequest request = this with { Strategy = Strategy.For(Inventory) };
         return request.Plan.Steps.Count > 0 || Strategy.HasDeadline ? request : throw new ScenarioException(
-            $"{Inventory.File}: all nodes run {Inventory.To} already; name another version with --to");
+            $"{Inventory.File}: all nodes run {Inventory.Target} already; name another version with --to");
     }
 
     /// <summary>A copy with the user's round-trip times and node placement.</summary>
     /// <param name="rtt">The file of round-trip times, relative to the results folder; null for the profile's.</param>
     /// <param name="placement">The share of nodes in each region, in millionths; null for the profile's.</param>
-    public RunbookRequest InNetwork(string? rtt, IEnumerable<(string Region, long Share)>? placement)
+    public RunbookRequest WithNetwork(string? rtt, IEnumerable<(string Region, long Share)>? placement)
     {
         if (rtt is null && placement is null) return this with { OwnNetwork = null };
         YamlMapping? shares = placement is null ? null : Yaml.Mapping() with { Entries = [.. placement.Select(Entry)] };
@@ -148,35 +151,35 @@ internal sealed record RunbookRequest(
     /// <param name="option">The option that gives the share, for messages.</param>
     /// <param name="share">The share as in a study: <c>1%</c> or <c>0.01</c>.</param>
     /// <exception cref="ScenarioException">The text is not a valid share.</exception>
-    public RunbookRequest Affecting(string option, string share)
+    public RunbookRequest WithChangedShare(string option, string share)
     {
         try
         {
             return this with { ChunksAffected = ShareFormat.Share.Parse(share), IsShareKnown = true };
         }
-        catch (FormatException wrong)
+        catch (FormatException invalid)
         {
-            throw new ScenarioException($"{option}: {wrong.Message}");
+            throw new ScenarioException($"{option}: {invalid.Message}");
         }
     }
 
     /// <summary>A copy for the release that a replay log measured.</summary>
-    internal RunbookRequest Measured(ReplayLog log, string name) => this with
+    internal RunbookRequest WithReplayLog(ReplayLog log, string name) => this with
     {
         ChunksAffected = log.Share,
-        MostAffected = Math.Max(log.User.High, log.System.High),
+        MaxChunksAffected = Math.Max(log.User.High, log.System.High),
         ChangesSystemChunk = log.ChangesSystemChunk,
-        Replay = log.Text(name),
+        ReplaySummary = log.Describe(name),
     };
 
     /// <summary>The number of seeds for each variant of the planned upgrade.</summary>
     public int SeedsPerVariant => (Seeds + 1) / 2;
 
     /// <summary>The profile's epoch lengths.</summary>
-    public EpochLengths Lengths => EpochLengths.Of(NamedProfile)!;
+    public EpochLengths ProfileLengths => EpochLengths.Of(NamedProfile)!;
 
     /// <summary>The real chain's epoch lengths: the snapshot's, or else the profile's.</summary>
-    internal EpochLengths ChainLengths => Epoch?.Lengths ?? Lengths;
+    internal EpochLengths ChainLengths => Epoch?.Lengths ?? ProfileLengths;
 
     /// <summary>
     /// The number of collection clusters. Fewer than 12 collection nodes form a single cluster, since smaller clusters
@@ -205,28 +208,30 @@ internal sealed record RunbookRequest(
     /// where <c>EpochAhead.FirstState</c> gives null.
     /// </summary>
     internal YamlMapping? FirstState(SimDuration length) => At is { } at && Epoch is { } epoch && HasProfileDkgLength
-        ? epoch.FirstState(at.AddSeconds(-Strategy.MomentIn(this).TotalSeconds), length, Lengths)
+        ? epoch.FirstState(at.AddSeconds(-Strategy.MomentIn(this).TotalSeconds), length, ProfileLengths)
         : null;
 
     /// <summary>
     /// Whether the real DKG lasts as long as the profile's, within 5%. If not, the DKG is not simulated.
     /// </summary>
     public bool HasProfileDkgLength => Epoch is not { IsFallback: false } epoch || Math.Abs(
-        (epoch.DkgEnd - epoch.DkgStart).TotalSeconds / Lengths.SecondsOf(Lengths.DkgViews) - 1) < 0.05;
+        (epoch.DkgEnd - epoch.DkgStart).TotalSeconds / ProfileLengths.SecondsOf(ProfileLengths.DkgViews) - 1) < 0.05;
 
     /// <summary>These inputs as they are simulated. The built-in strategies compress their own schedule. Any other
     /// cannot, so it gets a window of 30 min instead of one over 4 h.</summary>
-    public RunbookRequest Rehearsed =>
-        IsShort || Strategy.ClockFor(this) is not null ? this : this with { Window = SimDuration.FromSeconds(1800) };
+    public RunbookRequest AsSimulated =>
+        HasShortWindow || Strategy.ClockFor(this) is not null ? this
+            : this with { Window = SimDuration.FromSeconds(1800) };
 
     /// <summary>Real seconds of the schedule per simulated second.</summary>
-    internal int Factor => Strategy.ClockFor(this)?.Factor ?? (int)(Window.Nanoseconds / Rehearsed.Window.Nanoseconds);
+    internal int CompressionFactor =>
+        Strategy.ClockFor(this)?.Factor ?? (int)(Window.Nanoseconds / AsSimulated.Window.Nanoseconds);
 
     /// <summary>Whether the restart window is at most 4 h, and so is never compressed.</summary>
-    public bool IsShort => Window <= BriefClock.LongestReal;
+    public bool HasShortWindow => Window <= BriefClock.LongestUncompressed;
 
     /// <summary>Formats the runbook's times.</summary>
-    public Clock Clock => new(Strategy.Moment, At);
+    public Clock Clock => new(Strategy.ReferenceTimeName, At);
 }
 
 /// <summary>Formats times for operators: as clock times if the date is known, otherwise relative to a reference time.
@@ -246,26 +251,26 @@ internal sealed record Clock(string Moment, DateTime? At)
     }
 
     /// <summary>Formats a time as a phrase: <c>at 14:00</c>, or <c>5 min after the height</c>.</summary>
-    public string Text(SimDuration after) =>
-        At is null && after != SimDuration.Zero ? FormatTime(after, Moment) : $"at {FormatTime(after, Moment)}";
+    public string Phrase(SimDuration offset) =>
+        At is null && offset != SimDuration.Zero ? FormatTime(offset, Moment) : $"at {FormatTime(offset, Moment)}";
 
     /// <summary>Formats a time without a preposition: <c>13:45</c>, or <c>15 min before the height</c>.</summary>
-    public string Time(SimDuration after) => FormatTime(after, Moment);
+    public string Time(SimDuration offset) => FormatTime(offset, Moment);
 
     /// <summary>Formats a period: <c>from 13:55 to 14:05</c>, or <c>from the height to 5 min after it</c>.</summary>
-    public string Text(SimDuration from, SimDuration until) =>
+    public string Phrase(SimDuration from, SimDuration until) =>
         $"from {FormatTime(from, Moment)} to {FormatTime(until, "it")}";
 
-    private string FormatTime(SimDuration after, string moment)
+    private string FormatTime(SimDuration offset, string moment)
     {
         if (At is { } at)
         {
-            DateTime time = at + TimeSpan.FromSeconds(after.TotalSeconds);
+            DateTime time = at + TimeSpan.FromSeconds(offset.TotalSeconds);
             return time.ToString(time.Date == at.Date ? "HH:mm" : "yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
         }
 
-        if (after == SimDuration.Zero) return moment;
-        return after < SimDuration.Zero ? $"{Words.Time(SimDuration.Zero - after)} before {moment}"
-            : $"{RollingText.Duration(after)} after {moment}";
+        if (offset == SimDuration.Zero) return moment;
+        return offset < SimDuration.Zero ? $"{Words.Time(SimDuration.Zero - offset)} before {moment}"
+            : $"{RollingText.FormatDuration(offset)} after {moment}";
     }
 }

@@ -12,31 +12,32 @@ namespace FlowSim.Scenarios.Runbooks;
 internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Measurement> Runs)
 {
     /// <summary>The number of runs in which finalization halted or the chain forked.</summary>
-    public int Halted => Runs.Count(IsHalted);
+    public int FinalizationHaltCount => Runs.Count(EndsWithoutFinalization);
 
     /// <summary>The number of runs that ended with finalization live but sealing halted.</summary>
-    public int Unsealed => Runs.Count(run => IsStuck(run) && !IsHalted(run));
+    public int SealingHaltCount => Runs.Count(run => IsStuck(run) && !EndsWithoutFinalization(run));
 
     /// <summary>The number of runs that did not recover.</summary>
-    public int Stuck => Halted + Unsealed;
+    public int StuckRunCount => FinalizationHaltCount + SealingHaltCount;
 
-    /// <summary>The symptoms that <see cref="Stuck"/> does not count, without mere consequences.</summary>
+    /// <summary>The symptoms that <see cref="StuckRunCount"/> does not count, without mere consequences.</summary>
     internal IEnumerable<SharedSymptom> OtherSymptoms => Symptoms.Detect(Runs)
-        .Select(shared => shared with { Each = [.. shared.Each.Where(symptom => !IsCountedAsStuck(symptom))] })
-        .Where(shared => shared.Each.Count > 0 && !shared.IsImplied);
+        .Select(shared => shared with { ByRun = [.. shared.ByRun.Where(symptom => !IsCountedAsStuck(symptom))] })
+        .Where(shared => shared.ByRun.Count > 0 && !shared.IsImplied);
 
     /// <summary>The rate of runs that did not recover.</summary>
-    internal Frequency Halts => Frequency.OfRuns(Runs.Select(IsStuck));
+    internal Frequency StuckRate => Frequency.OfRuns(Runs.Select(IsStuck));
 
     /// <summary>The seconds of finalization's longest stall, in each run where it stalled and did not halt.</summary>
-    public IReadOnlyList<double> Pauses => [.. Runs.Where(run => !IsHalted(run)).Select(PauseOf).OfType<double>()];
+    public IReadOnlyList<double> FinalizationStallSeconds =>
+        [.. Runs.Where(run => !EndsWithoutFinalization(run)).Select(FinalizationStallOf).OfType<double>()];
 
     /// <summary>The execution node processes whose state diverged.</summary>
-    public IReadOnlyList<ProcessStart> Wrong => [.. Runs.SelectMany(DivergedIn)];
+    public IReadOnlyList<ProcessStart> DivergedExecutors => [.. Runs.SelectMany(DivergedExecutorsIn)];
 
     /// <summary>The number of runs in which a verification node reached an incorrect verdict.</summary>
-    public int Misjudged => Runs.Count(run => run.Starts.Any(start =>
-        start is { IsManifest: true, Role: Role.Verification }));
+    public int RunsWithWrongVerifier => Runs.Count(run => run.Starts.Any(start =>
+        start is { HasDiverged: true, Role: Role.Verification }));
 
     /// <summary>A metric's median over runs; null if no run has the metric.</summary>
     public Estimate? MedianOf(MetricDefinition metric) => Median.Compute(ValuesOf(metric), metric.Unit);
@@ -50,32 +51,34 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
         MedianOf(metric) is { } median ? Words.Pause(median.Value, median.Censoring) : "";
 
     /// <summary>The number of runs in which operators stopped the rollout after a failed check.</summary>
-    internal int Stopped => Runs.Count(IsStopped);
+    internal int StoppedRolloutCount => Runs.Count(WasRolloutStopped);
 
     /// <summary>The median time until the network is back to normal. The metric leaves out collection, so a longer
     /// stall of collection replaces it.</summary>
-    internal Estimate? Normal => Median.Compute([.. Runs.Select(NormalOf).OfType<CensoredValue>()], "s");
+    internal Estimate? MedianTimeToNormal =>
+        Median.Compute([.. Runs.Select(TimeToNormalOf).OfType<CensoredValue>()], "s");
 
     /// <summary>The longest time that the rollouts took in a run that neither halted nor stopped them; null without
     /// such a run.</summary>
-    internal CensoredValue? LongestRollout => Runs.Where(run => !HasHalted(run) && !IsStopped(run)).Select(RolloutOf)
+    internal CensoredValue? LongestRollout => Runs.Where(run => !HasHalted(run) && !WasRolloutStopped(run))
+        .Select(RolloutLengthOf)
         .MaxBy(length => length?.Value);
 
     /// <summary>The number of runs in which new rules took effect.</summary>
-    internal int Activated => Runs.Count(run => run[DivergenceMetrics.Upgrades.Name] > 0);
+    internal int ActivatedRunCount => Runs.Count(run => run[DivergenceMetrics.Upgrades.Name] > 0);
 
     /// <summary>The number of runs that end with a diverged execution node.</summary>
-    internal int EndDiverged => Runs.Count(run => DivergedIn(run).GroupBy(start => start.Node)
+    internal int RunsEndingDiverged => Runs.Count(run => DivergedExecutorsIn(run).GroupBy(start => start.Node)
         .Any(node => double.IsNaN(node.Last().RepairedAtSeconds)));
 
     /// <summary>The longest stall of sealing in any run, in real time.</summary>
-    internal string LongestSealingStall => Longest(Runs, StalledStage.Sealing) is { } longest
+    internal string LongestSealingStall => LongestStall(Runs, StalledStage.Sealing) is { } longest
         ? Words.Pause(longest.Length.Seconds.Value, longest.Length.Seconds.Censoring)
         : "none";
 
     /// <summary>The diverged execution node processes of one run.</summary>
-    public static IEnumerable<ProcessStart> DivergedIn(Measurement run) =>
-        run.Starts.Where(start => start is { IsManifest: true, Role: Role.Execution });
+    public static IEnumerable<ProcessStart> DivergedExecutorsIn(Measurement run) =>
+        run.Starts.Where(start => start is { HasDiverged: true, Role: Role.Execution });
 
     /// <summary>Whether a run ended forked, or with finalization or sealing halted.</summary>
     public static bool IsStuck(Measurement run) =>
@@ -85,16 +88,18 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
     internal static bool HasHalted(Measurement run) => IsStuck(run) || RunStalls.HasHalt(run);
 
     /// <summary>Whether a run sealed a block without approvals.</summary>
-    internal static bool IsUnverified(Measurement run) => HealthIndicators.Compute(run).UnverifiedSeals > 0;
+    internal static bool HasUnverifiedSeal(Measurement run) => HealthIndicators.HealthOf(run).UnverifiedSeals > 0;
 
-    private static bool IsStopped(Measurement run) =>
-        RecordedTimeline.Of(run.Course)?.Events.Exists(entry => entry.Kind is TimelineEventKind.WaveReviewed) is true;
+    private static bool WasRolloutStopped(Measurement run) =>
+        RecordedTimeline.Of(run.PackedTimeline)?.Events
+            .Exists(entry => entry.Kind is TimelineEventKind.WaveReviewed) is true;
 
-    private static CensoredValue? NormalOf(Measurement run) => RunStalls.CollectionOutages(run)
-        .Select(CensoredValue? (stall) => stall.Length.Seconds).Prepend(run.Find(DivergenceMetrics.NormalAfter.Name))
+    private static CensoredValue? TimeToNormalOf(Measurement run) => RunStalls.CollectionOutages(run)
+        .Select(CensoredValue? (stall) => stall.Length.Seconds)
+        .Prepend(run.Find(DivergenceMetrics.NetworkRecoveryTime.Name))
         .MaxBy(length => length?.Value);
 
-    private CensoredValue? RolloutOf(Measurement run)
+    private CensoredValue? RolloutLengthOf(Measurement run)
     {
         if (run.Divergence?.Waves is not [_, ..] waves) return null;
         SimTime end = waves.Max(wave => wave.Until ?? SimTime.Zero + Scenario.Length);
@@ -102,20 +107,20 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
             waves.Any(wave => wave.Until is null) ? CensoringKind.AtLeast : CensoringKind.None);
     }
 
-    private static bool IsHalted(Measurement run) => run.ForkedSince is not null
+    private static bool EndsWithoutFinalization(Measurement run) => run.ForkedSince is not null
         || RunStalls.FindAll(run).Any(stall => stall.Stage is StalledStage.Finalization && RunStalls.EndsRun(stall));
 
     /// <summary>The seconds of a run's longest stall of finalization; null without one.</summary>
     /// <remarks>A measurement from a user's program has no stalls, only the metric of lost time, which leaves out a
     /// tolerance of 10 s.</remarks>
-    private static double? PauseOf(Measurement run)
+    private static double? FinalizationStallOf(Measurement run)
     {
-        if (Longest([run], StalledStage.Finalization) is { } stall) return stall.Length.Seconds.Value;
-        double? lost = run[DivergenceMetrics.FinalityLost.Name];
-        return lost > 0 ? lost + StageProgress.Tolerance.TotalSeconds : null;
+        if (LongestStall([run], StalledStage.Finalization) is { } stall) return stall.Length.Seconds.Value;
+        double? lostSeconds = run[DivergenceMetrics.FinalityDowntime.Name];
+        return lostSeconds > 0 ? lostSeconds + StageProgress.Tolerance.TotalSeconds : null;
     }
 
-    private static RunStall? Longest(IEnumerable<Measurement> runs, StalledStage stage) =>
+    private static RunStall? LongestStall(IEnumerable<Measurement> runs, StalledStage stage) =>
         runs.SelectMany(RunStalls.FindAll).Where(stall => stall.Stage == stage)
             .MaxBy(stall => stall.Length.Seconds.Value);
 

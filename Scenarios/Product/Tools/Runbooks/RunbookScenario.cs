@@ -8,29 +8,30 @@ namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>A scenario that simulates the upgrade, either as planned or in a variant.</summary>
 /// <param name="Name">The scenario's name.</param>
-/// <param name="If">The variant as a condition: <c>If a block takes 0.5 s to execute</c>. Empty for the plan itself.
+/// <param name="Condition">The variant as a condition: <c>If a block takes 0.5 s to execute</c>. Empty for the plan
+/// itself.
 /// </param>
-internal sealed record RunbookScenario(string Name, string If)
+internal sealed record RunbookScenario(string Name, string Condition)
 {
     /// <summary>The advice in the header of the scenario file that <c>flowsim brief</c> writes.</summary>
-    internal const string Advice = "To change a scenario, copy the file and use 'flowsim run'.";
+    internal const string HeaderAdvice = "To change a scenario, copy the file and use 'flowsim run'.";
 
     /// <summary>
     /// The operators' choice that this scenario represents, such as "If a script restarts the execution nodes". The
     /// runbook's summary quotes it. Empty if there is no such choice.
     /// </summary>
-    public string Choice { get; init; } = "";
+    public string OperatorChoice { get; init; } = "";
 
     internal UpgradePlan Upgrade { get; init; } = new("");
 
     /// <summary>The <c>processing</c> section; null for the profile's.</summary>
-    internal YamlNode? Costs { get; init; }
+    internal YamlNode? Processing { get; init; }
 
     /// <summary>The <c>faults</c>; null for none.</summary>
     internal YamlNode? Faults { get; init; }
 
     /// <summary>The nodes whose operators do nothing.</summary>
-    internal IReadOnlyList<NodeSpec> Absent { get; init; } = [];
+    internal IReadOnlyList<NodeSpec> AbsentNodes { get; init; } = [];
 
     /// <summary>Whether one consensus node has emergency sealing, even if the user did not say so.</summary>
     internal bool HasEmergencySealing { get; init; }
@@ -51,49 +52,51 @@ internal sealed record RunbookScenario(string Name, string If)
 
     /// <summary>A copy with another upgrade plan and, optionally, a longer run.</summary>
     internal RunbookScenario Variant(string name, string condition, UpgradePlan upgrade,
-        SimDuration longer = default) =>
-        this with { Name = name, If = condition, Upgrade = upgrade, Length = Length + longer };
+        SimDuration extraTime = default) =>
+        this with { Name = name, Condition = condition, Upgrade = upgrade, Length = Length + extraTime };
 
     /// <summary>An image's name in scenarios.</summary>
-    public static string ImageOf(SemanticVersion version) =>
+    public static string ImageNameOf(SemanticVersion version) =>
         "v" + Regex.Replace(version.ToString().ToLowerInvariant(), "[^a-z0-9]+", "-").Trim('-');
 
-    public static string Text(SimDuration length) => FormattableString.Invariant($"{length.TotalSeconds:0}s");
+    public static string FormatSeconds(SimDuration length) => FormattableString.Invariant($"{length.TotalSeconds:0}s");
 
     /// <summary>The text of a scenario file with the planned upgrade and its variants.</summary>
     /// <param name="command">The command line, for the file's header.</param>
-    /// <param name="nodes">The node list's path, relative to the scenario file.</param>
-    public static string FileOf(RunbookRequest request, string command, string nodes,
+    /// <param name="nodeListPath">The node list's path, relative to the scenario file.</param>
+    public static string FileOf(RunbookRequest request, string command, string nodeListPath,
         IReadOnlyList<RunbookScenario> scenarios) =>
-        BlockText.OfCommand(command, Advice, scenarios.Select(scenario => scenario.Scenario(request, nodes)),
+        BlockText.FormatGeneratedFile(command, HeaderAdvice,
+            scenarios.Select(scenario => scenario.ToYaml(request, nodeListPath)),
             "protocol", "upgrade", "images", "initial", "rollouts", "recovery");
 
-    private YamlMapping Scenario(RunbookRequest request, string nodes)
+    private YamlMapping ToYaml(RunbookRequest request, string nodeListPath)
     {
-        bool isPlanItself = If.Length == 0;
-        string question = $"What is the impact of the change to {request.Inventory.To}?";
-        if (!isPlanItself) question += $" {If}.";
+        bool isPlanItself = Condition.Length == 0;
+        string question = $"What is the impact of the change to {request.Inventory.Target}?";
+        if (!isPlanItself) question += $" {Condition}.";
         bool hasEmergencySealing = request.EmergencySealing ?? HasEmergencySealing;
         YamlMapping switches = Mapping(
-            ("ledger", HasLedgerService && request.LoadState is null ? "service" : "in-process"),
-            ("emergency-sealing", hasEmergencySealing ? EmergencyCases.OneNode : null));
-        YamlNode? processing = Costs;
-        if (request.LoadState is { } time) processing = (Costs as YamlMapping ?? Mapping()).With("load-state", time);
-        YamlScalar stakingViews = Word($"{request.Lengths.StakingViews}") with
+            ("ledger", HasLedgerService && request.StateLoadTime is null ? "service" : "in-process"),
+            ("emergency-sealing", hasEmergencySealing ? EmergencyCases.OneConsensusNode : null));
+        YamlNode? processing = Processing;
+        if (request.StateLoadTime is { } time)
+            processing = (Processing as YamlMapping ?? Mapping()).With("load-state", time);
+        YamlScalar stakingViews = Word($"{request.ProfileLengths.StakingViews}") with
         {
             Comment = "                # the DKG starts after these views",
         };
         int seedCount = isPlanItself ? request.Seeds : request.SeedsPerVariant;
         return Mapping(("name", Name), ("question", Yaml.Quoted(question)), ("profile", request.Profile),
-            ("nodes", Yaml.Quoted(nodes)), ("network", request.OwnNetwork),
+            ("nodes", Yaml.Quoted(nodeListPath)), ("network", request.OwnNetwork),
             ("pipeline", Mapping(("clusters", request.Clusters == 1 ? 1 : null), ("switches", switches))),
             ("processing", processing), ("faults", Faults),
             ("state", Compression is null ? request.FirstState(Length) : null),
-            (CompressionFormat.Key.Key, Compression is null ? null : CompressionFormat.Written(Compression)),
+            (CompressionFormat.Key.Key, Compression is null ? null : CompressionFormat.ToYaml(Compression)),
             ("protocol", Mapping(("staking-views", stakingViews), ("governance", Upgrade.Governance))),
-            ("upgrade", UpgradeOf(request.Plan, request.IsRollingDowngrade)),
+            ("upgrade", UpgradeSection(request.Plan, request.IsRollingDowngrade)),
             ("seeds", Seed is { } seed ? List(seed) : FormattableString.Invariant($"1..{seedCount}")),
-            ("duration", Mapping(("time", Text(Length)))), ("sets", List(Mapping(("name", "base")))),
+            ("duration", Mapping(("time", FormatSeconds(Length)))), ("sets", List(Mapping(("name", "base")))),
             ("may-halt", true));
     }
 
@@ -103,37 +106,39 @@ internal sealed record RunbookScenario(string Name, string If)
     /// </summary>
     /// <remarks>Nodes that revert start on a separate image without the new rules. Whether they diverge before the
     /// revert depends on how long they have run, which the node list does not say.</remarks>
-    private YamlMapping UpgradeOf(FleetSchedule plan, bool isPreviousFaulty)
+    private YamlMapping UpgradeSection(FleetSchedule plan, bool isPreviousFaulty)
     {
         Inventory inventory = plan.Inventory;
-        NodeSpec[] early = [.. plan.Nodes(StepKind.Revert)];
-        SemanticVersion trusted = isPreviousFaulty ? inventory.To : plan.Previous;
+        NodeSpec[] revertingNodes = [.. plan.NodesIn(StepKind.Revert)];
+        SemanticVersion trusted = isPreviousFaulty ? inventory.Target : plan.PreviousVersion;
         YamlNode[] images =
         [
             // The first image is the default, and the one that executes correctly before the change.
-            .. inventory.Nodes.Except(early).Select(FirstVersion).Append(inventory.To).Order()
-                .Prepend(trusted).DistinctBy(ImageOf)
-                .Select(version => Upgrade.Image(ImageOf(version), version.ToString(), IsNew(version))),
-            .. early.DistinctBy(FirstImage).Select(node =>
-                Mapping(("name", FirstImage(node)), ("version", inventory.Current(node).ToString()))
+            .. inventory.Nodes.Except(revertingNodes).Select(InitialVersion).Append(inventory.Target).Order()
+                .Prepend(trusted).DistinctBy(ImageNameOf)
+                .Select(version => Upgrade.Image(ImageNameOf(version), version.ToString(), IsNew(version))),
+            .. revertingNodes.DistinctBy(InitialImage).Select(node =>
+                Mapping(("name", InitialImage(node)), ("version", inventory.CurrentVersionOf(node).ToString()))
                     with { Comment = "    # assumed not to diverge before the revert" }),
         ];
-        IEnumerable<YamlMapping> initial = inventory.Nodes.GroupBy(FirstImage, node => node.Name)
-            .Where(same => same.Key != ImageOf(trusted))
-            .Select(same => Mapping(("image", same.Key), ("of", UpgradePlan.Named(same))));
+        IEnumerable<YamlMapping> initial = inventory.Nodes.GroupBy(InitialImage, node => node.Name)
+            .Where(sameImage => sameImage.Key != ImageNameOf(trusted))
+            .Select(sameImage => Mapping(("image", sameImage.Key), ("of", UpgradePlan.SelectorOfNames(sameImage))));
         return Mapping(("images", images), ("initial", initial))
-            .With(Upgrade.Written(images, ImageOf(inventory.To), Text));
+            .With(Upgrade.ToYaml(images, ImageNameOf(inventory.Target), FormatSeconds));
 
         bool IsNew(SemanticVersion version) =>
-            isPreviousFaulty ? version.CompareTo(plan.Previous) != 0 : plan.IsLikeTarget(version);
+            isPreviousFaulty ? version.CompareTo(plan.PreviousVersion) != 0 : plan.IsLikeTarget(version);
 
         // A simulated drain ignores nodes whose version is below the first image's. The runbook includes them, so they
         // start on that image.
-        SemanticVersion FirstVersion(NodeSpec node) => Upgrade.Drain is not null && !Absent.Contains(node)
-            && node.Role is Role.Execution or Role.Verification && inventory.Current(node).CompareTo(plan.Previous) < 0
-            ? plan.Previous
-            : inventory.Current(node);
+        SemanticVersion InitialVersion(NodeSpec node) => Upgrade.Drain is not null && !AbsentNodes.Contains(node)
+            && node.Role is Role.Execution or Role.Verification
+            && inventory.CurrentVersionOf(node).CompareTo(plan.PreviousVersion) < 0
+            ? plan.PreviousVersion
+            : inventory.CurrentVersionOf(node);
 
-        string FirstImage(NodeSpec node) => ImageOf(FirstVersion(node)) + (early.Contains(node) ? "-early" : "");
+        string InitialImage(NodeSpec node) =>
+            ImageNameOf(InitialVersion(node)) + (revertingNodes.Contains(node) ? "-early" : "");
     }
 }

@@ -9,16 +9,17 @@ namespace FlowSim.Scenarios.Runbooks;
 internal static class StopText
 {
     /// <summary>The roles whose nodes a backup stops.</summary>
-    private static readonly Role[] BackedUp = [Role.Execution, Role.Verification];
+    private static readonly Role[] BackedUpRoles = [Role.Execution, Role.Verification];
 
     /// <summary>The condition for stopping working nodes of a role, such as "A working execution node stops only while
     /// two others work."</summary>
     public static string Condition(RestartRule rule, Role role) =>
-        Limit(rule, role) + (role == Role.Consensus ? Keys(rule) : "");
+        DescribeLimit(rule, role) + (role == Role.Consensus ? BeaconKeyRule(rule) : "");
 
     /// <summary>The sentence that keeps enough beacon keys online, with a leading space; empty if the committee is so
     /// small that no node could ever stop.</summary>
-    public static string Keys(RestartRule rule) => rule.MinKeyHolders >= rule.Count(Role.Consensus) ? ""
+    public static string BeaconKeyRule(RestartRule rule) => rule.MinKeyHolders >= rule.CommitteeSize(Role.Consensus)
+        ? ""
         : Invariant($" A node with a beacon key stops only if {rule.MinKeyHolders} others with one keep running.");
 
     /// <summary>What opens a runbook if a step stops a node that its role cannot spare; otherwise empty.</summary>
@@ -26,27 +27,29 @@ internal static class StopText
 
     /// <summary>A summary line on the indispensable nodes that only a repair would restart; empty if there are
     /// none.</summary>
-    public static IEnumerable<(string Name, string Text)> OfRepairs(RunbookRequest request)
+    public static IEnumerable<(string Name, string Text)> DescribeRepairCost(RunbookRequest request)
     {
         if (!request.HasNodeSteps) yield break;
-        IEnumerable<Role> warned = FindRestarted(request).Concat(FindBackedUp(request)).Select(needed => needed.Key);
+        IEnumerable<Role> warnedRoles =
+            FindRestarted(request).Concat(FindBackedUp(request)).Select(indispensable => indispensable.Key);
         string[] costs =
         [
-            .. from needed in GroupIndispensable(request, request.Inventory.Nodes)
-               where needed.Key is Role.Consensus or Role.Execution or Role.Verification && !warned.Contains(needed.Key)
-               select $"{WhyNeeded(needed, request, "The network")} If a repair restarts such a node, "
-                   + $"{Cost(needed.Key)} until it is back.",
+            .. from indispensable in GroupIndispensable(request, request.Inventory.Nodes)
+               where indispensable.Key is Role.Consensus or Role.Execution or Role.Verification
+                   && !warnedRoles.Contains(indispensable.Key)
+               select $"{ExplainIndispensable(indispensable, request, "The network")} If a repair restarts such a node, "
+                   + $"{EffectOfStop(indispensable.Key)} until it is back.",
         ];
         if (costs.Length > 0) yield return ("Cost of a repair", string.Join(' ', costs));
     }
 
-    private static string Limit(RestartRule rule, Role role)
+    private static string DescribeLimit(RestartRule rule, Role role)
     {
         string name = NodesFormat.NameOf(role);
         if (!rule.CanSpareAny(role))
         {
             return $"Announce each stop of {(role == Role.Execution ? "an" : "a")} {name} node, and stop it only "
-                + $"while all others work: {Cost(role)} until it is back.";
+                + $"while all others work: {EffectOfStop(role)} until it is back.";
         }
 
         if (role == Role.Execution) return "A working execution node stops only while two others work.";
@@ -58,14 +61,16 @@ internal static class StopText
 
     private static string RestartWarning(RunbookRequest request)
     {
-        string[] reasons = [.. FindRestarted(request).Select(needed => WhyNeeded(needed, request, "It"))];
+        string[] reasons =
+            [.. FindRestarted(request).Select(indispensable => ExplainIndispensable(indispensable, request, "It"))];
         return reasons.Length == 0 ? ""
             : $"Warning: even one restart at a time can stall this network. {string.Join(' ', reasons)} ";
     }
 
-    private static string BackupWarning(RunbookRequest request) => string.Concat(FindBackedUp(request).Select(needed =>
-        $"Warning: during each {NodesFormat.NameOf(needed.Key)} node's backup, {Cost(needed.Key)} until the node has "
-            + $"copied its data, restarted and caught up. {WhyNeeded(needed, request, "The network")} The expected "
+    private static string BackupWarning(RunbookRequest request) => string
+        .Concat(FindBackedUp(request).Select(indispensable =>
+        $"Warning: during each {NodesFormat.NameOf(indispensable.Key)} node's backup, {EffectOfStop(indispensable.Key)} until the node has "
+            + $"copied its data, restarted and caught up. {ExplainIndispensable(indispensable, request, "The network")} The expected "
             + "downtime leaves the backups out, so add at least the time of each copy. "));
 
     /// <summary>The nodes that the plan restarts, although they cannot be spared. At an HCU's height, nodes restart
@@ -76,7 +81,8 @@ internal static class StopText
             .Where(step => request.Strategy is not ByHeight || step.Batches.Count > 0).SelectMany(step => step.Nodes));
 
     private static IEnumerable<IGrouping<Role, NodeSpec>> FindBackedUp(RunbookRequest request) =>
-        GroupIndispensable(request, CommonSteps.BacksUp(request) ? BackedUp.SelectMany(request.Inventory.NodesOf) : []);
+        GroupIndispensable(request, CommonSteps.BacksUp(request) ? BackedUpRoles.SelectMany(request.Inventory.NodesOf)
+            : []);
 
     private static IEnumerable<IGrouping<Role, NodeSpec>> GroupIndispensable(
         RunbookRequest request, IEnumerable<NodeSpec> nodes)
@@ -85,7 +91,7 @@ internal static class StopText
         return nodes.Where(node => !rule.CanSpare(node)).GroupBy(node => node.Role);
     }
 
-    private static string Cost(Role role) => role switch
+    private static string EffectOfStop(Role role) => role switch
     {
         Role.Consensus => "finalization can stall",
         Role.Execution => "sealing stops",
@@ -94,21 +100,23 @@ internal static class StopText
     };
 
     /// <summary>Why a role cannot spare the nodes: their weight, or the role's size.</summary>
-    private static string WhyNeeded(IGrouping<Role, NodeSpec> needed, RunbookRequest request, string network)
+    private static string ExplainIndispensable(IGrouping<Role, NodeSpec> indispensable, RunbookRequest request,
+        string networkName)
     {
-        Role role = needed.Key;
-        (int count, int min) = (request.RestartRule.Count(role), RestartRule.MinNodes(role));
+        Role role = indispensable.Key;
+        (int count, int min) = (request.RestartRule.CommitteeSize(role), RestartRule.MinNodesToSpareOne(role));
         if (count >= min)
         {
             string committee = role == Role.Consensus ? "the consensus" : "a cluster's";
-            return $"A restart of {Words.Nodes(needed.ToArray())} can take "
-                + Invariant($"over {RestartRule.AbsentPercent} % of {committee} weight offline.");
+            return $"A restart of {Words.Nodes(indispensable.ToArray())} can take "
+                + Invariant($"over {RestartRule.MaxOfflinePercent} % of {committee} weight offline.");
         }
 
-        string whole = role == Role.Collection && request.Clusters > 1
+        string subject = role == Role.Collection && request.Clusters > 1
             ? Invariant($"The smallest of its {request.Clusters} clusters (as in {request.Profile})")
-            : network;
-        string counted = request.Inventory.NodesOf(role).All(RestartRule.Covers) ? "" : " with a weight above 0";
-        return Invariant($"{whole} has {RestartText.Nodes(count, role)}{counted}, and needs {min} to spare one.");
+            : networkName;
+        string weightNote = request.Inventory.NodesOf(role).All(RestartRule.HasWeight) ? "" : " with a weight above 0";
+        return Invariant(
+            $"{subject} has {RestartText.CountNodes(count, role)}{weightNote}, and needs {min} to spare one.");
     }
 }

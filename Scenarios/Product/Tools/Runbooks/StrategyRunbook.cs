@@ -9,13 +9,14 @@ internal sealed record RestartWindow(Role Role, SimDuration From, SimDuration Un
 
 /// <summary>An operator task on upgrade day.</summary>
 /// <param name="When">The time or height, in words.</param>
-internal sealed record OperatorTask(string Nodes, IReadOnlyList<Role> Roles, string What, string When, string Worked)
+internal sealed record OperatorTask(string NodesHeading, IReadOnlyList<Role> Roles, string Action, string When,
+    string SuccessCheck)
 {
     /// <summary>The plan step that this task describes.</summary>
     internal PlanStep? Step { get; init; }
 
-    internal static OperatorTask Of(PlanStep step, string nodes, string what, string when, string worked) =>
-        new(nodes, step.Roles, what, when, worked) { Step = step };
+    internal static OperatorTask Of(PlanStep step, string nodes, string action, string when, string successCheck) =>
+        new(nodes, step.Roles, action, when, successCheck) { Step = step };
 }
 
 /// <summary>
@@ -29,24 +30,24 @@ internal sealed record OperatorTask(string Nodes, IReadOnlyList<Role> Roles, str
 internal abstract class StrategyRunbook(string name, string moment)
 {
     /// <summary>When a simulated upgrade starts. The delay leaves time to announce it before operators act.</summary>
-    protected static readonly SimDuration Start = SimDuration.FromSeconds(60);
+    protected static readonly SimDuration StartTime = SimDuration.FromSeconds(60);
 
     protected static readonly IReadOnlyList<Role> AllRoles = [.. NodesFormat.Roles.Select(role => role.Role)];
 
     /// <summary>How long a run continues after the last version change.</summary>
-    protected static readonly SimDuration Rest = SimDuration.FromSeconds(300);
+    protected static readonly SimDuration TimeAfterLastChange = SimDuration.FromSeconds(300);
 
     public static IReadOnlyList<StrategyRunbook> All { get; } =
         [new ByHeight(), new ByProtocolVersion(), new NodeByNode(), new BySpork()];
 
     public string Name => name;
 
-    public string Moment => moment;
+    public string ReferenceTimeName => moment;
 
     /// <summary>The assumptions that come from neither the node list nor the options.</summary>
     public abstract IReadOnlyList<string> Assumed { get; }
 
-    private protected static string DefaultDowntime => "Assumed: the median downtime of a restart is 2 min.";
+    private protected static string DefaultDowntimeAssumption => "Assumed: the median downtime of a restart is 2 min.";
 
     /// <summary>Advice that keeps an operator from running two execution nodes on the wrong version.</summary>
     public abstract string WithManyExecutionNodes { get; }
@@ -66,7 +67,7 @@ internal abstract class StrategyRunbook(string name, string moment)
     public virtual bool HasDeadline => false;
 
     /// <summary>The simulated time of the upgrade's reference moment, such as the upgrade height.</summary>
-    public virtual SimDuration MomentIn(RunbookRequest request) => Start;
+    public virtual SimDuration MomentIn(RunbookRequest request) => StartTime;
 
     /// <summary>
     /// How long after the upgrade's reference time nodes are still being upgraded, so that the runbook applies.
@@ -102,75 +103,78 @@ internal abstract class StrategyRunbook(string name, string moment)
     {
         Inventory inventory = request.Inventory;
         IEnumerable<PlanStep> steps = Duties(request).Where(window => window.From != window.Until).SelectMany(window =>
-            Restarts(request, inventory.Older.Where(node => node.Role == window.Role), window.From, window.Until));
+            RestartsAtRandomTimes(request, inventory.OlderNodes.Where(node => node.Role == window.Role), window.From,
+                window.Until));
         return new FleetSchedule(inventory, inventory.CommonVersion, [.. steps]);
     }
 
     /// <summary>How the strategy compresses time in its scenarios; null if it cannot, so that a long window is
-    /// simulated as a short one (<see cref="RunbookRequest.Rehearsed"/>).</summary>
+    /// simulated as a short one (<see cref="RunbookRequest.AsSimulated"/>).</summary>
     internal virtual BriefClock? ClockFor(RunbookRequest request) => null;
 
     /// <summary>
     /// The plan step in which the given nodes restart with the target version at random times, so that each operator
     /// can limit only its own. Empty if there are no nodes.
     /// </summary>
-    private protected static IEnumerable<PlanStep> Restarts(
+    private protected static IEnumerable<PlanStep> RestartsAtRandomTimes(
         RunbookRequest request, IEnumerable<NodeSpec> nodes, SimDuration begin, SimDuration end)
     {
-        if (nodes.ToArray() is not { Length: > 0 } all) yield break;
+        if (nodes.ToArray() is not { Length: > 0 } stepNodes) yield break;
         RestartRule rule = request.RestartRule;
-        yield return new PlanStep(StepKind.Restart, all, request.Inventory.To, begin, end)
+        yield return new PlanStep(StepKind.Restart, stepNodes, request.Inventory.Target, begin, end)
         {
-            Limits =
+            OperatorLimits =
             [
-                .. from ofRole in all.Where(RestartRule.Covers).GroupBy(node => node.Role)
+                .. from ofRole in stepNodes.Where(RestartRule.HasWeight).GroupBy(node => node.Role)
                    let max = rule.MaxTogether(ofRole.Key)
-                   from ownGroup in ofRole.GroupBy(node => node.Operator)
-                   where ownGroup.Count() > max
-                   select new OperatorLimit([.. ownGroup], max),
+                   from ofOperator in ofRole.GroupBy(node => node.Operator)
+                   where ofOperator.Count() > max
+                   select new OperatorLimit([.. ofOperator], max),
             ],
         };
     }
 
     /// <summary>The plan step in which the given nodes restart by the <see cref="RestartRule"/>. It exceeds the period
     /// if its batches need longer. Empty if there are no nodes.</summary>
-    private protected static IEnumerable<PlanStep> InBatches(
+    private protected static IEnumerable<PlanStep> RestartsInBatches(
         RunbookRequest request, IEnumerable<NodeSpec> nodes, SimDuration period, SimDuration medianDowntime)
     {
-        if (nodes.ToArray() is not { Length: > 0 } all) yield break;
-        RestartBatches[] batches = RestartBatches.Split(all, request.RestartRule);
-        SimDuration end = batches.Select(role => RollingTimes.Minutes(role.LengthWith(medianDowntime)))
+        if (nodes.ToArray() is not { Length: > 0 } stepNodes) yield break;
+        RestartBatches[] batches = RestartBatches.ByRole(stepNodes, request.RestartRule);
+        SimDuration end = batches.Select(role => RollingTimes.CeilingToMinutes(role.LengthWith(medianDowntime)))
             .Aggregate(period, SimDuration.Max);
-        yield return new(StepKind.Restart, all, request.Inventory.To, SimDuration.Zero, end) { Batches = batches };
+        yield return new(StepKind.Restart, stepNodes, request.Inventory.Target, SimDuration.Zero,
+            end) { Batches = batches };
     }
 
     /// <summary>The view or height that the chain reaches by a given time at the target view time.</summary>
     protected static long ViewAt(RunbookRequest request, SimDuration at) =>
-        (long)request.Lengths.ViewsIn((long)at.TotalSeconds);
+        (long)request.ProfileLengths.ViewsIn((long)at.TotalSeconds);
 
     /// <summary>The change to the target version, with new rules from the given time on.</summary>
     private protected static PlannedChange ChangeOf(RunbookRequest request, SimDuration at, double chunksAffected) =>
-        new(request.Inventory.To.ToString(), ViewAt(request, at), chunksAffected)
+        new(request.Inventory.Target.ToString(), ViewAt(request, at), chunksAffected)
         {
             ChangesSystemChunk = request.ChangesSystemChunk,
         };
 
     /// <summary>The time that a run needs in addition if execution nodes load their state.</summary>
-    private protected static SimDuration Loading(RunbookRequest request) =>
-        request.LoadState is null ? SimDuration.Zero : new RestartTimes(request).CaughtUp(RestartTimes.DefaultDowntime);
+    private protected static SimDuration StateLoadingTime(RunbookRequest request) =>
+        request.StateLoadTime is null ? SimDuration.Zero
+            : new RestartTimes(request).TimeUntilCaughtUp(RestartTimes.DefaultDowntime);
 
     /// <summary>A variant of the planned upgrade in which blocks execute slowly.</summary>
-    private protected static RunbookScenario SlowBlocks(RunbookScenario planned) =>
-        (planned with { Costs = Mapping(("execute-block", "500ms")) }).Variant(
+    private protected static RunbookScenario SlowBlocksVariant(RunbookScenario planned) =>
+        (planned with { Processing = Mapping(("execute-block", "500ms")) }).Variant(
             "slow-blocks", "If a block takes 0.5 s to execute, five times as long as assumed", planned.Upgrade);
 
     /// <summary>An <c>operators</c> section that gives one delay a log-normal distribution.</summary>
-    private protected static YamlMapping Slow(string time, string median, double sigma) =>
-        Mapping((time, Mapping(("lognormal", Mapping(("median", median), ("sigma", sigma))))));
+    private protected static YamlMapping LogNormalDelay(string key, string median, double sigma) =>
+        Mapping((key, Mapping(("lognormal", Mapping(("median", median), ("sigma", sigma))))));
 
-    protected static string Sentence(string text) => $"{char.ToUpperInvariant(text[0])}{text[1..]}";
+    protected static string Capitalize(string text) => $"{char.ToUpperInvariant(text[0])}{text[1..]}";
 
     /// <summary>Gives all roles one common restart window.</summary>
-    protected static IReadOnlyList<RestartWindow> Everybody(SimDuration from, SimDuration until) =>
+    protected static IReadOnlyList<RestartWindow> WindowForAllRoles(SimDuration from, SimDuration until) =>
         [.. NodesFormat.Roles.Select(role => new RestartWindow(role.Role, from, until))];
 }

@@ -12,16 +12,17 @@ internal sealed record StressCondition(string Name, string Heading)
     public static readonly IReadOnlyList<StressCondition> All =
     [
         Healthy, Backlog,
-        new("slow-restarts", "Verifiers take 2 min to restart") { Downtime = SimDuration.FromSeconds(120) },
-        new("late-operator", "The operator with most verifiers is 3 min late") { Late = SimDuration.FromSeconds(180) },
+        new("slow-restarts", "Verifiers take 2 min to restart") { RestartDowntime = SimDuration.FromSeconds(120) },
+        new("late-operator",
+            "The operator with most verifiers is 3 min late") { OperatorDelay = SimDuration.FromSeconds(180) },
     ];
 
     /// <summary>The condition as the end of a sentence.</summary>
-    public string Where => this == Healthy ? "without a fault" : $"if {Heading.ToLowerInvariant()}";
+    public string Clause => this == Healthy ? "without a fault" : $"if {Heading.ToLowerInvariant()}";
 
     /// <summary>How long a restart takes; null for as long as by script.</summary>
-    public SimDuration? Downtime { get; private init; }
+    public SimDuration? RestartDowntime { get; private init; }
 
     /// <summary>How late one operator restarts its verification nodes; null for on time.</summary>
-    public SimDuration? Late { get; private init; }
+    public SimDuration? OperatorDelay { get; private init; }
 }

@@ -18,7 +18,7 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     /// sealed.</summary>
     public static readonly VerifierTiming Drain = new("drain", SimDuration.Zero, DrainTimes.Window) { Drains = true };
 
-    private static readonly SimDuration Burst = SimDuration.FromSeconds(10);
+    private static readonly SimDuration ScriptedPeriod = SimDuration.FromSeconds(10);
 
     /// <summary>
     /// The cap on the simulated window in which verification nodes restart. A longer window would take longer to
@@ -30,7 +30,7 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     /// <summary>
     /// Whether the restart period is so short that scripts must watch the height and restart all nodes at once.
     /// </summary>
-    public bool IsScripted => Drains || Before + After <= Burst;
+    public bool IsScripted => Drains || Before + After <= ScriptedPeriod;
 
     /// <summary>Whether this is the <see cref="Drain"/>, whose period begins at that seal instead of at the
     /// height.</summary>
@@ -49,7 +49,7 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     }
 
     /// <summary>The timing as an <c>upgrade-study</c> setting.</summary>
-    public YamlMapping Written => Drains ? Yaml.Mapping((DrainFormat.Key.Key, Yaml.Mapping(("window", After))))
+    public YamlMapping StudySettings => Drains ? Yaml.Mapping((DrainFormat.Key.Key, Yaml.Mapping(("window", After))))
         : Yaml.Mapping(("verifier-restarts", Yaml.Mapping(("before", Before), ("after", After))));
 
     /// <summary>Restarts at random times in a window that is centred on the upgrade height.</summary>
@@ -59,7 +59,7 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     public static IReadOnlyList<VerifierTiming> Candidates(RunbookRequest request) =>
     [
         Spread(SimDuration.Min(request.Window, LongestSpread)),
-        new("together", Before: Burst, After: SimDuration.Zero),
-        new("at-height", Before: SimDuration.Zero, After: Burst), Drain,
+        new("together", Before: ScriptedPeriod, After: SimDuration.Zero),
+        new("at-height", Before: SimDuration.Zero, After: ScriptedPeriod), Drain,
     ];
 }

@@ -4,22 +4,24 @@ namespace FlowSim.Scenarios.Runbooks;
 /// </summary>
 /// <remarks>A network that is off schedule runs at the controller's limit until it is back on schedule.</remarks>
 /// <param name="TargetEnd">The epoch's target end time.</param>
-/// <param name="Fastest">The view time while the network is behind schedule.</param>
-/// <param name="Slowest">The view time while it is ahead.</param>
+/// <param name="MinViewSeconds">The view time while the network is behind schedule.</param>
+/// <param name="MaxViewSeconds">The view time while it is ahead.</param>
 internal sealed record ViewSchedule(
-    long Now, ulong View, ulong FinalView, long TargetEnd, double Target, double Fastest, double Slowest)
+    long ObservedAt, ulong ObservedView, ulong FinalView, long TargetEnd, double TargetViewSeconds,
+    double MinViewSeconds, double MaxViewSeconds)
 {
     /// <summary>How far the network is behind schedule; negative if it is ahead.</summary>
-    public double SecondsBehind => Now - Scheduled(View);
+    public double SecondsBehind => ObservedAt - ScheduledTimeOf(ObservedView);
 
     /// <summary>When a view begins. Views after the final one continue the schedule, as extensions do.</summary>
     public double TimeOf(ulong view)
     {
-        double views = (double)view - View;
-        return views < 0
-            ? Now + views * Target
-            : Math.Min(Math.Max(Scheduled(view), Now + views * Fastest), Now + views * Slowest);
+        double viewsAhead = (double)view - ObservedView;
+        return viewsAhead < 0
+            ? ObservedAt + viewsAhead * TargetViewSeconds
+            : Math.Min(Math.Max(ScheduledTimeOf(view), ObservedAt + viewsAhead * MinViewSeconds), ObservedAt
+                + viewsAhead * MaxViewSeconds);
     }
 
-    private double Scheduled(ulong view) => TargetEnd - ((double)FinalView + 1 - view) * Target;
+    private double ScheduledTimeOf(ulong view) => TargetEnd - ((double)FinalView + 1 - view) * TargetViewSeconds;
 }

@@ -12,7 +12,7 @@ namespace FlowSim.Scenarios.Shrinking;
 /// <param name="Group">Whether its image is new, and whether its execution state predates the activation.</param>
 internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Group)
 {
-    private const string CrashRate = "crash-every";
+    private const string CrashRateKeySuffix = "crash-every";
 
     /// <summary>
     /// The cause in words: <c>role execution, case restore, new image, state from before the activation</c>.
@@ -28,7 +28,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     /// A run's node events, such as upgrades, restarts and restores, that led to a divergence. They are sorted with
     /// execution nodes first, then by time of divergence, as later divergences often follow from the first.
     /// </summary>
-    public static IEnumerable<DivergenceCase> CasesOf(Attempt attempt) =>
+    public static IEnumerable<DivergenceCase> DivergedCasesOf(Attempt attempt) =>
         (attempt.Outcome.Record?.Measurement.Divergence?.Cases ?? []).Where(nodeCase => nodeCase.Divergence is not null)
             .OrderByDescending(nodeCase => nodeCase.Role == Role.Execution).ThenBy(nodeCase => nodeCase.Divergence!.At);
 
@@ -38,7 +38,7 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     /// </summary>
     /// <remarks>Random events change with node names and with every duration, so almost any other shrinking step would
     /// lose the failure.</remarks>
-    public IEnumerable<YamlMapping> Scripted(Attempt attempt)
+    public IEnumerable<YamlMapping> ScriptedCandidates(Attempt attempt)
     {
         if (attempt.Scenario.Find("upgrade") is not YamlMapping upgrade
             || upgrade.Find("operators") is not YamlMapping operators
@@ -46,15 +46,15 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
         // 'quiet-dkg' only restricts the random events, so it goes with them.
         YamlMapping withoutRandom = operators.With("quiet-dkg", null);
         withoutRandom = withoutRandom with { Entries = [.. withoutRandom.Entries.Where(entry => !IsRandom(entry))] };
-        IReadOnlyList<DivergenceCase> all = attempt.Outcome.Record!.Measurement.Divergence!.Cases;
-        foreach (int count in (int[])[1, 2])
+        IReadOnlyList<DivergenceCase> allCases = attempt.Outcome.Record!.Measurement.Divergence!.Cases;
+        foreach (int actCount in (int[])[1, 2])
         {
-            foreach (DivergenceCase diverged in CasesOf(attempt).Where(nodeCase => Of(nodeCase) == this))
+            foreach (DivergenceCase diverged in DivergedCasesOf(attempt).Where(nodeCase => Of(nodeCase) == this))
             {
-                YamlMapping[] acts = [.. all.Where(nodeCase => nodeCase.Node == diverged.Node
+                YamlMapping[] acts = [.. allCases.Where(nodeCase => nodeCase.Node == diverged.Node
                     && nodeCase.BeganAt <= diverged.BeganAt).Select(nodeCase => ActOf(nodeCase, attempt))
-                    .OfType<YamlMapping>().TakeLast(count)];
-                object?[] mistakes = [.. upgrade.Find("mistakes")?.Each ?? [], .. acts];
+                    .OfType<YamlMapping>().TakeLast(actCount)];
+                object?[] mistakes = [.. upgrade.Find("mistakes")?.ItemsOrSelf ?? [], .. acts];
                 YamlMapping scripted = upgrade
                     .With("operators", withoutRandom.Entries.Count == 0 ? null : withoutRandom)
                     .With("mistakes", mistakes);
@@ -63,7 +63,8 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
         }
 
         static bool IsRandom(YamlEntry entry) =>
-            entry.Key.Text is "restores" or "restarts" || entry.Key.Text.EndsWith(CrashRate, StringComparison.Ordinal);
+            entry.Key.Text is "restores" or "restarts"
+                || entry.Key.Text.EndsWith(CrashRateKeySuffix, StringComparison.Ordinal);
     }
 
     /// <summary>
@@ -72,16 +73,17 @@ internal sealed record DivergenceCause(Role Role, CaseKind Kind, CaseGroup? Grou
     /// </summary>
     private static YamlMapping? ActOf(DivergenceCase nodeCase, Attempt attempt)
     {
-        ProcessStart? ended = attempt.Outcome.Record!.Measurement.Starts.LastOrDefault(start =>
+        ProcessStart? previousProcess = attempt.Outcome.Record!.Measurement.Starts.LastOrDefault(start =>
             start.Node == nodeCase.Node && start.EndedAtSeconds <= nodeCase.BeganAt.TotalSeconds);
-        if (ended is null || (nodeCase.Kind is not CaseKind.Restore && ended.EndedBy is not StopCause.Crash))
+        if (previousProcess is null
+            || (nodeCase.Kind is not CaseKind.Restore && previousProcess.EndedBy is not StopCause.Crash))
             return null;
-        long at = long.Max(1, (long)ended.EndedAtSeconds);
+        long actSeconds = long.Max(1, (long)previousProcess.EndedAtSeconds);
         YamlMapping act = Yaml.Mapping(("act", nodeCase.Kind is CaseKind.Restore ? ActFormat.Restore : "crash"),
-            ("of", Yaml.Mapping(("nodes", Yaml.List(nodeCase.Node)))), ("at", SimDuration.FromSeconds(at)));
+            ("of", Yaml.Mapping(("nodes", Yaml.List(nodeCase.Node)))), ("at", SimDuration.FromSeconds(actSeconds)));
         if (nodeCase.Kind is not CaseKind.Restore) return act;
         // Date the backup to about when the chain was due to reach the restored height.
-        long backup = (long)PlannedLength.TimeOf(nodeCase.StateHeight ?? 0, attempt.Run.Set).TotalSeconds;
-        return act.With("backup", SimDuration.FromSeconds(long.Min(long.Max(1, backup), at - 1)));
+        long backupSeconds = (long)PlannedLength.TimeOf(nodeCase.StateHeight ?? 0, attempt.Run.Set).TotalSeconds;
+        return act.With("backup", SimDuration.FromSeconds(long.Min(long.Max(1, backupSeconds), actSeconds - 1)));
     }
 }

@@ -13,8 +13,8 @@ namespace FlowSim.Scenarios.Shrinking;
 internal abstract record FailureSignature
 {
     /// <summary>An invariant violation or an internal error.</summary>
-    /// <param name="What">The oracle's name, or the exception type.</param>
-    public sealed record Broke(string What) : FailureSignature;
+    /// <param name="Source">The oracle's name, or the exception type.</param>
+    public sealed record Threw(string Source) : FailureSignature;
 
     /// <summary>A safety violation: two blocks were finalized at one height.</summary>
     public sealed record Forked : FailureSignature;
@@ -26,28 +26,29 @@ internal abstract record FailureSignature
 
     /// <summary>Sealing had stalled at the end.</summary>
     /// <param name="HadBegun">Whether any block had been sealed.</param>
-    public sealed record Unsealed(bool HadBegun) : FailureSignature;
+    public sealed record SealingHalted(bool HadBegun) : FailureSignature;
 
     /// <summary>An incorrect result was sealed.</summary>
     public sealed record SealedIncorrectly : FailureSignature;
 
     /// <summary>An expectation is not met.</summary>
     /// <param name="Metric">Its metric.</param>
-    /// <param name="How">Which limit is missed.</param>
+    /// <param name="Kind">Which limit is missed.</param>
     /// <param name="Censoring">Whether and how the value is censored.</param>
-    /// <param name="IsStill">Whether finalization had stalled, which the scenario allows.</param>
-    public sealed record Missed(string Metric, Miss How, CensoringKind? Censoring, bool IsStill) : FailureSignature
+    /// <param name="IsHalted">Whether finalization had stalled, which the scenario allows.</param>
+    public sealed record MissedExpectation(string Metric, MissKind Kind, CensoringKind? Censoring,
+        bool IsHalted) : FailureSignature
     {
         /// <summary>For an expectation on symptoms, the gravest, so that shrinking does not trade it for another.
         /// </summary>
-        internal SymptomKind? MostSevere { get; init; }
+        internal SymptomKind? GravestSymptom { get; init; }
 
         /// <summary>If that is an overload, its cause, as a smaller network may have another bottleneck.</summary>
         internal StallCause? Bottleneck { get; init; }
     }
 
     /// <summary>How a metric misses its expected range.</summary>
-    public enum Miss
+    public enum MissKind
     {
         /// <summary>The metric was not measured.</summary>
         Unmeasured,
@@ -69,26 +70,27 @@ internal abstract record FailureSignature
         bool mayHalt = BrokenChains.AllowsHalt(scenario, run.Key.Set);
         if (!mayHalt && run.Halted is { } halt)
             return new Stopped(halt.Since > SimTime.Zero, halt.Timeout is not null);
-        if (!mayHalt && run.UnsealedSince is { } since) return new Unsealed(since > SimTime.Zero);
+        if (!mayHalt && run.UnsealedSince is { } since) return new SealingHalted(since > SimTime.Zero);
         if (BrokenChains.FailsBySeal(scenario, run)) return new SealedIncorrectly();
         if (Expected.FirstMissedBy(scenario, run) is not { } missed) return null;
         CensoredValue? measured = missed.Limit.ValueOf(run);
         SharedSymptom? gravest = missed.Limit.SymptomsIn([run]).FirstOrDefault();
-        return new Missed(missed.Metric, MissOf(missed, measured), measured?.Censoring, IsStill: run.Halted is not null)
+        return new MissedExpectation(missed.Metric, MissOf(missed, measured), measured?.Censoring,
+            IsHalted: run.Halted is not null)
         {
-            MostSevere = gravest?.Kind,
+            GravestSymptom = gravest?.Kind,
             Bottleneck = gravest?.Kind is SymptomKind.Overload ? gravest.Worst.Cause!.Cause : null,
         };
     }
 
     /// <summary>The signature of a run that threw.</summary>
-    public static FailureSignature Of(Exception broken) => new Broke(
-        (broken as InvariantViolation)?.Oracle ?? (broken.InnerException ?? broken).GetType().Name);
+    public static FailureSignature Of(Exception exception) => new Threw(
+        (exception as InvariantViolation)?.Oracle ?? (exception.InnerException ?? exception).GetType().Name);
 
-    private static Miss MissOf(Expectation expected, CensoredValue? measured)
+    private static MissKind MissOf(Expectation expected, CensoredValue? measured)
     {
-        if (measured is not { Value: var value }) return Miss.Unmeasured;
-        if (value < expected.Min) return Miss.Below;
-        return value > expected.Max ? Miss.Above : Miss.Open;
+        if (measured is not { Value: var value }) return MissKind.Unmeasured;
+        if (value < expected.Min) return MissKind.Below;
+        return value > expected.Max ? MissKind.Above : MissKind.Open;
     }
 }

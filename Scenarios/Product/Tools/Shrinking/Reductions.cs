@@ -11,17 +11,17 @@ internal static class Reductions
     /// <summary>
     /// Matches the YAML paths of possible failure causes. Other keys give the scenario's size and expectations.
     /// </summary>
-    private static readonly Regex Cause = new(
+    private static readonly Regex CausePath = new(
         @"^/((faults|liars|set-config)\[\]|outages|upgrade|(parameters|network|processing)/[^/]+|sets\[\]/(?!name)[^/]+"
         + @"|pipeline/(behaviours\[\]|switches/[^/]+)|protocol/(governance|members)\[\])$");
 
     /// <summary>Matches the paths that are never removed: node counts, limits on a node selection, and the parameter
     /// set, whose name identifies the run.</summary>
-    private static readonly Regex Unremovable =
+    private static readonly Regex UnremovablePath =
         new(@"^/nodes|/(role|region|operator|count|share)$|^/sets(\[\]|\[\]/name)?$");
 
     /// <summary>Matches the YAML paths of values that the shrinker never reduces, because they are not sizes.</summary>
-    private static readonly Regex NoSize = new(
+    private static readonly Regex IrreduciblePath = new(
         @"^/(name|question|profile|seeds|sets|parameters|network|processing|expect|upgrade/images)\b"
         + @"|^/set-config\[\]/values|/(target-view-time|weight|((initial-)?max-)?version|sensitivity|nodes\[\])$");
 
@@ -30,13 +30,13 @@ internal static class Reductions
     /// <summary>Matches the YAML paths of unitless values that determine timing.</summary>
     private static readonly Regex TimingPath = new("/([a-z-]*(views?|height)|safety-threshold|freeze-period)$");
 
-    private static readonly Regex OtherRoles = new("^/nodes/(?!consensus|weight)");
+    private static readonly Regex NonConsensusCountPath = new("^/nodes/(?!consensus|weight)");
 
-    private static readonly string[] PlainProfiles =
+    private static readonly string[] ConsensusOnlyProfiles =
         [.. Profile.BuiltIn.Where(name => Profile.Named(name).Model.Find(ModelFormat.Pipeline.Key) is null)];
 
-    private static readonly string[] Counts = ["1", "2", "3", "5", "10"];
-    private static readonly decimal[] Fractions = [0.01m, 0.02m, 0.05m, 0.1m, 0.2m, 0.3m, 0.5m];
+    private static readonly string[] CandidateCounts = ["1", "2", "3", "5", "10"];
+    private static readonly decimal[] ScaleFactors = [0.01m, 0.02m, 0.05m, 0.1m, 0.2m, 0.3m, 0.5m];
 
     /// <summary>The size reductions, largest steps first.</summary>
     public static readonly IReadOnlyList<Func<YamlMapping, IEnumerable<YamlMapping>>> All =
@@ -44,7 +44,7 @@ internal static class Reductions
 
     /// <summary>Removes one possible cause.</summary>
     public static IEnumerable<YamlMapping> FewerCauses(YamlMapping scenario) =>
-        Edits.Without(scenario, path => Cause.IsMatch(path));
+        Edits.RemoveOne(scenario, path => CausePath.IsMatch(path));
 
     /// <summary>Removes all possible causes of failure.</summary>
     public static YamlMapping RemoveFaults(YamlMapping scenario)
@@ -53,9 +53,9 @@ internal static class Reductions
         return scenario;
     }
 
-    /// <summary>Removes any one element, except those that <see cref="Unremovable"/> matches.</summary>
+    /// <summary>Removes any one element, except those that <see cref="UnremovablePath"/> matches.</summary>
     private static IEnumerable<YamlMapping> RemoveOne(YamlMapping scenario) =>
-        Edits.Without(scenario, path => !Unremovable.IsMatch(path));
+        Edits.RemoveOne(scenario, path => !UnremovablePath.IsMatch(path));
 
     /// <summary>
     /// Copies of the scenario with only consensus nodes, one per consensus-only profile. The profile whose name is
@@ -64,45 +64,51 @@ internal static class Reductions
     private static IEnumerable<YamlMapping> KeepOnlyConsensus(YamlMapping scenario)
     {
         string profile = ((YamlScalar)scenario.Find("profile")!).Text;
-        if (PlainProfiles.Contains(profile)) return [];
-        YamlMapping alone = scenario.Reworded((path, text) => OtherRoles.IsMatch(path) ? "0" : text)
+        if (ConsensusOnlyProfiles.Contains(profile)) return [];
+        YamlMapping consensusOnly = scenario.MapScalars((path, text) => NonConsensusCountPath.IsMatch(path) ? "0"
+            : text)
             .With("pipeline", null).With("protocol", null);
-        return PlainProfiles.OrderBy(other => Suggestions.Distance(other, profile))
+        return ConsensusOnlyProfiles.OrderBy(other => Suggestions.Distance(other, profile))
             .ThenByDescending(other => other, StringComparer.Ordinal)
-            .Select(other => alone.With("profile", Yaml.Word(other)));
+            .Select(other => consensusOnly.With("profile", Yaml.Word(other)));
     }
 
     /// <summary>Scales down all roles' node counts, and faulty nodes in proportion.</summary>
     private static IEnumerable<YamlMapping> FewerNodes(YamlMapping scenario) =>
         Scaled(scenario, (path, _) => NodeCountPath.IsMatch(path));
 
-    /// <summary>Scales down times, views and heights, except those that <see cref="NoSize"/> matches.</summary>
+    /// <summary>Scales down times, views and heights, except those that <see cref="IrreduciblePath"/>
+    /// matches.</summary>
     private static IEnumerable<YamlMapping> ScaleDownTimes(YamlMapping scenario) =>
-        Scaled(scenario, (path, text) => !NoSize.IsMatch(path) && (TimingPath.IsMatch(path) || Amounts.IsTime(text)));
+        Scaled(scenario, (path, text) => !IrreduciblePath.IsMatch(path)
+            && (TimingPath.IsMatch(path) || Amounts.IsTime(text)));
 
     /// <summary>Selects nodes by count instead of by share or by name, since those require a large network.</summary>
-    private static IEnumerable<YamlMapping> SelectByCount(YamlMapping scenario) => Edits.One(scenario, (_, node) =>
+    private static IEnumerable<YamlMapping> SelectByCount(YamlMapping scenario) => Edits
+        .ReplaceOne(scenario, (_, node) =>
     {
         if (node is not YamlMapping selector) return [];
         if (selector.Find("share") is not null)
-            return Counts.Select(count => selector.With("share", null).With("count", Yaml.Word(count)));
+            return CandidateCounts.Select(count => selector.With("share", null).With("count", Yaml.Word(count)));
         if (selector.Find("nodes") is not YamlList names) return [];
-        return NodesFormat.Roles.Select(role => Choice(role.Name, names.Items.Count));
+        return NodesFormat.Roles.Select(role => SelectorOf(role.Name, names.Items.Count));
     });
 
-    private static YamlMapping Choice(string role, int count) => Yaml.Mapping(("role", Yaml.Word(role)),
+    private static YamlMapping SelectorOf(string role, int count) => Yaml.Mapping(("role", Yaml.Word(role)),
         ("count", Yaml.Word(count.ToString(CultureInfo.InvariantCulture))));
 
     /// <summary>Reduces one number.</summary>
-    private static IEnumerable<YamlMapping> ReduceOneNumber(YamlMapping scenario) => Edits.One(scenario, (path, node) =>
-        node is YamlScalar scalar && !NoSize.IsMatch(path)
+    private static IEnumerable<YamlMapping> ReduceOneNumber(YamlMapping scenario) => Edits
+        .ReplaceOne(scenario, (path, node) =>
+        node is YamlScalar scalar && !IrreduciblePath.IsMatch(path)
             ? Amounts.Below(scalar.Text).Select(smaller => scalar with { Text = smaller })
             : []);
 
     private static IEnumerable<YamlMapping> Scaled(YamlMapping scenario, Func<string, string, bool> isSelected) =>
-        from part in Fractions
+        from fraction in ScaleFactors
         from roundsUp in (bool[])[false, true]
-        select scenario.Reworded((path, text) => isSelected(path, text) ? Amounts.Part(text, part, roundsUp) : text);
+        select scenario.MapScalars((path, text) => isSelected(path, text) ? Amounts.Scale(text, fraction, roundsUp)
+            : text);
 }
 
 /// <summary>Enumerates single edits of a scenario.</summary>
@@ -112,14 +118,14 @@ internal static class Edits
 {
     /// <summary>All scenarios with one YAML node replaced, outermost first.</summary>
     /// <param name="replacements">The replacements for a node, given its path.</param>
-    public static IEnumerable<YamlMapping> One(
+    public static IEnumerable<YamlMapping> ReplaceOne(
         YamlMapping scenario, Func<string, YamlNode, IEnumerable<YamlNode>> replacements) =>
-        One("", scenario, replacements).OfType<YamlMapping>();
+        ReplaceOne("", scenario, replacements).OfType<YamlMapping>();
 
     /// <summary>All scenarios with one part removed: outer parts first, and large chunks of a list first.</summary>
     /// <param name="isSelected">Selects the removable paths.</param>
-    public static IEnumerable<YamlMapping> Without(YamlMapping scenario, Predicate<string> isSelected) =>
-        One(scenario, (path, node) => node switch
+    public static IEnumerable<YamlMapping> RemoveOne(YamlMapping scenario, Predicate<string> isSelected) =>
+        ReplaceOne(scenario, (path, node) => node switch
         {
             YamlMapping mapping => mapping.Entries.Where(entry => isSelected($"{path}/{entry.Key.Text}"))
                 .Select(entry => mapping with { Entries = [.. mapping.Entries.Where(other => other != entry)] }),
@@ -136,44 +142,46 @@ internal static class Edits
         }
     }
 
-    private static IEnumerable<YamlNode> One(
+    private static IEnumerable<YamlNode> ReplaceOne(
         string path, YamlNode node, Func<string, YamlNode, IEnumerable<YamlNode>> replacements)
     {
-        IEnumerable<YamlNode> inside = node switch
+        IEnumerable<YamlNode> innerEdits = node switch
         {
-            YamlMapping { Entries: var entries } mapping => entries.Index().SelectMany(at =>
-                One($"{path}/{at.Item.Key.Text}", at.Item.Value, replacements).Select(value => mapping with
+            YamlMapping { Entries: var entries } mapping => entries.Index().SelectMany(child =>
+                ReplaceOne($"{path}/{child.Item.Key.Text}", child.Item.Value, replacements).Select(value => mapping with
                 {
-                    Entries = With(entries, at.Index, IsEmpty(value) ? null : at.Item with { Value = value }),
+                    Entries =
+                        ReplaceAt(entries, child.Index, IsEmpty(value) ? null : child.Item with { Value = value }),
                 })),
-            YamlList { Items: var items } list => items.Index().SelectMany(at =>
-                One($"{path}[]", at.Item, replacements).Select(item => list with
+            YamlList { Items: var items } list => items.Index().SelectMany(child =>
+                ReplaceOne($"{path}[]", child.Item, replacements).Select(item => list with
                 {
-                    Items = With(items, at.Index, IsEmpty(item) ? null : item),
+                    Items = ReplaceAt(items, child.Index, IsEmpty(item) ? null : item),
                 })),
             _ => [],
         };
-        return replacements(path, node).Concat(inside);
+        return replacements(path, node).Concat(innerEdits);
     }
 
     private static bool IsEmpty(YamlNode node) =>
         node is YamlMapping { Entries.Count: 0 } or YamlList { Items.Count: 0 };
 
     /// <summary>A copy with one item replaced, or removed if the replacement is null.</summary>
-    private static IReadOnlyList<T> With<T>(IReadOnlyList<T> all, int index, T? other)
-        where T : class => [.. all.Take(index), .. other is null ? [] : (T[])[other], .. all.Skip(index + 1)];
+    private static IReadOnlyList<T> ReplaceAt<T>(IReadOnlyList<T> all, int index, T? replacement)
+        where T : class =>
+            [.. all.Take(index), .. replacement is null ? [] : (T[])[replacement], .. all.Skip(index + 1)];
 }
 
 /// <summary>Reduces amounts as written in files: <c>94</c>, <c>30%</c>, <c>1h30m</c>, <c>100s..200s</c>.</summary>
 /// <remarks>Round amounts are easy to read, and there are few of them to try.</remarks>
 internal static class Amounts
 {
-    private static readonly Regex Duration = new(@"^\d[\d.]*(ns|us|µs|ms|s|m|h)(\d[\d.]*(ns|us|µs|ms|s|m|h))*$");
-    private static readonly Regex Number = new(@"^(\d+(?:\.\d+)?)(\D*)$");
-    private static readonly decimal[] Round = [1, 2, 3, 4, 5, 7];
+    private static readonly Regex DurationPattern = new(@"^\d[\d.]*(ns|us|µs|ms|s|m|h)(\d[\d.]*(ns|us|µs|ms|s|m|h))*$");
+    private static readonly Regex NumberWithUnitPattern = new(@"^(\d+(?:\.\d+)?)(\D*)$");
+    private static readonly decimal[] RoundDigits = [1, 2, 3, 4, 5, 7];
 
     /// <summary>Whether a text is a duration or a period.</summary>
-    public static bool IsTime(string text) => Duration.IsMatch(text.Split("..")[0]);
+    public static bool IsTime(string text) => DurationPattern.IsMatch(text.Split("..")[0]);
 
     /// <summary>The round amounts below the given one, ascending; empty if the text is not an amount.</summary>
     public static IEnumerable<string> Below(string text)
@@ -188,19 +196,19 @@ internal static class Amounts
     }
 
     /// <summary>A round amount near a fraction of the given one; other text is unchanged.</summary>
-    public static string Part(string text, decimal part, bool roundsUp)
+    public static string Scale(string text, decimal fraction, bool roundsUp)
     {
         if (text.Split("..") is [var from, var until])
-            return $"{Part(from, part, roundsUp)}..{Part(until, part, roundsUp)}";
+            return $"{Scale(from, fraction, roundsUp)}..{Scale(until, fraction, roundsUp)}";
         if (Parse(text) is not var (number, unit) || number <= 0) return text;
-        decimal wanted = number * part;
+        decimal wanted = number * fraction;
         decimal[] round = [.. Below(number), number];
         return Text(roundsUp ? round.First(value => value >= wanted) : round.Last(value => value <= wanted), unit);
     }
 
     private static (decimal Number, string Unit)? Parse(string text)
     {
-        if (Duration.IsMatch(text))
+        if (DurationPattern.IsMatch(text))
         {
             long length = GoDuration.Parse(text).Nanoseconds;
             return length < SimDuration.NanosecondsPerSecond
@@ -208,7 +216,7 @@ internal static class Amounts
                 : ((decimal)length / SimDuration.NanosecondsPerSecond, "s");
         }
 
-        return Number.Match(text) is { Success: true, Groups: var parts }
+        return NumberWithUnitPattern.Match(text) is { Success: true, Groups: var parts }
             ? (decimal.Parse(parts[1].ValueSpan, CultureInfo.InvariantCulture), parts[2].Value)
             : null;
     }
@@ -217,13 +225,13 @@ internal static class Amounts
     private static IEnumerable<decimal> Below(decimal number)
     {
         if (number > 0) yield return 0;
-        decimal size = 1;
-        while (size > number) size /= 10;
-        for (; size < number; size *= 10)
+        decimal powerOfTen = 1;
+        while (powerOfTen > number) powerOfTen /= 10;
+        for (; powerOfTen < number; powerOfTen *= 10)
         {
-            foreach (decimal round in Round)
+            foreach (decimal round in RoundDigits)
             {
-                if (round * size < number) yield return round * size;
+                if (round * powerOfTen < number) yield return round * powerOfTen;
             }
         }
     }

@@ -24,7 +24,7 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, Cancellati
     /// <summary>Runs that exceeded an event budget, with that budget.</summary>
     private readonly Dictionary<string, long> exceededBudgets = [];
 
-    public int Runs { get; private set; }
+    public int SimulatedRuns { get; private set; }
 
     /// <summary>Why the last invalid scenario was refused; null if none was.</summary>
     internal string? LastRefusal { get; private set; }
@@ -33,13 +33,14 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, Cancellati
     /// <param name="maxEvents">The event budget.</param>
     /// <returns>Null if the scenario is invalid or exceeds the budget.</returns>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
-    public Attempt? Make(YamlMapping scenario, long maxEvents)
+    public Attempt? Run(YamlMapping scenario, long maxEvents)
     {
         cancel.ThrowIfCancellationRequested();
         if (TryPlan(scenario) is not { } run) return null;
         if (!outcomes.TryGetValue(run.Id, out TrialOutcome? outcome))
         {
-            if (exceededBudgets.TryGetValue(run.Id, out long tried) && maxEvents <= tried) return null;
+            if (exceededBudgets.TryGetValue(run.Id, out long exceededBudget) && maxEvents <= exceededBudget)
+                return null;
             outcome = Simulate(run, maxEvents);
             if (outcome is null) exceededBudgets[run.Id] = maxEvents;
             else outcomes.Add(run.Id, outcome);
@@ -65,30 +66,30 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, Cancellati
 
     private TrialOutcome? Simulate(PlannedRun run, long maxEvents)
     {
-        Runs++;
+        SimulatedRuns++;
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
-        long begun = Stopwatch.GetTimestamp();
+        long startTimestamp = Stopwatch.GetTimestamp();
         MeteredQueue queue = new(new TimingWheel(), maxEvents, stop);
-        SelfStops stops = new(run.Spec.Nodes);
+        SelfExitProbe exitProbe = new(run.Spec.Nodes);
         try
         {
-            RunRecord record = RunWork.Simulate(run, [.. OracleCatalogue.All(run.Spec), stops],
+            RunRecord record = RunWork.Simulate(run, [.. OracleCatalogue.All(run.Spec), exitProbe],
                 hooks with { Queue = () => queue }, stop.Token);
-            return CreateOutcome(record.Compact(), broken: null);
+            return CreateOutcome(record.Compact(), exception: null);
         }
         catch (OperationCanceledException) when (!cancel.IsCancellationRequested)
         {
             return null;
         }
-        catch (Exception broken) when (broken is not (OperationCanceledException or OutOfMemoryException
+        catch (Exception exception) when (exception is not (OperationCanceledException or OutOfMemoryException
             or HotStuff.RuleException))
         {
-            return CreateOutcome(record: null, broken);
+            return CreateOutcome(record: null, exception);
         }
 
-        TrialOutcome CreateOutcome(RunRecord? record, Exception? broken) =>
-            new(record, broken, stops.Exits, queue.Taken, record?.Deliveries ?? queue.Messages,
-                Stopwatch.GetElapsedTime(begun));
+        TrialOutcome CreateOutcome(RunRecord? record, Exception? exception) =>
+            new(record, exception, exitProbe.Exits, queue.EventCount, record?.Deliveries ?? queue.Messages,
+                Stopwatch.GetElapsedTime(startTimestamp));
     }
 }
 
@@ -98,7 +99,7 @@ internal sealed class TrialRunner(PackedFiles files, TestHooks hooks, Cancellati
 /// <param name="stop">Ends the run.</param>
 internal sealed class MeteredQueue(IEventQueue queue, long maxEvents, CancellationTokenSource stop) : IEventQueue
 {
-    public long Taken { get; private set; }
+    public long EventCount { get; private set; }
 
     /// <summary>Message arrivals so far, including those at offline nodes.</summary>
     public long Messages { get; private set; }
@@ -109,7 +110,7 @@ internal sealed class MeteredQueue(IEventQueue queue, long maxEvents, Cancellati
     {
         if (!queue.TryPop(until, out entry)) return false;
         if (entry.Class == EventClass.Arrival) Messages++;
-        if (Taken++ == maxEvents) stop.Cancel();
+        if (EventCount++ == maxEvents) stop.Cancel();
         return true;
     }
 }
@@ -118,7 +119,7 @@ internal sealed class MeteredQueue(IEventQueue queue, long maxEvents, Cancellati
 /// <remarks>The shrinker uses this to tell similar stalls apart: failing verifiers, or no node with the new software. A
 /// node that exits emits a notice at the same instant; one stopped by a fault does not.</remarks>
 /// <param name="nodes">The population.</param>
-internal sealed class SelfStops(IReadOnlyList<NodeSpec> nodes) : IProbe
+internal sealed class SelfExitProbe(IReadOnlyList<NodeSpec> nodes) : IProbe
 {
     private readonly SimTime[] lastNoticeAt = new SimTime[nodes.Count];
     private readonly SimTime[] outdatedAt = new SimTime[nodes.Count];
@@ -151,8 +152,8 @@ internal sealed class SelfStops(IReadOnlyList<NodeSpec> nodes) : IProbe
 internal sealed record Attempt(YamlMapping Scenario, PlannedRun Run, TrialOutcome Outcome)
 {
     /// <summary>How the run fails; null if it does not.</summary>
-    public FailureSignature? Signature { get; } = Outcome.Broken is { } broken
-        ? Shrinking.FailureSignature.Of(broken)
+    public FailureSignature? Signature { get; } = Outcome.Exception is { } exception
+        ? Shrinking.FailureSignature.Of(exception)
         : Shrinking.FailureSignature.Of(Run.Scenario, RunCompletion.CompleteAlone(Run, Outcome.Record!).Measurement);
 
     /// <summary>The text of a file with only this scenario.</summary>
@@ -161,27 +162,27 @@ internal sealed record Attempt(YamlMapping Scenario, PlannedRun Run, TrialOutcom
     /// <summary>The failure message of 'run', without the file position.</summary>
     public string FailureMessage => Outcome switch
     {
-        { Broken: { } broken } => Failure.Of(broken).Line,
-        { Record: { } record } when Signature is FailureSignature.Missed =>
-            MissedLine(RunCompletion.CompleteAlone(Run, record).Measurement),
+        { Exception: { } exception } => Failure.Of(exception).Line,
+        { Record: { } record } when Signature is FailureSignature.MissedExpectation =>
+            DescribeMissedExpectation(RunCompletion.CompleteAlone(Run, record).Measurement),
         _ => ProblemText.Line(BrokenChains.FindProblems(Run.Scenario, [Outcome.Record!.Measurement]).First(),
             namesSet: Run.Scenario.Sets.Count > 1),
     };
 
-    private string MissedLine(Measurement run)
+    private string DescribeMissedExpectation(Measurement run)
     {
         Expectation missed = Expected.FirstMissedBy(Run.Scenario, run)!;
-        string line = Expected.Missed(Run.Scenario with { Expectations = [missed] }, [run])[0];
+        string line = Expected.DescribeMisses(Run.Scenario with { Expectations = [missed] }, [run])[0];
         return line[$"{missed.At}: ".Length..];
     }
 }
 
 /// <summary>A run's outcome.</summary>
 /// <param name="Record">The measurements; null if the run threw.</param>
-/// <param name="Broken">The exception that aborted it, if any.</param>
-/// <param name="Stops">The roles of nodes that exited, and whether they were outdated.</param>
+/// <param name="Exception">The exception that aborted it, if any.</param>
+/// <param name="Exits">The roles of nodes that exited, and whether they were outdated.</param>
 /// <param name="Events">The event count, a machine-independent cost.</param>
 /// <param name="Messages">Messages as <c>run</c> counts them; the arrivals so far if the run threw.</param>
 /// <param name="Elapsed">The wall-clock time.</param>
-internal sealed record TrialOutcome(RunRecord? Record, Exception? Broken,
-    IReadOnlySet<(Role Role, bool IsOutdated)> Stops, long Events, long Messages, TimeSpan Elapsed);
+internal sealed record TrialOutcome(RunRecord? Record, Exception? Exception,
+    IReadOnlySet<(Role Role, bool IsOutdated)> Exits, long Events, long Messages, TimeSpan Elapsed);

@@ -8,35 +8,36 @@ using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Storage;
 
-/// <summary>The manifest of a bundle (a zip of a scenario file and its runs), stored as <see cref="Name"/>.</summary>
+/// <summary>The manifest of a bundle (a zip of a scenario file and its runs), stored as
+/// <see cref="ManifestName"/>.</summary>
 /// <remarks>It has machine-readable fields, instructions, and every file's hash in <c>sha256sum</c> format, because
 /// .NET does not verify a zip's checksums.</remarks>
 /// <param name="Scenario">The scenario file, as a path in the bundle.</param>
 /// <param name="Runs">The number of cached runs.</param>
 /// <param name="Planned">The number of planned runs.</param>
 /// <param name="BuildName">The build that packed it.</param>
-/// <param name="Sources">That build's fingerprint.</param>
-internal sealed partial record Bundle(string Scenario, int Runs, int Planned, string BuildName, string Sources)
+/// <param name="BuildHash">That build's fingerprint.</param>
+internal sealed partial record Bundle(string Scenario, int Runs, int Planned, string BuildName, string BuildHash)
 {
-    public const string Name = "bundle.txt";
+    public const string ManifestName = "bundle.txt";
 
-    private const string Family = "flowsim-bundle/";
-    private const string Format = Family + "1";
+    private const string FormatPrefix = "flowsim-bundle/";
+    private const string CurrentFormat = FormatPrefix + "1";
 
     /// <summary>The date of every zip entry, fixed for reproducible bytes: the earliest that a zip can hold.</summary>
-    private static readonly DateTimeOffset NoDate = new(1980, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    private static readonly DateTimeOffset FixedEntryDate = new(1980, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     /// <summary>The SHA-256 of each file, by path.</summary>
-    public IReadOnlyDictionary<string, string> Sums { get; init; } =
+    public IReadOnlyDictionary<string, string> Checksums { get; init; } =
         new SortedDictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>The default results folder, beside the scenario file.</summary>
-    public string Results => Beside(Scenario, ResultsFolder.Default);
+    public string ResultsPath => Beside(Scenario, ResultsFolder.Default);
 
     /// <summary>
     /// Whether the bundle includes a baseline file: accepted results, with which any FlowSim build can compare its own.
     /// </summary>
-    public bool HasBaseline => Sums.ContainsKey(Baseline.PathOf(Scenario));
+    public bool HasBaseline => Checksums.ContainsKey(Baseline.PathOf(Scenario));
 
     public string RunsText => FormattableString.Invariant($"{Runs} of {Words.Count(Planned, "run")}");
 
@@ -48,62 +49,62 @@ internal sealed partial record Bundle(string Scenario, int Runs, int Planned, st
     /// <param name="files">The files, read one at a time.</param>
     public void Write(Stream stream, IEnumerable<(string Path, Func<byte[]> Read)> files)
     {
-        SortedDictionary<string, string> sums = new(StringComparer.Ordinal);
+        SortedDictionary<string, string> checksums = new(StringComparer.Ordinal);
         using ZipArchive zip = new(stream, ZipArchiveMode.Create, leaveOpen: true);
         foreach ((string path, Func<byte[]> read) in files.OrderBy(file => file.Path, StringComparer.Ordinal))
         {
             byte[] bytes = read();
-            sums.Add(path, Convert.ToHexStringLower(SHA256.HashData(bytes)));
+            checksums.Add(path, Convert.ToHexStringLower(SHA256.HashData(bytes)));
             Add(zip, path, bytes);
         }
 
-        Add(zip, Name, Encoding.UTF8.GetBytes((this with { Sums = sums }).Text));
+        Add(zip, ManifestName, Encoding.UTF8.GetBytes((this with { Checksums = checksums }).Text));
     }
 
     /// <summary>Parses a manifest.</summary>
     /// <returns>Null if the text is not a manifest.</returns>
     public static Bundle? Read(string text)
     {
-        Match facts = Facts().Match(text);
-        if (!facts.Success) return null;
-        SortedDictionary<string, string> sums = new(StringComparer.Ordinal);
-        foreach (Match line in Sum().Matches(text)) sums[line.Groups["path"].Value] = line.Groups["hash"].Value;
+        Match header = Facts().Match(text);
+        if (!header.Success) return null;
+        SortedDictionary<string, string> checksums = new(StringComparer.Ordinal);
+        foreach (Match line in Sum().Matches(text)) checksums[line.Groups["path"].Value] = line.Groups["hash"].Value;
         return new Bundle(Field("scenario"), Number("runs"), Number("planned"), Field("program"), Field("sources"))
         {
-            Sums = sums,
+            Checksums = checksums,
         };
 
-        string Field(string name) => facts.Groups[name].Value;
+        string Field(string name) => header.Groups[name].Value;
 
         int Number(string name) => int.Parse(Field(name), CultureInfo.InvariantCulture);
     }
 
     /// <summary>Whether the text is a manifest in another format version.</summary>
     public static bool HasOtherVersion(string text) =>
-        text.StartsWith($"# format: {Family}", StringComparison.Ordinal)
-        && !text.StartsWith($"# format: {Format}\n", StringComparison.Ordinal);
+        text.StartsWith($"# format: {FormatPrefix}", StringComparison.Ordinal)
+        && !text.StartsWith($"# format: {CurrentFormat}\n", StringComparison.Ordinal);
 
     private string Text => FormattableString.Invariant($"""
-        # format: {Format}
+        # format: {CurrentFormat}
         # scenario: {Scenario}
         # runs: {Runs} of {Planned}
         # program: {BuildName}
-        # sources: {Sources}
+        # sources: {BuildHash}
         #
         # FlowSim simulated these runs. `flowsim unpack` verifies this bundle and prints the next steps. Without
-        # FlowSim, unzip it and verify it with `sha256sum -c {Name}`.
-        {string.Concat(Sums.Select(sum => $"{sum.Value}  {sum.Key}\n"))}
+        # FlowSim, unzip it and verify it with `sha256sum -c {ManifestName}`.
+        {string.Concat(Checksums.Select(sum => $"{sum.Value}  {sum.Key}\n"))}
         """).ReplaceLineEndings("\n").TrimEnd() + "\n";
 
     private static void Add(ZipArchive zip, string path, byte[] bytes)
     {
         ZipArchiveEntry entry = zip.CreateEntry(path, CompressionLevel.Optimal);
-        entry.LastWriteTime = NoDate;
+        entry.LastWriteTime = FixedEntryDate;
         using Stream content = entry.Open();
         content.Write(bytes);
     }
 
-    [GeneratedRegex(@"\A# format: " + Format + @"\n# scenario: (?<scenario>.+)\n"
+    [GeneratedRegex(@"\A# format: " + CurrentFormat + @"\n# scenario: (?<scenario>.+)\n"
         + @"# runs: (?<runs>\d{1,9}) of (?<planned>\d{1,9})\n"
         + @"# program: (?<program>.+)\n# sources: (?<sources>[0-9a-f]{64})\n")]
     private static partial Regex Facts();

@@ -7,49 +7,51 @@ namespace FlowSim.Scenarios.Storage;
 /// never mixed with other builds' runs.</summary>
 /// <param name="output">Receives the tables.</param>
 /// <param name="error">Receives warnings about unreadable records.</param>
-internal sealed class OlderRuns(string results, TextWriter output, TextWriter error)
+internal sealed class OlderRuns(string resultsFolder, TextWriter output, TextWriter error)
 {
     /// <summary>The scenario file of the runs; null to look for it.</summary>
-    internal string? Source { get; init; }
+    internal string? ScenarioPath { get; init; }
 
     /// <summary>Shows a build's runs by scenario, and writes their reports.</summary>
-    public int Show(string build, IReadOnlyList<StoredFile> files) => Read(build, files, stored =>
+    public int Show(string buildHash, IReadOnlyList<StoredFile> files) => WithBuild(buildHash, files, stored =>
     {
-        StoredScenarioFiles sources = new(results, stored, Source);
-        OlderNames names = new(results, stored, sources);
-        StoredReports reports = new(results, stored, names, output, error);
-        output.Write($"{results}: {StoredReports.Count(stored.Records.Count, "cached run")} by {reports.BuildName}\n");
-        foreach (StoredVersion version in StoredVersion.All(stored, sources, names))
+        StoredScenarioFiles scenarioFiles = new(resultsFolder, stored, ScenarioPath);
+        OlderNames names = new(resultsFolder, stored, scenarioFiles);
+        StoredReports reports = new(resultsFolder, stored, names, output, error);
+        output.Write(
+            $"{resultsFolder}: {StoredReports.CountOf(stored.Records.Count, "cached run")} by {reports.BuildName}\n");
+        foreach (StoredVersion version in StoredVersion.All(stored, scenarioFiles, names))
         {
             reports.Write(version);
             // If the build stored no plans, store the one that was just recovered, unless its runs were matched only by
             // name, which is not certain enough.
             bool storesPlan = OldPlanning.StoredNoPlans && !OldPlanning.HasUnknownRunIds;
             if (storesPlan && version.Scenario?.PlanToStore(names) is { } plan)
-                new PlanFiles(results, build).Write(plan);
+                new PlanFiles(resultsFolder, buildHash).Write(plan);
         }
 
-        reports.WriteRest();
-        foreach (Violation broken in stored.Violations)
-            output.Write($"\n{broken.Line}\n  to reproduce with that build: {broken.Replay}\n");
+        reports.WriteRemainingRuns();
+        foreach (Violation violation in stored.Violations)
+            output.Write($"\n{violation.Line}\n  to reproduce with that build: {violation.Replay}\n");
         if (stored.Records.Count > 0) output.Write($"\nReports and CSV files: {reports.Folder}\n");
         return reports.HasFailed ? ExitCode.InputOutputFailure : ExitCode.Ok;
     });
 
     /// <summary>A build's runs whose scenario, set and seed are known, from the likeliest version of each
     /// scenario.</summary>
-    internal Measurement[] Named(string build, IReadOnlyList<StoredFile> files) => Read(build, files, stored =>
+    internal Measurement[] NamedRuns(string buildHash,
+        IReadOnlyList<StoredFile> files) => WithBuild(buildHash, files, stored =>
     {
-        StoredScenarioFiles sources = new(results, stored, Source);
-        return StoredVersion.All(stored, sources, new OlderNames(results, stored, sources))
+        StoredScenarioFiles scenarioFiles = new(resultsFolder, stored, ScenarioPath);
+        return StoredVersion.All(stored, scenarioFiles, new OlderNames(resultsFolder, stored, scenarioFiles))
             .Where(version => version.Number == 1).SelectMany(version => version.Runs).ToArray();
     });
 
     /// <summary>Loads a build's runs and passes them to a function, during which scenario files are planned by the
     /// rules of that build's release.</summary>
-    private T Read<T>(string build, IReadOnlyList<StoredFile> files, Func<StoredBuild, T> use)
+    private T WithBuild<T>(string buildHash, IReadOnlyList<StoredFile> files, Func<StoredBuild, T> use)
     {
-        StoredBuild stored = new(results, build, files, error);
-        return StoredReading.ReadAs(build, () => use(stored), stored.Plans.Max(plan => plan.Release));
+        StoredBuild stored = new(resultsFolder, buildHash, files, error);
+        return StoredReading.ReadAs(buildHash, () => use(stored), stored.Plans.Max(plan => plan.Release));
     }
 }

@@ -7,17 +7,17 @@ namespace FlowSim.Scenarios.Storage;
 
 /// <summary>The <c>records</c> command: lists a results folder's cached runs by build, and prunes unused
 /// ones.</summary>
-/// <param name="keep">Fingerprint prefixes of the builds to keep, besides this one.</param>
+/// <param name="buildsToKeep">Fingerprint prefixes of the builds to keep, besides this one.</param>
 /// <param name="output">Receives the table.</param>
 /// <param name="error">Receives errors.</param>
 internal sealed class RecordsCommand(
-    string results, IReadOnlyList<string> keep, TextWriter output, TextWriter error)
+    string resultsFolder, IReadOnlyList<string> buildsToKeep, TextWriter output, TextWriter error)
 {
     /// <summary>Records used within this time are not pruned, as another job may still need them.</summary>
-    private static readonly TimeSpan Recently = TimeSpan.FromDays(1);
+    private static readonly TimeSpan RecentUse = TimeSpan.FromDays(1);
 
     /// <summary>The scenario file of another build's runs; null to look for it.</summary>
-    public string? Source { get; init; }
+    public string? ScenarioPath { get; init; }
 
     /// <summary>A build's runs whose scenario, set and seed are known.</summary>
     /// <param name="program">A prefix of its fingerprint.</param>
@@ -25,58 +25,58 @@ internal sealed class RecordsCommand(
     public IReadOnlyList<Measurement> RunsOf(string program)
     {
         BuildRecords[] builds = ListBuilds();
-        if (builds.Length == 0) throw new ScenarioException($"{results} has no cached runs");
+        if (builds.Length == 0) throw new ScenarioException($"{resultsFolder} has no cached runs");
         BuildRecords entry = FindByName(program, builds);
-        return Older.Named(entry.Build, entry.Files);
+        return OlderRuns.NamedRuns(entry.Build, entry.Files);
     }
 
     /// <summary>Lists the records, and optionally prunes them.</summary>
-    /// <param name="shown">The fingerprint prefix of a build whose runs to show instead; null for none.</param>
+    /// <param name="shownBuild">The fingerprint prefix of a build whose runs to show instead; null for none.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     /// <exception cref="ScenarioException">A requested build has no records; nothing was deleted.</exception>
-    public int Run(bool isPruned, string? shown = null)
+    public int Run(bool prunes, string? shownBuild = null)
     {
-        if (Source is not null && shown is null) throw new ScenarioException("--file requires --program");
+        if (ScenarioPath is not null && shownBuild is null) throw new ScenarioException("--file requires --program");
         BuildRecords[] builds = ListBuilds();
         if (builds.Length == 0)
         {
-            output.Write($"{results} has no cached runs\n");
+            output.Write($"{resultsFolder} has no cached runs\n");
             return ExitCode.Ok;
         }
 
-        foreach (string name in keep) RejectUnknown("--keep", name, builds);
-        if (shown is not null)
+        foreach (string name in buildsToKeep) RejectUnknown("--keep", name, builds);
+        if (shownBuild is not null)
         {
-            BuildRecords entry = FindByName(shown, builds);
-            return Older.Show(entry.Build, entry.Files);
+            BuildRecords entry = FindByName(shownBuild, builds);
+            return OlderRuns.Show(entry.Build, entry.Files);
         }
 
-        DateTime recent = DateTime.UtcNow - Recently;
-        Table(builds, recent).WriteText(output);
-        BuildRecords[] prunable = [.. builds.Where(build => WhyKept(build, recent) is null)];
+        DateTime recentSince = DateTime.UtcNow - RecentUse;
+        Table(builds, recentSince).WriteText(output);
+        BuildRecords[] prunable = [.. builds.Where(build => WhyKept(build, recentSince) is null)];
         StoredFile[] pruned = [.. prunable.SelectMany(build => build.Files)];
         // Read the run ids before deleting the files, as they are needed to count the runs.
         Dictionary<StoredFile, UInt128[]> ids = pruned.ToDictionary(file => file, file => file.ShortIds.ToArray());
-        if (isPruned) pruned = [.. pruned.Where(file => file.Delete())];
-        foreach (BuildRecords gone in prunable.Where(entry => isPruned && entry.Build.Length > 0
+        if (prunes) pruned = [.. pruned.Where(file => file.Delete())];
+        foreach (BuildRecords emptiedBuild in prunable.Where(entry => prunes && entry.Build.Length > 0
             && !entry.Files.Any(file => File.Exists(file.Path))))
         {
-            new NameFiles(results).Delete(gone.Build);
-            new PlanFiles(results, gone.Build).Delete();
+            new NameFiles(resultsFolder).Delete(emptiedBuild.Build);
+            new PlanFiles(resultsFolder, emptiedBuild.Build).Delete();
         }
 
         output.Write(pruned.Length == 0 ? "\nnothing to prune\n"
-            : $"\n{(isPruned ? "deleted" : "--prune would delete")}: {Summarize(pruned, file => ids[file])}\n");
+            : $"\n{(prunes ? "deleted" : "--prune would delete")}: {Summarize(pruned, file => ids[file])}\n");
         return ExitCode.Ok;
     }
 
-    private OlderRuns Older => new(results, output, error) { Source = Source };
+    private OlderRuns OlderRuns => new(resultsFolder, output, error) { ScenarioPath = ScenarioPath };
 
     private BuildRecords[] ListBuilds() =>
     [
-        .. RecordStore.In(results, _ => { }).Files()
+        .. RecordStore.In(resultsFolder, _ => { }).Files()
             // Files of an unknown build form two groups: damaged ones, and those in a newer format.
-            .GroupBy(file => (file.Build, file is { Build: "", IsNewer: true }))
+            .GroupBy(file => (file.Build, file is { Build: "", HasNewerFormat: true }))
             .Select(group => new BuildRecords(group.Key.Build, [.. group])).OrderByDescending(group => group.UsedAt)
             .ThenBy(group => group.Build, StringComparer.Ordinal),
     ];
@@ -87,24 +87,25 @@ internal sealed class RecordsCommand(
         return builds.First(build => build.IsNamed(name));
     }
 
-    private SummaryTable Table(BuildRecords[] builds, DateTime recent) => new(
-        $"{results}: {Summarize([.. builds.SelectMany(build => build.Files)], file => file.ShortIds)}",
+    private SummaryTable Table(BuildRecords[] builds, DateTime recentSince) => new(
+        $"{resultsFolder}: {Summarize([.. builds.SelectMany(build => build.Files)], file => file.ShortIds)}",
         ["build", "runs", "violations", "size", "last used (UTC)", "with --prune"],
         [
             .. builds.Select(build => (IReadOnlyList<string>)
             [
-                build.Name, Count(build.Files, CacheFileKind.Run), Count(build.Files, CacheFileKind.Violation),
-                Size(build.Files), $"{build.UsedAt:yyyy-MM-dd HH:mm}",
-                WhyKept(build, recent) is { } why ? $"kept: {why}" : "deleted",
+                build.Name, FormatCount(build.Files, CacheFileKind.Run),
+                FormatCount(build.Files, CacheFileKind.Violation),
+                FormatSize(build.Files), $"{build.UsedAt:yyyy-MM-dd HH:mm}",
+                WhyKept(build, recentSince) is { } why ? $"kept: {why}" : "deleted",
             ]),
         ], Notes: []);
 
-    private string? WhyKept(BuildRecords build, DateTime recent)
+    private string? WhyKept(BuildRecords build, DateTime recentSince)
     {
         if (build.Build == Build.Hash) return "this build";
-        if (keep.Any(build.IsNamed)) return "--keep";
-        if (build.Files.Any(file => file.IsNewer)) return "newer format";
-        return build.UsedAt > recent ? "used within a day" : null;
+        if (buildsToKeep.Any(build.IsNamed)) return "--keep";
+        if (build.Files.Any(file => file.HasNewerFormat)) return "newer format";
+        return build.UsedAt > recentSince ? "used within a day" : null;
     }
 
     private static void RejectUnknown(string option, string name, BuildRecords[] builds)
@@ -112,7 +113,7 @@ internal sealed class RecordsCommand(
         if (builds.Any(build => build.IsNamed(name))) return;
         string[] names = [.. builds.Where(build => build.Build.Length > 0).Select(build => build.Name)];
         throw new ScenarioException(
-            $"{option}: no cached runs of build '{name}'; {Suggestions.Allowed(name, names)}");
+            $"{option}: no cached runs of build '{name}'; {Suggestions.ListAllowed(name, names)}");
     }
 
     private static string Summarize(IReadOnlyList<StoredFile> files, Func<StoredFile, IEnumerable<UInt128>> ids)
@@ -122,24 +123,24 @@ internal sealed class RecordsCommand(
             (CountRuns(files, CacheFileKind.Run, ids), "run"),
             (CountRuns(files, CacheFileKind.Violation, ids), "violation"),
             (CountRuns(files, CacheFileKind.Damaged, ids), "damaged record"),
-            (files.Count(file => file.IsNewer), "newer file"),
+            (files.Count(file => file.HasNewerFormat), "newer file"),
         ];
         IEnumerable<string> parts = counts.Where(count => count.Number > 0).Select(count =>
             FormattableString.Invariant($"{count.Number:N0} {count.Noun}{(count.Number == 1 ? "" : "s")}"));
-        return $"{string.Join(", ", parts)}, {Size(files)}";
+        return $"{string.Join(", ", parts)}, {FormatSize(files)}";
     }
 
-    private static string Count(IReadOnlyList<StoredFile> files, CacheFileKind kind) =>
+    private static string FormatCount(IReadOnlyList<StoredFile> files, CacheFileKind kind) =>
         CountRuns(files, kind, file => file.ShortIds).ToString("N0", CultureInfo.InvariantCulture);
 
     /// <summary>Counts distinct runs, as a repeated shard stores the same runs again.</summary>
     private static int CountRuns(IReadOnlyList<StoredFile> files, CacheFileKind kind,
         Func<StoredFile, IEnumerable<UInt128>> ids) =>
         kind == CacheFileKind.Damaged
-            ? files.Count(file => file.Kind == kind && !file.IsNewer)
-            : files.Where(file => file.Kind == kind && !file.IsNewer).SelectMany(ids).Distinct().Count();
+            ? files.Count(file => file.Kind == kind && !file.HasNewerFormat)
+            : files.Where(file => file.Kind == kind && !file.HasNewerFormat).SelectMany(ids).Distinct().Count();
 
-    private static string Size(IReadOnlyList<StoredFile> files) =>
+    private static string FormatSize(IReadOnlyList<StoredFile> files) =>
         FormattableString.Invariant($"{files.Sum(file => file.Bytes) / 1e6:N1} MB");
 
     /// <summary>One build's stored files; the fingerprint is empty for damaged files.</summary>
@@ -147,7 +148,7 @@ internal sealed class RecordsCommand(
     {
         public string Name { get; } = Build switch
         {
-            "" when Files[0].IsNewer => "(unknown)",
+            "" when Files[0].HasNewerFormat => "(unknown)",
             "" => "(damaged)",
             _ => Scenarios.Build.ShortOf(Build),
         };

@@ -7,14 +7,14 @@ namespace FlowSim.Scenarios.Storage;
 /// plans.</summary>
 internal sealed class StoredBuild
 {
-    private readonly Dictionary<UInt128, RunRecord> records = [];
+    private readonly Dictionary<UInt128, RunRecord> recordsById = [];
     private readonly Dictionary<UInt128, Violation> violations = [];
     private readonly List<StoredPlan> plans = [];
 
     /// <param name="hash">The fingerprint of the build.</param>
     /// <param name="files">Its stored files.</param>
     /// <param name="error">Receives warnings about unreadable files.</param>
-    public StoredBuild(string results, string hash, IReadOnlyList<StoredFile> files, TextWriter error)
+    public StoredBuild(string resultsFolder, string hash, IReadOnlyList<StoredFile> files, TextWriter error)
     {
         Hash = hash;
         List<RunRecord> copies = [];
@@ -31,15 +31,15 @@ internal sealed class StoredBuild
             }
         }
 
-        Copies = copies;
+        RecordsWithDuplicates = copies;
         // If a run is also in a shard file, prefer its standalone record, which has the per-view data.
         Records = [.. copies.OrderBy(record => record.IsPacked).DistinctBy(record => record.Id)];
-        foreach (RunRecord record in Records) records[RunId.Short(record.Id)] = record;
-        foreach (string path in new PlanFiles(results, hash).Paths)
+        foreach (RunRecord record in Records) recordsById[RunId.First128Bits(record.Id)] = record;
+        foreach (string path in new PlanFiles(resultsFolder, hash).Paths)
             AddPlans(path, () => [StoredPlan.Read(File.ReadAllBytes(path))], error);
         // Take the latest shard files first. Reading one updates its date, so sort by the attempt number in its name:
         // the longer name first, and then the higher.
-        foreach (ShardFile shard in files.Where(file => !file.IsNewer).Select(file => ShardFile.At(file.Path))
+        foreach (ShardFile shard in files.Where(file => !file.HasNewerFormat).Select(file => ShardFile.Open(file.Path))
             .OfType<ShardFile>().OrderByDescending(shard => shard.Path.Length)
             .ThenByDescending(shard => shard.Path, StringComparer.Ordinal))
             AddPlans(shard.Path, shard.Plans, error);
@@ -53,13 +53,13 @@ internal sealed class StoredBuild
     /// <summary>The build's distinct runs.</summary>
     public IReadOnlyList<RunRecord> Records { get; }
 
-    public IReadOnlyList<RunRecord> Copies { get; }
+    public IReadOnlyList<RunRecord> RecordsWithDuplicates { get; }
 
     public IEnumerable<Violation> Violations =>
         violations.OrderBy(violation => violation.Key).Select(violation => violation.Value);
 
-    /// <summary>The record with an id, as <see cref="RunId.Short"/> gives it; null for none.</summary>
-    public RunRecord? RecordOf(UInt128 id) => records.GetValueOrDefault(id);
+    /// <summary>The record with an id, as <see cref="RunId.First128Bits"/> gives it; null for none.</summary>
+    public RunRecord? RecordOf(UInt128 id) => recordsById.GetValueOrDefault(id);
 
     /// <summary>The record with the first of the ids that has one; null for none.</summary>
     public RunRecord? RecordOf(IEnumerable<UInt128> ids) =>
@@ -73,9 +73,9 @@ internal sealed class StoredBuild
     /// The ids that the stored build may have given a planned run, with and without invariant checks.
     /// </summary>
     public IEnumerable<UInt128> IdsOf(PlannedRun run) =>
-        from asked in run.InputHashesOfAllReleases
+        from inputHash in run.InputHashesOfAllReleases
         from checksInvariants in (bool[])[true, false]
-        select RunId.Short(RunId.Recorded(Hash, asked, checksInvariants));
+        select RunId.First128Bits(RunId.CacheKey(Hash, inputHash, checksInvariants));
 
     /// <summary>Adds a file's plans. Each shard stores a part of a plan, and parts with the same key are
     /// merged.</summary>
@@ -83,11 +83,11 @@ internal sealed class StoredBuild
     {
         try
         {
-            foreach (StoredPlan part in read())
+            foreach (StoredPlan plan in read())
             {
-                if (plans.Find(plan => plan.Key == part.Key) is { } known)
-                    known.Add(part);
-                else plans.Add(part);
+                if (plans.Find(other => other.Key == plan.Key) is { } existing)
+                    existing.Merge(plan);
+                else plans.Add(plan);
             }
         }
         catch (InvalidDataException unreadable)
@@ -98,7 +98,7 @@ internal sealed class StoredBuild
 
     private static Violation ViolationIn(StoredFile file)
     {
-        file.Use();
+        file.MarkUsed();
         return Violation.Read(File.ReadAllBytes(file.Path));
     }
 }

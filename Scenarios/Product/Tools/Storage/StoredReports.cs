@@ -17,29 +17,29 @@ namespace FlowSim.Scenarios.Storage;
 /// <param name="output">Receives the printed reports.</param>
 /// <param name="error">Receives write errors.</param>
 internal sealed class StoredReports(
-    string results, StoredBuild build, OlderNames names, TextWriter output, TextWriter error)
+    string resultsFolder, StoredBuild build, OlderNames names, TextWriter output, TextWriter error)
 {
     /// <summary>The value of the reports' <c>file</c> column.</summary>
-    private const string Origin = "records";
+    private const string FileColumnValue = "records";
 
-    private const string Page = "report.html";
+    private const string PageFileName = "report.html";
 
-    private readonly List<ReportFolder> written = [];
-    private readonly HashSet<string> cleared = [];
-    private readonly HashSet<string?> reported = [], controls = [];
+    private readonly List<ReportFolder> openFolders = [];
+    private readonly HashSet<string> clearedPaths = [];
+    private readonly HashSet<string?> reportedDigests = [], controlDigests = [];
 
     /// <summary>The digests of the runs that are stored only in shard files.</summary>
-    private readonly HashSet<string?> packed =
+    private readonly HashSet<string?> shardOnlyDigests =
         new(build.Records.Where(record => record.IsPacked).Select(record => record.Digest));
 
-    public string Folder { get; } = Path.Combine(results, $"by-{Build.ShortOf(build.Hash)}");
+    public string Folder { get; } = Path.Combine(resultsFolder, $"by-{Build.ShortOf(build.Hash)}");
 
     public string BuildName { get; } = $"flowsim build {Build.ShortOf(build.Hash)}";
 
     /// <summary>Whether a file could not be written.</summary>
     public bool HasFailed { get; private set; }
 
-    public static string Count(int number, string what) => Words.Many(number, what);
+    public static string CountOf(int number, string what) => Words.LargeCount(number, what);
 
     /// <summary>Reports one version of a scenario.</summary>
     public void Write(StoredVersion version)
@@ -52,8 +52,8 @@ internal sealed class StoredReports(
         Dictionary<RunKey, Measurement> evaluated =
             (plannedOutcome?.Source!.Variants.Prepend(plannedOutcome.Source) ?? [])
             .SelectMany(variant => variant.Measured).ToDictionary(run => run.Key);
-        runs = [.. runs.Select(run => evaluated.TryGetValue(run.Key, out Measurement? same)
-            ? same with { Views = run.Views, Finality = run.Finality, CompressionFactor = run.CompressionFactor }
+        runs = [.. runs.Select(run => evaluated.TryGetValue(run.Key, out Measurement? evaluatedRun)
+            ? evaluatedRun with { Views = run.Views, Finality = run.Finality, CompressionFactor = run.CompressionFactor }
             : run)];
         Measurement[][] variants = [.. runs.GroupBy(run => run.Key.Scenario)
             .OrderBy(variant => variant.Key, StringComparer.Ordinal).Select(variant => variant.ToArray())];
@@ -62,9 +62,9 @@ internal sealed class StoredReports(
                 + $"reports are in {FolderOf(variants[0][0].Key.Scenario, version.Number)}.\n");
         foreach (Measurement[] variant in variants)
             WriteTables(variant, version,
-                isShown: version.IsReported && !variant.Any(run => evaluated.ContainsKey(run.Key)));
-        reported.UnionWith(runs.Select(run => run.Digest));
-        controls.UnionWith((plannedOutcome?.Source!.Control?.Measured ?? []).Select(run => run.Digest));
+                isShown: version.IsPrinted && !variant.Any(run => evaluated.ContainsKey(run.Key)));
+        reportedDigests.UnionWith(runs.Select(run => run.Digest));
+        controlDigests.UnionWith((plannedOutcome?.Source!.Control?.Measured ?? []).Select(run => run.Digest));
         if (plannedOutcome is not null) WriteAnswer(plannedOutcome, version with { Runs = runs }, evaluated);
         PrintFailures();
     }
@@ -73,22 +73,25 @@ internal sealed class StoredReports(
     /// Reports the remaining runs, which no scenario's report covers. Runs whose scenario, set and seed are unknown are
     /// exported, but not compared.
     /// </summary>
-    public void WriteRest()
+    public void WriteRemainingRuns()
     {
-        int replaced = build.Records.Count(record => names.FindAll(record).Any() && !reported.Contains(record.Digest));
-        if (replaced > 0)
-            output.Write($"\n{Count(replaced, "run")} not shown, as other runs have the same scenario, set and seed. "
+        int shadowedRuns =
+            build.Records.Count(record => names.KeysOf(record).Any() && !reportedDigests.Contains(record.Digest));
+        if (shadowedRuns > 0)
+            output.Write(
+                $"\n{CountOf(shadowedRuns, "run")} not shown, as other runs have the same scenario, set and seed. "
                 + "To show them instead, name their scenario file with --file.\n");
         Measurement[] runs = [.. build.Records
-            .Where(record => !names.FindAll(record).Any() && !controls.Contains(record.Digest))
+            .Where(record => !names.KeysOf(record).Any() && !controlDigests.Contains(record.Digest))
             .OrderBy(record => record.Id, StringComparer.Ordinal).Select(record => record.Measurement)];
         if (runs.Length == 0) return;
         ReportFolder reports =
-            Reports("unnamed", new StoredVersion(runs, Scenario: null, Number: 1), GapsOf(runs, isPlanned: false));
-        reports.Text("runs.csv", text => CsvFormat.Write(text, ColumnsWithoutNames(RunsCsv.Columns, run => run), runs));
-        reports.Text("views.csv", text =>
+            OpenFolder("unnamed", new StoredVersion(runs, Scenario: null, Number: 1), GapsOf(runs, isPlanned: false));
+        reports.WriteText("runs.csv",
+            text => CsvFormat.Write(text, ColumnsWithoutNames(RunsCsv.Columns, run => run), runs));
+        reports.WriteText("views.csv", text =>
             CsvFormat.Write(text, ColumnsWithoutNames(ViewsCsv.Columns, row => row.Run), ViewsCsv.Rows(runs)));
-        output.Write($"\n{Count(runs.Length, "run")} not compared: no runs.csv, baseline file or scenario file here "
+        output.Write($"\n{CountOf(runs.Length, "run")} not compared: no runs.csv, baseline file or scenario file here "
             + "gives the scenario, set and seed. Trials of a 'tune' search have none; for other runs, name their file "
             + "with --file, or first write their report with the build that simulated them. "
             + $"Metrics by record id: {reports.PathOf("runs.csv")}\n");
@@ -104,9 +107,9 @@ internal sealed class StoredReports(
         (NotStored Gap, bool Applies)[] answerGaps =
         [
             (NotStored.Search, names.IsSearch(name)), (NotStored.Seeds, hasOtherSeeds),
-            (NotStored.Runs, outcome.Result.Runs + scenario.Violations < outcome.Result.PlannedRuns),
-            (NotStored.ViolationCause, scenario.Violations > 0),
-            (NotStored.BlockShares, outcome.Result is { SetsWithRules.Count: > 0, Divergence: null }
+            (NotStored.Runs, outcome.Result.Runs + scenario.ViolationCount < outcome.Result.PlannedRuns),
+            (NotStored.ViolationCause, scenario.ViolationCount > 0),
+            (NotStored.BlockShares, outcome.Result is { SetsWithCustomRules.Count: > 0, Divergence: null }
                 && runs.All(run => run.Lacks(NotStored.BlockShares))),
             (NotStored.TransactionFates, runs.Any(run => run.Lacks(NotStored.TransactionFates))),
             (NotStored.UnfinishedWaits, runs.Any(run => run.IsDisturbed && run.Lacks(NotStored.UnfinishedWaits))),
@@ -118,17 +121,17 @@ internal sealed class StoredReports(
             .Where(gap => hasViews || gap is not NotStored.Views)
             .Concat(answerGaps.Where(entry => entry.Applies).Select(entry => entry.Gap)).Order()];
         outcome = WithGaps(outcome, gaps);
-        TextWriter writer = version.IsReported ? output : TextWriter.Null;
-        writer.Write($"\nFrom {scenario.File}{(scenario.Source is null ? ", as it was simulated" : "")}:\n");
+        TextWriter writer = version.IsPrinted ? output : TextWriter.Null;
+        writer.Write($"\nFrom {scenario.FileName}{(scenario.SourcePath is null ? ", as it was simulated" : "")}:\n");
         PlanNotes.Print(outcome.Source!.Completed.Select(run => run.Run), writer);
         new TerminalExporter(writer, columns: null).Export(outcome);
-        new ReportFiles(outcome, Reports(name, version, gaps, scenario.File)).Add(".json");
-        ReportFolder reports = Reports(name, version, gaps);
-        new ReportFiles(outcome, reports).Add(".md", ".csv");
-        if (outcome.Runs.Count > 0) writer.Write($"Report: {WritePage(outcome, scenario.File, reports)}\n");
+        new ReportFiles(outcome, OpenFolder(name, version, gaps, scenario.FileName)).WriteOnly(".json");
+        ReportFolder reports = OpenFolder(name, version, gaps);
+        new ReportFiles(outcome, reports).WriteOnly(".md", ".csv");
+        if (outcome.Runs.Count > 0) writer.Write($"Report: {WritePage(outcome, scenario.FileName, reports)}\n");
         if (!hasOtherSeeds) return;
-        reports.Text("runs.csv", text => RunsCsv.Write(text, runs));
-        if (hasViews) reports.Text("views.csv", text => ViewsCsv.Write(text, runs));
+        reports.WriteText("runs.csv", text => RunsCsv.Write(text, runs));
+        if (hasViews) reports.WriteText("views.csv", text => ViewsCsv.Write(text, runs));
     }
 
     /// <summary>Writes a scenario's HTML report, and returns its path.</summary>
@@ -138,27 +141,28 @@ internal sealed class StoredReports(
             new PageCommand(Quote.Argument(file), ""));
         page.Add(outcome);
         using MemoryStream html = new();
-        ResultPage.Write(html, Path.GetFileName(file), BuildName, page.Beside([]));
-        reports.Bytes(Page, html.ToArray());
-        return reports.PathOf(Page);
+        ResultPage.Write(html, Path.GetFileName(file), BuildName, page.MergeWith([]));
+        reports.WriteBytes(PageFileName, html.ToArray());
+        return reports.PathOf(PageFileName);
     }
 
     /// <summary>Writes the metrics of one scenario variant's runs, and their comparison by parameter set.</summary>
     private void WriteTables(Measurement[] runs, StoredVersion version, bool isShown)
     {
         (string name, StoredScenario? scenario) = (runs[0].Key.Scenario, version.Scenario);
-        ReportFolder reports = Reports(name, version, GapsOf(runs, isPlanned: scenario is not null));
+        ReportFolder reports = OpenFolder(name, version, GapsOf(runs, isPlanned: scenario is not null));
         bool isRareCauseStudy =
-            scenario is null ? names.IsScreened(name, runs) : scenario.Runs.Scenario.Strata is not null;
+            scenario is null ? names.IsRareCauseSample(name, runs) : scenario.Runs.Scenario.Strata is not null;
         if (isRareCauseStudy)
         {
             // Skip medians and verdicts: a rare-cause study's seeds are a stratified sample, so they do not represent
             // all upgrades.
-            reports.Text("runs.csv", text => RunsCsv.Write(text, runs));
-            reports.Text(AllRunsCsv.File, text => AllRunsCsv.Write(text, RunRows.List(runs)));
+            reports.WriteText("runs.csv", text => RunsCsv.Write(text, runs));
+            reports.WriteText(AllRunsCsv.File, text => AllRunsCsv.Write(text, RunRows.List(runs)));
             if (isShown)
-                output.Write($"\n{name}: {Count(runs.Length, "run")} not compared, as their seeds were screened for a "
-                    + $"rare cause. Metrics by run: {reports.PathOf("runs.csv")}\n{Lines(reports.NotStored)}");
+                output
+                    .Write($"\n{name}: {CountOf(runs.Length, "run")} not compared, as their seeds were screened for a "
+                    + $"rare cause. Metrics by run: {reports.PathOf("runs.csv")}\n{GapLines(reports.NotStored)}");
             return;
         }
 
@@ -171,14 +175,14 @@ internal sealed class StoredReports(
                 Title = FormattableString.Invariant($"{table.Title}. Times are simulated, with operator time ")
                     + FormattableString.Invariant($"compressed {factor}-fold; ") + "the answer has real times",
             };
-        new ReportFiles(outcome with { Tables = [table] }, reports).Add(".md");
-        new ReportFiles(outcome, reports).Add(".csv");
+        new ReportFiles(outcome with { Tables = [table] }, reports).WriteOnly(".md");
+        new ReportFiles(outcome, reports).WriteOnly(".csv");
         outcome = WithGaps(outcome, reports.NotStored);
-        if (scenario is null) new ReportFiles(outcome, reports).Add(".json");
+        if (scenario is null) new ReportFiles(outcome, reports).WriteOnly(".json");
         if (!isShown) return;
         output.Write("\n");
         if (scenario is null) new TerminalExporter(output, columns: null).Export(outcome);
-        output.Write($"{name}: {Count(runs.Length, "run")}. All metrics by set: {reports.PathOf("summary.md")}\n");
+        output.Write($"{name}: {CountOf(runs.Length, "run")}. All metrics by set: {reports.PathOf("summary.md")}\n");
     }
 
     private NotStored[] GapsOf(Measurement[] runs, bool isPlanned) =>
@@ -187,7 +191,7 @@ internal sealed class StoredReports(
         {
             NotStored.ScenarioFile => !isPlanned,
             NotStored.TimeCompression => !isPlanned && StoredVersion.MayBeCompressed(run),
-            NotStored.Views => packed.Contains(run.Digest),
+            NotStored.Views => shardOnlyDigests.Contains(run.Digest),
             NotStored.DivergenceCases or NotStored.CaseStates or NotStored.ControllerTerms => run.Lacks(gap),
             _ => false,
         })),
@@ -196,7 +200,7 @@ internal sealed class StoredReports(
     /// <summary>The outcome with those gaps that concern result.json.</summary>
     private static ScenarioOutcome WithGaps(ScenarioOutcome outcome, IReadOnlyList<NotStored> allGaps)
     {
-        if (NotStoredText.In(allGaps, "result.json") is not [_, ..] gaps) return outcome;
+        if (NotStoredText.SelectForFile(allGaps, "result.json") is not [_, ..] gaps) return outcome;
         var (rates, runs) = outcome.DivergenceReport;
         return outcome with
         {
@@ -205,7 +209,7 @@ internal sealed class StoredReports(
         };
     }
 
-    private static string Lines(IEnumerable<NotStored> gaps) =>
+    private static string GapLines(IEnumerable<NotStored> gaps) =>
         string.Concat(NotStoredText.Lines(gaps).Select(line => line + "\n"));
 
     /// <summary>
@@ -223,26 +227,28 @@ internal sealed class StoredReports(
     private string FolderOf(string scenario, int version) => Path.Combine(
         Folder, FileNames.FolderOf(scenario), version == 1 ? "" : FormattableString.Invariant($"version-{version}"));
 
-    private ReportFolder Reports(string scenario, StoredVersion version, NotStored[] gaps, string file = Origin)
+    private ReportFolder OpenFolder(string scenario, StoredVersion version, NotStored[] gaps, string file =
+        FileColumnValue)
     {
         string path = FolderOf(scenario, version.Number);
         Directory.CreateDirectory(path);
-        written.Add(new ReportFolder(path, file, scenario, hasFigures: false)
+        openFolders.Add(new ReportFolder(path, file, scenario, arePlotsRequested: false)
         {
             BuildName = BuildName,
             Compression = version.Scenario?.Compression,
             NotStored = gaps,
         });
         // Several outcomes share the folder, so delete an earlier command's reports only before the first is written.
-        if (cleared.Add(path)) written[^1].Delete(ReportFiles.NamesOf(ReportingCommands.RunAndCompare).Append(Page));
-        return written[^1];
+        if (clearedPaths.Add(path))
+            openFolders[^1].Delete(ReportFiles.NamesOf(ReportingCommands.RunAndCompare).Append(PageFileName));
+        return openFolders[^1];
     }
 
     private void PrintFailures()
     {
-        foreach (string warning in written.SelectMany(folder => folder.Warnings).Distinct())
+        foreach (string warning in openFolders.SelectMany(folder => folder.Warnings).Distinct())
             error.Write(warning + "\n");
-        HasFailed |= written.Exists(folder => folder.HasFailed);
-        written.Clear();
+        HasFailed |= openFolders.Exists(folder => folder.HasFailed);
+        openFolders.Clear();
     }
 }

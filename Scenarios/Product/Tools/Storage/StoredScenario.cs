@@ -24,48 +24,48 @@ internal sealed class StoredScenario
     private readonly List<FinishedRun> violations = [];
 
     /// <param name="name">The scenario's name in its file.</param>
-    /// <param name="named">Stored runs of that name.</param>
+    /// <param name="storedRuns">Stored runs of that name.</param>
     /// <param name="idsOf">Gives the ids that are known without hashing the planned runs.</param>
-    public StoredScenario(StoredBuild build, ScenarioFile file, string name, IReadOnlyList<Measurement> named,
+    public StoredScenario(StoredBuild build, ScenarioFile file, string name, IReadOnlyList<Measurement> storedRuns,
         Func<PlannedRun[], IEnumerable<(UInt128 Id, RunKey Key)>> idsOf)
     {
         RunLimits.ValidatePlan(file);
         (this.build, this.file) = (build, file);
         variants = [.. file.Scenarios.Where(scenario => scenario.NameInFile == name)];
         // Runs made with --seed may use none of the file's seeds; plan with their seeds then.
-        ulong[] seeds = [.. named.Select(run => run.Key.Seed).Distinct().Order()];
+        ulong[] seeds = [.. storedRuns.Select(run => run.Key.Seed).Distinct().Order()];
         if (!IsStratified && seeds.Length > 0 && !seeds.Intersect(BaseCase.Seeds).Any())
             variants = [.. variants.Select(scenario => scenario with { Seeds = seeds })];
         plan =
         [
             .. from scenario in variants
                from set in scenario.Sets
-               from run in scenario.Seeds.Select(Plan.BySeed(scenario, set, checksInvariants: true))
+               from run in scenario.Seeds.Select(Plan.CreatePlannerForSet(scenario, set, checksInvariants: true))
                select run,
         ];
-        ILookup<RunKey, UInt128> known = idsOf(plan).ToLookup(entry => entry.Key, entry => entry.Id);
+        ILookup<RunKey, UInt128> knownIds = idsOf(plan).ToLookup(entry => entry.Key, entry => entry.Id);
         foreach (PlannedRun run in plan)
         {
-            IEnumerable<UInt128> ids = known.Contains(run.Key) ? known[run.Key] : build.IdsOf(run);
-            if (Add(run.Key, ids))
+            IEnumerable<UInt128> ids = knownIds.Contains(run.Key) ? knownIds[run.Key] : build.IdsOf(run);
+            if (TryAddRecord(run.Key, ids))
                 records[run.Key] = HealthMigration.AddFromPlan(records[run.Key], run.Spec);
-            else if (build.ViolationOf(ids) is { } broken)
-                violations.Add(FinishedRun.Of(run, broken));
+            else if (build.ViolationOf(ids) is { } violation)
+                violations.Add(FinishedRun.Of(run, violation));
         }
 
         // These are runs under other seeds, and in variants that the file does not list.
-        foreach (IGrouping<RunKey, UInt128> ids in known.Where(ids => OlderNames.IsFolderName(ids.Key.Scenario)))
-            Add(ids.Key, ids);
+        foreach (IGrouping<RunKey, UInt128> ids in knownIds.Where(ids => OlderNames.IsFolderName(ids.Key.Scenario)))
+            TryAddRecord(ids.Key, ids);
     }
 
     /// <summary>The path of the scenario file; null if no file has this version of the scenario any more.</summary>
-    public string? Source { get; init; }
+    public string? SourcePath { get; init; }
 
     /// <summary>The stored plan; null if the file was planned again.</summary>
-    public StoredPlan? Stored { get; init; }
+    public StoredPlan? StoredPlan { get; init; }
 
     /// <summary>The scenario file's name.</summary>
-    public string File => Path.GetFileName(Source ?? file.Name);
+    public string FileName => Path.GetFileName(SourcePath ?? file.Name);
 
     /// <summary>Whether this is a rare-cause study, whose seeds are sampled by stratum.</summary>
     public bool IsStratified => BaseCase.Strata is not null;
@@ -81,16 +81,16 @@ internal sealed class StoredScenario
         .WithControl(control => build.RecordOf(build.IdsOf(control)));
 
     /// <summary>How many of the scenario's runs violated an invariant, and so have no record.</summary>
-    public int Violations => violations.Count;
+    public int ViolationCount => violations.Count;
 
     public bool HasOtherStrataThan(StoredPlan stored) => BaseCase.Strata is { } strata
         && stored.Designs.GetValueOrDefault(stored.Name)?.Strata is { } storedStrata
-        && !storedStrata.IsLike(StoredDesign.Sample.Of(strata));
+        && !storedStrata.HasSameSeedsAndWeights(StoredDesign.Sample.Of(strata));
 
     /// <summary>The plan that was made again; null if it is stored, or if runs are missing.</summary>
     public StoredPlan? PlanToStore(OlderNames names)
     {
-        if (Stored is not null) return null;
+        if (StoredPlan is not null) return null;
         bool lacksRuns = Runs.Variants.Prepend(Runs)
             .Any(variant => variant.Completed.Count + variant.Failures.Count < variant.Planned);
         if (lacksRuns) return null;
@@ -102,19 +102,19 @@ internal sealed class StoredScenario
     /// This scenario's stored runs, plus the given runs that differ from its plan only in the seed, sorted by set and
     /// seed.
     /// </summary>
-    public Measurement[] RunsAmong(IEnumerable<Measurement> others)
+    public Measurement[] RunsWithOtherSeeds(IEnumerable<Measurement> others)
     {
         List<string> sets = [.. BaseCase.Sets.Select(set => set.Name)];
         return
         [
             .. records.Values.Select(record => record.Measurement)
                 .Concat(others.Select(run => run.Key).Distinct().Where(key => !records.ContainsKey(key))
-                    .Select(UnderOtherSeed).OfType<Measurement>())
+                    .Select(FindWithOtherSeed).OfType<Measurement>())
                 .OrderBy(run => sets.IndexOf(run.Key.Set)).ThenBy(run => run.Key.Seed),
         ];
     }
 
-    public bool Has(string set) => BaseCase.Sets.Any(parameterSet => parameterSet.Name == set);
+    public bool HasSet(string set) => BaseCase.Sets.Any(parameterSet => parameterSet.Name == set);
 
     /// <summary>The time compression of the scenario and its variants; null for none.</summary>
     public TimeCompression? Compression => BaseCase.Compression;
@@ -128,16 +128,17 @@ internal sealed class StoredScenario
 
     /// <summary>The stored run that this scenario would plan for a key whose seed it does not list; null for
     /// none.</summary>
-    private Measurement? UnderOtherSeed(RunKey key)
+    private Measurement? FindWithOtherSeed(RunKey key)
     {
         Scenario? scenario = Array.Find(variants, variant => variant.Name == key.Scenario);
         if (scenario?.Sets.FirstOrDefault(set => set.Name == key.Set) is not { } parameterSet) return null;
         PlannedRun? run =
-            StoredScenarioFiles.OrNothing(() => Plan.BySeed(scenario, parameterSet, checksInvariants: true)(key.Seed));
+            StoredScenarioFiles
+                .TryRead(() => Plan.CreatePlannerForSet(scenario, parameterSet, checksInvariants: true)(key.Seed));
         if (run is null || build.RecordOf(build.IdsOf(run)) is not { } record) return null;
         return record.Measurement with { Key = key };
     }
 
-    private bool Add(RunKey key, IEnumerable<UInt128> ids) => build.RecordOf(ids) is { } record
+    private bool TryAddRecord(RunKey key, IEnumerable<UInt128> ids) => build.RecordOf(ids) is { } record
         && records.TryAdd(key, record with { Measurement = record.Measurement with { Key = key } });
 }

@@ -9,47 +9,50 @@ namespace FlowSim.Scenarios.Storage;
 /// are the owners of the results folder; copies that commands wrote, and nearby YAML files, follow.</summary>
 internal sealed class StoredScenarioFiles
 {
-    private readonly string results, hash;
+    private readonly string resultsFolder, buildHash;
 
     /// <summary>All candidates except the user's file, the owners first; null where a file cannot be read.</summary>
     private readonly Lazy<ScenarioFile?>[] files;
 
-    /// <param name="given">The scenario file that the user named; null to look beside the results folder too.</param>
+    /// <param name="usersPath">The scenario file that the user named; null to look beside the results folder
+    /// too.</param>
     /// <exception cref="ScenarioException">The user's file cannot be read.</exception>
-    public StoredScenarioFiles(string results, StoredBuild build, string? given)
+    public StoredScenarioFiles(string resultsFolder, StoredBuild build, string? usersPath)
     {
-        (this.results, hash) = (results, build.Hash);
-        Owners = [.. OwnerPaths(results).Prepend(given).OfType<string>().Select(Path.GetFullPath).Distinct()];
-        Given = given is null ? null : ScenarioFile.Of(new SourceFiles(given));
+        (this.resultsFolder, buildHash) = (resultsFolder, build.Hash);
+        OwnerFilePaths =
+            [.. FindOwnerPaths(resultsFolder).Prepend(usersPath).OfType<string>().Select(Path.GetFullPath).Distinct()];
+        UsersFile = usersPath is null ? null : ScenarioFile.Of(new SourceFiles(usersPath));
         files =
         [
-            .. Owners.Concat(CopyPaths(results)).Concat(given is null ? NearbyPaths(results) : [])
-                .Distinct().Skip(given is null ? 0 : 1)
-                .Select(path => new Lazy<ScenarioFile?>(() => OrNothing(() => ScenarioFile.Of(new SourceFiles(path))))),
+            .. OwnerFilePaths.Concat(CopyPaths(resultsFolder))
+                .Concat(usersPath is null ? NearbyPaths(resultsFolder) : [])
+                .Distinct().Skip(usersPath is null ? 0 : 1)
+                .Select(path => new Lazy<ScenarioFile?>(() => TryRead(() => ScenarioFile.Of(new SourceFiles(path))))),
         ];
     }
 
     /// <summary>The file that the user named; null for none.</summary>
-    public ScenarioFile? Given { get; }
+    public ScenarioFile? UsersFile { get; }
 
     /// <summary>
     /// The paths of the scenario files that the user named, that came from an unpacked bundle, or that have reports in
     /// the results folder.
     /// </summary>
-    public IReadOnlyList<string> Owners { get; }
+    public IReadOnlyList<string> OwnerFilePaths { get; }
 
     /// <summary>The files that can be read, the likeliest first. Each is read when it is first needed.</summary>
-    public IEnumerable<ScenarioFile> All => files.Select(file => file.Value).Prepend(Given).OfType<ScenarioFile>();
+    public IEnumerable<ScenarioFile> All => files.Select(file => file.Value).Prepend(UsersFile).OfType<ScenarioFile>();
 
-    /// <summary>The readable scenario files among <see cref="Owners"/>.</summary>
-    public IEnumerable<ScenarioFile> OfOwners => files.Take(Owners.Count - (Given is null ? 0 : 1))
-        .Select(file => file.Value).Prepend(Given).OfType<ScenarioFile>();
+    /// <summary>The readable scenario files among <see cref="OwnerFilePaths"/>.</summary>
+    public IEnumerable<ScenarioFile> OwnerFiles => files.Take(OwnerFilePaths.Count - (UsersFile is null ? 0 : 1))
+        .Select(file => file.Value).Prepend(UsersFile).OfType<ScenarioFile>();
 
     /// <summary>
     /// Reads a scenario file again with the given scenario variants added; null if they do not exist.
     /// </summary>
-    public ScenarioFile? With(ScenarioFile file, IReadOnlyList<string> others) =>
-        OrNothing(() => ScenarioFile.Of(file.Files, others: others));
+    public ScenarioFile? WithVariants(ScenarioFile file, IReadOnlyList<string> variants) =>
+        TryRead(() => ScenarioFile.Of(file.Files, extraVariants: variants));
 
     /// <summary>
     /// Whether a file is known to be as it was simulated: it has its checksum in the bundle, or it is older than the
@@ -58,19 +61,20 @@ internal sealed class StoredScenarioFiles
     public bool IsUnedited(ScenarioFile file, string scenario)
     {
         string checksum = Convert.ToHexStringLower(SHA256.HashData(file.Files.Root.Bytes));
-        if (Bundles(results).Any(entry => entry.Bundle.Sums.GetValueOrDefault(entry.Bundle.Scenario) == checksum))
+        if (Bundles(resultsFolder)
+            .Any(entry => entry.Bundle.Checksums.GetValueOrDefault(entry.Bundle.Scenario) == checksum))
             return true;
-        string namesPath = new NameFiles(results).PathOf(hash, scenario);
+        string namesPath = new NameFiles(resultsFolder).PathOf(buildHash, scenario);
         if (File.GetLastWriteTimeUtc(file.Name) > File.GetLastWriteTimeUtc(namesPath)) return false;
         ScenarioFile[] owners =
-            [.. OfOwners.Where(owner => owner.Scenarios.Any(candidate => candidate.Name == scenario))];
+            [.. OwnerFiles.Where(owner => owner.Scenarios.Any(candidate => candidate.Name == scenario))];
         return owners.Length == 1 && owners[0].Name == file.Name;
     }
 
     /// <summary>
     /// Returns null if reading fails. A scenario file may be gone or broken by now; the runs are shown without it.
     /// </summary>
-    public static T? OrNothing<T>(Func<T> read)
+    public static T? TryRead<T>(Func<T> read)
         where T : class
     {
         try
@@ -84,44 +88,48 @@ internal sealed class StoredScenarioFiles
     }
 
     /// <summary>The unpacked bundles that the results folder belongs to.</summary>
-    private static IEnumerable<(string Folder, Bundle Bundle)> Bundles(string results)
+    private static IEnumerable<(string Folder, Bundle Bundle)> Bundles(string resultsFolder)
     {
-        string whole = Path.TrimEndingDirectorySeparator(Path.GetFullPath(results));
-        for (string? top = Path.GetDirectoryName(whole); top is not null; top = Path.GetDirectoryName(top))
+        string fullResultsPath = Path.TrimEndingDirectorySeparator(Path.GetFullPath(resultsFolder));
+        for (string? ancestor = Path.GetDirectoryName(fullResultsPath); ancestor is not null; ancestor =
+            Path.GetDirectoryName(ancestor))
         {
-            string path = Path.Combine(top, Bundle.Name);
+            string path = Path.Combine(ancestor, Bundle.ManifestName);
             if (File.Exists(path) && Bundle.Read(File.ReadAllText(path)) is { } bundle
-                && Path.GetFullPath(bundle.Results, top) == whole)
-                yield return (top, bundle);
+                && Path.GetFullPath(bundle.ResultsPath, ancestor) == fullResultsPath)
+                yield return (ancestor, bundle);
         }
     }
 
     /// <summary>
     /// The paths of the unpacked bundle's scenario file, and of those with reports in the results folder.
     /// </summary>
-    private static IEnumerable<string> OwnerPaths(string results)
+    private static IEnumerable<string> FindOwnerPaths(string resultsFolder)
     {
-        foreach ((string top, Bundle bundle) in Bundles(results)) yield return Path.Combine(top, bundle.Scenario);
-        string whole = Path.GetFullPath(results);
+        foreach ((string ancestor, Bundle bundle) in Bundles(resultsFolder)) yield return Path
+            .Combine(ancestor, bundle.Scenario);
+        string fullResultsPath = Path.GetFullPath(resultsFolder);
         // The first line of a report folder's made.txt is the path of its scenario file.
-        foreach (string made in Directory.EnumerateDirectories(whole).Order(StringComparer.Ordinal)
+        foreach (string ownerNote in Directory.EnumerateDirectories(fullResultsPath).Order(StringComparer.Ordinal)
             .Select(folder => Path.Combine(folder, "made.txt")).Where(File.Exists))
         {
-            if (File.ReadLines(made).FirstOrDefault() is { Length: > 0 } owner) yield return Path.Combine(whole, owner);
+            if (File.ReadLines(ownerNote).FirstOrDefault() is { Length: > 0 } owner)
+                yield return Path.Combine(fullResultsPath, owner);
         }
     }
 
     /// <summary>
     /// The scenario files that commands wrote: the copy that <c>check</c> accepted, and the proposals of <c>tune</c>.
     /// </summary>
-    private static IEnumerable<string> CopyPaths(string results) =>
-        YamlIn(Directory.EnumerateDirectories(results).Prepend(results));
+    private static IEnumerable<string> CopyPaths(string resultsFolder) =>
+        YamlIn(Directory.EnumerateDirectories(resultsFolder).Prepend(resultsFolder));
 
     /// <summary>
     /// The YAML files beside the results folder and in the current folder. They are tried because shards do not record
     /// their scenario file's path.
     /// </summary>
-    private static IEnumerable<string> NearbyPaths(string results) => YamlIn([Path.Combine(results, ".."), "."]);
+    private static IEnumerable<string> NearbyPaths(string resultsFolder) =>
+        YamlIn([Path.Combine(resultsFolder, ".."), "."]);
 
     private static IEnumerable<string> YamlIn(IEnumerable<string> folders) => folders.Select(Path.GetFullPath)
         .SelectMany(folder => Directory.EnumerateFiles(folder, "*.y*ml", new EnumerationOptions()))

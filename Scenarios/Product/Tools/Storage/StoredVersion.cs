@@ -11,44 +11,46 @@ internal sealed record StoredVersion(Measurement[] Runs, StoredScenario? Scenari
 {
     /// <summary>Whether the answer is printed. A version that no file has any more only gets report files, unless it is
     /// the first.</summary>
-    public bool IsReported => Number == 1 || Scenario is null || Scenario.Source is not null;
+    public bool IsPrinted => Number == 1 || Scenario is null || Scenario.SourcePath is not null;
 
     /// <summary>The versions of every scenario that has identified runs.</summary>
     public static IEnumerable<StoredVersion> All(StoredBuild build, StoredScenarioFiles files, OlderNames names) =>
-        names.Named.GroupBy(run => run.Key.Origin.InFile)
+        names.NamedRuns.GroupBy(run => run.Key.Origin.NameInFile)
             .OrderBy(runs => runs.Key, StringComparer.Ordinal)
             .SelectMany(runs => FindAll(new PlanSearch(build, files, names, runs.Key), [.. runs]));
 
     /// <summary>Whether a run may have used time compression. Every compressed run has a divergence log.</summary>
     public static bool MayBeCompressed(Measurement run) => run.Divergence is not null;
 
-    private static List<StoredVersion> FindAll(PlanSearch search, Measurement[] named)
+    private static List<StoredVersion> FindAll(PlanSearch search, Measurement[] storedRuns)
     {
         List<StoredVersion> versions = [];
-        Measurement[] remaining = named;
+        Measurement[] remaining = storedRuns;
         HashSet<Measurement> renamed = new(ReferenceEqualityComparer.Instance);
-        while (remaining.Length > 0 && search.Next(remaining) is { } scenario)
+        while (remaining.Length > 0 && search.NextVersion(remaining) is { } scenario)
         {
-            Measurement[] runs = scenario.RunsAmong(remaining);
+            Measurement[] runs = scenario.RunsWithOtherSeeds(remaining);
             versions.Add(new StoredVersion(
                 [.. runs.Select(run => run with { CompressionFactor = scenario.Compression?.Factor ?? 1 })],
                 scenario, versions.Count + 1));
             // Drop the runs that this scenario version covers. Runs of different sets can have the same digest, so
             // compare run keys too. A run of a set that it lacks was renamed, unless another file has that set.
-            ILookup<string?, RunKey> used = runs.ToLookup(run => run.Digest, run => run.Key);
-            renamed.UnionWith(remaining.Where(run => used.Contains(run.Digest) && !scenario.Has(run.Key.Set)));
+            ILookup<string?, RunKey> coveredKeys = runs.ToLookup(run => run.Digest, run => run.Key);
+            renamed
+                .UnionWith(remaining.Where(run => coveredKeys.Contains(run.Digest) && !scenario.HasSet(run.Key.Set)));
             remaining = [.. remaining.Where(run =>
-                !used[run.Digest].Contains(run.Key) && (!renamed.Contains(run) || search.HasFileWith(run.Key.Set)))];
+                !coveredKeys[run.Digest].Contains(run.Key)
+                    && (!renamed.Contains(run) || search.HasUnusedFileWithSet(run.Key.Set)))];
         }
 
         remaining = [.. remaining.Where(run => !renamed.Contains(run))];
         if (remaining.Length == 0) return versions;
         // If the remaining runs belong to sets that were edited or removed later, report them together with the other
         // sets' runs, unless the scenario has a map or an upgrade.
-        if (versions is [{ Scenario.Runs.Scenario.Map: null } only] && named.All(run => run.Upgrade is null))
+        if (versions is [{ Scenario.Runs.Scenario.Map: null } only] && storedRuns.All(run => run.Upgrade is null))
         {
             bool shareSet = remaining.Select(run => run.Key.Set).Intersect(only.Runs.Select(run => run.Key.Set)).Any();
-            if (!shareSet) (versions, remaining) = ([], named);
+            if (!shareSet) (versions, remaining) = ([], storedRuns);
         }
 
         Measurement[] unplanned = [.. remaining.DistinctBy(run => run.Key)

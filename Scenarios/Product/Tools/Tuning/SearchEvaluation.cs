@@ -16,11 +16,12 @@ namespace FlowSim.Scenarios.Tuning;
 /// chosen sets are robust to a one-step change of each parameter, and to other model assumptions.
 /// </summary>
 /// <param name="proposals">The scenario with the proposals as sets.</param>
-/// <param name="found">The proposals' names, and their points in the search space.</param>
+/// <param name="proposedPoints">The proposals' names, and their points in the search space.</param>
 /// <param name="source">Supplies the runs of the robustness tests.</param>
 /// <param name="checksInvariants">Whether invariant checks are on.</param>
 internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposals,
-    IReadOnlyList<(string Name, Point Set)> found, IRunSource source, bool checksInvariants, CancellationToken cancel)
+    IReadOnlyList<(string Name, Point Set)> proposedPoints, IRunSource source, bool checksInvariants,
+    CancellationToken cancel)
 {
     /// <summary>The runs so far, to which the evaluation adds its own.</summary>
     public SearchLog Log { get; init; } = new(tuned);
@@ -33,18 +34,18 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         TunedScenario tuned = new(file, scenario);
         MemoryRuns source = new();
         SearchLog log = new(tuned);
-        TrialRuns trials = new(tuned, source, checksInvariants: true, cancel) { Made = log.AddTrial };
-        IReadOnlyList<(string Name, Point Set)> found = new Proposer(tuned, trials).Find();
-        ScenarioFile proposals = tuned.WithProposals(found);
+        TrialRuns trials = new(tuned, source, checksInvariants: true, cancel) { OnRun = log.AddTrial };
+        IReadOnlyList<(string Name, Point Set)> proposedPoints = new Proposer(tuned, trials).Find();
+        ScenarioFile proposals = tuned.WithProposals(proposedPoints);
         var confirmation = ScenarioRuns.Simulate(proposals, proposals.Scenarios[0], source, cancel);
         if (confirmation.Completed.Count > 0)
         {
             SearchEvaluation evaluation =
-                new(tuned, proposals, found, source, checksInvariants: true, cancel) { Log = log };
+                new(tuned, proposals, proposedPoints, source, checksInvariants: true, cancel) { Log = log };
             return evaluation.Evaluate(confirmation);
         }
 
-        ScenarioOutcome failed = Evaluator.CommonOutcome(confirmation);
+        ScenarioOutcome failed = Evaluator.CreateCommonOutcome(confirmation);
         return failed with { Result = failed.Result with { PlannedSubject = AnswerSubject.Tune } };
     }
 
@@ -67,35 +68,35 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
 
     private ScenarioResult Evaluate(ScenarioRuns confirmation, StudyComparison comparison, ScenarioResult result)
     {
-        bool hasDefault = comparison.Decisive == 0;
+        bool hasDefaultMetric = comparison.RankingCount == 0;
         comparison = comparison.WithDefaultMetric();
         ParameterSet baseline = confirmation.Scenario.Sets[0];
         // Without a run of the baseline set there is nothing to compare with; the result's problems give the reason.
         if (comparison.Study.Sets[0] != baseline.Name) return result with { PlannedSubject = AnswerSubject.Tune };
         TuneResult tune = TuneEvaluation.Evaluate(comparison,
             [.. confirmation.Scenario.Sets.Skip(1).Select(set => Describe(set, baseline))],
-            searchedFlags: tuned.Flags.Count > 0);
+            searchedFlags: tuned.FlagIndexes.Count > 0);
         string[] chosen = [.. tune.Chosen.Select(proposedSet => proposedSet.Set)];
-        ScenarioRuns? varied = chosen.Length == 0 ? null : UnderVariants([baseline.Name, .. chosen]);
-        if (varied is not null) Log.Add("robustness", varied);
-        IReadOnlyList<VariantComparison> variants = varied?.Robustness.Variants ?? [];
+        ScenarioRuns? variantRuns = chosen.Length == 0 ? null : SimulateVariants([baseline.Name, .. chosen]);
+        if (variantRuns is not null) Log.Add("robustness", variantRuns);
+        IReadOnlyList<VariantComparison> variants = variantRuns?.Robustness.Variants ?? [];
         tune = tune with
         {
             SearchedConstants = tuned.Scenario.Tune!.Ranges.Any(range => range.NeedsRelease),
             Proposals = [.. tune.Proposals.Select(proposal =>
                 chosen.Contains(proposal.Set) ? WithRobustness(proposal) : proposal)],
         };
-        return TuneEvaluation.With(Evaluator.Tolerating(result, ProblemKind.VerdictReversed), comparison, tune) with
+        return TuneEvaluation.AddTo(Evaluator.Tolerate(result, ProblemKind.VerdictReversed), comparison, tune) with
         {
-            HasDefaultMetric = hasDefault,
-            IdleKeys = tuned.Scenario.IdleKeys?.Value ?? [],
-            Unchanged = WithSearch(result.Unchanged, confirmation.Scenario),
-            OverriddenConditions = [.. result.OverriddenConditions.Union(varied?.OverriddenConditions ?? [])],
+            HasDefaultMetric = hasDefaultMetric,
+            IneffectiveKeys = tuned.Scenario.IdleKeys?.Value ?? [],
+            Unchanged = WithUnchangedSearch(result.Unchanged, confirmation.Scenario),
+            OverriddenConditions = [.. result.OverriddenConditions.Union(variantRuns?.OverriddenConditions ?? [])],
         };
 
         ProposedSet WithRobustness(ProposedSet proposal) => proposal with
         {
-            WorstStep = PointOf(proposal.Set) is { } point ? WorstStep(point, comparison) : null,
+            WorstStep = PointOf(proposal.Set) is { } point ? FindWorstStep(point, comparison) : null,
             Variants = variants.Count < 2 ? null
                 : RobustnessResult.Of(variants, [proposal.Set], [baseline.Name, proposal.Set]),
         };
@@ -103,16 +104,16 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
 
     /// <summary>If no candidate of the search changed any run, reports that instead of the single proposals that
     /// changed none.</summary>
-    private UnchangedRuns WithSearch(UnchangedRuns confirmed, Scenario scenario)
+    private UnchangedRuns WithUnchangedSearch(UnchangedRuns confirmed, Scenario scenario)
     {
         if (Log.UnchangedSeeds is not { } seeds) return confirmed;
         string[] keys = [.. tuned.Scenario.Tune!.Ranges
             .Select(range => range.Input.Setting is null ? range.Input.Path : range.Name)];
-        IReadOnlyList<IneffectiveKey> idle = tuned.Scenario.IdleKeys?.Value ?? [];
+        IReadOnlyList<IneffectiveKey> idleKeys = tuned.Scenario.IdleKeys?.Value ?? [];
         UnchangedInput search = new(VariedKind.Search, "the values that the search tried", null, seeds)
         {
             Keys = keys,
-            CannotApply = keys.All(key => idle.Any(candidate => candidate.Covers(key))),
+            CanNeverDiffer = keys.All(key => idleKeys.Any(candidate => candidate.Covers(key))),
         };
         return confirmed with
         {
@@ -123,14 +124,14 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
 
     private ProposedSet Describe(ParameterSet set, ParameterSet baseline) => new(set.Name,
     [
-        .. Changes(ParameterFormat.FlagSettings, set, baseline),
-        .. Changes(ParameterFormat.ConstantSettings, set, baseline),
-        .. Changes(RulesFormat.All, set, baseline), .. OtherChanges(set, baseline),
+        .. ChangedSettings(ParameterFormat.FlagSettings, set, baseline),
+        .. ChangedSettings(ParameterFormat.ConstantSettings, set, baseline),
+        .. ChangedSettings(RulesFormat.All, set, baseline), .. OtherChanges(set, baseline),
     ])
     {
         HasOtherChanges = tuned.ChangesMoreThanParameters(set.Name),
         LowHeadroom = FindLowHeadroom(set.Parameters),
-        AtRangeEnd = PointOf(set.Name) is { } point ? tuned.NamesAtEnds(point) : [],
+        AtRangeEnd = PointOf(set.Name) is { } point ? tuned.NamesAtRangeEnds(point) : [],
     };
 
     /// <summary>The time by which the shortest timeout exceeds the longest view, if that is too short for a proposal to
@@ -152,7 +153,7 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             range.NeedsRelease)
         { IsFlag = range.IsFlag };
 
-    private static IEnumerable<ChangedParameter> Changes(
+    private static IEnumerable<ChangedParameter> ChangedSettings(
         IReadOnlyList<Setting<Parameters>> settings, ParameterSet set, ParameterSet baseline) =>
         from setting in settings
         let change = new ChangedParameter(setting.Field.Key, setting.TextIn(set.Parameters),
@@ -161,13 +162,13 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
         select change;
 
     /// <summary>The search-space point of a proposed set; null for a set that the user listed.</summary>
-    private Point? PointOf(string set) => found.FirstOrDefault(entry => entry.Name == set).Set;
+    private Point? PointOf(string set) => proposedPoints.FirstOrDefault(entry => entry.Name == set).Set;
 
     /// <summary>
     /// Simulates parameter sets in the base case and under each model variant. The scenario's <c>conditions</c> are
     /// left out.
     /// </summary>
-    private ScenarioRuns? UnderVariants(string[] sets)
+    private ScenarioRuns? SimulateVariants(string[] sets)
     {
         Scenario scenario = proposals.Scenarios[0];
         string[] variants = [.. new ModelVariants(proposals, scenario).Names];
@@ -177,10 +178,10 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             (run.Scenario.Variant is not { } variant || variants.Contains(variant))
             && sets.Contains(run.Set.Name)
             && scenario.Seeds.Take(TuneBudget.VariantSeeds).Contains(run.Spec.Seed))];
-        FinishedRun[] broken = TrialRuns.Violated(source.Simulate(file, runs, cancel));
+        FinishedRun[] violations = TrialRuns.RequireResultsOrViolations(source.Simulate(file, runs, cancel));
         Scenario[] scenarios = [.. runs.Select(run => run.Scenario).Distinct()];
         ScenarioRuns loaded = ScenarioRuns.LoadWithVariants(scenarios[0], scenarios[1..],
-            runs, source.Find, broken, requested: null);
+            runs, source.Find, violations, requested: null);
         return loaded.Completed.Count == 0 ? null : loaded;
     }
 
@@ -188,22 +189,22 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
     /// The one-step change of a parameter that harms a set most. A step back to the baseline set is skipped as
     /// uninformative.
     /// </summary>
-    private ParameterStep? WorstStep(Point set, StudyComparison comparison)
+    private ParameterStep? FindWorstStep(Point set, StudyComparison comparison)
     {
         (string Parameter, string Value, Point Set)[] steps =
-            [.. tuned.Steps(set).Where(step => !step.Set.Equals(tuned.Space.Home))];
+            [.. tuned.Neighbours(set).Where(step => !step.Set.Equals(tuned.Space.Reference))];
         if (steps.Length == 0) return null;
         const int Seeds = TuneBudget.StepSeeds;
         TrialRuns runs = new(tuned, source, checksInvariants, cancel)
-        { Made = (run, record) => Log.Add("step", run, record) };
-        Trial[][] trialsBySet = [.. runs.Make([.. steps.Select(step => step.Set).Prepend(set)
+        { OnRun = (run, record) => Log.Add("step", run, record) };
+        Trial[][] trialsBySet = [.. runs.RunTrials([.. steps.Select(step => step.Set).Prepend(set)
             .SelectMany(point => Enumerable.Range(0, Seeds).Select(seed => (point, seed)))]).Chunk(Seeds)];
         Trial[] ownTrials = trialsBySet[0];
         return (
             from i in Enumerable.Range(0, steps.Length)
             let trials = trialsBySet[i + 1]
             let disqualifies = IsMostlyDisqualified(trials) && !IsMostlyDisqualified(ownTrials)
-            from objective in tuned.Scenario.Criteria.Deciding.Decides.Index()
+            from objective in tuned.Scenario.Criteria.WithDefaultPrimary.Decides.Index()
             let lossInMargins = trials.Zip(ownTrials,
                 (trial, own) => trial.Objectives[objective.Index] - own.Objectives[objective.Index]).Average()
             orderby disqualifies descending, lossInMargins descending
@@ -213,6 +214,6 @@ internal sealed class SearchEvaluation(TunedScenario tuned, ScenarioFile proposa
             select new ParameterStep(steps[i].Parameter, steps[i].Value, objective.Item, isMeasured ? loss : null,
                 Seeds, lossInMargins <= 1, disqualifies)).First();
 
-        static bool IsMostlyDisqualified(Trial[] trials) => 2 * trials.Count(trial => trial.IsOut) > Seeds;
+        static bool IsMostlyDisqualified(Trial[] trials) => 2 * trials.Count(trial => trial.IsDisqualified) > Seeds;
     }
 }

@@ -10,12 +10,12 @@ namespace FlowSim.Scenarios.Tuning;
 /// each tuned parameter.</summary>
 internal sealed class SearchLog(TunedScenario tuned)
 {
-    private const string Searching = "search";
+    private const string SearchPhase = "search";
 
     private readonly List<RunRow> rows = [];
 
     /// <summary>The candidates' names by their values, as each batch of trials numbers its own sets.</summary>
-    private readonly Dictionary<string, string> names = [];
+    private readonly Dictionary<string, string> candidateNames = [];
 
     /// <summary>Each run once, in the first stage that used it.</summary>
     public IReadOnlyList<RunRow> Rows => [.. rows.DistinctBy(row => row.Key)];
@@ -28,17 +28,18 @@ internal sealed class SearchLog(TunedScenario tuned)
         {
             IGrouping<(string Scenario, ulong Seed), RunRow>[] compared =
             [
-                .. Rows.Where(row => row.Phase is Searching).GroupBy(row => (row.Key.Scenario, row.Key.Seed))
-                    .Where(same => same.Skip(1).Any()),
+                .. Rows.Where(row => row.Phase is SearchPhase).GroupBy(row => (row.Key.Scenario, row.Key.Seed))
+                    .Where(sameSeed => sameSeed.Skip(1).Any()),
             ];
-            bool areSame = compared.All(same => same.All(row =>
-                row.Run?.Digest is { } digest && digest == same.First().Run?.Digest));
-            return areSame && compared.Length > 0 ? compared.DistinctBy(same => same.Key.Seed).Count() : null;
+            bool haveSameTraces = compared.All(sameSeed => sameSeed.All(row =>
+                row.Run?.Digest is { } digest && digest == sameSeed.First().Run?.Digest));
+            return haveSameTraces && compared.Length > 0 ? compared.DistinctBy(sameSeed => sameSeed.Key.Seed).Count()
+                : null;
         }
     }
 
     /// <summary>Adds a run of the search itself.</summary>
-    public void AddTrial(PlannedRun run, RunRecord? record) => Add(Searching, run, record);
+    public void AddTrial(PlannedRun run, RunRecord? record) => Add(SearchPhase, run, record);
 
     /// <summary>Adds a trial's run.</summary>
     /// <param name="record">Null if more nodes were faulty than the protocol tolerates.</param>
@@ -55,15 +56,15 @@ internal sealed class SearchLog(TunedScenario tuned)
     }
 
     /// <summary>Adds the runs of a scenario with the proposals.</summary>
-    public void Add(string phase, ScenarioRuns on)
+    public void Add(string phase, ScenarioRuns runs)
     {
-        var levels = on.Scenario.Sets.ToDictionary(set => set.Name, LevelsOf);
-        rows.AddRange(RunRows.List(on, null, set => levels[set]).Select(row => row with { Phase = phase }));
+        var levels = runs.Scenario.Sets.ToDictionary(set => set.Name, LevelsOf);
+        rows.AddRange(RunRows.List(runs, null, set => levels[set]).Select(row => row with { Phase = phase }));
     }
 
     /// <summary>A set's value of each tuned parameter.</summary>
     private FactorLevel[] LevelsOf(ParameterSet set) => [.. tuned.Scenario.Tune!.Ranges.Select(range =>
-        RunRows.Level(range.Name, (range with { To = null }).ValueIn(set)))];
+        RunRows.CreateLevel(range.Name, (range with { RelativeTo = null }).ValueIn(set)))];
 
     /// <summary>The name of one of the file's sets, or else "tried-1", "tried-2" and so on for each distinct
     /// candidate.</summary>
@@ -71,7 +72,8 @@ internal sealed class SearchLog(TunedScenario tuned)
     {
         if (tuned.Scenario.Sets.Any(parameterSet => parameterSet.Name == set.Name)) return set.Name;
         string values = string.Join(' ', levels.Select(level => level.Text));
-        if (!names.ContainsKey(values)) names[values] = tuned.NamesOf("tried").ElementAt(names.Count);
-        return names[values];
+        if (!candidateNames.ContainsKey(values))
+            candidateNames[values] = tuned.UnusedSetNames("tried").ElementAt(candidateNames.Count);
+        return candidateNames[values];
     }
 }

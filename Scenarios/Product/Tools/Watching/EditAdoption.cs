@@ -8,28 +8,29 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
 {
     public LiveEdits Adopt(LiveEdits edits)
     {
-        edits = CheckPins(NamePins(edits));
-        return BindValues(FindBase(edits));
+        edits = MarkInvalidPins(RenameConflictingPins(edits));
+        return RebindValues(ResolveBase(edits));
     }
 
-    private LiveEdits NamePins(LiveEdits edits)
+    private LiveEdits RenameConflictingPins(LiveEdits edits)
     {
-        LiveEdits named = edits with { Pins = [] };
+        LiveEdits renamed = edits with { Pins = [] };
         foreach (NamedSet pin in edits.Pins)
         {
-            string name = scenario.FreeName(pin.Name, named);
+            string name = scenario.UnusedSetName(pin.Name, renamed);
             if (name != pin.Name) notices.Add($"Another set is called {pin.Name}, so the pin is now {name}.");
             // If this pin is the candidate's base, the reference to it must follow its new name.
-            bool isBase = pin.HasName(edits.From) && (edits.FromKeys ?? pin.KeysText) == pin.KeysText;
-            named = named with { Pins = [.. named.Pins, pin with { Name = name }], From = isBase ? name : named.From };
+            bool isBase = pin.HasName(edits.BaseName) && (edits.BaseKeys ?? pin.KeysText) == pin.KeysText;
+            renamed =
+                renamed with { Pins = [.. renamed.Pins, pin with { Name = name }], BaseName = isBase ? name : renamed.BaseName };
         }
 
-        return named;
+        return renamed;
     }
 
     /// <summary>Gives each pin that the file makes invalid its error. Such a pin returns once the file allows
     /// it.</summary>
-    private LiveEdits CheckPins(LiveEdits edits)
+    private LiveEdits MarkInvalidPins(LiveEdits edits)
     {
         NamedSet[] pins = [.. edits.Pins.Select(pin => pin with { Problem = null })];
         if (pins is [] || ProblemOf(pins) is null) return edits with { Pins = pins };
@@ -41,35 +42,35 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
 
     /// <summary>Finds the candidate's base by its keys, or else by its name. Without it, the candidate becomes a pin.
     /// </summary>
-    private LiveEdits FindBase(LiveEdits edits)
+    private LiveEdits ResolveBase(LiveEdits edits)
     {
-        if (edits.From is not { } name) return edits;
+        if (edits.BaseName is not { } name) return edits;
         NamedSet[] sets = [.. scenario.SetsOf(edits)];
-        NamedSet[] withSameKeys = Array.FindAll(sets, set => set.KeysText == edits.FromKeys);
-        NamedSet? found = Array.Find(withSameKeys, set => set.HasName(name)) ?? withSameKeys.FirstOrDefault()
+        NamedSet[] withSameKeys = Array.FindAll(sets, set => set.KeysText == edits.BaseKeys);
+        NamedSet? baseSet = Array.Find(withSameKeys, set => set.HasName(name)) ?? withSameKeys.FirstOrDefault()
             ?? Array.Find(sets, set => set.HasName(name));
-        if (found is null && edits.Candidate is not null)
+        if (baseSet is null && edits.Candidate is not null)
         {
-            string pin = scenario.FreeName("former-candidate", edits);
+            string pin = scenario.UnusedSetName("former-candidate", edits);
             notices.Add($"The candidate's base {name} is gone or invalid, so the candidate is now the pin {pin}.");
-            return FindBase(CheckPins(edits.Pinning(pin)));
+            return ResolveBase(MarkInvalidPins(edits.WithCandidatePinned(pin)));
         }
 
-        if (found is null)
+        if (baseSet is null)
         {
             notices.Add($"{name} is gone or invalid, so the controls show the first set.");
-            return edits.Remembering(edits.CandidateText).StartingAt(set: null);
+            return edits.WithUndoPoint(edits.CandidateText).WithBase(set: null);
         }
 
-        if (!found.HasName(name)) notices.Add($"The candidate's base {name} is now called {found.Name}.");
-        else if (edits.Candidate is not null && found.KeysText != edits.FromKeys)
+        if (!baseSet.HasName(name)) notices.Add($"The candidate's base {name} is now called {baseSet.Name}.");
+        else if (edits.Candidate is not null && baseSet.KeysText != edits.BaseKeys)
             notices.Add($"The file changed the candidate's base {name}, and so the candidate.");
-        return edits with { From = found.Name };
+        return edits with { BaseName = baseSet.Name };
     }
 
     /// <summary>Moves each entered value to the new scenario's control for the same input. Controls are matched by
     /// anchor, which stays the same if a fault moves within its list; one with the same ID too is preferred.</summary>
-    private LiveEdits BindValues(LiveEdits edits)
+    private LiveEdits RebindValues(LiveEdits edits)
     {
         List<ControlValue> values = [];
         foreach (ControlValue value in edits.Values)

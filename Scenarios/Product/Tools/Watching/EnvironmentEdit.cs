@@ -12,55 +12,58 @@ internal static class EnvironmentEdit
     public static YamlMapping Put(YamlMapping scenario, InputPath input, YamlNode? value)
     {
         // Some inputs lie inside an entry of a list, such as one fault's share of nodes.
-        if (input.Entry is { } entry) return PutInEntry(scenario, entry, value ?? Yaml.Word(""));
+        if (input.Entry is { } entry) return PutInListEntry(scenario, entry, value ?? Yaml.Word(""));
         YamlMapping edited = input.Put(scenario, value);
-        YamlMapping shared = new SectionReader(edited).Only([input.Root]);
+        YamlMapping scenarioSection = new SectionReader(edited).Only([input.Root]);
         return ChangeEach(edited, "sets", set =>
         {
             if (input.WrittenIn(set) is not null)
-                set = set.With(input.Root.Key, Prune(input.Put(set, null).Find(input.Root.Key)!));
+                set = set.With(input.Root.Key, WithoutEmptySections(input.Put(set, null).Find(input.Root.Key)!));
             // The set must now inherit the value. It does not if it replaces the whole section, as a constant replaces
             // a distribution.
             YamlMapping setSection = new SectionReader(set).Only([input.Root]);
-            if (TextIn(Overrides.Merged(shared, setSection)) == TextIn(shared)) return set;
+            if (TextIn(Overrides.Merged(scenarioSection, setSection)) == TextIn(scenarioSection)) return set;
             throw new ScenarioException($"set '{NameOf(set)}' replaces the section that has this value");
         });
 
-        string? TextIn(YamlMapping keys) => input.ValueIn(keys) is { } effective ? FlowText.Inner(effective) : null;
+        string? TextIn(YamlMapping keys) =>
+            input.ValueIn(keys) is { } effective ? FlowText.FormatWithBraces(effective) : null;
     }
 
     /// <summary>Changes each entry of a list of sets or model variants.</summary>
     public static YamlMapping ChangeEach(YamlMapping keys, string list, Func<YamlMapping, YamlMapping> change) =>
         keys.With(list, LiveControl.Entries(keys.Find(list))
-            .Select(item => item is YamlMapping layer ? change(layer) : item));
+            .Select(item => item is YamlMapping listEntry ? change(listEntry) : item));
 
-    public static string NameOf(YamlMapping layer) => FlowText.Inner(layer.Find("name")!);
+    public static string NameOf(YamlMapping listEntry) => FlowText.FormatWithBraces(listEntry.Find("name")!);
 
     /// <summary>Writes the value into the scenario's entry, and into that of each set with a list of its own, as a
     /// sweep does.</summary>
-    private static YamlMapping PutInEntry(YamlMapping scenario, EntryKey entry, YamlNode value)
+    private static YamlMapping PutInListEntry(YamlMapping scenario, EntryKey entry, YamlNode value)
     {
-        bool isShared = entry.EntryIn(scenario) is not null;
+        bool isInScenario = entry.EntryIn(scenario) is not null;
         YamlMapping edited = ChangeEach(scenario, "sets", set =>
         {
-            bool inherits = isShared && entry.List.WrittenIn(set) is not { IsNull: false };
+            bool inherits = isInScenario && entry.List.WrittenIn(set) is not { IsNull: false };
             YamlMapping owner = inherits ? scenario : set;
-            int?[] PlacesOf(EntryKey key) => key.PlacesIn(owner, set.At, $"set '{NameOf(set)}'");
-            int?[] places = PlacesOf(entry);
+            int?[] IndexesOf(EntryKey key) => key.EntryIndexesIn(owner, set.At, $"set '{NameOf(set)}'");
+            int?[] entryIndexes = IndexesOf(entry);
             // Remove the set's overrides by path, such as 'faults.crash.share', that address the same value.
-            YamlMapping rest = ListEdits.In(set).Select(edit => edit.Key)
-                .Where(key => key.HasKeysOf(entry) && PlacesOf(key).SequenceEqual(places))
+            YamlMapping withoutOverrides = ListEdits.EditsIn(set).Select(edit => edit.Key)
+                .Where(key => key.HasSameKeysAs(entry) && IndexesOf(key).SequenceEqual(entryIndexes))
                 .Aggregate(set, (keys, key) => keys.With(key.Path, null));
-            return inherits ? rest : entry.Put(rest, value, places);
+            return inherits ? withoutOverrides : entry.Put(withoutOverrides, value, entryIndexes);
         });
-        return isShared ? entry.Put(edited, value, entry.PlacesIn(edited, edited.At, "the scenario")) : edited;
+        return isInScenario ? entry.Put(edited, value, entry.EntryIndexesIn(edited, edited.At, "the scenario"))
+            : edited;
     }
 
     /// <summary>Null if nothing is left.</summary>
-    private static YamlNode? Prune(YamlNode node)
+    private static YamlNode? WithoutEmptySections(YamlNode node)
     {
         if (node is not YamlMapping section) return node;
-        section = section.Entries.Aggregate(section, (keys, entry) => keys.With(entry.Key.Text, Prune(entry.Value)));
+        section = section.Entries
+            .Aggregate(section, (keys, entry) => keys.With(entry.Key.Text, WithoutEmptySections(entry.Value)));
         return section.Entries is [] ? null : section;
     }
 }

@@ -15,7 +15,7 @@ namespace FlowSim.Scenarios.Watching;
 internal sealed class FileReports(
     RunOptions options, IReadOnlyList<LiveScenario> scenarios, PageServer server, TextWriter output, TextWriter error)
 {
-    private static readonly int[] Steps = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
+    private static readonly int[] InterimSeedCounts = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
 
     private int reportedSeeds;
 
@@ -25,22 +25,22 @@ internal sealed class FileReports(
     /// <param name="warn">Receives a warning for the live page, or null.</param>
     public void Write(Action<string?> warn, CancellationToken cancel)
     {
-        int totalSeeds = scenarios.Max(scenario => scenario.Seeds);
+        int totalSeeds = scenarios.Max(scenario => scenario.SeedCount);
         try
         {
             // A single scenario needs no interim reports, as the live page already shows its interim results.
-            IEnumerable<int> interim = scenarios.Count > 1 ? Steps.Where(step => step < totalSeeds) : [];
+            IEnumerable<int> interim = scenarios.Count > 1 ? InterimSeedCounts.Where(step => step < totalSeeds) : [];
             foreach (int seeds in interim.Append(totalSeeds))
             {
                 if (seeds <= reportedSeeds) continue;
                 if (cancel.IsCancellationRequested || !Write(seeds, totalSeeds, warn, cancel)) return;
             }
         }
-        catch (ScenarioException wrong)
+        catch (ScenarioException invalid)
         {
             // The scenario file or the results folder changed meanwhile.
-            server.SetStatus(wrong.Report(), isWrong: true);
-            warn(wrong.Message);
+            server.SetStatus(invalid.Report(), isWrong: true);
+            warn(invalid.Message);
         }
     }
 
@@ -63,7 +63,7 @@ internal sealed class FileReports(
         };
         RunCommand command = new(runOptions, printed, errors, columns: null)
         {
-            Progressed = progress => server.SetStatus(
+            OnProgress = progress => server.SetStatus(
                 FormattableString.Invariant($"{progress} for {seeds} of {totalSeeds} seeds"), isWrong: false),
         };
         int code = command.Run(cancel);
@@ -85,10 +85,11 @@ internal sealed class FileReports(
         server.SetStatus(
             errorText.Length > 0 ? errorText : FormattableString.Invariant($"{seeds} of {totalSeeds} seeds"),
             isWrong: code != ExitCode.Ok);
-        string[] failing = [.. results.Where(result => result.Problems.Count > 0).Select(result => result.Scenario)];
-        bool namesFailing = scenarios.Count > 1 && failing.Length > 0;
+        string[] failingScenarios =
+            [.. results.Where(result => result.Problems.Count > 0).Select(result => result.Scenario)];
+        bool namesFailing = scenarios.Count > 1 && failingScenarios.Length > 0;
         if (code > ExitCode.ExpectationMissed) warn(errorText);
-        else warn(namesFailing ? $"Halts or failed checks in the file: {string.Join(", ", failing)}." : null);
+        else warn(namesFailing ? $"Halts or failed checks in the file: {string.Join(", ", failingScenarios)}." : null);
         return true;
     }
 }

@@ -13,12 +13,12 @@ namespace FlowSim.Scenarios.Watching;
 /// <param name="Matches">Whether the control can express a fault, given parsed and as the YAML under that key.</param>
 internal sealed record LastingFault(string Kind, Func<WrittenFault, YamlMapping, bool> Matches)
 {
-    private const string Faults = "faults";
+    private const string FaultsKey = "faults";
 
     /// <summary>Random consensus nodes are offline.</summary>
     public static readonly LastingFault Offline = new("crash", (fault, _) => fault is WrittenFault.AtNodes
     {
-        Who: { Role: Role.Consensus, IsDrawn: true, Names: null, Region: null, Operator: null, Except.Count: 0 },
+        Selector: { Role: Role.Consensus, IsDrawn: true, Names: null, Region: null, Operator: null, Except.Count: 0 },
     });
 
     /// <summary>All links have an added latency.</summary>
@@ -26,7 +26,7 @@ internal sealed record LastingFault(string Kind, Func<WrittenFault, YamlMapping,
         fault is WrittenFault.Link { From: null, To: null } && value.Entries is [{ Key.Text: "extra" }]);
 
     /// <summary>This fault's entry in a layer's own list; null for none.</summary>
-    public YamlMapping? EntryIn(YamlMapping layer) => ListOf(layer).FirstOrDefault(entry =>
+    public YamlMapping? EntryIn(YamlMapping layer) => FaultsOf(layer).FirstOrDefault(entry =>
     {
         if (entry.Find(Kind) is not YamlMapping value) return false;
         WrittenFault fault = FaultFormat.Shape.Read(entry);
@@ -34,19 +34,19 @@ internal sealed record LastingFault(string Kind, Func<WrittenFault, YamlMapping,
     });
 
     /// <summary>Whether a path leads to this fault's entry in a layer's own list.</summary>
-    public bool IsAt(EntryKey key, YamlMapping layer) =>
+    public bool IsAddressedBy(EntryKey key, YamlMapping layer) =>
         EntryIn(layer) is { } entry && ReferenceEquals(entry, key.EntryIn(layer));
 
     /// <summary>Whether a set changes this fault, by its own list or by a path.</summary>
-    public bool IsOverriddenBy(YamlMapping set, YamlMapping scenario) => HasList(set)
-        ? FlowText.Inner(Yaml.List(EntryIn(set))) != FlowText.Inner(Yaml.List(EntryIn(scenario)))
-        : ListEdits.In(set).Any(edit => IsAt(edit.Key, scenario));
+    public bool IsOverriddenBy(YamlMapping set, YamlMapping scenario) => HasOwnFaults(set)
+        ? FlowText.FormatWithBraces(Yaml.List(EntryIn(set))) != FlowText.FormatWithBraces(Yaml.List(EntryIn(scenario)))
+        : ListEdits.EditsIn(set).Any(edit => IsAddressedBy(edit.Key, scenario));
 
     /// <summary>Whether this fault has different positions among the faults of its kind in different sets. The position
     /// seeds the choice of nodes, so the sets would get different ones.</summary>
     public bool IsDrawnDifferently(YamlMapping scenario) => LiveControl.Entries(scenario.Find("sets"))
-        .OfType<YamlMapping>().Where(HasList).Append(scenario)
-        .Select(layer => ListOf(layer).TakeWhile(entry => !ReferenceEquals(entry, EntryIn(layer)))
+        .OfType<YamlMapping>().Where(HasOwnFaults).Append(scenario)
+        .Select(layer => FaultsOf(layer).TakeWhile(entry => !ReferenceEquals(entry, EntryIn(layer)))
             .Count(entry => entry.Find(Kind) is not null)).Distinct().Count() > 1;
 
     /// <summary>Writes this fault into the scenario's list and the sets' own, and updates all paths.</summary>
@@ -55,52 +55,53 @@ internal sealed record LastingFault(string Kind, Func<WrittenFault, YamlMapping,
     public YamlMapping Put(YamlMapping scenario, YamlMapping? value)
     {
         YamlMapping edited = PutInList(scenario, value);
-        YamlMapping InVariant(YamlMapping variant) => Readdress(variant, scenario, edited, isSet: false);
+        YamlMapping UpdateVariant(YamlMapping variant) => UpdatePaths(variant, scenario, edited, isSet: false);
         YamlMapping UpdateSet(YamlMapping set)
         {
-            if (!HasList(set)) return Readdress(set, scenario, edited, isSet: true);
+            if (!HasOwnFaults(set)) return UpdatePaths(set, scenario, edited, isSet: true);
             YamlMapping editedSet = PutInList(set, value);
-            return Readdress(editedSet, set, editedSet, isSet: true);
+            return UpdatePaths(editedSet, set, editedSet, isSet: true);
         }
 
-        YamlMapping all = ChangeEach(edited, "sets", UpdateSet);
-        all = ChangeEach(all, "assumed", assumption => ChangeEach(assumption, "instead", InVariant));
-        return ChangeEach(all, "conditions", InVariant).With(Faults, ListOf(edited));
+        YamlMapping result = ChangeEach(edited, "sets", UpdateSet);
+        result = ChangeEach(result, "assumed", assumption => ChangeEach(assumption, "instead", UpdateVariant));
+        return ChangeEach(result, "conditions", UpdateVariant).With(FaultsKey, FaultsOf(edited));
     }
 
-    private static bool HasList(YamlMapping set) => set.Find(Faults) is { IsNull: false };
+    private static bool HasOwnFaults(YamlMapping set) => set.Find(FaultsKey) is { IsNull: false };
 
-    private static List<YamlMapping> ListOf(YamlMapping layer) =>
-        [.. LiveControl.Entries(layer.Find(Faults)).OfType<YamlMapping>()];
+    private static List<YamlMapping> FaultsOf(YamlMapping layer) =>
+        [.. LiveControl.Entries(layer.Find(FaultsKey)).OfType<YamlMapping>()];
 
     /// <remarks>The entry keeps its place, which seeds its choice of nodes, so a larger count selects a superset.
     /// </remarks>
     private YamlMapping PutInList(YamlMapping layer, YamlMapping? value)
     {
-        List<YamlMapping> faults = ListOf(layer);
-        int place = faults.FindIndex(entry => ReferenceEquals(entry, EntryIn(layer)));
-        if (place >= 0 && value is null) faults.RemoveAt(place);
-        else if (place >= 0) faults[place] = faults[place].With(Kind, value);
+        List<YamlMapping> faults = FaultsOf(layer);
+        int index = faults.FindIndex(entry => ReferenceEquals(entry, EntryIn(layer)));
+        if (index >= 0 && value is null) faults.RemoveAt(index);
+        else if (index >= 0) faults[index] = faults[index].With(Kind, value);
         else if (value is not null) faults.Add(Yaml.Mapping((Kind, value), ("during", "0s..")));
-        return layer.With(Faults, Yaml.List(faults));
+        return layer.With(FaultsKey, Yaml.List(faults));
     }
 
     /// <summary>Rewrites a layer's paths so that they lead to the same faults after a list has changed.</summary>
-    private YamlMapping Readdress(YamlMapping layer, YamlMapping before, YamlMapping after, bool isSet)
+    private YamlMapping UpdatePaths(YamlMapping layer, YamlMapping before, YamlMapping after, bool isSet)
     {
         (EntryKey Key, YamlNode Value)[] edits =
-            [.. ListEdits.In(layer).Where(edit => edit.Key.Root == OverrideLayer.Faults)];
+            [.. ListEdits.EditsIn(layer).Where(edit => edit.Key.Root == OverrideLayer.Faults)];
         YamlMapping keys = edits.Aggregate(layer, (rest, edit) => rest.With(edit.Key.Path, null));
         foreach ((EntryKey key, YamlNode value) in edits)
         {
-            bool isThis = IsAt(key, before);
+            bool addressesThisFault = IsAddressedBy(key, before);
             // The control replaces a set's value.
-            if (isThis && isSet && (key.IsSize || key.Leaf.Key is "extra")) continue;
-            if (isThis && (isSet || EntryIn(after) is null))
+            if (addressesThisFault && isSet && (key.IsSelectorSize || key.Leaf.Key is "extra")) continue;
+            if (addressesThisFault && (isSet || EntryIn(after) is null))
                 throw new ScenarioException($"'{NameOf(layer)}' changes this fault with '{key.Path}'");
-            YamlMapping? entry = isThis ? EntryIn(after) : key.EntryIn(before);
-            EntryKey moved = key.EachIn(after).FirstOrDefault(each => ReferenceEquals(each.EntryIn(after), entry), key);
-            keys = keys.With(moved.Path, value);
+            YamlMapping? entry = addressesThisFault ? EntryIn(after) : key.EntryIn(before);
+            EntryKey newKey = key.ForEachEntryIn(after)
+                .FirstOrDefault(candidate => ReferenceEquals(candidate.EntryIn(after), entry), key);
+            keys = keys.With(newKey.Path, value);
         }
 
         return keys;

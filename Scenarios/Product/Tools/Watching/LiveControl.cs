@@ -8,15 +8,15 @@ namespace FlowSim.Scenarios.Watching;
 /// The scenario and parameter set from which an input control (such as a slider) on the <c>watch</c> page reads its
 /// value.
 /// </summary>
-/// <param name="Written">The scenario's YAML keys.</param>
+/// <param name="Yaml">The scenario's YAML keys.</param>
 /// <param name="Scenario">The scenario as parsed.</param>
 /// <param name="Set">One of its parameter sets; in an upgrade study, the first arm (compared alternative).</param>
-/// <param name="Own">The name and keys of the set that the controls show.</param>
-internal sealed record ControlSource(YamlMapping Written, Scenario Scenario, ParameterSet Set, NamedSet Own)
+/// <param name="ShownSet">The name and keys of the set that the controls show.</param>
+internal sealed record ControlSource(YamlMapping Yaml, Scenario Scenario, ParameterSet Set, NamedSet ShownSet)
 {
-    /// <summary>The YAML that is simulated. Unlike <see cref="Written"/>, it includes the faults that controls added or
+    /// <summary>The YAML that is simulated. Unlike <see cref="Yaml"/>, it includes the faults that controls added or
     /// removed, so a fault's position in it may differ from that in the file.</summary>
-    public YamlMapping Final { get; init; } = Written;
+    public YamlMapping FinalYaml { get; init; } = Yaml;
 }
 
 /// <summary>A slider, field or group of check boxes: one value of a scenario file.</summary>
@@ -52,15 +52,15 @@ internal sealed record LiveControl(
     public bool IsSwitch { get; init; }
 
     /// <summary>Why the control is disabled; null if enabled.</summary>
-    public Func<ControlSource, string?> Disabled { get; init; } = _ => null;
+    public Func<ControlSource, string?> WhyDisabled { get; init; } = _ => null;
 
     /// <summary>A hint on what limits the control's effect, or null.</summary>
-    public Func<ControlSource, string?> Caveat { get; init; } = _ => null;
+    public Func<ControlSource, string?> Hint { get; init; } = _ => null;
 
     /// <summary>
     /// The control's maximum, where the scenario format's own limit would allow excessively long runs.
     /// </summary>
-    public string? Most { get; init; }
+    public string? Maximum { get; init; }
 
     /// <summary>The slider positions, including the initial value.</summary>
     public IReadOnlyList<string> StopsFrom(ControlSource start)
@@ -70,8 +70,9 @@ internal sealed record LiveControl(
         // A range such as 1..3 is placed at its middle.
         if (stops.Count == 0 || initial.Split("..").Average(NumberOf) is not { } value) return stops;
         if (NumberOf(initial) is not null && stops.Exists(stop => NumberOf(stop) == value)) return stops;
-        int above = stops.FindIndex(stop => NumberOf(stop) > value);
-        stops.Insert(above >= 0 ? above : stops.FindLastIndex(stop => NumberOf(stop) is not null) + 1, initial);
+        int firstAbove = stops.FindIndex(stop => NumberOf(stop) > value);
+        stops.Insert(firstAbove >= 0 ? firstAbove : stops.FindLastIndex(stop => NumberOf(stop) is not null)
+            + 1, initial);
         return stops;
     }
 
@@ -87,18 +88,18 @@ internal sealed record LiveControl(
     public static decimal? NumberOf(string value) => TuneFormat.NumberOf(value.TrimEnd('%'));
 
     /// <summary>A key's declared slider positions, in which "10..30/10ms" stands for 10ms, 20ms and 30ms.</summary>
-    public static string[] StopsOf(Field key) => [.. key.Stops!.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+    public static string[] StopsOf(Field key) => [.. key.SliderStops!.Split(' ', StringSplitOptions.RemoveEmptyEntries)
         .SelectMany(stop => Regex.Split(stop, @"\.\.|/([0-9.]+)") is [var first, var last, var step, var unit]
-            ? Steps(NumberOf(first)!.Value, NumberOf(last)!.Value, NumberOf(step)!.Value, unit)
+            ? EvenStops(NumberOf(first)!.Value, NumberOf(last)!.Value, NumberOf(step)!.Value, unit)
             : [stop])];
 
     /// <summary>Evenly spaced slider positions, both ends included.</summary>
-    public static IEnumerable<string> Steps(decimal first, decimal last, decimal step, string unit = "") =>
+    public static IEnumerable<string> EvenStops(decimal first, decimal last, decimal step, string unit = "") =>
         Enumerable.Range(0, (int)((last - first) / step) + 1)
             .Select(i => string.Create(CultureInfo.InvariantCulture, $"{first + i * step:0.####}{unit}"));
 
     /// <summary>The entries of an optional list; a single value counts as one entry.</summary>
-    public static IReadOnlyList<YamlNode> Entries(YamlNode? list) => list is { SaysNothing: false } ? list.Each : [];
+    public static IReadOnlyList<YamlNode> Entries(YamlNode? list) => list is { IsEmpty: false } ? list.ItemsOrSelf : [];
 
     /// <summary>Whether a key occurs at any depth.</summary>
     public static bool Mentions(YamlNode? node, string key) => node switch

@@ -9,12 +9,14 @@ namespace FlowSim.Scenarios.Watching;
 /// <summary>A parameter set's keys without its name, with <c>flags</c> written as keys.</summary>
 internal sealed record NamedSet(string Name, YamlMapping Keys)
 {
-    public YamlMapping Written => Keys with { Entries = [new(Yaml.Word("name"), Yaml.Word(Name)), .. Keys.Entries] };
+    public YamlMapping YamlWithName =>
+        Keys with { Entries = [new(Yaml.Word("name"), Yaml.Word(Name)), .. Keys.Entries] };
 
-    public string KeysText => FlowText.Inner(Keys);
+    public string KeysText => FlowText.FormatWithBraces(Keys);
 
     /// <summary>Each value with its input's label, as in <c>KP 1, KD 2</c>.</summary>
-    public string ValuesText => string.Join(", ", Keys.Entries.SelectMany(entry => Words(entry.Key.Text, entry.Value)));
+    public string ValuesText =>
+        string.Join(", ", Keys.Entries.SelectMany(entry => DescribeValues(entry.Key.Text, entry.Value)));
 
     /// <summary>For a pin (a set that the user keeps for comparison), why it is invalid in the present file; null if it
     /// is valid.</summary>
@@ -22,21 +24,22 @@ internal sealed record NamedSet(string Name, YamlMapping Keys)
 
     public bool HasName(string? name) => Name == name;
 
-    private static IEnumerable<string> Words(string path, YamlNode value) => value is YamlMapping section
-        ? section.Entries.SelectMany(entry => Words($"{path}.{entry.Key.Text}", entry.Value))
-        : [$"{InputList.FindByName(path)?.Label ?? path} {FlowText.Inner(value)}"];
+    private static IEnumerable<string> DescribeValues(string path, YamlNode value) => value is YamlMapping section
+        ? section.Entries.SelectMany(entry => DescribeValues($"{path}.{entry.Key.Text}", entry.Value))
+        : [$"{InputList.FindByName(path)?.Label ?? path} {FlowText.FormatWithBraces(value)}"];
 }
 
 /// <summary>A draft: the scenario as edited on the live page. Its YAML is parsed and planned like any file.</summary>
 /// <param name="Text">The YAML, also offered for download.</param>
 /// <param name="File">The parsed text.</param>
 /// <param name="Plan">The scenario's runs, including those under its conditions.</param>
-/// <param name="Start">The controls' initial values.</param>
-/// <param name="Now">The controls' current values.</param>
+/// <param name="InitialValues">The controls' initial values.</param>
+/// <param name="CurrentValues">The controls' current values.</param>
 internal sealed record LiveDraft(
-    string Text, ScenarioFile File, IReadOnlyList<PlannedRun> Plan, ControlSource Start, ControlSource Now)
+    string Text, ScenarioFile File, IReadOnlyList<PlannedRun> Plan, ControlSource InitialValues,
+    ControlSource CurrentValues)
 {
-    public Scenario Scenario => Now.Scenario;
+    public Scenario Scenario => CurrentValues.Scenario;
 
     /// <summary>The parameter set that the user's edits add to the scenario; null if they add none.</summary>
     public NamedSet? Candidate { get; init; }
@@ -45,7 +48,7 @@ internal sealed record LiveDraft(
     public bool IsOriginal { get; init; }
 
     /// <summary>The files that the text references, as relative paths.</summary>
-    public IReadOnlyList<string> Needs { get; init; } = [];
+    public IReadOnlyList<string> ReferencedFiles { get; init; } = [];
 
     /// <summary>Notes to show on the page, except the planner's notes that the unedited file also produces.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
@@ -56,7 +59,7 @@ internal sealed record LiveDraft(
 
     /// <summary>A hash of what decides the verdict: the runs, whatever their sets are called, and the criteria.
     /// </summary>
-    public string Inputs => Hash(
+    public string InputsHash => Hash(
     [
         .. Plan.Select(run => run.Id).Distinct().Order(StringComparer.Ordinal), .. Scenario.Criteria.Decides,
         .. Scenario.Limits.Select(limit => limit.AsSetLimit.Text),
@@ -67,5 +70,5 @@ internal sealed record LiveDraft(
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', lines))))[..16];
 
     /// <summary>Whether a control's effective value differs from its initial value.</summary>
-    public bool IsChanged(LiveControl control) => control.Read(Start) != control.Read(Now);
+    public bool IsChanged(LiveControl control) => control.Read(InitialValues) != control.Read(CurrentValues);
 }

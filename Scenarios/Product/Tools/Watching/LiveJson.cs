@@ -10,58 +10,60 @@ namespace FlowSim.Scenarios.Watching;
 /// fields.</summary>
 internal static class LiveJson
 {
-    /// <param name="drawn">The result revision that the browser already has, which is not resent.</param>
-    public static string Serialize(LiveState state, long drawn) => new JsonObject
+    /// <param name="browserRevision">The result revision that the browser already has, which is not resent.</param>
+    public static string Serialize(LiveState state, long browserRevision) => new JsonObject
     {
         ["revision"] = state.Revision,
         ["generation"] = state.Generation,
         ["isPlanning"] = state.IsPlanning,
         ["isValid"] = state.IsValid,
-        ["isCurrent"] = state.IsCurrent,
+        ["isCurrent"] = state.HasCurrentResult,
         ["isIdle"] = state.IsIdle,
         ["error"] = state.FileError ?? state.RunError
-            ?? (state.Error is { Control: null } error ? error.Message : null),
-        ["elsewhere"] = state.Elsewhere,
-        ["notices"] = Texts(state.Notices.Concat(Suspended(state)).Append(state.SaveError).OfType<string>()),
-        ["offers"] = new JsonArray([.. state.Offers.Select(offer => Named(offer.Name, offer.Summary))]),
+            ?? (state.ControlError is { Control: null } error ? error.Message : null),
+        ["elsewhere"] = state.FileWarning,
+        ["notices"] =
+            ToJsonArray(state.Notices.Concat(SuspendedNotices(state)).Append(state.SaveError).OfType<string>()),
+        ["offers"] = new JsonArray([.. state.ResumableSessions.Select(offer => NamedText(offer.Name, offer.Summary))]),
         ["savedAs"] = state.SavedAs,
-        ["baseline"] = state.Screen?.Baseline,
-        ["progress"] = state.Progress.Share,
-        ["laterBroken"] = state.Progress.LaterBroken,
+        ["baseline"] = state.Screen?.BaselineName,
+        ["progress"] = state.Progress.FinishedShare,
+        ["laterBroken"] = state.Progress.PendingRunsWithSymptoms,
         ["seeds"] = state.Screen?.Seeds ?? 0,
-        ["ofSeeds"] = state.Screen?.OfSeeds ?? 0,
+        ["ofSeeds"] = state.Screen?.TotalSeeds ?? 0,
         ["screen"] = state.ScreenRevision,
-        ["data"] = state.ScreenRevision == drawn ? null : state.Screen?.Data,
+        ["data"] = state.ScreenRevision == browserRevision ? null : state.Screen?.Data,
         ["panel"] = state is { Scenario: { } scenario, Draft: { } draft } ? Panel(state, scenario, draft) : null,
     }.ToJsonString();
 
     private static JsonObject Panel(LiveState state, LiveScenario scenario, LiveDraft draft) => new()
     {
-        ["scenarios"] = Texts(state.Scenarios.Select(liveScenario => liveScenario.Name)),
+        ["scenarios"] = ToJsonArray(state.Scenarios.Select(liveScenario => liveScenario.Name)),
         ["scenario"] = scenario.Name,
         ["isStudy"] = scenario.IsStudy,
         ["addsSets"] = scenario.AddsSets,
-        ["sets"] = Texts(scenario.SetsOf(state.Edits).Select(set => set.Name)),
-        ["from"] = scenario.StartOf(state.Edits).Name,
+        ["sets"] = ToJsonArray(scenario.SetsOf(state.Edits).Select(set => set.Name)),
+        ["from"] = scenario.BaseOf(state.Edits).Name,
         ["pins"] = new JsonArray([.. state.Edits.Pins.Select(pin =>
-            Named(pin.Name, pin.ValuesText + (pin.Problem is null ? "" : " (invalid)")))]),
-        ["undo"] = state.Edits.Discarded is [.., var last] ? last.What : null,
-        ["canDownload"] = state.Error is null,
+            NamedText(pin.Name, pin.ValuesText + (pin.Problem is null ? "" : " (invalid)")))]),
+        ["undo"] = state.Edits.UndoStack is [.., var last] ? last.Description : null,
+        ["canDownload"] = state.ControlError is null,
         ["canPin"] = state.IsValid && draft.Candidate is not null,
-        ["canReset"] = state.Edits is not { Values: [], From: null },
+        ["canReset"] = state.Edits is not { Values: [], BaseName: null },
         ["controls"] = new JsonArray([.. scenario.Controls.Select(control => Control(state, draft, control))]),
-        ["notes"] = Texts([.. draft.Notes, .. scenario.Remark is { } remark ? [remark] : (string[])[]]),
-        ["estimates"] = Texts(StudyEstimates.Of(draft.Scenario).Lines(draft.Plan.Select(run => run.Set.Name))),
-        ["tried"] = Math.Max(state.Tried.Count, state.Edits.Pins.Count),
+        ["notes"] = ToJsonArray([.. draft.Notes, .. scenario.Remark is { } remark ? [remark] : (string[])[]]),
+        ["estimates"] =
+            ToJsonArray(StudyEstimates.Of(draft.Scenario).DescribeEstimates(draft.Plan.Select(run => run.Set.Name))),
+        ["tried"] = Math.Max(state.TriedHashes.Count, state.Edits.Pins.Count),
         // The number of the confirmation that is shown, from 1; 0 for none.
         ["confirmation"] = state.Edits.Confirmations.ToList().FindIndex(other => other == draft.Confirmation) + 1,
-        ["freshSeeds"] = draft.Confirmation?.Seeds,
-        ["flags"] = FlagWarning(state, draft.Now.Set.Name)
-            + CopiedFlags.Format(draft.Scenario, draft.Now.Set),
-        ["flagsOf"] = draft.Now.Own.Name,
+        ["freshSeeds"] = draft.Confirmation?.SeedRange,
+        ["flags"] = FlagWarning(state, draft.CurrentValues.Set.Name)
+            + CopiedFlags.Format(draft.Scenario, draft.CurrentValues.Set),
+        ["flagsOf"] = draft.CurrentValues.ShownSet.Name,
         ["fileName"] = scenario.FileName,
         ["command"] = RunCommandFor(scenario, draft),
-        ["needs"] = Texts(draft.Needs),
+        ["needs"] = ToJsonArray(draft.ReferencedFiles),
     };
 
     /// <summary>The command that simulates the downloaded draft.</summary>
@@ -76,46 +78,46 @@ internal static class LiveJson
 
     /// <summary>Notices on pinned sets and on a confirmation that the session keeps, but that do not apply at
     /// present.</summary>
-    private static IEnumerable<string> Suspended(LiveState state)
+    private static IEnumerable<string> SuspendedNotices(LiveState state)
     {
         foreach (NamedSet pin in state.Edits.Pins.Where(pin => pin.Problem is not null))
             yield return $"The pin {pin.Name} is left out until the file allows it again: {pin.Problem}.";
-        if (state is { Error: null, Draft.Confirmation: null, Edits.Confirmations: [.., var last] })
-            yield return $"The confirmation on seeds {last.Seeds} is of other inputs, and returns with them.";
+        if (state is { ControlError: null, Draft.Confirmation: null, Edits.Confirmations: [.., var last] })
+            yield return $"The confirmation on seeds {last.SeedRange} is of other inputs, and returns with them.";
     }
 
-    private static JsonObject Named(string name, string text) => new() { ["name"] = name, ["text"] = text };
+    private static JsonObject NamedText(string name, string text) => new() { ["name"] = name, ["text"] = text };
 
     /// <summary>A comment for each symptom of a set, so that its flags are never copied without them.</summary>
     private static string FlagWarning(LiveState state, string set) =>
-        state is not { IsCurrent: true, Screen.Result: { } result } ? "" : string.Concat(
-            result.SymptomsOf(set).Where(SymptomLabel.IsNamed)
-                .Select(symptom => $"# Warning: {SymptomText.InRuns(result, symptom)}\n"));
+        state is not { HasCurrentResult: true, Screen.Result: { } result } ? "" : string.Concat(
+            result.SymptomsOf(set).Where(SymptomLabel.GetsLabel)
+                .Select(symptom => $"# Warning: {SymptomText.ClauseWithRuns(result, symptom)}\n"));
 
     private static JsonObject Control(LiveState state, LiveDraft draft, LiveControl control)
     {
-        IReadOnlyList<string> stops = control.StopsFrom(draft.Start);
+        IReadOnlyList<string> stops = control.StopsFrom(draft.InitialValues);
         string? typed = state.Edits.Values.FirstOrDefault(value => ReferenceEquals(value.Control, control))?.Text;
-        string effective = control.Read(draft.Now);
+        string effective = control.Read(draft.CurrentValues);
         // While an edit is invalid, the last valid draft is stale, so show the typed text.
-        string value = state.Error is null ? effective : typed ?? effective;
+        string value = state.ControlError is null ? effective : typed ?? effective;
         return new JsonObject
         {
             ["id"] = control.Id,
             ["label"] = control.Label,
             ["isOfSet"] = control.ChangesCandidate,
             ["value"] = value,
-            ["start"] = control.Read(draft.Start),
-            ["stops"] = Texts(stops),
+            ["start"] = control.Read(draft.InitialValues),
+            ["stops"] = ToJsonArray(stops),
             ["position"] = LiveControl.PositionOf(stops.Contains(value) ? value : effective, stops),
-            ["choices"] = Texts(control.Choices),
+            ["choices"] = ToJsonArray(control.Choices),
             ["isSwitch"] = control.IsSwitch,
             ["isMenu"] = stops.Count > 0 && !stops.Any(stop => stop.Any(char.IsAsciiDigit)),
-            ["isDisabled"] = typed is null && control.Disabled(draft.Start) is not null,
-            ["hint"] = control.Disabled(draft.Start) ?? control.Caveat(draft.Start),
-            ["error"] = ReferenceEquals(state.Error?.Control, control) ? state.Error!.Message : null,
+            ["isDisabled"] = typed is null && control.WhyDisabled(draft.InitialValues) is not null,
+            ["hint"] = control.WhyDisabled(draft.InitialValues) ?? control.Hint(draft.InitialValues),
+            ["error"] = ReferenceEquals(state.ControlError?.Control, control) ? state.ControlError!.Message : null,
         };
     }
 
-    private static JsonArray Texts(IEnumerable<string> texts) => new([.. texts.Select(text => (JsonNode)text)]);
+    private static JsonArray ToJsonArray(IEnumerable<string> texts) => new([.. texts.Select(text => (JsonNode)text)]);
 }

@@ -13,28 +13,30 @@ namespace FlowSim.Scenarios.Watching;
 /// <param name="fileName">The name of the user's file.</param>
 internal sealed class LiveRoutes(LiveSession session, string fileName)
 {
-    public const int LongestValue = 200;
+    public const int MaxValueLength = 200;
 
-    private const string Policy = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
+    private const string ContentSecurityPolicy =
+        "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; "
         + "frame-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    private static readonly TimeSpan LongestPoll = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan PollTimeout = TimeSpan.FromSeconds(20);
 
     /// <summary>The response to a GET request; null for another path.</summary>
     public async Task<PageResponse?> Get(string path, Func<string, string?> query) => path switch
     {
-        "" => new PageResponse(PageResponse.Html, Resource("live.html")) { Policy = Policy },
+        "" => new PageResponse(PageResponse.Html, Resource("live.html")) { Policy = ContentSecurityPolicy },
         "live/live.js" => new PageResponse("text/javascript", Resource("live.js")),
         "live/controls.js" => new PageResponse("text/javascript", ResultPage.Controls.Script),
         "live/live.css" =>
             new PageResponse("text/css", ResultPage.Theme + ResultPage.Controls.Style + Resource("live.css")),
-        "live/frame" => Report(fileName, []),
-        "live/report" => session.State is { IsCurrent: true, Screen: { } screen } now && screen.Seeds == screen.OfSeeds
-            ? Report(now.Scenario!.FileName, screen.Blocks)
+        "live/frame" => ReportResponse(fileName, []),
+        "live/report" =>
+            session.State is { HasCurrentResult: true, Screen: { } screen } state && screen.Seeds == screen.TotalSeeds
+            ? ReportResponse(state.Scenario!.FileName, screen.Blocks)
             : PageResponse.Refused(HttpStatusCode.Conflict, "the results are not final"),
-        "live/state" => await Poll(Number(query("after")), Number(query("drawn"))).ConfigureAwait(false),
+        "live/state" => await Poll(ParseRevision(query("after")), ParseRevision(query("drawn"))).ConfigureAwait(false),
         // While the user's file is broken, the draft is that of its last valid version.
-        "live/scenario" => session.State is { Error: null, Draft: { } draft }
+        "live/scenario" => session.State is { ControlError: null, Draft: { } draft }
             ? new PageResponse("application/yaml", draft.Text)
             : PageResponse.Refused(HttpStatusCode.Conflict, "a value is invalid"),
         _ => null,
@@ -44,9 +46,9 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
     /// <returns>The generation that includes the change.</returns>
     public PageResponse Post(byte[] body)
     {
-        if (Fields(body) is not { } fields)
+        if (ParseFields(body) is not { } fields)
             return PageResponse.Refused(HttpStatusCode.BadRequest, "expected a JSON object with 'action', 'name' and "
-                + $"'value', each one line of at most {LongestValue} characters");
+                + $"'value', each one line of at most {MaxValueLength} characters");
         string name = fields.GetValueOrDefault("name", "");
         Action? change = fields.GetValueOrDefault("action") switch
         {
@@ -75,7 +77,7 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
 
     /// <summary>The fields of a change; null if the body has unknown, repeated or long ones, or control
     /// characters.</summary>
-    private static Dictionary<string, string>? Fields(byte[] body)
+    private static Dictionary<string, string>? ParseFields(byte[] body)
     {
         try
         {
@@ -84,35 +86,35 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
             foreach (JsonProperty field in json.RootElement.EnumerateObject())
             {
                 if (field.Name is not ("action" or "name" or "value")
-                    || field.Value.GetString() is not { Length: <= LongestValue } text
-                    || text.Any(ScenarioException.ActsOnReader) || !fields.TryAdd(field.Name, text)) return null;
+                    || field.Value.GetString() is not { Length: <= MaxValueLength } text
+                    || text.Any(ScenarioException.AffectsDisplay) || !fields.TryAdd(field.Name, text)) return null;
             }
 
             return fields;
         }
-        catch (Exception wrong) when (wrong is JsonException or InvalidOperationException)
+        catch (Exception invalid) when (invalid is JsonException or InvalidOperationException)
         {
             return null;
         }
     }
 
     /// <summary>Long poll: returns the state once it differs from the browser's revision, or after a timeout.</summary>
-    private async Task<PageResponse> Poll(long after, long drawn)
+    private async Task<PageResponse> Poll(long knownRevision, long drawnRevision)
     {
-        using CancellationTokenSource patience = new(LongestPoll);
-        await ((Task)session.Until(state => state.Revision != after, patience.Token))
+        using CancellationTokenSource timeout = new(PollTimeout);
+        await ((Task)session.WaitFor(state => state.Revision != knownRevision, timeout.Token))
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return new PageResponse(PageResponse.Json, LiveJson.Serialize(session.State, drawn));
+        return new PageResponse(PageResponse.Json, LiveJson.Serialize(session.State, drawnRevision));
     }
 
-    private static PageResponse Report(string file, PageBlock[] blocks)
+    private static PageResponse ReportResponse(string file, PageBlock[] blocks)
     {
         using MemoryStream page = new();
         ResultPage.Write(page, file, Build.Name, blocks);
         return new PageResponse(PageResponse.Html, Encoding.UTF8.GetString(page.ToArray()));
     }
 
-    private static long Number(string? text) =>
+    private static long ParseRevision(string? text) =>
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long number) ? number : -1;
 
     private static string Resource(string name) => InputFile.BuiltIn("Watching", name).Text;

@@ -12,29 +12,30 @@ namespace FlowSim.Scenarios.Watching;
 /// matches the screen.</remarks>
 internal sealed class LiveScenario
 {
-    public const string BaselineMoved = "This changes the schedule or window that all sets share. They are all "
+    public const string BaselineMovedNote = "This changes the schedule or window that all sets share. They are all "
         + "simulated again, so their numbers may differ from the saved file's.";
 
-    private const string Sets = "sets";
+    private const string SetsKey = "sets";
 
     private readonly ScenarioFile file;
     private readonly Scenario scenario;
-    private readonly YamlMapping written;
+    private readonly YamlMapping scenarioYaml;
     private readonly IReadOnlyList<PlannedRun> plan;
-    private readonly ILookup<ulong, PlannedRun> bySeed;
+    private readonly ILookup<ulong, PlannedRun> planBySeed;
     private readonly NamedSet[] sets;
     private readonly Lazy<LiveControl[]> controls;
 
-    public LiveScenario(ScenarioFile file, Scenario scenario, IReadOnlyList<PlannedRun> all)
+    public LiveScenario(ScenarioFile file, Scenario scenario, IReadOnlyList<PlannedRun> filePlan)
     {
         (this.file, this.scenario) = (file, scenario);
-        written = SeedChoice.WrittenOut(file,
-            (YamlMapping)ReplayLog.Applied(LoneScenario.Read(file.Files.Root, scenario), file.Files));
-        plan = RunsOf(scenario, all);
-        bySeed = plan.ToLookup(run => run.Spec.Seed);
-        YamlMapping keys = (scenario.WithFlagKeys ?? written).With("seeds", written.Find("seeds"));
+        scenarioYaml = SeedChoice.WithSeedsWritten(file,
+            (YamlMapping)ReplayLog.ApplyLogs(LoneScenario.Read(file.Files.Root, scenario), file.Files));
+        plan = RunsOf(scenario, filePlan);
+        planBySeed = plan.ToLookup(run => run.Spec.Seed);
+        YamlMapping keys = (scenario.WithFlagKeys ?? scenarioYaml).With("seeds", scenarioYaml.Find("seeds"));
         // If the sweep applies to every set, do not offer the swept values as starting sets.
-        WrittenScenario text = ScenarioFormat.Section.Read(IsCrossed ? keys.With(SweepFormat.Sweep.Key, null) : keys);
+        WrittenScenario text =
+            ScenarioFormat.Section.Read(IsSweepCrossed ? keys.With(SweepFormat.Sweep.Key, null) : keys);
         WrittenSeeds = text.Seeds;
         AddsSets = text.Study is { } study ? study.RareCause is null
             : scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
@@ -45,7 +46,7 @@ internal sealed class LiveScenario
 
     public string Name => scenario.Name;
 
-    public int Seeds => scenario.Seeds.Count;
+    public int SeedCount => scenario.Seeds.Count;
 
     /// <summary>
     /// The seeds listed in the file. A <c>rare-cause</c> study simulates other seeds, derived from these.
@@ -55,7 +56,7 @@ internal sealed class LiveScenario
     /// <summary>The name of the download.</summary>
     public string FileName => $"{Path.GetFileNameWithoutExtension(file.Name)}-live.yaml";
 
-    public bool IsStudy => written.Find(StudyFormat.Key.Key) is not null;
+    public bool IsStudy => scenarioYaml.Find(StudyFormat.Key.Key) is not null;
 
     public IReadOnlyList<LiveControl> Controls => controls.Value;
 
@@ -81,10 +82,10 @@ internal sealed class LiveScenario
     }
 
     /// <summary>Whether the sweep applies to every set, instead of adding sets.</summary>
-    private bool IsCrossed => SweepFactors.AreCrossed(written);
+    private bool IsSweepCrossed => SweepFactors.AreCrossed(scenarioYaml);
 
     /// <summary>The axis of the scenario's map that lists parameter sets; null for none.</summary>
-    private string? AxisOfSets => scenario.Map?.Text switch
+    private string? AxisOfSets => scenario.Map?.Map switch
     {
         { X.IsSets: true } => "x",
         { Y.IsSets: true } => "y",
@@ -96,17 +97,18 @@ internal sealed class LiveScenario
         sets.Where(set => Find(scenario, set.Name) is not null).Concat(edits.ValidPins);
 
     /// <summary>The parameter set from which the user started editing.</summary>
-    public NamedSet StartOf(LiveEdits edits) =>
-        SetsOf(edits).FirstOrDefault(set => set.HasName(edits.From)) ?? SetsOf(edits).First();
+    public NamedSet BaseOf(LiveEdits edits) =>
+        SetsOf(edits).FirstOrDefault(set => set.HasName(edits.BaseName)) ?? SetsOf(edits).First();
 
     /// <summary>The name of the parameter set shown in the page's input controls.</summary>
-    public string SubjectOf(LiveDraft draft) => IsStudy ? draft.Now.Own.Name : draft.Now.Set.Name;
+    public string ShownSetName(LiveDraft draft) =>
+        IsStudy ? draft.CurrentValues.ShownSet.Name : draft.CurrentValues.Set.Name;
 
     /// <summary>Whether the user's file plans a run with the same id.</summary>
-    public bool Has(PlannedRun run) => bySeed[run.Spec.Seed].Any(planned => planned.Id == run.Id);
+    public bool IsPlannedByFile(PlannedRun run) => planBySeed[run.Spec.Seed].Any(planned => planned.Id == run.Id);
 
     /// <summary>An unused set name.</summary>
-    public string FreeName(string wanted, LiveEdits edits) => Enumerable.Range(1, int.MaxValue)
+    public string UnusedSetName(string wanted, LiveEdits edits) => Enumerable.Range(1, int.MaxValue)
         .Select(i => i == 1 ? wanted : FormattableString.Invariant($"{wanted}-{i}"))
         .First(name => !sets.Concat(edits.Pins).Any(set => set.HasName(name)));
 
@@ -118,14 +120,14 @@ internal sealed class LiveScenario
             from control in Controls.Intersect(edits.Values.Select(value => value.Control))
             where control.ChangesCandidate && draft.IsChanged(control)
             let key = control.Id.Split('.')[^1]
-            let value = control.Read(draft.Now)
+            let value = control.Read(draft.CurrentValues)
             select control.IsSwitch && value is "true" ? key
                 : $"{(IsStudy ? key : control.Label.Replace(' ', '-'))}={value}";
-        string from = StartOf(edits).Name;
-        string name = string.Join('+', from == SetsOf(edits).First().Name ? changes : changes.Prepend(from));
-        bool isUsable = name.Length <= 36 && Scalars.SetName.Takes(Yaml.Word(name));
+        string baseSet = BaseOf(edits).Name;
+        string name = string.Join('+', baseSet == SetsOf(edits).First().Name ? changes : changes.Prepend(baseSet));
+        bool isUsable = name.Length <= 36 && Scalars.SetName.Accepts(Yaml.Word(name));
         string numbered = FormattableString.Invariant($"pin-{edits.Pins.Count + 1}");
-        return FreeName(isUsable ? Scalars.CanonicalSetName(name) : numbered, edits);
+        return UnusedSetName(isUsable ? Scalars.CanonicalSetName(name) : numbered, edits);
     }
 
     /// <summary>Why edits are invalid; null if they are valid.</summary>
@@ -143,16 +145,16 @@ internal sealed class LiveScenario
     }
 
     /// <summary>The message without line numbers, which refer to the generated YAML.</summary>
-    public static string ErrorOf(ScenarioException error) => error.WithoutLines ?? error.Problem;
+    public static string ErrorOf(ScenarioException error) => error.ProblemWithoutLineNumbers ?? error.Problem;
 
     /// <summary>Applies edits to the scenario, with the seeds of the last confirmation of the same inputs.</summary>
     /// <exception cref="ScenarioException">A value is invalid.</exception>
     public LiveDraft Draft(LiveEdits edits)
     {
         LiveDraft draft = Draft(edits, seeds: null);
-        string? inputs = edits.Confirmations is [] ? null : draft.Inputs;
-        return edits.Confirmations.LastOrDefault(confirmation => confirmation.Inputs == inputs) is { } last
-            ? Draft(edits, last.Seeds) with { Confirmation = last }
+        string? inputs = edits.Confirmations is [] ? null : draft.InputsHash;
+        return edits.Confirmations.LastOrDefault(confirmation => confirmation.InputsHash == inputs) is { } last
+            ? Draft(edits, last.SeedRange) with { Confirmation = last }
             : draft;
     }
 
@@ -164,86 +166,91 @@ internal sealed class LiveScenario
         // the download.
         if (edits is { Values: [], ValidPins: [] } && seeds is null && scenario.Tune is null)
         {
-            ControlSource start = SourceOf(StartOf(edits));
+            ControlSource start = SourceOf(BaseOf(edits));
             string[] includes = ListIncludes(file);
-            return new LiveDraft(file.Files.Root.Text + Comment(includes), file, plan, start, start)
+            return new LiveDraft(file.Files.Root.Text + IncludesComment(includes), file, plan, start, start)
             {
                 IsOriginal = true,
-                Notes = scenario.CommaNotes,
-                Needs = includes,
+                Notes = scenario.AmbiguityWarnings,
+                ReferencedFiles = includes,
             };
         }
 
-        ControlSource ofFile = SourceOf(StartOf(edits));
+        ControlSource fileValues = SourceOf(BaseOf(edits));
         foreach (LiveControl control in edits.Values.Select(value => value.Control))
         {
-            if (!control.ChangesCandidate && control.Disabled(ofFile) is { } why) throw new ScenarioException(why);
+            if (!control.ChangesCandidate && control.WhyDisabled(fileValues) is { } why)
+                throw new ScenarioException(why);
         }
 
         LiveDraft draft = BuildDraft(edits, seeds);
         foreach (LiveControl control in edits.Values.Select(value => value.Control))
         {
-            if (control.Disabled(draft.Start) is { } why) throw new ScenarioException(why);
-            if (control.Most is { } most && draft.IsChanged(control)
-                && LiveControl.NumberOf(control.Read(draft.Now)) > LiveControl.NumberOf(most))
-                throw new ScenarioException($"this control accepts at most {most}; write larger values in the file");
+            if (control.WhyDisabled(draft.InitialValues) is { } why) throw new ScenarioException(why);
+            if (control.Maximum is { } maximum && draft.IsChanged(control)
+                && LiveControl.NumberOf(control.Read(draft.CurrentValues)) > LiveControl.NumberOf(maximum))
+                throw new ScenarioException($"this control accepts at most {maximum}; write larger values in the file");
         }
 
         // If a control of the environment is back at its initial value, drop the edit, so that the sets' overrides
         // return.
         if (edits.Values.FirstOrDefault(value => value.Control.IsEnvironment && !draft.IsChanged(value.Control))
-            is { } undone) return Draft(edits.With(undone.Control, ""), seeds);
+            is { } revertedValue) return Draft(edits.With(revertedValue.Control, ""), seeds);
 
         // Drop the edited parameter set if none of its values has changed.
         return draft.Candidate is not null
             && !Controls.Any(control => control.ChangesCandidate && draft.IsChanged(control))
-            ? Draft(edits.StartingAt(StartOf(edits).Name), seeds)
+            ? Draft(edits.WithBase(BaseOf(edits).Name), seeds)
             : draft;
     }
 
     /// <summary>The file's values, with a set's. The first set stands in for the planned values of a pin.</summary>
     private ControlSource SourceOf(NamedSet set) =>
-        new(written, scenario, Find(scenario, set.Name) ?? scenario.Sets[0], set);
+        new(scenarioYaml, scenario, Find(scenario, set.Name) ?? scenario.Sets[0], set);
 
     private LiveDraft BuildDraft(LiveEdits edits, string? seeds)
     {
-        NamedSet from = StartOf(edits);
+        NamedSet baseSet = BaseOf(edits);
         ControlValue[] setValues = [.. edits.Values.Where(EditsSet)];
         ControlValue[] scenarioValues = [.. edits.Values.Where(value => !EditsSet(value))];
-        NamedSet? changed = setValues.Length == 0 ? null
-            : new NamedSet(AddsSets ? FreeName("candidate", edits) : from.Name, ApplyValues(from.Keys, setValues));
-        YamlMapping edited = written.With(TuneFormat.Tune.Key, null);
-        if (AddsSets) edited = AppendSets(edited, changed is null ? edits.ValidPins : [.. edits.ValidPins, changed]);
-        else if (changed is not null)
-            edited = edited.With(SweepFormat.Sweep.Key, null).With(Sets, WrittenOut([changed]));
+        NamedSet? candidate = setValues.Length == 0 ? null
+            : new NamedSet(AddsSets ? UnusedSetName("candidate", edits)
+                : baseSet.Name, ApplyValues(baseSet.Keys, setValues));
+        YamlMapping edited = scenarioYaml.With(TuneFormat.Tune.Key, null);
+        if (AddsSets)
+            edited = AppendSets(edited, candidate is null ? edits.ValidPins : [.. edits.ValidPins, candidate]);
+        else if (candidate is not null)
+            edited = edited.With(SweepFormat.Sweep.Key, null).With(SetsKey, SetsYaml([candidate]));
         // Edit the environment after adding the sets, so that it applies to all. Add and remove faults last and in the
         // order of the controls, so that the other controls find their faults where the file has them.
         edited = ApplyValues(edited, scenarioValues.Where(value => !value.Control.AddsFault));
         YamlMapping keys = ApplyValues(edited, Controls.Where(control => control.AddsFault)
             .SelectMany(control => scenarioValues.Where(value => value.Control == control)));
-        if (QuestionAfter(edits, from) is { } question) keys = keys.With("question", Yaml.Quoted(question));
+        if (QuestionAfter(edits, baseSet) is { } question) keys = keys.With("question", Yaml.Quoted(question));
         if (seeds is not null) keys = keys.With("seeds", seeds);
 
         string text = BlockText.Format(Yaml.Mapping(("format", scenario.Format), ("scenarios", Yaml.List(keys))));
         // Reuse the included files that were read with the user's file.
         var parsed = ScenarioFile.Of(
             SourceFiles.Unpack(new PackedFiles(FileName, Encoding.UTF8.GetBytes(text), file.Files.Pack().Included)),
-            others: file.Others);
+            extraVariants: file.ExtraVariants);
         Scenario current = parsed.Scenarios.First(other => other.Name == Name);
         IReadOnlyList<PlannedRun> runs = RunsOf(current, Plan.Of(parsed, plan[0].ChecksInvariants));
-        ParameterSet start = Find(scenario, from.Name) ?? Find(current, from.Name)!;
+        ParameterSet start = Find(scenario, baseSet.Name) ?? Find(current, baseSet.Name)!;
         HashSet<string> fileNotes =
             [.. PlanNotes.Describe(plan.Where(run => run.Scenario == scenario)).Select(WithoutPositions)];
         string[] includes = ListIncludes(parsed);
-        ParameterSet subject = changed is null ? Find(current, from.Name) ?? start : Find(current, changed.Name)!;
-        return new LiveDraft(text + Comment(includes), parsed, runs, new ControlSource(written, scenario, start, from),
-            new ControlSource(edited, current, subject, changed ?? from) { Final = keys })
+        ParameterSet subject =
+            candidate is null ? Find(current, baseSet.Name) ?? start : Find(current, candidate.Name)!;
+        return new LiveDraft(text
+            + IncludesComment(includes), parsed, runs, new ControlSource(scenarioYaml, scenario, start, baseSet),
+            new ControlSource(edited, current, subject, candidate ?? baseSet) { FinalYaml = keys })
         {
-            Candidate = AddsSets ? changed : null,
-            Needs = includes,
+            Candidate = AddsSets ? candidate : null,
+            ReferencedFiles = includes,
             Notes =
             [
-                .. MovesBaseline(edits, current) ? [BaselineMoved] : (string[])[], .. scenario.CommaNotes,
+                .. MovesBaseline(edits, current) ? [BaselineMovedNote] : (string[])[], .. scenario.AmbiguityWarnings,
                 .. PlanNotes.Describe(runs.Where(run => run.Scenario == current))
                     .Where(note => !fileNotes.Contains(WithoutPositions(note))),
             ],
@@ -260,9 +267,9 @@ internal sealed class LiveScenario
         [
             .. from value in edits.Values
                where (!value.Control.ChangesCandidate || !AddsSets) && value.Control != EnvironmentControls.Seeds
-               let was = value.Control.Read(start)
-               where was != value.Text
-               select $"{value} instead of {was}",
+               let initial = value.Control.Read(start)
+               where initial != value.Text
+               select $"{value} instead of {initial}",
         ];
         return changes.Length == 0 ? null : $"{scenario.Question} (Changed: {string.Join("; ", changes)}.)";
     }
@@ -274,9 +281,10 @@ internal sealed class LiveScenario
     {
         // The environment is meant to move the baseline.
         if (!IsStudy || !AddsSets || edits.Values.Any(value => value.Control.IsEnvironment)) return false;
-        int kept = current.Arms.ToList()
+        int sharedArm = current.Arms.ToList()
             .FindIndex(arm => scenario.Arms.Any(studyArm => studyArm.Strategy == arm.Strategy));
-        return kept >= 0 && !Has(Plan.BySeed(current, current.Sets[kept], plan[0].ChecksInvariants)(scenario.Seeds[0]));
+        return sharedArm >= 0 && !IsPlannedByFile(Plan.CreatePlannerForSet(current, current.Sets[sharedArm],
+            plan[0].ChecksInvariants)(scenario.Seeds[0]));
     }
 
     /// <summary>Appends sets to the scenario. The baseline stays first.</summary>
@@ -285,28 +293,28 @@ internal sealed class LiveScenario
         if (added.Count == 0) return keys;
         if (AxisOfSets is { } axis)
         {
-            YamlNode? levels = ((YamlMapping)((YamlMapping)keys.Find("map")!).Find(axis)!).Find(Sets);
+            YamlNode? levels = ((YamlMapping)((YamlMapping)keys.Find("map")!).Find(axis)!).Find(SetsKey);
             keys = keys.Put(
                 Yaml.List([.. LiveControl.Entries(levels), .. added.Select(set => Yaml.Word(set.Name))]),
-                "map", axis, Sets);
+                "map", axis, SetsKey);
         }
 
-        if (LiveControl.Entries(keys.Find(Sets)) is { Count: > 0 } listed)
-            return keys.With(Sets, Yaml.List([.. listed, .. added.Select(set => set.Written)]));
+        if (LiveControl.Entries(keys.Find(SetsKey)) is { Count: > 0 } listed)
+            return keys.With(SetsKey, Yaml.List([.. listed, .. added.Select(set => set.YamlWithName)]));
         // Unless they are crossed, sets from `sweep` come after those under `sets`. So list the swept sets under
         // `sets`, to keep them ahead of the added ones.
-        return (IsCrossed ? keys.Reworded(InFirstSet) : keys.With(SweepFormat.Sweep.Key, null))
-            .With(Sets, WrittenOut([.. sets, .. added]));
+        return (IsSweepCrossed ? keys.MapScalars(QualifyWithFirstSet) : keys.With(SweepFormat.Sweep.Key, null))
+            .With(SetsKey, SetsYaml([.. sets, .. added]));
     }
 
     /// <summary>
     /// Prefixes the first parameter set's name to the name of a study arm (compared alternative) under <c>expect</c> or
     /// <c>limits</c>. An upgrade study requires this form once it has <c>sets</c>.
     /// </summary>
-    private string InFirstSet(string path, string word)
+    private string QualifyWithFirstSet(string path, string word)
     {
         if (path.Split('/') is not [_, "expect" or "expect[]" or "limits" or "limits[]", "set" or "than"]) return word;
-        if (!IsStudy) return scenario.Factors.Any() ? $"{sets[0].Name}+{word}" : word;
+        if (!IsStudy) return scenario.SweptInputs.Any() ? $"{sets[0].Name}+{word}" : word;
         string set = StudyArms.FindSet(word, scenario.Arms);
         if (scenario.Arms is [{ Factors: [] }]) return sets[0].Name;
         if (scenario.Arms.FirstOrDefault(arm => arm.Set == set) is { } named)
@@ -317,9 +325,9 @@ internal sealed class LiveScenario
     }
 
     /// <summary>The sets as a <c>sets</c> list. Swept sets whose names are invalid there are renamed.</summary>
-    private static YamlList WrittenOut(IReadOnlyList<NamedSet> all) => Yaml.List([.. all.Select((set, i) =>
-        (Scalars.SetName.Takes(Yaml.Word(set.Name)) ? set
-            : set with { Name = FormattableString.Invariant($"swept-{i + 1}") }).Written)]);
+    private static YamlList SetsYaml(IReadOnlyList<NamedSet> filePlan) => Yaml.List([.. filePlan.Select((set, i) =>
+        (Scalars.SetName.Accepts(Yaml.Word(set.Name)) ? set
+            : set with { Name = FormattableString.Invariant($"swept-{i + 1}") }).YamlWithName)]);
 
     private static YamlMapping ApplyValues(YamlMapping keys, IEnumerable<ControlValue> values) =>
         values.Aggregate(keys, (before, value) => value.Control.Write(before, value.Text));
@@ -331,12 +339,12 @@ internal sealed class LiveScenario
     private static ParameterSet? Find(Scenario scenario, string set)
     {
         if (scenario.Grid is not null || scenario.IsArmStudy) return scenario.Sets[0];
-        if (scenario.Map?.Text is { } map)
+        if (scenario.Map?.Map is { } map)
         {
             if (LevelOf(map.X) is not { } x || LevelOf(map.Y) is not { } y) return null;
-            set = ScenarioMap.CellOf(x, y);
+            set = ScenarioMap.CellName(x, y);
         }
-        else if (scenario.Factors.Any() && SweepFactors.AreCrossed(scenario.Inputs!.Text.Source!))
+        else if (scenario.SweptInputs.Any() && SweepFactors.AreCrossed(scenario.Inputs!.Text.Source!))
         {
             return scenario.Sets.FirstOrDefault(
                 parameterSet => set == (parameterSet.Written!.Series ?? SetFormat.DefaultName));
@@ -348,16 +356,16 @@ internal sealed class LiveScenario
             axis.Levels.FirstOrDefault(level => level.Set?.Text.Equals(set) ?? true);
     }
 
-    private static PlannedRun[] RunsOf(Scenario scenario, IReadOnlyList<PlannedRun> all)
+    private static PlannedRun[] RunsOf(Scenario scenario, IReadOnlyList<PlannedRun> filePlan)
     {
-        PlannedRun[] runs = [.. all.Where(run => run.Scenario == scenario)];
-        return [.. runs, .. ScenarioVariants.FindAll(runs, all)];
+        PlannedRun[] runs = [.. filePlan.Where(run => run.Scenario == scenario)];
+        return [.. runs, .. ScenarioVariants.FindRepeatsUnderVariants(runs, filePlan)];
     }
 
     private static string[] ListIncludes(ScenarioFile file) =>
         [.. file.Files.Pack().Included.Keys.Order(StringComparer.Ordinal)];
 
-    private static string Comment(string[] includes) => includes.Length == 0 ? ""
+    private static string IncludesComment(string[] includes) => includes.Length == 0 ? ""
         : $"\n# Needs these files, relative to this one: {ScenarioException.OneLine(string.Join(", ", includes))}\n";
 
     /// <summary>Strips line numbers and the grid cell name from a note, since edits change both.</summary>

@@ -17,23 +17,23 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
 
     private const string NotLoaded = "the scenario file is not loaded";
 
-    private const ulong SeedBlock = 1_000;
+    private const ulong SeedBlockSize = 1_000;
 
     /// <summary>Serializes changes; held throughout planning.</summary>
-    private readonly Lock changing = new();
+    private readonly Lock changeLock = new();
 
-    private readonly Lock gate = new();
+    private readonly Lock stateLock = new();
     private readonly OrderedDictionary<string, LiveEdits> editsByScenario = [];
     private readonly HashSet<ulong> usedSeeds = [];
     private ScenarioRenaming? renaming;
-    private CancellationTokenSource work = new();
-    private TaskCompletionSource updated = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private volatile LiveState state = Start(files);
+    private CancellationTokenSource currentWork = new();
+    private TaskCompletionSource nextUpdate = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile LiveState state = InitialState(files);
 
     public LiveState State => state;
 
     /// <summary>Waits for a state that meets a condition.</summary>
-    public async Task<LiveState> Until(Func<LiveState, bool> predicate, CancellationToken cancel)
+    public async Task<LiveState> WaitFor(Func<LiveState, bool> predicate, CancellationToken cancel)
     {
         while (true)
         {
@@ -51,18 +51,20 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
             ScenarioFile file = read();
             RunLimits.ValidateReport(file, selection);
             IReadOnlyList<PlannedRun> plan = Plan.Of(file, checksInvariants);
-            LiveScenario[] all = [.. selection.Filter(plan).Select(run => run.Scenario).Distinct()
+            LiveScenario[] scenarios = [.. selection.Filter(plan).Select(run => run.Scenario).Distinct()
                 .Select(scenario => new LiveScenario(file, scenario, plan))];
-            usedSeeds.UnionWith(all.SelectMany(scenario => scenario.WrittenSeeds));
-            string[] missing = [.. editsByScenario.Keys.Except(renaming?.Contents.Keys ?? [])];
+            usedSeeds.UnionWith(scenarios.SelectMany(scenario => scenario.WrittenSeeds));
+            string[] alreadyMissing = [.. editsByScenario.Keys.Except(renaming?.ContentHashes.Keys ?? [])];
             renaming = new ScenarioRenaming(file);
             List<string> notices = [.. before.Notices];
-            string? shown = renaming.Follow(editsByScenario, before.Scenario?.Name, notices, missing);
-            return WithScenario(before with { Scenarios = all, FileError = null, Notices = notices }, shown);
+            string? shownScenario =
+                renaming.FollowRenames(editsByScenario, before.Scenario?.Name, notices, alreadyMissing);
+            return WithScenario(before with { Scenarios = scenarios, FileError = null, Notices = notices },
+                shownScenario);
         }
-        catch (ScenarioException wrong)
+        catch (ScenarioException invalid)
         {
-            return before with { FileError = wrong.Report() };
+            return before with { FileError = invalid.Report() };
         }
     });
 
@@ -75,16 +77,17 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
         now => ControlOf(now, control) is null ? "there is no such control" : null);
 
     /// <summary>Sets the controls to a parameter set's values.</summary>
-    public void StartAt(string set) => Edit(now => now.Edits.Remembering(now.Edits.CandidateText).StartingAt(set),
+    public void StartAt(string set) => Edit(now => now.Edits.WithUndoPoint(now.Edits.CandidateText).WithBase(set),
         now => now.Scenario!.SetsOf(now.Edits).Any(other => other.HasName(set)) ? null : "there is no such set");
 
     /// <summary>Resets all controls. Pinned sets stay.</summary>
     public void Reset() => Edit(
-        now => now.Edits.Remembering(string.Join(", ", now.Edits.Values)).StartingAt(null) with { Values = [] },
+        now => now.Edits.WithUndoPoint(string.Join(", ", now.Edits.Values)).WithBase(null) with { Values = [] },
         _ => null);
 
     /// <summary>Keeps the candidate in the comparison. The controls keep their values.</summary>
-    public void Pin() => Edit(now => now.Edits.Pinning(now.Scenario!.NameCandidate(now.Edits, now.Draft!)), now =>
+    public void Pin() => Edit(now => now.Edits.WithCandidatePinned(now.Scenario!.NameCandidate(now.Edits, now.Draft!)),
+        now =>
     {
         if (!now.IsValid || now.Draft!.Candidate is null) return "there is no candidate to pin";
         return now.Edits.Pins.Count >= MaxPins ? $"at most {MaxPins} sets can be pinned; remove one" : null;
@@ -93,46 +96,47 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     /// <summary>Removes a pin, and a candidate that is based on it.</summary>
     public void Unpin(string set) => Edit(now =>
     {
-        LiveEdits edits = now.Edits.Remembering($"the pin {set}");
-        if (edits.From == set) edits = edits.StartingAt(null);
+        LiveEdits edits = now.Edits.WithUndoPoint($"the pin {set}");
+        if (edits.BaseName == set) edits = edits.WithBase(null);
         return edits with { Pins = [.. edits.Pins.Where(pin => !pin.HasName(set))] };
     }, now => now.Edits.Pins.Any(pin => pin.HasName(set)) ? null : "there is no such pinned set");
 
     /// <summary>Restores what was last discarded.</summary>
     public void Undo() => Change(before =>
     {
-        LiveEdits rest = before.Edits with { Discarded = [.. before.Edits.Discarded.SkipLast(1)] };
-        editsByScenario[before.Scenario!.Name] = rest.Restoring(before.Edits.Discarded[^1].Edits);
+        LiveEdits withoutUndoPoint = before.Edits with { UndoStack = [.. before.Edits.UndoStack.SkipLast(1)] };
+        editsByScenario[before.Scenario!.Name] = withoutUndoPoint.RestoredTo(before.Edits.UndoStack[^1].Edits);
         return WithScenario(before with { Notices = [] }, before.Scenario.Name);
-    }, now => now.Edits.Discarded is [] ? "there is nothing to undo" : null);
+    }, now => now.Edits.UndoStack is [] ? "there is nothing to undo" : null);
 
     /// <summary>Continues a saved session. Its file stays as it is, as another process may still be writing it.
     /// </summary>
     public void Resume(string name) => Change(before =>
     {
-        SavedSession saved = before.Offers.First(offer => offer.Name == name);
+        SavedSession saved = before.ResumableSessions.First(offer => offer.Name == name);
         List<string> notices = [];
-        string? shown = renaming!.Follow(saved.Edits, saved.ShownScenario, notices);
-        foreach ((string scenario, LiveEdits edits) in saved.Edits.Where(pair => pair.Value.HasWork))
-            editsByScenario[scenario] = editsByScenario.GetValueOrDefault(scenario, new()).Restoring(edits);
-        return WithScenario(before with { Offers = [], Notices = notices }, shown);
+        string? shownScenario = renaming!.FollowRenames(saved.Edits, saved.ShownScenario, notices);
+        foreach ((string scenario, LiveEdits edits) in saved.Edits.Where(pair => pair.Value.HasEdits))
+            editsByScenario[scenario] = editsByScenario.GetValueOrDefault(scenario, new()).RestoredTo(edits);
+        return WithScenario(before with { ResumableSessions = [], Notices = notices }, shownScenario);
     }, now =>
     {
         if (now.Scenario is null) return NotLoaded;
-        return now.Offers.Any(offer => offer.Name == name) ? null : "there is no such session";
+        return now.ResumableSessions.Any(offer => offer.Name == name) ? null : "there is no such session";
     });
 
     /// <summary>Repeats the comparison on the same number of seeds, all unused in this session.</summary>
     public void Confirm() => Edit(now =>
     {
         LiveDraft draft = now.Draft!;
-        int count = (int)SeedsFormat.Count(draft.Now.Written.Find("seeds"));
-        SeedConfirmation next = new(FreshSeeds(count), count, draft.Confirmation?.Inputs ?? draft.Inputs);
+        int count = (int)SeedsFormat.Count(draft.CurrentValues.Yaml.Find("seeds"));
+        SeedConfirmation next =
+            new(ReserveFreshSeeds(count), count, draft.Confirmation?.InputsHash ?? draft.InputsHash);
         return now.Edits with { Confirmations = [.. now.Edits.Confirmations, next] };
     }, now => now.IsValid ? null : "there is no result to confirm");
 
     /// <summary>Publishes progress, unless a newer edit has superseded the given generation.</summary>
-    public void Show(long generation, LiveProgress progress, LiveScreen? screen) => Update(generation, now =>
+    public void ShowProgress(long generation, LiveProgress progress, LiveScreen? screen) => Update(generation, now =>
         screen is null ? now with { Progress = progress } : now with
         {
             Progress = progress,
@@ -147,50 +151,50 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
 
     public void Update(Func<LiveState, LiveState> change)
     {
-        lock (gate)
+        lock (stateLock)
         {
             state = change(state) with { Revision = state.Revision + 1 };
-            updated.SetResult();
-            updated = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            nextUpdate.SetResult();
+            nextUpdate = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         }
     }
 
     public void Dispose()
     {
-        lock (changing) work.Cancel();
+        lock (changeLock) currentWork.Cancel();
     }
 
-    private static LiveState Start(SessionFiles? files)
+    private static LiveState InitialState(SessionFiles? files)
     {
         List<string> problems = [];
-        return new LiveState { Offers = files?.Find(problems) ?? [], Notices = problems };
+        return new LiveState { ResumableSessions = files?.Find(problems) ?? [], Notices = problems };
     }
 
     private (LiveState State, Task Next) Latest()
     {
-        lock (gate) return (state, updated.Task);
+        lock (stateLock) return (state, nextUpdate.Task);
     }
 
-    private void Edit(Func<LiveState, LiveEdits> edit, Func<LiveState, string?> refusal) =>
+    private void Edit(Func<LiveState, LiveEdits> edit, Func<LiveState, string?> whyRefused) =>
         Change(before => WithDraft(before with { Edits = edit(before), Notices = [] }),
-            now => now.Scenario is null ? NotLoaded : refusal(now));
+            now => now.Scenario is null ? NotLoaded : whyRefused(now));
 
     /// <summary>Applies a change and cancels the outdated work.</summary>
     /// <exception cref="ScenarioException">The request does not apply to the present state; nothing changed.
     /// </exception>
-    private void Change(Func<LiveState, LiveState> change, Func<LiveState, string?>? refusal = null)
+    private void Change(Func<LiveState, LiveState> change, Func<LiveState, string?>? whyRefused = null)
     {
-        lock (changing)
+        lock (changeLock)
         {
             LiveState before = state;
-            if (refusal?.Invoke(before) is { } why) throw new ScenarioException(why);
-            before = before with { Edits = before.Edits with { Tried = before.Tried } };
+            if (whyRefused?.Invoke(before) is { } why) throw new ScenarioException(why);
+            before = before with { Edits = before.Edits with { TriedHashes = before.TriedHashes } };
             if (before.Scenario is not null) editsByScenario[before.Scenario.Name] = before.Edits;
             Update(now => now with { Generation = now.Generation + 1, IsPlanning = true, IsIdle = false });
-            work.Cancel();
-            work = new CancellationTokenSource();
+            currentWork.Cancel();
+            currentWork = new CancellationTokenSource();
             // This state is published if the change throws.
-            LiveState after = before with { Error = new ControlError(null, "internal error; see the terminal") };
+            LiveState after = before with { ControlError = new ControlError(null, "internal error; see the terminal") };
             try
             {
                 after = Save(change(before));
@@ -199,20 +203,20 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
             {
                 Update(now => now with
                 {
-                    Outdated = work.Token,
+                    OutdatedToken = currentWork.Token,
                     IsPlanning = false,
                     Scenarios = after.Scenarios,
                     Scenario = after.Scenario,
                     Edits = after.Edits,
                     Draft = after.Draft,
-                    Error = after.Error,
+                    ControlError = after.ControlError,
                     FileError = after.FileError,
                     Notices = after.Notices,
-                    Offers = after.Offers,
+                    ResumableSessions = after.ResumableSessions,
                     SavedAs = after.SavedAs,
                     SaveError = after.SaveError,
                     RunError = null,
-                    Progress = new LiveProgress(Share: 0, LaterBroken: 0),
+                    Progress = new LiveProgress(FinishedShare: 0, PendingRunsWithSymptoms: 0),
                 });
             }
         }
@@ -225,7 +229,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
         try
         {
             files.Save(next.Draft, editsByScenario);
-            return next with { SavedAs = files.Own, SaveError = null };
+            return next with { SavedAs = files.CurrentPath, SaveError = null };
         }
         catch (Exception failed) when (failed is IOException or UnauthorizedAccessException or ScenarioException)
         {
@@ -244,21 +248,21 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     private LiveState WithDraft(LiveState next)
     {
         (LiveScenario scenario, LiveEdits edits) = (next.Scenario!, next.Edits);
-        if (edits.From is not null || edits.CandidateText is not "")
-            edits = edits with { From = scenario.StartOf(edits).Name, FromKeys = scenario.StartOf(edits).KeysText };
+        if (edits.BaseName is not null || edits.CandidateText is not "")
+            edits = edits with { BaseName = scenario.BaseOf(edits).Name, BaseKeys = scenario.BaseOf(edits).KeysText };
         try
         {
             LiveDraft draft = scenario.Draft(edits);
-            usedSeeds.UnionWith(SeedsFormat.Shape.Read(draft.Now.Written.Find("seeds")!));
-            next = next with { Edits = edits with { Candidate = draft.Candidate }, Draft = draft, Error = null };
+            usedSeeds.UnionWith(SeedsFormat.Shape.Read(draft.CurrentValues.Yaml.Find("seeds")!));
+            next = next with { Edits = edits with { Candidate = draft.Candidate }, Draft = draft, ControlError = null };
         }
-        catch (ScenarioException wrong)
+        catch (ScenarioException invalid)
         {
             next = next with
             {
                 Edits = edits,
                 Draft = next.Draft ?? DraftValidPart(scenario, edits),
-                Error = Blame(scenario, edits, LiveScenario.ErrorOf(wrong)),
+                ControlError = Blame(scenario, edits, LiveScenario.ErrorOf(invalid)),
             };
         }
 
@@ -274,7 +278,7 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     /// <summary>Drafts the edits without their invalid values, so that the saved scenario keeps the rest.</summary>
     private static LiveDraft DraftValidPart(LiveScenario scenario, LiveEdits edits)
     {
-        while (edits.HasWork && scenario.ErrorOf(edits) is { } message)
+        while (edits.HasEdits && scenario.ErrorOf(edits) is { } message)
         {
             edits = edits.Values is [.., var last]
                 ? edits.With(Blame(scenario, edits, message).Control ?? last.Control, "")
@@ -288,14 +292,14 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     /// Reserves a range of unused seeds. It lies above the seeds used so far, so a later session on the downloaded
     /// scenario also confirms on fresh seeds.
     /// </summary>
-    private ulong FreshSeeds(int count)
+    private ulong ReserveFreshSeeds(int count)
     {
         usedSeeds.UnionWith(editsByScenario.Values.SelectMany(edits => edits.Confirmations)
             .Select(confirmation => confirmation.LastSeed));
         // Ignore huge seeds, above which there would be no room.
         ulong highestUsed = usedSeeds.Where(seed => seed < long.MaxValue / 2).DefaultIfEmpty().Max();
-        ulong first = (highestUsed / SeedBlock + 1) * SeedBlock + 1;
-        while (Range().Any(usedSeeds.Contains)) first += SeedBlock;
+        ulong first = (highestUsed / SeedBlockSize + 1) * SeedBlockSize + 1;
+        while (Range().Any(usedSeeds.Contains)) first += SeedBlockSize;
         usedSeeds.UnionWith(Range());
         return first;
 

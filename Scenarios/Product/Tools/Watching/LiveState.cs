@@ -17,7 +17,7 @@ internal sealed record LiveState
     public long Generation { get; init; }
 
     /// <summary>Cancelled when the next generation begins.</summary>
-    public CancellationToken Outdated { get; init; }
+    public CancellationToken OutdatedToken { get; init; }
 
     /// <summary>Whether the latest edit is still being parsed and planned.</summary>
     public bool IsPlanning { get; init; } = true;
@@ -32,7 +32,7 @@ internal sealed record LiveState
     /// <summary>The last valid draft: the shown scenario with the edits applied.</summary>
     public LiveDraft? Draft { get; init; }
 
-    public ControlError? Error { get; init; }
+    public ControlError? ControlError { get; init; }
 
     /// <summary>The errors of the user's file; null if it is valid.</summary>
     public string? FileError { get; init; }
@@ -40,7 +40,7 @@ internal sealed record LiveState
     /// <summary>The error that stopped the current runs; null if there was none.</summary>
     public string? RunError { get; init; }
 
-    public LiveProgress Progress { get; init; } = new(Share: 0, LaterBroken: 0);
+    public LiveProgress Progress { get; init; } = new(FinishedShare: 0, PendingRunsWithSymptoms: 0);
 
     /// <summary>The latest result, which may be of an earlier generation.</summary>
     public LiveScreen? Screen { get; init; }
@@ -55,7 +55,7 @@ internal sealed record LiveState
     public IReadOnlyList<string> Notices { get; init; } = [];
 
     /// <summary>The sessions that can be resumed, newest first.</summary>
-    public IReadOnlyList<SavedSession> Offers { get; init; } = [];
+    public IReadOnlyList<SavedSession> ResumableSessions { get; init; } = [];
 
     /// <summary>The session's file; null until there is something to save.</summary>
     public string? SavedAs { get; init; }
@@ -64,26 +64,27 @@ internal sealed record LiveState
     public string? SaveError { get; init; }
 
     /// <summary>A warning from the whole file's report, such as halts in other scenarios; null if none.</summary>
-    public string? Elsewhere { get; init; }
+    public string? FileWarning { get; init; }
 
     /// <summary>Whether all work, including background reports, has finished.</summary>
     public bool IsIdle { get; init; }
 
     /// <summary>Whether the draft reflects the current controls and file without errors.</summary>
-    public bool IsValid => this is { IsPlanning: false, Draft: not null, Error: null, FileError: null };
+    public bool IsValid => this is { IsPlanning: false, Draft: not null, ControlError: null, FileError: null };
 
-    public bool IsCurrent => IsValid && Screen is not null && ScreenGeneration == Generation;
+    public bool HasCurrentResult => IsValid && Screen is not null && ScreenGeneration == Generation;
 
     /// <summary>A hash of each candidate set whose results the user has seen, including the present one.</summary>
-    public IReadOnlyList<string> Tried
+    public IReadOnlyList<string> TriedHashes
     {
         get
         {
-            if (!IsCurrent) return Edits.Tried;
-            LiveControl[] chosen = [.. Scenario!.Controls.Where(control => control.ChangesCandidate
+            if (!HasCurrentResult) return Edits.TriedHashes;
+            LiveControl[] candidateControls = [.. Scenario!.Controls.Where(control => control.ChangesCandidate
                 || (Scenario.IsStudy && !control.IsEnvironment && control != EnvironmentControls.Seeds))];
-            if (!chosen.Any(Draft!.IsChanged)) return Edits.Tried;
-            return [.. Edits.Tried.Union([LiveDraft.Hash(chosen.Select(control => control.Read(Draft.Now)))])];
+            if (!candidateControls.Any(Draft!.IsChanged)) return Edits.TriedHashes;
+            return [.. Edits.TriedHashes
+                .Union([LiveDraft.Hash(candidateControls.Select(control => control.Read(Draft.CurrentValues)))])];
         }
     }
 }

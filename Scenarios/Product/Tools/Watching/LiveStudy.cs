@@ -20,22 +20,22 @@ namespace FlowSim.Scenarios.Watching;
 /// <param name="Result">The typed result.</param>
 /// <param name="Blocks">The result, as the HTML report holds it.</param>
 /// <param name="Seeds">The number of seeds evaluated.</param>
-internal sealed record LiveScreen(ScenarioResult Result, PageBlock[] Blocks, int Seeds, int OfSeeds)
+internal sealed record LiveScreen(ScenarioResult Result, PageBlock[] Blocks, int Seeds, int TotalSeeds)
 {
-    public string Data => ResultPage.Data(Blocks);
+    public string Data => ResultPage.ToJson(Blocks);
 
     /// <summary>What all tabs compare the sets with; null without a comparison.</summary>
-    public string? Baseline { get; } = Result is { Sets.Count: > 1, Map: null, RareCause: null }
+    public string? BaselineName { get; } = Result is { Sets.Count: > 1, Map: null, RareCause: null }
         && Result.Estimates.Any(estimate => estimate.VersusBaseline is not null)
             ? ResultBlocks.NameBaseline(new ArmLabels(Result).Labelled())
             : null;
 }
 
 /// <summary>Progress of a draft's runs.</summary>
-/// <param name="Share">The finished fraction of the uncached runs.</param>
-/// <param name="LaterBroken">Finished runs that had symptoms or failed, and whose seed the displayed result does not
-/// include yet.</param>
-internal sealed record LiveProgress(double Share, int LaterBroken);
+/// <param name="FinishedShare">The finished fraction of the uncached runs.</param>
+/// <param name="PendingRunsWithSymptoms">Finished runs that had symptoms or failed, and whose seed the displayed result
+/// does not include yet.</param>
+internal sealed record LiveProgress(double FinishedShare, int PendingRunsWithSymptoms);
 
 /// <summary>Simulates the missing runs of a draft seed by seed, and evaluates the seeds that are complete.</summary>
 /// <remarks>A result always covers a prefix of the seeds, with all their sets, conditions and control runs. Taking runs
@@ -45,16 +45,16 @@ internal sealed record LiveProgress(double Share, int LaterBroken);
 /// <param name="records">Finished runs.</param>
 internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRuns records, RunOptions options)
 {
-    private readonly PlannedRun[][] seeds =
+    private readonly PlannedRun[][] runsBySeed =
     [
-        .. draft.Plan.Concat(Controls.ListDue(draft.Plan, run => records.Store?.IsPacked(run.Id) is true))
+        .. draft.Plan.Concat(Controls.ListToSimulate(draft.Plan, run => records.Store?.IsPacked(run.Id) is true))
             .GroupBy(run => run.Spec.Seed).Select(runs => runs.ToArray()),
     ];
 
     private readonly ConcurrentDictionary<(RunKey Key, bool IsControl), (RunRecord? Record, Failure? Failure)>
         finished = new();
-    private readonly ConcurrentBag<ulong> brokenSeeds = [];
-    private int simulated;
+    private readonly ConcurrentBag<ulong> seedsWithSymptoms = [];
+    private int simulatedRuns;
     private int completeSeeds;
     private int shownSeeds;
 
@@ -63,7 +63,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     public void Run(Action<LiveProgress, LiveScreen?> show, CancellationToken cancel)
     {
-        PlannedRun[] remaining = [.. seeds.SelectMany(runs => runs).SkipWhile(run => Load(run, cancel))];
+        PlannedRun[] remaining = [.. runsBySeed.SelectMany(runs => runs).SkipWhile(run => TryLoad(run, cancel))];
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         using SemaphoreSlim runFinished = new(0);
         Task simulating = Task.Factory.StartNew(() => Simulate(remaining, () => runFinished.Release(), stop.Token),
@@ -71,19 +71,19 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         try
         {
             // Load cached runs of later seeds too, so that their symptoms are counted at once.
-            foreach (PlannedRun run in remaining.TakeWhile(_ => runFinished.CurrentCount == 0)) Load(run, cancel);
-            while (shownSeeds < seeds.Length)
+            foreach (PlannedRun run in remaining.TakeWhile(_ => runFinished.CurrentCount == 0)) TryLoad(run, cancel);
+            while (shownSeeds < runsBySeed.Length)
             {
-                long begun = Stopwatch.GetTimestamp();
+                long startTimestamp = Stopwatch.GetTimestamp();
                 bool isOver = simulating.IsCompleted;
                 LiveScreen? screen = Evaluate();
-                HashSet<ulong> onScreen = [.. seeds.Take(shownSeeds).Select(runs => runs[0].Spec.Seed)];
-                int unfinished = seeds.Sum(runs => runs.Length) - finished.Count;
-                double share = simulated / Math.Max(1.0, simulated + unfinished);
-                show(new LiveProgress(share, brokenSeeds.Count(seed => !onScreen.Contains(seed))), screen);
-                if (isOver || shownSeeds == seeds.Length) break;
+                HashSet<ulong> onScreen = [.. runsBySeed.Take(shownSeeds).Select(runs => runs[0].Spec.Seed)];
+                int unfinished = runsBySeed.Sum(runs => runs.Length) - finished.Count;
+                double share = simulatedRuns / Math.Max(1.0, simulatedRuns + unfinished);
+                show(new LiveProgress(share, seedsWithSymptoms.Count(seed => !onScreen.Contains(seed))), screen);
+                if (isOver || shownSeeds == runsBySeed.Length) break;
                 // Limit interim evaluation to 25 % of one core.
-                Task.WaitAny([simulating, Task.Delay(3 * Stopwatch.GetElapsedTime(begun), cancel)], cancel);
+                Task.WaitAny([simulating, Task.Delay(3 * Stopwatch.GetElapsedTime(startTimestamp), cancel)], cancel);
                 Task.WaitAny([simulating, runFinished.WaitAsync(stop.Token)], cancel);
             }
 
@@ -116,7 +116,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     /// <summary>Simulates the given runs.</summary>
     /// <remarks>Edited drafts run on threads, which share JIT-compiled code, start at once and survive cancellation.
     /// The file's own runs use worker processes, which scale better.</remarks>
-    private void Simulate(PlannedRun[] runs, Action report, CancellationToken cancel)
+    private void Simulate(PlannedRun[] runs, Action onRunFinished, CancellationToken cancel)
     {
         if (runs.Length == 0) return;
         if (draft.IsOriginal)
@@ -124,20 +124,21 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
                 StoredPlan.Create(draft.File, runs.Where(run => !run.IsControl)));
         IRunSource source = !draft.IsOriginal ? records : new CachedRuns(records.Store!,
             options with { IsFresh = false, ChecksInvariants = runs[0].ChecksInvariants, Engine = QueueKind.Wheel });
-        source.Simulate(draft.File, runs, done =>
+        source.Simulate(draft.File, runs, finishedRun =>
         {
-            if (done.Failure is { IsLost: true }) throw new WorkFailedException(done.Failure);
-            if (done.Failure is not null) records.KeepFailure(done.Run, done.Failure);
+            if (finishedRun.Failure is { IsLost: true }) throw new WorkFailedException(finishedRun.Failure);
+            if (finishedRun.Failure is not null) records.KeepFailure(finishedRun.Run, finishedRun.Failure);
             // Cache only the file's own runs on disk, so that moving a slider does not fill it.
-            if (scenario.Has(done.Run)) records.Cache(done.Run);
-            if (!Load(done.Run, cancel)) throw new IOException($"the record of {done.Run.Name} was deleted meanwhile");
-            if (!done.IsReused) Interlocked.Increment(ref simulated);
-            report();
+            if (scenario.IsPlannedByFile(finishedRun.Run)) records.CopyToStore(finishedRun.Run);
+            if (!TryLoad(finishedRun.Run, cancel))
+                throw new IOException($"the record of {finishedRun.Run.Name} was deleted meanwhile");
+            if (!finishedRun.IsReused) Interlocked.Increment(ref simulatedRuns);
+            onRunFinished();
         }, cancel);
     }
 
     /// <summary>Loads a run's result; false if the run has not finished.</summary>
-    private bool Load(PlannedRun run, CancellationToken cancel)
+    private bool TryLoad(PlannedRun run, CancellationToken cancel)
     {
         cancel.ThrowIfCancellationRequested();
         if (finished.ContainsKey(KeyOf(run))) return true;
@@ -145,8 +146,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         if (record is null && failure is null) return false;
         if (!ScenarioRuns.ShowsViews(run.Scenario)) record = record?.Compact(keepsTimeline: true);
         bool isNew = finished.TryAdd(KeyOf(run), (record, failure));
-        if (isNew && !run.IsControl && (record is null || IsBroken(run, record.Measurement)))
-            brokenSeeds.Add(run.Spec.Seed);
+        if (isNew && !run.IsControl && (record is null || HasSymptom(run, record.Measurement)))
+            seedsWithSymptoms.Add(run.Spec.Seed);
         return true;
     }
 
@@ -155,17 +156,18 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     private static (RunKey Key, bool IsControl) KeyOf(PlannedRun run) => (run.Key, run.IsControl);
 
     /// <summary>A condition is meant to disturb the network, so under one only a halt or worse counts.</summary>
-    private static bool IsBroken(PlannedRun run, Measurement measured) =>
+    private static bool HasSymptom(PlannedRun run, Measurement measured) =>
         Symptoms.Detect([measured]).Any(symptom => run.Scenario.Variant is null || symptom.Kind <= SymptomKind.Halt);
 
     /// <summary>Evaluates the leading seeds whose runs have all finished; null if no seed was added.</summary>
     private LiveScreen? Evaluate()
     {
-        while (completeSeeds < seeds.Length && seeds[completeSeeds].All(run => finished.ContainsKey(KeyOf(run))))
+        while (completeSeeds < runsBySeed.Length
+            && runsBySeed[completeSeeds].All(run => finished.ContainsKey(KeyOf(run))))
             completeSeeds++;
         if (completeSeeds == shownSeeds) return null;
         shownSeeds = completeSeeds;
-        PlannedRun[] runs = [.. seeds.Take(shownSeeds).SelectMany(seed => seed).Where(run => !run.IsControl)];
+        PlannedRun[] runs = [.. runsBySeed.Take(shownSeeds).SelectMany(seed => seed).Where(run => !run.IsControl)];
         HashSet<RunKey> keys = [.. runs.Select(run => run.Key)];
         var loaded = ScenarioRuns.LoadWithVariants(draft.Scenario,
             draft.Plan.Select(run => run.Scenario).Where(other => other != draft.Scenario).Distinct(), draft.Plan,
@@ -174,15 +176,15 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             requested: null);
         loaded = loaded.WithControl(run => finished.GetValueOrDefault(KeyOf(run)).Record ?? records.Find(run));
         PageReport page = new(draft.Plan, draft.IsOriginal
-            ? CommandHint.OfPage(options)
+            ? CommandHint.CreatePageCommand(options)
             : new PageCommand(Quote.Argument(scenario.FileName), ""))
         {
             // Show the edited set's numbers, even if another set is better.
-            Subject = scenario.SubjectOf(draft),
-            FreshSeeds = draft.Confirmation?.Seeds,
+            Subject = scenario.ShownSetName(draft),
+            FreshSeeds = draft.Confirmation?.SeedRange,
         };
         ScenarioOutcome outcome = Evaluator.Evaluate(loaded);
         page.Add(outcome);
-        return new LiveScreen(outcome.Result, [.. page.Beside([])], shownSeeds, seeds.Length);
+        return new LiveScreen(outcome.Result, [.. page.MergeWith([])], shownSeeds, runsBySeed.Length);
     }
 }

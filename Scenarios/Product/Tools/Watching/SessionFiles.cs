@@ -18,80 +18,84 @@ internal sealed record SavedSession(
     public string Summary => Invariant($"{Time:yyyy-MM-dd HH:mm}: ") + string.Join(", ",
         Edits.Values.SelectMany(edits => edits.Pins.Select(pin => $"pin {pin.Name}")
             .Concat(edits.Values.Select(value => value.ToString()))
-            .Concat(edits.Confirmations.Select(confirmation => $"confirmed on {confirmation.Seeds}"))));
+            .Concat(edits.Confirmations.Select(confirmation => $"confirmed on {confirmation.SeedRange}"))));
 }
 
 /// <summary>Saves a session as a scenario file, with its edits under a key that other commands ignore.</summary>
 /// <remarks>Each process writes a file of its own, directly in the results folder, where no command removes or moves
 /// one. It replaces only what it last wrote itself.</remarks>
-internal sealed class SessionFiles(string results, string watched)
+internal sealed class SessionFiles(string resultsFolder, string watchedPath)
 {
     public const string Format = "flowsim-session/1";
 
-    private const string Key = YamlText.SharedPrefix + "session", Checksum = $"# Checksum of {Key}: ";
+    private const string SessionKey = YamlText.SharedPrefix + "session", ChecksumPrefix =
+        $"# Checksum of {SessionKey}: ";
 
-    private readonly string prefix = $"{Path.GetFileNameWithoutExtension(watched)}-session-";
-    private byte[] saved = [];
+    private readonly string prefix = $"{Path.GetFileNameWithoutExtension(watchedPath)}-session-";
+    private byte[] lastSavedBytes = [];
 
     /// <summary>This session's file; null until there is something to save.</summary>
-    public string? Own { get; private set; }
+    public string? CurrentPath { get; private set; }
 
-    private string Owner => Path.GetRelativePath(results, watched).Replace('\\', '/');
+    private string WatchedRelativePath => Path.GetRelativePath(resultsFolder, watchedPath).Replace('\\', '/');
 
     /// <summary>The saved sessions of the watched file that have any work, newest first.</summary>
     /// <param name="problems">Receives a sentence on each file that cannot be resumed.</param>
-    public SavedSession[] Find(List<string> problems) => !Directory.Exists(results) ? [] :
+    public SavedSession[] Find(List<string> problems) => !Directory.Exists(resultsFolder) ? [] :
     [
-        .. Directory.EnumerateFiles(results, "*-session-*.yaml")
+        .. Directory.EnumerateFiles(resultsFolder, "*-session-*.yaml")
             .Where(path => Regex.IsMatch(Path.GetFileName(path), $@"^{Regex.Escape(prefix)}\d+\.yaml\z"))
             .Order(StringComparer.Ordinal).Select(path => Read(path, problems)).OfType<SavedSession>()
-            .Where(session => session.Edits.Values.Any(edits => edits.HasWork))
+            .Where(session => session.Edits.Values.Any(edits => edits.HasEdits))
             .OrderByDescending(session => session.Time),
     ];
 
     /// <summary>Saves the shown draft and all scenarios' edits. No file is created until there are edits.</summary>
     /// <exception cref="IOException">The disk failed or is full; the last saved state is kept.</exception>
-    public void Save(LiveDraft draft, OrderedDictionary<string, LiveEdits> all)
+    public void Save(LiveDraft draft, OrderedDictionary<string, LiveEdits> editsByScenario)
     {
-        if (Own is null && !all.Values.Any(edits => edits.HasWork)) return;
+        if (CurrentPath is null && !editsByScenario.Values.Any(edits => edits.HasEdits)) return;
         YamlMapping scenario =
-            LoneScenario.Moved(draft.Now.Final, draft.File.Files.Pack(), watched, Path.Combine(results, prefix));
-        YamlMapping session = Yaml.Mapping(("format", Format), ("file", Yaml.Quoted(Owner)),
-            ("shown", draft.Scenario.Name), ("edits", all.Select(pair => Write(pair.Key, pair.Value))));
+            LoneScenario.WithPathsMoved(draft.CurrentValues.FinalYaml, draft.File.Files.Pack(), watchedPath,
+                Path.Combine(resultsFolder, prefix));
+        YamlMapping session = Yaml.Mapping(("format", Format), ("file", Yaml.Quoted(WatchedRelativePath)),
+            ("shown", draft.Scenario.Name),
+            ("edits", editsByScenario.Select(pair => EditsToYaml(pair.Key, pair.Value))));
         string text =
             $"# Written by flowsim watch, which can resume this session ({Format}). 'flowsim run' repeats it.\n"
             + BlockText.Format(Yaml.Mapping(
-                ("format", draft.Scenario.Format), ("scenarios", Yaml.List(scenario)), (Key, session)));
-        byte[] bytes = Encoding.UTF8.GetBytes($"{text}{Checksum}{Hash(text.Split('\n'))}\n");
+                ("format", draft.Scenario.Format), ("scenarios", Yaml.List(scenario)), (SessionKey, session)));
+        byte[] bytes = Encoding.UTF8.GetBytes($"{text}{ChecksumPrefix}{Hash(text.Split('\n'))}\n");
         // If somebody edited or moved the last file, leave it alone and create another.
-        if (!File.Exists(Own) || !File.ReadAllBytes(Own).SequenceEqual(saved)) Own = Create(bytes);
-        else if (!bytes.SequenceEqual(saved)) NewFile.Replace(Own, stream => stream.Write(bytes));
-        saved = bytes;
+        if (!File.Exists(CurrentPath) || !File.ReadAllBytes(CurrentPath).SequenceEqual(lastSavedBytes))
+            CurrentPath = Create(bytes);
+        else if (!bytes.SequenceEqual(lastSavedBytes)) NewFile.Replace(CurrentPath, stream => stream.Write(bytes));
+        lastSavedBytes = bytes;
     }
 
     private string Create(byte[] bytes)
     {
-        Directory.CreateDirectory(results);
+        Directory.CreateDirectory(resultsFolder);
         return Enumerable.Range(1, int.MaxValue)
-            .Select(number => Path.Combine(results, Invariant($"{prefix}{number}.yaml")))
+            .Select(number => Path.Combine(resultsFolder, Invariant($"{prefix}{number}.yaml")))
             .First(path => !Path.Exists(path) && NewFile.TryCreate(path, bytes));
     }
 
-    private static YamlMapping Write(string scenario, LiveEdits edits) => Yaml.Mapping(("scenario", scenario),
-        ("content", edits.Content),
+    private static YamlMapping EditsToYaml(string scenario, LiveEdits edits) => Yaml.Mapping(("scenario", scenario),
+        ("content", edits.ScenarioHash),
         ("values", edits.Values.Select(value => Yaml.Mapping(("control", value.Control.Id),
             ("anchor", value.Control.Anchor), ("label", value.Control.Label),
             ("of-set", value.Control.ChangesCandidate), ("value", Yaml.Quoted(value.Text))))),
-        ("from", edits.From), ("from-keys", edits.FromKeys), ("candidate", edits.Candidate?.Written),
-        ("pins", edits.Pins.Select(pin => pin.Written)),
+        ("from", edits.BaseName), ("from-keys", edits.BaseKeys), ("candidate", edits.Candidate?.YamlWithName),
+        ("pins", edits.Pins.Select(pin => pin.YamlWithName)),
         ("confirmations", edits.Confirmations.Select(confirmation =>
-            Yaml.Mapping(("seeds", confirmation.Seeds), ("inputs", confirmation.Inputs)))),
-        ("tried", edits.Tried));
+            Yaml.Mapping(("seeds", confirmation.SeedRange), ("inputs", confirmation.InputsHash)))),
+        ("tried", edits.TriedHashes));
 
     /// <summary>The checksum of the session's key, without blank lines and comments. It is needed because a truncated
     /// session may still be valid YAML.</summary>
     private static string Hash(string[] lines) => LiveDraft.Hash(lines
-        .SkipWhile(line => !line.StartsWith($"{Key}:", StringComparison.Ordinal))
+        .SkipWhile(line => !line.StartsWith($"{SessionKey}:", StringComparison.Ordinal))
         .Where(line => line.Length > 0 && !line.StartsWith('#')));
 
     /// <summary>Null for another file's session, a newer format, or a damaged file.</summary>
@@ -101,19 +105,21 @@ internal sealed class SessionFiles(string results, string watched)
         {
             var file = InputFile.Of(path, File.ReadAllBytes(path));
             string[] lines = file.Text.ReplaceLineEndings("\n").Split('\n');
-            string checksum = lines.LastOrDefault(line => line.StartsWith(Checksum, StringComparison.Ordinal))
+            string checksum = lines.LastOrDefault(line => line.StartsWith(ChecksumPrefix, StringComparison.Ordinal))
                 ?? throw new ScenarioException("it is cut short, as the checksum at its end is missing");
-            YamlNode session = Get(YamlText.ParseWhole(file), Key);
+            YamlNode session = Require(YamlText.ParseWhole(file), SessionKey);
             if (TextOf(session, "format") != Format) throw new ScenarioException($"its format is not {Format}");
-            OrderedDictionary<string, LiveEdits> all = [];
-            foreach (YamlNode edits in Get(session, "edits").Each) all[TextOf(edits, "scenario")] = ReadEdits(edits);
-            if (checksum != Checksum + Hash(lines)) throw new ScenarioException($"'{Key}' does not match its checksum");
-            if (!FileNames.Comparer.Equals(TextOf(session, "file"), Owner)) return null;
-            return new SavedSession(path, File.GetLastWriteTime(path), TextOf(session, "shown"), all);
+            OrderedDictionary<string, LiveEdits> editsByScenario = [];
+            foreach (YamlNode edits in Require(session, "edits").ItemsOrSelf)
+                editsByScenario[TextOf(edits, "scenario")] = ReadEdits(edits);
+            if (checksum != ChecksumPrefix + Hash(lines))
+                throw new ScenarioException($"'{SessionKey}' does not match its checksum");
+            if (!FileNames.Comparer.Equals(TextOf(session, "file"), WatchedRelativePath)) return null;
+            return new SavedSession(path, File.GetLastWriteTime(path), TextOf(session, "shown"), editsByScenario);
         }
         catch (Exception failed) when (failed is ScenarioException or IOException or UnauthorizedAccessException)
         {
-            string why = failed is ScenarioException { At: not null } wrong ? wrong.Problem : failed.Message;
+            string why = failed is ScenarioException { At: not null } invalid ? invalid.Problem : failed.Message;
             problems.Add($"{path} cannot be resumed: {InputFile.OneLine(why)}.");
             return null;
         }
@@ -121,19 +127,19 @@ internal sealed class SessionFiles(string results, string watched)
 
     private static LiveEdits ReadEdits(YamlNode keys) => new()
     {
-        Content = (Find(keys, "content") as YamlScalar)?.Text,
+        ScenarioHash = (Find(keys, "content") as YamlScalar)?.Text,
         Values = [.. LiveControl.Entries(Find(keys, "values")).Select(ReadValue)],
-        From = (Find(keys, "from") as YamlScalar)?.Text,
-        FromKeys = (Find(keys, "from-keys") as YamlScalar)?.Text,
+        BaseName = (Find(keys, "from") as YamlScalar)?.Text,
+        BaseKeys = (Find(keys, "from-keys") as YamlScalar)?.Text,
         Candidate = Find(keys, "candidate") is { } candidate ? ReadSet(candidate) : null,
         Pins = [.. LiveControl.Entries(Find(keys, "pins")).Select(ReadSet)],
         Confirmations =
         [
             .. from confirmation in LiveControl.Entries(Find(keys, "confirmations"))
-               let seeds = SeedsFormat.Shape.Read(Get(confirmation, "seeds"))
+               let seeds = SeedsFormat.Shape.Read(Require(confirmation, "seeds"))
                select new SeedConfirmation(seeds[0], seeds.Count, TextOf(confirmation, "inputs")),
         ],
-        Tried = [.. LiveControl.Entries(Find(keys, "tried")).Select(FlowText.Inner)],
+        TriedHashes = [.. LiveControl.Entries(Find(keys, "tried")).Select(FlowText.FormatWithBraces)],
     };
 
     /// <summary>Reads a value with a placeholder control, which <see cref="EditAdoption"/> replaces with the real
@@ -149,7 +155,7 @@ internal sealed class SessionFiles(string results, string watched)
 
     private static YamlNode? Find(YamlNode keys, string key) => (keys as YamlMapping)?.Find(key);
 
-    private static YamlNode Get(YamlNode keys, string key) => Find(keys, key) ?? throw keys.At.Error($"no '{key}'");
+    private static YamlNode Require(YamlNode keys, string key) => Find(keys, key) ?? throw keys.At.Error($"no '{key}'");
 
-    private static string TextOf(YamlNode keys, string key) => FlowText.Inner(Get(keys, key));
+    private static string TextOf(YamlNode keys, string key) => FlowText.FormatWithBraces(Require(keys, key));
 }

@@ -62,7 +62,8 @@ public sealed class ClusterCauseTests
     }
 
     private static IEnumerable<string> Timeline(Performed run, Measurement measured) =>
-        RunStory.Of(run.Spec, measured, RecordedTimeline.Of(measured.Course)!).Timeline().Select(row => row.Text);
+        RunStory.Of(run.Spec, measured, RecordedTimeline.Of(measured.PackedTimeline)!).Timeline()
+            .Select(row => row.Text);
 
     private static Performed Run(string pipeline, string faults, int seconds = 180) =>
         new(Plan.Of(ScenarioFile.Of("s.yaml", $$"""

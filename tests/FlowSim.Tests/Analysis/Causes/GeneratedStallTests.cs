@@ -80,7 +80,7 @@ public sealed class GeneratedStallTests
             $"faults: [ {{ {fault}{links}, during: {Any("20s..", "20s..150s")} }} ]", 240, collectors: 3, seed: seed));
 
         // Every node runs, so none is to blame.
-        Assert.That(causes.Select(blocker => blocker.Cause).Where(cause => !cause.Has(CauseTrait.Residual)),
+        Assert.That(causes.Select(blocker => blocker.Cause).Where(cause => !cause.HasTrait(CauseTrait.Residual)),
             Is.All.AnyOf(StallCause.SlowExecution, StallCause.Throttle));
         Assert.That(causes.Select(blocker => blocker.Faults), Is.All.AnyOf(kind, FaultKinds.None));
     }

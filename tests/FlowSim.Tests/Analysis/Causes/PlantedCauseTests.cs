@@ -288,7 +288,7 @@ public sealed class PlantedCauseTests
             Spec = spec;
             RunObserver observer = new(default, spec, 0);
             Run = observer.Measure(Simulation.Run(spec, [observer, this]));
-            Story = RunStory.Of(spec, Run, RecordedTimeline.Of(Run.Course)!);
+            Story = RunStory.Of(spec, Run, RecordedTimeline.Of(Run.PackedTimeline)!);
             FinalView = spec.Epochs[0].FinalView.Value;
             TestContext.Out.WriteLine(string.Join('\n', Story.Lines(18)));
         }

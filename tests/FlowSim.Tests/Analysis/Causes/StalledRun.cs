@@ -25,7 +25,7 @@ internal static class StalledRun
         RunObserver observer = new(default, planned.Spec, 0);
         Measurement run =
             RunCompletion.CompleteAlone(planned, observer.Measure(Simulation.Run(planned.Spec, [observer])));
-        RunStory story = RunStory.Of(planned.Spec, run, RecordedTimeline.Of(run.Course)!);
+        RunStory story = RunStory.Of(planned.Spec, run, RecordedTimeline.Of(run.PackedTimeline)!);
         foreach (string line in story.Lines(20)) TestContext.Out.WriteLine(line);
         return run;
     }

@@ -45,7 +45,7 @@ public sealed class UpgradeCauseTests
     public void A_refused_start_belongs_to_the_step_that_ordered_it(string later, string held)
     {
         RestartedNetwork run = new(Migrating + later);
-        RunStory story = RunStory.Of(run.Spec, run.Metrics, RecordedTimeline.Of(run.Metrics.Course)!);
+        RunStory story = RunStory.Of(run.Spec, run.Metrics, RecordedTimeline.Of(run.Metrics.PackedTimeline)!);
 
         Assert.That(string.Join(' ', run.Metrics.HeldRollouts.Select(rollout => rollout.Image)), Is.EqualTo(held));
         Assert.That(story.Events.Single(storyEvent => storyEvent.Text.Contains("stuck", StringComparison.Ordinal)).Text,

@@ -8,7 +8,7 @@ public sealed class AuditTests
     public void What_holds_for_any_distribution_passes()
     {
         Audit audit = Of(Wait);
-        Assert.That(AuditTable.Broken(audit), Is.Empty);
+        Assert.That(AuditTable.ListViolations(audit), Is.Empty);
         Assert.That(audit.Coverages.Select(of => of.Seeds), Is.EqualTo(new[] { 5, 10, 20 }));
         Assert.That(Of(Wait, studies: 50, mostSeeds: 5).Coverages[0].Min, Is.InRange(0.85, 0.99));
         Assert.That(audit.FalseEquivalences.Studies, Is.Zero);
@@ -26,7 +26,7 @@ public sealed class AuditTests
         Audit audit = Of((seed, set) =>
             2 + Chance(seed, set) / 100 + (set is "other" && seed % 50 == 0 ? 1_000 : 0));
         Assert.That(audit.FalseEquivalences.Studies, Is.GreaterThan(audit.Studies / 5));
-        Assert.That(AuditTable.Broken(audit), Has.One.Match(
+        Assert.That(AuditTable.ListViolations(audit), Has.One.Match(
             "world: .* % of the studies claim equivalence falsely, mostly of wait-to-finality-p99 of other"));
     }
 

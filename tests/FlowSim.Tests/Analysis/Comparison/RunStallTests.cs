@@ -62,7 +62,7 @@ public sealed class RunStallTests
         {
             Health = new() { End = At(500), RealTimeBlocks = new(At(200), At(300), At(400)) },
         };
-        run = Symptoms.Counted(run, new RealClock(100, 1, 1));
+        run = Symptoms.WithSymptomCount(run, new RealClock(100, 1, 1));
         Assert.That(RunStalls.HaltOf(run)!.Start, Is.EqualTo(At((300 * 100) - 10)));
     }
 

@@ -27,7 +27,8 @@ public sealed class SensitivityStudyTests
         OtherRuns world = World("load", "high", slower, noise);
         VariantEffect variant = Of(world).Variants.Single();
         Assert.That((variant.Verdict, variant.Reverses, variant.MayReverse), Is.EqualTo((verdict, reverses, may)));
-        Assert.That(SensitivityText.Turns("s", Study(world).Answers).Count(), Is.EqualTo(reverses || may ? 1 : 0));
+        Assert.That(SensitivityText.ListReversals("s", Study(world).Answers).Count(),
+            Is.EqualTo(reverses || may ? 1 : 0));
     }
 
     [Test]
@@ -54,7 +55,7 @@ public sealed class SensitivityStudyTests
 
     [Test]
     public void All_together_are_not_an_assumption() => Assert.That(
-        Of(World("a", "up", 1.5), World("b", "down", 0.8), World(VariedAnswer.Together, "highest", 1.9))
+        Of(World("a", "up", 1.5), World("b", "down", 0.8), World(VariedAnswer.AllTogether, "highest", 1.9))
             .MostInfluential, Is.EqualTo("a"));
 
     [Test]

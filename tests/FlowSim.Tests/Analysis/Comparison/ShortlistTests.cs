@@ -16,7 +16,7 @@ public sealed class ShortlistTests
     {
         var limits = (SetLimit[])[new(new Limit(Metric, null, 2), null, [])];
         Shortlist list = Shortlist.Of(limits, [Calm]);
-        Assert.That(list.Sets.Select(set => (set.Set, set.IsIn, set.IsOut)),
+        Assert.That(list.Sets.Select(set => (set.Set, set.MeetsAllLimits, set.IsRuledOut)),
             Is.EqualTo(new[] { ("slow", false, true), ("middle", false, false), ("fast", true, false) }));
         Assert.That(list.Sets.SelectMany(LimitResult.FindAll).Select(limit => (limit.Set, limit.State, limit.Runs)),
             Is.EqualTo(new[] { ("slow", LimitState.Broken, 10), ("middle", LimitState.Unconfirmed, 5) }));
@@ -32,7 +32,7 @@ public sealed class ShortlistTests
         {
             var limits = (SetLimit[])[new(new Limit(Metric, null, 2.1), null, conditions)];
             return [.. Shortlist.Of(limits, [Calm, Storm]).Sets
-                .Where(set => set.IsOut).Select(set => set.Set)];
+                .Where(set => set.IsRuledOut).Select(set => set.Set)];
         }
     }
 
@@ -60,7 +60,7 @@ public sealed class ShortlistTests
     {
         var limit = new SetLimit(new Limit(Metric, null, -0.5), "slow", []);
         Shortlist list = Shortlist.Of([limit], [Storm]);
-        Assert.That(list.Sets.Select(set => set.IsIn), Has.All.True);
+        Assert.That(list.Sets.Select(set => set.MeetsAllLimits), Has.All.True);
         Assert.That(limit.Text, Is.EqualTo("mean-view-time − that of slow ≤ -0.5 s"));
         Breach breach = new SetLimit(new Limit(Metric, 0, null), "slow", []).FindBreach("fast", Storm)!;
         Assert.That((breach.IsSignificant, breach.Figure!.Value), Is.EqualTo((true, -1.0)).Within(1e-9));

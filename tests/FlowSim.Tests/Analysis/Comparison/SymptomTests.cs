@@ -63,7 +63,7 @@ public sealed class SymptomTests
     [TestCase(new[] { 0.13, 0.15, 0.05 }, 2)]
     public void Unsealed_transactions_count_from_10_percent_of_each_run(double[] shares, int runs) =>
         Assert.That(Symptoms.Detect([.. shares.Select(share => With(Unsealed(share)))])
-            .Sum(symptom => symptom.Each.Count), Is.EqualTo(runs));
+            .Sum(symptom => symptom.ByRun.Count), Is.EqualTo(runs));
 
     [TestCase(0.22, true)]
     [TestCase(0.8, false)]
@@ -74,10 +74,11 @@ public sealed class SymptomTests
     [Test]
     public void An_overload_explains_the_lag_of_execution_but_not_that_of_another_node()
     {
-        Health overloaded = Unsealed(0.5) with { Behind = [new("execution-001", 400, IsWithRole: true)] };
+        Health overloaded = Unsealed(0.5) with { LaggingNodes = [new("execution-001", 400, IsWholeRoleBehind: true)] };
         Assert.That(Judged(With(overloaded))[^1], Is.EqualTo((NodesBehind, true)));
 
-        Measurement run = With(overloaded with { Behind = [.. overloaded.Behind, new("access-001", 150, false)] });
+        Measurement run =
+            With(overloaded with { LaggingNodes = [.. overloaded.LaggingNodes, new("access-001", 150, false)] });
         Assert.That(Judged(run)[^1], Is.EqualTo((NodesBehind, false)));
         Assert.That(Symptoms.Detect(run)[^1].Nodes, Is.EqualTo(["access-001"]));
     }
@@ -97,10 +98,10 @@ public sealed class SymptomTests
         Stall stall = Stalled(StalledStage.Sealing, 100, 25);
         OperatorWait wait = new(StalledStage.Finalization, (WaitKind)kind, (WaitEffect)effect, At(101), At(121));
         Measurement run =
-            With(new Health { Stalls = [stall], Waits = [wait, wait with { Stage = StalledStage.Execution }] });
+            With(new Health { Stalls = [stall], OperatorWaits = [wait, wait with { Stage = StalledStage.Execution }] });
         Assert.That(RealLengths.Compute(run, stall), Is.EqualTo(new RealLength(25, false)));
 
-        run = Symptoms.Counted(run, Compressed);
+        run = Symptoms.WithSymptomCount(run, Compressed);
         Assert.That(RealLengths.Compute(run, stall),
             Is.EqualTo(new RealLength(new(seconds, isUnderstated ? CensoringKind.AtLeast : CensoringKind.None),
                 isUnderstated)));
@@ -112,14 +113,14 @@ public sealed class SymptomTests
     {
         OperatorWait wait = new(StalledStage.Execution, WaitKind.SwapDelay, WaitEffect.Blocks, At(100), At(130));
         Stall[] stalls = [Stalled(StalledStage.Finalization, 110, 25), Stalled(StalledStage.Sealing, 105, 10)];
-        Measurement run = With(new Health { Stalls = stalls, Waits = [wait] });
-        Assert.That(Symptoms.Detect(Symptoms.Counted(run, Compressed)), Is.Empty);
+        Measurement run = With(new Health { Stalls = stalls, OperatorWaits = [wait] });
+        Assert.That(Symptoms.Detect(Symptoms.WithSymptomCount(run, Compressed)), Is.Empty);
     }
 
     [Test]
     public void An_older_record_gives_what_it_has_and_counts_nothing()
     {
-        Measurement run = Symptoms.Counted(Released.MigratedRecord.Complete(Run([]) with
+        Measurement run = Symptoms.WithSymptomCount(Released.MigratedRecord.Complete(Run([]) with
         {
             Values = [new("fallback-time", 90), new("tx-unfinished", 0.4), new("chunk-faults", 0)],
             Outages = new(Seconds(900), SimDuration.Zero),
@@ -129,7 +130,7 @@ public sealed class SymptomTests
         Assert.That((Symptoms.Detect(run)[0].Size, Symptoms.Detect(run)[0].IsUnderstated),
             Is.EqualTo((new CensoredValue(900, CensoringKind.AtLeast), true)));
         Assert.That((Symptoms.AreStored(run), run["symptoms"]), Is.EqualTo((false, (double?)null)));
-        Assert.That(run.Gaps, Does.Contain(NotStored.ExecutionStalls).And.Contain(NotStored.NodesBehind));
+        Assert.That(run.NotStoredParts, Does.Contain(NotStored.ExecutionStalls).And.Contain(NotStored.NodesBehind));
     }
 
     [Test]
@@ -143,15 +144,15 @@ public sealed class SymptomTests
             [
                 .. from set in Enumerable.Range(0, 2)
                    from seed in Enumerable.Range(1, 20)
-                   let run = With(new Health { Stuck = set == 1 && seed > 3 ? ["access-001"] : [] }) with
+                   let run = With(new Health { StuckNodes = set == 1 && seed > 3 ? ["access-001"] : [] }) with
                    {
                        Key = new RunKey("made-up", set == 0 ? "a" : "b", (ulong)seed),
                        Values = [new("collection-outage", set * (60 + seed))],
                    }
-                   select isCounted ? Symptoms.Counted(run, null) : run,
+                   select isCounted ? Symptoms.WithSymptomCount(run, null) : run,
             ];
             return [.. StudyComparison.Of(runs, Criteria.Default).Metrics
-                .Single(compared => compared.Metric == CollectionWatch.Longest)
+                .Single(compared => compared.Metric == CollectionWatch.LongestOutage)
                 .Others.Select(verdict => verdict.AdjustedP)];
         }
     }
@@ -175,18 +176,18 @@ public sealed class SymptomTests
                 Stalled(StalledStage.Execution, 1, 70) with { Planned = FiveMinutes },
                 Stalled(StalledStage.Collection, 2, 80),
             ],
-            Waits = [new(StalledStage.Sealing, WaitKind.SwapDelay, WaitEffect.BlocksByOverlap, At(3), At(4))],
-            Fallback = new CensoredValue(5, CensoringKind.AtLeast),
+            OperatorWaits = [new(StalledStage.Sealing, WaitKind.SwapDelay, WaitEffect.BlocksByOverlap, At(3), At(4))],
+            FallbackSeconds = new CensoredValue(5, CensoringKind.AtLeast),
             UnsealedShare = 0.25,
             LateShare = 0.125,
-            WorstLoss = new(0.06, new(SimTime.FromSeconds(30), SimTime.FromSeconds(150))),
-            WorstScripts = new(0.5),
+            WorstTransactionLoss = new(0.06, new(SimTime.FromSeconds(30), SimTime.FromSeconds(150))),
+            WorstScriptLoss = new(0.5),
             Repairs = [new(At(6), At(7)), new(At(8), null)],
             RealTimeBlocks = new(At(9), At(10), At(11)),
             Crashes = [new("execution-002", CrashCause.Bug, 3)],
             Keyless = new(2, 10),
-            Stuck = ["access-001"],
-            Behind = [new("execution-001", 120, true)],
+            StuckNodes = ["access-001"],
+            LaggingNodes = [new("execution-001", 120, true)],
             Drift = -0.1,
             ScheduleError = 0.2,
         };
@@ -200,12 +201,13 @@ public sealed class SymptomTests
             ownHealth = ownHealth with { Repairs = health.Repairs, Crashes = health.Crashes };
             Assert.That(
                 ownHealth with
-                { Stalls = health.Stalls, Waits = health.Waits, Stuck = health.Stuck, Behind = health.Behind },
+                { Stalls = health.Stalls, OperatorWaits = health.OperatorWaits, StuckNodes = health.StuckNodes, LaggingNodes = health.LaggingNodes },
                 Is.EqualTo(health));
         }
 
         static object[] Lists(Health sourceHealth) =>
-            [.. sourceHealth.Stalls, .. sourceHealth.Waits, .. sourceHealth.Stuck, .. sourceHealth.Behind,
+            [.. sourceHealth.Stalls, .. sourceHealth.OperatorWaits, .. sourceHealth.StuckNodes,
+                .. sourceHealth.LaggingNodes,
                 .. sourceHealth.Repairs, .. sourceHealth.Crashes];
     }
 
@@ -222,5 +224,5 @@ public sealed class SymptomTests
     private static (SymptomKind Kind, bool IsConsequence)[] Judged(Measurement run) =>
         [.. Symptoms.Detect(run).Select(symptom => (symptom.Kind, symptom.IsConsequence))];
 
-    private static Health Unsealed(double share) => new() { UnsealedShare = share, WorstLoss = new(share) };
+    private static Health Unsealed(double share) => new() { UnsealedShare = share, WorstTransactionLoss = new(share) };
 }

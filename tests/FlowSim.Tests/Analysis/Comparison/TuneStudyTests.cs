@@ -88,7 +88,7 @@ public sealed class TuneStudyTests
 
     private static ScenarioResult Result(StudyComparison judged)
     {
-        ScenarioResult result = ResultText.WithAnswer(TuneEvaluation.With(SetEvaluation.Evaluate(judged), judged,
+        ScenarioResult result = ResultText.WithAnswer(TuneEvaluation.AddTo(SetEvaluation.Evaluate(judged), judged,
             TuneEvaluation.Evaluate(judged, [.. judged.Study.Sets.Skip(1).Select(set =>
                 new ProposedSet(set, set is "flags" ? [Flag] : [Flag, Constant]))], searchedFlags: true)));
         return result;

@@ -16,7 +16,7 @@ internal sealed record Answered(ScenarioResult Result, string Output)
     /// <summary>The metrics of the blocks of Results.</summary>
     public string[] Metrics => Answers.ShownParts.Metrics(Table.Blocks);
 
-    public AnswerDetails Details => ResultText.Of(Result, new AnswerContext()).Appendix;
+    public AnswerDetails Details => ResultText.Of(Result, new AnswerContext()).DetailParts;
 
     public AnswerParts Parts => ResultText.Of(Result, new AnswerContext()).Parts;
 

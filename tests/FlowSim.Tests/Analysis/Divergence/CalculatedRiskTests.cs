@@ -23,7 +23,7 @@ public sealed class CalculatedRiskTests
             .Replace("30s", offline));
         DivergenceArm arm = result.Divergence!.Arms[0];
         using StringWriter csv = new();
-        DivergenceCasesCsv.Write(csv, arm.Cases.Where(windowed => RateMetrics.Rejoin.Counts(windowed.Case)));
+        DivergenceCasesCsv.Write(csv, arm.Cases.Where(windowed => RateMetrics.Rejoin.Includes(windowed.Case)));
         double[] cells = [.. csv.ToString().TrimEnd().Split(',')[^2..]
             .Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))];
 
@@ -51,7 +51,7 @@ public sealed class CalculatedRiskTests
         DivergenceArm arm = Run($"{study}, {Outage}").Divergence!.Arms[0];
 
         Assert.That(arm.CalculatedRisk(RateMetrics.Rejoin), Is.Null);
-        Assert.That(arm.Exposure!.Diverged.High, Is.GreaterThan(4));
+        Assert.That(arm.Exposure!.DivergedPerUpgrade.High, Is.GreaterThan(4));
     }
 
     [Test]
@@ -69,11 +69,12 @@ public sealed class CalculatedRiskTests
         {
             double?[] highs =
             [
-                High(ExposureMetrics.Diverged), 5 * High(WindowMetrics.Diverged), arm.Exposure!.Diverged.High,
+                High(ExposureMetrics.DivergedPerUpgrade), 5 * High(WindowMetrics.DivergedExecutionShare),
+                arm.Exposure!.DivergedPerUpgrade.High,
                 5 * arm.Find(Role.Execution)!.Nodes.ForDisplay!.High,
             ];
             Assert.That(highs, Is.All.EqualTo(arm.RunsWithDivergence.ForDisplay!.High).Within(1e-6));
-            Assert.That(High(ExposureMetrics.Starts), Is.EqualTo(1));
+            Assert.That(High(ExposureMetrics.ExposedStarts), Is.EqualTo(1));
 
             double? High(MetricDefinition metric) => result.Find(metric.Name, arm.Set)!.Estimate!.High;
         }

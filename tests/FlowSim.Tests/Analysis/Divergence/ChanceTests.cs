@@ -43,8 +43,8 @@ public sealed class ChanceTests
             run.Start((8, 3));
             for (int i = 0; i < replayed; i++) run.Execute(8, 3, run.Finalize());
             ProcessStart start = run.End().Starts.Single();
-            Assert.That(start.ManifestChance, Is.EqualTo(1 - Math.Pow(0.9, replayed)).Within(1e-12));
-            manifest += start.IsManifest ? 1 : 0;
+            Assert.That(start.DivergenceChance, Is.EqualTo(1 - Math.Pow(0.9, replayed)).Within(1e-12));
+            manifest += start.HasDiverged ? 1 : 0;
         }
 
         AssertAgrees(manifest, Sensitivity.OfAny(0.1, replayed), runs);
@@ -57,9 +57,9 @@ public sealed class ChanceTests
         Assert.That(Sensitivity.OfAny(1e-7, 1_000_000), Is.EqualTo(1 - Math.Exp(-0.1)).Within(1e-7));
         Assert.That(Sensitivity.OfAny(1, 3), Is.EqualTo(1));
         Assert.That(Sensitivity.OfAny(0.5, 0), Is.Zero);
-        Assert.That(Sensitivity.Between(new Behaviour(1, 500_000_000), new Behaviour(2, 500_000_000)),
+        Assert.That(Sensitivity.ChanceOfDifference(new Behaviour(1, 500_000_000), new Behaviour(2, 500_000_000)),
             Is.EqualTo(0.75));
-        Assert.That(Sensitivity.Between(new Behaviour(1, 5), new Behaviour(1, 5)), Is.Zero);
+        Assert.That(Sensitivity.ChanceOfDifference(new Behaviour(1, 5), new Behaviour(1, 5)), Is.Zero);
     }
 
     /// <summary>An upgrade is accepted if its view is beyond that of the seal plus the threshold, not at it.</summary>
@@ -142,8 +142,8 @@ public sealed class ChanceTests
         [
             new ProcessStart(RejoinClass.ReturnedUpgraded, "execution-003", Role.Execution, "new", 3.5, 7, true)
             {
-                ExposedBlocks = 4, ExposedChunks = 5, ManifestChance = 0.25,
-                ManifestHeight = isManifest ? 9 : null, ManifestAtSeconds = isManifest ? 4 : double.NaN,
+                ExposedBlocks = 4, ExposedChunks = 5, DivergenceChance = 0.25,
+                DivergenceHeight = isManifest ? 9 : null, DivergedAtSeconds = isManifest ? 4 : double.NaN,
             },
         ],
     };

@@ -88,7 +88,7 @@ public sealed class CorrectPlanTests
         Measurement run = Measured(text);
         Assert.That((run["manifest-restarts"], run["diverged-nodes"], run["upgrades-passed"]),
             Is.EqualTo((0, 0, upgrades)), text);
-        Assert.That(run.Starts.Where(start => start.IsManifest), Is.Empty, text);
+        Assert.That(run.Starts.Where(start => start.HasDiverged), Is.Empty, text);
         Assert.That(run.Starts.Count(start => start.IsNotable), Is.GreaterThanOrEqualTo(14), text);
         Assert.That(run["history-wrong"], Is.Not.Null, $"blocks beyond every change are sealed\n{text}");
         Assert.That(Notes(text), Does.Not.Contain("diverge").And.Not.Contain("the transaction"), text);

@@ -18,30 +18,31 @@ public sealed class CourseTests
         List<TraceEvent> run = StrategyWorld.Run(spec, observer);
         Measurement measured = observer.Measure(null);
         RuleChange change = measured.Upgrade!.Changes.Single();
-        StageTimeline execution = measured.Upgrade.Layers.Single(layer => layer.Name is "execution");
+        StageTimeline execution = measured.Upgrade.Stages.Single(layer => layer.Name is "execution");
         SimTime lastBefore = run.Where(
             e => e.Notice is Notice.Executed { Result.Height.Value: StrategyWorld.Boundary - 1 }).ElementAt(1).At;
         Assert.Multiple(() =>
         {
             Assert.That((change.Image, change.Height), Is.EqualTo(("new", StrategyWorld.Boundary)));
             Assert.That(change.AnnouncedAt, Is.InRange(SimTime.FromSeconds(3), change.SealedAt!.Value));
-            Assert.That(change.PassedAt, Is.EqualTo(run.First(
+            Assert.That(change.ActivatedAt, Is.EqualTo(run.First(
                 e => e.Notice is Notice.Finalized { Block.Height.Value: StrategyWorld.Boundary }).At));
-            Assert.That(execution.Standstills[0].From, Is.EqualTo(lastBefore));
-            Assert.That(execution.Outages[^1].Until > execution.Standstills[^1].Until, "it has yet to catch up");
+            Assert.That(execution.Stalls[0].From, Is.EqualTo(lastBefore));
+            Assert.That(execution.DegradedPeriods[^1].Until > execution.Stalls[^1].Until, "it has yet to catch up");
             Assert.That(measured["execution-normal-after"] > measured["execution-lost"] + 10);
             foreach (ProcessStart stopped in OfNode(9).SkipLast(1))
                 Assert.That(stopped.EndedBy, Is.EqualTo(StopCause.Outdated));
             Assert.That(OfNode(9).Last() is { Image: "new", EndedBy: null });
         });
 
-        ProcessStart early = OfNode(8).First(start => start.Wrong.Count > 0);
+        ProcessStart early = OfNode(8).First(start => start.IncorrectBlocks.Count > 0);
         Assert.Multiple(() =>
         {
             Assert.That(early.WorksSinceSeconds, Is.InRange(early.StartedAtSeconds, early.EndedAtSeconds));
             Assert.That(early.EndedBy, Is.EqualTo(StopCause.Failure), "its own checker ends it");
-            Assert.That(early.Wrong.Single().First, Is.EqualTo(early.ManifestHeight));
-            Assert.That(early.Wrong[0].Last - early.Wrong[0].First, Is.EqualTo((ulong)early.Heirs));
+            Assert.That(early.IncorrectBlocks.Single().First, Is.EqualTo(early.DivergenceHeight));
+            Assert.That(early.IncorrectBlocks[0].Last - early.IncorrectBlocks[0].First,
+                Is.EqualTo((ulong)early.InheritedResults));
             Assert.That(early.Detections.Select(found => found.By), Does.Contain(Detector.Checker).And.Unique);
             Assert.That(early.Detections.Single(found => found.By == Detector.Checker).Node, Is.EqualTo(early.Node));
             Assert.That(early.Detections.Select(found => found.AtSeconds), Is.Ordered);
@@ -95,7 +96,7 @@ public sealed class CourseTests
         }
 
         ProcessStart start = run.End().Starts[1];
-        Assert.That(start.Wrong.Select(wrong => (wrong.First, wrong.Last)),
+        Assert.That(start.IncorrectBlocks.Select(wrong => (wrong.First, wrong.Last)),
             Is.EqualTo(new[] { (1UL, 2UL), (14UL, 14UL) }));
         Assert.That(start.Detections.Single().Node, Is.EqualTo("Verification-1"), "of each kind the first");
     }

@@ -20,7 +20,8 @@ public sealed class DivergedRunTests
     [Test]
     public void One_exposable_node_of_five_has_the_interval_of_its_runs()
     {
-        Measurement[] runs = [.. Arm("a", 2).Select(run => run with { Extent = (60, 14, 5), ExposableNodes = 1 })];
+        Measurement[] runs =
+            [.. Arm("a", 2).Select(run => run with { WindowExtent = (60, 14, 5), ExposableNodes = 1 })];
         Measurement[] unequal = [runs[0] with { ExposableNodes = 2 }, .. runs[1..]];
         Estimate exact = Proportion.Exact(2, 12);
 
@@ -29,7 +30,7 @@ public sealed class DivergedRunTests
         Assert.That(ShareOf(unequal), Is.EqualTo(ShareOf(Arm("a", 2))));
 
         static Estimate ShareOf(Measurement[] selectedRuns) =>
-            SetEstimate.Of(new SetSample("a", selectedRuns), WindowMetrics.Diverged).Estimate!;
+            SetEstimate.Of(new SetSample("a", selectedRuns), WindowMetrics.DivergedExecutionShare).Estimate!;
     }
 
     private static Measurement[] Arm(string set, int diverged) =>
@@ -39,7 +40,7 @@ public sealed class DivergedRunTests
     {
         StudyComparison study = MadeUpArms.Judge([.. arms.Select(arm => Arm(arm.ToString(), arm.Diverged))]);
         var counts = study.Runs.ToDictionary(
-            run => run.Key, run => new RateCount(run[WindowMetrics.Diverged.Name] > 0 ? 1 : 0, 1, 0));
-        return study.DivergedRuns(counts, [.. arms.Select(arm => arm.Strategy)]);
+            run => run.Key, run => new RateCount(run[WindowMetrics.DivergedExecutionShare.Name] > 0 ? 1 : 0, 1, 0));
+        return study.CompareDivergedRuns(counts, [.. arms.Select(arm => arm.Strategy)]);
     }
 }

@@ -83,7 +83,7 @@ public sealed class DivergenceRateTests
         DivergenceResult result = Simulated(Restored.But(("sensitivity: 1 }", $"sensitivity: {share} }}"))).Result;
         RoleDivergence executors = result.Arms[0].Find(Role.Execution)!;
         Assert.That((executors.Nodes.Events, executors.Exposed.Events), Is.EqualTo((0, 2)));
-        Assert.That(UpgradeFindings.Unharmed(result.Arms[0]), Is.EqualTo(isNamed ? 2 : 0));
+        Assert.That(UpgradeFindings.CountExposedButUndiverged(result.Arms[0]), Is.EqualTo(isNamed ? 2 : 0));
         Assert.That(DivergenceText.Answer(result).Contains("ran the wrong"), Is.EqualTo(isNamed));
     }
 
@@ -114,7 +114,7 @@ public sealed class DivergenceRateTests
         Assert.That(Of([.. late, ("releases:", "initial: [ { image: new, of: { nodes: [execution-001] } } ]\n"
             + "      releases:")]).From, Is.EqualTo(SimTime.Zero));
         Assert.That(Of(("swap-delay: 5s", "swap-delay: 5s, restores: { every: 5m, backup-age: 3m..6m }"))
-            .LastEntry.TotalSeconds, Is.GreaterThan(80 + 360));
+            .LatestCountedStart.TotalSeconds, Is.GreaterThan(80 + 360));
     }
 
     [Test, Long]

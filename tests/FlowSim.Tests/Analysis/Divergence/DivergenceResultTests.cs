@@ -50,7 +50,7 @@ internal sealed class DivergenceResultTests
         DivergenceResult result = Result(Run([Case(CaseKind.Upgrade, 200, 450)]) with
         {
             Values = [new("recovered-outages", outages), new("outage-time", 140 * outages),
-                new(DivergenceMetrics.SealingLost.Name, 140 * outages)],
+                new(DivergenceMetrics.SealingDowntime.Name, 140 * outages)],
             Upgrade = new UpgradeTimeline(At(500), [], [new StageTimeline("sealing", stalls, stalls)]),
             Health = new Health { Repairs = stalls },
         });
@@ -67,7 +67,7 @@ internal sealed class DivergenceResultTests
             seed: (ulong)seed))]);
         Assert.That(DivergenceText.Failures(result, isShort: true),
             Has.Exactly(leads ? 1 : 0).EndsWith("[outside-window]"));
-        Assert.That(DivergenceText.Limits(result),
+        Assert.That(DivergenceText.ListCaveats(result),
             Has.Exactly(leads ? 0 : 1).EqualTo("Diverged outside the window, and not counted: 1 node."));
     }
 
@@ -167,7 +167,7 @@ internal sealed class DivergenceResultTests
             DivergenceArm[] halted = [.. result.Arms.Where(arm => arm.Halts.Count > 0)];
             Assert.That(answer.Lines.Any(line => line.Contains("inalization halted", StringComparison.Ordinal)),
                 Is.EqualTo(halted.Length > 0), terminal.ToString());
-            Assert.That(answer.Diagnostics.Where(finding => finding.Code is "halt")
+            Assert.That(answer.Findings.Where(finding => finding.Code is "halt")
                     .SelectMany(finding => finding.Occurrences)
                     .Select(occurrence => (occurrence.Scope.Set, occurrence.Evidence.Runs)),
                 Is.EquivalentTo(halted.Select(arm => (arm.Set, arm.Halts.Count))));

@@ -22,12 +22,12 @@ internal sealed class DivergenceWorldTests
         {
             Assert.That(start.Class, Is.EqualTo(RejoinClass.UpgradedEarly));
             Assert.That((start.Node, start.Image), Is.EqualTo((NameOf(8), "new")));
-            Assert.That(start.ExposedBlocks, Is.EqualTo(start.Heirs + 1), "every chunk is sensitive");
-            Assert.That(start.Heirs, Is.GreaterThan(40));
-            Assert.That(start.ManifestChance, Is.EqualTo(1));
-            Assert.That(start.ManifestHeight, Is.InRange(start.Head + 1, start.Head + 5));
+            Assert.That(start.ExposedBlocks, Is.EqualTo(start.InheritedResults + 1), "every chunk is sensitive");
+            Assert.That(start.InheritedResults, Is.GreaterThan(40));
+            Assert.That(start.DivergenceChance, Is.EqualTo(1));
+            Assert.That(start.DivergenceHeight, Is.InRange(start.Head + 1, start.Head + 5));
             Assert.That(start.CheckedAtSeconds - start.StartedAtSeconds, Is.InRange(59.9, 62));
-            Assert.That(start.By, Is.EqualTo(first));
+            Assert.That(start.DetectedBy, Is.EqualTo(first));
         });
     }
 
@@ -75,11 +75,11 @@ internal sealed class DivergenceWorldTests
         Assert.Multiple(() =>
         {
             Assert.That(start.Class, Is.EqualTo(RejoinClass.ClonedDiverged));
-            Assert.That((start.Image, start.ExposedBlocks, start.ManifestChance), Is.EqualTo(("old", 0L, 1.0)));
-            Assert.That(start.ManifestHeight, Is.EqualTo(start.Head), "wrong before it has executed anything");
-            Assert.That(start.ManifestAtSeconds, Is.EqualTo(start.StartedAtSeconds));
-            Assert.That(start.Heirs, Is.GreaterThan(20), "right steps from a wrong state");
-            Assert.That(start.By, Is.EqualTo(Detector.Checker));
+            Assert.That((start.Image, start.ExposedBlocks, start.DivergenceChance), Is.EqualTo(("old", 0L, 1.0)));
+            Assert.That(start.DivergenceHeight, Is.EqualTo(start.Head), "wrong before it has executed anything");
+            Assert.That(start.DivergedAtSeconds, Is.EqualTo(start.StartedAtSeconds));
+            Assert.That(start.InheritedResults, Is.GreaterThan(20), "right steps from a wrong state");
+            Assert.That(start.DetectedBy, Is.EqualTo(Detector.Checker));
             Assert.That(start.CheckedAtSeconds - start.StartedAtSeconds, Is.InRange(19.9, 20.1), "at once");
             Assert.That(start.RepairedAtSeconds, Is.NaN);
         });
@@ -91,7 +91,7 @@ internal sealed class DivergenceWorldTests
     {
         DivergenceObserver seen = Observe(Cloned(from: 10));
         ProcessStart start = seen.Starts.Last(one => one.Node.Equals(NameOf(9), StringComparison.Ordinal));
-        Assert.That((start.Class, start.IsManifest, start.Heirs),
+        Assert.That((start.Class, start.HasDiverged, start.InheritedResults),
             Is.EqualTo((RejoinClass.RestartedUnchanged, false, 0L)));
         Assert.That(start.CheckedAtSeconds, Is.NaN);
     }

@@ -47,8 +47,8 @@ public sealed class ExposureTests
         CsvRow[] estimates = CsvRow.Read(tiny.Derived, EstimatesCsv.File);
         Assert.That(ExposureMetrics.All.Select(metric => Row(metric).Number("value")),
             Is.EqualTo((double[])[diverged / 4.0, exposed.Length / 4.0, risk]).Within(1e-12));
-        Assert.That(Row(ExposureMetrics.Diverged).Number("high"),
-            Is.EqualTo(7 * Row(WindowMetrics.Diverged).Number("high")).Within(1e-9));
+        Assert.That(Row(ExposureMetrics.DivergedPerUpgrade).Number("high"),
+            Is.EqualTo(7 * Row(WindowMetrics.DivergedExecutionShare).Number("high")).Within(1e-9));
         Assert.That(CsvRow.Read(tiny.Derived, AllRunsCsv.File).Sum(run => run.Number("execution-exposed-starts")),
             Is.EqualTo(exposed.Length));
         JsonElement json = tiny.Result().GetProperty("divergenceRates").All("arms")[0].GetProperty("exposure");
@@ -84,7 +84,7 @@ public sealed class ExposureTests
                   change: { chunks-affected: 20% }
                   rollout: { over: 1m, roles: execution-and-verification, staged: 30s }
             """).Arm("hcu").Exposure!;
-        Assert.That((exposure.Diverged.Value, exposure.Starts!.Value), Is.EqualTo((1, 1)));
+        Assert.That((exposure.DivergedPerUpgrade.Value, exposure.StartsPerUpgrade!.Value), Is.EqualTo((1, 1)));
         Assert.That(exposure.Kinds.Single().Risk.Diverged.Events, Is.EqualTo(4));
     }
 
@@ -93,7 +93,7 @@ public sealed class ExposureTests
     {
         var answer = Answered.Of(Answered.Case("swap-delay-default"), "--seeds", "2");
         Assert.That(answer.Metrics,
-            Does.Contain(ExposureMetrics.Starts.Name).And.Not.Contain(ExposureMetrics.Risk.Metric.Name));
+            Does.Contain(ExposureMetrics.ExposedStarts.Name).And.Not.Contain(ExposureMetrics.Risk.Metric.Name));
         Assert.That(answer.Text, Does.Contain("No start was exposed").And.Contain("outlasts the backups' age"));
         Assert.That(RiskCurve.Compute(answer.Result.Divergence!), Is.Empty);
     }
@@ -114,7 +114,7 @@ public sealed class ExposureTests
         Assert.That(answer.Table.Caption, Does.EndWith($"observed for {period}"));
         Assert.That(PeriodOf(answer), Does.Contain(cause).IgnoreCase.And.Contain(period));
         ArmExposure exposure = answer.Arm(strategy).Exposure!;
-        Assert.That((exposure.Starts, exposure.Risk is not null), Is.EqualTo(((Estimate?)null, hasRisk)));
+        Assert.That((exposure.StartsPerUpgrade, exposure.Risk is not null), Is.EqualTo(((Estimate?)null, hasRisk)));
     }
 
     [Test, Long]
@@ -134,7 +134,7 @@ public sealed class ExposureTests
         Assert.That(PeriodOf(answer), Does.Contain("outdated nodes"));
         Assert.That(answer.Text, Does.Not.Contain("exposed start"));
         Assert.That(CsvRow.Read(tiny.Derived, EstimatesCsv.File).Select(row => row["metric"]),
-            Does.Contain(ExposureMetrics.Diverged.Name).And.Not.Contain(ExposureMetrics.Starts.Name)
+            Does.Contain(ExposureMetrics.DivergedPerUpgrade.Name).And.Not.Contain(ExposureMetrics.ExposedStarts.Name)
                 .And.Not.Contain(ExposureMetrics.Risk.Metric.Name));
         Assert.That(RiskCurve.Compute(answer.Result.Divergence!), Is.Empty);
     }
@@ -151,11 +151,11 @@ public sealed class ExposureTests
                   rollout: { over: 1m, roles: execution-and-verification }
                   restores: { every: 2m, backup-age: 4m }
             """, "--seeds", "2");
-        CountedRun[] runs = [.. answer.Arm("hcu").Counted];
+        CountedRun[] runs = [.. answer.Arm("hcu").CountedRuns];
         WindowedCase[] all = [.. runs.SelectMany(run => run.Cases.Where(windowed => run.Rule.Exposes(windowed.Case)))];
-        WindowedCase[] repeats = [.. all.Except(runs.SelectMany(run => run.Exposed))];
+        WindowedCase[] repeats = [.. all.Except(runs.SelectMany(run => run.ExposedCases))];
         Assert.That(repeats, Is.Not.Empty);
-        Assert.That(runs.SelectMany(run => run.Exposed).Select(windowed => (windowed.Run, windowed.Case.Node)),
+        Assert.That(runs.SelectMany(run => run.ExposedCases).Select(windowed => (windowed.Run, windowed.Case.Node)),
             Is.SupersetOf(repeats.Select(windowed => (windowed.Run, windowed.Case.Node)).Distinct()));
     }
 
@@ -206,7 +206,7 @@ public sealed class ExposureTests
         Assert.That(Rows(), Is.EquivalentTo(unnamed));
         Assert.That(named.Result.Limits.Select(limit => limit.State), Has.Some.EqualTo(LimitState.Broken));
         Assert.That(named.Result.Contrasts.Select(contrast => contrast.Metric),
-            Does.Contain(ExposureMetrics.Diverged.Name));
+            Does.Contain(ExposureMetrics.DivergedPerUpgrade.Name));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "sweep.svg")), Does.Contain("Risk per exposed start"));
 
         File.WriteAllText(tiny.Scenario, Restores + "    decides: [diverged-per-upgrade, exposed-starts]\n");
@@ -263,7 +263,8 @@ public sealed class ExposureTests
                 faults: [ { crash: { role: execution, count: 1 }, during: 30s..10m } ]
                 upgrade-study: { strategies: [hcu], rollout: { over: 90s }, change: { chunks-affected: 100% } }
             """, "--seeds", "2").Arm("hcu").Exposure!;
-        Assert.That((exposure.Diverged.Censoring, exposure.Risk), Is.EqualTo((CensoringKind.AtLeast, (KindRate?)null)));
+        Assert.That((exposure.DivergedPerUpgrade.Censoring, exposure.Risk),
+            Is.EqualTo((CensoringKind.AtLeast, (KindRate?)null)));
     }
 
     [Test, Long]
@@ -310,7 +311,7 @@ public sealed class ExposureTests
         static (long, long, SimDuration?, int) Assumed(Scenario study, string name)
         {
             ParameterSet set = study.Sets.Single(parameterSet => parameterSet.Name == name);
-            RunSpec run = Plan.BySeed(study, set, checksInvariants: false)(1).Spec;
+            RunSpec run = Plan.CreatePlannerForSet(study, set, checksInvariants: false)(1).Spec;
             Image image = run.Upgrade!.Images[^1];
             return (image.Bugs.Sum(bug => bug.ChancePerBillion),
                 image.Behaviours.Sum(imageBehaviour => imageBehaviour.Behaviour.SensitivityPerBillion),

@@ -36,7 +36,7 @@ internal sealed class GeneratedNeighbourTests
     {
         var file = ScenarioFile.Of("s.yaml", Study(0, neighbour, seeds: 1));
         var expanded = ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios));
-        ScenarioFile stored = StoredPlan.Read(StoredPlan.Create(file, Plan.Of(file))[0].Bytes()).Load();
+        ScenarioFile stored = StoredPlan.Read(StoredPlan.Create(file, Plan.Of(file))[0].Serialize()).Load();
 
         Assert.That(expanded.Scenarios[0].DivergenceWindow, Is.EqualTo(file.Scenarios[0].DivergenceWindow));
         Assert.That(stored.Scenarios[0].DivergenceWindow, Is.EqualTo(file.Scenarios[0].DivergenceWindow));
@@ -93,7 +93,7 @@ internal sealed class GeneratedNeighbourTests
                 + "execution-and-verification }, "
                 + "restarts: { every: upgrade, for: 5m, of: { role: execution, count: 1 }, returns-with: new-image }",
             Nodes)).Result.Divergence!;
-        WindowedCase back = result.Arms[0].Cases.Single(windowed => RateMetrics.Rejoin.Counts(windowed.Case));
+        WindowedCase back = result.Arms[0].Cases.Single(windowed => RateMetrics.Rejoin.Includes(windowed.Case));
 
         Assert.That(back.Case.Exposure!.Value.Until ?? back.RunEnd, Is.GreaterThan(result.Window.Until));
         Assert.That(back.Outcome, Is.EqualTo(outcome));
@@ -102,7 +102,7 @@ internal sealed class GeneratedNeighbourTests
     private static (double Seconds, double Blocks) AfterActivation(string text)
     {
         PlannedRun run = Plan.Of(ScenarioFile.Of("s.yaml", text))[0];
-        DivergenceWindow window = run.Scenario.DivergenceWindow!.For(run.Spec);
+        DivergenceWindow window = run.Scenario.DivergenceWindow!.ForRun(run.Spec);
         return ((window.Until - run.Scenario.StudyActivation!.Value).TotalSeconds,
             window.LastHeight!.Value - SomeStudy.ActivationOf(run));
     }

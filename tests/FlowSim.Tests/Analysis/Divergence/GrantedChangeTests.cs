@@ -28,7 +28,7 @@ public sealed class GrantedChangeTests
             Assert.That((run["exposed-restarts"], run["manifest-restarts"], run["undetected"]), Is.EqualTo((0, 0, 0)));
             Assert.That(run.Starts.Where(start => start.IsExposed), Is.Empty);
             Assert.That(run["upgrades-passed"], Is.EqualTo(heights.Length));
-            Assert.That(run.Upgrade!.Changes.Where(change => change.PassedAt is not null)
+            Assert.That(run.Upgrade!.Changes.Where(change => change.ActivatedAt is not null)
                 .Select(change => change.Height), Is.EqualTo(heights));
             Assert.That(run["sealing-lost"], Is.LessThan(70));
         }
@@ -117,7 +117,7 @@ public sealed class GrantedChangeTests
     {
         Measurement run = Measured(Text($"{Freeze}, {Boundary(40, 80)}", Hcu(Image("new", "0.42.0"))
             + ", mistakes: [ { act: swap, of: { nodes: [execution-003] }, at: 90s, image: new } ]"));
-        Assert.That(run.Starts.Where(start => start.IsManifest).Select(start => start.Node)
+        Assert.That(run.Starts.Where(start => start.HasDiverged).Select(start => start.Node)
             .Distinct(),
             Is.EqualTo(new[] { "execution-003" }));
     }

@@ -45,12 +45,12 @@ public sealed class GridTableTests
     public void What_did_not_happen_is_a_dash_and_what_never_came_of_it_is_0()
     {
         Estimate none = Proportion.Compute(0, 3);
-        GridCell absent = Empty("a") with { Exposed = null, Manifest = null, AfterAnHour = null, Undetected = null };
+        GridCell absent = Empty("a") with { Exposed = null, Diverged = null, AfterAnHour = null, Undetected = null };
         GridCell harmless = Empty("b") with
         {
             Starts = 3,
             Exposed = none,
-            Manifest = none,
+            Diverged = none,
             AfterAnHour = new Estimate(0, 0, 0, "share", 3),
             Undetected = null,
         };
@@ -68,7 +68,8 @@ public sealed class GridTableTests
     {
         Estimate? mean = Estimate.OfMean(
             [10, new CensoredValue(200, CensoringKind.AtLeast), new CensoredValue(300, CensoringKind.AtLeast)], "s");
-        GridCell cell = Empty("a") with { Lost = [new GridLoss(DivergenceMetrics.NormalAfter, mean, null)] };
+        GridCell cell =
+            Empty("a") with { TimeLost = [new GridLoss(DivergenceMetrics.NetworkRecoveryTime, mean, null)] };
         SummaryTable table =
             Table(new("g", ["a"], [First], [1], null, 3, [cell], []), "normal-after (s per run)" + All);
         Assert.That(table.Rows[0][2], Is.EqualTo("≥ 170.0; censored in 2 of 3 runs"));
@@ -107,7 +108,7 @@ public sealed class GridTableTests
         3, cells,
         [
             new GridScore("safe",
-                [new GridCondition("restored", new Limit(DivergenceMetrics.FinalityLost, null, 5))],
+                [new GridCondition("restored", new Limit(DivergenceMetrics.FinalityDowntime, null, 5))],
                 "a", 1, 2, 3),
             new GridScore("safe", [], "b", 3, 3, 3),
         ]);
@@ -119,9 +120,9 @@ public sealed class GridTableTests
         sensitivity, 3, 1_000 + number, Share(10 + number), Share(20 + number), Share(30 + number), Share(40 + number),
         Seconds(44 + number),
         [
-            new GridLoss(GridCell.Losses[0], Seconds(50 + number), Seconds(60 + number)),
-            new GridLoss(GridCell.Losses[1], Seconds(70 + number), Seconds(-80 - number)),
-            new GridLoss(GridCell.Losses[2], new Estimate(90 + number, double.NaN, double.NaN, "s", 1), null),
+            new GridLoss(GridCell.TimeLostMetrics[0], Seconds(50 + number), Seconds(60 + number)),
+            new GridLoss(GridCell.TimeLostMetrics[1], Seconds(70 + number), Seconds(-80 - number)),
+            new GridLoss(GridCell.TimeLostMetrics[2], new Estimate(90 + number, double.NaN, double.NaN, "s", 1), null),
         ]);
 
     private static Estimate Share(int percent) =>

@@ -19,15 +19,15 @@ public sealed class GridTests
             Run(3, 20, Start(RejoinClass.RestoredBackup, chunks: 0, isManifest: false)),
         ];
         GridCell cell = GridCell.Of("hcu", Restored, 0.01, Role.Execution, runs, [Run(1, 5), Run(2, 5), Run(3, 5)],
-            GridCell.InAnHour(Restored, Role.Execution, runs, 0.01, 0.1));
+            GridCell.DivergenceChanceInAnHour(Restored, Role.Execution, runs, 0.01, 0.1));
         Assert.That((cell.Runs, cell.Starts), Is.EqualTo((3, 3)));
         Assert.That(cell.Exposed!.Value, Is.EqualTo(2d / 3).Within(1e-12));
-        Assert.That(cell.Manifest!.Value, Is.EqualTo(1d / 3).Within(1e-12));
+        Assert.That(cell.Diverged!.Value, Is.EqualTo(1d / 3).Within(1e-12));
         Assert.That(cell.AfterAnHour!.Value, Is.EqualTo(2 * Sensitivity.OfAny(0.1, 3_600) / 3).Within(1e-12));
         Assert.That(cell.Undetected!.Value, Is.EqualTo(1), "nothing found the only one");
-        GridLoss loss = cell.Lost[0];
-        Assert.That(loss.Metric, Is.EqualTo(DivergenceMetrics.ExecutionLost));
-        Assert.That((loss.Mean!.Value, loss.More!.Value), Is.EqualTo((20d, 15d)));
+        GridLoss loss = cell.TimeLost[0];
+        Assert.That(loss.Metric, Is.EqualTo(DivergenceMetrics.ExecutionDowntime));
+        Assert.That((loss.Mean!.Value, loss.Excess!.Value), Is.EqualTo((20d, 15d)));
     }
 
     /// <summary>However long a node was wrong in these runs: an hour has 3,600 blocks here, each with two chunks.
@@ -42,7 +42,7 @@ public sealed class GridTests
             Run(1, 0, early), Run(2, 0, early, Start(RejoinClass.RestoredBackup, 0, false)),
             Run(3, 0, Start(RejoinClass.RestartedUnchanged, 1, false)),
         ];
-        Estimate chance = GridCell.InAnHour(Restored, null, runs, 0.01, 1e-4)!;
+        Estimate chance = GridCell.DivergenceChanceInAnHour(Restored, null, runs, 0.01, 1e-4)!;
         Assert.That((chance.Value, chance.N), Is.EqualTo((2 * Sensitivity.OfAny(1e-4, 7_200) / 3, 2)).Within(1e-9));
     }
 
@@ -53,7 +53,7 @@ public sealed class GridTests
         HashSet<string> nodes = new(["execution-003"], StringComparer.Ordinal);
         GridCell cell = GridCell.Of("hcu", Restored with { Nodes = nodes }, 1, null,
             [Run(1, 0, planned, Start(RejoinClass.RestoredBackup, 0, false), planned)], null, null);
-        Assert.That((cell.Starts, cell.Manifest!.Value), Is.EqualTo((1, 0d)));
+        Assert.That((cell.Starts, cell.Diverged!.Value), Is.EqualTo((1, 0d)));
     }
 
     /// <summary>Of five runs two found the first wrong start after 10 and 30 s, one was not wrong.</summary>
@@ -65,11 +65,11 @@ public sealed class GridTests
         Measurement[] runs = [.. after.Select((seconds, i) => Run((ulong)i + 1, 0,
             Start(RejoinClass.RestoredBackup, 5, true) with
             {
-                ManifestAtSeconds = 100,
+                DivergedAtSeconds = 100,
                 Detections = seconds < 0 ? [] : FoundBy(Detector.Checker, 100 + seconds),
             })), Run(9, 0, Start(RejoinClass.RestoredBackup, 5, false))];
         GridCell cell = GridCell.Of("hcu", Restored, 1, null, runs, null, null);
-        Assert.That((cell.Found!.Value, cell.Found.N), Is.EqualTo((median, 3)));
+        Assert.That((cell.TimeToDetection!.Value, cell.TimeToDetection.N), Is.EqualTo((median, 3)));
     }
 
     [Test]
@@ -77,7 +77,7 @@ public sealed class GridTests
     {
         GridCell cell = GridCell.Of("hcu", Restored, 1, null, [Run(1, 30), Run(2, 10), Run(3, 20)],
             [Run(3, 15), Run(1, 25)], null);
-        Estimate more = cell.Lost[0].More!;
+        Estimate more = cell.TimeLost[0].Excess!;
         Assert.That((more.Value, more.Low, more.High, more.N), Is.EqualTo((5d, 5d, 5d, 2)));
     }
 
@@ -90,7 +90,7 @@ public sealed class GridTests
                 manifest with { Detections = FoundBy(Detector.ChunkFault) },
                 manifest with { Detections = FoundBy(Detector.Suppressor) },
                 Start(RejoinClass.RestoredBackup, 10, false))], null, null);
-        Assert.That((cell.Starts, cell.Manifest!.Value, cell.Undetected!.Value), Is.EqualTo((5, 0.8, 0.25)));
+        Assert.That((cell.Starts, cell.Diverged!.Value, cell.Undetected!.Value), Is.EqualTo((5, 0.8, 0.25)));
     }
 
     [TestCase(1e-9)]
@@ -109,15 +109,17 @@ public sealed class GridTests
         Measurement run = Run(1, 0, Start(RejoinClass.First, 5, true), Start(RejoinClass.First, 0, false),
             Start(RejoinClass.RestartedUnchanged, 0, false), Start(RejoinClass.Unclassified, 5, true, Role.Access));
         GridCell cell = GridCell.Of("hcu", new GridCase("window", null), 1, null, [run], null, null);
-        Assert.That((cell.Starts, cell.Manifest!.Value), Is.EqualTo((3, 2d / 3)));
-        Assert.That(cell.Lost[0].More, Is.Null, "the first case is not held against itself");
+        Assert.That((cell.Starts, cell.Diverged!.Value), Is.EqualTo((3, 2d / 3)));
+        Assert.That(cell.TimeLost[0].Excess, Is.Null, "the first case is not held against itself");
     }
 
     [Test]
     public void A_cell_without_runs_says_nothing()
     {
-        GridCell cell = GridCell.Of("hcu", Restored, 1, null, [], [], GridCell.InAnHour(Restored, null, [], 0.1, 1));
-        Assert.That(cell is { Runs: 0, Starts: 0, Exposed: null, AfterAnHour: null, Found: null, Lost.Count: 0 });
+        GridCell cell = GridCell
+            .Of("hcu", Restored, 1, null, [], [], GridCell.DivergenceChanceInAnHour(Restored, null, [], 0.1, 1));
+        Assert.That(
+            cell is { Runs: 0, Starts: 0, Exposed: null, AfterAnHour: null, TimeToDetection: null, TimeLost.Count: 0 });
     }
 
     [TestCase(10, 10, 10, "met")]
@@ -127,7 +129,7 @@ public sealed class GridTests
     public void A_criterion_is_met_if_every_condition_holds_under_every_seed(
         double one, double two, double? three, string verdict)
     {
-        Limit outcome = new(DivergenceMetrics.ExecutionLost, null, 10);
+        Limit outcome = new(DivergenceMetrics.ExecutionDowntime, null, 10);
         double?[] lost = [one, two, three];
         var score = GridScore.Of("nobody need stand by",
             [new GridCondition("a", outcome), new GridCondition("b", outcome)], "hcu", [1, 2, 3],
@@ -195,8 +197,8 @@ public sealed class GridTests
         {
             ExposedBlocks = chunks,
             ExposedChunks = chunks,
-            ManifestChance = Sensitivity.OfAny(0.01, chunks),
-            ManifestHeight = isManifest ? 7 : null,
+            DivergenceChance = Sensitivity.OfAny(0.01, chunks),
+            DivergenceHeight = isManifest ? 7 : null,
         };
 
     private static Measurement Run(ulong seed, double lost, params ProcessStart[] starts) =>
@@ -204,7 +206,8 @@ public sealed class GridTests
         {
             Values =
             [
-                new MetricValue(DivergenceMetrics.ExecutionLost.Name, lost), new MetricValue(BlockRate.Rate.Name, 1),
+                new MetricValue(DivergenceMetrics.ExecutionDowntime.Name, lost),
+                new MetricValue(BlockRate.Rate.Name, 1),
             ],
             Starts = starts,
         };

@@ -14,7 +14,7 @@ public sealed class LayerTests
     {
         for (ulong height = 1; height <= 200; height++) Final(height, height);
         for (ulong height = 1; height <= 196; height++) Executed(height, height + 4);
-        Assert.That(finality.Outages(At(201)).Concat(execution.Outages(At(201))), Is.Empty);
+        Assert.That(finality.DegradedPeriods(At(201)).Concat(execution.DegradedPeriods(At(201))), Is.Empty);
         Assert.That(Outage.Total([], At(201)), Is.EqualTo(new CensoredValue(0)));
     }
 
@@ -30,10 +30,11 @@ public sealed class LayerTests
             Executed(height, height <= 100 ? height : Math.Max(height, 160 + (height - 100) / 2.0));
         }
 
-        Assert.That(execution.Lost(At(seconds)), Is.EqualTo(new CensoredValue(50.5)));
-        Assert.That(execution.Outages(At(seconds)), Is.EqualTo(new[] { new Outage(At(100), At(209.5)) }));
-        Assert.That(Outage.Total(execution.Outages(At(seconds)), At(seconds)), Is.EqualTo(new CensoredValue(109.5)));
-        Assert.That(finality.Outages(At(seconds)), Is.Empty);
+        Assert.That(execution.Downtime(At(seconds)), Is.EqualTo(new CensoredValue(50.5)));
+        Assert.That(execution.DegradedPeriods(At(seconds)), Is.EqualTo(new[] { new Outage(At(100), At(209.5)) }));
+        Assert.That(Outage.Total(execution.DegradedPeriods(At(seconds)), At(seconds)),
+            Is.EqualTo(new CensoredValue(109.5)));
+        Assert.That(finality.DegradedPeriods(At(seconds)), Is.Empty);
     }
 
     [Test]
@@ -41,8 +42,8 @@ public sealed class LayerTests
     {
         for (ulong height = 1; height <= 200; height++) Final(height, height);
         for (ulong height = 1; height <= 130; height++) Executed(height, height <= 100 ? height : height + 60);
-        Assert.That(execution.Lost(At(191)).Censoring, Is.EqualTo(CensoringKind.None));
-        Assert.That(Outage.Total(execution.Outages(At(191)), At(191)),
+        Assert.That(execution.Downtime(At(191)).Censoring, Is.EqualTo(CensoringKind.None));
+        Assert.That(Outage.Total(execution.DegradedPeriods(At(191)), At(191)),
             Is.EqualTo(new CensoredValue(91, CensoringKind.AtLeast)));
     }
 
@@ -52,8 +53,8 @@ public sealed class LayerTests
     {
         double at = 0;
         for (ulong height = 1; height <= 150; height++) Final(height, at += height is > 100 and <= 120 ? 9 : 1);
-        Assert.That(finality.Standstills(At(at)), Is.Empty);
-        Outage slow = finality.Outages(At(at)).Single();
+        Assert.That(finality.Stalls(At(at)), Is.Empty);
+        Outage slow = finality.DegradedPeriods(At(at)).Single();
         Assert.That((slow.From.TotalSeconds, slow.Until!.Value.TotalSeconds),
             Is.EqualTo((109d, 288d)).Within(1e-9), "until the last ten blocks took no more than 20 s");
     }
@@ -68,7 +69,7 @@ public sealed class LayerTests
             Executed(height, Math.Max(height, 300 + height / 10.0));
         }
 
-        Assert.That(execution.Outages(At(500)).Single().From, Is.EqualTo(At(0)));
+        Assert.That(execution.DegradedPeriods(At(500)).Single().From, Is.EqualTo(At(0)));
     }
 
     [Test]

@@ -10,10 +10,10 @@ internal static class MadeUpArms
         string set, IEnumerable<(double Diverged, double Halted)> runs, bool isRuledOut = false) =>
     [
         .. runs.Select((run, i) => new Measurement(new RunKey("made-up", set, (ulong)i + 1),
-            [new(WindowMetrics.Diverged.Name, run.Diverged), new(WindowMetrics.Halted.Name, run.Halted)],
+            [new(WindowMetrics.DivergedExecutionShare.Name, run.Diverged), new(WindowMetrics.Halted.Name, run.Halted)],
             new DurationHistogram(), new ViewSeries(1, []))
         {
-            ZeroByConstruction = isRuledOut ? [WindowMetrics.Diverged.Name] : [],
+            ZeroByConstruction = isRuledOut ? [WindowMetrics.DivergedExecutionShare.Name] : [],
             Halted = run.Halted > 0 ? new Halt(SimTime.Zero, null) : null,
         }),
     ];
@@ -23,5 +23,6 @@ internal static class MadeUpArms
 
     /// <summary>The paired difference of the second arm from the first.</summary>
     public static Estimate Difference(Measurement[] first, Measurement[] second, MetricDefinition metric) =>
-        Differences.Of(new SetSample("b", second), new SetSample("a", first), first.Length, metric, 0).Typical!;
+        Differences.Of(new SetSample("b", second), new SetSample("a", first), first.Length, metric,
+            0).TypicalDifference!;
 }

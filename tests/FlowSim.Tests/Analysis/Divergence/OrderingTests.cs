@@ -52,9 +52,10 @@ public sealed class OrderingTests
         foreach ((OrderingEvent what, int at, bool isNew, int stateAt, bool diverges) in Scripted)
         {
             Ordering ordering = Of(what, at, isNew, stateAt);
-            Assert.That(OrderingOutcomes.Run(new OrderingArm(StrategySetup.Hcu), ordering) == OrderingOutcome.Diverges,
+            Assert.That(OrderingOutcomes.SimulateOutcome(new OrderingArm(StrategySetup.Hcu),
+                ordering) == OrderingOutcome.Diverges,
                 Is.EqualTo(diverges), ordering.Name);
-            Assert.That(OrderingOutcomes.Run(new OrderingArm(StrategySetup.ProtocolVersion), ordering),
+            Assert.That(OrderingOutcomes.SimulateOutcome(new OrderingArm(StrategySetup.ProtocolVersion), ordering),
                 Is.EqualTo(isNew ? OrderingOutcome.Correct : OrderingOutcome.Stops), ordering.Name);
         }
     }
@@ -62,7 +63,7 @@ public sealed class OrderingTests
     [Test]
     [Long]
     public void Under_a_maximum_version_the_oldest_backup_waits_for_two_swaps_within_the_run() => Assert.That(
-        Ordering.Roles.Select(role => OrderingOutcomes.Run(
+        Ordering.Roles.Select(role => OrderingOutcomes.SimulateOutcome(
             new OrderingArm(StrategySetup.Hcu) { Cap = VersionCap.Minor }, Of(Restore, 140, true, 5, role))),
         Is.All.EqualTo(OrderingOutcome.Stops));
 
@@ -73,8 +74,8 @@ public sealed class OrderingTests
         string[] names = [.. StrategySetup.All.Except([StrategySetup.Spork]).Select(setup => setup.Name)];
         Scenario scenario = ScenarioFile.Of("s.yaml",
             Text($"orderings: all, strategies: [{string.Join(", ", names)}]")).Scenarios[0];
-        Assert.That(scenario.Grid!.Text.Strategies.Select(layer => layer.Name.Text), Is.EqualTo(names));
-        Assert.That(scenario.Grid.Text.Cases.Select(layer => layer.Name.Text),
+        Assert.That(scenario.Grid!.Grid.Strategies.Select(layer => layer.Name.Text), Is.EqualTo(names));
+        Assert.That(scenario.Grid.Grid.Cases.Select(layer => layer.Name.Text),
             Is.SupersetOf(Ordering.All.Select(ordering => ordering.Name).Distinct()));
     }
 

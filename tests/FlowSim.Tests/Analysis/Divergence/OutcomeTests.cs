@@ -12,7 +12,7 @@ public sealed class OutcomeTests
     [Test]
     public void Every_outcome_receives_what_its_code_reads() => Assert.That(
         from kind in OutcomeCatalogue.All
-        from type in Architecture.References.Of(kind.Make().GetType())
+        from type in Architecture.References.Of(kind.CreateCounter().GetType())
         where type.IsSubclassOf(typeof(Notice)) || type == typeof(ExecutedBlock) || type == typeof(ChunkVerdict)
         where !kind.Receives(type)
         select $"{kind.Name}: {type.Name}", Is.Empty);
@@ -21,7 +21,8 @@ public sealed class OutcomeTests
     public void A_changed_copy_of_an_outcome_receives_every_rare_notice()
     {
         Assert.That(ChunkCrash.Kind.Receives(typeof(Notice.Unreadable)), Is.False);
-        Assert.That((ChunkCrash.Kind with { Make = UnreadableMessage.Kind.Make }).Receives(typeof(Notice.Unreadable)));
+        Assert.That((ChunkCrash.Kind with { CreateCounter = UnreadableMessage.Kind.CreateCounter })
+            .Receives(typeof(Notice.Unreadable)));
     }
 
     [Test]
@@ -31,7 +32,7 @@ public sealed class OutcomeTests
         Block block = run.Finalize();
         run.Execute(8, 2, block).Approve(12, 8, block).Execute(9, 0, block);
         Assert.That(run.End().Counted, Is.EqualTo("harmless-exposures=2"));
-        Assert.That(run.Starts[0] is { IsExposed: true, IsManifest: false });
+        Assert.That(run.Starts[0] is { IsExposed: true, HasDiverged: false });
     }
 
     /// <summary>The second fork has not heard of the upgrade, and builds on after the first has made it.</summary>
@@ -58,7 +59,7 @@ public sealed class OutcomeTests
         foreach (Block block in (Block[])[one, two])
             run.Execute(8, 1, block).Execute(9, 0, block).Execute(10, 0, block);
         Assert.That(run.End().Counted, Is.EqualTo("lone-execution-forks=1"), "the second block only inherits");
-        Assert.That(run.Starts[0].Heirs, Is.EqualTo(1));
+        Assert.That(run.Starts[0].InheritedResults, Is.EqualTo(1));
         Assert.That(run.Starts[0].IsUndetected);
     }
 
@@ -70,7 +71,7 @@ public sealed class OutcomeTests
         foreach (int node in (int[])[8, 9, 10, 11]) run.Execute(node, node < 10 ? 1 : 0, block);
         run.Say(1, new Notice.ExecutionFork(run.SealOf(8, block), run.SealOf(10, block)));
         Assert.That(run.End().Counted, Is.EqualTo("split-execution-forks=1"));
-        Assert.That(run.Starts.Select(start => start.By),
+        Assert.That(run.Starts.Select(start => start.DetectedBy),
             Is.EqualTo(new[] { Detector.Suppressor, Detector.Suppressor, Detector.Nobody, Detector.Nobody }));
     }
 
@@ -83,7 +84,7 @@ public sealed class OutcomeTests
         run.Finalize(9, block);
         run.Execute(8, 1, block).Say(8, new Notice.Diverged(run.SealOf(9, block), default));
         Assert.That(run.End().Counted, Is.EqualTo("catch-up-forks=1"));
-        Assert.That(run.Starts[0].By, Is.EqualTo(Detector.Checker));
+        Assert.That(run.Starts[0].DetectedBy, Is.EqualTo(Detector.Checker));
     }
 
     [Test]
@@ -93,7 +94,7 @@ public sealed class OutcomeTests
         Block block = run.Finalize();
         run.Execute(8, 1, block).Execute(9, 1, block).FindFault(12, 8, block);
         Assert.That(run.End().Counted, Is.EqualTo("all-executors-wrong=1"));
-        Assert.That(run.Starts[0].By, Is.EqualTo(Detector.ChunkFault));
+        Assert.That(run.Starts[0].DetectedBy, Is.EqualTo(Detector.ChunkFault));
     }
 
     [Test]
@@ -198,7 +199,7 @@ public sealed class OutcomeTests
         }
 
         Assert.That(run.End().Counted, Is.EqualTo("execution-stalls=1"));
-        Assert.That(run.Availability.Execution.Lost(run.Now).Value,
+        Assert.That(run.Availability.Execution.Downtime(run.Now).Value,
             Is.EqualTo((run.Now - second).TotalSeconds - 10).Within(1e-9));
     }
 

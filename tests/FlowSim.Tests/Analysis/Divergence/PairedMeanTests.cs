@@ -30,7 +30,8 @@ public sealed class PairedMeanTests
         const int Studies = 400;
         Pair[] pool = Pools[name];
         Random random = new(seeds);
-        foreach (MetricDefinition metric in (MetricDefinition[])[WindowMetrics.Diverged, WindowMetrics.Halted])
+        foreach (MetricDefinition metric in (MetricDefinition[])[WindowMetrics.DivergedExecutionShare,
+            WindowMetrics.Halted])
         {
             double truth = pool.Average(pair => metric == WindowMetrics.Halted
                 ? pair.Second.Halted - pair.First.Halted
@@ -77,7 +78,8 @@ public sealed class PairedMeanTests
             Measurement[] first = Arm("a", losses.Select(loses => (loses ? 0 : 2 / 7.0, 0.0)));
             Measurement[] second = Arm("b", losses.Select(loses => (loses ? 1 : 0.0, 0.0)));
             return Enumerable.Range(1, 10).Any(look => Differences.Of(new SetSample("b", second[..(10 * look)]),
-                new SetSample("a", first[..(10 * look)]), 10 * look, WindowMetrics.Diverged, 0.01).P <= 0.01);
+                new SetSample("a", first[..(10 * look)]), 10 * look, WindowMetrics.DivergedExecutionShare,
+                0.01).PValue <= 0.01);
         });
         Assert.That(wrong, Is.AtMost(0.03 * Studies));
     }

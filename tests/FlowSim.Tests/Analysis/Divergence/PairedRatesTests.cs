@@ -16,10 +16,10 @@ public sealed class PairedRatesTests
     {
         RateCount[] set = [new(1, 1, 0), new(0, 9, 0), None], other = [new(0, 2, 0), None, new(1, 2, 1)];
         Assert.That(SetEstimate.Of(Set("a", set), Rejoin).Estimate!.Value, Is.EqualTo(0.1));
-        Assert.That(SetEstimate.Of(Set("b", other), Rejoin).Estimate!.Span, Is.EqualTo((0.25, 0.5)));
+        Assert.That(SetEstimate.Of(Set("b", other), Rejoin).Estimate!.PossibleMeans, Is.EqualTo((0.25, 0.5)));
         Differences gap = Gap([.. set.Zip(other)]);
-        Assert.That((gap.Unpaired, gap.Typical!.Censoring), Is.EqualTo((0, CensoringKind.AtMost)));
-        Assert.That(gap.Typical.Value, Is.EqualTo(0.1 - 0.25).Within(1e-12));
+        Assert.That((gap.Unpaired, gap.TypicalDifference!.Censoring), Is.EqualTo((0, CensoringKind.AtMost)));
+        Assert.That(gap.TypicalDifference.Value, Is.EqualTo(0.1 - 0.25).Within(1e-12));
     }
 
     /// <summary>No event in two cases allows a rate of 1 - 0.025^(1/2) (Clopper-Pearson).</summary>
@@ -29,8 +29,8 @@ public sealed class PairedRatesTests
         RateCount harmless = new(0, 1, 0);
         Differences gap = Gap([(harmless, harmless), (harmless, harmless), .. Enumerable.Repeat((None, None), empty)]);
         double limit = 1 - Math.Sqrt(0.025);
-        Assert.That((gap.Typical!.Low, gap.Typical.High), Is.EqualTo((-limit, limit)).Within(1e-6));
-        Assert.That((gap.Typical.N, gap.Unpaired, gap.SeedsFor(4)), Is.EqualTo((2, 0, 2 * (2 + empty))));
+        Assert.That((gap.TypicalDifference!.Low, gap.TypicalDifference.High), Is.EqualTo((-limit, limit)).Within(1e-6));
+        Assert.That((gap.TypicalDifference.N, gap.Unpaired, gap.SeedsFor(4)), Is.EqualTo((2, 0, 2 * (2 + empty))));
     }
 
     /// <summary>Both sets meet the same rejoins, as in a sweep of the backup age.</summary>
@@ -68,16 +68,17 @@ public sealed class PairedRatesTests
         Differences[] gaps = Sampled(30, random => Poisson.Sample(random, 3) is var total
             ? (Drawn(random, total, 0.5), Drawn(random, total, 0))
             : default);
-        Assert.That(gaps.Count(gap => gap.P <= EquivalenceTest.Alpha), Is.AtLeast(0.9 * Samples));
+        Assert.That(gaps.Count(gap => gap.PValue <= EquivalenceTest.Alpha), Is.AtLeast(0.9 * Samples));
     }
 
     private static void AssertCovers(int seeds, double truth, Func<Random, (RateCount, RateCount)> pair)
     {
         Differences[] gaps = Sampled(seeds, pair);
-        Assert.That(gaps.Count(gap => gap.Typical!.Low <= truth && truth <= gap.Typical.High),
+        Assert.That(gaps.Count(gap => gap.TypicalDifference!.Low <= truth && truth <= gap.TypicalDifference.High),
             Is.AtLeast(0.95 * Samples));
         if (truth == 0)
-            Assert.That(gaps.Count(gap => gap.P <= EquivalenceTest.Alpha), Is.AtMost(EquivalenceTest.Alpha * Samples));
+            Assert.That(gaps.Count(gap => gap.PValue <= EquivalenceTest.Alpha),
+                Is.AtMost(EquivalenceTest.Alpha * Samples));
     }
 
     /// <summary>The differences of samples in which both sets have a case.</summary>
@@ -86,7 +87,7 @@ public sealed class PairedRatesTests
         Random random = new(1);
         return [.. Enumerable.Range(0, int.MaxValue)
             .Select(_ => Gap([.. Enumerable.Range(0, seeds).Select(_ => pair(random))]))
-            .Where(gap => gap.Typical is not null).Take(Samples)];
+            .Where(gap => gap.TypicalDifference is not null).Take(Samples)];
     }
 
     private static RateCount Drawn(Random random, int total, double rate) =>

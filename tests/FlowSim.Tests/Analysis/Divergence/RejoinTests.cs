@@ -71,7 +71,7 @@ internal sealed class RejoinTests
             new Trigger(First, new Height(100), final >= 100, final >= 50 ? new Height(50) : null),
             new Trigger(Second, new Height(200), final >= 200, null),
         ];
-        return Rejoins.Classify(in start, triggers, specification);
+        return StartClassifier.Classify(in start, triggers, specification);
     }
 
     private static Image Image(string version) =>

@@ -9,12 +9,12 @@ public sealed class RiskFormulaTests
 
     [TestCase(1e-5, 3_600, 0.0611), TestCase(0.01, 60, 0.6519), TestCase(0.01, 0, 0)]
     public void The_formula_counts_every_chunk_of_the_blocks_behind(double share, double seconds, double risk) =>
-        Assert.That(new RiskCurve(new RealChange(share, share, 0.8, 500), 1.4, []).At(seconds),
+        Assert.That(new RiskCurve(new RealChange(share, share, 0.8, 500), 1.4, []).RiskAt(seconds),
             Is.EqualTo(risk).Within(1e-4));
 
     [Test]
     public void A_changed_system_chunk_makes_one_block_enough() =>
-        Assert.That(new RiskCurve(new RealChange(0, 1, 0.8, 500), 1.4, []).At(0.8), Is.EqualTo(1));
+        Assert.That(new RiskCurve(new RealChange(0, 1, 0.8, 500), 1.4, []).RiskAt(0.8), Is.EqualTo(1));
 
     [TestCase("1m", "6m", "1m..4m", "0.03%, 0.3%, 3%", 1)]
     [TestCase("1h", "6h", "1h..4h", "0.0005%, 0.005%, 0.05%", 60)]
@@ -48,7 +48,7 @@ public sealed class RiskFormulaTests
             var summary = RiskCurveSummary.Of(curve);
             (int diverged, double expected) = (summary.Diverged, summary.Expected);
             double deviation = Math.Sqrt(curve.Starts.GroupBy(exposedStart => exposedStart.Start.Run)
-                .Sum(run => Variance([.. run.Select(start => curve.At(start.SecondsBehind))])));
+                .Sum(run => Variance([.. run.Select(start => curve.RiskAt(start.SecondsBehind))])));
             string figures = Invariant($"{curve.Change.Share:P4}: {diverged} of {curve.Starts.Count} diverged, ")
                 + Invariant($"{expected:F1} ± {deviation:F1} expected");
             TestContext.Out.WriteLine(figures);

@@ -88,7 +88,7 @@ public sealed class SetUpIndependenceTests
     {
         "diverged execution nodes per upgrade" => run => new RateCount(run.DivergedNodes(Role.Execution), 1, 0),
         "exposed starts per upgrade" => run => new RateCount(run.Count(ExposureMetrics.Risk).Total, 1, 0),
-        "runs with a divergence" => run => run.Divergence,
+        "runs with a divergence" => run => run.DivergenceCount,
         "halted runs" => run => new RateCount(run.IsHalted ? 1 : 0, 1, 0),
         "risk per exposed start" => run => run.Count(ExposureMetrics.Risk),
         _ => throw new AssertionException($"add the column '{heading}' to this test"),
@@ -98,7 +98,7 @@ public sealed class SetUpIndependenceTests
     private static double Distance(DivergenceArm first, DivergenceArm second, Func<CountedRun, RateCount> count)
     {
         (double Value, double Variance)[] both =
-            [.. new[] { first, second }.Select(arm => Ratio([.. arm.Counted.Select(count)]))];
+            [.. new[] { first, second }.Select(arm => Ratio([.. arm.CountedRuns.Select(count)]))];
         double difference = Math.Abs(both[0].Value - both[1].Value);
         return difference > 0 ? difference / Math.Sqrt(both[0].Variance + both[1].Variance) : 0;
     }

@@ -48,7 +48,7 @@ public sealed class SpecificationTests
             },
         });
         Assert.That(Keys(specification), Is.All.Zero, "nobody knows the height before");
-        specification.Learn(new Height(50));
+        specification.RecordSpork(new Height(50));
         Assert.That(Keys(specification), Is.EqualTo(new[] { 0UL, 7UL }));
     }
 

@@ -161,7 +161,7 @@ public sealed class StrategyTests
             () => new Comparison(new KeyedRandom(run.Spec.Seed).For("sensitive chunk")));
         Comparison? comparison = null;
         var observer = new DivergenceObserver(run.Spec,
-            [kind with { Make = () => comparison = (Comparison)kind.Make() }]);
+            [kind with { CreateCounter = () => comparison = (Comparison)kind.CreateCounter() }]);
         Simulation.Run(run.Spec, [new Listener(entry => observer.On(in entry))]);
         Assert.That(comparison!.Seen.Blocks, Is.GreaterThan(100), "three nodes execute some seventy blocks each");
         return comparison.Seen;

@@ -47,7 +47,7 @@ internal sealed class ToldUpgrade
 
     public Availability Availability => observer.Availability;
 
-    public HistoryShares? History => observer.History;
+    public HistoryShares? History => observer.ReexecutionErrors;
 
     /// <summary>What was counted, as <c>lone-execution-forks=1 wrong-approvals=3</c>.</summary>
     public string Counted => string.Join(' ', Kinds.Where(kind => observer.CountOf(kind) > 0)

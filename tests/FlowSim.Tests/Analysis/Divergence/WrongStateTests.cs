@@ -22,7 +22,7 @@ public sealed class WrongStateTests
     public void Who_restarts_with_a_wrong_state_is_wrong_whatever_software_it_has()
     {
         run.Start(8, 0, head: 1, isRestart: true);
-        Assert.That(run.Starts[^1] is { IsManifest: true, ManifestHeight: 1, IsExposed: false });
+        Assert.That(run.Starts[^1] is { HasDiverged: true, DivergenceHeight: 1, IsExposed: false });
         run.Execute(8, 0, run.Finalize()).End();
         Assert.That(Wrong(), Is.EqualTo((2, 2)), "the first start counts like the second");
     }
@@ -42,7 +42,7 @@ public sealed class WrongStateTests
     {
         run.Say(8, new Notice.Restored(new Height(1), new Height(1))).Start(8, 0, head: 1, isRestart: true);
         run.Execute(8, 0, run.Finalize()).End();
-        Assert.That(run.Starts[^1] is { IsManifest: true, ManifestHeight: 2, Heirs: 1 });
+        Assert.That(run.Starts[^1] is { HasDiverged: true, DivergenceHeight: 2, InheritedResults: 1 });
     }
 
     /// <summary>The first process is found while it runs, and the third finds itself; nobody looks at the last.

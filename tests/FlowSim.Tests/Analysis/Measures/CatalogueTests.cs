@@ -27,7 +27,7 @@ public sealed class CatalogueTests
             Assert.That(metric.Headline ?? metric.Label, Does.Match(@"^\S+( \S+){0,4}$"), "at most five words");
             Assert.That(metric.Meaning, Does.EndWith(".").And.Length.GreaterThan(30));
             Assert.That(metric.Criterion.Margin.Width, Is.GreaterThan(0));
-            Assert.That(metric.Criterion.Why, Is.Not.Empty);
+            Assert.That(metric.Criterion.MarginReason, Is.Not.Empty);
             Assert.That(metric.Criterion.Direction, Is.Not.Empty);
         }
     }

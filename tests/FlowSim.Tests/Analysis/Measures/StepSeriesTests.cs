@@ -9,13 +9,13 @@ public sealed class StepSeriesTests
         for (int height = 1; height <= 5_000; height++)
         {
             at += height % 1_000 == 500 ? 10_001 : random.Next(1, 1_600);
-            whole.Add(StepSeries.Time(at), height);
-            thin.Add(StepSeries.Time(at), height);
+            whole.Add(StepSeries.FromMilliseconds(at), height);
+            thin.Add(StepSeries.FromMilliseconds(at), height);
         }
 
-        SimTime end = StepSeries.Time(at + 20_000);
+        SimTime end = StepSeries.FromMilliseconds(at + 20_000);
         SimTime[] exact = [.. whole.Stalls(end).Select(stall => stall.From),
-            .. Enumerable.Range(0, 100).Select(i => StepSeries.Time(i * thin.Resolution))];
+            .. Enumerable.Range(0, 100).Select(i => StepSeries.FromMilliseconds(i * thin.Resolution))];
         Assert.That(thin.Steps, Has.Count.InRange(25, 100));
         Assert.That(thin.Stalls(end).ToArray(), Has.Length.EqualTo(6).And.EqualTo(whole.Stalls(end)));
         Assert.That(exact.Select(thin.At), Is.EqualTo(exact.Select(whole.At)));

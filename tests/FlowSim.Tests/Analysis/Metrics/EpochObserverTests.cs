@@ -47,18 +47,19 @@ internal sealed class EpochObserverTests
         RunSpec spec = FiveRoles.Spec with { NodeFaults = faults };
         BeaconKeyWatch keys = new(spec, new TimelineRecorder(new NodeDirectory(spec)));
         var observer = new EpochObserver(spec);
-        observer.Use(keys);
-        keys.Follow(SomeEpochs.In(EpochPhase.Setup).Epochs, SimTime.Zero);
+        observer.UseBeaconKeys(keys);
+        keys.OnFinalizedEpochs(SomeEpochs.In(EpochPhase.Setup).Epochs, SimTime.Zero);
         foreach ((int node, ulong key, bool has) in before)
             Say(1, node, new Notice.DkgEnded(2, key, has));
         KeyValueSnapshot committed = SomeEpochs.In(EpochPhase.Committed);
         Block root = Block.Root(new View(500));
-        Block block = Block.On(new View(501), root, QuorumCertificate.Trusted(root.View, root.Id), new NodeId(0), 0);
+        Block block =
+            Block.ChildOf(new View(501), root, QuorumCertificate.Trusted(root.View, root.Id), new NodeId(0), 0);
         Say(2, 0, new Notice.StateChanged(block, SomeEpochs.In(EpochPhase.Setup), committed));
         // A commit that reuses the current epoch's key would be a recovery.
         EpochEntry current = committed.Epochs.Current;
         current = EpochEntry.Of(current.Setup, current.Commit! with { GroupKey = 6 });
-        keys.Follow(new EpochState(null, current, committed.Epochs.Next, false), SimTime.FromSeconds(2));
+        keys.OnFinalizedEpochs(new EpochState(null, current, committed.Epochs.Next, false), SimTime.FromSeconds(2));
         foreach ((int node, ulong key, bool has) in after)
             Say(3, node, new Notice.DkgEnded(2, key, has));
         var sheet = new MetricSheet();

@@ -27,7 +27,7 @@ public sealed class ExecutionPauseTests
 
     private ExecutionPauseTests Tell(int node, ulong height, long at)
     {
-        pauses.Executed(node, new Height(height), SimTime.FromSeconds(at));
+        pauses.OnExecuted(node, new Height(height), SimTime.FromSeconds(at));
         return this;
     }
 

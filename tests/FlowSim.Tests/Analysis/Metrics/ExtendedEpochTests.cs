@@ -13,9 +13,9 @@ public sealed class ExtendedEpochTests
         var ends = new EpochEnds(committee);
         var errors = new ControllerErrors(committee, ends);
         directory.Epochs.Extend(directory.Epochs.Newest.Timing.Extended(new View(SomeEpochs.Final)));
-        errors.Take(Observed(500, error: 2));
-        errors.Take(Observed(510, error: 0));
-        for (int node = 0; node < 3; node++) ends.Incorporated(node, new View(SomeEpochs.Final + 1), At(1_100));
+        errors.AddCompletedView(Observed(500, error: 2));
+        errors.AddCompletedView(Observed(510, error: 0));
+        for (int node = 0; node < 3; node++) ends.OnIncorporated(node, new View(SomeEpochs.Final + 1), At(1_100));
         var sheet = new MetricSheet();
         errors.Report(sheet, At(1_100));
         // Ten seconds at 2 s in one of two epochs.
@@ -37,13 +37,13 @@ public sealed class ExtendedEpochTests
         }), 0);
         var ends = new EpochEnds(committee);
         View beyond = new(spec.Epochs[0].FinalView.Value + 1);
-        for (int node = 3; node < 9; node++) ends.Incorporated(node, beyond, At(99));
+        for (int node = 3; node < 9; node++) ends.OnIncorporated(node, beyond, At(99));
         Assert.That(ends.HasEnded(0), Is.False, "who only follows ends no epoch");
-        for (int node = 0; node < 3; node++) ends.Incorporated(node, beyond, At(20));
+        for (int node = 0; node < 3; node++) ends.OnIncorporated(node, beyond, At(20));
         Assert.That((ends.HasEnded(0), ends.HasEnded(1)), Is.EqualTo((true, false)));
         // One begins again at the root and passes the epoch's end once more, late.
-        ends.Joined(0, Block.Root(new View(0)));
-        ends.Incorporated(0, beyond, At(500));
+        ends.OnBootstrapped(0, Block.Root(new View(0)));
+        ends.OnIncorporated(0, beyond, At(500));
         var sheet = new MetricSheet();
         ends.Report(sheet, At(20));
         Assert.That(sheet.Measured(MetricCatalogue.All).Single(value => value.Name is "epoch-end-error").Value,

@@ -41,9 +41,9 @@ public sealed class NodeFateTests
     {
         Measurement run = StalledRun.Simulate($"faults: [ {{ {fault}, during: 10s..50s }} ]", 110);
 
-        NodeFate fate = run.Health!.Nodes!.Single();
+        NodeFate fate = run.Health!.NodeFates!.Single();
         TimelineEvent closed =
-            RecordedTimeline.Of(run.Course)!.Events.Last(entry => entry.Kind is TimelineEventKind.CaughtUp);
+            RecordedTimeline.Of(run.PackedTimeline)!.Events.Last(entry => entry.Kind is TimelineEventKind.CaughtUp);
         Assert.That((Strings.NameOf(fate.Kind), fate.Ending, fate.BackAt?.TotalSeconds),
             Is.EqualTo((kind, FateEnding.CaughtUp, 50)));
         Assert.That(fate.EndedAt!.Value.TotalSeconds, Is.EqualTo(closed.At.TotalSeconds).Within(0.001));
@@ -83,7 +83,7 @@ public sealed class NodeFateTests
         Measurement run = StalledRun.Simulate(Hcu + "  mistakes: [ { act: restore-backup, "
             + $"of: {{ nodes: [execution-003] }}, at: 70s, backup: 20s, image: {image} }} ]", 150);
 
-        NodeFate fate = run.Health!.Nodes!.Single();
+        NodeFate fate = run.Health!.NodeFates!.Single();
         FateEnding ending = diverges ? FateEnding.Diverged : FateEnding.CaughtUp;
         Assert.That((fate.Node, fate.Kind, fate.Ending), Is.EqualTo(("execution-003", FateKind.Restored, ending)));
         Assert.That(run.Find("catch-up-time")!.Value.Censoring,
@@ -102,7 +102,7 @@ public sealed class NodeFateTests
 
         Assert.That(Told(run), Does.Match(@"^node consensus-004 bootstrapped at \d+ s, caught up .* joined at (9\d) s; "
             + @"node execution-003 left at \1 s$"));
-        Assert.That(run.Health!.Keyless!.Each, Is.EqualTo([("consensus-004", KeyLack.MissedDkg)]));
+        Assert.That(run.Health!.Keyless!.Members, Is.EqualTo([("consensus-004", KeyLack.MissedDkg)]));
     }
 
     [Test]
@@ -122,7 +122,7 @@ public sealed class NodeFateTests
         Measurement run = StalledRun.Simulate(Epochs + "  require-beacon-key: false\n"
             + $"faults: [ {{ crash: {{ nodes: [consensus-001] }}, during: {during}, loses: {what} }} ]", seconds);
 
-        Assert.That(run.Health!.Keyless?.Each ?? [],
+        Assert.That(run.Health!.Keyless?.Members ?? [],
             Is.EqualTo(Enumerable.Repeat(("consensus-001", KeyLack.LostKeys), nodes)));
     }
 
@@ -139,7 +139,7 @@ public sealed class NodeFateTests
     public void A_record_without_fates_has_none_to_tell_and_denies_none()
     {
         Measurement run = StalledRun.Simulate("faults: [ { crash: { nodes: [access-001] }, during: 5s..8s } ]", 15);
-        Measurement older = run with { Health = run.Health! with { Nodes = null } };
+        Measurement older = run with { Health = run.Health! with { NodeFates = null } };
 
         Assert.That(FateText.Find([run, older]), Is.Empty);
         Assert.That(SampleHealth.Of(new ScopedRuns(new FindingScope("set", null), [run, older])).Nodes, Is.Null);

@@ -71,7 +71,7 @@ public sealed class RecoveryTests
     [TestCase("overshoot", VerdictKind.Better)]
     [TestCase("view-time-p50", VerdictKind.Differs)]
     public void ASetThatStalledLongerCanStillRecoverBetter(string metric, VerdictKind verdict) =>
-        Assert.That(StallGuard.Reserved(VerdictKind.Better, MetricCatalogue.Named(metric), longer: 1),
+        Assert.That(StallGuard.Guarded(VerdictKind.Better, MetricCatalogue.Named(metric), whichStalledLonger: 1),
             Is.EqualTo(verdict));
 
     [Test]

@@ -49,6 +49,6 @@ public sealed class StageLoadTests
             if (done <= 400) load.Add(SimTime.FromSeconds(item), new SimTime((long)(done * 1e9)));
         }
 
-        return load.Share;
+        return load.Load;
     }
 }

@@ -151,12 +151,12 @@ public sealed class StageTimesTests
     /// <summary>The stages of only those transactions that a test submits.</summary>
     private sealed class Observers
     {
-        private readonly TransactionAccount account = new(expiry: 600);
+        private readonly TransactionAccount account = new(expiryBlocks: 600);
 
         public Observers(RunSpec spec, int keptSeconds = 3_600)
         {
-            Stages = new StageTimes(spec, account) { Kept = SimDuration.FromSeconds(keptSeconds) };
-            Times = new TransactionTimes(new StageLoads(), account, isOfWarmUp: false);
+            Stages = new StageTimes(spec, account) { MaxTimeToSeal = SimDuration.FromSeconds(keptSeconds) };
+            Times = new TransactionTimes(new StageLoads(), account, measuresWarmUp: false);
             account.Closed += (record, _) => Stages.Count(record);
         }
 
@@ -167,15 +167,15 @@ public sealed class StageTimesTests
         public void On(in TraceEvent entry)
         {
             Stages.On(entry);
-            if (entry.Notice is Notice.StatusChanged changed) Times.Changed(changed, entry.At);
-            if (entry.Notice is Notice.Finalized final) account.Finalized(final.Block, entry.At);
+            if (entry.Notice is Notice.StatusChanged changed) Times.OnStatusChanged(changed, entry.At);
+            if (entry.Notice is Notice.Finalized final) account.OnFinalized(final.Block, entry.At);
         }
 
         public LatencyBudget? At(SimTime end)
         {
             Times.End(end);
             account.End(end);
-            return Stages.Budget();
+            return Stages.ComputeBudget();
         }
     }
 
@@ -205,8 +205,8 @@ public sealed class StageTimesTests
 
         private void Submit(TransactionId id, SimTime at)
         {
-            All.Times.Submitted(id, at);
-            if (Submitted.TryAdd(id, at)) Singles.ElementAtOrDefault(Submitted.Count - 1)?.Times.Submitted(id, at);
+            All.Times.OnSubmitted(id, at);
+            if (Submitted.TryAdd(id, at)) Singles.ElementAtOrDefault(Submitted.Count - 1)?.Times.OnSubmitted(id, at);
         }
     }
 }

@@ -45,7 +45,7 @@ public sealed class ControllerChartTests
             Assert.That(views.Select(view => double.Parse(csv[1 + view - lane.First][place],
                 CultureInfo.InvariantCulture)), Is.EqualTo(expected).Within(0.501e-6), column);
             (ulong View, double Value)[] drawn = figure.PointsOf(0, quantity);
-            Assert.That(drawn.Select(point => point.View), Is.EqualTo(views[..ControllerRuns.ViewsAtFirst]));
+            Assert.That(drawn.Select(point => point.View), Is.EqualTo(views[..ControllerRuns.InitialViewCount]));
             Assert.That(drawn.Select(point => point.Value), Is.EqualTo(expected[..drawn.Length]).Within(0.501e-6));
         }
     }
@@ -125,7 +125,7 @@ public sealed class ControllerChartTests
     {
         LevelAxis axis = new(Numbers(levels).Select(level =>
             new FactorLevel("over", $"{level}s", level) { IsDuration = true }), 1);
-        Assert.That(axis.Places, Is.EqualTo(Numbers(places)).Within(0.001));
+        Assert.That(axis.Positions, Is.EqualTo(Numbers(places)).Within(0.001));
         Assert.That(axis.Title, Is.EqualTo(scale is "" ? "over (s)" : $"over (s, {scale})"));
 
         static double[] Numbers(string text) =>

@@ -126,7 +126,7 @@ public sealed class CountReportTests
 
     [Test]
     public void Runs_that_ended_early_without_a_failure_widen_the_interval() => Assert.That(
-        SummaryTable.FigureText(SetEstimate.Of(new SetSample("a",
+        SummaryTable.FormatEstimate(SetEstimate.Of(new SetSample("a",
             Runs("a", 2, 0, 0, 0, new CensoredValue(0, CensoringKind.AtLeast))), Count), Count),
         Is.EqualTo("mean ≥ 0.40; runs with any: ≥ 1 of 5 (95% CI 0.51 to 85%); censored in 1"));
 

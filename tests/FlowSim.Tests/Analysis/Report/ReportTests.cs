@@ -122,7 +122,7 @@ public sealed class ReportTests
             ],
         };
         IEnumerable<ComparedMetric> shown =
-            SetEvaluation.InOrder(StudyComparison.Of([run], Criteria.Default), new HashSet<string>());
+            SetEvaluation.SelectMetricsInOrder(StudyComparison.Of([run], Criteria.Default), new HashSet<string>());
         Assert.That(shown.First().Metric.Name, Is.EqualTo(first));
     }
 

@@ -144,7 +144,7 @@ public sealed class ShellQuotingTests
         {
             ProcessStartInfo start = TestedProgram.StartInfo(words);
             start.WorkingDirectory = files.Root;
-            start.Environment[ShellQuoting.Setting] = "cmd";
+            start.Environment[ShellQuoting.OverrideVariable] = "cmd";
             return Output(start);
         }
 

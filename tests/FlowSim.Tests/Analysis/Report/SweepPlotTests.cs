@@ -49,7 +49,8 @@ public sealed class SweepPlotTests
         Assert.That(CaptionOf(exact with { Censoring = CensoringKind.AtLeast }), Does.Contain("≥ Lower bound"));
         Assert.That(CaptionOf(exact with { High = null }), Does.Contain("open-ended"));
         Measurement run = StudyTests.Run("b", 1, 0.1);
-        Assert.That(CaptionOf(exact, run, run with { Health = new Health { Fallback = 100, Stuck = ["access-001"] } }),
+        Assert.That(CaptionOf(exact, run,
+            run with { Health = new Health { FallbackSeconds = 100, StuckNodes = ["access-001"] } }),
             Does.EndWith("Runs with problems: [a] epoch fallback mode 1/2, stuck nodes 1/2."));
     }
 

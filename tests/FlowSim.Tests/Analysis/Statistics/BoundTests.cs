@@ -18,7 +18,7 @@ public sealed class BoundTests
     [TestCase(CensoringKind.None, CensoringKind.AtLeast)]
     public void ADifferenceOfBoundsIsUnknown(CensoringKind ofOther, CensoringKind ofDifference)
     {
-        CensoredValue difference = new CensoredValue(150, CensoringKind.AtLeast).Less(new CensoredValue(100, ofOther));
+        CensoredValue difference = new CensoredValue(150, CensoringKind.AtLeast).Minus(new CensoredValue(100, ofOther));
         Assert.That(Estimate.OfMean([difference], "s")!.Censoring, Is.EqualTo(ofDifference));
     }
 

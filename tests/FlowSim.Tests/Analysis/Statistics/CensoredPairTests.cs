@@ -56,13 +56,13 @@ public sealed class CensoredPairTests
     public void Censored_differences_do_not_borrow_the_p_value_of_exact_ones()
     {
         Differences exact = Pair(Judge(20, _ => 8).Runs), censored = Pair(Judge(20, _ => AtLeast(8)).Runs);
-        HypothesisFamily family = new([[exact, censored]], decisive: 1);
+        HypothesisFamily family = new([[exact, censored]], primaryCount: 1);
         Assert.That(family.Verdict(censored, Metric.Criterion).Kind, Is.EqualTo(VerdictKind.Incomplete));
     }
 
     [Test]
     public void A_bare_majority_of_many_pairs_is_no_evidence() =>
-        Assert.That(SequentialTest.OfSigns(2000, 1001), Is.EqualTo(0.028).Within(0.001));
+        Assert.That(SequentialTest.SignEvidence(2000, 1001), Is.EqualTo(0.028).Within(0.001));
 
     /// <summary>The true median gain equals the margin, so every verdict is false. Censored runs look far better than
     /// they are, and informative censoring hits only those that contradict the gain.</summary>
@@ -80,7 +80,7 @@ public sealed class CensoredPairTests
                 .Select(seeds => Pair([.. runs.Where(run => (int)run.Key.Seed <= seeds)]))];
             if (looks.Any(look => Verdict(look) is VerdictKind.Better or VerdictKind.Equivalent))
                 falseVerdicts.Add(study);
-            if (looks[^1].Typical is { Low: > -Margin } or { High: < -Margin }) missedMedians.Add(study);
+            if (looks[^1].TypicalDifference is { Low: > -Margin } or { High: < -Margin }) missedMedians.Add(study);
         }
 
         Assert.That(falseVerdicts, Has.Count.AtMost(EquivalenceTest.Alpha * studies), string.Join(' ', falseVerdicts));
@@ -97,7 +97,7 @@ public sealed class CensoredPairTests
     private static CensoredValue AtLeast(double value) => new(value, CensoringKind.AtLeast);
 
     private static VerdictKind Verdict(Differences pairs) =>
-        new HypothesisFamily([[pairs]], decisive: 1).Verdict(pairs, Metric.Criterion).Kind;
+        new HypothesisFamily([[pairs]], primaryCount: 1).Verdict(pairs, Metric.Criterion).Kind;
 
     private static Differences Pair(IReadOnlyList<Measurement> runs)
     {

@@ -60,7 +60,8 @@ public sealed class FalseVerdictTests
             Claims(harm, (ulong)study, 10).Last() is VerdictKind.Better ? 1 : 0)];
         Assert.That(said.Average(), Is.InRange(0.35, 0.6), "where no harm came up: 0.92 to the tenth");
         Assert.That(EquivalenceTest.HoldsForMostRuns(VerdictKind.Better, 10, false), Is.True);
-        Assert.That(EquivalenceTest.HoldsForMostRuns(VerdictKind.Better, SequentialTest.MinForMean, false), Is.False);
+        Assert.That(EquivalenceTest.HoldsForMostRuns(VerdictKind.Better, SequentialTest.MinPairsForMean, false),
+            Is.False);
     }
 
     /// <summary>Nodes go down in some runs of both sets, and one set is better nevertheless.</summary>
@@ -92,7 +93,7 @@ public sealed class FalseVerdictTests
             if (seed == 0) continue;
             PairedSample sample = PairedSample.Of(differences)!;
             yield return EquivalenceTest.Judge(sample, Median.Compute(differences, "")!.Value,
-                SequentialTest.P(sample, world.Margin), world.Margin, isHigherGood: false);
+                SequentialTest.PValue(sample, world.Margin), world.Margin, isHigherGood: false);
         }
     }
 

@@ -60,13 +60,13 @@ public sealed class JudgementTests
     /// <summary>Holm's own step-down by hand: 4 × 0.005, 3 × 0.01, 2 × 0.03, and 0.04 raised to that.</summary>
     [Test]
     public void HolmStepsDownAndNeverFalls() =>
-        Assert.That(Holm.Adjusted([(0.01, 1), (0.04, 1), (0.03, 1), (0.005, 1)]),
+        Assert.That(Holm.Adjust([(0.01, 1), (0.04, 1), (0.03, 1), (0.005, 1)]),
             Is.EqualTo(new[] { 0.03, 0.06, 0.06, 0.02 }).Within(1e-12));
 
     /// <summary>0.04 at four fifths of the weight is 0.05; then the other has all of it.</summary>
     [Test]
     public void WhatMattersMostIsTestedAtTheLargerShare() =>
-        Assert.That(Holm.Adjusted([(0.05, 0.2), (0.04, 0.8)]), Is.EqualTo(new[] { 0.05, 0.05 }).Within(1e-12));
+        Assert.That(Holm.Adjust([(0.05, 0.2), (0.04, 0.8)]), Is.EqualTo(new[] { 0.05, 0.05 }).Within(1e-12));
 
     [TestCase(0.5, 0.1, 1.0, true, VerdictKind.Equivalent)]
     [TestCase(0.5, 0.1, 0.4, true, VerdictKind.Better)]
@@ -84,8 +84,8 @@ public sealed class JudgementTests
     public void TheClaimFollowsEvidenceMarginAndDirection(
         double mean, double deviation, double? margin, bool? isHigherGood, VerdictKind claim)
     {
-        var sample = new PairedSample(SequentialTest.MinForMean, mean, deviation);
-        Assert.That(EquivalenceTest.Judge(sample, mean, SequentialTest.P(sample, margin ?? 0), margin,
+        var sample = new PairedSample(SequentialTest.MinPairsForMean, mean, deviation);
+        Assert.That(EquivalenceTest.Judge(sample, mean, SequentialTest.PValue(sample, margin ?? 0), margin,
             isHigherGood), Is.EqualTo(claim));
     }
 
@@ -93,8 +93,8 @@ public sealed class JudgementTests
     [Test]
     public void RarePairsThatOutweighTheOthersMakeADifferenceWithoutADirection()
     {
-        PairedSample sample = new(SequentialTest.MinForMean, 0.5, 0.1);
-        double p = SequentialTest.P(sample, 0.01);
+        PairedSample sample = new(SequentialTest.MinPairsForMean, 0.5, 0.1);
+        double p = SequentialTest.PValue(sample, 0.01);
         Assert.That(EquivalenceTest.Judge(sample, -0.01, p, 0.01, false), Is.EqualTo(VerdictKind.Differs));
         Assert.That(EquivalenceTest.Judge(sample, 0, p, 0.01, false), Is.EqualTo(VerdictKind.Worse));
     }
@@ -110,7 +110,7 @@ public sealed class JudgementTests
         double[] differences = new double[pairs];
         Array.Fill(differences, -1);
         PairedSample sample = PairedSample.Of(differences)!;
-        Assert.That(EquivalenceTest.Judge(sample, -1, claims * SequentialTest.P(sample, 0.5), 0.5, false),
+        Assert.That(EquivalenceTest.Judge(sample, -1, claims * SequentialTest.PValue(sample, 0.5), 0.5, false),
             Is.EqualTo(claim));
         Assert.That(SeedsNeeded.Estimate(sample, 0.5, claims / EquivalenceTest.Alpha),
             Is.EqualTo(claims == 1 ? 8 : 14));
@@ -128,8 +128,8 @@ public sealed class JudgementTests
     [Test]
     public void ADifferenceThatTheAdjustmentTakesAwayIsUndecided()
     {
-        var sample = new PairedSample(SequentialTest.MinForMean, 0.5, 0.7);
-        double p = SequentialTest.P(sample, 0.1);
+        var sample = new PairedSample(SequentialTest.MinPairsForMean, 0.5, 0.7);
+        double p = SequentialTest.PValue(sample, 0.1);
         Assert.That(p, Is.LessThan(0.05));
         Assert.That(EquivalenceTest.Judge(sample, 0.5, p, 0.1, true), Is.EqualTo(VerdictKind.Better));
         Assert.That(EquivalenceTest.Judge(sample, 0.5, 100 * p, 0.1, true), Is.EqualTo(VerdictKind.Undecided));
@@ -141,14 +141,14 @@ public sealed class JudgementTests
     [TestCase(0.0, 0.8)]
     public void TheSeedsNamedDecideInFourOfFiveStudies(double effect, double? margin)
     {
-        int seeds = SeedsNeeded.Estimate(new PairedSample(5, effect, 1) { Above = 4 },
+        int seeds = SeedsNeeded.Estimate(new PairedSample(5, effect, 1) { PositivePairs = 4 },
             margin, 1 / EquivalenceTest.Alpha)!.Value;
         int decided = 0;
         for (ulong study = 0; study < 500; study++)
         {
             PairedSample sample = PairedSample.Of([.. Enumerable.Range(0, seeds)
                 .Select(i => effect + Normal("power", study, (ulong)i))])!;
-            double p = SequentialTest.P(sample, margin ?? 0);
+            double p = SequentialTest.PValue(sample, margin ?? 0);
             decided += EquivalenceTest.Judge(sample, effect, p, margin, true) is VerdictKind.Undecided ? 0 : 1;
         }
 
@@ -159,9 +159,9 @@ public sealed class JudgementTests
     [Test]
     public void EquivalenceTakesPairsInWhichTheSetsActedDifferently()
     {
-        PairedSample sample = new(60, 0.001, 0.01) { SameRuns = 30 };
+        PairedSample sample = new(60, 0.001, 0.01) { IdenticalPairs = 30 };
         Assert.That(SequentialTest.IsEquivalent(sample, 0.1), Is.False);
-        Assert.That(SequentialTest.IsEquivalent(sample with { SameRuns = 20 }, 0.1), Is.True);
+        Assert.That(SequentialTest.IsEquivalent(sample with { IdenticalPairs = 20 }, 0.1), Is.True);
         Assert.That(SeedsNeeded.Estimate(sample, 0.1, 20), Is.EqualTo(80));
     }
 
@@ -231,7 +231,7 @@ public sealed class JudgementTests
                 differences[metric].Add(Normal("error rates", comparison, 50 * seed + metric));
             if (seed == 0) continue;
             PairedSample[] samples = [.. differences.Select(of => PairedSample.Of(of)!)];
-            double[] adjusted = Holm.Adjusted([.. samples.Select(sample => (SequentialTest.P(sample, 0), 1.0))]);
+            double[] adjusted = Holm.Adjust([.. samples.Select(sample => (SequentialTest.PValue(sample, 0), 1.0))]);
             if (adjusted.Any(p => p <= EquivalenceTest.Alpha)) return true;
         }
 

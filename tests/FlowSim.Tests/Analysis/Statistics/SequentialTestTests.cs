@@ -49,7 +49,7 @@ public sealed class SequentialTestTests
         int equivalent = 0;
         for (ulong study = 0; study < 200; study++)
         {
-            better += SequentialTest.P(Sample(study, 40, 1), 0) <= 0.05 ? 1 : 0;
+            better += SequentialTest.PValue(Sample(study, 40, 1), 0) <= 0.05 ? 1 : 0;
             equivalent += SequentialTest.IsEquivalent(Sample(study, 40, 0), 1) ? 1 : 0;
         }
 
@@ -68,14 +68,14 @@ public sealed class SequentialTestTests
     [TestCase(2, 3 / 4.0)]
     [TestCase(8, 9 / 256.0)]
     public void Differences_that_are_all_the_same_count_by_their_side(int n, double p) =>
-        Assert.That(1 / SequentialTest.AgainstMean(new PairedSample(n, 1, 0), 0), Is.EqualTo(p));
+        Assert.That(1 / SequentialTest.EvidenceAgainstMean(new PairedSample(n, 1, 0), 0), Is.EqualTo(p));
 
     /// <summary>2ⁿ over n + 1 and over the ways to choose the pairs on the other side.</summary>
     [TestCase(8, 8, 256 / 9.0)]
     [TestCase(12, 11, 4096 / 13.0 / 12)]
     [TestCase(20, 17, 1048576 / 21.0 / 1140)]
     public void Sides_count_whatever_the_differences(int n, int there, double evidence) =>
-        Assert.That(SequentialTest.OfSigns(n, there), Is.EqualTo(evidence).Within(1e-9));
+        Assert.That(SequentialTest.SignEvidence(n, there), Is.EqualTo(evidence).Within(1e-9));
 
     /// <summary>A difference that a single pair makes is none of most runs, and none if the worst pair came again.
     /// </summary>
@@ -83,8 +83,8 @@ public sealed class SequentialTestTests
     public void One_pair_shows_nothing()
     {
         double[] differences = [.. Enumerable.Repeat(-1.0, 44), 10];
-        Assert.That(SequentialTest.P(PairedSample.Of(differences)!, 0), Is.GreaterThan(0.05));
-        Assert.That(SequentialTest.P(PairedSample.Of(differences[..44])!, 0), Is.LessThan(1e-9));
+        Assert.That(SequentialTest.PValue(PairedSample.Of(differences)!, 0), Is.GreaterThan(0.05));
+        Assert.That(SequentialTest.PValue(PairedSample.Of(differences[..44])!, 0), Is.LessThan(1e-9));
     }
 
     /// <summary>The rule of three: about 3/n.</summary>
@@ -94,7 +94,7 @@ public sealed class SequentialTestTests
     [TestCase(300, 0.0099, "0.99%")]
     public void What_may_have_been_missed(int runs, double share, string word)
     {
-        Assert.That(ZeroEventBound.Share(runs), Is.EqualTo(share).Within(1e-4));
+        Assert.That(ZeroEventBound.UpperBound(runs), Is.EqualTo(share).Within(1e-4));
         Assert.That(ZeroEventBound.Text(runs), Does.Contain($"under {word} of the runs"));
     }
 
@@ -113,13 +113,13 @@ public sealed class SequentialTestTests
             double mean = sum / n;
             PairedSample sample = new(n, mean, Math.Sqrt((squares - n * mean * mean) / (n - 1)))
             {
-                Below = below,
-                Above = n - below,
+                NegativePairs = below,
+                PositivePairs = n - below,
                 Min = least,
                 Max = most,
             };
             bool isWrong = truth == 0
-                ? SequentialTest.P(sample, 0) <= 0.05
+                ? SequentialTest.PValue(sample, 0) <= 0.05
                 : SequentialTest.IsEquivalent(sample, truth);
             if (isWrong) return true;
         }

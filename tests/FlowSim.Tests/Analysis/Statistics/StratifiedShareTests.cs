@@ -24,9 +24,9 @@ public sealed class StratifiedShareTests
             int[] schedules = Multinomial.Sample(random, Weights, Schedules);
             StratumCount[] strata = [.. risks.Select((risk, h) =>
                 new StratumCount(schedules[h], Binomial.Sample(random, risk, Runs), Runs))];
-            total += Covers(StratifiedShare.Sum(strata, _ => true), Enumerable.Range(0, 4));
-            part += Covers(StratifiedShare.Part(strata[0], Schedules, strata.Length), [0]);
-            rest += Covers(StratifiedShare.Sum(strata, count => count.Events == 0),
+            total += Covers(StratifiedShare.EstimateStrata(strata, _ => true), Enumerable.Range(0, 4));
+            part += Covers(StratifiedShare.EstimateStratum(strata[0], Schedules, strata.Length), [0]);
+            rest += Covers(StratifiedShare.EstimateStrata(strata, count => count.Events == 0),
                 Enumerable.Range(0, 4).Where(h => strata[h].Events == 0));
         }
 
@@ -61,8 +61,8 @@ public sealed class StratifiedShareTests
             StratumCount[] strata = [.. risks.Select((risk, h) => new StratumCount(schedules[h],
                 events[h] + Binomial.Sample(random, risk, Math.Max(0, Least - runs[h])), Math.Max(Least, runs[h])))];
             StratumCount ordinary = new(Schedules, events.Sum(), Ordinary);
-            total += Covers(StratifiedShare.Total(strata, ordinary), _ => true);
-            rest += Covers(StratifiedShare.WithoutEvent(strata, ordinary), h => strata[h].Events == 0);
+            total += Covers(StratifiedShare.EstimateTotal(strata, ordinary), _ => true);
+            rest += Covers(StratifiedShare.EstimateStrataWithoutEvent(strata, ordinary), h => strata[h].Events == 0);
         }
 
         TestContext.Out.WriteLine(FormattableString.Invariant($"covered: {total}, {rest} of {Studies}"));
@@ -78,27 +78,28 @@ public sealed class StratifiedShareTests
     {
         StratumCount[] strata = [new(790, 3, 13), new(10_000, 0, 13), new(59_210, 0, 15), new(930_000, 0, 232)];
         StratumCount ordinary = new(1_000_000, 0, 250);
-        Estimate total = StratifiedShare.Total(strata, ordinary);
+        Estimate total = StratifiedShare.EstimateTotal(strata, ordinary);
         Assert.That(total.High, Is.LessThan(1.1 * Proportion.Exact(0, total.N).High));
         Assert.That(total.Low, Is.Positive);
-        Assert.That(StratifiedShare.WithoutEvent(strata, ordinary).High, Is.AtMost(total.High));
-        Assert.That(StratifiedShare.Total(strata, ordinary with { Unknown = 2 }).High,
+        Assert.That(StratifiedShare.EstimateStrataWithoutEvent(strata, ordinary).High, Is.AtMost(total.High));
+        Assert.That(StratifiedShare.EstimateTotal(strata, ordinary with { Unknown = 2 }).High,
             Is.EqualTo(Proportion.Exact(2, 250).High));
     }
 
     [Test]
     public void Without_an_event_the_total_is_bounded_about_as_by_the_heaviest_stratum_alone()
     {
-        Estimate total = StratifiedShare.Sum([new(800, 0, 75), new(9_200, 0, 75), new(990_000, 0, 75)], _ => true);
+        Estimate total =
+            StratifiedShare.EstimateStrata([new(800, 0, 75), new(9_200, 0, 75), new(990_000, 0, 75)], _ => true);
         double plain = Proportion.Exact(0, 75).High;
         Assert.That(total.High, Is.InRange(plain, 1.05 * plain));
-        Assert.That(StratifiedShare.Sum([new(1, 0, 75)], _ => true).High, Is.EqualTo(plain).Within(1e-12));
+        Assert.That(StratifiedShare.EstimateStrata([new(1, 0, 75)], _ => true).High, Is.EqualTo(plain).Within(1e-12));
     }
 
     [Test]
     public void An_uncertain_weight_widens_the_interval()
     {
-        Estimate few = StratifiedShare.Part(new(100, 500, 500), 1_000_000, 2);
+        Estimate few = StratifiedShare.EstimateStratum(new(100, 500, 500), 1_000_000, 2);
         Assert.That(few.Low, Is.LessThan(0.8e-4));
         Assert.That(few.High, Is.GreaterThan(1.2e-4));
     }
@@ -106,8 +107,9 @@ public sealed class StratifiedShareTests
     [Test]
     public void A_stratum_without_runs_and_forked_runs_count_in_full_for_the_upper_end()
     {
-        Assert.That(StratifiedShare.Sum([new(100, 5, 10), new(900, 0, 0)], _ => true).High, Is.GreaterThan(0.9));
-        Assert.That(StratifiedShare.Sum([new(1, 0, 10) { Unknown = 10 }], _ => true),
+        Assert.That(StratifiedShare.EstimateStrata([new(100, 5, 10), new(900, 0, 0)], _ => true).High,
+            Is.GreaterThan(0.9));
+        Assert.That(StratifiedShare.EstimateStrata([new(1, 0, 10) { Unknown = 10 }], _ => true),
             Has.Property("Low").Zero.And.Property("High").EqualTo(1));
     }
 
@@ -117,7 +119,7 @@ public sealed class StratifiedShareTests
     [TestCase(new[] { 0, 20, 5_000, 5_000 }, "3 of 3|0 to 2 of 3")]
     public void Strata_that_are_too_rare_or_too_many_are_merged(int[] schedules, string expected)
     {
-        IReadOnlyList<ScreenedStratum> strata = OrderingScreening.Merged(schedules);
+        IReadOnlyList<ScreenedStratum> strata = OrderingScreening.MergeIntoStrata(schedules);
         Assert.That(string.Join('|', strata.Select(stratum => stratum.LostNodes)), Is.EqualTo(expected));
         Assert.That(strata.Sum(stratum => stratum.Weight), Is.EqualTo(1).Within(1e-12));
     }

@@ -59,7 +59,7 @@ public sealed class ExplanationTests
         };
         var last = new ViewObserver(new NodeDirectory(spec), new View(1));
         Simulation.Run(spec, [last]);
-        string text = Explain(spec, last.Facts.Highest.Value) + Explain(spec, last.Facts.Highest.Value - 1);
+        string text = Explain(spec, last.Facts.HighestView.Value) + Explain(spec, last.Facts.HighestView.Value - 1);
         Assert.That(text, Does.Contain("Consensus is stalled in this view. A TC needs "
             + "timeout objects with a total weight of 467 of 700; no node receives more than "));
         Assert.That(text, Does.Match("builds no QC: it receives . of them. Its votes have a weight of [0-4](00)?; "

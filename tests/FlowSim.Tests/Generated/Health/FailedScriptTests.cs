@@ -71,8 +71,9 @@ public sealed class FailedScriptTests
             Pipeline = spec.Pipeline! with { Workload = spec.Pipeline.Workload with { ScriptsPerMillion = 0 } },
         };
 
-        Assert.That(MetricCatalogue.Lacking(DivergenceMetrics.ScriptsRefused, spec), Is.Null);
-        Assert.That(MetricCatalogue.Lacking(DivergenceMetrics.ScriptsWrong, without)?.Text, Does.Contain("'scripts'"));
+        Assert.That(MetricCatalogue.UnmetRequirement(DivergenceMetrics.ScriptsRefused, spec), Is.Null);
+        Assert.That(MetricCatalogue.UnmetRequirement(DivergenceMetrics.ScriptsWrong, without)?.Text,
+            Does.Contain("'scripts'"));
     }
 
     private static RestartedNetwork Run(string pipeline, params string[] keys) => new(

@@ -46,7 +46,7 @@ public sealed class FateCaseTests
                 "expect: [ { metric: 'tx-finality-p50:during', max: 300s } ]");
             Assert.That(result.Answer, Does.Match(@"\d+ of \d+ transactions were refused").And.Contain("never: "));
             Assert.That(result.Bounds.Single().Verdict, Is.EqualTo(BoundVerdict.Missed));
-            Assert.That(NeededDuration.Find(result), Is.Null);
+            Assert.That(NeededDuration.FormatKey(result), Is.Null);
             return result.Find("tx-finality-p50:during", "base")!.Estimate!.Never;
         }
     }
@@ -66,7 +66,7 @@ public sealed class FateCaseTests
     {
         ScenarioResult result = Simulated("faults: [ { crash: { role: collection }, during: 30s.. } ]",
             "duration: 200s", "decides: [tx-seal-p90]");
-        Assert.That(NeededDuration.Find(result), Is.Null);
+        Assert.That(NeededDuration.FormatKey(result), Is.Null);
         Assert.That(result.Find("tx-seal-p90:after", "base")!.Estimate!.Never?.Share, Is.EqualTo(1));
     }
 
@@ -102,7 +102,7 @@ public sealed class FateCaseTests
             "sets: [ { name: usual }, { name: fast, processing: { execute-block: 10ms } } ]");
         FindingGroup loss = FindingCatalogue.DetectAll(result, isShort: true)
             .Single(finding => finding.Code is LossFindings.Code);
-        Assert.That(ProblemRows.List(result, loss).Single().Counts, Has.Count.EqualTo(2));
+        Assert.That(ProblemRows.List(result, loss).Single().CountByScope, Has.Count.EqualTo(2));
         Assert.That(result.Answer, Does.Not.Contain("refused"));
     }
 

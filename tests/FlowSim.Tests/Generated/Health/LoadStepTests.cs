@@ -154,7 +154,7 @@ public sealed class LoadStepTests
         while (scheduler.TryPop(spec.Stop.Time, out Event due))
         {
             var call = (ClientCall)due.Payload!;
-            clients.Came(call);
+            clients.OnCallArrived(call);
             calls.Add((scheduler.Now.TotalSeconds, call.Id));
         }
 

@@ -55,7 +55,7 @@ public sealed class LossGateTests
 
         Measurement With(double unsealed, int failed) => healthy with
         {
-            Health = healthy.Health! with { UnsealedShare = unsealed, WorstLoss = new(failed / 120.0) },
+            Health = healthy.Health! with { UnsealedShare = unsealed, WorstTransactionLoss = new(failed / 120.0) },
         };
     }
 
@@ -128,7 +128,8 @@ public sealed class LossGateTests
             + "operators: { downtime: 15s }, rollouts: [ { image: new, of: { role: collection }, from: 30s }, "
             + "{ image: new, of: { role: consensus, count: 1 }, from: 60s } ] }"));
         Assert.That(tiny.AsTyped("run").Code, Is.EqualTo(ExitCode.ExpectationMissed));
-        Assert.That(tiny.LastResult!.Samples[0].Runs[0].Health!.UnsealedShare, Is.LessThan(LossSymptom.LargestShare));
+        Assert.That(tiny.LastResult!.Samples[0].Runs[0].Health!.UnsealedShare,
+            Is.LessThan(LossSymptom.MaxToleratedShare));
     }
 
     [Test, Long]
@@ -157,7 +158,7 @@ public sealed class LossGateTests
         string[] keys = [harm, Invariant($"seeds: [{seed + 1}]"), $"sets: [ {Own} ]", isRollout ? "" : "duration: 3m"];
 
         double shortest = WorstShare(Script(keys));
-        Assert.That(shortest, Is.GreaterThan(LossSymptom.LargestShare), Script(keys));
+        Assert.That(shortest, Is.GreaterThan(LossSymptom.MaxToleratedShare), Script(keys));
         string[] edits = ["duration: 8m", "decides: [tx-seal-p99]", $"sets: [ {Own}, {{ name: other, {later} }} ]"];
         foreach (string yaml in edits.Select(edit => Script([edit, .. keys])))
             Assert.That(WorstShare(yaml), Is.AtLeast(shortest), yaml);
@@ -168,7 +169,7 @@ public sealed class LossGateTests
             ScopedRuns scope = result.SamplesOf("own").Single();
             Assert.That(scope.Symptoms.Select(symptom => symptom.Kind),
                 Has.Member(SymptomKind.UnsealedTransactions), yaml);
-            return scope.Runs[0].Health!.WorstLoss!.Value.Share;
+            return scope.Runs[0].Health!.WorstTransactionLoss!.Value.Share;
         }
     }
 

@@ -50,7 +50,7 @@ public sealed class OverloadCauseTests
     {
         ScenarioResult result = Simulated(Load("rate: 0"), "duration: 30s",
             "nodes: { consensus: 4, collection: 1, execution: 300, verification: 3, access: 1 }");
-        Assert.That(result.Samples[0].Runs[0].Health!.Overloads.Single().Load, Is.EqualTo(1.5).Within(0.05));
+        Assert.That(result.Samples[0].Runs[0].Health!.Overloads.Single().LoadFactor, Is.EqualTo(1.5).Within(0.05));
         Assert.That(ResultText.Of(result).Answer, Does.Contain("a block holds at most 200 receipts"));
     }
 

@@ -25,7 +25,7 @@ public sealed class ScheduleCaseTests
     {
         ScenarioResult result = Result($"{Fixed}; duration: 90s; seeds: 1..2; {Healthy}");
         Assert.That(result.Status, Is.Not.EqualTo(ResultStatus.Ok));
-        Assert.That(result.Samples[0].Symptoms.Single().Each.Select(symptom => symptom.Size!.Value.Value),
+        Assert.That(result.Samples[0].Symptoms.Single().ByRun.Select(symptom => symptom.Size!.Value.Value),
             Has.Exactly(2).Items.And.All.GreaterThan(0.4));
     }
 
@@ -154,7 +154,8 @@ public sealed class ScheduleCaseTests
     [TestCase(0, 1, "same", 0, false)]
     public void A_check_overlooks_only_a_dropped_error(int before, int now, string digest, double drift, bool isSo)
     {
-        Assert.That(RedefinedMetrics.Has("symptoms", Line("same", before), Line(digest, now)), Is.EqualTo(isSo));
+        Assert.That(RedefinedMetrics.WasRedefined("symptoms", Line("same", before), Line(digest, now)),
+            Is.EqualTo(isSo));
 
         BaselineRun Line(string of, int symptoms) => new(default, "", of, [], [],
             new Dictionary<string, CensoredValue> { ["symptoms"] = symptoms, ["schedule-drift"] = drift }, [])

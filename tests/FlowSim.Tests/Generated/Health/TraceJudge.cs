@@ -206,7 +206,7 @@ internal sealed class TraceJudge
         while (scheduler.TryPop(SimTime.Zero + SimDuration.FromSeconds((long)trace.End), out Event due))
         {
             var call = (ClientCall)due.Payload!;
-            clients.Came(call);
+            clients.OnCallArrived(call);
             if (!call.IsScript) yield return (call.Id, scheduler.Now.TotalSeconds);
         }
     }
@@ -217,7 +217,7 @@ internal sealed class TraceJudge
         Climb climb = trace.Nodes[node];
         double lag = LagAt(trace.End);
         bool hasFailed = trace.Failures.TryGetValue(node, out double failedAt) && climb.Last.At <= failedAt + 1;
-        bool isHeld = spec.NodeFaults.Any(fault => fault.Effect.KeepsAway && fault.Nodes.Contains(node)
+        bool isHeld = spec.NodeFaults.Any(fault => fault.Effect.IsOffline && fault.Nodes.Contains(node)
             && fault.During.Until.TotalSeconds > trace.End - Minute);
         bool isOnline = !trace.IsDown(node)
             && !trace.Restarts.Exists(restart => restart.Node == node && restart.Down.Until > trace.End - Minute);

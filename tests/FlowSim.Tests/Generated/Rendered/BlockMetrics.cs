@@ -20,7 +20,7 @@ internal static class BlockMetrics
     {
         string words = TextSearch.Pattern("^absolute ").Replace(title, "");
         HashSet<string> exported = [.. data.Estimates.Select(rows => rows.Key.Split(':')[0])];
-        return MetricCatalogue.Known.Where(metric => exported.Contains(metric.Name))
+        return MetricCatalogue.Nameable.Where(metric => exported.Contains(metric.Name))
             .Select(metric => (Words: metric.DisplayName, Metric: metric.Name)).Concat(Aliases)
             .Where(entry => words.StartsWith(entry.Words, StringComparison.OrdinalIgnoreCase))
             .OrderByDescending(entry => entry.Words.Length).FirstOrDefault().Metric;

@@ -92,5 +92,5 @@ public sealed class EditedTourTests
     ]));
 
     private static string[] Schedules(Answered answer) =>
-        [.. ResultText.Of(answer.Result).Appendix.Blocks.RowsOf("schedule-drift").Select(row => row.Value)];
+        [.. ResultText.Of(answer.Result).DetailParts.Blocks.RowsOf("schedule-drift").Select(row => row.Value)];
 }

@@ -32,7 +32,7 @@ public sealed class LayoutCaseTests
         Assert.That(parts.Problems!.Rows.Select(row => ProblemCounts.CodeIn(row.Label)),
             Is.SupersetOf(answer.Result.Findings.Select(finding => finding.Code)
                 .Union(["halt", "unsealed-transactions", "divergence"])));
-        Assert.That(ResultText.Of(answer.Result).Appendix.Blocks.RowsOf("diverged-execution-share")[1].Value,
+        Assert.That(ResultText.Of(answer.Result).DetailParts.Blocks.RowsOf("diverged-execution-share")[1].Value,
             Does.StartWith("≥"));
         Assert.That(parts.Assumptions.Select(row => row.Label), Does.Contain("release"));
     }
@@ -230,7 +230,8 @@ public sealed class LayoutCaseTests
 
     private static Answered Run(params string[] keys) => Answered.Of(AnyStudy.FileOf(keys));
 
-    private static AnswerDetails Details(Answered answer) => ResultText.Of(answer.Result, new AnswerContext()).Appendix;
+    private static AnswerDetails Details(Answered answer) =>
+        ResultText.Of(answer.Result, new AnswerContext()).DetailParts;
 
     private static string Label(Answered answer, string words) =>
         answer.Parts.Problems!.Rows.Single(row => row.Label.Names(words)).Label;

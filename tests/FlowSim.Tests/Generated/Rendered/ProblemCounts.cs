@@ -31,7 +31,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
         return !IsSwapped(table) ? table : table with
         {
             Rows = [.. table.Columns.Select(column => new KeyRow(Pattern($"^{Part}").Replace(column.Heading, ""))
-                { IsPart = column.Heading.Says($"^{Part}") })],
+                { IsSubRow = column.Heading.Says($"^{Part}") })],
             Columns = [.. table.Rows.Select(row => row.Label is ['+', ..] ? new(row.Group + row.Label) : row)
                 .Select((row, i) => new KeyColumn(row.Label, [.. table.Columns.Select(column => column.Cells[i])])
                 { Group = row.Group })],
@@ -44,7 +44,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
     {
         if (table.Columns is not [{ Heading: "as written" } column, _]) return Upright(table);
         int[] rows = [.. Enumerable.Range(0, table.Rows.Count).Where(row =>
-            !column.Cells[Enumerable.Range(0, row + 1).Last(above => !table.Rows[above].IsPart)].Text.Says("^0 of"))];
+            !column.Cells[Enumerable.Range(0, row + 1).Last(above => !table.Rows[above].IsSubRow)].Text.Says("^0 of"))];
         return table with
         {
             Rows = [.. rows.Select(row => table.Rows[row])],
@@ -126,7 +126,7 @@ internal sealed class ProblemCounts(RenderedStudy study)
     private IEnumerable<string> Codes()
     {
         JsonElement[] findings = data.Result.Items("findings");
-        var isLate = table.Rows.Where(row => !row.IsPart).Select(row => row.Label).Concat(table.Sentences)
+        var isLate = table.Rows.Where(row => !row.IsSubRow).Select(row => row.Label).Concat(table.Sentences)
             .Where(label => CodeIn(label) is not "").ToLookup(label => label.Says(Late), CodeIn);
         if (data.Samples.Any(sample => LateRuns(data, sample, "halt") > 0) && !isLate.Contains(true))
             yield return "no row for the halts after the window";
@@ -150,7 +150,8 @@ internal sealed class ProblemCounts(RenderedStudy study)
     private IEnumerable<string> Finding(int row)
     {
         string code = CodeIn(table.Rows[row].Label);
-        int[] parts = [.. Enumerable.Range(row + 1, table.Rows.Skip(row + 1).TakeWhile(keyRow => keyRow.IsPart).Count())
+        int[] parts =
+            [.. Enumerable.Range(row + 1, table.Rows.Skip(row + 1).TakeWhile(keyRow => keyRow.IsSubRow).Count())
             .Where(part => !table.Rows[part].Label.Says("in the worst run$|^off its|^load,"))];
         HashSet<DataSample> unshown = [.. data.Samples.Where(sample => sample.Findings.Contains(code))];
         List<string> violations = [];

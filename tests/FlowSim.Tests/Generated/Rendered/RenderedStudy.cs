@@ -96,7 +96,8 @@ internal sealed record RenderedStudy(
     {
         string folder = Path.Combine(results, "s", "tiny");
         string html = File.ReadAllText(Directory.GetFiles(results, "*.html").Single());
-        JsonElement page = Reported.Unpacked(PageBlock.In(html).Single().Data), parts = page.GetProperty("parts");
+        JsonElement page = Reported.Unpacked(PageBlock.ExtractFrom(html).Single().Data), parts =
+            page.GetProperty("parts");
         KeyTable? values = TableOf(parts.At("results"));
         AnswerParts answer = new($"{page.Word("name")}: {page.Word("question")}", parts.Texts("errors"),
             parts.Texts("answer"), values, TableOf(parts.At("problems")),
@@ -128,7 +129,7 @@ internal sealed record RenderedStudy(
         JsonElement[] rows = table.Items("rows");
         bool isTimeline = table.Text("caption") is Timeline;
         IEnumerable<KeyRow> labels = rows.Select(row =>
-            new KeyRow(row.Text("label")!) { Group = row.Text("group")!, IsPart = row.Is("isPart") });
+            new KeyRow(row.Text("label")!) { Group = row.Text("group")!, IsSubRow = row.Is("isPart") });
         IEnumerable<KeyColumn> columns = table.Items("columns").Select((column, i) => new KeyColumn(
             column.Text("heading")!, [.. rows.Select(row => new KeyCell(row.Items("cells")[i].Text("text")!))])
         {

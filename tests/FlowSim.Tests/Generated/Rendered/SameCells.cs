@@ -79,7 +79,7 @@ internal static class SameCells
         return
         [
             prose,
-            string.Join('|', [table.Corner, .. table.Rows.Select(row => (row.IsPart ? "…" : row.Group) + row.Label)]),
+            string.Join('|', [table.Corner, .. table.Rows.Select(row => (row.IsSubRow ? "…" : row.Group) + row.Label)]),
             .. table.Columns.Select(column =>
                 string.Join('|', [column.Group + column.Heading, .. column.Cells.Select(cell => cell.Text)])),
         ];

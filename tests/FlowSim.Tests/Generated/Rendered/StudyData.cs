@@ -61,7 +61,7 @@ internal sealed class StudyData
     public bool IsOfOrderings => Result.At("limitations") is not null;
 
     public MetricDefinition[] Metrics =>
-        field ??= [.. MetricCatalogue.Known.Where(metric => Estimates.Contains(metric.Name))];
+        field ??= [.. MetricCatalogue.Nameable.Where(metric => Estimates.Contains(metric.Name))];
 
     /// <summary>Every paired comparison of two sets in result.json.</summary>
     public JsonElement[] Contrasts => field ??=

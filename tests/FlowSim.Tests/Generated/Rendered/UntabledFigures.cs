@@ -117,7 +117,7 @@ internal sealed class UntabledFigures(RenderedStudy study)
         string metric = cells.MetricOf(cell)!;
         string?[] verdicts = [.. data.Result.Items("bounds")
             .Where(bound => bound.Text("key") is "limits" && data.ScopeOf(bound) == cells.SamplesOf(cell)[0].Scope)
-            .Where(bound => PeriodMetrics.Plain(bound.Text("metric")!) == PeriodMetrics.Plain(metric))
+            .Where(bound => PeriodMetrics.WithoutPeriod(bound.Text("metric")!) == PeriodMetrics.WithoutPeriod(metric))
             .Select(bound => bound.Text("verdict"))];
         return cell.InBlock!.Verdict switch
         {

@@ -9,7 +9,7 @@ public sealed class CommandLineTests
     public void Whoever_knows_no_verb_is_told_all()
     {
         string[] verbs = [.. CommandLine.Verbs.Subcommands.Where(verb => !verb.Hidden).Select(verb => verb.Name)];
-        Assert.That(verbs, Has.Length.GreaterThan(10).And.None.EqualTo(Worker.Verb));
+        Assert.That(verbs, Has.Length.GreaterThan(10).And.None.EqualTo(Worker.CommandName));
         Assert.That(Run(""), Is.EqualTo((ExitCode.BadInput, "", Run("--help").Output)));
         Assert.That(Run("pln x").Error, Is.EqualTo("flowsim: unknown command 'pln'; allowed: "
             + $"{string.Join(", ", verbs)}, --version, --help (did you mean 'plan'?)\n").NoClip);

@@ -58,7 +58,7 @@ public sealed class ShellTests
         ComposedAnswer statement = new()
         {
             Claims = [new AnswerClaim(Section.Verdict, "better, or worse?")],
-            Diagnostics = [new FindingGroup("", FindingSeverity.Error, "HALT  a")],
+            Findings = [new FindingGroup("", FindingSeverity.Error, "HALT  a")],
             Tables = [new SummaryTable("", ["", "b"], [["worse", "x"], ["a", "worse"]], []) { Tones = [Tone.Good] }],
         };
         using StringWriter terminal = new(), pipe = new();

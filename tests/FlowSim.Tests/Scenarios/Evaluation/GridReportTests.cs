@@ -59,7 +59,7 @@ public sealed class GridReportTests
     public void A_cell_has_the_runs_of_its_strategy_case_and_sensitivity()
     {
         GridStudy grid = Report(Runs);
-        Assert.That(grid.Cells.Select(cell => cell.Lost[0].Mean!.Value),
+        Assert.That(grid.Cells.Select(cell => cell.TimeLost[0].Mean!.Value),
             Is.EqualTo(Runs.Where(run => run.Spec.Seed == 2).Select(LostIn)));
         Assert.That(grid.Cells.Select(cell => (cell.Strategy, cell.Case.Name, cell.Sensitivity)).Distinct().Count(),
             Is.EqualTo(12));
@@ -74,7 +74,7 @@ public sealed class GridReportTests
     {
         foreach (GridCell cell in Report(Runs).Cells)
         {
-            Estimate? more = cell.Lost[0].More;
+            Estimate? more = cell.TimeLost[0].Excess;
             Assert.That(more is null, Is.EqualTo(cell.Case.Name is "calm"));
             if (more is null) continue;
             Assert.That((more.Value, more.Low, more.High, more.N),
@@ -137,7 +137,7 @@ public sealed class GridReportTests
         {
             Values =
             [
-                new MetricValue(DivergenceMetrics.ExecutionLost.Name, LostIn(run)),
+                new MetricValue(DivergenceMetrics.ExecutionDowntime.Name, LostIn(run)),
                 new MetricValue(BlockRate.Rate.Name, 1 / 3_600d),
             ],
             Starts =
@@ -145,7 +145,7 @@ public sealed class GridReportTests
                 new ProcessStart(RejoinClass.UpgradedEarly, "execution-005", Role.Execution, "new", 0, 0, true)
                 {
                     ExposedBlocks = 1,
-                    ManifestChance = Sensitivity.OfAny(own, isLowest ? 1 : 9),
+                    DivergenceChance = Sensitivity.OfAny(own, isLowest ? 1 : 9),
                 },
             ],
         };

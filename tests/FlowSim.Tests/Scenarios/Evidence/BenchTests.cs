@@ -50,7 +50,7 @@ public sealed class BenchTests
     [Test]
     public void The_default_benchmark_has_the_rows_of_the_full_one()
     {
-        BenchPlan full = BenchPlan.Default, brief = BenchPlan.Short;
+        BenchPlan full = BenchPlan.Full, brief = BenchPlan.Standard;
         Assert.That((brief.Sizes, brief.OfflineSizes, brief.ShippedSizes, brief.AnswerFiles, brief.MemoryViews),
             Is.EqualTo((full.Sizes, full.OfflineSizes, full.ShippedSizes, full.AnswerFiles, full.MemoryViews)));
         RunSpec[] upgrades = [.. UpgradeBench.Specs(isSmall: false)];

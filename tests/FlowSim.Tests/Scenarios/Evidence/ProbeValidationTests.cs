@@ -37,7 +37,8 @@ internal sealed class ProbeValidationTests
     public void An_error_has_no_percentage_of_zero_and_only_measurements_have_one()
     {
         Assert.That(Report(Value(0, 0.25)), Does.Contain("| differs | 0.25 vs 0 |"));
-        Assert.That(Report(Value(2, 1) with { Against = ReferenceKind.Authors }), Does.Not.Contain("One verdict"));
+        Assert.That(Report(Value(2, 1) with { ReferenceOverride = ReferenceKind.Authors }),
+            Does.Not.Contain("One verdict"));
     }
 
     [Test]
@@ -103,7 +104,7 @@ internal sealed class ProbeValidationTests
     {
         ValidationQueue bench = new();
         Func<FamilyResult> compare = Testnet.Prepare(bench);
-        bench.DoAll(Testnet.Id, 1, CancellationToken.None);
+        bench.RunAll(Testnet.Id, 1, CancellationToken.None);
         ValidationResult[] findings = [.. compare().Findings];
         double Simulated(string value) => findings
             .Single(result => result.Target.Id == $"testnet-calm-{value}").Simulated.Value;

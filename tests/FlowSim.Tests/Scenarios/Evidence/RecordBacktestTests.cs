@@ -5,7 +5,7 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>The backtest against mainnet's record: its tests and its verdicts.</summary>
 internal sealed class RecordBacktestTests
 {
-    private static readonly IReadOnlyList<PlannedRun> Planned = RecordBacktest.Planned();
+    private static readonly IReadOnlyList<PlannedRun> Planned = RecordBacktest.PlanRuns();
 
     // The first is Fisher's tea tasting, 2 × 17/70. The second is 2 × C(36, 5) / C(68, 5).
     [TestCase(3, 4, 1, 4, 34.0 / 70)]
@@ -20,10 +20,10 @@ internal sealed class RecordBacktestTests
     [Test]
     public void A_prediction_interval_covers_the_spread_and_the_error_of_the_mean()
     {
-        (double low, double high) = SmallSamples.Prediction([1, 2, 4])!.Value;
+        (double low, double high) = SmallSamples.PredictionInterval([1, 2, 4])!.Value;
         double half = 4.3027 * Math.Sqrt(1 + 1.0 / 3);
         Assert.That(new[] { Math.Log2(low), Math.Log2(high) }, Is.EqualTo(new[] { 1 - half, 1 + half }).Within(1e-3));
-        Assert.That(SmallSamples.Prediction([1]), Is.Null);
+        Assert.That(SmallSamples.PredictionInterval([1]), Is.Null);
     }
 
     [TestCase(5, 200, FigureVerdict.Undecided, "at 1% of chunks")]
@@ -47,7 +47,7 @@ internal sealed class RecordBacktestTests
         Assert.That(rows.Values.Select(row => row.Target.Source), Is.EquivalentTo((string[])[
             "mainnet, 0 of 32", "mainnet, 1 of 37", "agendas of onflow/flow, mean of 22",
             "agendas of onflow/flow, mean of 5", "mainnet, 2026-02-23"]));
-        Assert.That(rows["halts-all"].Target.What, Does.EndWith(share));
+        Assert.That(rows["halts-all"].Target.Description, Does.EndWith(share));
         foreach (string id in (string[])["halts-all", "pause-study-in-process", "pause-study-service"])
             Assert.That(rows[id].Verdict, Is.EqualTo(FigureVerdict.Fit), id);
     }
@@ -88,10 +88,10 @@ internal sealed class RecordBacktestTests
     public void A_long_pause_is_no_halt_and_a_repaired_outage_is_one()
     {
         ValidationQueue bench = new();
-        Func<RunFigures> Ask(string scenario) => RecordBacktest.Ask(
+        Func<RunFigures> Ask(string scenario) => RecordBacktest.ScheduleRun(
             bench, Planned.First(run => run.Key.Scenario == scenario));
         (Func<RunFigures> planned, Func<RunFigures> outage) = (Ask("spread"), Ask("outage"));
-        bench.DoAll("hcu-record", 1, CancellationToken.None);
+        bench.RunAll("hcu-record", 1, CancellationToken.None);
         Assert.That((planned().Values["halted"], outage().Values["halted"]), Is.EqualTo((0, 1)));
         Assert.That(planned().Values["execution-pause"], Is.InRange(480, 495));
         Assert.That(outage().Values["outage-time"], Is.GreaterThan(300), "the alert alone takes 5 min");

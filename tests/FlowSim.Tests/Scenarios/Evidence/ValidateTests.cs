@@ -78,7 +78,7 @@ internal sealed class ValidateTests
         ValidationReport report = new([(new Falsified(), result)]);
         using StringWriter page = new();
         report.Write(page);
-        Assert.That(report.Counts(), Is.EqualTo("2 values: 0 agrees, 0 differs, 0 undecided, 0 fit, 2 unlike."));
+        Assert.That(report.FormatCounts(), Is.EqualTo("2 values: 0 agrees, 0 differs, 0 undecided, 0 fit, 2 unlike."));
         Assert.That(page.ToString(), Does.Contain("| mathematics (verification) | 2 | 0 | 0 | 0 | 0 | 2 |")
             .And.Contain("| ± 0.1 | unlike |").And.Contain("- a, b: no outages.\n"));
     }
@@ -88,7 +88,7 @@ internal sealed class ValidateTests
         ValidationQueue bench = new();
         Func<FamilyResult> compare = PublishedFigures.All
             .Single(one => string.Equals(one.Id, family, StringComparison.Ordinal)).Prepare(bench);
-        bench.DoAll(family, 1, CancellationToken.None);
+        bench.RunAll(family, 1, CancellationToken.None);
         return compare().Findings.ToDictionary(finding => finding.Target.Id, StringComparer.Ordinal);
     }
 
@@ -102,8 +102,9 @@ internal sealed class ValidateTests
             new() { PublishedSeconds = 2, DelaySeconds = 0 },
             new() { PublishedSeconds = 3, DelaySeconds = 0.25, Finalized = true },
         ];
-        Assert.That(ViewRow.BetweenBlocks(views), Is.EqualTo(new[] { 2.25 }));
-        Assert.That(BlockIntervals.OfMainnet(), Has.Length.EqualTo(22).And.All.InRange(0.3, 1.1), "two are missing");
+        Assert.That(ViewRow.BlockIntervals(views), Is.EqualTo(new[] { 2.25 }));
+        Assert.That(BlockIntervals.ReadMainnetIntervals(), Has.Length.EqualTo(22).And.All.InRange(0.3, 1.1),
+            "two are missing");
     }
 
     /// <summary>A node ends once the boundary is final, which takes two more blocks, and reaches the service in 8 s.
@@ -162,11 +163,11 @@ internal sealed class ValidateTests
         Assert.That(breaks.OnTime, Is.EqualTo(1));
         Assert.That(breaks.ToText(), Does.StartWith("| 25 % (24) | off | 1 of 6 (")
             .And.Contain("| 21.50 (-2.60 to never) | 2 | 0.8000 "));
-        Assert.That(DeadlineRow.Answer("off", [holds, breaks]),
+        Assert.That(DeadlineRow.DescribeTolerance("off", [holds, breaks]),
             Is.EqualTo("off, every epoch is on time up to 10 % and most are late at 25 %"));
-        Assert.That(DeadlineRow.Answer("off", [holds]),
+        Assert.That(DeadlineRow.DescribeTolerance("off", [holds]),
             Is.EqualTo("off, every epoch is on time up to 10 %, the largest share tried"));
-        Assert.That(DeadlineRow.Answer("off", [holds, Row(15, 0, 0, 3)]),
+        Assert.That(DeadlineRow.DescribeTolerance("off", [holds, Row(15, 0, 0, 3)]),
             Is.EqualTo("off, every epoch is on time up to 10 % and most still are at 15 %"));
     }
 

@@ -39,7 +39,7 @@ public sealed class AssumedApprovalsTests
         TuneBudget released =
             new(scenario with
             { Assumed = [.. scenario.Assumed.Where(assumption => assumption.Name.Text is not "approvals")] });
-        Assert.That((now.Min, now.RobustnessRuns), Is.EqualTo((released.Min, released.RobustnessRuns + runs)));
+        Assert.That((now.MinRuns, now.RobustnessRuns), Is.EqualTo((released.MinRuns, released.RobustnessRuns + runs)));
     }
 
     private static ScenarioFile Load(string keys, string profile = "mainnet-2026", string roles = AllRoles) =>

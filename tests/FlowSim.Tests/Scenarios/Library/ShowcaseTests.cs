@@ -29,7 +29,8 @@ public sealed class ShowcaseTests
     public void An_upgrade_of_the_tour_has_its_profiles_load_and_no_bug(string name)
     {
         Scenario study = Written.Load(Text).Scenarios.Single(scenario => scenario.Name == name);
-        string rate = FlowText.Inner(KeyPath.Values(study.OfProfile, "pipeline.workload.rate").Single());
+        string rate =
+            FlowText.FormatWithBraces(KeyPath.Values(study.ProfileSections, "pipeline.workload.rate").Single());
 
         Assert.That(study.Pipeline!.Spec.Workload.CallsPerThousandSeconds,
             Is.EqualTo(1000 * decimal.Parse(rate, CultureInfo.InvariantCulture)));

@@ -69,7 +69,7 @@ public sealed class FailedWriteTests
         Assert.That(first, Is.EqualTo(ExitCode.Ok), said);
         // A cached run that is in the way is set aside and simulated again.
         string[] outputs = [.. FilesIn(files).Except(inputs).Where(path =>
-            !path.StartsWith(Path.Combine(files.Root, "results", RecordStore.Name), StringComparison.Ordinal))];
+            !path.StartsWith(Path.Combine(files.Root, "results", RecordStore.FolderName), StringComparison.Ordinal))];
         Assert.That(outputs, Is.Not.Empty);
         foreach (string path in Sizes.Of(outputs.DistinctBy(Path.GetExtension), full: outputs))
         {
@@ -93,9 +93,9 @@ public sealed class FailedWriteTests
         Run(files, command);
         (int again, _, string said) = Run(files, command);
         Assert.That(again, Is.EqualTo(ExitCode.Ok), said);
-        string records = Path.Combine(files.Root, "results", RecordStore.Name);
+        string records = Path.Combine(files.Root, "results", RecordStore.FolderName);
         string[] outputs = [.. FilesIn(files).Except(inputs)
-            .Where(path => !path.StartsWith(records, StringComparison.Ordinal) && !Signatures.IsStored(path))];
+            .Where(path => !path.StartsWith(records, StringComparison.Ordinal) && !Signatures.IsDataFile(path))];
         Assert.That(outputs, Is.Not.Empty);
         bool simulates = command.Contains(Out);
         if (simulates && Directory.Exists(records)) Directory.Delete(records, recursive: true);
@@ -120,7 +120,7 @@ public sealed class FailedWriteTests
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
         Assert.That(error, Does.Contain("s.csv: not written"));
         Assert.That((string?)JsonNode.Parse(File.ReadAllText(files.PathOf("results/s/check.json")))!["unjudged"],
-            Is.EqualTo(Incomplete.ReportsMissing));
+            Is.EqualTo(IncompleteReason.ReportsMissing));
     }
 
     [TestCase(ExitCode.Ok, ExitCode.InputOutputFailure)]
@@ -129,22 +129,23 @@ public sealed class FailedWriteTests
     public void A_failed_write_counts_on_any_thread_even_if_the_command_ignores_it(int returned, int code)
     {
         using Written files = new();
-        Assert.That(FailedWrites.During(() => Task.Run(() =>
+        Assert.That(FailedWrites.TrackDuring(() => Task.Run(() =>
         {
             Assert.Throws<IOException>(() => NewFile.Replace(files.PathOf("a"), _ => throw new IOException("full")));
             return returned;
         }).GetAwaiter().GetResult()), Is.EqualTo(code));
-        Assert.That(FailedWrites.During(() => ExitCode.Ok), Is.EqualTo(ExitCode.Ok), "the next one is not affected");
+        Assert.That(FailedWrites.TrackDuring(() => ExitCode.Ok), Is.EqualTo(ExitCode.Ok),
+            "the next one is not affected");
     }
 
     [Test]
     public void A_figure_that_cannot_be_drawn_is_a_failed_write()
     {
         using Written files = new();
-        ReportFolder folder = new(files.Root, "s.yaml", "s", hasFigures: true);
-        int code = FailedWrites.During(() =>
+        ReportFolder folder = new(files.Root, "s.yaml", "s", arePlotsRequested: true);
+        int code = FailedWrites.TrackDuring(() =>
         {
-            folder.Text("plot.svg", _ => throw new DllNotFoundException("libSkiaSharp"));
+            folder.WriteText("plot.svg", _ => throw new DllNotFoundException("libSkiaSharp"));
             return ExitCode.Ok;
         });
         Assert.That((code, folder.HasFailed), Is.EqualTo((ExitCode.InputOutputFailure, true)));

@@ -121,7 +121,8 @@ public sealed class OwnFilesTests
             output, output);
         Assert.That(output.ToString(), Does.Contain("\nInputs, as whole files: s.yaml, n.csv\n"));
         Assert.That(NewFile.ReserveDefault(zip), Is.EqualTo(zip));
-        using (ZipArchive archive = ZipFile.Open(zip, ZipArchiveMode.Update)) archive.GetEntry(Bundle.Name)!.Delete();
+        using (ZipArchive archive =
+            ZipFile.Open(zip, ZipArchiveMode.Update)) archive.GetEntry(Bundle.ManifestName)!.Delete();
         Assert.That(Signatures.IsOwn(zip), Is.False);
     }
 
@@ -156,7 +157,7 @@ public sealed class OwnFilesTests
                 let name = Path.GetRelativePath(folder.Root, path).Replace('\\', '/')
                 // Records, baselines and the list of names are recognized by their readers.
                 where !name.Contains("records/") && Path.GetExtension(name) is not ".baseline"
-                    && Path.GetFileName(name) is not RunNames.Kept
+                    && Path.GetFileName(name) is not RunNames.ArchiveName
                 let isOutput = name.Contains("results/") || name.EndsWith(".zip", StringComparison.Ordinal)
                 where (isOutput || !name.Contains('/')) && Signatures.IsOwn(path) != isOutput
                 select $"{Path.GetFileName(zip)}: {name}");

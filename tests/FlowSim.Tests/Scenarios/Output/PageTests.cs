@@ -49,5 +49,5 @@ public sealed class PageTests
     private static string PageOf(Tiny tiny) => Path.Combine(tiny.Results, "s.html");
 
     private static string[] ScenariosOf(Tiny tiny) =>
-        [.. PageBlock.In(File.ReadAllText(PageOf(tiny))).Select(block => block.Scenario)];
+        [.. PageBlock.ExtractFrom(File.ReadAllText(PageOf(tiny))).Select(block => block.Scenario)];
 }

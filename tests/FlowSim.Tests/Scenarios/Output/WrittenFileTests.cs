@@ -40,14 +40,14 @@ public sealed class WrittenFileTests
         string to = tiny.PathOf("tables");
         ExportCommand export = new(new RunOptions(tiny.Scenario, new Selection(null, null, null), tiny.Results, 1,
             false, true), to, TextWriter.Null, TextWriter.Null);
-        export.Parquet(default);
+        export.WriteParquet(default);
         byte[] before = File.ReadAllBytes(Path.Combine(to, "runs.parquet"));
         tiny.Run();
-        Assert.Throws<OperationCanceledException>(() => export.Parquet(new CancellationToken(canceled: true)));
+        Assert.Throws<OperationCanceledException>(() => export.WriteParquet(new CancellationToken(canceled: true)));
         Assert.That(File.ReadAllBytes(Path.Combine(to, "runs.parquet")), Is.EqualTo(before));
         File.WriteAllText(Path.Combine(to, $"views.parquet.tmp.2000000000.{Guid.Empty:N}"), "killed");
         File.WriteAllText(Path.Combine(to, "notes.tmp.2000000000"), "the user's");
-        export.Parquet(default);
+        export.WriteParquet(default);
         Assert.That(Directory.GetFiles(to).Select(Path.GetFileName),
             Is.EquivalentTo(["runs.parquet", "views.parquet", "dictionary.csv", "notes.tmp.2000000000"]));
     }

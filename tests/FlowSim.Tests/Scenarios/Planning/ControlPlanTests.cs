@@ -58,7 +58,7 @@ public sealed class ControlPlanTests
         Assert.That(ControlText.Names(control.RemovedMishaps!), Is.EqualTo(names));
         Assert.That((control.Spec.Stop, control.Spec.Epochs, control.Spec.Protocol),
             Is.EqualTo((run.Spec.Stop, run.Spec.Epochs, run.Spec.Protocol)));
-        Assert.That(Mishaps.In(control.Spec), Is.Empty);
+        Assert.That(Mishaps.FindIn(control.Spec), Is.Empty);
 
         var expansion = ScenarioFile.Of("s.yaml", ExpandedFile.TextOf(study, study.Scenarios));
         Assert.That(Controls.Derive(Plan.Of(expansion)).Single().Id, Is.EqualTo(control.Id));

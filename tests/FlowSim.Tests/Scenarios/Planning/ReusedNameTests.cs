@@ -66,7 +66,7 @@ public sealed class ReusedNameTests
         Does.Contain("two scenarios are called 'first'"));
 
     private static IEnumerable<string> ColumnsOf(ScenarioFile file) =>
-        file.Scenarios[0].Grid!.Text.Strategies.Select(strategy => strategy.Name.Text);
+        file.Scenarios[0].Grid!.Grid.Strategies.Select(strategy => strategy.Name.Text);
 
     private static string Sets(params string[] names) =>
         $"sets: [ {string.Join(", ", names.Select(name => $"{{ name: {name} }}"))} ]";

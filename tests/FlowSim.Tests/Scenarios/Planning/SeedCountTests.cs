@@ -17,7 +17,7 @@ public sealed class SeedCountTests
         Assert.That(file.Scenarios[0].Seeds, Is.EqualTo(seeds));
         Assert.That(file.With(file.Scenarios[0], []).Scenarios[0].Seeds, Is.EqualTo(seeds));
         Assert.That(file.With(77).Scenarios[0].Seeds, Is.EqualTo(seeds.Append(77UL)));
-        YamlMapping alone = SeedChoice.WrittenOut(file, LoneScenario.Read(file.Files.Root, "tiny"));
+        YamlMapping alone = SeedChoice.WithSeedsWritten(file, LoneScenario.Read(file.Files.Root, "tiny"));
         Assert.That(ScenarioFile.Of("s.yaml", LoneScenario.TextOf(alone)).Scenarios[0].Seeds, Is.EqualTo(seeds));
     }
 

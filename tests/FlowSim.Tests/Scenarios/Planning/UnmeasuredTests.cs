@@ -79,7 +79,7 @@ public sealed class UnmeasuredTests
         var store = RecordStore.In(tiny.Results, Assert.Fail);
         Scenario[] variants = [.. plan.Select(run => run.Scenario).Distinct()];
         var all = ScenarioRuns.LoadWithVariants(variants[0], variants[1..], plan, store.Find, [], requested: null);
-        Assert.That(all.Comparison.Shortlist!.Sets.Select(set => (set.IsIn, set.IsOut)),
+        Assert.That(all.Comparison.Shortlist!.Sets.Select(set => (set.MeetsAllLimits, set.IsRuledOut)),
             Is.EqualTo(new[] { (!isBroken, isBroken), (!isBroken, isBroken) }));
     }
 
@@ -122,7 +122,7 @@ public sealed class UnmeasuredTests
             .Replace(from, to, StringComparison.Ordinal);
         RunSpec spec = Plan.Of(Written.Load(text))[0].Spec;
         MetricDefinition[] lacking = [.. MetricCatalogue.All
-            .Where(metric => MetricCatalogue.Lacking(metric, spec) is not null)];
+            .Where(metric => MetricCatalogue.UnmetRequirement(metric, spec) is not null)];
         Measurement run = MeasuredRuns.Of(text)[0];
         Assert.That(lacking, Is.Not.Empty);
         Assert.That(lacking.Where(metric => run[metric.Name] is not null).Select(metric => metric.Name), Is.Empty);

@@ -23,7 +23,7 @@ public sealed class AdviceTests
         Assert.That(
             from entry in defaults
             let section = new Section<bool>("a section", [entry.Field], _ => true)
-            where !section.Takes(YamlText.Parse(new InputFile("s.yaml", [], $"{entry.Field.Key}: {entry.Value}")))
+            where !section.Accepts(YamlText.Parse(new InputFile("s.yaml", [], $"{entry.Field.Key}: {entry.Value}")))
             select $"{entry.Field.Key}: {entry.Value}", Is.Empty);
 
         void Visit(YamlShape shape)

@@ -35,15 +35,15 @@ public sealed class EncodingTests
         [ValueSource(nameof(Marked))] string encoding, [Values("\n", "\r\n", "\r")] string lineBreak)
     {
         string log = "height,seconds\n1,10.25\n2,11.25\n3,12".ReplaceLineEndings(lineBreak);
-        Assert.That(FitRun.Read([WithMark(encoding, log + lineBreak)]).Chain.Count, Is.EqualTo(3));
-        Assert.That(FitRun.Read([WithMark(encoding, log)]).Chain.Count, Is.EqualTo(2));
+        Assert.That(FitRun.Read([WithMark(encoding, log + lineBreak)]).Chain.UsableCount, Is.EqualTo(3));
+        Assert.That(FitRun.Read([WithMark(encoding, log)]).Chain.UsableCount, Is.EqualTo(2));
     }
 
     [TestCaseSource(nameof(Marked))]
     public void A_mark_is_no_part_of_JSON(string encoding)
     {
         MeasuredData data = FitRun.Read([WithMark(encoding, HeaderTests.Rest([1, 2, 3]))]);
-        Assert.That(data.Chain.Count, Is.EqualTo(3));
+        Assert.That(data.Chain.UsableCount, Is.EqualTo(3));
         Assert.That(data.Use.Ignored, Is.Empty);
     }
 

@@ -85,7 +85,7 @@ public sealed class GoDurationTests
     [TestCase("1.5MiB", 1_572_864)]
     [TestCase("0B", 0)]
     public void Bytes_have_units(string text, long bytes) =>
-        Assert.That(Quantity.WithUnit(text, Quantity.Bytes, "20kB"), Is.EqualTo(bytes));
+        Assert.That(Quantity.ParseWithUnit(text, Quantity.Bytes, "20kB"), Is.EqualTo(bytes));
 
     [TestCase("20", "'20' has no unit; write 20B or 20kB or 20MB or 20KiB or 20MiB")]
     [TestCase("20kbit",
@@ -95,7 +95,7 @@ public sealed class GoDurationTests
     [TestCase("big", "'big' is not a number with a unit; write for instance 20kB")]
     public void Wrong_sizes_are_named(string text, string message)
     {
-        Assert.That(() => Quantity.WithUnit(text, Quantity.Bytes, "20kB"),
+        Assert.That(() => Quantity.ParseWithUnit(text, Quantity.Bytes, "20kB"),
             Throws.TypeOf<FormatException>().With.Message.EqualTo(message));
     }
 }

@@ -225,7 +225,7 @@ public sealed class MistakeTests
         string told = files.Mistake();
         if (message.Contains(Names, StringComparison.Ordinal))
             told = Regex.Replace(told, $@"(?<=, )(({anyMetric}), ){{6}}({anyMetric})(?= \()", Names);
-        string metrics = (MetricCatalogue.Known.Count + 1).ToString(CultureInfo.InvariantCulture);
+        string metrics = (MetricCatalogue.Nameable.Count + 1).ToString(CultureInfo.InvariantCulture);
         Assert.That(told, Is.EqualTo(message.Replace(Keys, KeysIn(message), StringComparison.Ordinal)
             .Replace(Metrics, metrics, StringComparison.Ordinal)).NoClip);
     }

@@ -135,7 +135,8 @@ public sealed class TypedInputTests
         Scenario scenario = Written.Load(Written.Stormy).Scenarios[0];
         string[] stored =
             ["one: tau0 0.8 s, epochs of 100 views", "liar: vote-withholder: { role: consensus, count: 1 }"];
-        Assert.That(stored.Select(StoredPlanText.Current), Is.SubsetOf(PlanText.Describe(scenario, scenario.Sets[0])));
+        Assert.That(stored.Select(StoredPlanText.InCurrentWording),
+            Is.SubsetOf(PlanText.Describe(scenario, scenario.Sets[0])));
     }
 
     private static string[] Ids(string text) => [.. Plan.Of(Written.Load(text)).Select(run => run.Id)];

@@ -51,9 +51,9 @@ public sealed class RecordTests
             EndedAtSeconds = 30,
             EndedBy = StopCause.Failure,
             WorksSinceSeconds = 3.75,
-            Heirs = 2,
+            InheritedResults = 2,
             RepairedAtSeconds = 8,
-            Wrong = [new WrongBlocks(9, 12, 4, 7), new WrongBlocks(40, 40, 20, 20)],
+            IncorrectBlocks = [new WrongBlocks(9, 12, 4, 7), new WrongBlocks(40, 40, 20, 20)],
             Detections = [new Detection(Detector.ChunkFault, "v", 5), new Detection(Detector.Checker, "e", 30)],
         };
         SimTime at = SimTime.FromSeconds(7);

@@ -90,13 +90,13 @@ public sealed class StoredNodeListTests
     {
         using Written files = Folder(scenario, list);
         ScenarioFile file = files.Load();
-        StoredPlan plan = StoredPlan.Read(PlanOf(file).Bytes());
+        StoredPlan plan = StoredPlan.Read(PlanOf(file).Serialize());
         Assert.That(Encoding.UTF8.GetString(plan.Files.Included["n.json"]), Does.Not.Contain(Private));
         Assert.That(Ids(plan.Load()), Is.EqualTo(Ids(file)));
         Assert.That(Assumptions(plan.Load()), Is.EqualTo(Assumptions(file)));
 
         ScenarioFile edited = files.With("n.json", list.Replace(Private, "edited")).Load();
-        Assert.That(PlanOf(edited).Bytes(), Is.EqualTo(plan.Bytes()));
+        Assert.That(PlanOf(edited).Serialize(), Is.EqualTo(plan.Serialize()));
         Assert.That(plan.Matches(edited), Is.True);
     }
 

@@ -45,14 +45,14 @@ public sealed class AnswersAsReadyTests
         ScenarioQueue queue = new(plan.Select(run => run.Scenario), plan, plan);
         List<string> served = [];
         queue.MarkFinished(plan[1]);
-        queue.Serve(_ => Assert.Fail("a is not complete"));
+        queue.EvaluateCompleted(_ => Assert.Fail("a is not complete"));
         queue.MarkFinished(plan[0]);
-        queue.Serve(scenario =>
+        queue.EvaluateCompleted(scenario =>
         {
             served.Add(scenario.Name);
             if (served.Count > 1) return;
             queue.MarkFinished(plan[2]);
-            queue.Serve(_ => Assert.Fail("another worker neither waits nor overtakes"));
+            queue.EvaluateCompleted(_ => Assert.Fail("another worker neither waits nor overtakes"));
         });
         Assert.That(served, Is.EqualTo((string[])["a", "b", "c"]));
         Assert.That(queue.Remaining.Select(scenario => scenario.Name), Is.EqualTo((string[])["d"]));
@@ -67,10 +67,10 @@ public sealed class AnswersAsReadyTests
         ScenarioQueue queue = new(plan.Select(run => run.Scenario).Distinct(), plan, [plan[0], plan[2], plan[3]]);
         List<string> served = [];
         queue.MarkFinished(plan[0]);
-        queue.Serve(scenario => served.Add(scenario.Name));
+        queue.EvaluateCompleted(scenario => served.Add(scenario.Name));
         Assert.That(served, Is.Empty);
         queue.MarkFinished(plan[2]);
-        queue.Serve(scenario => served.Add(scenario.Name));
+        queue.EvaluateCompleted(scenario => served.Add(scenario.Name));
         Assert.That(served, Is.EqualTo((string[])["a", "b"]));
     }
 

@@ -17,8 +17,8 @@ public sealed class ProgressTests
         for (int run = 0; run < 100; run++)
         {
             clock.Milliseconds += millisecondsPerRun;
-            progress.Finished(Run);
-            progress.Within(0);
+            progress.CountFinished(Run);
+            progress.SetRunFraction(0);
         }
 
         Assert.That(LinesOf(pipe).Select(line => int.Parse(line.Split('/')[0], CultureInfo.InvariantCulture)),
@@ -34,7 +34,7 @@ public sealed class ProgressTests
         for (int second = 1; second < 40; second++)
         {
             clock.Milliseconds += 1_000;
-            progress.Within(second / 40.0);
+            progress.SetRunFraction(second / 40.0);
         }
 
         Assert.That(LinesOf(pipe), Is.EqualTo(new[]
@@ -49,12 +49,12 @@ public sealed class ProgressTests
         ManualClock clock = new();
         using StringWriter pipe = new();
         using Progress progress = new(2, pipe, isTerminal: false, 1, null, clock);
-        progress.Note("first");
-        progress.Note("second");
+        progress.ShowInterimResult("first");
+        progress.ShowInterimResult("second");
         for (int run = 0; run < 2; run++)
         {
             clock.Milliseconds += 20_000;
-            progress.Finished(Run);
+            progress.CountFinished(Run);
         }
 
         Assert.That(LinesOf(pipe), Is.EqualTo(new[] { "1/2 runs, about 20 s left; second", "2/2 runs" }));
@@ -69,11 +69,11 @@ public sealed class ProgressTests
         progress.PauseFor(() =>
         {
             clock.Milliseconds += 20_000;
-            progress.Finished(Run);
-            progress.Finished(Run with { Failure = new Failure("broke", null, "") });
+            progress.CountFinished(Run);
+            progress.CountFinished(Run with { Failure = new Failure("broke", null, "") });
             pipe.Write("answer\n");
         });
-        progress.Finished(Run);
+        progress.CountFinished(Run);
         Assert.That(LinesOf(pipe), Is.EqualTo((string[])["answer", "2/3 tiny base seed 1: FAILED"]));
     }
 

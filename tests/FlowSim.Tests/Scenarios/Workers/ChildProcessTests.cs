@@ -7,7 +7,7 @@ public sealed class ChildProcessTests
     [Test]
     public void No_worker_uses_conditional_escape_analysis([Values] bool isProfiled)
     {
-        var environment = ChildProcess.Prepare("flowsim", ["worker"], isProfiled).Environment;
+        var environment = ChildProcess.CreateStartInfo("flowsim", ["worker"], isProfiled).Environment;
 
         Assert.That(environment["DOTNET_JitObjectStackAllocationConditionalEscape"], Is.EqualTo("0"));
     }

@@ -25,11 +25,11 @@ public sealed class WorkerTests
         File.Delete(tiny.Scenario);
         File.WriteAllText(tiny.PathOf("mine.csv"), "edited meanwhile");
         RunWork here = new(runs, isWatched);
-        using WorkSlot beside = new(RunWork.Order(file, isWatched), null);
+        using WorkSlot beside = new(RunWork.CreateOrder(file, isWatched), null);
         foreach (PlannedRun run in (PlannedRun[])[runs[3], runs[0]])
         {
-            string expected = here.Do(RunWork.Piece(run), CancellationToken.None);
-            Reply reply = beside.Do(RunWork.Piece(run), "", CancellationToken.None);
+            string expected = here.Do(RunWork.EncodeTask(run), CancellationToken.None);
+            Reply reply = beside.Do(RunWork.EncodeTask(run), "", CancellationToken.None);
             Assert.That(reply, Is.EqualTo(new Reply(expected, null)));
             byte[] record = Encoding.ASCII.GetBytes(expected + "\n");
             Assert.That(RecordText.DeliveriesIn(record), Is.EqualTo(RecordText.Read(record, run.Key).Deliveries));
@@ -44,8 +44,8 @@ public sealed class WorkerTests
         using Tiny tiny = new();
         var file = ScenarioFile.Load(tiny.Scenario);
         PlannedRun run = Plan.Of(file)[0];
-        using WorkSlot beside = new(RunWork.Order(file, checksInvariants: true) with { Build = "another" }, null);
-        Reply reply = beside.Do(RunWork.Piece(run), "", CancellationToken.None);
+        using WorkSlot beside = new(RunWork.CreateOrder(file, checksInvariants: true) with { Build = "another" }, null);
+        Reply reply = beside.Do(RunWork.EncodeTask(run), "", CancellationToken.None);
         Assert.That(reply, Is.EqualTo(new Reply(null, Failure.OtherBuild)));
         Assert.That(reply.Failure?.IsLost, Is.True);
     }
@@ -58,16 +58,16 @@ public sealed class WorkerTests
         using Tiny tiny = new(Tiny.Text.Replace("views: 60", "views: 10000000", StringComparison.Ordinal));
         var file = ScenarioFile.Load(tiny.Scenario);
         using var worker = System.Diagnostics.Process.Start(new System.Diagnostics.ProcessStartInfo(
-            "dotnet", ["exec", typeof(CommandLine).Assembly.Location, Worker.Verb])
+            "dotnet", ["exec", typeof(CommandLine).Assembly.Location, Worker.CommandName])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
         })!;
-        worker.StandardInput.Write(JsonSerializer.Serialize(RunWork.Order(file, true)) + "\nnone Wheel\n");
+        worker.StandardInput.Write(JsonSerializer.Serialize(RunWork.CreateOrder(file, true)) + "\nnone Wheel\n");
         worker.StandardInput.Flush();
         Assert.That(worker.StandardOutput.ReadLine(), Does.Contain(" failed {"));
         TimeSpan before = worker.TotalProcessorTime;
-        worker.StandardInput.Write(RunWork.Piece(Plan.Of(file)[0]) + "\n");
+        worker.StandardInput.Write(RunWork.EncodeTask(Plan.Of(file)[0]) + "\n");
         worker.StandardInput.Flush();
         while (worker.TotalProcessorTime - before < TimeSpan.FromMilliseconds(300)) Thread.Sleep(20);
         worker.StandardInput.Close();
@@ -82,8 +82,8 @@ public sealed class WorkerTests
         using Tiny tiny = new(Tiny.Text.Replace("views: 60", "views: 10000000", StringComparison.Ordinal));
         using CancellationTokenSource source = new();
         var file = ScenarioFile.Load(tiny.Scenario);
-        using Worker worker = new(RunWork.Order(file, true));
-        var asked = Task.Run(() => worker.Ask(RunWork.Piece(Plan.Of(file)[0]), source.Token));
+        using Worker worker = new(RunWork.CreateOrder(file, true));
+        var asked = Task.Run(() => worker.RunTask(RunWork.EncodeTask(Plan.Of(file)[0]), source.Token));
         source.Cancel();
         Assert.That(() => asked.GetAwaiter().GetResult(), Throws.InstanceOf<OperationCanceledException>());
     }
@@ -100,8 +100,8 @@ public sealed class WorkerTests
         Assert.That(Cores.Usable, Is.Not.Empty);
         using Worker worker = new(BenchWork.Order);
         int core = Cores.Usable[^1];
-        Cores.Keep(worker, core);
-        Speed pace = BenchWork.Ask(worker, new BenchJob(20, 0, 1), CancellationToken.None);
+        Cores.Pin(worker, core);
+        Speed pace = BenchWork.RunOn(worker, new BenchJob(20, 0, 1), CancellationToken.None);
         Assert.That(pace.Units, Is.GreaterThan(20 * BenchPlan.MainnetNodes));
         using var process = Process.GetProcessById(worker.Id);
         Assert.That((ulong)process.ProcessorAffinity, Is.EqualTo(1UL << core));
@@ -111,7 +111,8 @@ public sealed class WorkerTests
     public void What_a_worker_says_when_it_ends_is_kept()
     {
         using Worker worker = new(WorkOrder.Of("nonsense", ""));
-        WorkerLostException? lost = Assert.Throws<WorkerLostException>(() => worker.Ask("x", CancellationToken.None));
+        WorkerLostException? lost =
+            Assert.Throws<WorkerLostException>(() => worker.RunTask("x", CancellationToken.None));
         Assert.That(lost!.Message, Is.EqualTo("ended with exit code 2"));
         Assert.That(lost.ErrorOutput, Is.EqualTo("worker: there is no work 'nonsense'; this verb is FlowSim's own\n"));
     }
@@ -123,8 +124,8 @@ public sealed class WorkerTests
         foreach (Reply reply in (Reply[])[new("{\"a\":{}}", null), new(null, Failure.OtherBuild)])
         {
             string line = reply.ToLine(cpu);
-            Assert.That(Reply.OfLine(line), Is.EqualTo((reply, cpu)));
-            for (int length = 0; length < line.Length; length++) Assert.That(Reply.OfLine(line[..length]), Is.Null);
+            Assert.That(Reply.Parse(line), Is.EqualTo((reply, cpu)));
+            for (int length = 0; length < line.Length; length++) Assert.That(Reply.Parse(line[..length]), Is.Null);
         }
     }
 
@@ -140,7 +141,7 @@ public sealed class WorkerTests
     public void All_hands_share_and_one_that_can_no_more_is_left_out()
     {
         ConcurrentBag<(int Slot, int Piece)> done = [];
-        WorkerPool.Share([0, 1, 2], 40, (slot, piece, _) =>
+        WorkerPool.Distribute([0, 1, 2], 40, (slot, piece, _) =>
         {
             done.Add((slot, piece));
             Thread.Yield();
@@ -154,7 +155,7 @@ public sealed class WorkerTests
     public void Losing_every_slot_is_no_interruption()
     {
         int done = 0;
-        WorkerPool.Share([0, 1], 40, (_, _, _) => Interlocked.Increment(ref done) < 0, CancellationToken.None);
+        WorkerPool.Distribute([0, 1], 40, (_, _, _) => Interlocked.Increment(ref done) < 0, CancellationToken.None);
         Assert.That(done, Is.EqualTo(2));
     }
 
@@ -162,7 +163,7 @@ public sealed class WorkerTests
     public void The_first_failure_stops_the_others_and_is_told()
     {
         int done = 0;
-        Assert.That(() => WorkerPool.Share([0, 1], 1000, (_, piece, stop) =>
+        Assert.That(() => WorkerPool.Distribute([0, 1], 1000, (_, piece, stop) =>
         {
             stop.ThrowIfCancellationRequested();
             if (piece == 3) throw new InvalidOperationException("three");

@@ -13,7 +13,7 @@ public sealed class DuplicateScanTests
     public void The_leader_hashes_1185_heights_and_a_member_those_that_overlap_the_collection()
     {
         DuplicateScan scan = new(ClusterSpec.FlowGo, new ClusterHistory(), 0);
-        for (ulong height = 0; height <= 2_000; height++) scan.Finalized(Referring(height));
+        for (ulong height = 0; height <= 2_000; height++) scan.OnFinalized(Referring(height));
 
         Payload.OfCluster payload = scan.PayloadOf(Referring(1_990, 1_995), unfinalized: 7, new Height(2_000));
 
@@ -24,7 +24,7 @@ public sealed class DuplicateScanTests
     public void An_empty_collection_is_slow_to_build_but_not_to_validate()
     {
         DuplicateScan scan = new(ClusterSpec.FlowGo, new ClusterHistory(), 0);
-        scan.Finalized(Referring(5, 6, 7));
+        scan.OnFinalized(Referring(5, 6, 7));
 
         Payload.OfCluster payload = scan.PayloadOf(Referring(), 0, new Height(10));
 
@@ -36,7 +36,7 @@ public sealed class DuplicateScanTests
         [Values(0UL, 100UL, 1_184UL, 3_000UL)] ulong finalized)
     {
         DuplicateScan scan = new(ClusterSpec.FlowGo, new ClusterHistory(), earlierPerMillionBlocks: 2_000_000);
-        for (ulong height = 0; height <= finalized; height++) scan.Finalized(Referring(height, height));
+        for (ulong height = 0; height <= finalized; height++) scan.OnFinalized(Referring(height, height));
 
         Assert.That(scan.PayloadOf(Referring(), 0, new Height(finalized)).HashedToBuild, Is.EqualTo(2 * 1_185));
     }

@@ -67,7 +67,7 @@ public sealed class ContractQueryTests
             if (effects.Count == 0) continue;
             sent.Add((Math.Round(now.TotalSeconds, 1), effects[0].To.Index));
             var query = (Message.Pipeline.ContractQuery)effects[0].Payload!;
-            if (refuses) question.Take(now, new Message.Pipeline.ContractAnswer(query.BlockId, null, query.Nonce));
+            if (refuses) question.OnAnswer(now, new Message.Pipeline.ContractAnswer(query.BlockId, null, query.Nonce));
         }
 
         return sent;
@@ -95,7 +95,7 @@ public sealed class ContractQueryTests
 
         void Grow(ExecutionReceipt[] receipts, Seal last)
         {
-            tip = Block.On(tip.View.Next, tip, QuorumCertificate.Trusted(tip.View, tip.Id), new NodeId(0), 0,
+            tip = Block.ChildOf(tip.View.Next, tip, QuorumCertificate.Trusted(tip.View, tip.Id), new NodeId(0), 0,
                 new Payload.Main([], receipts, [], last, state));
             chain.Append(new Message.Proposal(tip, null));
         }

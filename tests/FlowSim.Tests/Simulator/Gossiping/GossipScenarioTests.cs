@@ -24,7 +24,7 @@ public sealed class GossipScenarioTests
     public void A_cost_per_hop_without_gossip_is_noted()
     {
         using Tiny tiny = With($"{Profile}\n    network: {{ broadcast: direct, gossip-hop: 5ms }}");
-        Assert.That(PlanNotes.Warnings(First(tiny).Scenario),
+        Assert.That(PlanNotes.IneffectiveKeyWarnings(First(tiny).Scenario),
             Has.One.Contains("'network.gossip-hop' (5ms) has no effect"));
     }
 

@@ -82,6 +82,6 @@ internal sealed class EjectionTests
     {
         var watch = new EjectionWatch();
         Simulation.Run(spec, [new Listener(e => watch.On(e.Notice, e.At))]);
-        return watch.Heard ?? double.NaN;
+        return watch.LongestDelaySeconds ?? double.NaN;
     }
 }

@@ -11,7 +11,7 @@ public sealed class ShortcutTests
 
     private static readonly TestHooks Plain = TestHooks.Default with
     {
-        Participant = start => new PlainCore(new Replica(start)),
+        MakeCore = start => new PlainCore(new Replica(start)),
         ProtocolState = (_, keeper) => new PlainKeeper((ProtocolStateEngine)keeper),
     };
 

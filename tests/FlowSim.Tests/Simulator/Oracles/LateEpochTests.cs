@@ -47,7 +47,7 @@ public sealed class LateEpochTests
         View view = new(5);
         invariant.On(new TraceEvent(SimTime.Zero, Late,
             new Notice.EnteredView(view, new View(4), false, SimDuration.FromSeconds(2))));
-        checkedNodes.Teach(Late, new View(100), SimTime.FromSeconds(learns));
+        checkedNodes.RecordEpochsKnown(Late, new View(100), SimTime.FromSeconds(learns));
         Assert.That(ViolationOf(() => invariant.On(new TraceEvent(SimTime.FromSeconds(timesOut), Late,
             new Notice.TimedOut(new Message.Timeout(view, checkedNodes.Root.Qc, null, Late, 0))))),
             broken is null ? Is.Null : Does.Contain(broken));
@@ -60,10 +60,10 @@ public sealed class LateEpochTests
         CheckedNodes checkedNodes = Ignorant();
         LaggardsCatchUp invariant = new(checkedNodes, new Stabilization(checkedNodes));
         Block block = checkedNodes.Root;
-        while (block.Height.Value < 16) block = Block.On(block.View.Next, block, block.Qc, default, 0, null, true);
+        while (block.Height.Value < 16) block = Block.ChildOf(block.View.Next, block, block.Qc, default, 0, null, true);
         foreach (int node in (int[])[0, 1, 3])
             invariant.On(new TraceEvent(SimTime.FromSeconds(10), new NodeId(node), new Notice.Finalized(block)));
-        checkedNodes.Teach(Late, new View(100), SimTime.FromSeconds(learns));
+        checkedNodes.RecordEpochsKnown(Late, new View(100), SimTime.FromSeconds(learns));
         Assert.That(ViolationOf(() => invariant.End(SimTime.FromSeconds(1_000))),
             broken is null ? Is.Null : Does.Contain(broken));
     }
@@ -73,20 +73,20 @@ public sealed class LateEpochTests
     {
         CheckedNodes checkedNodes = Ignorant();
         SimTime Since(ulong view) => checkedNodes.KnownSince(Late, new View(view));
-        checkedNodes.Teach(Late, new View(100), SimTime.FromSeconds(1));
-        checkedNodes.Teach(Late, new View(200), SimTime.FromSeconds(2));
-        checkedNodes.Teach(Late, new View(200), SimTime.FromSeconds(3));
+        checkedNodes.RecordEpochsKnown(Late, new View(100), SimTime.FromSeconds(1));
+        checkedNodes.RecordEpochsKnown(Late, new View(200), SimTime.FromSeconds(2));
+        checkedNodes.RecordEpochsKnown(Late, new View(200), SimTime.FromSeconds(3));
         Assert.That((Since(100), Since(101), Since(201)),
             Is.EqualTo((SimTime.FromSeconds(1), SimTime.FromSeconds(2), SimTime.Never)));
-        checkedNodes.Unteach(Late);
-        checkedNodes.Teach(Late, new View(100), SimTime.FromSeconds(4));
+        checkedNodes.ForgetEpochs(Late);
+        checkedNodes.RecordEpochsKnown(Late, new View(100), SimTime.FromSeconds(4));
         Assert.That((Since(100), Since(101)), Is.EqualTo((SimTime.FromSeconds(4), SimTime.Never)));
     }
 
     private static CheckedNodes Ignorant()
     {
         CheckedNodes checkedNodes = new(World);
-        checkedNodes.Unteach(Late);
+        checkedNodes.ForgetEpochs(Late);
         return checkedNodes;
     }
 

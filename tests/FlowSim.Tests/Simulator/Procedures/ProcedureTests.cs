@@ -33,7 +33,7 @@ public sealed class ProcedureTests
         Assert.That((performed.Measured[Overrun], performed.Measured[Left]), Is.EqualTo((0d, 0d)));
 
         static double Pause(Performed run) => run.Measured.Health!.Stalls.Concat(
-            run.Measured.Upgrade!.Layers.SelectMany(layer => layer.Standstills).Select(outage =>
+            run.Measured.Upgrade!.Stages.SelectMany(layer => layer.Stalls).Select(outage =>
                 new Stall(StalledStage.Sealing, outage.From, outage.Until!.Value - outage.From, false)))
             .Max(stall => stall.Length.TotalSeconds);
     }

@@ -132,7 +132,7 @@ internal sealed class Performed
     public Measurement Measured { get; }
 
     public string Story =>
-        string.Join('\n', RunStory.Of(Spec, Measured, RecordedTimeline.Of(Measured.Course)!).Lines(99));
+        string.Join('\n', RunStory.Of(Spec, Measured, RecordedTimeline.Of(Measured.PackedTimeline)!).Lines(99));
 
     public IEnumerable<SymptomKind> Symptoms =>
         FlowSim.Analysis.Comparison.Symptoms.Detect(Measured).Select(symptom => symptom.Kind);

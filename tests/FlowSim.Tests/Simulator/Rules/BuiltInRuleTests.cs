@@ -79,7 +79,7 @@ public sealed class BuiltInRuleTests
         ulong[] keys = [.. Enumerable.Range(0, 7).Select(node => (ulong)node)];
         var qc = new Message.Certificate(QuorumCertificate.Trusted(new View(1), default));
         Assert.That(new Processing([spec.Processing], [], spec.Nodes, keys, new KeyedRandom(1))
-            .Checked(SimTime.Zero, 0, 1, qc), Is.EqualTo(new SimTime(1_140)));
+            .SubmitForCheck(SimTime.Zero, 0, 1, qc), Is.EqualTo(new SimTime(1_140)));
         Assert.That(Channels.Find(qc, Role.Access), Is.EqualTo(Channel.PushBlocks));
     }
 

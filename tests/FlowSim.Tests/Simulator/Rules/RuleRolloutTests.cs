@@ -64,7 +64,8 @@ public sealed class RuleRolloutTests
         Assert.That(isNew[false].Select(block => block.Proposer),
             Is.EqualTo(isNew[false].Select(block => drawn.Leader(block.View))).And.Not.Empty);
         Assert.That(isNew[true].Select(block => block.Proposer),
-            Is.EqualTo(isNew[true].Select(block => drawn.At(block.View)!.Members[(int)(block.View.Value % 10)])));
+            Is.EqualTo(isNew[true]
+                .Select(block => drawn.CommitteeAt(block.View)!.Members[(int)(block.View.Value % 10)])));
         Assert.That(trace.Select(entry => entry.Notice).OfType<Notice.QcAssembled>().CountBy(built => built.Qc.View)
             .Where(view => view.Value > 1).Min(view => view.Key), Is.EqualTo(activation));
         Assert.That(trace.Select(entry => entry.Notice).OfType<Notice.EnteredView>()

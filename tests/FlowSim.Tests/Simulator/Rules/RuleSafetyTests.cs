@@ -74,10 +74,10 @@ public sealed class RuleSafetyTests
         RunSpec spec = Some.World();
         KnownEpochs epochs = new NodeDirectory(spec).Epochs;
         Block root = Block.Root(default);
-        Block first = Block.On(new View(1), root, QuorumCertificate.Trusted(root.View, root.Id),
+        Block first = Block.ChildOf(new View(1), root, QuorumCertificate.Trusted(root.View, root.Id),
             epochs.Leader(new View(1))!.Value);
         var qc = QuorumCertificate.Trusted(first.View, first.Id);
-        Block second = Block.On(new View(2), first, qc, epochs.Leader(new View(2))!.Value);
+        Block second = Block.ChildOf(new View(2), first, qc, epochs.Leader(new View(2))!.Value);
         var rules = new ConsensusRules { FinalizesOnQc = true };
         var before = new Follower(Disk.Bootstrapped(root), epochs, null, null, rules, null);
 
@@ -120,9 +120,9 @@ public sealed class RuleSafetyTests
         Watched.Break<OneContentPerBlock>(
             Some.World().Under(new ConsensusRules { Leaders = new("turns", "", () => new UserRuleTests.InTurn()) }),
             TestHooks.Default with
-            { Participant = start => new Replica(start with { Parameters = Parameters.Shipped }) }),
+            { MakeCore = start => new Replica(start with { Parameters = Parameters.Shipped }) }),
         Does.Contain("leads the view"));
 
     private static TestHooks Planted(SafetyConstants constants) =>
-        TestHooks.Default with { Participant = start => new Replica(start with { Constants = constants }) };
+        TestHooks.Default with { MakeCore = start => new Replica(start with { Constants = constants }) };
 }

@@ -44,7 +44,7 @@ public sealed class UserRuleTests
         Oracles.Watched.Break<TimeoutsFollowFailures>(
             Some.World().Under(new ConsensusRules { Timeouts = new("", "", () => new Twice()) }),
             TestHooks.Default with
-            { Participant = start => new Replica(start with { Parameters = Parameters.Shipped }) }),
+            { MakeCore = start => new Replica(start with { Parameters = Parameters.Shipped }) }),
         Does.Contain("is expected"));
 
     [Test]
@@ -121,9 +121,9 @@ public sealed class UserRuleTests
             PlannedRun run = Plan.Of(Written.Load(Scenario("timeouts: mine")))
                 .First(planned => planned.Set.Name is "new");
             RunRecord record = RunWork.Simulate(run, [], TestHooks.Default, CancellationToken.None);
-            Assert.That(() => UnrepeatableRules.Check(run, [record], CancellationToken.None), Throws.Nothing);
+            Assert.That(() => UnrepeatableRules.ThrowIfCause(run, [record], CancellationToken.None), Throws.Nothing);
             RunRecord ofShard = record with { Measurement = record.Measurement with { RuleAnswers = null } };
-            Assert.That(() => UnrepeatableRules.Check(run, [ofShard], CancellationToken.None),
+            Assert.That(() => UnrepeatableRules.ThrowIfCause(run, [ofShard], CancellationToken.None),
                 Throws.TypeOf<RuleException>().With.Message.Contain("check whether the rule 'mine' reads"));
             return 0;
         });

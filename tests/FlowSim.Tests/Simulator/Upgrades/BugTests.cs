@@ -15,7 +15,7 @@ public sealed class BugTests
         Assert.That(slip.Run.Reached().Sealed, Is.GreaterThan(90));
         Assert.That(slip.Upgrade.Starts.Count(start => start.IsExposed), Is.Zero,
             "nobody executes by other rules than the specified ones");
-        Assert.That(slip.Upgrade.Starts.Where(start => start.Role == Role.Execution).All(start => start.IsManifest));
+        Assert.That(slip.Upgrade.Starts.Where(start => start.Role == Role.Execution).All(start => start.HasDiverged));
     }
 
     [Test]

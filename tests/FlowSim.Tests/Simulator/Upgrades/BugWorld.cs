@@ -41,7 +41,7 @@ internal static class BugWorld
     {
         PlannedRun run = Runs(yaml)[0];
         Measurement measured = Measured(run);
-        RunStory story = RunStory.Of(run.Spec, measured, RecordedTimeline.Of(measured.Course)!);
+        RunStory story = RunStory.Of(run.Spec, measured, RecordedTimeline.Of(measured.PackedTimeline)!);
         return string.Join('\n', story.Events.Select(storyEvent => storyEvent.Text).Prepend(story.Headline));
     }
 

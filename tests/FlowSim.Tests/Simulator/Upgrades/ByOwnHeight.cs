@@ -4,12 +4,12 @@ namespace FlowSim.Tests.Upgrades;
 /// and in its own way from there on. The last image is the right one then.</summary>
 internal sealed record ByOwnHeight(Height First) : Strategy
 {
-    private static readonly Field<long> Start = new("from", Applies.Always, Scalars.Whole(1, 1_000_000),
+    private static readonly Field<long> Start = new("from", Applies.Always, Scalars.WholeNumberIn(1, 1_000_000),
         "The height. Default 40.");
 
     /// <summary>The entry that makes scenarios know it.</summary>
     public static StrategyKind Kind { get; } = new("by-own-height", "images change at a height that they know",
-        at => _ => new ByOwnHeight(new Height((ulong)at.Or(Start, 40))))
+        at => _ => new ByOwnHeight(new Height((ulong)at.GetOrDefault(Start, 40))))
     { Keys = [Start] };
 
     public override IBehaviours BehavioursOf(Image image, SealedBeacons known) => new FromFirst(First, image);

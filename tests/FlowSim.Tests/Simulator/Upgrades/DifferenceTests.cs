@@ -68,7 +68,7 @@ public sealed class DifferenceTests
     {
         Measurement measured = Measured(Of("behaviour", "register", "role: verification"));
         Assert.That((measured["chunk-faults"], measured["diverged-nodes"]), Is.EqualTo((0, 0)));
-        Assert.That(measured.Starts.Where(start => start.IsExposed).Select(start => start.ManifestChance),
+        Assert.That(measured.Starts.Where(start => start.IsExposed).Select(start => start.DivergenceChance),
             Is.Not.Empty.And.All.Zero);
     }
 

@@ -177,7 +177,7 @@ public sealed class DrainTests
             RunObserver observer = new(default, spec, 0);
             RunResult result = Simulation.Run(spec, [.. OracleCatalogue.All(spec), observer, new Listener(Trace.Add)]);
             Measured = observer.Measure(result);
-            Story = RunStory.Of(spec, Measured, RecordedTimeline.Of(Measured.Course)!).Lines(18);
+            Story = RunStory.Of(spec, Measured, RecordedTimeline.Of(Measured.PackedTimeline)!).Lines(18);
         }
 
         public List<TraceEvent> Trace { get; } = [];

@@ -78,7 +78,7 @@ public sealed class ExactMaxVersionTests
             """).Scenarios[0].OrderingArms.Single();
         Ordering early = new(Role.Execution, OrderingEvent.Upgrade, UpgradePeriod.BeforeActivation, true,
             UpgradePeriod.BeforeActivation);
-        Assert.That(OrderingOutcomes.Run(arm, early),
+        Assert.That(OrderingOutcomes.SimulateOutcome(arm, early),
             Is.EqualTo(diverges ? OrderingOutcome.Diverges : OrderingOutcome.Stops));
     }
 

@@ -10,7 +10,8 @@ public sealed class ExtensionTests
     public void Another_pace_is_a_record_and_a_line()
     {
         Section<WrittenRollout> format = RolloutFormat.SectionOf([.. PaceFormat.Kinds, PaceKind.Of("nightly",
-            Scalars.Whole(1, 100), "In one of so many nights.", nights => new Nightly(nights))], WaveFormat.Kinds);
+            Scalars.WholeNumberIn(1, 100), "In one of so many nights.", nights => new Nightly(nights))],
+            WaveFormat.Kinds);
         Rollout plan = Read(format, "{ image: new, from: 100s, nightly: 3 }").Plan;
         Assert.That(format.Schema(false).ToJsonString(), Does.Contain("In one of so many nights."));
         Assert.That(() => Read(format, "{ image: new, from: 1s, window: 1s, nightly: 3 }"), Throws.Exception.Message
@@ -25,7 +26,7 @@ public sealed class ExtensionTests
     public void Another_kind_of_wave_is_a_record_and_a_line()
     {
         Section<WrittenRollout> format = RolloutFormat.SectionOf(PaceFormat.Kinds, [.. WaveFormat.Kinds,
-            WaveKind.Of("part-of-rest", Scalars.Whole(2, 9), "One of so many who are left.",
+            WaveKind.Of("part-of-rest", Scalars.WholeNumberIn(2, 9), "One of so many who are left.",
                 (part, soak) => new PartOfRest((int)part, soak))]);
         Rollout plan = Read(format, "{ image: new, from: 100s, waves: [ { part-of-rest: 2, soak: 60s }, "
             + "{ part-of-rest: 2 }, { rest: true } ] }").Plan;

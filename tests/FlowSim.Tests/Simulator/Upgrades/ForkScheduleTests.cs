@@ -84,7 +84,7 @@ public sealed class ForkScheduleTests(string strategy)
         ProcessStart exposed = measured.Starts.Single(start => start.IsExposed);
         Assert.That((exposed.Node, measured["diverged-nodes"]), Is.EqualTo(("execution-003", 0)));
         Assert.That(exposed.ExposedBlocks, Is.InRange(20, 26), "the blocks from 25 s to 45 s");
-        Assert.That(exposed.ManifestChance, Is.EqualTo(exposed.ExposedChunks * 1e-6).Within(0.01).Percent);
+        Assert.That(exposed.DivergenceChance, Is.EqualTo(exposed.ExposedChunks * 1e-6).Within(0.01).Percent);
     }
 
     [Test]
@@ -162,7 +162,7 @@ public sealed class ForkScheduleTests(string strategy)
     public void A_run_that_reaches_no_fork_of_any_release_is_refused_with_one_error()
     {
         ScenarioException refused = Assert.Throws<ScenarioException>(() => Planned(Of(AllButOne, "", "a@4000")))!;
-        Assert.That(refused.FindAll!(), Has.One.Items.And.All.Contain("a longer 'duration'"));
+        Assert.That(refused.FindAllErrors!(), Has.One.Items.And.All.Contain("a longer 'duration'"));
     }
 
     private static Measurement Measured(string text) => Run(Planned(text)).Measured;

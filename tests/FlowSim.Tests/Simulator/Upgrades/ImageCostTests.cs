@@ -13,7 +13,7 @@ public sealed class ImageCostTests
 
     [Test]
     public void Every_cost_can_be_multiplied_or_replaced_and_the_others_stay(
-        [ValueSource(typeof(ProcessingFormat), nameof(ProcessingFormat.Keys))] string key)
+        [ValueSource(typeof(ProcessingFormat), nameof(ProcessingFormat.CostKeys))] string key)
     {
         Setting<ProcessingSpec, Quantiles> cost = ProcessingFormat.Costs.Single(setting => setting.Field.Key == key);
         foreach ((string written, long expected) in ((string, long)[])[("1.5x", 6), ("x2", 8), ("3ms", 3)])
@@ -46,7 +46,7 @@ public sealed class ImageCostTests
             YamlMapping written = new YamlMapping(default, []).With("validate", new YamlScalar(default, text, false));
             try
             {
-                ImageCosts.Section.Read(written).Over(Networks.FiveRoles.Spec.Processing);
+                ImageCosts.Section.Read(written).ApplyTo(Networks.FiveRoles.Spec.Processing);
             }
             catch (ScenarioException)
             {
@@ -60,7 +60,7 @@ public sealed class ImageCostTests
         RunSpec spec = Planned(Text(Images("processing: { verify-timeout: 7ms, execute-block: 300ms }"), 40,
             "processing: { verify-timeout: 2ms, check-signature: 0s, execute-block: 100ms }")).Spec;
         Processing processing = new(spec.AllProcessing, [], spec.Nodes, NodeSpec.Keys(spec.Nodes), new KeyedRandom(1));
-        processing.Runs(1, 1);
+        processing.SetImage(1, 1);
         Message.Timeout timeout = new(new View(1), Block.Root(default).Qc, null, new NodeId(2), 0);
         Assert.That(new[] { processing.CheckEnd(default, 0, 2, timeout), processing.CheckEnd(default, 1, 2, timeout) },
             Is.EqualTo([SimTime.Zero + Millisecond.Times(2), SimTime.Zero + Millisecond.Times(7)]));
@@ -121,7 +121,8 @@ public sealed class ImageCostTests
         double value = (double)change["value"]!;
         Assert.That(value, Is.GreaterThan(0.05).And.InRange((double)change["low"]!, (double)change["high"]!));
         using StreamReader page = new(new ZLibStream(new MemoryStream(
-            Convert.FromBase64String(PageBlock.In(Read("s.html")).Single().Data)), CompressionMode.Decompress));
+            Convert.FromBase64String(PageBlock.ExtractFrom(Read("s.html")).Single().Data)),
+            CompressionMode.Decompress));
         string markdown = Read("divergence.md").Replace("\\", "");
         string[] formats = [output, markdown, page.ReadToEnd()];
         Assert.That(formats, Has.All.Match(@"block finalization time is 1\.[78]\d s vs 1\.6\d s before"));

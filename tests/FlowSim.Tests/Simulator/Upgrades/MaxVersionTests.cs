@@ -92,7 +92,7 @@ public sealed class MaxVersionTests
                 .And.Member("stops: its image is too old for height 70, whose minimum version is 0.42.0"));
         Block[] final = [.. run.All<Notice.Finalized>().Select(finalized => finalized.Block)];
         VersionRangeText text = new(run.Spec);
-        foreach (Block block in final) text.Finalized(block);
+        foreach (Block block in final) text.OnFinalized(block);
         Assert.That(text.Describe(final.First(block => block.Height.Value == 69)),
             Does.Contain("versions up to 0.41.x"));
         Assert.That(text.Describe(final.First(block => block.Height.Value == 70)),

@@ -111,7 +111,7 @@ public sealed class MovedDrainTests
         VersionTable table = VersionTable.Empty(0).Set(new VersionBoundary(new Height(7), "0.41.0"), default);
         if (boundary > 0) table = table.Set(new VersionBoundary(new Height((ulong)boundary), "0.42.0"), default);
         Known known = new(new SealedBeacon(table.Heartbeat(default)!.Value.Beacon!, new Height(sealedIn)));
-        return control.Finalized(new Height(sealedIn), default, known).Control;
+        return control.OnFinalized(new Height(sealedIn), default, known).Control;
     }
 
     private static string Set(int height, int at = 35) =>

@@ -34,14 +34,14 @@ public sealed class NodeSwitchTests
         string[] values = [key.EndsWith("lag", StringComparison.Ordinal) ? "400" : "3", "1500ms", "true", "false",
             "pre-fix", "refuses-seals", "failover"];
         string value = key is "ledger" ? "in-process" : values.First(
-            text => field.Shape.Takes(Yaml.Word(text)) && text != field.Default);
+            text => field.Shape.Accepts(Yaml.Word(text)) && text != field.Default);
         PlannedRun run = Planned(Piped(On("count: 1", $"{key}: {value}")));
         NodeSwitches switches = run.Spec.Pipeline!.OfNodes.Single();
         PipelineSpec all = Planned(Piped($"switches: {{ {key}: {value} }}")).Spec.Pipeline!;
 
         Assert.That(CanonicalForm.Json(switches.Spec), Is.EqualTo(CanonicalForm.Json(all)));
         Assert.That(run.InputHash, Is.Not.EqualTo(Planned("").InputHash));
-        if (RoleFlag.Named(key) is { } flag)
+        if (RoleFlag.FindByName(key) is { } flag)
             Assert.That(flag.Roles, Does.Contain(run.Spec.Nodes[switches.Nodes.Members[0]].Role));
     }
 
@@ -79,7 +79,7 @@ public sealed class NodeSwitchTests
 
     [Test]
     public void A_flag_that_no_upgraded_node_reads_is_noted() => Assert.That(
-        SwitchRules.Unread(Planned(Rollout("collection", $"flags: {Faster}"))).Single().Text,
+        SwitchRules.WarnOfUnreadSwitches(Planned(Rollout("collection", $"flags: {Faster}"))).Single().Text,
         Does.StartWith("'chunk-request-interval' in image 'new' has no effect"));
 
     [Test, Long]
@@ -91,8 +91,8 @@ public sealed class NodeSwitchTests
             world.Spec.Nodes[block.Proposer.Index].Name is "consensus-001" or "consensus-002"));
 
         Assert.That(theirs, Is.InRange(1, SealsIn(world.Chain) - 1));
-        Assert.That(HealthIndicators.Compute(world.Run).UnverifiedSeals, Is.EqualTo(theirs));
-        Assert.That(RecordedTimeline.Of(world.Run.Course)!.Events.Count(
+        Assert.That(HealthIndicators.HealthOf(world.Run).UnverifiedSeals, Is.EqualTo(theirs));
+        Assert.That(RecordedTimeline.Of(world.Run.PackedTimeline)!.Events.Count(
             entry => entry.Kind is TimelineEventKind.UnapprovedSeal),
             Is.EqualTo(1));
     }

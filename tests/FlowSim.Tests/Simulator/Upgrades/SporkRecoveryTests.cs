@@ -67,7 +67,7 @@ public sealed class SporkRecoveryTests
         RunSpec spec = PlanOf(300, 100, "staking-views: 50, dkg-phase-views: 40", "", "", 250, 4).Spec;
         UpgradeSpec upgrade = spec.Upgrade!;
         spec = spec with { Upgrade = upgrade with { Operators = upgrade.Operators with { QuietDkg = true } } };
-        Assert.That(DkgPeriods.Pauses(spec, Role.Consensus, SimTime.FromSeconds(300))
+        Assert.That(DkgPeriods.QuietPeriods(spec, Role.Consensus, SimTime.FromSeconds(300))
             .Select(pause => (pause.From.TotalSeconds, pause.Until.TotalSeconds)), Is.EqualTo([(24, 100), (134, 262)]));
     }
 

@@ -95,7 +95,7 @@ public sealed class SporkTests
             Assert.That(run.Who<Notice.Diverged>(), Is.EqualTo(new[] { Changing }));
             Assert.That(Forked(run)[0], Is.EqualTo(TheSpork(run).FirstExecuted.Value));
             Assert.That(wrong.Node, Is.EqualTo(spec.Nodes[Changing].Name));
-            Assert.That(wrong.ManifestHeight, Is.EqualTo(TheSpork(run).FirstExecuted.Value));
+            Assert.That(wrong.DivergenceHeight, Is.EqualTo(TheSpork(run).FirstExecuted.Value));
             Assert.That(measured["lone-execution-forks"], Is.GreaterThan(0));
             Assert.That(run.Reached().Sealed, Is.GreaterThan(TheSpork(run).Root.Height.Value + 10));
         });
@@ -110,7 +110,7 @@ public sealed class SporkTests
         TheSpork(StrategyWorld.Run(spec, observer));
         Measurement measured = observer.Measure(null);
         Assert.That(measured["upgrades-passed"], Is.Zero);
-        Assert.That(measured.Upgrade!.Changes.Single().PassedAt, Is.Null);
+        Assert.That(measured.Upgrade!.Changes.Single().ActivatedAt, Is.Null);
     }
 
     /// <summary>Two of four consensus nodes stay away.</summary>

@@ -151,7 +151,7 @@ public sealed class StudyBugTests
         Assert.That(blocks.Select(block => block.Rows[0].Bar!.Value), Is.EqualTo([0, 1, 1]));
         Assert.That(blocks.Select(block => block.Rows[1].Bar!.Value), Is.All.Zero);
         Assert.That(result.Divergence!.Arms.Where(arm => arm.Set is "canary")
-            .Select(arm => arm.Exposure!.Diverged.Value), Is.EqualTo([0, 1, 1]));
+            .Select(arm => arm.Exposure!.DivergedPerUpgrade.Value), Is.EqualTo([0, 1, 1]));
         Assert.That(new BugOverview(result).Chart.Cells.Select(cell => cell.Text), Is.SupersetOf(["2 of 2", "0 of 2"]));
         Assert.That(answer.Failures, Has.Some.Contain("so the health gate stopped the rollout in 2 of 2 runs"));
         Assert.That(answer.Parts.Assumptions.Single(row => row.Label is "cache").Text, Does.Contain("7.2 s"));

@@ -28,7 +28,7 @@ public sealed class SystemChunkTests
             .Select(approved => KindOf(approved.Approval.ResultId, approved.Approval.Chunk))
             .Distinct(), Is.EquivalentTo([(true, false), (false, false), (false, true)]));
         Assert.That(
-            measured.Starts.Where(start => start.IsManifest).Select(start => (start.Node, start.ManifestChance)),
+            measured.Starts.Where(start => start.HasDiverged).Select(start => (start.Node, start.DivergenceChance)),
             Is.EqualTo([("verification-001", 1d)]));
     }
 
@@ -45,6 +45,6 @@ public sealed class SystemChunkTests
     {
         Behaviour both = new Behaviour(2, 0) { ChangesSystemChunk = true }.Plus(new Behaviour(key, 0));
         Assert.That(((bool[])[false, true]).Select(isSystem =>
-            both.OnChunk(isSystem).Differs(new KeyedRandom(1).For("chunks"), 7)), Is.EqualTo([false, true]));
+            both.ForChunk(isSystem).Differs(new KeyedRandom(1).For("chunks"), 7)), Is.EqualTo([false, true]));
     }
 }

@@ -23,10 +23,11 @@ public sealed class TimestampForkTests
     public void A_timestamp_is_the_clock_clamped_to_the_parents_interval(long clock, long parent, long expected)
     {
         Block before = Block.Root(default) with { Timestamp = new SimTime(parent) };
-        Block child = Block.On(new View(1), before, before.Qc, new NodeId(0));
-        Block stamped = child.Stamped(new SimTime(clock), before);
+        Block child = Block.ChildOf(new View(1), before, before.Qc, new NodeId(0));
+        Block stamped = child.WithProposerTimestamp(new SimTime(clock), before);
         Assert.That(stamped.Timestamp, Is.EqualTo(new SimTime(expected)));
-        Assert.That(new[] { child.Id, stamped.Id, stamped.Version(1).Id, child.Version(1).Id }, Is.Unique);
+        Assert.That(new[] { child.Id, stamped.Id, stamped.ConflictingVersion(1).Id, child.ConflictingVersion(1).Id },
+            Is.Unique);
     }
 
     [Test]
@@ -77,7 +78,7 @@ public sealed class TimestampForkTests
     {
         (Measurement measured, _) = Run(Planned(Text(Everybody, 40,
             "faults: [ { clock-skew: 10s, of: { role: consensus }, during: 0s.. } ]")));
-        Assert.That(measured.Upgrade!.Changes.Single().PassedAt!.Value.TotalSeconds, Is.InRange(20, 25));
+        Assert.That(measured.Upgrade!.Changes.Single().ActivatedAt!.Value.TotalSeconds, Is.InRange(20, 25));
         Assert.That(measured["diverged-nodes"], Is.Zero);
     }
 
@@ -86,11 +87,11 @@ public sealed class TimestampForkTests
     {
         RunSpec spec = Planned(Text(Everybody, 40)).Spec;
         Block root = Block.Root(spec.Epochs[0].FirstView);
-        Block child = Block.On(root.View.Next, root, QuorumCertificate.Trusted(root.View, root.Id), new NodeId(0));
+        Block child = Block.ChildOf(root.View.Next, root, QuorumCertificate.Trusted(root.View, root.Id), new NodeId(0));
         var checkedNodes = new CheckedNodes(spec);
         TimestampsRise oracle = new(checkedNodes, new KnownBlocks(checkedNodes));
         void Build(Block block) => oracle.On(new TraceEvent(default, block.Proposer, new Notice.Built(block, default)));
-        Build(child.Stamped(Activation, root));
+        Build(child.WithProposerTimestamp(Activation, root));
         Assert.That(() => Build(child), Throws.InstanceOf<InvariantViolation>());
     }
 

@@ -11,7 +11,7 @@ internal sealed class FirstBlock : IMeter
     { Label = "time to the first block" };
 
     public static readonly MeterKind Kind = new([Time], (_, _) => new FirstBlock())
-    { Frequent = [typeof(Notice.Finalized)] };
+    { NeededFrequentNotices = [typeof(Notice.Finalized)] };
 
     private SimTime? first;
 

@@ -9,7 +9,7 @@ namespace FlowSim.Scenarios.Format;
 /// selected nodes.</summary>
 internal static class ByzantineFormat
 {
-    private static readonly SimDuration Min = SimDuration.FromMilliseconds(1);
+    private static readonly SimDuration MinInterval = SimDuration.FromMilliseconds(1);
     private static readonly SimDuration Hour = SimDuration.FromSeconds(3600);
 
     private static readonly Field<WrittenSelector> To = new("to", Applies.Always, SelectorFormat.Section,
@@ -19,35 +19,38 @@ internal static class ByzantineFormat
         Scalars.Duration(SimDuration.Zero, Hour),
         "For late-leader: the slack that it leaves for its proposal to arrive. Default 100ms.");
 
-    private static readonly Field<SimDuration> Every = new("every", Applies.Always, Scalars.Duration(Min, Hour),
+    private static readonly Field<SimDuration> Every = new("every", Applies.Always, Scalars.Duration(MinInterval, Hour),
         "For timeout-spammer: the interval between its timeout objects. Default 1s.");
 
     private static readonly Field<YamlScalar> TwinRegion = new("twin-region", Applies.Always,
-        Scalars.Placed(Scalars.Text),
+        Scalars.WithPosition(Scalars.Text),
         "For twins: the region of the second process. Default the region of the first.");
 
     public static readonly IReadOnlyList<Kind<WrittenByzantine>> Kinds =
     [
-        These("vote-withholder", "These nodes never vote.",
+        DefineBehaviour("vote-withholder", "These nodes never vote.",
             _ => (nodes, _) => new ByzantineBehaviour.VoteWithholder(nodes)),
-        These("selective-sender", "These nodes send proposals and timeout objects only to the nodes under 'to'.",
-            at =>
+        DefineBehaviour("selective-sender",
+            "These nodes send proposals and timeout objects only to the nodes under 'to'.",
+            reader =>
             {
-                WrittenSelector favoured = at.Get(To);
+                WrittenSelector favoured = reader.Get(To);
                 return (nodes, resolve) => new ByzantineBehaviour.SelectiveSender(nodes, resolve(favoured));
-            }, To) with { Needs = (To, "the nodes that receive its messages") },
-        These("late-leader", "These nodes publish their proposals 'margin' before the view would time out.", at =>
+            }, To) with { RequiredKey = (To, "the nodes that receive its messages") },
+        DefineBehaviour("late-leader", "These nodes publish their proposals 'margin' before the view would time out.",
+            reader =>
         {
-            SimDuration margin = at.Or(Margin, SimDuration.FromMilliseconds(100));
+            SimDuration margin = reader.GetOrDefault(Margin, SimDuration.FromMilliseconds(100));
             return (nodes, _) => new ByzantineBehaviour.LateLeader(nodes, margin);
         }, Margin),
-        These("timeout-spammer", "These nodes time out immediately in every view, and rebroadcast the timeout object "
-            + "at the interval 'every'.", at =>
+        DefineBehaviour("timeout-spammer",
+            "These nodes time out immediately in every view, and rebroadcast the timeout object "
+            + "at the interval 'every'.", reader =>
         {
-            SimDuration interval = at.Or(Every, SimDuration.FromSeconds(1));
+            SimDuration interval = reader.GetOrDefault(Every, SimDuration.FromSeconds(1));
             return (nodes, _) => new ByzantineBehaviour.TimeoutSpammer(nodes, interval);
         }, Every),
-        Twins(new Field<WrittenSelector>("twins", Applies.Always, SelectorFormat.Section,
+        DefineTwins(new Field<WrittenSelector>("twins", Applies.Always, SelectorFormat.Section,
             "Each of these nodes runs as two processes with one identity, which makes it equivocate.")),
     ];
 
@@ -63,19 +66,20 @@ internal static class ByzantineFormat
     /// <param name="description">What such nodes do.</param>
     /// <param name="make">Reads the behaviour's keys, then creates it once the nodes are resolved.</param>
     /// <param name="fields">The behaviour's additional keys.</param>
-    public static Kind<WrittenByzantine> These(string key, string description,
+    public static Kind<WrittenByzantine> DefineBehaviour(string key, string description,
         Func<SectionReader, Func<NodeSet, Func<WrittenSelector, NodeSet>, ByzantineBehaviour>> make,
         params IReadOnlyList<Field> fields)
     {
         Field<WrittenSelector> nodes = new(key, Applies.Always, SelectorFormat.Section, description);
-        return new Kind<WrittenByzantine>(nodes, at => new WrittenByzantine(at.At, key, at.Get(nodes), make(at)),
+        return new Kind<WrittenByzantine>(nodes,
+            reader => new WrittenByzantine(reader.At, key, reader.Get(nodes), make(reader)),
             fields);
     }
 
-    private static Kind<WrittenByzantine> Twins(Field<WrittenSelector> nodes) => new(nodes,
-        at => new WrittenByzantine(at.At, nodes.Key, at.Get(nodes), Make: null)
+    private static Kind<WrittenByzantine> DefineTwins(Field<WrittenSelector> nodes) => new(nodes,
+        reader => new WrittenByzantine(reader.At, nodes.Key, reader.Get(nodes), Make: null)
         {
-            TwinRegion = at.Or(TwinRegion, null!),
+            TwinRegion = reader.GetOrDefault(TwinRegion, null!),
         },
         TwinRegion);
 }

@@ -6,12 +6,12 @@ namespace FlowSim.Scenarios.Format;
 /// listed is labelled with its path.</param>
 /// <param name="Example">A value for messages that advise adding the fault, such as "1%"; null to show a node selector
 /// or an ellipsis.</param>
-/// <param name="Delays">Whether it changes how long a message or a step of a node takes.</param>
+/// <param name="ChangesDelays">Whether it changes how long a message or a step of a node takes.</param>
 internal sealed record FaultEntry(
-    Kind<WrittenFault> Kind, (string Words, string Text)[] Labels, string? Example, bool Delays)
+    Kind<WrittenFault> Kind, (string Words, string Text)[] Labels, string? Example, bool ChangesDelays)
 {
     public string Key => Kind.Field.Key;
 
     /// <summary>The label of the key with this path; null if none is listed.</summary>
-    public string? LabelFor(string words) => Array.Find(Labels, label => label.Words == words).Text;
+    public string? LabelFor(string subPath) => Array.Find(Labels, label => label.Words == subPath).Text;
 }

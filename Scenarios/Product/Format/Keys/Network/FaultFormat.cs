@@ -30,9 +30,10 @@ internal abstract record WrittenFault(SourcePosition At, string Kind, Window Dur
         IReadOnlyList<WrittenSelector?> Sides) : WrittenFault(At, Kind, During, DuringAt);
 
     /// <summary>A node fault.</summary>
-    /// <param name="WhoKey">The key that holds the node selector.</param>
-    public sealed record AtNodes(SourcePosition At, string Kind, Window During, SourcePosition DuringAt, string WhoKey,
-        WrittenSelector Who, Func<Window, NodeSet, NodeFault> Make) : WrittenFault(At, Kind, During, DuringAt);
+    /// <param name="SelectorKey">The key that holds the node selector.</param>
+    public sealed record AtNodes(SourcePosition At, string Kind, Window During, SourcePosition DuringAt,
+        string SelectorKey,
+        WrittenSelector Selector, Func<Window, NodeSet, NodeFault> Make) : WrittenFault(At, Kind, During, DuringAt);
 }
 
 /// <summary>The keys of a fault: an entry of <c>faults</c>. An entry is read in two stages, as the nodes are drawn per
@@ -40,7 +41,7 @@ internal abstract record WrittenFault(SourcePosition At, string Kind, Window Dur
 /// nodes.</summary>
 internal static class FaultFormat
 {
-    private const long NeutralFactor = 1_000_000;
+    private const long FactorOfOnePerMillion = 1_000_000;
     private static readonly SimDuration Hour = SimDuration.FromSeconds(3600);
 
     private static readonly Field<long> Factor = new("factor", Applies.Always, Scalars.Millionths(1_000),
@@ -67,10 +68,10 @@ internal static class FaultFormat
     };
 
     private static readonly Field<WrittenSelector> From = new("from", Applies.Always, SelectorFormat.Section,
-        "For network faults: the senders whose messages are affected.", usual: "all nodes");
+        "For network faults: the senders whose messages are affected.", defaultText: "all nodes");
 
     private static readonly Field<WrittenSelector> To = new("to", Applies.Always, SelectorFormat.Section,
-        "For network faults: the receivers whose messages are affected.", usual: "all nodes");
+        "For network faults: the receivers whose messages are affected.", defaultText: "all nodes");
 
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
         "For slow-node and clock-skew: the affected nodes.");
@@ -82,58 +83,62 @@ internal static class FaultFormat
 
     private static readonly FaultEntry[] LinkEntries =
     [
-        new(OnTheWay(new Field<long>("loss", Applies.Always, Scalars.Percent,
+        new(DefineLinkFault(new Field<long>("loss", Applies.Always, Scalars.Percent,
             "Message loss: the chance that a whole message of any size must be sent again. That takes 1.5 round "
             + "trips (at least 200 ms), and doubles with each further loss. For a lossy network, use packet-loss."),
             chance => (during, from, to) => new LinkFault.Loss(during, from, to, chance)),
-            Labels: [("", LinkFault.Loss.Name)], Example: "1%", Delays: true),
-        new(OnTheWay(new Field<long>("packet-loss", Applies.Always, Scalars.Percent,
+            Labels: [("", LinkFault.Loss.Name)], Example: "1%", ChangesDelays: true),
+        new(DefineLinkFault(new Field<long>("packet-loss", Applies.Always, Scalars.Percent,
             "The chance that a packet is lost. As in Linux's TCP, a message's delay grows with its size, the round "
             + "trip and this rate."),
             chance => (during, from, to) => new LinkFault.PacketLoss(during, from, to, chance)),
-            Labels: [("", LinkFault.PacketLoss.Name)], Example: "1%", Delays: true),
-        new(OnTheWay(new Field<(long Factor, SimDuration Extra)>("slow-link", Applies.Always,
-            new Section<(long, SimDuration)>("slow-link", [Factor, Extra], SlowLinkOf), "Increases network latency."),
+            Labels: [("", LinkFault.PacketLoss.Name)], Example: "1%", ChangesDelays: true),
+        new(DefineLinkFault(new Field<(long Factor, SimDuration Extra)>("slow-link", Applies.Always,
+            new Section<(long, SimDuration)>("slow-link", [Factor, Extra], ReadSlowLink), "Increases network latency."),
             slow => (during, from, to) => new LinkFault.Slow(during, from, to, slow.Factor, slow.Extra)),
-            Labels: [(Extra.Key, "added link latency")], Example: "{ extra: 50ms }", Delays: true),
-        new(OnTheWay(new Field<(long Chance, SimDuration After)>("duplicate", Applies.Always,
+            Labels: [(Extra.Key, "added link latency")], Example: "{ extra: 50ms }", ChangesDelays: true),
+        new(DefineLinkFault(new Field<(long Chance, SimDuration After)>("duplicate", Applies.Always,
             new Section<(long, SimDuration)>(
-            "duplicate", [Chance, After], at => (at.Get(Chance), at.Get(After))), "Delivers messages twice."),
-            twice => (during, from, to) => new LinkFault.Duplicate(during, from, to, twice.Chance, twice.After)),
-            Labels: [], Example: null, Delays: false),
+            "duplicate", [Chance, After], reader => (reader.Get(Chance), reader.Get(After))),
+            "Delivers messages twice."),
+            duplication => (during, from,
+                to) => new LinkFault.Duplicate(during, from, to, duplication.Chance, duplication.After)),
+            Labels: [], Example: null, ChangesDelays: false),
         new(DefinePartition(new Field<IReadOnlyList<WrittenSelector?>>("partition", Applies.Always,
-            new ListShape<WrittenSelector?>("a list of at least two sides", SelectorFormat.Side, 2, 100),
+            new ListShape<WrittenSelector?>("a list of at least two sides", SelectorFormat.PartitionSide, 2, 100),
             "Network partition: messages between the sides are dropped. A node on no side can reach all nodes.")),
-            Labels: [], Example: null, Delays: false),
+            Labels: [], Example: null, ChangesDelays: false),
     ];
 
     private static readonly FaultEntry[] NodeEntries =
     [
-        new(SelectNodes("crash", "These nodes are offline, and restart from their disks when the fault ends.", at =>
+        new(DefineFaultWithSelector("crash",
+            "These nodes are offline, and restart from their disks when the fault ends.", reader =>
             {
-                DiskLoss loses = at.Or(Loses, DiskLoss.Nothing);
+                DiskLoss loses = reader.GetOrDefault(Loses, DiskLoss.Nothing);
                 return (during, nodes) => new NodeFault.Crash(during, nodes, loses);
             }, Loses),
-            Labels: [("share", FactorLevel.OfflineShare), ("count", "offline nodes")], Example: null, Delays: false),
-        new(SelectNodes("pause", "These processes are suspended; incoming messages are queued.",
+            Labels: [("share", FactorLevel.OfflineShareLabel), ("count", "offline nodes")], Example: null,
+            ChangesDelays: false),
+        new(DefineFaultWithSelector("pause", "These processes are suspended; incoming messages are queued.",
             _ => (during, nodes) => new NodeFault.Pause(during, nodes)),
-            Labels: [], Example: null, Delays: false),
-        new(AtSome(new Field<long>("slow-node", Applies.Always,
-            new Section<long>("slow-node", [SlowDown], at => at.Get(SlowDown)),
+            Labels: [], Example: null, ChangesDelays: false),
+        new(DefineNodeFault(new Field<long>("slow-node", Applies.Always,
+            new Section<long>("slow-node", [SlowDown], reader => reader.Get(SlowDown)),
             "Increases processing times."),
             factor => (during, nodes) => new NodeFault.Slow(during, nodes, factor)),
-            Labels: [], Example: null, Delays: true),
-        new(AtSome(new Field<SimDuration>("clock-skew", Applies.Always,
+            Labels: [], Example: null, ChangesDelays: true),
+        new(DefineNodeFault(new Field<SimDuration>("clock-skew", Applies.Always,
             Scalars.Duration(new SimDuration(-24 * Hour.Nanoseconds), new SimDuration(24 * Hour.Nanoseconds)),
             "Clock offset from true time; negative if the clock is behind."),
             offset => (during, nodes) => new NodeFault.Skew(during, nodes, offset)),
-            Labels: [], Example: null, Delays: false),
+            Labels: [], Example: null, ChangesDelays: false),
     ];
 
     internal static readonly IReadOnlyList<FaultEntry> Entries = [.. LinkEntries, .. NodeEntries];
 
     /// <summary>The kinds of node fault. A <c>map</c> axis can vary the share of affected nodes.</summary>
-    public static readonly IReadOnlyList<Kind<WrittenFault>> AtNodes = [.. NodeEntries.Select(entry => entry.Kind)];
+    public static readonly IReadOnlyList<Kind<WrittenFault>> NodeKinds = [.. NodeEntries.Select(entry => entry.Kind)];
 
     public static readonly IReadOnlyList<Kind<WrittenFault>> Kinds = [.. Entries.Select(entry => entry.Kind)];
 
@@ -149,41 +154,43 @@ internal static class FaultFormat
     /// <summary>Defines a kind of link fault.</summary>
     /// <param name="key">The fault's key, whose value sets the severity.</param>
     /// <param name="make">Creates the fault from that value once the nodes are resolved.</param>
-    public static Kind<WrittenFault> OnTheWay<T>(
+    public static Kind<WrittenFault> DefineLinkFault<T>(
         Field<T> key, Func<T, Func<Window, NodeSet, NodeSet, LinkFault>> make) =>
-        new(key, at => new WrittenFault.Link(at.At, key.Key, at.Get(During), at.Node(During)!.At, at.Or(From, null!),
-            at.Or(To, null!), make(at.Get(key))), From, To);
+        new(key, reader => new WrittenFault.Link(reader.At, key.Key, reader.Get(During), reader.Node(During)!.At,
+            reader.GetOrDefault(From, null!),
+            reader.GetOrDefault(To, null!), make(reader.Get(key))), From, To);
 
     /// <summary>Defines a kind of node fault whose nodes are selected by <c>of</c>.</summary>
-    /// <inheritdoc cref="OnTheWay{T}"/>
-    public static Kind<WrittenFault> AtSome<T>(Field<T> key, Func<T, Func<Window, NodeSet, NodeFault>> make) =>
-        new(key, at => new WrittenFault.AtNodes(at.At, key.Key, at.Get(During), at.Node(During)!.At, OfKey.Key,
-            at.Get(OfKey), make(at.Get(key))), OfKey)
-        { Needs = (OfKey, "the affected nodes") };
+    /// <inheritdoc cref="DefineLinkFault{T}"/>
+    public static Kind<WrittenFault> DefineNodeFault<T>(Field<T> key, Func<T, Func<Window, NodeSet, NodeFault>> make) =>
+        new(key, reader =>
+            new WrittenFault.AtNodes(reader.At, key.Key, reader.Get(During), reader.Node(During)!.At, OfKey.Key,
+            reader.Get(OfKey), make(reader.Get(key))), OfKey)
+        { RequiredKey = (OfKey, "the affected nodes") };
 
     /// <summary>Defines a kind of node fault whose own key holds the selector.</summary>
-    private static Kind<WrittenFault> SelectNodes(string key, string description,
+    private static Kind<WrittenFault> DefineFaultWithSelector(string key, string description,
         Func<SectionReader, Func<Window, NodeSet, NodeFault>> make, params IReadOnlyList<Field> fields)
     {
         Field<WrittenSelector> nodes = new(key, Applies.Always, SelectorFormat.Section, description);
-        return new Kind<WrittenFault>(nodes, at => new WrittenFault.AtNodes(
-            at.At, key, at.Get(During), at.Node(During)!.At, key, at.Get(nodes), make(at)), fields);
+        return new Kind<WrittenFault>(nodes, reader => new WrittenFault.AtNodes(
+            reader.At, key, reader.Get(During), reader.Node(During)!.At, key, reader.Get(nodes), make(reader)), fields);
     }
 
-    private static Kind<WrittenFault> DefinePartition(Field<IReadOnlyList<WrittenSelector?>> key) => new(key, at =>
+    private static Kind<WrittenFault> DefinePartition(Field<IReadOnlyList<WrittenSelector?>> key) => new(key, reader =>
     {
-        IReadOnlyList<WrittenSelector?> sides = at.Get(key);
+        IReadOnlyList<WrittenSelector?> sides = reader.Get(key);
         return sides.Count(side => side is null) <= 1
-            ? new WrittenFault.Partition(at.At, key.Key, at.Get(During), at.Node(During)!.At, sides)
-            : throw at.Error("'rest' is listed twice; only one side can be 'rest'", key);
+            ? new WrittenFault.Partition(reader.At, key.Key, reader.Get(During), reader.Node(During)!.At, sides)
+            : throw reader.Error("'rest' is listed twice; only one side can be 'rest'", key);
     });
 
     /// <summary>
     /// Reads a slow link's latency factor and extra delay. A factor of 1 or a delay of 0 is allowed, as a baseline.
     /// </summary>
-    private static (long, SimDuration) SlowLinkOf(SectionReader at) => at.Has(Factor) || at.Has(Extra)
-        ? (at.Or(Factor, NeutralFactor), at.Or(Extra, SimDuration.Zero))
-        : throw at.Error("this fault has no effect; write 'factor', 'extra' or both", Factor, Extra);
+    private static (long, SimDuration) ReadSlowLink(SectionReader reader) => reader.Has(Factor) || reader.Has(Extra)
+        ? (reader.GetOrDefault(Factor, FactorOfOnePerMillion), reader.GetOrDefault(Extra, SimDuration.Zero))
+        : throw reader.Error("this fault has no effect; write 'factor', 'extra' or both", Factor, Extra);
 }
 
 /// <summary>Parsed random outages whose node selector is not yet resolved.</summary>
@@ -209,9 +216,9 @@ internal static class OutageFormat
         Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(86_400)),
         "Duration of an outage. The node then restarts from its disk.", isRequired: true);
 
-    public static readonly Section<WrittenOutage> Section = new("outages", [OfKey, Every, Lasting], at =>
-        new WrittenOutage(at.At, at.Get(OfKey), at.Get(Every), at.Get(Lasting),
-            $"{GoDuration.Format(at.Get(Lasting))} every {GoDuration.Format(at.Get(Every))} per node"));
+    public static readonly Section<WrittenOutage> Section = new("outages", [OfKey, Every, Lasting], reader =>
+        new WrittenOutage(reader.At, reader.Get(OfKey), reader.Get(Every), reader.Get(Lasting),
+            $"{GoDuration.Format(reader.Get(Lasting))} every {GoDuration.Format(reader.Get(Every))} per node"));
 
     /// <summary>Parses <c>outages</c>: explicit values, or <c>ordinary</c> for the profile's.</summary>
     public static readonly YamlShape<Func<Profile, WrittenOutage>> Shape =
@@ -224,7 +231,7 @@ internal static class OutageFormat
 
     private static WrittenOutage OrdinaryOutages(Profile profile, SourcePosition position)
     {
-        if (profile.Outages is { } known) return known with { At = position };
+        if (profile.Outages is { } ordinary) return ordinary with { At = position };
         throw position.Error($"the profile '{profile.Name}' has no ordinary outage rate; write your own, such "
             + "as '{ of: { role: consensus }, every: 20h, for: 1m }'");
     }
@@ -241,13 +248,13 @@ internal static class WindowFormat
         $@"^{GoDuration.Pattern.TrimStart('^').TrimEnd('$')}\.\.({GoDuration.Pattern.TrimStart('^').TrimEnd('$')})?$";
 
     /// <summary>Captures the start and end of 1m..2m, 1m-2m or "1m to 2m".</summary>
-    private static readonly Regex Ends = new(
+    private static readonly Regex RangePattern = new(
         @"^(\S.*?) *(?:\.{2,}|(?<=[0-9a-zµμ]) *- *(?=[0-9.])|(?<=[0-9a-zµμ]) +(?:to|until|till) +) *(.*)\z",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
 
     public static readonly ScalarShape<Window> Shape = new(Expected, Parse,
         () => new JsonObject { ["type"] = "string", ["pattern"] = Pattern }
-            .Also($"{Spellings.Since}{Spellings.Duration}?"));
+            .Also($"{Spellings.PeriodStart}{Spellings.Duration}?"));
 
     /// <summary>Formats a period in scenario syntax.</summary>
     public static string Format(Window window) => GoDuration.Format(window.From - SimTime.Zero) + ".."
@@ -259,7 +266,7 @@ internal static class WindowFormat
     /// <remarks>Three dots count as the range separator, not as two dots and a decimal point.</remarks>
     internal static (string Start, string End)? EndsOf(string text)
     {
-        Match match = text.Length <= MaxLength ? Ends.Match(Keyboard.Typed(text)) : Match.Empty;
+        Match match = text.Length <= MaxLength ? RangePattern.Match(Keyboard.Normalize(text)) : Match.Empty;
         if (!match.Success) return null;
         (string start, string end) = (match.Groups[1].Value, match.Groups[2].Value);
         // In 10..20s the start inherits the end's unit; 1m30..40m would be ambiguous.
@@ -289,11 +296,11 @@ internal static class WindowFormat
 
 /// <summary>Parsed Byzantine nodes whose selector is not yet resolved.</summary>
 /// <param name="Kind">The behaviour's key.</param>
-/// <param name="Who">Selects the Byzantine nodes.</param>
+/// <param name="Selector">Selects the Byzantine nodes.</param>
 /// <param name="Make">Creates the behaviour from the resolved nodes and a resolver for further selectors; null for
 /// twins, which add processes instead of changing behaviour.</param>
 internal sealed record WrittenByzantine(
-    SourcePosition At, string Kind, WrittenSelector Who,
+    SourcePosition At, string Kind, WrittenSelector Selector,
     Func<NodeSet, Func<WrittenSelector, NodeSet>, ByzantineBehaviour>? Make)
 {
     /// <summary>The entry's source text on one line.</summary>

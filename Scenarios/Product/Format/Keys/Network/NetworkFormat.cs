@@ -23,7 +23,7 @@ internal sealed record WrittenNetwork(
     /// <summary>The processing time per gossip hop; null for the default.</summary>
     internal SimDuration? GossipHop { get; init; }
 
-    public NetworkSpec Over(RttMatrix matrix) => new()
+    public NetworkSpec ToSpec(RttMatrix matrix) => new()
     {
         Regions = matrix.Regions,
         OneWay = matrix.OneWay,
@@ -40,7 +40,7 @@ internal sealed record WrittenNetwork(
 /// effect, its parser and its description in the reference.</summary>
 internal static class NetworkFormat
 {
-    private static readonly Field<YamlScalar> Rtt = new("rtt", Applies.Always, Scalars.Placed(MatrixName.Shape),
+    private static readonly Field<YamlScalar> Rtt = new("rtt", Applies.Always, Scalars.WithPosition(MatrixName.Shape),
         "Round-trip times between regions: 'aws', or the path of your own CSV in milliseconds.", isRequired: true);
 
     public static readonly Field<IReadOnlyList<(YamlScalar Region, long Share)>> Placement = new("placement",
@@ -56,7 +56,7 @@ internal static class NetworkFormat
                 new TableShape<long>("a mapping of regions to percentages", Scalars.Percent),
                 Scalars.OneOf("a role", [.. NodesFormat.Roles.Select(role => role.Name)])),
             "Share of a role's nodes per region, as in { collection: { us-east-2: 89% } }. The rest follow "
-            + "'placement'. With a node list, used only for nodes without a region.", usual: "none");
+            + "'placement'. With a node list, used only for nodes without a region.", defaultText: "none");
 
     private static readonly ScalarShape<SimDuration> ExtraTime =
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(60));
@@ -65,7 +65,7 @@ internal static class NetworkFormat
         Applies.InOccupiedRegion,
         new TableShape<SimDuration>("a mapping of regions to durations", ExtraTime, mergesKeys: true),
         "Extra round-trip time between a region and every other region, as in { eu-central-1: 150ms }. A message takes "
-        + "half of it; latency within the region is unchanged.", usual: "none")
+        + "half of it; latency within the region is unchanged.", defaultText: "none")
     {
         Rows = ("eu-central-1", region =>
             new Field<SimDuration>(region, Applies.Always, ExtraTime, "") { Label = $"Extra RTT of {region}" }),
@@ -82,7 +82,8 @@ internal static class NetworkFormat
 
     private static readonly Field<(long Chance, long Extra)> Spike = new("spike", Applies.Always,
         new Section<(long, long)>(
-        "spike", [Chance, Extra], at => (at.Get(Chance), at.Get(Extra))), "Rare latency spikes.", isRequired: true);
+        "spike", [Chance, Extra], reader => (reader.Get(Chance), reader.Get(Extra))), "Rare latency spikes.",
+        isRequired: true);
 
     private static readonly Field<long> Uplink = new("uplink", Applies.Always, Scalars.Rate,
         "Outgoing bandwidth per node. The copies of a broadcast are sent sequentially.", isRequired: true);
@@ -108,7 +109,7 @@ internal static class NetworkFormat
 
     private static readonly Field<MessageSizes> Sizes = new("sizes", Applies.Always, new Section<MessageSizes>(
         "sizes", [Proposal, Vote, Timeout],
-        at => new MessageSizes(at.Get(Proposal), at.Get(Vote), at.Get(Timeout))),
+        reader => new MessageSizes(reader.Get(Proposal), reader.Get(Vote), reader.Get(Timeout))),
         "Wire size per message type.", isRequired: true);
 
     /// <summary>Rejects shares that mix percentages and plain numbers, whose common scale would be ambiguous.</summary>
@@ -123,15 +124,16 @@ internal static class NetworkFormat
                 $"{plainNumber.Text} is a plain number among percentages; write all shares as percentages, or none");
     }
 
-    private static List<(Role, YamlScalar, long)> ByRole(SectionReader at)
+    private static List<(Role, YamlScalar, long)> ReadRolePlacement(SectionReader reader)
     {
         List<(Role Role, YamlScalar Region, long Share)> placements = [];
-        foreach ((YamlScalar name, IReadOnlyList<(YamlScalar Region, long Share)> shares) in at.Or(RolePlacement, []))
+        foreach ((YamlScalar name, IReadOnlyList<(YamlScalar Region, long Share)> shares) in reader
+            .GetOrDefault(RolePlacement, []))
         {
             Role role = Choices.Define("a role", NodesFormat.Roles).Read(name);
             placements.AddRange(shares.Select(placed => (role, placed.Region, placed.Share)));
             long sum = placements.Where(placed => placed.Role == role).Sum(placed => placed.Share);
-            if (sum > StudyFormat.Everything)
+            if (sum > StudyFormat.OneInMillionths)
                 throw name.At.Error(
                     $"the shares of {name.Text} nodes add up to {Scalars.Percent.TextOf(sum)}; write at most 100%");
         }
@@ -141,13 +143,13 @@ internal static class NetworkFormat
 
     public static readonly Section<WrittenNetwork> Section = new(
         "network", [Rtt, ExtraRtt, Placement, RolePlacement, Jitter, Spike, Uplink, Sizes, Broadcast, GossipHop],
-        at => new WrittenNetwork(at.Get(Rtt), at.Get(Placement), at.Get(Jitter),
-            at.Get(Spike).Chance, at.Get(Spike).Extra, at.Get(Uplink), at.Get(Sizes))
+        reader => new WrittenNetwork(reader.Get(Rtt), reader.Get(Placement), reader.Get(Jitter),
+            reader.Get(Spike).Chance, reader.Get(Spike).Extra, reader.Get(Uplink), reader.Get(Sizes))
         {
-            ExtraRtt = at.Or(ExtraRtt, []),
-            RolePlacement = ByRole(at),
-            HasGossip = at.Or(Broadcast, true),
-            GossipHop = at.Has(GossipHop) ? at.Get(GossipHop) : null,
+            ExtraRtt = reader.GetOrDefault(ExtraRtt, []),
+            RolePlacement = ReadRolePlacement(reader),
+            HasGossip = reader.GetOrDefault(Broadcast, true),
+            GossipHop = reader.Has(GossipHop) ? reader.Get(GossipHop) : null,
         });
 }
 
@@ -178,8 +180,8 @@ internal static class MatrixName
     private static string Parse(string text)
     {
         if (IsPath(text)) return text;
-        return Suggestions.Same(text, BuiltIn) ?? throw new FormatException($"'{text}' is not an RTT matrix; "
-            + Suggestions.Allowed(text, [.. BuiltIn, "the path of a file ending in .csv"]));
+        return Suggestions.FindSame(text, BuiltIn) ?? throw new FormatException($"'{text}' is not an RTT matrix; "
+            + Suggestions.ListAllowed(text, [.. BuiltIn, "the path of a file ending in .csv"]));
     }
 
     internal static JsonObject PathSchema() => new JsonObject { ["type"] = "string", ["pattern"] = PathPattern }
@@ -204,12 +206,12 @@ internal sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRe
     private readonly NameIndex index = new(Regions);
 
     /// <summary>Where the file first names each region.</summary>
-    internal IReadOnlyList<SourcePosition> Places { get; init; } = [];
+    internal IReadOnlyList<SourcePosition> RegionPositions { get; init; } = [];
 
     public static RttMatrix Aws { get; } = Read(InputFile.BuiltIn("Data", "aws.csv"));
 
     /// <summary>Reads a table of round trips: a matrix, or a pair of regions in each row.</summary>
-    public static RttMatrix Read(InputFile file) => new RttTable(file).Matrix();
+    public static RttMatrix Read(InputFile file) => new RttTable(file).ReadMatrixOfFile();
 
     /// <summary>The index of a region, or -1. Also accepts an availability zone, such as <c>us-east-1a</c>.</summary>
     public int IndexOf(string region) => IndexOf(index, region);
@@ -232,25 +234,26 @@ internal sealed record RttMatrix(string Name, IReadOnlyList<string> Regions, IRe
     }
 
     /// <summary>A copy with extra round-trip time between some regions and all others.</summary>
-    public RttMatrix With(IReadOnlyList<(YamlScalar Region, SimDuration Extra)> extra)
+    public RttMatrix WithExtraRtt(IReadOnlyList<(YamlScalar Region, SimDuration Extra)> extra)
     {
         if (extra.Count == 0) return this;
-        long[] more = new long[Regions.Count];
-        foreach ((YamlScalar region, SimDuration added) in extra) more[IndexOf(region)] += added.Nanoseconds / 2;
+        long[] extraOneWay = new long[Regions.Count];
+        foreach ((YamlScalar region, SimDuration added) in extra) extraOneWay[IndexOf(region)] += added.Nanoseconds / 2;
         return this with
         {
             OneWay = [.. OneWay.Select((row, from) =>
-                row.Select((time, to) => from == to || time < 0 ? time : time + more[from] + more[to]).ToArray())],
+                row.Select((time, to) => from == to || time < 0 ? time : time + extraOneWay[from] + extraOneWay[to])
+                    .ToArray())],
         };
     }
 
     /// <summary>
     /// Drops unused trailing regions of the built-in matrix. Do not call it on a matrix from a user's file.
     /// </summary>
-    /// <param name="last">The highest index of a region with nodes.</param>
-    public RttMatrix UpTo(int last)
+    /// <param name="lastUsedRegion">The highest index of a region with nodes.</param>
+    public RttMatrix TrimAfter(int lastUsedRegion)
     {
-        int count = Math.Max(MinRegions, last + 1);
+        int count = Math.Max(MinRegions, lastUsedRegion + 1);
         return count >= Regions.Count
             ? this
             : new RttMatrix(Name, [.. Regions.Take(count)],

@@ -26,7 +26,7 @@ internal static class NodesFormat
 
     private static readonly IReadOnlyList<Field<long>> CountFields = DefineCountFields();
 
-    private static readonly Field<long> Weight = new("weight", Applies.Always, Scalars.Whole(0, 1_000_000_000),
+    private static readonly Field<long> Weight = new("weight", Applies.Always, Scalars.WholeNumberIn(0, 1_000_000_000),
         "Voting weight of each node; 100 in all Flow profiles, as in flow-go.");
 
     private static readonly Section<WrittenNodes> Counts =
@@ -47,27 +47,28 @@ internal static class NodesFormat
         list: null,
         mapping: Counts);
 
-    private static WrittenNodes Build(SectionReader at)
+    private static WrittenNodes Build(SectionReader reader)
     {
         List<(Role, int)> counts = [];
         for (int i = 0; i < Roles.Count; i++)
         {
-            long count = at.Or(CountFields[i], 0);
+            long count = reader.GetOrDefault(CountFields[i], 0);
             if (Roles[i].Role == Role.Consensus && count == 0)
-                throw at.Error("the consensus committee is empty; it needs at least one node",
+                throw reader.Error("the consensus committee is empty; it needs at least one node",
                     CountFields[i]);
             counts.Add((Roles[i].Role, (int)count));
         }
 
-        long weight = at.Or(Weight, 100);
+        long weight = reader.GetOrDefault(Weight, 100);
         if (weight == 0)
-            throw at.Error("the consensus committee has no weight; it must be 1 or more", Weight);
-        return new WrittenNodes(at.At, List: null, counts, (ulong)weight);
+            throw reader.Error("the consensus committee has no weight; it must be 1 or more", Weight);
+        return new WrittenNodes(reader.At, List: null, counts, (ulong)weight);
     }
 
     private static List<Field<long>> DefineCountFields() =>
         [.. Roles.Select(role =>
-            new Field<long>(role.Name, Applies.Always, Scalars.Whole(0, 10_000), $"Number of {role.Name} nodes."))];
+            new Field<long>(role.Name, Applies.Always, Scalars.WholeNumberIn(0, 10_000),
+                $"Number of {role.Name} nodes."))];
 }
 
 /// <summary>A parsed node selector, such as <c>{ role: consensus, share: 10% }</c>.</summary>
@@ -103,9 +104,10 @@ internal sealed record WrittenSelector(
     /// <summary>A key for comparing selectors: equal if they have the same keys and values, apart from their
     /// group.</summary>
     internal (string, Role?, string?, string?, int?, string, long?, long?) Content =>
-        (Sorted(Names ?? []), Role, Region?.Text, Operator?.Text, Cluster, Sorted(Except), Count, SharePerMillion);
+        (JoinSorted(Names ?? []), Role, Region?.Text, Operator?.Text, Cluster, JoinSorted(Except), Count,
+            SharePerMillion);
 
-    private static string Sorted(IEnumerable<YamlScalar> names) =>
+    private static string JoinSorted(IEnumerable<YamlScalar> names) =>
         string.Join('\n', names.Select(name => name.Text).Order(StringComparer.Ordinal));
 }
 
@@ -123,26 +125,27 @@ internal static class MembershipFormat
     private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes, selected among those that no earlier entry has selected.", isRequired: true);
 
-    private static readonly Field<long> Joins = new("joins", Applies.Always, Scalars.Whole(0, MaxEpochs),
+    private static readonly Field<long> Joins = new("joins", Applies.Always, Scalars.WholeNumberIn(0, MaxEpochs),
         "The first epoch in which they participate; epochs count from 0. Default 0.");
 
-    private static readonly Field<long> Leaves = new("leaves-after", Applies.Always, Scalars.Whole(0, MaxEpochs),
-        "The last epoch in which they participate.", usual: "none");
+    private static readonly Field<long> Leaves = new("leaves-after", Applies.Always,
+        Scalars.WholeNumberIn(0, MaxEpochs),
+        "The last epoch in which they participate.", defaultText: "none");
 
     public static readonly YamlShape<WrittenMembership> Shape = new MappedShape<WrittenMembership, WrittenMembership>(
         new Section<WrittenMembership>("members", [OfKey, Joins, Leaves], Build),
         (membership, node) => membership with { Written = node });
 
-    private static WrittenMembership Build(SectionReader at)
+    private static WrittenMembership Build(SectionReader reader)
     {
-        if (!at.Has(Joins) && !at.Has(Leaves))
-            throw at.Error("this entry needs 'joins' or 'leaves-after'");
-        long joins = at.Or(Joins, 0);
-        if (at.Has(Leaves) && at.Get(Leaves) < joins)
-            throw at.Error("these nodes would leave before they join; 'leaves-after' must be at least 'joins'",
+        if (!reader.Has(Joins) && !reader.Has(Leaves))
+            throw reader.Error("this entry needs 'joins' or 'leaves-after'");
+        long joins = reader.GetOrDefault(Joins, 0);
+        if (reader.Has(Leaves) && reader.Get(Leaves) < joins)
+            throw reader.Error("these nodes would leave before they join; 'leaves-after' must be at least 'joins'",
                 Leaves, Joins);
-        return new WrittenMembership(at.Get(OfKey), (int)joins, at.Has(Leaves) ? (int)at.Get(Leaves) : null,
-            at.Node(OfKey)!);
+        return new WrittenMembership(reader.Get(OfKey), (int)joins, reader.Has(Leaves) ? (int)reader.Get(Leaves) : null,
+            reader.Node(OfKey)!);
     }
 }
 
@@ -191,6 +194,6 @@ internal sealed class Placement
                 + "region, such as eu-central-1 for Frankfurt, or give your own table under 'rtt'";
         }
 
-        return $"region '{region}' is not in the matrix {matrix.Name}; {Suggestions.Allowed(region, matrix.Regions)}";
+        return $"region '{region}' is not in the matrix {matrix.Name}; {Suggestions.ListAllowed(region, matrix.Regions)}";
     }
 }

@@ -25,7 +25,7 @@ internal sealed record EpochPlan(ulong Views, long TargetSeconds, long BehindSec
 
     /// <summary>The protocol state at the start of the run.</summary>
     /// <exception cref="ScenarioException">The run would start during the DKG.</exception>
-    public ProtocolSpec Begin(ProtocolSpec protocol) => State?.Resolve(protocol, this) ?? protocol;
+    public ProtocolSpec ProtocolAtStart(ProtocolSpec protocol) => State?.Resolve(protocol, this) ?? protocol;
 
     /// <summary>The zero-based epoch of a view.</summary>
     public ulong EpochOf(ulong view) => view < FirstViewOf(1) ? 0 : (view - FirstViewOf(1)) / Views + 1;
@@ -40,13 +40,13 @@ internal static class EpochFormat
 {
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
-    public static readonly Field<long> Views = new("views", Applies.Always, Scalars.Whole(20, 100_000_000),
+    public static readonly Field<long> Views = new("views", Applies.Always, Scalars.WholeNumberIn(20, 100_000_000),
         "Views per epoch; mainnet has 756,000.", isRequired: true);
 
     public static readonly Field<SimDuration> TargetViewTime = new("target-view-time", Applies.Always,
         Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(3600)),
         "Target view time (τ0). The target epoch duration, views × τ0, must be a whole number of seconds.")
-    { Label = "Target view time", Stops = ParameterFormat.ViewStops };
+    { Label = "Target view time", SliderStops = ParameterFormat.ViewTimeSliderStops };
 
     private static readonly Field<SimDuration> TargetDuration = new("target-duration", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), Year),
@@ -65,44 +65,46 @@ internal static class EpochFormat
         "epoch", [Views, TargetViewTime, TargetDuration, BehindSchedule, Leaders], Build,
         exactlyOne: [TargetViewTime, TargetDuration]);
 
-    private static EpochPlan Build(SectionReader at)
+    private static EpochPlan Build(SectionReader section)
     {
-        long views = at.Get(Views);
-        long target = at.Has(TargetDuration)
-            ? WholeSeconds(at, TargetDuration, at.Get(TargetDuration))
-            : SecondsOf(at, views, at.Get(TargetViewTime));
-        long behind = WholeSeconds(at, BehindSchedule, at.Or(BehindSchedule, SimDuration.Zero));
-        if (behind >= target)
-            throw at.Error(FormattableString.Invariant(
-                $"behind-schedule is {behind}s; it must be less than an epoch, which lasts {target}s"),
+        long views = section.Get(Views);
+        long targetSeconds = section.Has(TargetDuration)
+            ? WholeSeconds(section, TargetDuration, section.Get(TargetDuration))
+            : EpochSeconds(section, views, section.Get(TargetViewTime));
+        long behindSeconds =
+            WholeSeconds(section, BehindSchedule, section.GetOrDefault(BehindSchedule, SimDuration.Zero));
+        if (behindSeconds >= targetSeconds)
+            throw section.Error(FormattableString.Invariant(
+                $"behind-schedule is {behindSeconds}s; it must be less than an epoch, which lasts {targetSeconds}s"),
                     BehindSchedule);
-        return new EpochPlan((ulong)views, target, behind) { Leaders = at.Or(Leaders, null) };
+        return new EpochPlan((ulong)views, targetSeconds,
+            behindSeconds) { Leaders = section.GetOrDefault(Leaders, null) };
     }
 
     /// <summary>The epoch's length, views × view time, which must be whole seconds and at most a year.</summary>
-    private static long SecondsOf(SectionReader at, long views, SimDuration viewTime)
+    private static long EpochSeconds(SectionReader section, long views, SimDuration viewTime)
     {
-        Int128 total = (Int128)views * viewTime.Nanoseconds;
-        if (total > Year.Nanoseconds)
-            throw at.Error(FormattableString.Invariant(
+        Int128 totalNanoseconds = (Int128)views * viewTime.Nanoseconds;
+        if (totalNanoseconds > Year.Nanoseconds)
+            throw section.Error(FormattableString.Invariant(
                 $"{views} views of {GoDuration.FormatFlag(viewTime)} last longer than a year"),
                     TargetViewTime, Views);
-        if (total % SimDuration.NanosecondsPerSecond == 0)
-            return (long)(total / SimDuration.NanosecondsPerSecond);
+        if (totalNanoseconds % SimDuration.NanosecondsPerSecond == 0)
+            return (long)(totalNanoseconds / SimDuration.NanosecondsPerSecond);
 
-        BigInteger common = BigInteger.GreatestCommonDivisor(viewTime.Nanoseconds,
+        BigInteger commonDivisor = BigInteger.GreatestCommonDivisor(viewTime.Nanoseconds,
             SimDuration.NanosecondsPerSecond);
-        BigInteger step = SimDuration.NanosecondsPerSecond / common;
-        string length = GoDuration.Format(new SimDuration((long)total));
-        throw at.Error(FormattableString.Invariant($"{views} views of {GoDuration.FormatFlag(viewTime)} last ")
+        BigInteger viewsMultiple = SimDuration.NanosecondsPerSecond / commonDivisor;
+        string length = GoDuration.Format(new SimDuration((long)totalNanoseconds));
+        throw section.Error(FormattableString.Invariant($"{views} views of {GoDuration.FormatFlag(viewTime)} last ")
             + FormattableString.Invariant($"{length}, but an epoch must last whole ")
-            + FormattableString.Invariant($"seconds; use a multiple of {step} views"), TargetViewTime, Views);
+            + FormattableString.Invariant($"seconds; use a multiple of {viewsMultiple} views"), TargetViewTime, Views);
     }
 
-    private static long WholeSeconds(SectionReader at, Field field, SimDuration duration) =>
+    private static long WholeSeconds(SectionReader section, Field field, SimDuration duration) =>
         duration.Nanoseconds % SimDuration.NanosecondsPerSecond == 0
             ? duration.Nanoseconds / SimDuration.NanosecondsPerSecond
-            : throw at.Error(
+            : throw section.Error(
                 $"{field.Key} is {GoDuration.Format(duration)}; it must be whole seconds", field);
 }
 
@@ -116,7 +118,7 @@ internal static class LeaderFormat
     private const string RoundRobin = "round-robin";
 
     private static readonly MappedShape<string, YamlScalar> Name =
-        Scalars.Placed(Scalars.Text);
+        Scalars.WithPosition(Scalars.Text);
 
     /// <summary>Parses <c>leaders</c>; null means weighted random selection.</summary>
     public static readonly YamlShape<WrittenLeaders?> Shape = new EitherShape<WrittenLeaders?>(
@@ -136,10 +138,10 @@ internal sealed record RunLength(long? Epochs, long? Views, SimDuration? Time);
 /// <summary>The <c>duration</c> section.</summary>
 internal static class LengthFormat
 {
-    private static readonly Field<long> Epochs = new("epochs", Applies.Always, Scalars.Whole(1, 1_000),
+    private static readonly Field<long> Epochs = new("epochs", Applies.Always, Scalars.WholeNumberIn(1, 1_000),
         "Number of epochs to complete, however long they take.");
 
-    private static readonly Field<long> Views = new("views", Applies.Always, Scalars.Whole(1, 1_000_000_000),
+    private static readonly Field<long> Views = new("views", Applies.Always, Scalars.WholeNumberIn(1, 1_000_000_000),
         "Number of views to complete, however long they take.");
 
     private static readonly Field<SimDuration> Time = new("time", Applies.Always,
@@ -147,13 +149,13 @@ internal static class LengthFormat
             "Simulated time.");
 
     public static readonly Section<RunLength> Section = new("duration", [Epochs, Views, Time],
-        at => new RunLength(
-            Epochs: at.Has(Epochs) ? at.Get(Epochs) : null,
-            Views: at.Has(Views) ? at.Get(Views) : null,
-            Time: at.Has(Time) ? at.Get(Time) : null),
+        section => new RunLength(
+            Epochs: section.Has(Epochs) ? section.Get(Epochs) : null,
+            Views: section.Has(Views) ? section.Get(Views) : null,
+            Time: section.Has(Time) ? section.Get(Time) : null),
         exactlyOne: [Epochs, Views, Time])
     {
-        Advice = node => node is YamlScalar { Text: var count } && Epochs.Shape.Takes(node)
+        Advice = node => node is YamlScalar { Text: var count } && Epochs.Shape.Accepts(node)
             ? $"write '{count}s', '{{ epochs: {count} }}' or '{{ views: {count} }}'"
             : null,
     };
@@ -175,13 +177,13 @@ internal static class LengthFormat
     /// </summary>
     private static YamlNode ExpandShortForm(YamlScalar written)
     {
-        string text = Keyboard.Typed(written.Text);
-        Match counted = Regex.Match(text, @"^(?<count>[0-9].*?) *(?<unit>view|epoch)s?\z",
+        string text = Keyboard.Normalize(written.Text);
+        Match countAndUnit = Regex.Match(text, @"^(?<count>[0-9].*?) *(?<unit>view|epoch)s?\z",
             RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
-        bool isDuration = text.Any(char.IsDigit) && text.Any(sign => char.IsLetter(sign) || sign is ':');
-        if (!counted.Success && !isDuration) return written;
-        (string key, string value) = counted.Success
-            ? (counted.Groups["unit"].Value.ToLowerInvariant() + "s", counted.Groups["count"].Value)
+        bool isDuration = text.Any(char.IsDigit) && text.Any(character => char.IsLetter(character) || character is ':');
+        if (!countAndUnit.Success && !isDuration) return written;
+        (string key, string value) = countAndUnit.Success
+            ? (countAndUnit.Groups["unit"].Value.ToLowerInvariant() + "s", countAndUnit.Groups["count"].Value)
             : (Time.Key, written.Text);
         return new YamlMapping(written.At, [new(written with { Text = key }, written with { Text = value })]);
     }

@@ -9,22 +9,24 @@ namespace FlowSim.Scenarios.Format;
 /// they are not mistaken for flags. Validation reuses the controllers' own checks and messages.</remarks>
 internal static class ParameterFormat
 {
-    internal const string ViewStops = "10..2000/10ms";
+    internal const string ViewTimeSliderStops = "10..2000/10ms";
 
     private static readonly SimDuration Day = SimDuration.FromSeconds(86_400);
-    private static readonly ScalarShape<SimDuration> Limit = Scalars.Duration(SimDuration.Zero, Day);
-    private static readonly RelativeDuration Relative = new(SimDuration.Zero, Day);
+    private static readonly ScalarShape<SimDuration> AbsoluteDurationShape = Scalars.Duration(SimDuration.Zero, Day);
+    private static readonly RelativeDuration RelativeDurationShape = new(SimDuration.Zero, Day);
 
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 
-    private static readonly Setting<Parameters> CruiseEnabled = OfCruise("cruise-ctl-enabled", Applies.InConsensusImage,
+    private static readonly Setting<Parameters> CruiseEnabled = CruiseSetting("cruise-ctl-enabled",
+        Applies.InConsensusImage,
         Scalars.Truth,
         "Whether cruise control, the block time controller, is enabled.",
-        c => c.Enabled, (c, value) => c with { Enabled = value });
+        cruise => cruise.Enabled, (cruise, value) => cruise with { Enabled = value });
 
-    private static readonly Setting<Parameters> Fallback = OfCruise("cruise-ctl-fallback-proposal-duration",
-        Applies.WithoutCruiseControl, Relative, "Proposal delay when cruise control is disabled.",
-        c => c.FallbackProposalDelay, (c, value) => c with { FallbackProposalDelay = value });
+    private static readonly Setting<Parameters> FallbackProposalDuration =
+        CruiseSetting("cruise-ctl-fallback-proposal-duration",
+        Applies.WithoutCruiseControl, RelativeDurationShape, "Proposal delay when cruise control is disabled.",
+        cruise => cruise.FallbackProposalDelay, (cruise, value) => cruise with { FallbackProposalDelay = value });
 
     /// <summary>The key that enables cruise control.</summary>
     public static readonly Field Enabled = CruiseEnabled.Field;
@@ -32,101 +34,110 @@ internal static class ParameterFormat
     /// <summary>The command-line flags, in print order.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> FlagSettings =
     [
-        OfPacemaker("hotstuff-min-timeout", Applies.OnConsensusNodes, Relative, "View timeout on the happy path.",
-            p => p.MinTimeout, (p, value) => p with { MinTimeout = value }, "Min timeout", "10..4000/10ms"),
-        OfPacemaker("hotstuff-timeout-adjustment-factor", Applies.OnConsensusNodes, Scalars.Real(0, 1_000),
+        PacemakerSetting("hotstuff-min-timeout", Applies.OnConsensusNodes, RelativeDurationShape,
+            "View timeout on the happy path.",
+            pacemaker => pacemaker.MinTimeout, (pacemaker, value) => pacemaker with { MinTimeout = value },
+            "Min timeout", "10..4000/10ms"),
+        PacemakerSetting("hotstuff-timeout-adjustment-factor", Applies.OnConsensusNodes, Scalars.Real(0, 1_000),
             "Factor by which each further failed view increases the timeout, once the happy-path limit is exceeded.",
-            p => p.AdjustmentFactor, (p, value) => p with { AdjustmentFactor = value }),
-        OfPacemaker("hotstuff-happy-path-max-round-failures", Applies.OnConsensusNodes, Scalars.Whole(0, 1_000_000),
+            pacemaker => pacemaker.AdjustmentFactor, (pacemaker, value) => pacemaker with { AdjustmentFactor = value }),
+        PacemakerSetting("hotstuff-happy-path-max-round-failures", Applies.OnConsensusNodes,
+            Scalars.WholeNumberIn(0, 1_000_000),
             "How many more failed than successful views are tolerated before the timeout starts to grow.",
-            p => (long)p.HappyPathMaxRoundFailures, (p, value) => p with { HappyPathMaxRoundFailures = (ulong)value }),
+            pacemaker => (long)pacemaker.HappyPathMaxRoundFailures, (pacemaker,
+                value) => pacemaker with { HappyPathMaxRoundFailures = (ulong)value }),
         CruiseEnabled,
-        OfCruise("cruise-ctl-min-view-duration", Applies.WithCruiseControl, Relative,
+        CruiseSetting("cruise-ctl-min-view-duration", Applies.WithCruiseControl, RelativeDurationShape,
             "Lower limit on the view duration that cruise control sets.",
-            c => c.MinViewDuration, (c, value) => c with { MinViewDuration = value }, "Min view duration", ViewStops),
-        OfCruise("cruise-ctl-max-view-duration", Applies.WithCruiseControl, Relative,
+            cruise => cruise.MinViewDuration, (cruise, value) => cruise with { MinViewDuration = value },
+            "Min view duration", ViewTimeSliderStops),
+        CruiseSetting("cruise-ctl-max-view-duration", Applies.WithCruiseControl, RelativeDurationShape,
             "Upper limit on the view duration that cruise control sets.",
-            c => c.MaxViewDuration, (c, value) => c with { MaxViewDuration = value }, "Max view duration", ViewStops),
-        Fallback,
+            cruise => cruise.MaxViewDuration, (cruise, value) => cruise with { MaxViewDuration = value },
+            "Max view duration", ViewTimeSliderStops),
+        FallbackProposalDuration,
     ];
 
     /// <summary>Values that flow-go hard-codes, without a flag.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> ConstantSettings =
     [
-        OfCruise("KP", Applies.WithCruiseControl, Scalars.Real(-1_000, 1_000), "Proportional gain.",
-            c => c.Kp, (c, value) => c with { Kp = value }, stops: "0..6/0.1"),
-        OfCruise("KI", Applies.WithCruiseControl, Scalars.Real(-1_000, 1_000), "Integral gain.",
-            c => c.Ki, (c, value) => c with { Ki = value }, stops: "0..0.19/0.01 0.2..2/0.05"),
-        OfCruise("KD", Applies.WithCruiseControl, Scalars.Real(-1_000, 1_000), "Derivative gain.",
-            c => c.Kd, (c, value) => c with { Kd = value }, stops: "0..8/0.1"),
-        OfCruise("N_ewma", Applies.WithCruiseControl, Scalars.Whole(1, 1_000_000),
+        CruiseSetting("KP", Applies.WithCruiseControl, Scalars.Real(-1_000, 1_000), "Proportional gain.",
+            cruise => cruise.Kp, (cruise, value) => cruise with { Kp = value }, stops: "0..6/0.1"),
+        CruiseSetting("KI", Applies.WithCruiseControl, Scalars.Real(-1_000, 1_000), "Integral gain.",
+            cruise => cruise.Ki, (cruise, value) => cruise with { Ki = value }, stops: "0..0.19/0.01 0.2..2/0.05"),
+        CruiseSetting("KD", Applies.WithCruiseControl, Scalars.Real(-1_000, 1_000), "Derivative gain.",
+            cruise => cruise.Kd, (cruise, value) => cruise with { Kd = value }, stops: "0..8/0.1"),
+        CruiseSetting("N_ewma", Applies.WithCruiseControl, Scalars.WholeNumberIn(1, 1_000_000),
             "Number of samples in the exponentially weighted moving average of the error.",
-            c => c.EwmaSamples, (c, value) => c with { EwmaSamples = (uint)value }),
-        OfCruise("N_itg", Applies.WithCruiseControl, Scalars.Whole(1, 1_000_000),
+            cruise => cruise.EwmaSamples, (cruise, value) => cruise with { EwmaSamples = (uint)value }),
+        CruiseSetting("N_itg", Applies.WithCruiseControl, Scalars.WholeNumberIn(1, 1_000_000),
             "Number of samples in the memory of the leaky integrator.",
-            c => c.IntegratorSamples, (c, value) => c with { IntegratorSamples = (uint)value }),
-        OfCruise("observe-own-block", Applies.WithCruiseControl, Choices.Define("an observation time",
+            cruise => cruise.IntegratorSamples, (cruise, value) => cruise with { IntegratorSamples = (uint)value }),
+        CruiseSetting("observe-own-block", Applies.WithCruiseControl, Choices.Define("an observation time",
                 [("at-publication", OwnBlockObservation.AtPublication),
                     ("at-construction", OwnBlockObservation.AtConstruction)]),
             "When a leader's controller observes its own block; at-construction reproduces a former flow-go bug.",
-            c => c.OwnBlock, (c, value) => c with { OwnBlock = value }),
-        OfPacemaker("max-timeout", Applies.OnConsensusNodes, Limit, "Upper limit on the view timeout.",
-            p => p.MaxTimeout, (p, value) => p with { MaxTimeout = value }),
-        OfPacemaker("max-rebroadcast-interval", Applies.OnConsensusNodes, Limit,
+            cruise => cruise.OwnBlock, (cruise, value) => cruise with { OwnBlock = value }),
+        PacemakerSetting("max-timeout", Applies.OnConsensusNodes, AbsoluteDurationShape,
+            "Upper limit on the view timeout.",
+            pacemaker => pacemaker.MaxTimeout, (pacemaker, value) => pacemaker with { MaxTimeout = value }),
+        PacemakerSetting("max-rebroadcast-interval", Applies.OnConsensusNodes, AbsoluteDurationShape,
             "Upper limit on the interval between rebroadcasts of a timeout object.",
-            p => p.MaxRebroadcastInterval, (p, value) => p with { MaxRebroadcastInterval = value }),
+            pacemaker => pacemaker.MaxRebroadcastInterval, (pacemaker,
+                value) => pacemaker with { MaxRebroadcastInterval = value }),
     ];
 
     public static readonly Field<Func<Parameters, Parameters>> Constants = new("constants", Applies.Always,
         new Section<Func<Parameters, Parameters>>("constants", ConstantSettings.Fields(),
-            at => parameters => ConstantSettings.Read(at, parameters)),
+            section => parameters => ConstantSettings.Read(section, parameters)),
         "Values that are hard-coded in flow-go and have no flag.");
 
     /// <summary>An image's overrides of a set's parameters.</summary>
-    public static readonly Section<Func<Parameters, Parameters>> OfImage = new("image parameters",
-        [.. FlagSettings.Fields(), Constants, RulesFormat.OfImage],
-        at => parameters => Over(parameters, at, RulesFormat.OfImage));
+    public static readonly Section<Func<Parameters, Parameters>> ImageSection = new("image parameters",
+        [.. FlagSettings.Fields(), Constants, RulesFormat.ImageKey],
+        section => parameters => ApplyOverrides(parameters, section, RulesFormat.ImageKey));
 
     /// <summary>The parameters that governance can set in the protocol state.</summary>
     public static readonly IReadOnlyList<Setting<Parameters>> LiveSettings =
-        [.. FlagSettings.Where(setting => setting != CruiseEnabled && setting != Fallback)];
+        [.. FlagSettings.Where(setting => setting != CruiseEnabled && setting != FallbackProposalDuration)];
 
     public static readonly IReadOnlyList<Field> FlagFields = FlagSettings.Fields();
 
     private static readonly Field<YamlMapping> FlagText = new("flags", Applies.Always, Flags.Shape,
         "Flags as on a node's command line: --name=value, separated by spaces.")
-    { OnlyInSets = "name each flag by itself, as in hotstuff-min-timeout" };
+    { SweepRefusalAdvice = "name each flag by itself, as in hotstuff-min-timeout" };
 
     /// <summary>All keys allowed under <c>parameters</c>, including the <c>flags</c> line.</summary>
-    public static readonly IReadOnlyList<Field> Written =
+    public static readonly IReadOnlyList<Field> AllFields =
         [.. FlagFields, Constants, RulesFormat.Key, RoleSettings.Sync, FlagText];
 
     /// <summary>The <c>parameters</c> section before its <c>flags</c> line is split into keys.</summary>
-    public static readonly UnreadShape Layer = new(
-        new Section<YamlMapping>("parameters", Written, at => at.Only(Written)));
+    public static readonly UnreadShape UnsplitSection = new(
+        new Section<YamlMapping>("parameters", AllFields, section => section.Only(AllFields)));
 
     /// <summary>The <c>parameters</c> section after its <c>flags</c> line is split into keys.</summary>
     public static readonly Section<Parameters> Section = new("parameters",
         [.. FlagFields, Constants, RulesFormat.Key, RoleSettings.Sync], Build);
 
     /// <summary>Applies a section's flags, then its constants, then its rules.</summary>
-    private static Parameters Over(Parameters parameters, SectionReader at, Field<Func<Parameters, Parameters>> rules)
+    private static Parameters ApplyOverrides(Parameters parameters, SectionReader section,
+        Field<Func<Parameters, Parameters>> rules)
     {
-        Func<Parameters, Parameters> applyRules = at.Or(rules, unchanged => unchanged);
-        Func<Parameters, Parameters> applyConstants = at.Or(Constants, unchanged => unchanged);
-        return applyRules(applyConstants(FlagSettings.Read(at, parameters)));
+        Func<Parameters, Parameters> applyRules = section.GetOrDefault(rules, unchanged => unchanged);
+        Func<Parameters, Parameters> applyConstants = section.GetOrDefault(Constants, unchanged => unchanged);
+        return applyRules(applyConstants(FlagSettings.Read(section, parameters)));
     }
 
-    private static Parameters Build(SectionReader at)
+    private static Parameters Build(SectionReader section)
     {
-        Parameters parameters = Over(Parameters.Shipped, at, RulesFormat.Key);
-        SyncConfig sync = at.Or(RoleSettings.Sync, SyncConfig.FlowGo);
+        Parameters parameters = ApplyOverrides(Parameters.Shipped, section, RulesFormat.Key);
+        SyncConfig sync = section.GetOrDefault(RoleSettings.Sync, SyncConfig.FlowGo);
         if (sync != SyncConfig.FlowGo) parameters = parameters with { Sync = sync };
-        return Refusal(parameters) is { } why ? throw LocateError(at, parameters, why) : parameters;
+        return WhyInvalid(parameters) is { } why ? throw LocateError(section, parameters, why) : parameters;
     }
 
     /// <summary>Why a node with these parameters would not start; null if it would.</summary>
-    public static string? Refusal(Parameters parameters)
+    public static string? WhyInvalid(Parameters parameters)
     {
         if (parameters is { Rules.Controller: { } rule, CruiseControl.Enabled: false })
             return $"the controller rule '{rule.Name}' needs cruise-ctl-enabled";
@@ -137,17 +148,17 @@ internal static class ParameterFormat
             _ = new CruiseControl(parameters.CruiseControl, default, default, null);
             return null;
         }
-        catch (ArgumentException refused)
+        catch (ArgumentException exception)
         {
             // Drop the suffix that .NET appends to the message.
-            return refused.Message.Split(" (Parameter ")[0];
+            return exception.Message.Split(" (Parameter ")[0];
         }
     }
 
     /// <summary>
     /// Appends the values of the parameters that an error names, since they may be set in different places.
     /// </summary>
-    public static string WithValues(string why, Parameters parameters) => $"{why}; here " + string.Join(" and ",
+    public static string AppendValues(string why, Parameters parameters) => $"{why}; here " + string.Join(" and ",
         FlagSettings.Concat(ConstantSettings)
             .Where(setting => why.Contains(setting.Field.Key))
             .Select(setting => $"{setting.Field.Key} is {setting.TextIn(parameters)}"));
@@ -156,32 +167,32 @@ internal static class ParameterFormat
     /// Creates the error for invalid parameters, pointing at the first parameter whose flow-go default would fix the
     /// error.
     /// </summary>
-    private static ScenarioException LocateError(SectionReader at, Parameters parameters, string why)
+    private static ScenarioException LocateError(SectionReader section, Parameters parameters, string why)
     {
-        Setting<Parameters>[] all = [.. FlagSettings, .. ConstantSettings];
-        string text = WithValues(why, parameters);
-        var constants = at.Node(Constants) as YamlMapping;
-        foreach (Setting<Parameters> setting in all)
+        Setting<Parameters>[] settings = [.. FlagSettings, .. ConstantSettings];
+        string text = AppendValues(why, parameters);
+        var constants = section.Node(Constants) as YamlMapping;
+        foreach (Setting<Parameters> setting in settings)
         {
-            YamlNode? written = at.Node(setting.Field) ?? constants?.Find(setting.Field.Key);
-            if (written is null || written.At.File != at.At.File) continue;
+            YamlNode? written = section.Node(setting.Field) ?? constants?.Find(setting.Field.Key);
+            if (written is null || written.At.File != section.At.File) continue;
             Parameters withDefault = setting.Copy(from: Parameters.Shipped, to: parameters);
-            if (Refusal(withDefault) is null) return written.At.Error(text);
+            if (WhyInvalid(withDefault) is null) return written.At.Error(text);
         }
 
-        return at.At.Error(text);
+        return section.At.Error(text);
     }
 
-    private static Setting<Parameters, T> OfPacemaker<T>(string key, KeyCondition applies, YamlShape<T> shape,
+    private static Setting<Parameters, T> PacemakerSetting<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<PacemakerConfig, T> get, Func<PacemakerConfig, T, PacemakerConfig> set,
         string? label = null, string? stops = null) =>
-        Settings.Get(key, applies, shape, description, parameters => get(parameters.Pacemaker),
+        Settings.Optional(key, applies, shape, description, parameters => get(parameters.Pacemaker),
             (parameters, value) => parameters with { Pacemaker = set(parameters.Pacemaker, value) }, label, stops);
 
-    private static Setting<Parameters, T> OfCruise<T>(string key, KeyCondition applies, YamlShape<T> shape,
+    private static Setting<Parameters, T> CruiseSetting<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<CruiseControlConfig, T> get, Func<CruiseControlConfig, T, CruiseControlConfig> set,
         string? label = null, string? stops = null) =>
-        Settings.Get(key, applies, shape, description, parameters => get(parameters.CruiseControl),
+        Settings.Optional(key, applies, shape, description, parameters => get(parameters.CruiseControl),
             (parameters, value) => parameters with { CruiseControl = set(parameters.CruiseControl, value) },
             label, stops, isOfCruiseControl: true);
 }

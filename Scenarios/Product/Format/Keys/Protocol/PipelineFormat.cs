@@ -37,16 +37,16 @@ internal static class PipelineFormat
 {
     private const double Billion = 1_000_000_000;
 
-    private static readonly Field<long> Clusters = new("clusters", Applies.Always, Scalars.Whole(1, 1_000),
+    private static readonly Field<long> Clusters = new("clusters", Applies.Always, Scalars.WholeNumberIn(1, 1_000),
         "Collection clusters per epoch.", isRequired: true);
 
-    private static readonly Field<Workload> Work = new("workload", Applies.Always, WorkloadFormat.Section,
+    private static readonly Field<Workload> WorkloadKey = new("workload", Applies.Always, WorkloadFormat.Section,
         "The client requests that access nodes receive.", isRequired: true);
 
-    private static readonly Field<string> Name = new("name", Applies.Always, Scalars.Name,
+    private static readonly Field<string> BehaviourName = new("name", Applies.Always, Scalars.Name,
         "Nodes with the same behaviour name deviate from the others on the same chunks.", isRequired: true);
 
-    private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
+    private static readonly Field<WrittenSelector> BehaviourNodes = new("of", Applies.Always, SelectorFormat.Section,
         "The execution or verification nodes with this behaviour.", isRequired: true);
 
     private static readonly Field<double> Sensitivity = new("sensitivity", Applies.Always, Scalars.Real(0, 1),
@@ -57,8 +57,9 @@ internal static class PipelineFormat
 
     private static readonly Field<IReadOnlyList<WrittenBehaviour>> Behaviours = new("behaviours", Applies.Always,
         new ListShape<WrittenBehaviour>("a list of behaviours",
-            new Section<WrittenBehaviour>("a behaviour", [Name, OfKey, Sensitivity, DifferenceFormat.Key],
-                ReadBehaviour), min: 0, max: 100),
+            new Section<WrittenBehaviour>("a behaviour",
+                [BehaviourName, BehaviourNodes, Sensitivity, DifferenceFormat.Key],
+                ReadBehaviour), minItems: 0, maxItems: 100),
         "Nodes that execute or verify differently from the specification. If two entries select a node, the first "
         + "applies.");
 
@@ -66,37 +67,38 @@ internal static class PipelineFormat
         "Protocol variants: rules that changed in flow-go, that operators configure, or that the model infers.");
 
     public static readonly Section<WrittenPipeline> Section = new("pipeline",
-        [Clusters, Work, Behaviours, Switches, OwnSwitchesFormat.Key], Build);
+        [Clusters, WorkloadKey, Behaviours, Switches, OwnSwitchesFormat.Key], Build);
 
-    private static WrittenBehaviour ReadBehaviour(SectionReader at) =>
-        new(at.Get(Name), at.Get(OfKey), (long)Math.Round(at.Get(Sensitivity) * Billion), at.Node(OfKey)!)
+    private static WrittenBehaviour ReadBehaviour(SectionReader section) =>
+        new(section.Get(BehaviourName), section.Get(BehaviourNodes),
+            (long)Math.Round(section.Get(Sensitivity) * Billion), section.Node(BehaviourNodes)!)
         {
-            Difference = at.Or(DifferenceFormat.Key, default),
+            Difference = section.GetOrDefault(DifferenceFormat.Key, default),
         };
 
-    private static WrittenPipeline Build(SectionReader at)
+    private static WrittenPipeline Build(SectionReader section)
     {
-        WrittenSwitches defaultSwitches = PipelineSwitches.Section.Read(new YamlMapping(at.At, []));
-        WrittenSwitches switches = at.Or(Switches, defaultSwitches);
+        WrittenSwitches defaultSwitches = PipelineSwitches.Section.Read(new YamlMapping(section.At, []));
+        WrittenSwitches switches = section.GetOrDefault(Switches, defaultSwitches);
         PipelineSpec spec = switches.Spec with
         {
-            Workload = at.Get(Work),
-            Clusters = switches.Spec.Clusters with { Count = (int)at.Get(Clusters) },
+            Workload = section.Get(WorkloadKey),
+            Clusters = switches.Spec.Clusters with { Count = (int)section.Get(Clusters) },
         };
-        return new WrittenPipeline(spec, at.Or(Behaviours, []), at.At)
+        return new WrittenPipeline(spec, section.GetOrDefault(Behaviours, []), section.At)
         {
-            EmergencySealers = switches.Emergency,
-            NodeSwitches = at.Or(OwnSwitchesFormat.Key, []),
+            EmergencySealers = switches.EmergencySealers,
+            NodeSwitches = section.GetOrDefault(OwnSwitchesFormat.Key, []),
         };
     }
 }
 
 /// <summary>The parsed protocol <c>switches</c> of a pipeline, with node selectors not yet resolved.</summary>
 /// <param name="Spec">The pipeline with the switches applied.</param>
-/// <param name="Emergency">
+/// <param name="EmergencySealers">
 /// The consensus nodes with emergency sealing; null if the spec enables it for all or none.
 /// </param>
-internal sealed record WrittenSwitches(PipelineSpec Spec, WrittenSelector? Emergency);
+internal sealed record WrittenSwitches(PipelineSpec Spec, WrittenSelector? EmergencySealers);
 
 /// <summary>The <c>workload</c> section of a pipeline: client requests.</summary>
 internal static class WorkloadFormat
@@ -111,28 +113,28 @@ internal static class WorkloadFormat
 
     private static readonly Settings<Workload> Settings = new(new Workload { CallsPerThousandSeconds = 0 });
 
-    private static readonly Setting<Workload> Arrivals = Settings.Get("arrivals", Applies.WithBursts,
+    private static readonly Setting<Workload> Arrivals = Settings.Optional("arrivals", Applies.WithBursts,
         Choices.Define("an arrival process", Shapes), "The arrival process of client requests.",
         work => work.Shape, (work, shape) => work with { Shape = shape });
 
-    private static readonly Setting<Workload> Burst = Settings.Get("burst", Applies.WithRequests,
-        Scalars.Whole(1, 100_000),
+    private static readonly Setting<Workload> Burst = Settings.Optional("burst", Applies.WithRequests,
+        Scalars.WholeNumberIn(1, 100_000),
         "Requests per burst, with 'arrivals: bursts'.",
         work => work.BurstSize, (work, calls) => work with { BurstSize = (int)calls });
 
-    private static readonly IReadOnlyList<Setting<Workload>> All =
+    private static readonly IReadOnlyList<Setting<Workload>> AllSettings =
     [
-        Settings.Needed("rate", Applies.Always, Scalars.Real(0, 1_000_000),
+        Settings.Required("rate", Applies.Always, Scalars.Real(0, 1_000_000),
             "Requests per second, summed over all access nodes.", work => work.CallsPerThousandSeconds / Thousand,
             (work, rate) => work with { CallsPerThousandSeconds = (long)Math.Round(rate * Thousand) }),
         Arrivals, Burst,
-        Settings.Get("size", Applies.WithClientTransactions, Scalars.Size,
+        Settings.Optional("size", Applies.WithClientTransactions, Scalars.Size,
             "Size of a transaction. Access nodes refuse more than 1.5 MB.",
             work => work.Bytes.Min, (work, bytes) => work with { Bytes = Distributions.Constant(bytes) }),
-        Settings.Get("gas", Applies.WithClientTransactions, Scalars.Whole(0, 9_999),
+        Settings.Optional("gas", Applies.WithClientTransactions, Scalars.WholeNumberIn(0, 9_999),
             "Computation limit of a transaction. Access nodes refuse 0.",
             work => work.Gas.Min, (work, limit) => work with { Gas = Distributions.Constant(limit) }),
-        Settings.Get("scripts", Applies.WithRequests, Scalars.Real(0, 1),
+        Settings.Optional("scripts", Applies.WithRequests, Scalars.Real(0, 1),
             "Fraction of requests that are scripts rather than transactions.", work => work.ScriptsPerMillion / Million,
             (work, share) => work with { ScriptsPerMillion = (long)Math.Round(share * Million) }),
     ];
@@ -145,30 +147,30 @@ internal static class WorkloadFormat
 
     private static readonly Field<IReadOnlyList<LoadStep>> Steps = new("steps", Applies.Always,
         new ListShape<LoadStep>("a list of load steps", new Section<LoadStep>("a load step", [StepRate, During],
-            at => new LoadStep(at.Get(During), (long)Math.Round(at.Get(StepRate) * Thousand))), 0, 100),
+            section => new LoadStep(section.Get(During), (long)Math.Round(section.Get(StepRate) * Thousand))), 0, 100),
         "Periods with another rate, such as a burst. They must not overlap, and rule out time compression.");
 
-    public static readonly Section<Workload> Section = new("workload", [.. All.Fields(), Steps], Build);
+    public static readonly Section<Workload> Section = new("workload", [.. AllSettings.Fields(), Steps], Build);
 
-    private static LoadStep[] StepsIn(SectionReader at)
+    private static LoadStep[] ReadSteps(SectionReader section)
     {
-        LoadStep[] steps = [.. at.Or(Steps, []).OrderBy(step => step.During.From)];
+        LoadStep[] steps = [.. section.GetOrDefault(Steps, []).OrderBy(step => step.During.From)];
         foreach ((LoadStep first, LoadStep next) in steps.Zip(steps.Skip(1)))
         {
             if (next.During.From >= first.During.Until) continue;
-            throw at.Error($"the steps during {WindowFormat.Format(first.During)} and "
+            throw section.Error($"the steps during {WindowFormat.Format(first.During)} and "
                 + $"{WindowFormat.Format(next.During)} overlap; let each end before the next begins", Steps);
         }
 
         return steps;
     }
 
-    private static Workload Build(SectionReader at)
+    private static Workload Build(SectionReader section)
     {
-        Workload work = Settings.Read(All, at);
-        if (StepsIn(at) is [_, ..] steps) work = work with { Steps = steps };
-        return at.Has(Burst.Field) && work.Shape != ArrivalShape.Bursts
-            ? throw at.Error("'burst' requires 'arrivals: bursts'", Burst.Field, Arrivals.Field)
+        Workload work = Settings.Read(AllSettings, section);
+        if (ReadSteps(section) is [_, ..] steps) work = work with { Steps = steps };
+        return section.Has(Burst.Field) && work.Shape != ArrivalShape.Bursts
+            ? throw section.Error("'burst' requires 'arrivals: bursts'", Burst.Field, Arrivals.Field)
             : work;
     }
 }

@@ -12,13 +12,14 @@ namespace FlowSim.Scenarios.Format;
 /// </summary>
 internal static class PipelineSwitches
 {
-    internal const string WhenCertified = "verify-when-certified";
+    internal const string VerifyWhenCertifiedKey = "verify-when-certified";
 
     private static readonly PipelineSpec Default = RoleSettings.Default;
 
     private static readonly Settings<PipelineSpec> Settings = new(Default);
 
-    private static readonly Field<(bool IsOnForAll, WrittenSelector? Selected)> Emergency = new("emergency-sealing",
+    private static readonly Field<(bool IsOnForAll, WrittenSelector? Selected)> EmergencySealing =
+        new("emergency-sealing",
         Applies.WithApprovals,
         new EitherShape<(bool, WrittenSelector?)>("true, false or a selector of consensus nodes",
             scalar: new MappedShape<bool, (bool, WrittenSelector?)>(Scalars.Truth, (isOn, _) => (isOn, null)),
@@ -26,71 +27,71 @@ internal static class PipelineSwitches
             mapping: new MappedShape<WrittenSelector, (bool, WrittenSelector?)>(
                 SelectorFormat.Section, (selector, _) => (false, selector))),
         "The consensus nodes that seal old results without approvals when sealing lags by 100 blocks: all, none, or a "
-        + "selector such as { share: 10% }. In flow-go each operator sets this by a flag.", usual: "false");
+        + "selector such as { share: 10% }. In flow-go each operator sets this by a flag.", defaultText: "false");
 
-    private static readonly IReadOnlyList<Setting<PipelineSpec>> OfSealing =
+    private static readonly IReadOnlyList<Setting<PipelineSpec>> ForkSwitches =
     [
-        Settings.Get("fork-rule", Applies.Always, Choices.Define("a fork rule",
+        Settings.Optional("fork-rule", Applies.Always, Choices.Define("a fork rule",
                 [("post-fix", ForkRule.PostFix), ("pre-fix", ForkRule.PreFix)]),
             "Which seals count as conflicting in execution fork detection; pre-fix is flow-go before 2026-02-26.",
             spec => spec.Sealing.ForkRule,
             (spec, rule) => spec with { Sealing = spec.Sealing with { ForkRule = rule } }),
-        Settings.Get("after-fork", Applies.Always, Choices.Define("a reaction",
+        Settings.Optional("after-fork", Applies.Always, Choices.Define("a reaction",
                 [("exits-again", AfterFork.ExitsAgain), ("refuses-seals", AfterFork.RefusesSeals)]),
             "What a consensus node does when it starts with stored evidence of an execution fork.",
             spec => spec.Sealing.AfterFork,
             (spec, reaction) => spec with { Sealing = spec.Sealing with { AfterFork = reaction } }),
     ];
 
-    internal static readonly IReadOnlyList<Setting<PipelineSpec>> OfOthers =
+    internal static readonly IReadOnlyList<Setting<PipelineSpec>> OtherSwitches =
     [
-        Settings.Get("descendant-approval", Applies.Always, Scalars.Truth,
+        Settings.Optional("descendant-approval", Applies.Always, Scalars.Truth,
             "Whether verifiers approve chunks of a result whose parent result may be incorrect, as in flow-go.",
             spec => spec.Sealing.DescendantApproval, (spec, isOn) => spec with
             {
                 Sealing = spec.Sealing with { DescendantApproval = isOn },
                 Verification = spec.Verification with { DescendantApproval = isOn },
             }),
-        Settings.Get("repeat-all-approval-requests", Applies.Always, Scalars.Truth,
+        Settings.Optional("repeat-all-approval-requests", Applies.Always, Scalars.Truth,
             "Whether every unanswered approval request is repeated, as in flow-go. Slow in a long sealing stall.",
             spec => spec.Sealing.RepeatsAllRequests,
             (spec, isOn) => spec with { Sealing = spec.Sealing with { RepeatsAllRequests = isOn } }),
-        Settings.Get("own-approval-suffices", Applies.WithoutDescendantApproval, Scalars.Truth,
+        Settings.Optional("own-approval-suffices", Applies.WithoutDescendantApproval, Scalars.Truth,
             "Without descendant-approval: whether a verifier trusts its own approval of the parent result.",
             spec => spec.Verification.OwnApprovalSuffices,
             (spec, isOn) => spec with { Verification = spec.Verification with { OwnApprovalSuffices = isOn } }),
-        Settings.Get(WhenCertified, Applies.Always, Scalars.Truth,
+        Settings.Optional(VerifyWhenCertifiedKey, Applies.Always, Scalars.Truth,
             "Not in flow-go: verifiers start on a result once the block that includes it is certified, not finalized.",
             spec => spec.Verification.StartsWhenCertified,
             (spec, isOn) => spec with { Verification = spec.Verification with { StartsWhenCertified = isOn } }),
-        Settings.Get("ledger", Applies.WithExecutionRestart, Choices.Define("a ledger location",
+        Settings.Optional("ledger", Applies.WithExecutionRestart, Choices.Define("a ledger location",
                 [("in-process", LedgerPlace.InProcess), ("service", LedgerPlace.Service)]),
             "Where an execution node keeps its state; this determines how long a restart takes.",
             spec => spec.Execution.Ledger,
             (spec, place) => spec with { Execution = spec.Execution with { Ledger = place } }),
-        Settings.Get("script-heights", Applies.WithAnyScripts, Scalars.Whole(1, 1_000_000),
+        Settings.Optional("script-heights", Applies.WithAnyScripts, Scalars.WholeNumberIn(1, 1_000_000),
             "How many heights below the latest sealed block a script can read the state, for clients and for the DKG: "
             + "about 100 on an execution node, any number on an indexing access node.",
             spec => (long)spec.Execution.ScriptHeights,
             (spec, heights) => spec with { Execution = spec.Execution with { ScriptHeights = (ulong)heights } }),
-        Settings.Get("script-execution", Applies.WithScripts, Choices.Define("a mode",
+        Settings.Optional("script-execution", Applies.WithScripts, Choices.Define("a mode",
                 [("execution-nodes-only", ScriptExecution.ExecutionNodesOnly),
                     ("local-only", ScriptExecution.LocalOnly), ("failover", ScriptExecution.Failover)]),
             "Where client scripts run: on execution nodes, as in flow-go, or on access nodes if their version control "
             + "allows it. With failover, execution nodes run the remaining scripts.",
             spec => spec.Access.Scripts, (spec, mode) => spec with { Access = spec.Access with { Scripts = mode } }),
-        Settings.Get("reference-block", Applies.Always, Choices.Define("a block status",
+        Settings.Optional("reference-block", Applies.Always, Choices.Define("a block status",
                 [("sealed", ReferenceChoice.LatestSealed), ("finalized", ReferenceChoice.LatestFinalized)]),
             "Which latest block clients use as the reference block.",
             spec => spec.Access.Reference,
             (spec, block) => spec with { Access = spec.Access with { Reference = block } }),
-        Settings.Get("access-fetch-interval", Applies.Always,
+        Settings.Optional("access-fetch-interval", Applies.Always,
             Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(3600)),
             "Interval between an access node's collection requests to one collection node: 1s in flow-go until autumn "
             + "2025. 0s requests all at once, as flow-go has done since.",
             spec => spec.Access.FetchInterval,
             (spec, pause) => spec with { Access = spec.Access with { FetchInterval = pause } }),
-        Settings.Get("stop-control-enabled", Applies.WithBoundary, Scalars.Truth,
+        Settings.Optional("stop-control-enabled", Applies.WithBoundary, Scalars.Truth,
             "Whether access nodes exit after indexing the last block before a version boundary that their image is too "
             + "old for. Matches the flow-go flag of this name.",
             spec => spec.Access.StopControl,
@@ -99,10 +100,12 @@ internal static class PipelineSwitches
 
     /// <summary>Every switch but emergency sealing, whose value may be a selector.</summary>
     internal static readonly IReadOnlyList<Setting<PipelineSpec>> All =
-        [.. OfSealing, .. OfOthers, .. RoleSettings.Switches, RoleSettings.ClusterTimeout, .. RoleSettings.Throttle];
+        [.. ForkSwitches, .. OtherSwitches, .. RoleSettings.Switches, RoleSettings.ClusterTimeout,
+            .. RoleSettings.Throttle];
 
     public static readonly Section<WrittenSwitches> Section = new("switches",
-        [.. OfSealing.Fields(), Emergency, .. All.Except(OfSealing).Select(setting => setting.Field)], Build);
+        [.. ForkSwitches.Fields(), EmergencySealing, .. All.Except(ForkSwitches).Select(setting => setting.Field)],
+        Build);
 
     /// <summary>Describes which nodes use emergency sealing.</summary>
     public static string EmergencyText(WrittenPipeline pipeline) => EmergencyText(pipeline, upgrade: null);
@@ -111,22 +114,25 @@ internal static class PipelineSwitches
     internal static string EmergencyText(WrittenPipeline pipeline, WrittenUpgrade? upgrade)
     {
         bool isOn = pipeline.Spec.Sealing.EmergencySealing;
-        bool Differs(YamlMapping? mapping) =>
-            mapping?.Find(Emergency.Key) is { } value && Scalars.Truth.Read(value) != isOn;
-        if (upgrade?.ImageTexts.Any(image => Differs(image.Switches)) is true) return "on with some images";
-        if (pipeline.EmergencySealers is not null || pipeline.NodeSwitches.Any(entry => Differs(entry.Switches)))
+        bool OverridesEmergencySealing(YamlMapping? mapping) =>
+            mapping?.Find(EmergencySealing.Key) is { } value && Scalars.Truth.Read(value) != isOn;
+        if (upgrade?.WrittenImages.Any(image => OverridesEmergencySealing(image.Switches)) is true)
+            return "on with some images";
+        if (pipeline.EmergencySealers is not null
+            || pipeline.NodeSwitches.Any(entry => OverridesEmergencySealing(entry.Switches)))
             return "on at some consensus nodes";
         return isOn ? "on" : "off, as flow-go has it by default";
     }
 
-    private static WrittenSwitches Build(SectionReader at)
+    private static WrittenSwitches Build(SectionReader section)
     {
-        PipelineSpec spec = OfSealing.Read(at, Default);
-        spec = OfOthers.Read(at, spec);
-        spec = RoleSettings.Read(at, spec);
-        (bool isEmergency, WrittenSelector? selector) = at.Or(Emergency, (Default.Sealing.EmergencySealing, null));
+        PipelineSpec spec = ForkSwitches.Read(section, Default);
+        spec = OtherSwitches.Read(section, spec);
+        spec = RoleSettings.Read(section, spec);
+        (bool isOnForAll, WrittenSelector? selector) =
+            section.GetOrDefault(EmergencySealing, (Default.Sealing.EmergencySealing, null));
         if (selector is { Names: null, Role: null }) selector = selector with { Role = Role.Consensus };
         return new WrittenSwitches(
-            spec with { Sealing = spec.Sealing with { EmergencySealing = isEmergency } }, selector);
+            spec with { Sealing = spec.Sealing with { EmergencySealing = isOnForAll } }, selector);
     }
 }

@@ -10,14 +10,14 @@ internal static class RecoveryFormat
 
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
-    private static readonly Field<Alarm> When = new("when", Applies.Always, Choices.Define("an alert",
+    private static readonly Field<Alarm> Alert = new("when", Applies.Always, Choices.Define("an alert",
         [("no-final-block", Alarm.NoFinalBlock), ("no-seal", Alarm.NoSeal), ("node-failure", Alarm.NodeFailure)]),
         "The alert that triggers the recovery: finalization stalls, sealing stalls, or a node exits with an error. "
         + "After node-failure the steps apply only to that node.", isRequired: true);
 
-    internal static readonly Field<SimDuration> For = new("for", Applies.Always,
+    internal static readonly Field<SimDuration> AlertAfter = new("for", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(10), Month),
-        "How long the stall must last before the alert fires. ASSUMPTION.", usual: "5m")
+        "How long the stall must last before the alert fires. ASSUMPTION.", defaultText: "5m")
     { Label = "Alert after" };
 
     internal static readonly Field<Quantiles> Diagnosis = new("diagnosis", Applies.Always,
@@ -48,10 +48,10 @@ internal static class RecoveryFormat
         + "stored execution fork evidence. emergency-sealing: from then on, consensus nodes seal old results without "
         + "approvals.", isRequired: true);
 
-    private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
+    private static readonly Field<WrittenSelector> StepNodes = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes to act on. Default all nodes that the action applies to.");
 
-    private static readonly Field<SimDuration> After = new("after", Applies.Always,
+    private static readonly Field<SimDuration> StepDelay = new("after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Month),
         "Delay after the diagnosis. The swap-delay and the downtime under 'operators' are added for each node. Default "
         + "0s.");
@@ -61,33 +61,35 @@ internal static class RecoveryFormat
 
     private static readonly Field<IReadOnlyList<WrittenRecoveryStep>> Steps = new("steps", Applies.Always,
         new ListShape<WrittenRecoveryStep>("a list of steps", new Section<WrittenRecoveryStep>("a recovery step",
-            [Act, OfKey, After, Image], Step), 1, 100),
+            [Act, StepNodes, StepDelay, Image], ReadStep), 1, 100),
         "The operators' actions. Steps that are due at the same time on a node share one restart.", isRequired: true);
 
     public static readonly Section<WrittenRecovery> Section = new("an incident recovery",
-        [When, For, Diagnosis, Steps], Build);
+        [Alert, AlertAfter, Diagnosis, Steps], Build);
 
-    private static WrittenRecovery Build(SectionReader at)
+    private static WrittenRecovery Build(SectionReader section)
     {
-        Alarm when = at.Get(When);
-        if (when == Alarm.NodeFailure && at.Has(For))
-            throw at.Error("node-failure alerts immediately; remove 'for'", For);
-        var defaults = new RecoveryPlan(when, []);
+        Alarm alarm = section.Get(Alert);
+        if (alarm == Alarm.NodeFailure && section.Has(AlertAfter))
+            throw section.Error("node-failure alerts immediately; remove 'for'", AlertAfter);
+        var defaults = new RecoveryPlan(alarm, []);
         RecoveryPlan plan = defaults with
         {
-            For = at.Or(For, defaults.For),
-            Diagnosis = at.Or(Diagnosis, defaults.Diagnosis),
+            For = section.GetOrDefault(AlertAfter, defaults.For),
+            Diagnosis = section.GetOrDefault(Diagnosis, defaults.Diagnosis),
         };
-        return new WrittenRecovery(at.At, plan, at.Get(Steps));
+        return new WrittenRecovery(section.At, plan, section.Get(Steps));
     }
 
-    private static WrittenRecoveryStep Step(SectionReader at)
+    private static WrittenRecoveryStep ReadStep(SectionReader section)
     {
-        (string act, Remedy? remedy, Role? role) = at.Get(Act);
+        (string act, Remedy? remedy, Role? role) = section.Get(Act);
         bool isInstall = remedy is null;
-        if (isInstall && !at.Has(Image)) throw at.Error($"'{act}' lacks the key 'image'", Act);
-        if (!isInstall && at.Has(Image)) throw at.Error($"'image' does not apply to '{act}'; remove it", Image);
+        if (isInstall && !section.Has(Image)) throw section.Error($"'{act}' lacks the key 'image'", Act);
+        if (!isInstall && section.Has(Image))
+            throw section.Error($"'image' does not apply to '{act}'; remove it", Image);
         return new WrittenRecoveryStep(
-            at.At, at.Or(OfKey, null!), role, at.Or(After, SimDuration.Zero), at.Or(Image, null!), remedy);
+            section.At, section.GetOrDefault(StepNodes, null!), role, section.GetOrDefault(StepDelay, SimDuration.Zero),
+            section.GetOrDefault(Image, null!), remedy);
     }
 }

@@ -9,21 +9,21 @@ namespace FlowSim.Scenarios.Format;
 /// reputation, or a user's C# rule, chosen by the name under which it is registered.</summary>
 internal static class RulesFormat
 {
-    private const long DefaultPenalty = 500;
-    private const string DefaultLead = "50ms";
+    private const long DefaultPenaltyViews = 500;
+    private const string DefaultBuildLead = "50ms";
 
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 
-    private static readonly ScalarShape<LeaderRule> LeaderName = RuleName<ILeaderRule, LeaderRule>(
-        "leader", nameof(RuleRegistry.Leaders), toRule: rule => new LeaderRule(rule, Penalty: 0),
-        write: rule => rule.Name, builtIn: (Reputation, new LeaderRule(Own: null, DefaultPenalty)));
+    private static readonly ScalarShape<LeaderRule> LeaderNameShape = RuleNameShape<ILeaderRule, LeaderRule>(
+        "leader", nameof(RuleRegistry.Leaders), toRule: rule => new LeaderRule(rule, PenaltyViews: 0),
+        write: rule => rule.Name, builtIn: (Reputation, new LeaderRule(UserRule: null, DefaultPenaltyViews)));
 
-    private static readonly Field<LeaderRule> Name = new("name", Applies.Always, LeaderName, "The rule.",
-        usual: Reputation);
+    private static readonly Field<LeaderRule> Name = new("name", Applies.Always, LeaderNameShape, "The rule.",
+        defaultText: Reputation);
 
-    private static readonly Field<long> PenaltyKey = new("penalty", Applies.Always, Scalars.Whole(0, 1_000_000),
+    private static readonly Field<long> PenaltyKey = new("penalty", Applies.Always, Scalars.WholeNumberIn(0, 1_000_000),
         "For how many views 'reputation' skips a failed leader; 0 gives flow-go's leaders.",
-        FormattableString.Invariant($"{DefaultPenalty}"));
+        FormattableString.Invariant($"{DefaultPenaltyViews}"));
 
     private static readonly Setting<Parameters> Penalty = new Setting<Parameters, long>(PenaltyKey,
         parameters => (long)RulesOf(parameters).LeaderPenalty,
@@ -31,7 +31,7 @@ internal static class RulesFormat
 
     private static readonly Field<bool> ForgiveKey = new("forgive-on-vote", Applies.Always, Scalars.Truth,
         "Whether signing a QC ends the penalty. If false, it does so only to keep two thirds of the weight eligible.",
-        usual: "true");
+        defaultText: "true");
 
     private static readonly Setting<Parameters> Forgive = new Setting<Parameters, bool>(ForgiveKey,
         parameters => !RulesOf(parameters).PenaltyOutlastsVotes,
@@ -39,10 +39,10 @@ internal static class RulesFormat
 
     private static readonly Field<LeaderRule> LeadersKey = new("leaders", Applies.Always,
         new EitherShape<LeaderRule>("a leader rule, or a mapping such as { name: reputation, penalty: 500 }",
-            scalar: LeaderName, list: null,
-            mapping: new Section<LeaderRule>("a leader rule", [Name, PenaltyKey, ForgiveKey], LeaderRuleOf)),
+            scalar: LeaderNameShape, list: null,
+            mapping: new Section<LeaderRule>("a leader rule", [Name, PenaltyKey, ForgiveKey], ReadLeaderRule)),
         "Leader selection: at random by weight, by 'reputation', which skips failed leaders, or by your own rule.",
-        usual: FlowGo)
+        defaultText: FlowGo)
     { OnWord = Reputation };
 
     private static readonly Setting<Parameters> Leaders = new Setting<Parameters, LeaderRule>(LeadersKey,
@@ -50,29 +50,30 @@ internal static class RulesFormat
             RulesOf(parameters).Leaders, RulesOf(parameters).LeaderPenalty, RulesOf(parameters).PenaltyOutlastsVotes),
         set: (parameters, chosen) => WithRules(parameters, RulesOf(parameters) with
         {
-            Leaders = chosen.Own,
-            LeaderPenalty = chosen.Penalty,
+            Leaders = chosen.UserRule,
+            LeaderPenalty = chosen.PenaltyViews,
             PenaltyOutlastsVotes = chosen.OutlastsVotes,
         }));
 
     private static readonly Setting<Parameters>[] TopLevel =
     [
-        Setting("broadcast-qc", Applies.InConsensusImage, Scalars.Truth,
+        RuleSetting("broadcast-qc", Applies.InConsensusImage, Scalars.Truth,
             "Votes also go to the current leader, who broadcasts the QC.",
             rules => rules.BroadcastsQc, (rules, value) => rules with { BroadcastsQc = value }),
-        Setting("finalize-on-qc", Applies.Always, Scalars.Truth,
+        RuleSetting("finalize-on-qc", Applies.Always, Scalars.Truth,
             "Nodes of all roles finalize on a QC, without waiting for a block that carries it.",
             rules => rules.FinalizesOnQc, (rules, value) => rules with { FinalizesOnQc = value }),
-        Setting("build-late", Applies.InConsensusImage, LeadTime(),
+        RuleSetting("build-late", Applies.InConsensusImage, LeadTimeShape(),
             "The leader starts to build its block this long before the publication time, instead of on entering the "
-            + $"view; true is {DefaultLead}. Building that takes longer delays the block.",
+            + $"view; true is {DefaultBuildLead}. Building that takes longer delays the block.",
             rules => rules.BuildLead, (rules, value) => rules with { BuildLead = value }),
         Leaders,
-        Setting("controller", Applies.InConsensusImage,
-            OwnName<IViewTimeRule>("controller", nameof(RuleRegistry.Controller)),
+        RuleSetting("controller", Applies.InConsensusImage,
+            UserRuleNameShape<IViewTimeRule>("controller", nameof(RuleRegistry.Controller)),
             "Your own rule instead of cruise control's PID law.",
             rules => rules.Controller, (rules, value) => rules with { Controller = value }),
-        Setting("timeouts", Applies.InConsensusImage, OwnName<ITimeoutRule>("timeout", nameof(RuleRegistry.Timeouts)),
+        RuleSetting("timeouts", Applies.InConsensusImage,
+            UserRuleNameShape<ITimeoutRule>("timeout", nameof(RuleRegistry.Timeouts)),
             "Your own rule instead of exponential backoff.",
             rules => rules.Timeouts, (rules, value) => rules with { Timeouts = value }),
     ];
@@ -82,21 +83,22 @@ internal static class RulesFormat
 
     public static readonly Field<Func<Parameters, Parameters>> Key = new("rules", Applies.Always,
         new Section<Func<Parameters, Parameters>>("consensus rules", TopLevel.Fields(),
-            at => parameters => TopLevel.Read(at, parameters)),
+            section => parameters => TopLevel.Read(section, parameters)),
         "Consensus rules that are not in flow-go.");
 
-    public static readonly Field<long> From = new("from-protocol-version", Applies.Always, Scalars.Whole(1, 1_000),
+    public static readonly Field<long> FromProtocolVersion = new("from-protocol-version", Applies.Always,
+        Scalars.WholeNumberIn(1, 1_000),
         "The protocol version from which the image's rules apply. Without it, they apply at once.");
 
-    public static readonly Field<Func<Parameters, Parameters>> OfImage = new(Key.Key, Applies.Always,
-        new Section<Func<Parameters, Parameters>>(Key.Shape.Expected, [.. TopLevel.Fields(), From],
-            at => parameters => ApplyImageRules(at, parameters)),
+    public static readonly Field<Func<Parameters, Parameters>> ImageKey = new(Key.Key, Applies.Always,
+        new Section<Func<Parameters, Parameters>>(Key.Shape.Expected, [.. TopLevel.Fields(), FromProtocolVersion],
+            section => parameters => ApplyImageRules(section, parameters)),
         "Consensus rules that are not in flow-go, for the nodes of every role that run this image.");
 
     /// <summary>
     /// Writes a rule setting into a parameter set's YAML. Reputation's keys are ignored under another leader rule.
     /// </summary>
-    public static YamlMapping Put(YamlMapping set, string key, YamlScalar value)
+    public static YamlMapping WithRuleSetting(YamlMapping set, string key, YamlScalar value)
     {
         YamlMapping rules = set.Find(Key.Key) as YamlMapping ?? new YamlMapping(value.At, []);
         YamlNode? leaderRule = rules.Find(Leaders.Field.Key);
@@ -121,13 +123,13 @@ internal static class RulesFormat
         where text != setting.TextIn(Parameters.Shipped)
         select $"{setting.Field.Key} {text}");
 
-    /// <summary>Applies an image's rules. With <see cref="From"/>, the previous rules hold until that
+    /// <summary>Applies an image's rules. With <see cref="FromProtocolVersion"/>, the previous rules hold until that
     /// version.</summary>
-    private static Parameters ApplyImageRules(SectionReader at, Parameters before)
+    private static Parameters ApplyImageRules(SectionReader section, Parameters before)
     {
-        Parameters after = TopLevel.Read(at, before);
-        if (!at.Has(From)) return after;
-        RuleActivation activation = new((ulong)at.Get(From), RulesOf(before));
+        Parameters after = TopLevel.Read(section, before);
+        if (!section.Has(FromProtocolVersion)) return after;
+        RuleActivation activation = new((ulong)section.Get(FromProtocolVersion), RulesOf(before));
         return WithRules(after, RulesOf(after) with { Activation = activation });
     }
 
@@ -143,30 +145,30 @@ internal static class RulesFormat
         return parameters with { Rules = rules == ConsensusRules.FlowGo ? null : rules };
     }
 
-    private static Setting<Parameters, T> Setting<T>(string key, KeyCondition applies, YamlShape<T> shape,
+    private static Setting<Parameters, T> RuleSetting<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<ConsensusRules, T> get, Func<ConsensusRules, T, ConsensusRules> set) =>
-        Settings.Get(key, applies, shape, description, parameters => get(RulesOf(parameters)),
+        Settings.Optional(key, applies, shape, description, parameters => get(RulesOf(parameters)),
             (parameters, value) => WithRules(parameters, set(RulesOf(parameters), value)));
 
-    private static LeaderRule LeaderRuleOf(SectionReader at)
+    private static LeaderRule ReadLeaderRule(SectionReader section)
     {
-        LeaderRule rule = at.Or(Name, LeaderName.Parse(Reputation));
+        LeaderRule rule = section.GetOrDefault(Name, LeaderNameShape.Parse(Reputation));
         if (rule.Name is Reputation)
         {
-            return new LeaderRule(Own: null, (ulong)at.Or(PenaltyKey, DefaultPenalty),
-                OutlastsVotes: !at.Or(ForgiveKey, true));
+            return new LeaderRule(UserRule: null, (ulong)section.GetOrDefault(PenaltyKey, DefaultPenaltyViews),
+                OutlastsVotes: !section.GetOrDefault(ForgiveKey, true));
         }
 
-        return Array.Find<Field>([PenaltyKey, ForgiveKey], at.Has) is { } key
-            ? throw at.Error($"'{key.Key}' applies only to '{Reputation}', not to '{rule.Name}'; remove it", key)
+        return Array.Find<Field>([PenaltyKey, ForgiveKey], section.Has) is { } key
+            ? throw section.Error($"'{key.Key}' applies only to '{Reputation}', not to '{rule.Name}'; remove it", key)
             : rule;
     }
 
     /// <summary>Parses a lead time, or a boolean as for the other rules.</summary>
-    private static ScalarShape<SimDuration> LeadTime()
+    private static ScalarShape<SimDuration> LeadTimeShape()
     {
         ScalarShape<SimDuration> time = Scalars.Duration(SimDuration.FromMilliseconds(1), SimDuration.FromSeconds(60));
-        return new ScalarShape<SimDuration>($"true, false or a lead time such as {DefaultLead}",
+        return new ScalarShape<SimDuration>($"true, false or a lead time such as {DefaultBuildLead}",
             ParseLead,
             schema: () => new()
             {
@@ -177,19 +179,19 @@ internal static class RulesFormat
 
         SimDuration ParseLead(string text)
         {
-            if (!Scalars.Truth.Takes(Yaml.Word(text))) return time.Parse(text);
-            return Scalars.Truth.Parse(text) ? time.Parse(DefaultLead) : SimDuration.Zero;
+            if (!Scalars.Truth.Accepts(Yaml.Word(text))) return time.Parse(text);
+            return Scalars.Truth.Parse(text) ? time.Parse(DefaultBuildLead) : SimDuration.Zero;
         }
     }
 
-    private static ScalarShape<UserRule?> OwnName<TKind>(string kind, string method) =>
-        RuleName<TKind, UserRule?>(kind, method, rule => rule, rule => rule?.Name ?? FlowGo);
+    private static ScalarShape<UserRule?> UserRuleNameShape<TKind>(string kind, string registerMethod) =>
+        RuleNameShape<TKind, UserRule?>(kind, registerMethod, rule => rule, rule => rule?.Name ?? FlowGo);
 
     /// <summary>
     /// Parses a rule's name: flow-go's rule, a built-in one, or one that the host program registered.
     /// </summary>
     /// <param name="toRule">Converts a registered rule, or null for flow-go's.</param>
-    private static ScalarShape<T> RuleName<TKind, T>(string kind, string method, Func<UserRule?, T> toRule,
+    private static ScalarShape<T> RuleNameShape<TKind, T>(string kind, string registerMethod, Func<UserRule?, T> toRule,
         Func<T, string> write, params (string Name, T Rule)[] builtIn)
     {
         (string Name, T Rule)[] alwaysKnown = [(FlowGo, toRule(null)), .. builtIn];
@@ -207,21 +209,21 @@ internal static class RulesFormat
         T Parse(string text)
         {
             (string Name, T Rule)[] known =
-                [.. alwaysKnown, .. RuleRegistry.Select<TKind>().Select(rule => (rule.Name, toRule(rule)))];
+                [.. alwaysKnown, .. RuleRegistry.RegisteredRules<TKind>().Select(rule => (rule.Name, toRule(rule)))];
             string[] names = [.. known.Select(entry => entry.Name)];
-            if (Suggestions.Same(text, names) is { } name) return known[Array.IndexOf(names, name)].Rule;
+            if (Suggestions.FindSame(text, names) is { } name) return known[Array.IndexOf(names, name)].Rule;
             // Stored runs can be read without the program that registered their rule.
-            if (StoredReading.IsActive) return toRule(Absent(text));
+            if (StoredReading.IsActive) return toRule(CreatePlaceholder(text));
             throw new FormatException($"unknown {kind} rule '{text}'; this program has "
                 + $"{string.Join(", ", names)}. For your own rule, run the program that registers it with "
-                + $"rules.{method}<YourRule>(\"{text}\"); 'flowsim new rule' writes an example");
+                + $"rules.{registerMethod}<YourRule>(\"{text}\"); 'flowsim new rule' writes an example");
         }
     }
 
     /// <summary>The value of <c>leaders</c>: a user's rule, reputation (a positive penalty), or else flow-go's
     /// rule.</summary>
-    private readonly record struct LeaderRule(UserRule? Own, ulong Penalty, bool OutlastsVotes = false)
+    private readonly record struct LeaderRule(UserRule? UserRule, ulong PenaltyViews, bool OutlastsVotes = false)
     {
-        public string Name => Own?.Name ?? (Penalty > 0 ? Reputation : FlowGo);
+        public string Name => UserRule?.Name ?? (PenaltyViews > 0 ? Reputation : FlowGo);
     }
 }

@@ -21,7 +21,7 @@ internal sealed record WrittenLiveChange(
         return selector with { Role = role };
     }
 
-    public SourcePosition PlaceOf(LiveSetting setting) =>
+    public SourcePosition PositionOf(LiveSetting setting) =>
         ((YamlMapping)Source.Find("values")!).Find(LiveText.NameOf(setting))!.At;
 }
 
@@ -34,7 +34,7 @@ internal static class SetConfigFormat
     private const int MaxChanges = 1_000;
     private const long MaxBlocks = 1_000_000_000;
 
-    private static readonly YamlShape<SimDuration> Time =
+    private static readonly YamlShape<SimDuration> RunTime =
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400));
 
     private static readonly YamlShape<SimDuration> ViewTime =
@@ -44,50 +44,52 @@ internal static class SetConfigFormat
     [
         Setting(LiveSetting.CruiseEnabled, applies: null, Scalars.Truth, isOn => isOn ? 1 : 0,
             "Switches cruise control on or off. The controller keeps its error terms while it is off."),
-        OfTime(LiveSetting.FallbackProposalDuration, Applies.WithoutCruiseControl,
+        DurationSetting(LiveSetting.FallbackProposalDuration, Applies.WithoutCruiseControl,
             "The new proposal delay while cruise control is disabled."),
-        OfTime(LiveSetting.MinViewDuration, Applies.WithCruiseControl,
+        DurationSetting(LiveSetting.MinViewDuration, Applies.WithCruiseControl,
             "The new lower limit on the view duration. If it exceeds the upper limit, that one prevails."),
-        OfTime(LiveSetting.MaxViewDuration, Applies.WithCruiseControl, "The new upper limit on the view duration."),
-        OfPipeline(LiveSetting.MinSealingLag, 0, MaxBlocks,
+        DurationSetting(LiveSetting.MaxViewDuration, Applies.WithCruiseControl,
+            "The new upper limit on the view duration."),
+        PipelineSetting(LiveSetting.MinSealingLag, 0, MaxBlocks,
             "The new sealing lag up to which collections have their full size; at most the maximum lag."),
-        OfPipeline(LiveSetting.MaxSealingLag, 0, MaxBlocks,
+        PipelineSetting(LiveSetting.MaxSealingLag, 0, MaxBlocks,
             "The new sealing lag from which collections have their minimum size."),
-        OfPipeline(LiveSetting.HalvingInterval, 1, MaxBlocks,
+        PipelineSetting(LiveSetting.HalvingInterval, 1, MaxBlocks,
             "The new number of blocks of sealing lag that halve the collection size."),
-        OfPipeline(LiveSetting.MinCollectionSize, 0, MaxBlocks,
+        PipelineSetting(LiveSetting.MinCollectionSize, 0, MaxBlocks,
             "The new limit on a collection's transactions at the maximum sealing lag."),
-        OfPipeline(LiveSetting.RequiredApprovals, 0, 1_000,
+        PipelineSetting(LiveSetting.RequiredApprovals, 0, 1_000,
             "Approvals that each chunk of a new result needs; at most chunk-alpha. At 0, the node drops the approvals "
             + "that earlier results still need."),
     ];
 
-    private static readonly Field<SimDuration> At = new("at", Applies.Always, Time,
+    private static readonly Field<SimDuration> At = new("at", Applies.Always, RunTime,
         "When the first node gets the values, in simulated time. A change at 0s applies before nodes start.",
         isRequired: true)
     { Example = "3m", Synonyms = ["during", "time", "when", "from", "after"] };
 
-    private static readonly Field<SimDuration> Over = new("over", Applies.Always, Time,
+    private static readonly Field<SimDuration> Spread = new("over", Applies.Always, RunTime,
         "The time from the first node to the last. Nodes take turns at equal intervals, in a random order.",
-        usual: "0s");
+        defaultText: "0s");
 
-    private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
+    private static readonly Field<WrittenSelector> Nodes = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes, among those of each setting's role. Entries with the same selector get the same nodes.",
-        usual: "all nodes")
+        defaultText: "all nodes")
     { Synonyms = ["nodes", "on"] };
 
     private static readonly Field<LiveValue[]> NewValues = new("values", Applies.Always,
-        new Section<LiveValue[]>("the values of set-config", [.. Settings.Select(setting => setting.Field)], ValuesOf)
+        new Section<LiveValue[]>("the values of set-config", [.. Settings.Select(setting => setting.Field)], ReadValues)
         {
-            KeyAdvice = entry => AdviceOn(entry.Key.Text),
+            KeyAdvice = entry => AdviceOnUnknownKey(entry.Key.Text),
             Advice = _ => $"write each setting as a key, as in 'values: {ExampleValues}'",
         },
         "The settings, by the names that flow-go's admin command takes.", isRequired: true)
     { Example = ExampleValues, Synonyms = ["data", "set", "parameters", "switches"] };
 
-    private static readonly Section<WrittenLiveChange> Entry = new("a live change", [At, Over, OfKey, NewValues], Build)
+    private static readonly Section<WrittenLiveChange> Entry = new("a live change", [At, Spread, Nodes, NewValues],
+        Build)
     {
-        KeyAdvice = entry => Keys.Contains(entry.Key.Text)
+        KeyAdvice = entry => SettingKeys.Contains(entry.Key.Text)
             ? $"write 'values: {{ {entry.Key.Text}: {FlowText.Format(entry.Value)} }}'"
             : null,
     };
@@ -96,13 +98,13 @@ internal static class SetConfigFormat
 
     public static readonly Field<IReadOnlyList<WrittenLiveChange>> Key = new(Name, Applies.Always, Entries,
         "Settings that operators change on running nodes, as with flow-go's admin command. An offline node misses a "
-        + "change, and a restart undoes it.", usual: Field.None)
+        + "change, and a restart undoes it.", defaultText: Field.None)
     { Synonyms = ["events", "changes", "live-changes", "admin-commands"] };
 
-    public static readonly Field<IReadOnlyList<WrittenLiveChange>> InVariant = new(Name, Applies.Always, Entries,
+    public static readonly Field<IReadOnlyList<WrittenLiveChange>> VariantKey = new(Name, Applies.Always, Entries,
         "Live changes in addition to those of the scenario or set. [] removes those.");
 
-    public static readonly Field<IReadOnlyList<WrittenLiveChange>> InSet = new(Name, Applies.Always,
+    public static readonly Field<IReadOnlyList<WrittenLiveChange>> SetKey = new(Name, Applies.Always,
         new EitherShape<IReadOnlyList<WrittenLiveChange>>("a list of live changes, or none",
             scalar: new MappedShape<string, IReadOnlyList<WrittenLiveChange>>(
                 Scalars.OneOf("a list of live changes", [Field.None]), (_, _) => []),
@@ -110,24 +112,25 @@ internal static class SetConfigFormat
             mapping: new MappedShape<WrittenLiveChange, IReadOnlyList<WrittenLiveChange>>(
                 Entry, (change, _) => [change])),
         "Replaces the scenario's 'set-config'; none for a set without live changes.")
-    { OnlyInSets = "it is a list; name a key such as set-config.of.share, or write one of 'sets' for each value" };
+    { SweepRefusalAdvice = "it is a list; name a key such as set-config.of.share, or write one of 'sets' for each value" };
 
-    private static string[] Keys => [.. Settings.Select(setting => setting.Field.Key)];
+    private static string[] SettingKeys => [.. Settings.Select(setting => setting.Field.Key)];
 
     /// <summary>
     /// A set's validated <c>set-config</c>; null if it inherits the scenario's. An empty list becomes <c>none</c>,
     /// because merging would drop it.
     /// </summary>
-    public static YamlNode? Layer(SectionReader set)
+    public static YamlNode? ReadSetOverride(SectionReader set)
     {
-        if (set.Node(InSet) is not { } written) return null;
-        return set.Get(InSet).Count > 0 ? written : new YamlScalar(written.At, Field.None, IsQuoted: false);
+        if (set.Node(SetKey) is not { } written) return null;
+        return set.Get(SetKey).Count > 0 ? written : new YamlScalar(written.At, Field.None, IsQuoted: false);
     }
 
-    private static WrittenLiveChange Build(SectionReader at)
+    private static WrittenLiveChange Build(SectionReader section)
     {
-        WrittenLiveChange change = new(SimTime.Zero + at.Get(At), at.Or(Over, SimDuration.Zero), at.Or(OfKey, null!),
-            at.Get(NewValues), at.Only(Entry.Fields));
+        WrittenLiveChange change = new(SimTime.Zero + section.Get(At), section.GetOrDefault(Spread, SimDuration.Zero),
+            section.GetOrDefault(Nodes, null!),
+            section.Get(NewValues), section.Only(Entry.Fields));
         foreach (LiveValue value in change.Values)
         {
             if (change.Nodes?.Role is not { } role || role == value.Role) continue;
@@ -140,41 +143,42 @@ internal static class SetConfigFormat
         return change;
     }
 
-    private static LiveValue[] ValuesOf(SectionReader at)
+    private static LiveValue[] ReadValues(SectionReader section)
     {
-        LiveValue[] values = [.. Settings.Where(setting => at.Has(setting.Field)).Select(setting => setting.Read(at))];
+        LiveValue[] values =
+            [.. Settings.Where(setting => section.Has(setting.Field)).Select(setting => setting.Read(section))];
         return values.Length > 0 ? values
-            : throw at.At.Error($"this changes nothing; write for instance 'values: {ExampleValues}'");
+            : throw section.At.Error($"this changes nothing; write for instance 'values: {ExampleValues}'");
     }
 
-    private static string AdviceOn(string key)
+    private static string AdviceOnUnknownKey(string key)
     {
         string name = key.TrimStart('-');
         if (name is "required-construction-seal-approvals")
             return $"set-config calls it '{LiveText.NameOf(LiveSetting.RequiredApprovals)}'";
-        string? meant = Array.Find(Keys,
+        string? meant = Array.Find(SettingKeys,
             text => Suggestions.IsSame(text, name) || text.EndsWith($"-{name}", StringComparison.Ordinal));
         // The name of another input is no typo, so do not suggest a similar setting for it.
         bool isOtherInput = InputList.All.Any(input => Suggestions.IsSame(input.Field.Key, name));
-        if (!isOtherInput) meant ??= Suggestions.Closest(name, Keys);
+        if (!isOtherInput) meant ??= Suggestions.FindClosest(name, SettingKeys);
         if (meant is not null) return $"did you mean '{meant}'?";
         return "other settings need a restart, so simulate a rollout of flags, as in 'upgrade-study: { strategies: "
-            + $"[rolling], change: {{ flags: --hotstuff-min-timeout=2s }} }}'; allowed: {string.Join(", ", Keys)}";
+            + $"[rolling], change: {{ flags: --hotstuff-min-timeout=2s }} }}'; allowed: {string.Join(", ", SettingKeys)}";
     }
 
-    private static (Field, Func<SectionReader, LiveValue>) OfTime(LiveSetting setting,
+    private static (Field, Func<SectionReader, LiveValue>) DurationSetting(LiveSetting setting,
         RunCondition applies, string text) =>
         Setting(setting, applies, ViewTime, time => time.Nanoseconds, text);
 
-    private static (Field, Func<SectionReader, LiveValue>) OfPipeline(
+    private static (Field, Func<SectionReader, LiveValue>) PipelineSetting(
         LiveSetting setting, long min, long max, string text) =>
-        Setting(setting, Applies.WithPipeline, Scalars.Whole(min, max), count => count, text);
+        Setting(setting, Applies.WithPipeline, Scalars.WholeNumberIn(min, max), count => count, text);
 
     private static (Field, Func<SectionReader, LiveValue>) Setting<T>(
         LiveSetting setting, RunCondition? applies, YamlShape<T> shape, Func<T, long> toNumber, string description)
     {
-        RunCondition isNew = Applies.WithNewValue(setting);
-        Field<T> field = new(LiveText.NameOf(setting), applies?.And(isNew) ?? isNew, shape, description);
-        return (field, at => new LiveValue(setting, toNumber(at.Get(field))));
+        RunCondition changesValue = Applies.WithNewValue(setting);
+        Field<T> field = new(LiveText.NameOf(setting), applies?.And(changesValue) ?? changesValue, shape, description);
+        return (field, section => new LiveValue(setting, toNumber(section.Get(field))));
     }
 }

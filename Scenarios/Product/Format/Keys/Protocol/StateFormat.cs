@@ -21,15 +21,15 @@ internal sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFal
     internal ProtocolSnapshot? Snapshot { get; init; }
 
     /// <summary>Fills in the state from its snapshot file, if it names one.</summary>
-    public WrittenState Read(SourceFiles files)
+    public WrittenState LoadSnapshot(SourceFiles files)
     {
-        if (File is not { } saved) return this;
-        ProtocolSnapshot snapshot = SnapshotReader.Read(files.Include(saved, SnapshotReader.StateExcerpt));
-        return SavedState.Of(snapshot).At(saved.At) with { Snapshot = snapshot };
+        if (File is not { } path) return this;
+        ProtocolSnapshot snapshot = SnapshotReader.Read(files.Include(path, SnapshotReader.StateExcerpt));
+        return SavedState.Of(snapshot).ToWrittenState(path.At) with { Snapshot = snapshot };
     }
 
     /// <summary>The target duration of the remaining views, rounded to whole seconds and at least 1.</summary>
-    public long SecondsAt(EpochPlan epoch)
+    public long RemainingSeconds(EpochPlan epoch)
     {
         Int128 rounded = ((Int128)Views * epoch.TargetSeconds + epoch.Views / 2) / epoch.Views;
         return long.Max(1, (long)rounded);
@@ -53,11 +53,12 @@ internal sealed record WrittenState(ulong Views, ulong? StakingViews, bool IsFal
         ulong viewsAfterStaking = epoch.Views - ulong.Min(epoch.Views, protocol.StakingViews);
         ulong stakingViewsLeft = StakingViews ?? Views - ulong.Min(Views, viewsAfterStaking);
         if (stakingViewsLeft == 0)
-            throw At.Error("the staking phase is over, and a run cannot begin during the DKG; " + Advice());
+            throw At.Error("the staking phase is over, and a run cannot begin during the DKG; "
+                + AdviceForStartInDkg());
         return protocol with { FirstStakingViews = stakingViewsLeft };
     }
 
-    private string Advice()
+    private string AdviceForStartInDkg()
     {
         if (Snapshot is not { Epoch: var epoch })
             return "write an earlier 'view', set 'staking-ends', or write 'phase: committed'";
@@ -75,10 +76,10 @@ internal static class StateFormat
     private const string InFallback = "fallback";
     private const string Committed = "committed";
 
-    private static readonly Field<long> View = new("view", Applies.Always, Scalars.Whole(0, MaxView),
+    private static readonly Field<long> View = new("view", Applies.Always, Scalars.WholeNumberIn(0, MaxView),
         "The network's current view. It becomes view 0 of the run.", isRequired: true);
 
-    private static readonly Field<long> Final = new("final-view", Applies.Always, Scalars.Whole(1, MaxView),
+    private static readonly Field<long> FinalView = new("final-view", Applies.Always, Scalars.WholeNumberIn(1, MaxView),
         "The final view of the current epoch, extensions included.", isRequired: true);
 
     private static readonly Field<string> Phase = new("phase", Applies.Always,
@@ -86,7 +87,8 @@ internal static class StateFormat
         "The epoch phase. In epoch fallback mode (EFM), the epoch is extended until governance recovers the network. "
             + "Default staking.");
 
-    private static readonly Field<long> StakingEnds = new("staking-ends", Applies.Always, Scalars.Whole(1, MaxView),
+    private static readonly Field<long> StakingEnds = new("staking-ends", Applies.Always,
+        Scalars.WholeNumberIn(1, MaxView),
         "The last view of the staking phase. Default: as in a regular epoch with that final view.");
 
     private static readonly Field<SimDuration> EndsIn = new("ends-in", Applies.Always,
@@ -94,7 +96,7 @@ internal static class StateFormat
         "Time until the epoch's target end, in whole seconds; negative if that has passed. Default: the network is on "
             + "schedule.");
 
-    private static readonly ScalarShape<string> Path = new("the path of a protocol snapshot ending in .json",
+    private static readonly ScalarShape<string> SnapshotPath = new("the path of a protocol snapshot ending in .json",
         text => text.EndsWith(".json", StringComparison.OrdinalIgnoreCase)
             ? text
             : throw new FormatException($"'{text}' is not a state; write the path of a snapshot ending in .json, or "
@@ -103,30 +105,30 @@ internal static class StateFormat
 
     public static readonly YamlShape<WrittenState> Shape = new EitherShape<WrittenState>(
         "a mapping with a view and a final view, or the path of a protocol snapshot",
-        scalar: new MappedShape<string, WrittenState>(Path, (_, node) => UnloadedState((YamlScalar)node)),
+        scalar: new MappedShape<string, WrittenState>(SnapshotPath, (_, node) => UnloadedState((YamlScalar)node)),
         list: null,
-        mapping: new Section<WrittenState>("state", [View, Final, Phase, StakingEnds, EndsIn], Build));
+        mapping: new Section<WrittenState>("state", [View, FinalView, Phase, StakingEnds, EndsIn], Build));
 
-    /// <summary>A placeholder, until <see cref="WrittenState.Read"/> loads the snapshot.</summary>
+    /// <summary>A placeholder, until <see cref="WrittenState.LoadSnapshot"/> loads the snapshot.</summary>
     private static WrittenState UnloadedState(YamlScalar file) =>
         new(Views: 0, StakingViews: null, IsFallback: false, EndsInSeconds: null, file.At) { File = file };
 
-    private static WrittenState Build(SectionReader at)
+    private static WrittenState Build(SectionReader section)
     {
-        (long view, long final) = (at.Get(View), at.Get(Final));
-        if (final <= view) throw at.Error("the final view must be after 'view'", Final);
-        bool isFallback = at.Or(Phase, "") is InFallback;
-        bool isCommitted = at.Or(Phase, "") is Committed;
-        if ((isFallback || isCommitted) && at.Has(StakingEnds))
-            throw at.Error("'staking-ends' applies only to the staking phase; remove it", StakingEnds);
-        if (at.Has(StakingEnds) && (at.Get(StakingEnds) < view || at.Get(StakingEnds) >= final))
-            throw at.Error("staking must end between 'view' and 'final-view'", StakingEnds);
-        SimDuration end = at.Or(EndsIn, SimDuration.Zero);
-        if (end.Nanoseconds % SimDuration.NanosecondsPerSecond != 0)
-            throw at.Error("'ends-in' must be whole seconds", EndsIn);
-        ulong? stakingViews = at.Has(StakingEnds) ? (ulong)(at.Get(StakingEnds) - view + 1) : null;
-        long? endsInSeconds = at.Has(EndsIn) ? end.Nanoseconds / SimDuration.NanosecondsPerSecond : null;
-        return new WrittenState(Views: (ulong)(final - view + 1), stakingViews, isFallback, endsInSeconds, at.At)
+        (long view, long final) = (section.Get(View), section.Get(FinalView));
+        if (final <= view) throw section.Error("the final view must be after 'view'", FinalView);
+        bool isFallback = section.GetOrDefault(Phase, "") is InFallback;
+        bool isCommitted = section.GetOrDefault(Phase, "") is Committed;
+        if ((isFallback || isCommitted) && section.Has(StakingEnds))
+            throw section.Error("'staking-ends' applies only to the staking phase; remove it", StakingEnds);
+        if (section.Has(StakingEnds) && (section.Get(StakingEnds) < view || section.Get(StakingEnds) >= final))
+            throw section.Error("staking must end between 'view' and 'final-view'", StakingEnds);
+        SimDuration timeToEnd = section.GetOrDefault(EndsIn, SimDuration.Zero);
+        if (timeToEnd.Nanoseconds % SimDuration.NanosecondsPerSecond != 0)
+            throw section.Error("'ends-in' must be whole seconds", EndsIn);
+        ulong? stakingViews = section.Has(StakingEnds) ? (ulong)(section.Get(StakingEnds) - view + 1) : null;
+        long? endsInSeconds = section.Has(EndsIn) ? timeToEnd.Nanoseconds / SimDuration.NanosecondsPerSecond : null;
+        return new WrittenState(Views: (ulong)(final - view + 1), stakingViews, isFallback, endsInSeconds, section.At)
         {
             IsCommitted = isCommitted,
         };
@@ -169,18 +171,19 @@ internal sealed record SavedState(ulong View, long Seconds, ulong Counter, ulong
     internal SnapshotEpoch? Next { get; init; }
 
     /// <summary>The initial state of a run that continues from this snapshot.</summary>
-    public WrittenState At(SourcePosition at)
+    public WrittenState ToWrittenState(SourcePosition position)
     {
         ulong stakingViewsLeft = StakingEndView >= View ? StakingEndView - View + 1 : 0;
         return new(Views: Timing.FinalView.Value - View + 1, StakingViews: IsFallback ? null : stakingViewsLeft,
-            IsFallback, EndsInSeconds: Timing.TargetEnd - Seconds, at)
+            IsFallback, EndsInSeconds: Timing.TargetEnd - Seconds, position)
         {
             IsCommitted = IsCommitted,
         };
     }
 
     internal static SavedState Of(ProtocolSnapshot snapshot) => new(snapshot.View, snapshot.Seconds,
-        snapshot.Epoch.Counter, snapshot.Epoch.StakingEndView, (ulong)snapshot.Extensions.Count, snapshot.Timing,
+        snapshot.Epoch.Counter, snapshot.Epoch.StakingEndView, (ulong)snapshot.ExtensionFinalViews.Count,
+        snapshot.Timing,
         snapshot.Phase == SnapshotPhase.Fallback)
     {
         Planned = snapshot.Epoch.Timing,

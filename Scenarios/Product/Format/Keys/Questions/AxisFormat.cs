@@ -12,7 +12,7 @@ internal static class AxisFormat
 
     private static readonly Field<IReadOnlyList<YamlScalar>> Sets = new("sets", Applies.Always,
         new ListShape<YamlScalar>("a list of at least one set",
-            Scalars.Placed(Scalars.SetName), 1, 100),
+            Scalars.WithPosition(Scalars.SetName), 1, 100),
         "The levels of this factor: parameter sets of the scenario.");
 
     private static readonly Field<(WrittenFault Parsed, YamlMapping Node)> Fault = new("fault", Applies.Always,
@@ -33,55 +33,55 @@ internal static class AxisFormat
         "The levels of this factor: shares of the nodes in ascending order, such as [0%, 5%, 10%].");
 
     private static readonly Field<YamlScalar> Input = new("input", Applies.Always,
-        Scalars.Placed(SweepFormat.Parameter), "Any input, by its path or short name, as in a 'sweep'.");
+        Scalars.WithPosition(SweepFormat.InputName), "Any input, by its path or short name, as in a 'sweep'.");
 
-    private static readonly Field<IReadOnlyList<YamlScalar>> Levels = new("values", Applies.Always, SweepFormat.Levels,
+    private static readonly Field<IReadOnlyList<YamlScalar>> Values = new("values", Applies.Always, SweepFormat.Levels,
         "The levels of this factor: values of its 'input'.");
 
     public static readonly Section<WrittenAxis> Section = new("a factor",
-        [Name, Sets, Fault, Liar, Share, Input, Levels], Build, exactlyOne: [Sets, Fault, Liar, Input]);
+        [Name, Sets, Fault, Liar, Share, Input, Values], Build, exactlyOne: [Sets, Fault, Liar, Input]);
 
-    private static WrittenAxis OfInput(SectionReader at, string name)
+    private static WrittenAxis ReadInputAxis(SectionReader section, string name)
     {
-        if (at.Has(Share) || !at.Has(Levels))
-            throw at.Error("an 'input' has its levels under 'values', such as 'values: [1s, 2s]'", Share, Input);
-        ScenarioFormat.RejectSameNames("level", at.Get(Levels), value => value);
-        IEnumerable<WrittenLevel> levels = at.Get(Levels)
+        if (section.Has(Share) || !section.Has(Values))
+            throw section.Error("an 'input' has its levels under 'values', such as 'values: [1s, 2s]'", Share, Input);
+        ScenarioFormat.RejectSameNames("level", section.Get(Values), value => value);
+        IEnumerable<WrittenLevel> levels = section.Get(Values)
             .Select(value => new WrittenLevel(value.Text, $"{name}={value.Text}", Set: null, Fault: null,
                 Liar: null)
             { Value = value });
-        return new WrittenAxis(name, IsSets: false, [.. levels]) { Input = at.Get(Input) };
+        return new WrittenAxis(name, IsSets: false, [.. levels]) { Input = section.Get(Input) };
     }
 
-    private static WrittenAxis Build(SectionReader at)
+    private static WrittenAxis Build(SectionReader section)
     {
-        string name = at.Get(Name);
-        if (at.Has(Input)) return OfInput(at, name);
-        if (at.Has(Levels)) throw at.Error("'values' needs an 'input'; remove it", Levels);
-        if (at.Has(Sets))
+        string name = section.Get(Name);
+        if (section.Has(Input)) return ReadInputAxis(section, name);
+        if (section.Has(Values)) throw section.Error("'values' needs an 'input'; remove it", Values);
+        if (section.Has(Sets))
         {
-            if (at.Has(Share)) throw at.Error("'share' does not apply to 'sets'; remove it", Share);
-            return new WrittenAxis(name, IsSets: true, SetsOf(at.Get(Sets)));
+            if (section.Has(Share)) throw section.Error("'share' does not apply to 'sets'; remove it", Share);
+            return new WrittenAxis(name, IsSets: true, LevelsOfSets(section.Get(Sets)));
         }
 
-        if (!at.Has(Share)) throw at.Error("this lacks the key 'share', which lists the levels", Fault, Liar);
+        if (!section.Has(Share)) throw section.Error("this lacks the key 'share', which lists the levels", Fault, Liar);
         List<WrittenLevel> levels = [];
         long previousShare = -1;
-        foreach ((long share, YamlScalar scalar) in at.Get(Share))
+        foreach ((long share, YamlScalar writtenShare) in section.Get(Share))
         {
-            if (share <= previousShare) throw scalar.At.Error(
-                $"{scalar.Text} is not above the previous share; list shares in ascending order");
+            if (share <= previousShare) throw writtenShare.At.Error(
+                $"{writtenShare.Text} is not above the previous share; list shares in ascending order");
             previousShare = share;
             string percent = FormattableString.Invariant($"{share / 10_000m:0.####}");
-            WrittenFault? fault = at.Has(Fault) ? WithShare(at.Get(Fault), share, scalar) : null;
-            WrittenByzantine? liar = at.Has(Liar) ? WithShare(at.Get(Liar), share, scalar) : null;
+            WrittenFault? fault = section.Has(Fault) ? WithShare(section.Get(Fault), share, writtenShare) : null;
+            WrittenByzantine? liar = section.Has(Liar) ? WithShare(section.Get(Liar), share, writtenShare) : null;
             levels.Add(new WrittenLevel($"{percent} %", $"{name}-{percent}", Set: null, fault, liar));
         }
 
         return new WrittenAxis($"{name} (share of the nodes)", IsSets: false, levels) { Name = name };
     }
 
-    private static List<WrittenLevel> SetsOf(IReadOnlyList<YamlScalar> sets)
+    private static List<WrittenLevel> LevelsOfSets(IReadOnlyList<YamlScalar> sets)
     {
         List<WrittenLevel> levels = [];
         foreach (YamlScalar set in sets)
@@ -94,23 +94,24 @@ internal static class AxisFormat
         return levels;
     }
 
-    private static WrittenFault? WithShare((WrittenFault Parsed, YamlMapping Node) fault, long share, YamlScalar scalar)
+    private static WrittenFault? WithShare((WrittenFault Parsed, YamlMapping Node) fault, long share,
+        YamlScalar writtenShare)
     {
-        if (fault.Parsed is not WrittenFault.AtNodes { Who: var selector, WhoKey: var key })
+        if (fault.Parsed is not WrittenFault.AtNodes { Selector: var selector, SelectorKey: var key })
             throw fault.Parsed.At.Error($"'{fault.Parsed.Kind}' has no share to vary; "
-                + $"allowed: {string.Join(", ", FaultFormat.AtNodes.Select(kind => kind.Field.Key))}");
-        RejectFixed(selector);
-        return share == 0 ? null : FaultFormat.Shape.Read(WithShareKey(fault.Node, key, scalar));
+                + $"allowed: {string.Join(", ", FaultFormat.NodeKinds.Select(kind => kind.Field.Key))}");
+        RejectCountOrShare(selector);
+        return share == 0 ? null : FaultFormat.Shape.Read(WithShareKey(fault.Node, key, writtenShare));
     }
 
     private static WrittenByzantine? WithShare((WrittenByzantine Parsed, YamlMapping Node) liar,
-        long share, YamlScalar scalar)
+        long share, YamlScalar writtenShare)
     {
-        RejectFixed(liar.Parsed.Who);
-        return share == 0 ? null : ByzantineFormat.Shape.Read(WithShareKey(liar.Node, liar.Parsed.Kind, scalar));
+        RejectCountOrShare(liar.Parsed.Selector);
+        return share == 0 ? null : ByzantineFormat.Shape.Read(WithShareKey(liar.Node, liar.Parsed.Kind, writtenShare));
     }
 
-    private static void RejectFixed(WrittenSelector selector)
+    private static void RejectCountOrShare(WrittenSelector selector)
     {
         if (selector.Count is not null || selector.SharePerMillion is not null)
             throw selector.At.Error("the axis sets the number of nodes; remove 'count' and 'share' here");

@@ -14,18 +14,18 @@ internal static class DifferenceFormat
         Choices.Define("a kind of difference", Kinds),
         "How an affected chunk differs. state: another end state. events: other events and the same end state, which "
         + "is no execution fork. register: another end state, and a verifier with other rules touches a register that "
-        + "the chunk data lacks, so it approves.", usual: "state")
+        + "the chunk data lacks, so it approves.", defaultText: "state")
     {
         AppliesToOrderings = true,
         Synonyms = ["differs", "differs-in", "divergence"],
     };
 
     /// <summary>Reads a bug's <c>difference</c>, which must be the default if the bug's effect is a crash.</summary>
-    internal static Difference OfBug(SectionReader at, bool crashes)
+    internal static Difference ReadForBug(SectionReader bug, bool crashes)
     {
-        Difference difference = at.Or(Key, Difference.State);
+        Difference difference = bug.GetOrDefault(Key, Difference.State);
         if (crashes && difference != Difference.State)
-            throw at.Error("a crash produces no result that could differ; remove 'difference', or choose another "
+            throw bug.Error("a crash produces no result that could differ; remove 'difference', or choose another "
                 + "'effect'", Key);
         return difference;
     }
@@ -35,7 +35,7 @@ internal static class DifferenceFormat
         (Key.Key, difference == Difference.State ? null : Kinds.First(kind => kind.Value == difference).Name);
 
     /// <summary>Describes a kind of difference, to follow "of chunks" in a sentence; empty for the default.</summary>
-    internal static string Text(Difference difference) => difference switch
+    internal static string SentenceSuffix(Difference difference) => difference switch
     {
         Difference.State => "",
         Difference.Events => " (events only, same state)",

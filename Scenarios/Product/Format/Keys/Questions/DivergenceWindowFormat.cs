@@ -9,75 +9,77 @@ namespace FlowSim.Scenarios.Format;
 /// an upgrade study writes <c>overtime</c>, <c>bug-memory</c> and <c>pause</c>.</summary>
 internal static class DivergenceWindowFormat
 {
-    private static readonly string FollowUp = GoDuration.Format(DivergenceWindow.FollowUp);
+    private static readonly string FollowUpText = GoDuration.Format(DivergenceWindow.FollowUp);
 
     private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
         "The period in which counted cases begin.", isRequired: true);
 
     private static readonly Field<long> LastHeight = new("last-height", Applies.Always,
-        Scalars.Whole(1, 1_000_000_000_000),
+        Scalars.WholeNumberIn(1, 1_000_000_000_000),
         "The last block whose result counts, whenever it is executed. A run of a fixed time lasts until "
-            + $"{FollowUp} after the last progress on these blocks.", isRequired: true);
+            + $"{FollowUpText} after the last progress on these blocks.", isRequired: true);
 
     private static readonly Field<DivergenceWindow> Overtime = new("overtime", Applies.Always,
-        new Section<DivergenceWindow>("the overtime of a window", [During, LastHeight], OfBlocks),
+        new Section<DivergenceWindow>("the overtime of a window", [During, LastHeight], ReadWindowOfBlocks),
         "Written by 'flowsim plan --expand'. Runs wait for this longer window, but count only what the nodes of "
             + "'restarts' with 'for' do with the blocks of the shorter one.");
 
     private static readonly Field<long> BugMemory = new("bug-memory", Applies.Always,
-        Scalars.Whole(0, 1_000_000_000_000), "Written by 'flowsim plan --expand'. This many of the last blocks count "
-            + "only as far as the 'memory' of a set's own bug reaches.", usual: "0");
+        Scalars.WholeNumberIn(0, 1_000_000_000_000),
+        "Written by 'flowsim plan --expand'. This many of the last blocks count "
+            + "only as far as the 'memory' of a set's own bug reaches.", defaultText: "0");
 
     private static readonly Field<SimDuration> Pause = new("pause", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
         "Written by 'flowsim plan --expand'. This much of the period only waits for a spork's root, so reports leave "
-            + "it out of the time observed.", usual: "0s");
+            + "it out of the time observed.", defaultText: "0s");
 
     public static readonly Field<DivergenceWindow> Key = new("divergence-window", Applies.Always,
         new EitherShape<DivergenceWindow>(WindowFormat.Shape.Expected,
-            scalar: new MappedShape<Window, DivergenceWindow>(WindowFormat.Shape, OfTimes),
+            scalar: new MappedShape<Window, DivergenceWindow>(WindowFormat.Shape, ReadWindowOfTime),
             list: null,
             mapping: new Section<DivergenceWindow>(
                 "a window of blocks", [During, LastHeight, Overtime, BugMemory, Pause], Build)),
-        $"The period in which divergence is counted, such as 0s..10m. Restarts and restores in its last {FollowUp} "
+        $"The period in which divergence is counted, such as 0s..10m. Restarts and restores in its last {FollowUpText} "
             + "are not counted, unless it has a 'last-height', which an 'upgrade-study' derives. Default: around the "
             + "planned steps of the upgrade, whatever the duration.");
 
     /// <summary>The YAML value for <see cref="Key"/>: a period, or a mapping if there is a last height.</summary>
-    public static object Written(DivergenceWindow window)
+    public static object ToYaml(DivergenceWindow window)
     {
         string during = WindowFormat.Format(new Window(window.From, window.Until));
-        if (window.LastHeight is not { } last) return during;
-        return Yaml.Mapping((During.Key, during), (LastHeight.Key, last),
-            (Overtime.Key, window.Overtime is { } longer ? Written(longer) : null),
+        if (window.LastHeight is not { } lastHeight) return during;
+        return Yaml.Mapping((During.Key, during), (LastHeight.Key, lastHeight),
+            (Overtime.Key, window.Overtime is { } overtime ? ToYaml(overtime) : null),
             (BugMemory.Key, window.BugMemory > 0 ? window.BugMemory : null),
             (Pause.Key, window.Pause > SimDuration.Zero ? window.Pause : null));
     }
 
-    private static DivergenceWindow Build(SectionReader at)
+    private static DivergenceWindow Build(SectionReader section)
     {
-        DivergenceWindow window = OfBlocks(at) with
+        DivergenceWindow window = ReadWindowOfBlocks(section) with
         {
-            Overtime = at.Has(Overtime) ? at.Get(Overtime) : null,
-            BugMemory = (ulong)at.Or(BugMemory, 0),
-            Pause = at.Or(Pause, SimDuration.Zero),
+            Overtime = section.Has(Overtime) ? section.Get(Overtime) : null,
+            BugMemory = (ulong)section.GetOrDefault(BugMemory, 0),
+            Pause = section.GetOrDefault(Pause, SimDuration.Zero),
         };
         if (window.Overtime?.Until < window.Until || window.Overtime?.LastHeight < window.LastHeight)
-            throw at.Error("'overtime' ends before the window does; lengthen it, or remove it", Overtime);
+            throw section.Error("'overtime' ends before the window does; lengthen it, or remove it", Overtime);
         if (window.BugMemory >= window.LastHeight)
-            throw at.Error("'bug-memory' must be less than 'last-height'", BugMemory);
+            throw section.Error("'bug-memory' must be less than 'last-height'", BugMemory);
         if (window.Pause > window.Until - window.From)
-            throw at.Error("'pause' is longer than 'during'; shorten it, or remove it", Pause);
+            throw section.Error("'pause' is longer than 'during'; shorten it, or remove it", Pause);
         return window;
     }
 
-    private static DivergenceWindow OfBlocks(SectionReader at) =>
-        RequireEnd(at.Get(During), at.Node(During)!) with { LastHeight = (ulong)at.Get(LastHeight) };
+    private static DivergenceWindow ReadWindowOfBlocks(SectionReader section) =>
+        RequireEnd(section.Get(During), section.Node(During)!) with { LastHeight = (ulong)section.Get(LastHeight) };
 
-    private static DivergenceWindow OfTimes(Window window, YamlNode written)
+    private static DivergenceWindow ReadWindowOfTime(Window window, YamlNode written)
     {
         if (window.Until != SimTime.Never && window.Until - window.From <= DivergenceWindow.FollowUp)
-            throw written.At.Error($"the window must be longer than {FollowUp}, the follow-up time of its last case");
+            throw written.At
+                .Error($"the window must be longer than {FollowUpText}, the follow-up time of its last case");
         return RequireEnd(window, written);
     }
 

@@ -36,20 +36,20 @@ internal sealed record WrittenLimit(Limit Limit, SourcePosition At, YamlScalar? 
     internal SetLimit AsSetLimit => new(Limit, Than?.Text, [.. In.Select(condition => condition.Text)])
     {
         Set = Set?.Text,
-        Pairs = Pairs,
+        ReferenceBySet = Pairs,
         IsRelative = IsRelative,
         Warnings = Warnings,
     };
 
     /// <summary>The same bound with other names for its sets.</summary>
-    internal WrittenLimit Renamed(Func<string, string> nameOf) => this with
+    internal WrittenLimit WithSetsRenamed(Func<string, string> nameOf) => this with
     {
         Set = Set is null ? null : Set with { Text = nameOf(Set.Text) },
         Than = Than is null ? null : Than with { Text = nameOf(Than.Text) },
     };
 
     /// <summary>Treats <c>in: all</c> as "every condition", unless a condition is named <c>all</c>.</summary>
-    internal WrittenLimit Among(IReadOnlyList<ModelVariant> conditions) =>
+    internal WrittenLimit WithAllExpanded(IReadOnlyList<ModelVariant> conditions) =>
         In is [{ Text: "all" }] && !conditions.Any(variant => variant.Name.Text is "all")
             ? this with { In = [] } : this;
 
@@ -58,25 +58,25 @@ internal sealed record WrittenLimit(Limit Limit, SourcePosition At, YamlScalar? 
         Check(scenario, [.. SweepLines.Of(scenario.Sets).Names, .. scenario.Sets.Select(set => set.Name)]);
 
     /// <summary>Rejects references to unknown sets and conditions, given the valid set names.</summary>
-    internal void Check(WrittenScenario scenario, string[] sets)
+    internal void Check(WrittenScenario scenario, string[] setNames)
     {
-        RejectUnknown("set", [.. ((YamlScalar?[])[Set, Than]).OfType<YamlScalar>()], sets);
+        RejectUnknown("set", [.. ((YamlScalar?[])[Set, Than]).OfType<YamlScalar>()], setNames);
         if (Than is not null && Than.Text == Set?.Text)
             throw Than.At.Error($"'{Than.Text}' would be compared with itself; name another set under 'set' or 'than'");
         RejectUnknown("condition", In,
             [VariantComparison.BaseCase, .. scenario.Conditions.Select(condition => condition.Name.Text)]);
     }
 
-    private static void RejectUnknown(string noun, IReadOnlyList<YamlScalar> named, string[] known)
+    private static void RejectUnknown(string noun, IReadOnlyList<YamlScalar> names, string[] knownNames)
     {
-        foreach (YamlScalar name in named)
+        foreach (YamlScalar name in names)
         {
-            if (known.Contains(name.Text)) continue;
-            bool meansBaseCase = known.Contains(VariantComparison.BaseCase)
+            if (knownNames.Contains(name.Text)) continue;
+            bool meansBaseCase = knownNames.Contains(VariantComparison.BaseCase)
                 && name.Text.StartsWith("base", StringComparison.OrdinalIgnoreCase);
             string advice = meansBaseCase
                 ? $"write '{VariantComparison.BaseCase}' for the base case"
-                : Suggestions.Allowed(name.Text, known);
+                : Suggestions.ListAllowed(name.Text, knownNames);
             throw name.At.Error($"there is no {noun} '{name.Text}'; {advice}");
         }
     }
@@ -88,7 +88,7 @@ internal static class LimitFormat
     private static readonly Field<string> MetricName = new("metric", Applies.Always, AmountFormat.Metric,
         "The metric to test.", isRequired: true);
 
-    private static readonly Field<Amount> Within = new("within", Applies.Always, AmountFormat.WithShare,
+    private static readonly Field<Amount> Within = new("within", Applies.Always, AmountFormat.AmountShape,
         "Met if the absolute value is at most this: 1s, 5% for a share, or a number in the metric's unit.");
 
     private static readonly Field<double> Min = new("min", Applies.Always, new BoundShape(), "Lower bound, inclusive.");
@@ -96,7 +96,7 @@ internal static class LimitFormat
     private static readonly Field<double> Max = new("max", Applies.Always, new BoundShape(), "Upper bound, inclusive.");
 
     private static readonly Field<YamlScalar> Than = new("than", Applies.Always,
-        Word("a set", Scalars.CanonicalSetName),
+        LocatedName("a set", Scalars.CanonicalSetName),
         "A reference set: the bound applies to the paired change from it, seed by seed. A percentage is then relative "
         + "to that set's value. For a metric that is a share or per 1000, write 5% relative, or 5pp for percentage "
         + "points; a plain 5% is ambiguous there. A line of a sweep is the reference at each level.");
@@ -105,7 +105,7 @@ internal static class LimitFormat
         "The parameter set to check, or a line of a sweep. Default every set.");
 
     private static readonly Field<IReadOnlyList<YamlScalar>> In = new("in", Applies.Always,
-        new ListShape<YamlScalar>("a list of conditions", Word("a condition", Scalars.CanonicalName), 1, 100),
+        new ListShape<YamlScalar>("a list of conditions", LocatedName("a condition", Scalars.CanonicalName), 1, 100),
         "The conditions under which the bound applies, by name, or all; calm is the base case. Default all.");
 
     public static readonly IReadOnlyList<Field> Fields = [MetricName, Within, Min, Max];
@@ -113,76 +113,82 @@ internal static class LimitFormat
     /// <summary>
     /// The keys <c>within</c>, <c>min</c> and <c>max</c> with the extra spellings of <c>limits</c> and <c>expect</c>.
     /// </summary>
-    private static readonly Field[] Ends =
+    private static readonly Field[] EndFields =
     [
         .. ((Field[])[Within, Min, Max]).Select(end => new Field<YamlNode>(end.Key, Applies.Always,
-            new BoundEndShape(end.Shape, isSide: end != Within),
+            new BoundEndShape(end.Shape, isMinOrMax: end != Within),
             $"{end.Description} With 'than', also 5% relative or 5pp."
             + (end == Within ? "" : " The word none leaves this side open on purpose."))),
     ];
 
     /// <summary>The keys of an entry under <c>limits</c> or <c>expect</c>.</summary>
-    internal static readonly IReadOnlyList<Field> BoundFields = [MetricName, .. Ends, Set, Than, In];
+    internal static readonly IReadOnlyList<Field> BoundFields = [MetricName, .. EndFields, Set, Than, In];
 
     public static readonly Field<IReadOnlyList<WrittenLimit>> Limits = new("limits", Applies.Always,
         new ListShape<WrittenLimit>("a list of limits",
-            new Section<WrittenLimit>("a limit", BoundFields, at => Bound(at, "a limit")), 0, 100),
+            new Section<WrittenLimit>("a limit", BoundFields, section => ReadBound(section, "a limit")), 0, 100),
         "Constraints that rule out parameter sets: [ { metric: epoch-end-error, within: 1s } ]. The answer names the "
         + "best remaining set.");
 
     /// <summary>Builds a limit from its <c>metric</c>, <c>within</c>, <c>min</c> and <c>max</c> keys.</summary>
-    public static Limit Read(SectionReader at) => RangeOf(at, MetricCatalogue.Named(at.Get(MetricName)), "an outcome");
+    public static Limit Read(SectionReader section) =>
+        ReadRange(section, MetricCatalogue.Named(section.Get(MetricName)), "an outcome");
 
     /// <summary>Reads an entry of <c>limits</c> or <c>expect</c>.</summary>
-    internal static WrittenLimit Bound(SectionReader at, string what)
+    internal static WrittenLimit ReadBound(SectionReader section, string entryName)
     {
-        MetricDefinition metric = MetricCatalogue.Named(at.Get(MetricName));
-        YamlMapping source = at.Only(BoundFields);
-        foreach (Field end in Ends.Where(at.Has)) end.Shape.Check(at.Node(end)!);
-        BoundEnd[] ends = [.. Ends.Where(at.Has).Select(end => BoundEnd.Of(end.Key, (YamlScalar)at.Node(end)!))];
-        bool isRelative = BoundEnd.AreRelative(ends, metric, at.Has(Than));
+        MetricDefinition metric = MetricCatalogue.Named(section.Get(MetricName));
+        YamlMapping source = section.Only(BoundFields);
+        foreach (Field end in EndFields.Where(section.Has)) end.Shape.Check(section.Node(end)!);
+        BoundEnd[] ends =
+            [.. EndFields.Where(section.Has).Select(end => BoundEnd.Of(end.Key, (YamlScalar)section.Node(end)!))];
+        bool isRelative = BoundEnd.AreRelative(ends, metric, section.Has(Than));
         // The range is read from the plain amounts: without "relative" or "pp", and without a side that is "none".
         YamlMapping amounts = source;
         foreach (BoundEnd end in ends) amounts = amounts.With(end.Key, end.IsOpen ? null : end.Amount);
         MetricDefinition inUnitOfBound = isRelative ? metric with { Unit = "share" } : metric;
-        Limit range = RangeOf(new SectionReader(amounts), inUnitOfBound, what);
-        return new WrittenLimit(range with { Metric = metric }, at.At, at.Or(Than, null!), at.Or(In, []))
+        Limit range = ReadRange(new SectionReader(amounts), inUnitOfBound, entryName);
+        return new WrittenLimit(range with { Metric = metric }, section.At, section.GetOrDefault(Than, null!),
+            section.GetOrDefault(In, []))
         {
-            Set = at.Has(Set) ? Scalars.Placed(Scalars.SetName).Read(at.Node(Set)!) with { Text = at.Get(Set) } : null,
+            Set = section.Has(Set) ? Scalars.WithPosition(Scalars.SetName)
+                .Read(section.Node(Set)!) with { Text = section.Get(Set) } : null,
             IsRelative = isRelative,
             Source = source,
             Ends = ends,
         };
     }
 
-    private static Limit RangeOf(SectionReader at, MetricDefinition metric, string what)
+    private static Limit ReadRange(SectionReader section, MetricDefinition metric, string entryName)
     {
-        bool isOfWholeRun = PeriodMetrics.CoversWholeRun(at.Get(MetricName));
-        bool isBounded = at.Has(Min) || at.Has(Max);
-        if (at.Has(Within) == isBounded) throw at.Error($"{what} needs either 'within', or min, max or both");
-        if (at.Has(Within))
+        bool coversWholeRun = PeriodMetrics.CoversWholeRun(section.Get(MetricName));
+        bool hasMinOrMax = section.Has(Min) || section.Has(Max);
+        if (section.Has(Within) == hasMinOrMax)
+            throw section.Error($"{entryName} needs either 'within', or min, max or both");
+        if (section.Has(Within))
         {
-            (Amount amount, SourcePosition position) = (at.Get(Within), at.Node(Within)!.At);
+            (Amount amount, SourcePosition position) = (section.Get(Within), section.Node(Within)!.At);
             double within = amount.InUnitOf(metric, position);
             if (amount.IsShare)
             {
-                within *= AmountFormat.Whole(metric) ?? throw position.Error(
+                within *= AmountFormat.HundredPercentOf(metric) ?? throw position.Error(
                     $"{amount.Text} is a percentage, but {metric.Name} has the unit {metric.Unit}; "
-                    + $"write {BoundEnd.AmountOf(metric)}");
+                    + $"write {BoundEnd.KindOfAmount(metric)}");
             }
 
-            return new Limit(metric, -within, within) { CoversWholeRun = isOfWholeRun };
+            return new Limit(metric, -within, within) { CoversWholeRun = coversWholeRun };
         }
 
-        double? min = AmountFormat.Bound(at, Min, metric);
-        double? max = AmountFormat.Bound(at, Max, metric);
-        if (min > max) throw at.Error($"min {WrittenText(Min)} is above max {WrittenText(Max)}", Min);
-        return new Limit(metric, min, max) { CoversWholeRun = isOfWholeRun };
+        double? min = AmountFormat.ReadBound(section, Min, metric);
+        double? max = AmountFormat.ReadBound(section, Max, metric);
+        if (min > max) throw section.Error($"min {WrittenText(Min)} is above max {WrittenText(Max)}", Min);
+        return new Limit(metric, min, max) { CoversWholeRun = coversWholeRun };
 
-        string? WrittenText(Field end) => (at.Node(end) as YamlScalar)?.Text;
+        string? WrittenText(Field end) => (section.Node(end) as YamlScalar)?.Text;
     }
 
-    private static MappedShape<string, YamlScalar> Word(string expected, Func<string, string> parse) => Scalars.Placed(
+    private static MappedShape<string, YamlScalar> LocatedName(string expected,
+        Func<string, string> parse) => Scalars.WithPosition(
         new ScalarShape<string>(expected, parse, () => new JsonObject { ["type"] = "string" }));
 }
 
@@ -208,8 +214,8 @@ internal sealed record Expectation(SourcePosition At, string Metric, string? Set
     {
         get
         {
-            SetLimit basis = Written?.AsSetLimit ?? new(Limit, Than: null, In: []);
-            return basis with { Limit = Limit, Set = Set, NotIn = NotIn };
+            SetLimit basis = Written?.AsSetLimit ?? new(Limit, Than: null, Conditions: []);
+            return basis with { Limit = Limit, Set = Set, ExcludedConditions = NotIn };
         }
     }
 
@@ -225,5 +231,6 @@ internal sealed record Expectation(SourcePosition At, string Metric, string? Set
 internal static class ExpectationFormat
 {
     public static readonly Section<Expectation> Section =
-        new("an expectation", LimitFormat.BoundFields, at => Expectation.Of(LimitFormat.Bound(at, "an expectation")));
+        new("an expectation", LimitFormat.BoundFields,
+            section => Expectation.Of(LimitFormat.ReadBound(section, "an expectation")));
 }

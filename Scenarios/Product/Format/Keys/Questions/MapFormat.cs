@@ -11,17 +11,17 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record WrittenMap(SourcePosition At, WrittenAxis X, WrittenAxis Y,
     Limit Outcome, SourcePosition OutcomeAt)
 {
-    internal bool HasInputs => (X.Input ?? Y.Input) is not null;
+    internal bool VariesInput => (X.Input ?? Y.Input) is not null;
 
     /// <summary>A set for each cell, with the values of the axes that vary an input.</summary>
     internal IEnumerable<WrittenSet> Cells(IReadOnlyList<WrittenSet> sets) =>
         from y in Y.Levels
         from x in X.Levels
-        let named = x.Set ?? y.Set
-        let basis = sets.First(set => named is null || named.Text == set.Name)
-        let values = SweepFormat.SetOf([.. X.ValueAt(x), .. Y.ValueAt(y)], At)
-        let cell = SweepFactors.At(basis, values, "map")
-        select cell with { Name = ScenarioMap.CellOf(x, y), Levels = [], Series = null };
+        let setName = x.Set ?? y.Set
+        let basis = sets.First(set => setName is null || setName.Text == set.Name)
+        let inputValues = SweepFormat.SetOf([.. X.InputAssignmentAt(x), .. Y.InputAssignmentAt(y)], At)
+        let cell = SweepFactors.SetAtCell(basis, inputValues, "map")
+        select cell with { Name = ScenarioMap.CellName(x, y), Levels = [], Series = null };
 
     /// <summary>Rejects axes that do not fit the scenario's sets, or whose inputs overlap.</summary>
     public void Check(IReadOnlyList<WrittenSet> sets)
@@ -34,11 +34,11 @@ internal sealed record WrittenMap(SourcePosition At, WrittenAxis X, WrittenAxis 
         foreach (WrittenLevel level in (IReadOnlyList<WrittenLevel>)[.. X.Levels, .. Y.Levels])
         {
             if (level.Set is { } set && !names.Contains(set.Text))
-                throw set.At.Error($"there is no set '{set.Text}'; {Suggestions.Allowed(set.Text, names)}");
+                throw set.At.Error($"there is no set '{set.Text}'; {Suggestions.ListAllowed(set.Text, names)}");
         }
 
         SweepFormat.RejectOverlaps([.. ((YamlScalar?[])[X.Input, Y.Input]).OfType<YamlScalar>()]);
-        if (HasInputs) StudyConflicts.ValidateOverrides(Cells(sets));
+        if (VariesInput) StudyConflicts.ValidateOverrides(Cells(sets));
     }
 
     public IEnumerable<WrittenFault> Faults()
@@ -63,29 +63,31 @@ internal static class MapFormat
         new Section<Limit>("an outcome", LimitFormat.Fields, LimitFormat.Read),
         "A condition on a metric; a run in which the metric is not measured does not meet it.", isRequired: true);
 
-    public static readonly Section<WrittenMap> Section = new("a map", [X, Y, OutcomeField], at =>
-        new WrittenMap(at.At, at.Get(X), at.Get(Y), at.Get(OutcomeField), at.Node(OutcomeField)!.At));
+    public static readonly Section<WrittenMap> Section = new("a map", [X, Y, OutcomeField], section =>
+        new WrittenMap(section.At, section.Get(X), section.Get(Y), section.Get(OutcomeField),
+            section.Node(OutcomeField)!.At));
 }
 
 /// <summary>Expands a two-factor <c>map</c> into one parameter set per pair of levels.</summary>
-internal sealed record ScenarioMap(WrittenMap Text)
+internal sealed record ScenarioMap(WrittenMap Map)
 {
     /// <summary>The set name for a pair of levels.</summary>
-    public static string CellOf(WrittenLevel x, WrittenLevel y) => $"{y.Name}+{x.Name}";
+    public static string CellName(WrittenLevel x, WrittenLevel y) => $"{y.Name}+{x.Name}";
 
     /// <summary>One set per cell, ordered by Y level, then X level. Has no side effects.</summary>
     /// <param name="sets">The scenario's sets; if an axis varies an input, one for each cell.</param>
     public IReadOnlyList<ParameterSet> Cells(IReadOnlyList<ParameterSet> sets)
     {
         List<ParameterSet> cells = [];
-        foreach (WrittenLevel y in Text.Y.Levels)
+        foreach (WrittenLevel y in Map.Y.Levels)
         {
-            foreach (WrittenLevel x in Text.X.Levels)
+            foreach (WrittenLevel x in Map.X.Levels)
             {
-                ParameterSet basis = Text.HasInputs ? sets[cells.Count] : SetOf(x.Set?.Text ?? y.Set?.Text, sets);
+                ParameterSet basis =
+                    Map.VariesInput ? sets[cells.Count] : NamedOrFirstSet(x.Set?.Text ?? y.Set?.Text, sets);
                 cells.Add(basis with
                 {
-                    Name = CellOf(x, y),
+                    Name = CellName(x, y),
                     Faults = NonNull(x.Fault, y.Fault),
                     Liars = NonNull(x.Liar, y.Liar),
                 });
@@ -95,7 +97,7 @@ internal sealed record ScenarioMap(WrittenMap Text)
         return cells;
     }
 
-    private static ParameterSet SetOf(string? name, IReadOnlyList<ParameterSet> sets) =>
+    private static ParameterSet NamedOrFirstSet(string? name, IReadOnlyList<ParameterSet> sets) =>
         sets.First(set => name is null || set.Name == name);
 
     private static IReadOnlyList<T> NonNull<T>(T? first, T? second)
@@ -133,6 +135,6 @@ internal sealed record WrittenAxis(string Title, bool IsSets, IReadOnlyList<Writ
     internal YamlScalar? Input { get; init; }
 
     /// <summary>The axis's input with its value at a level; empty if the axis varies no input.</summary>
-    internal (YamlScalar Key, YamlScalar Value)[] ValueAt(WrittenLevel level) =>
+    internal (YamlScalar Key, YamlScalar Value)[] InputAssignmentAt(WrittenLevel level) =>
         Input is null ? [] : [(Input, level.Value!)];
 }

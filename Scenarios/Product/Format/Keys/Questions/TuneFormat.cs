@@ -15,7 +15,7 @@ internal sealed record WrittenTune(SourcePosition At, int Runs, IReadOnlyList<Tu
 internal sealed record TunedRange(Setting<Parameters> Setting, SourcePosition At, IReadOnlyList<string> Values)
 {
     /// <summary>The duration parameter that the values are relative to; null if absolute.</summary>
-    public string? To { get; init; }
+    public string? RelativeTo { get; init; }
 
     /// <summary>The input's name in reports.</summary>
     internal string Name { get; init; } = Setting.Field.Key;
@@ -27,24 +27,25 @@ internal sealed record TunedRange(Setting<Parameters> Setting, SourcePosition At
 
     /// <summary>Whether the parameter is hard-coded in flow-go.</summary>
     internal bool NeedsRelease => !IsFlag
-        && (Input.IsParameter || Input.Path.StartsWith("pipeline.switches.", StringComparison.Ordinal));
+        && (Input.IsConsensusParameter || Input.Path.StartsWith("pipeline.switches.", StringComparison.Ordinal));
 
     /// <summary>This parameter's value in a set, as text.</summary>
-    public string ValueIn(ParameterSet set) => To is null
+    public string ValueIn(ParameterSet set) => RelativeTo is null
         ? Input.TextIn(set) ?? Field.None
-        : RelativeDuration.TextOf(To,
-            GoDuration.Parse(Setting.TextIn(set.Parameters)) - RelativeDuration.ValueOf(To, set));
+        : RelativeDuration.TextOf(RelativeTo,
+            GoDuration.Parse(Setting.TextIn(set.Parameters)) - RelativeDuration.ValueOf(RelativeTo, set));
 
     /// <summary>Whether a value lies within the searched range, even if it is not a candidate.</summary>
-    public bool Holds(string value) => Values.Contains(value)
+    public bool Covers(string value) => Values.Contains(value)
         || (TuneFormat.NumberOf(value) >= Values.Min(TuneFormat.NumberOf)
             && TuneFormat.NumberOf(value) <= Values.Max(TuneFormat.NumberOf));
 
     /// <summary>The candidate values plus a given one, sorted if numeric.</summary>
-    public IReadOnlyList<string> With(string value)
+    public IReadOnlyList<string> ValuesIncluding(string value)
     {
-        string[] all = [.. Values.Prepend(value).Distinct()];
-        return all.All(text => TuneFormat.NumberOf(text) is not null) ? [.. all.OrderBy(TuneFormat.NumberOf)] : all;
+        string[] values = [.. Values.Prepend(value).Distinct()];
+        return values.All(text => TuneFormat.NumberOf(text) is not null) ? [.. values.OrderBy(TuneFormat.NumberOf)]
+            : values;
     }
 }
 
@@ -60,9 +61,9 @@ internal static class TuneFormat
     /// <summary>Ranges whose ends differ by at least this factor use roughly logarithmic steps.</summary>
     private const int LogarithmicRatio = 20;
 
-    private static readonly decimal[] Mantissas = [1, 1.5m, 2, 3, 5, 7];
+    private static readonly decimal[] LogarithmicMantissas = [1, 1.5m, 2, 3, 5, 7];
 
-    private static readonly Field<long> Runs = new("runs", Applies.Always, Scalars.Whole(1, 10_000_000),
+    private static readonly Field<long> Runs = new("runs", Applies.Always, Scalars.WholeNumberIn(1, 10_000_000),
         "The budget: the most runs that the search and its confirmation may use. 'flowsim plan' estimates the time.",
         isRequired: true)
     {
@@ -71,8 +72,8 @@ internal static class TuneFormat
 
     private static readonly Field<IReadOnlyList<TunedRange>> Ranges = new("ranges", Applies.Always,
         new MappedShape<IReadOnlyList<(YamlScalar, YamlNode)>, IReadOnlyList<TunedRange>>(
-            new TableShape<YamlNode>("parameters with their ranges", new RangeShape(), SweepFormat.Parameter),
-            (rows, _) => RangesOf(rows)),
+            new TableShape<YamlNode>("parameters with their ranges", new RangeShape(), SweepFormat.InputName),
+            (rows, _) => ParseRanges(rows)),
         "The inputs to search, by path or short name, each with a range such as 900ms..2s or a list of values. A "
             + "duration's range may be relative to another, as in cruise-ctl-max-view-duration + 50ms..500ms.",
         isRequired: true)
@@ -82,7 +83,7 @@ internal static class TuneFormat
 
     public static readonly Field<WrittenTune> Tune = new("tune", Applies.Always,
         new Section<WrittenTune>("a search", [Runs, Ranges],
-            at => new WrittenTune(at.At, (int)at.Get(Runs), at.Get(Ranges))),
+            section => new WrittenTune(section.At, (int)section.Get(Runs), section.Get(Ranges))),
         "Search for parameter values that beat the first of 'sets' in the metrics of 'decides', under all conditions "
             + "and limits. Flags alone and changes that need a flow-go release are searched separately.");
 
@@ -93,46 +94,47 @@ internal static class TuneFormat
             return number;
         if (Regex.IsMatch(value, GoDuration.Pattern)) return GoDuration.Parse(value).Nanoseconds;
         // A relative duration, such as "hotstuff-min-timeout - 50ms", counts as its signed offset.
-        if (RelativeDuration.Relation(new YamlScalar(default, value, IsQuoted: false)) is { By: { } offset } relation)
+        if (RelativeDuration
+            .ParseRelation(new YamlScalar(default, value, IsQuoted: false)) is { By: { } offset } relation)
             return (relation.IsLess ? -1 : 1) * NumberOf(offset.Text);
         return InputNumber.Of(Yaml.Word(value))?.Amount;
     }
 
-    private static TunedRange[] RangesOf(IReadOnlyList<(YamlScalar Key, YamlNode Range)> rows)
+    private static TunedRange[] ParseRanges(IReadOnlyList<(YamlScalar Key, YamlNode Range)> rows)
     {
-        YamlScalar[] names = [.. rows.Select(row => row.Key with { Text = SweepFormat.Parameter.Read(row.Key) })];
+        YamlScalar[] names = [.. rows.Select(row => row.Key with { Text = SweepFormat.InputName.Read(row.Key) })];
         SweepFormat.RejectOverlaps(names);
-        return [.. names.Zip(rows, (name, row) => Parse(name, row.Range))];
+        return [.. names.Zip(rows, (name, row) => ParseRange(name, row.Range))];
     }
 
     /// <summary>The candidate values of one input, from a range relative to another duration, a list, or a
     /// range.</summary>
-    private static TunedRange Parse(YamlScalar key, YamlNode written)
+    private static TunedRange ParseRange(YamlScalar key, YamlNode written)
     {
         InputPath input = InputList.FindByName(key.Text)!;
-        bool isNodeCount = input.Count is not null;
+        bool isNodeCount = input.NodeCountKey is not null;
         if (isNodeCount)
             throw key.At.Error("'tune' needs paired runs, and so one network; compare node counts in a 'sweep'");
         if (input.BelongsToStudy)
             throw key.At.Error("'tune' searches no 'upgrade-study'; compare its values in a 'sweep'");
-        Setting<Parameters> setting = input.Setting ?? new OtherInput(input.Field);
+        Setting<Parameters> setting = input.Setting ?? new NonConsensusSetting(input.Field);
         string name = input.Setting?.Field.Key ?? key.Text;
         if (setting.Field.Shape is RelativeDuration
-            && RelativeDuration.Relation(written) is { By: { } offsetRange } relation)
+            && RelativeDuration.ParseRelation(written) is { By: { } offsetRange } relation)
         {
             RelativeDuration.RejectUnknown(relation.To, written);
             if (relation.To == name)
                 throw written.At.Error($"'{name}' is relative to itself; write the range as durations");
-            TunedRange offsets = Parse(key, offsetRange);
+            TunedRange offsets = ParseRange(key, offsetRange);
             return offsets with
             {
-                To = relation.To,
+                RelativeTo = relation.To,
                 Values = [.. offsets.Values.Select(value =>
                     RelativeDuration.TextOf(relation.To, GoDuration.Parse(value), relation.IsLess))],
             };
         }
 
-        string[] ends = [.. EndsOf(written).Select(end => TextOf(setting, end))];
+        string[] ends = [.. ListedValuesOrEnds(written).Select(end => CanonicalText(setting, end))];
         TunedRange range = new(setting, key.At, [.. ends.Distinct()]) { Name = name };
         if (written is YamlList) return range;
         if (NumberOf(ends[0]) is not { } from || NumberOf(ends[1]) is not { } to)
@@ -145,7 +147,7 @@ internal static class TuneFormat
             throw written.At.Error("the ends of this range have different units; write both alike");
         IEnumerable<string> steps = RoundStepsBetween(from, to, FinestStep(input, upper))
             .Select(amount => new YamlScalar(written.At, (upper with { Amount = amount }).Text, IsQuoted: false))
-            .Select(value => TextOf(setting, value));
+            .Select(value => CanonicalText(setting, value));
         return range with { Values = [.. steps] };
     }
 
@@ -158,34 +160,36 @@ internal static class TuneFormat
         return isWhole ? 1 : 0;
     }
 
-    private static IReadOnlyList<YamlNode> EndsOf(YamlNode written) => written is YamlList list ? list.Items
+    private static IReadOnlyList<YamlNode> ListedValuesOrEnds(YamlNode written) => written is YamlList list ? list.Items
         : [.. RangeShape.Ends((YamlScalar)written).Select(end => (YamlScalar)written with { Text = end })];
 
     /// <summary>Validates a parameter value and formats it in node configuration syntax.</summary>
-    private static string TextOf(Setting<Parameters> setting, YamlNode value)
+    private static string CanonicalText(Setting<Parameters> setting, YamlNode value)
     {
         setting.Field.Shape.Check(value);
-        if (setting is OtherInput) return InputNumber.Of(value)?.Text ?? SweepFormat.Value.Read(value);
+        if (setting is NonConsensusSetting) return InputNumber.Of(value)?.Text ?? SweepFormat.Value.Read(value);
         YamlScalar key = new(value.At, setting.Field.Key, IsQuoted: false);
         SectionReader onlyThisKey = new(new YamlMapping(value.At, [new(key, value)]));
         return setting.TextIn(setting.Read(onlyThisKey, Parameters.Shipped));
     }
 
     /// <summary>Round numbers between two values, including both ends.</summary>
-    private static IEnumerable<decimal> RoundStepsBetween(decimal from, decimal to, decimal finest)
+    private static IEnumerable<decimal> RoundStepsBetween(decimal from, decimal to, decimal finestStep)
     {
-        SortedSet<decimal> all = [from, to];
+        SortedSet<decimal> values = [from, to];
         if (from > 0 && to >= LogarithmicRatio * from)
         {
-            all.UnionWith(TimesPowersOfTen(Mantissas).SkipWhile(value => value < from).TakeWhile(value => value < to));
+            values.UnionWith(TimesPowersOfTen(LogarithmicMantissas).SkipWhile(value => value < from)
+                .TakeWhile(value => value < to));
         }
         else
         {
-            decimal step = TimesPowersOfTen([1, 2, 5]).First(value => value >= finest && value * MaxSteps >= to - from);
-            for (decimal value = Math.Ceiling(from / step) * step; value < to; value += step) all.Add(value);
+            decimal step =
+                TimesPowersOfTen([1, 2, 5]).First(value => value >= finestStep && value * MaxSteps >= to - from);
+            for (decimal value = Math.Ceiling(from / step) * step; value < to; value += step) values.Add(value);
         }
 
-        return all.Where(value => value == from || value == to || finest == 0 || value % finest == 0);
+        return values.Where(value => value == from || value == to || finestStep == 0 || value % finestStep == 0);
     }
 
     /// <summary>The given mantissas times ascending powers of ten, starting at 1e-6.</summary>
@@ -198,12 +202,12 @@ internal static class TuneFormat
     }
 
     /// <summary>The <see cref="TunedRange.Setting"/> of an input that lies outside the consensus parameters.</summary>
-    private sealed class OtherInput(Field field) : Setting<Parameters>(field)
+    private sealed class NonConsensusSetting(Field field) : Setting<Parameters>(field)
     {
         public override string TextIn(Parameters spec) =>
             throw new NotSupportedException($"'{Field.Key}' is no consensus parameter; use TunedRange.ValueIn");
 
-        public override Parameters Read(SectionReader at, Parameters spec) => spec;
+        public override Parameters Read(SectionReader section, Parameters spec) => spec;
 
         public override Parameters Copy(Parameters from, Parameters to) => to;
     }
@@ -233,11 +237,11 @@ internal static class TuneFormat
             YamlScalar { Text.Length: > 0 } or YamlList { Items.Count: 1 } => throw node.At.Error(
                 "one value leaves nothing to search; write a range such as 900ms..2s, or put the value under "
                 + "'parameters'"),
-            _ => throw Unexpected(node),
+            _ => throw UnexpectedNodeError(node),
         };
 
         /// <summary>Splits a range into its two ends; any other number of parts means that it is no range.</summary>
         public static string[] Ends(YamlScalar range) =>
-            Regex.Split(Keyboard.Typed(range.Text), @"\s*(?:\.{2,}|\bto\b)\s*");
+            Regex.Split(Keyboard.Normalize(range.Text), @"\s*(?:\.{2,}|\bto\b)\s*");
     }
 }

@@ -14,13 +14,13 @@ internal static class CompressionFormat
 
     private const long Billion = 1_000_000_000;
 
-    private static readonly ScalarShape<long> Factor = Scalars.Whole(1, LargestFactor);
+    private static readonly ScalarShape<long> FactorShape = Scalars.WholeNumberIn(1, LargestFactor);
 
     /// <summary>The compression factor; null means <c>auto</c>.</summary>
     public static readonly Field<long?> InStudy = new("time-compression", Applies.Always,
         new ScalarShape<long?>("'auto', or a whole factor such as 20", ParseFactor, () => new JsonObject
         {
-            ["anyOf"] = new JsonArray(Factor.Schema(isPartial: false), new JsonObject { ["const"] = Auto }),
+            ["anyOf"] = new JsonArray(FactorShape.Schema(isPartial: false), new JsonObject { ["const"] = Auto }),
         }.Also($"{Spellings.Number}[kKM]? *[xX×]+")),
         "The factor by which operator time is compressed; 1 simulates every second. Default auto: the largest factor "
             + "that keeps downtime and detection short against the compressed intervals, and 1 unless the rollout, a "
@@ -30,7 +30,7 @@ internal static class CompressionFormat
         Synonyms = ["compression", "compress", "factor", "speedup", "time-scale"],
     };
 
-    private static readonly Field<long> By = new("by", Applies.Always, Scalars.Whole(2, LargestFactor),
+    private static readonly Field<long> FactorKey = new("by", Applies.Always, Scalars.WholeNumberIn(2, LargestFactor),
         "The factor by which the scenario's operator times have been divided.", isRequired: true);
 
     private static readonly Field<bool> Downtimes = new("downtimes", Applies.Always, Scalars.Truth,
@@ -45,25 +45,25 @@ internal static class CompressionFormat
             + "then get their real length.");
 
     public static readonly Field<TimeCompression> Key = new("compressed", Applies.Always,
-        new Section<TimeCompression>("a time compression", [By, Downtimes, BeyondRule, RealDowntime],
-            at => new TimeCompression((int)at.Get(By))
+        new Section<TimeCompression>("a time compression", [FactorKey, Downtimes, BeyondRule, RealDowntime],
+            section => new TimeCompression((int)section.Get(FactorKey))
             {
-                ShortensDowntimes = at.Or(Downtimes, false),
-                ExceedsRule = at.Or(BeyondRule, false),
-                RealDowntime = at.Node(RealDowntime) is null ? null : at.Get(RealDowntime),
+                ShortensDowntimes = section.GetOrDefault(Downtimes, false),
+                ExceedsRule = section.GetOrDefault(BeyondRule, false),
+                RealDowntime = section.Node(RealDowntime) is null ? null : section.Get(RealDowntime),
             }),
         "Written by 'flowsim plan --expand' for a compressed 'upgrade-study', and by 'flowsim brief'. It declares that "
             + "the scenario's times are already compressed: FlowSim raises the images' shares of chunks to match, and "
             + "reports divergence in real time.");
 
     /// <summary>The YAML value for <see cref="Key"/>.</summary>
-    public static YamlMapping Written(TimeCompression compression) => Yaml.Mapping((By.Key, compression.Factor),
+    public static YamlMapping ToYaml(TimeCompression compression) => Yaml.Mapping((FactorKey.Key, compression.Factor),
         (Downtimes.Key, compression.ShortensDowntimes), (BeyondRule.Key, compression.ExceedsRule),
         (RealDowntime.Key, compression.RealDowntime));
 
     /// <summary>An upgrade with higher shares of affected chunks, since a time-compressed chunk stands for several real
     /// ones. Its restores also get the factor, which shortens the loading of their state.</summary>
-    public static WrittenUpgrade? Raised(WrittenUpgrade? upgrade, TimeCompression? compression)
+    public static WrittenUpgrade? ScaledForCompression(WrittenUpgrade? upgrade, TimeCompression? compression)
     {
         if (upgrade is null || compression is not { Factor: var factor }) return upgrade;
         WrittenUpgrade scaled = upgrade with
@@ -81,12 +81,12 @@ internal static class CompressionFormat
     /// Returns 1 - (1 - s)^k for a share s and a factor k: the chance that any of the k real chunks behind a simulated
     /// one is affected. Uses integer arithmetic with 18 decimals, so that every platform gets the same run.
     /// </summary>
-    public static long Raised(long perBillion, int factor)
+    public static long ScaledForCompression(long sharePerBillion, int factor)
     {
         Int128 one = Billion * Billion;
         Int128 unaffected = one;
         // Exponentiation by squaring.
-        for (Int128 power = (Billion - perBillion) * Billion; factor > 0; factor /= 2, power = power * power / one)
+        for (Int128 power = (Billion - sharePerBillion) * Billion; factor > 0; factor /= 2, power = power * power / one)
         {
             if (factor % 2 == 1) unaffected = unaffected * power / one;
         }
@@ -100,20 +100,20 @@ internal static class CompressionFormat
         {
             Behaviour = entry.Behaviour with
             {
-                SensitivityPerBillion = Raised(entry.Behaviour.SensitivityPerBillion, factor),
+                SensitivityPerBillion = ScaledForCompression(entry.Behaviour.SensitivityPerBillion, factor),
             },
         })],
         // A cold bug strikes for some blocks after a start. Neither those blocks nor the starts are compressed, so it
         // keeps its share.
         Bugs = [.. image.Bugs.Select(bug => bug.Conditions?.When is ProcessAge.Cold ? bug
-            : bug with { ChancePerBillion = Raised(bug.ChancePerBillion, factor) })],
+            : bug with { ChancePerBillion = ScaledForCompression(bug.ChancePerBillion, factor) })],
     };
 
     private static long? ParseFactor(string text)
     {
-        if (Suggestions.Same(text, [Auto]) is not null) return null;
+        if (Suggestions.FindSame(text, [Auto]) is not null) return null;
         if (!text.Any(char.IsDigit))
             throw new FormatException($"'{text}' is not a factor; write 'auto', a number such as 20, or 1 for none");
-        return Factor.Parse(text.TrimEnd('x', 'X', '×', ' '));
+        return FactorShape.Parse(text.TrimEnd('x', 'X', '×', ' '));
     }
 }

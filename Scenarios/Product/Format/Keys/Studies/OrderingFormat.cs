@@ -13,14 +13,14 @@ internal static class OrderingFormat
 {
     private const string Expected = "'all', or a mapping such as { verifiers: by-operator }";
 
-    private static readonly Field<bool> Knowledge = new("knowledge", Applies.Always,
+    private static readonly Field<bool> ForgetsBeacons = new("knowledge", Applies.Always,
         Choices.Define("a source of version beacons", [("snapshot", false), ("memory-only", true)]),
         "Under hcu, which version beacons a joining node knows: the latest (snapshot, as in flow-go), or none "
-            + "(memory-only, which is hypothetical).", usual: "snapshot")
+            + "(memory-only, which is hypothetical).", defaultText: "snapshot")
     { AppliesToOrderings = true };
 
-    private static readonly Field<bool> Verifiers = new(ProcedureFormat.Verifiers.Key, Applies.Always,
-        ProcedureFormat.Ways,
+    private static readonly Field<bool> SwapsVerifiers = new(ProcedureFormat.Verifiers.Key, Applies.Always,
+        ProcedureFormat.VerifiersShape,
         "Under hcu. like-execution: verification nodes stop at the height. by-operator: as in flow-go they do not "
             + "stop, and their operators swap them while execution pauses. Default the study's 'verifiers'.")
     { AppliesToOrderings = true };
@@ -28,15 +28,17 @@ internal static class OrderingFormat
     public static readonly Field<WrittenOrderings> Key = new("orderings", Applies.Always,
         new EitherShape<WrittenOrderings>(Expected,
             scalar: new MappedShape<string, WrittenOrderings>(
-                Scalars.OneOf("a choice of orderings", ["all"], meant: _ => $"write {Expected}"),
+                Scalars.OneOf("a choice of orderings", ["all"], adviseOn: _ => $"write {Expected}"),
                 (_, node) => new WrittenOrderings(node.At, ForgetsBeacons: false, SwapsVerifiers: null)),
             list: null,
-            mapping: new Section<WrittenOrderings>("the orderings of a study", [Knowledge, Verifiers], Build)),
+            mapping: new Section<WrittenOrderings>("the orderings of a study", [ForgetsBeacons, SwapsVerifiers],
+                Build)),
         "Instead of sampling, simulates every ordering of one node's upgrade, restart, restore, copy or join on a "
             + "small fixed network, with all chunks affected. Each set and strategy is a column of the limitations "
-            + "table.", usual: "none")
-    { OnlyInSets = "write one of 'sets' for each value", OnWord = "all", AppliesToOrderings = true };
+            + "table.", defaultText: "none")
+    { SweepRefusalAdvice = "write one of 'sets' for each value", OnWord = "all", AppliesToOrderings = true };
 
-    private static WrittenOrderings Build(SectionReader at) =>
-        new(at.At, at.Or(Knowledge, false), at.Has(Verifiers) ? at.Get(Verifiers) : null);
+    private static WrittenOrderings Build(SectionReader section) =>
+        new(section.At, section.GetOrDefault(ForgetsBeacons, false), section.Has(SwapsVerifiers)
+            ? section.Get(SwapsVerifiers) : null);
 }

@@ -6,7 +6,7 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record StudyProcedure
 {
     /// <summary>Whether operators restart the verification nodes, which otherwise stop by themselves.</summary>
-    public bool IsByOperator { get; init; }
+    public bool OperatorsRestartVerifiers { get; init; }
 
     /// <summary>Where <c>verifiers: by-operator</c> is written; null if it is not.</summary>
     public SourcePosition? ByOperatorAt { get; init; }
@@ -22,10 +22,10 @@ internal sealed record StudyProcedure
     public WrittenDrain? Drain { get; init; }
 
     /// <summary>The user's procedure, which replaces <see cref="Restarts"/>, or the waves; null for none.</summary>
-    public WrittenProcedure? Own { get; init; }
+    public WrittenProcedure? UserProcedure { get; init; }
 
     /// <summary>The value of <c>procedure-settings</c>; null for none.</summary>
-    public YamlNode? OwnSettings { get; init; }
+    public YamlNode? UserProcedureSettings { get; init; }
 
     /// <summary>The nodes that run the new image before the height; null for none.</summary>
     public NodeCounts? Early { get; init; }
@@ -54,30 +54,31 @@ internal sealed record NodeCounts(int Execution, int Verification, SourcePositio
 internal static class ProcedureFormat
 {
     /// <summary>Parses <c>verifiers</c>; true means that operators restart verification nodes.</summary>
-    public static readonly MappedShape<string, bool> Ways =
+    public static readonly MappedShape<string, bool> VerifiersShape =
         Choices.Define("a way to upgrade verifiers", [("like-execution", false), ("by-operator", true)]);
 
-    public static readonly Field<bool> Verifiers = new("verifiers", Applies.UnderHcu, Ways,
+    public static readonly Field<bool> Verifiers = new("verifiers", Applies.UnderHcu, VerifiersShape,
         "Under hcu. by-operator: as in flow-go, verification nodes do not stop, and their operators restart them "
             + "around the height. like-execution: they stop at the height, which needs a change to flow-go. "
-            + "That is the default only with 'max-version', which needs one too.", usual: "by-operator")
+            + "That is the default only with 'max-version', which needs one too.", defaultText: "by-operator")
     { AppliesToOrderings = true };
 
-    private static readonly SimDuration DefaultLead = SimDuration.FromSeconds(300);
+    private static readonly SimDuration DefaultEarlyBy = SimDuration.FromSeconds(300);
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
-    private static readonly Field<SimDuration> Before = new("before", Applies.Always,
+    private static readonly Field<SimDuration> RestartsBefore = new("before", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Month),
-        "How long before the upgrade height the period begins.", usual: "0s");
+        "How long before the upgrade height the period begins.", defaultText: "0s");
 
-    private static readonly Field<SimDuration> After = new("after", Applies.Always,
+    private static readonly Field<SimDuration> RestartsAfter = new("after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Month),
         "How long after the upgrade height it ends. Default each node's own draw of 'swap-delay'. ASSUMPTION.");
 
     private static readonly Field<(SimDuration, SimDuration?)> Restarts = new("verifier-restarts",
         Applies.WithTimedVerifiers,
-        new Section<(SimDuration, SimDuration?)>("the restarts of verification nodes", [Before, After],
-            at => (at.Or(Before, DefaultRestarts.Before), at.Has(After) ? at.Get(After) : DefaultRestarts.After))
+        new Section<(SimDuration, SimDuration?)>("the restarts of verification nodes", [RestartsBefore, RestartsAfter],
+            section => (section.GetOrDefault(RestartsBefore, DefaultRestarts.Before), section.Has(RestartsAfter)
+                ? section.Get(RestartsAfter) : DefaultRestarts.After))
         {
             Advice = AdviceOnRestarts,
         },
@@ -88,28 +89,30 @@ internal static class ProcedureFormat
             RangeKind.VerifierPeriod),
     };
 
-    private static readonly Field<long> Execution = new("execution", Applies.Always, Scalars.Whole(0, 10_000),
-        "This many execution nodes.", usual: "0");
+    private static readonly Field<long> Execution = new("execution", Applies.Always, Scalars.WholeNumberIn(0, 10_000),
+        "This many execution nodes.", defaultText: "0");
 
-    private static readonly Field<long> Verification = new("verification", Applies.Always, Scalars.Whole(0, 10_000),
-        "This many verification nodes.", usual: "0");
+    private static readonly Field<long> Verification = new("verification", Applies.Always,
+        Scalars.WholeNumberIn(0, 10_000),
+        "This many verification nodes.", defaultText: "0");
 
     private static readonly Field<SimDuration> EarlyBy = new("before", Applies.WithEarlyNodes,
         Scalars.Duration(SimDuration.Zero, Month),
-        "How long before the upgrade height they are up with the new image.", usual: "5m")
-    { CompressedDownTo = SimDuration.Zero };
+        "How long before the upgrade height they are up with the new image.", defaultText: "5m")
+    { CompressionFloor = SimDuration.Zero };
 
     private static readonly Field<(NodeCounts? Nodes, SimDuration EarlyBy)> Early = new("early", Applies.UnderHcu,
         StudyFormat.OrNone("{ execution: 2 }", new Section<(NodeCounts?, SimDuration)>("the early nodes",
-            [Execution, Verification, EarlyBy], at => (CountsOf(at), at.Or(EarlyBy, DefaultLead)))),
-        "Under hcu, nodes that run the new image before the upgrade height.", usual: "none")
+            [Execution, Verification, EarlyBy],
+            section => (ReadCounts(section), section.GetOrDefault(EarlyBy, DefaultEarlyBy)))),
+        "Under hcu, nodes that run the new image before the upgrade height.", defaultText: "none")
     { NoEstimateIf = early => early.Nodes is not null };
 
     private static readonly Field<NodeCounts?> Outdated = new("outdated", Applies.Always,
         StudyFormat.OrNone("{ verification: 1 }",
-            new Section<NodeCounts?>("the outdated nodes", [Execution, Verification], CountsOf)),
+            new Section<NodeCounts?>("the outdated nodes", [Execution, Verification], ReadCounts)),
         "Nodes that run an older release, and get the new image only if they stop. That release differs from the "
-            + "current one as the new one does, so it approves the results of early nodes.", usual: "none")
+            + "current one as the new one does, so it approves the results of early nodes.", defaultText: "none")
     { NoEstimateIf = nodes => nodes is not null };
 
     public static readonly IReadOnlyList<Field> Keys =
@@ -124,26 +127,27 @@ internal static class ProcedureFormat
 
     public static StudyProcedure Read(SectionReader study)
     {
-        (NodeCounts? early, SimDuration earlyBy) = study.Or(Early, default);
-        WrittenDrain? drain = study.Or(DrainFormat.Key, null);
+        (NodeCounts? early, SimDuration earlyBy) = study.GetOrDefault(Early, default);
+        WrittenDrain? drain = study.GetOrDefault(DrainFormat.Key, null);
         if (drain is not null) RejectDrainConflicts(study, drain);
         bool defaultByOperator =
-            study.Or(MaxVersionFormat.InStudy, VersionCap.None) is VersionCap.None && !OldPlanning.StopsVerifiers;
+            study.GetOrDefault(MaxVersionFormat.InStudy, VersionCap.None) is VersionCap.None
+                && !OldPlanning.StopsVerifiers;
         bool? writtenByOperator = study.Has(Verifiers) ? study.Get(Verifiers) : null;
         return new StudyProcedure
         {
-            IsByOperator = writtenByOperator ?? defaultByOperator,
+            OperatorsRestartVerifiers = writtenByOperator ?? defaultByOperator,
             ByOperatorAt = writtenByOperator is true ? study.Node(Verifiers)!.At : null,
-            Restarts = study.Or(Restarts, DefaultRestarts),
+            Restarts = study.GetOrDefault(Restarts, DefaultRestarts),
             Drain = drain,
-            Own = study.Or(OwnProcedureFormat.InStudy, null),
-            OwnSettings = study.Or(OwnProcedureFormat.Settings, []).Count > 0
+            UserProcedure = study.GetOrDefault(OwnProcedureFormat.InStudy, null),
+            UserProcedureSettings = study.GetOrDefault(OwnProcedureFormat.Settings, []).Count > 0
                 ? study.Node(OwnProcedureFormat.Settings)
                 : null,
             SelfStopAt = writtenByOperator is false ? study.Node(Verifiers)!.At : null,
             Early = early,
             EarlyBy = early is null ? SimDuration.Zero : earlyBy,
-            Outdated = study.Or(Outdated, null),
+            Outdated = study.GetOrDefault(Outdated, null),
         };
     }
 
@@ -152,25 +156,26 @@ internal static class ProcedureFormat
         if (study.Has(Verifiers) && !study.Get(Verifiers))
             throw study.Error("in a drain, operators restart the verification nodes; write 'verifiers: by-operator', "
                 + "or 'drain: none'", Verifiers);
-        foreach (Field hazard in DrainFormat.OfChanges)
+        foreach (Field hazard in DrainFormat.BoundaryChangeHazards)
         {
-            if (drain.Text.Find(hazard.Key) is { } count and not YamlScalar { Text: "0" })
-                throw count.At.Error(DrainFormat.NeverInStudy);
+            if (drain.Written.Find(hazard.Key) is { } count and not YamlScalar { Text: "0" })
+                throw count.At.Error(DrainFormat.NeverInStudyMessage);
         }
     }
 
     /// <summary>The advice if <c>verifier-restarts</c> is no mapping, such as a single duration.</summary>
     private static string AdviceOnRestarts(YamlNode node)
     {
-        if (node is not YamlScalar time || !Before.Shape.Takes(time))
-            return KeyHints.Empty(node) ?? "write both ends, as in '{ before: 0s, after: 10s }'";
-        string length = Scalars.Short(GoDuration.Format(TypedDuration.Parse(time.Text)));
+        if (node is not YamlScalar time || !RestartsBefore.Shape.Accepts(time))
+            return KeyHints.ForEmptySection(node) ?? "write both ends, as in '{ before: 0s, after: 10s }'";
+        string length = Scalars.DropZeroUnits(GoDuration.Format(TypedDuration.Parse(time.Text)));
         return $"write '{{ before: 0s, after: {length} }}' or '{{ before: {length}, after: 0s }}'";
     }
 
-    private static NodeCounts? CountsOf(SectionReader at)
+    private static NodeCounts? ReadCounts(SectionReader section)
     {
-        (long execution, long verification) = (at.Or(Execution, 0), at.Or(Verification, 0));
-        return execution + verification == 0 ? null : new NodeCounts((int)execution, (int)verification, at.At);
+        (long execution, long verification) =
+            (section.GetOrDefault(Execution, 0), section.GetOrDefault(Verification, 0));
+        return execution + verification == 0 ? null : new NodeCounts((int)execution, (int)verification, section.At);
     }
 }

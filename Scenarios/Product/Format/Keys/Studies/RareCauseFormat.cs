@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Format;
 /// <param name="SeedsWithout">The number of seeds without the event; null for the default.</param>
 internal sealed record WrittenRareCause(SourcePosition At, CaseKind Event, Role Role, int? SeedsWithout)
 {
-    public bool IsOrderings => Event == CaseKind.Upgrade;
+    public bool IsUnsafeOrderings => Event == CaseKind.Upgrade;
 
     /// <summary>
     /// Whether seeds are allocated in proportion to each stratum's probability. The file's seeds then all run, and
@@ -41,7 +41,7 @@ internal sealed record SeedStrata(
     /// The seeds listed in the file, which are an ordinary random sample. Empty unless seeds are allocated in
     /// proportion to each stratum's probability.
     /// </summary>
-    public IReadOnlySet<ulong> Ordinary { get; init; } = new HashSet<ulong>();
+    public IReadOnlySet<ulong> UnscreenedSeeds { get; init; } = new HashSet<ulong>();
 
     /// <summary>All strata, the most relevant first, and then one for the seeds added on the command line.</summary>
     public IReadOnlyList<(Stratum? Stratum, NodeRange? LostNodes)> All
@@ -62,8 +62,8 @@ internal sealed record SeedStrata(
 internal static class RareCauseFormat
 {
     private static readonly Field<string> Event = new("event", Applies.Always,
-        Scalars.OneOf("an event that seeds can be screened for", ["restore", "restart", "crash", Orderings]),
-        $"One of the study's random 'restores' or 'restarts', or {Orderings}. crash is another word for restart.",
+        Scalars.OneOf("an event that seeds can be screened for", ["restore", "restart", "crash", UnsafeOrderings]),
+        $"One of the study's random 'restores' or 'restarts', or {UnsafeOrderings}. crash is another word for restart.",
         isRequired: true)
     {
         Synonyms = ["cause", "kind"],
@@ -74,62 +74,67 @@ internal static class RareCauseFormat
         Scalars.OneOf("a role", [.. NodesFormat.Roles.Select(role => role.Name)]),
         "The role of the node that has the event. Default execution.");
 
-    private static readonly Field<long> SeedsWithout = new("seeds-without", Applies.Always, Scalars.Whole(1, 1_000_000),
+    private static readonly Field<long> SeedsWithout = new("seeds-without", Applies.Always,
+        Scalars.WholeNumberIn(1, 1_000_000),
         "The number of additional seeds without the event, which show what diverges anyway. Default 25% of 'seeds'.");
 
     private static readonly Field<string> Allocation = new("allocation", Applies.Always,
         Scalars.OneOf("an allocation", ["equal", ByWeight]),
-        $"For {Orderings}. equal: 'seeds' in each stratum. {ByWeight}: 'seeds' in all, which bounds the total risk "
+        $"For {UnsafeOrderings}. equal: 'seeds' in each stratum. {ByWeight}: 'seeds' in all, which bounds the total risk "
             + "best. Default equal.");
 
-    private static readonly Field<long> MinSeeds = new("min-seeds", Applies.Always, Scalars.Whole(1, 1_000_000),
+    private static readonly Field<long> MinSeeds = new("min-seeds", Applies.Always, Scalars.WholeNumberIn(1, 1_000_000),
         $"With {ByWeight}, rare strata are filled up to this many seeds. Default 5% of 'seeds'.");
 
     private const string ByWeight = "by-weight";
-    private const string Orderings = "unsafe-orderings";
-    private const string Expected = $"{Orderings}, or an event such as {{ event: restore }}";
+    private const string UnsafeOrderings = "unsafe-orderings";
+    private const string Expected = $"{UnsafeOrderings}, or an event such as {{ event: restore }}";
 
-    private static readonly MappedShape<string, WrittenRareCause> Word = new(
-        Scalars.OneOf("a rare cause", [Orderings], meant: _ => $"write {Expected}"),
+    private static readonly MappedShape<string, WrittenRareCause> ShortForm = new(
+        Scalars.OneOf("a rare cause", [UnsafeOrderings], adviseOn: _ => $"write {Expected}"),
         (_, node) => new WrittenRareCause(node.At, CaseKind.Upgrade, Role.Execution, SeedsWithout: null));
 
     public static readonly Field<WrittenRareCause> Key = new("rare-cause", Applies.Always,
-        new EitherShape<WrittenRareCause>(Expected, scalar: Word, list: null,
+        new EitherShape<WrittenRareCause>(Expected, scalar: ShortForm, list: null,
             mapping: new Section<WrittenRareCause>("a rare cause",
                 [Event, RoleName, SeedsWithout, Allocation, MinSeeds], Build)),
-        $"Estimates small risks per upgrade from screened seeds. With {Orderings}, each of 'seeds' is replaced by one "
+        $"Estimates small risks per upgrade from screened seeds. With {UnsafeOrderings}, each of 'seeds' is replaced by one "
             + "seed per stratum, by the number of execution nodes that are predicted to diverge or get stuck. With an "
-            + "event, each is replaced by a seed under which the event occurs.", usual: "none")
+            + "event, each is replaced by a seed under which the event occurs.", defaultText: "none")
     { SharedBecause = "it chooses the seeds, which all sets share" };
 
-    private static WrittenRareCause Build(SectionReader at)
+    private static WrittenRareCause Build(SectionReader section)
     {
-        bool isByWeight = at.Or(Allocation, "") is ByWeight;
-        if (at.Get(Event) is Orderings) return OfOrderings(at, isByWeight);
-        if (at.Has(Allocation) || at.Has(MinSeeds))
-            throw at.Error($"only 'event: {Orderings}' has 'allocation' and 'min-seeds'; for this event, set the runs "
-                + "with 'seeds' and 'seeds-without'", at.Has(Allocation) ? Allocation : MinSeeds);
-        string name = at.Or(RoleName, NodesFormat.NameOf(Role.Execution));
-        Role role = NodesFormat.Roles.First(entry => entry.Name == name).Role;
-        CaseKind kind = at.Get(Event) is "restore" ? CaseKind.Restore : CaseKind.Restart;
+        bool isByWeight = section.GetOrDefault(Allocation, "") is ByWeight;
+        if (section.Get(Event) is UnsafeOrderings) return ReadUnsafeOrderings(section, isByWeight);
+        if (section.Has(Allocation) || section.Has(MinSeeds))
+            throw section.Error(
+                $"only 'event: {UnsafeOrderings}' has 'allocation' and 'min-seeds'; for this event, set the runs "
+                + "with 'seeds' and 'seeds-without'", section.Has(Allocation) ? Allocation : MinSeeds);
+        string roleName = section.GetOrDefault(RoleName, NodesFormat.NameOf(Role.Execution));
+        Role role = NodesFormat.Roles.First(entry => entry.Name == roleName).Role;
+        CaseKind kind = section.Get(Event) is "restore" ? CaseKind.Restore : CaseKind.Restart;
         if (kind is CaseKind.Restore && role is Role.Consensus or Role.Collection)
-            throw at.Error($"{name} nodes are never restored, as they would contradict their own votes; write "
+            throw section.Error($"{roleName} nodes are never restored, as they would contradict their own votes; write "
                 + "execution, verification or access, or 'event: restart'", RoleName);
-        return new WrittenRareCause(at.At, kind, role, at.Has(SeedsWithout) ? (int)at.Get(SeedsWithout) : null);
+        return new WrittenRareCause(section.At, kind, role, section.Has(SeedsWithout) ? (int)section.Get(SeedsWithout)
+            : null);
     }
 
-    private static WrittenRareCause OfOrderings(SectionReader at, bool isByWeight)
+    private static WrittenRareCause ReadUnsafeOrderings(SectionReader section, bool isByWeight)
     {
-        if (at.Or(RoleName, "execution") is not "execution")
-            throw at.Error($"{Orderings} screens execution nodes only; remove 'role'", RoleName);
-        if (at.Has(SeedsWithout))
-            throw at.Error($"{Orderings} has no 'seeds-without'; write 'allocation: {ByWeight}' for more runs in the "
+        if (section.GetOrDefault(RoleName, "execution") is not "execution")
+            throw section.Error($"{UnsafeOrderings} screens execution nodes only; remove 'role'", RoleName);
+        if (section.Has(SeedsWithout))
+            throw section
+                .Error($"{UnsafeOrderings} has no 'seeds-without'; write 'allocation: {ByWeight}' for more runs in the "
                 + "common strata", SeedsWithout);
-        if (at.Has(MinSeeds) && !isByWeight) throw at.Error($"'min-seeds' needs 'allocation: {ByWeight}'", MinSeeds);
-        return new WrittenRareCause(at.At, CaseKind.Upgrade, Role.Execution, SeedsWithout: null)
+        if (section.Has(MinSeeds) && !isByWeight)
+            throw section.Error($"'min-seeds' needs 'allocation: {ByWeight}'", MinSeeds);
+        return new WrittenRareCause(section.At, CaseKind.Upgrade, Role.Execution, SeedsWithout: null)
         {
             IsByWeight = isByWeight,
-            MinSeeds = at.Has(MinSeeds) ? (int)at.Get(MinSeeds) : null,
+            MinSeeds = section.Has(MinSeeds) ? (int)section.Get(MinSeeds) : null,
         };
     }
 }

@@ -10,7 +10,7 @@ internal sealed record ReleaseCosts(ImageCosts? Processing, Quantiles? StartUp, 
 {
     public static readonly ReleaseCosts None = new(Processing: null, StartUp: null, WrittenStartUp: null);
 
-    public static readonly Field[] SwitchKeys = [OwnSwitchesFormat.OfImage, OwnSwitchesFormat.FlagLine];
+    public static readonly Field[] SwitchKeys = [OwnSwitchesFormat.ImageSwitches, OwnSwitchesFormat.ImageFlags];
 
     public static readonly Field[] Keys = [ImageFormat.Costs, ImageFormat.StartUp, .. SwitchKeys];
 
@@ -21,19 +21,19 @@ internal sealed record ReleaseCosts(ImageCosts? Processing, Quantiles? StartUp, 
     private YamlMapping? WrittenSwitches { get; init; }
 
     /// <summary>The processing times, start-up time, switches and flags as YAML keys of the new image.</summary>
-    public YamlMapping OfImage =>
+    public YamlMapping AsImageKeys =>
         Yaml.Mapping((ImageFormat.Costs.Key, Processing?.Written), (ImageFormat.StartUp.Key, WrittenStartUp))
             .With(WrittenSwitches ?? Yaml.Mapping());
 
     /// <summary>Reads the <see cref="Keys"/> of a study's <c>change</c> section.</summary>
-    public static ReleaseCosts Of(SectionReader at)
+    public static ReleaseCosts Of(SectionReader change)
     {
-        ImageCosts? processing = at.Or(ImageFormat.Costs, null!);
+        ImageCosts? processing = change.GetOrDefault(ImageFormat.Costs, null!);
         if (processing is { Written.Entries.Count: 0 }) processing = null;
-        return new(processing, at.Or(ImageFormat.StartUp, null!), at.Node(ImageFormat.StartUp))
+        return new(processing, change.GetOrDefault(ImageFormat.StartUp, null!), change.Node(ImageFormat.StartUp))
         {
-            Switches = OwnSwitchesFormat.In(at.Only(SwitchKeys)),
-            WrittenSwitches = SwitchKeys.Any(at.Has) ? at.Only(SwitchKeys) : null,
+            Switches = OwnSwitchesFormat.ReadImageOverrides(change.Only(SwitchKeys)),
+            WrittenSwitches = SwitchKeys.Any(change.Has) ? change.Only(SwitchKeys) : null,
         };
     }
 }

@@ -20,12 +20,13 @@ internal static class ReleaseRules
 
     /// <summary>Checks that every strategy can roll out the study's consensus rules.</summary>
     /// <exception cref="ScenarioException">The study has rules, and a strategy that cannot roll them out.</exception>
-    public static WrittenStudy Checked(WrittenStudy study)
+    public static WrittenStudy ValidateStrategies(WrittenStudy study)
     {
         if (study.Change.Rules is not { } rules) return study;
         foreach (StrategySetup strategy in study.Strategies)
         {
-            if (strategy == StrategySetup.Rolling || strategy == StrategySetup.Spork || IsVersioned(strategy)) continue;
+            if (strategy == StrategySetup.Rolling || strategy == StrategySetup.Spork
+                || ActivatesByProtocolVersion(strategy)) continue;
             throw rules.At.Error($"'{strategy.Name}' switches execution rules, not consensus rules; under "
                 + "'strategies', choose from rolling, protocol-version, when-ready and spork");
         }
@@ -34,14 +35,15 @@ internal static class ReleaseRules
     }
 
     /// <summary>The rules as keys of the new image, <c>parameters: { rules: … }</c>; empty without rules.</summary>
-    public static YamlMapping OfImage(YamlMapping? rules, StrategySetup strategy)
+    public static YamlMapping AsImageKeys(YamlMapping? rules, StrategySetup strategy)
     {
         YamlMapping? imageRules =
-            rules?.With(RulesFormat.From.Key, IsVersioned(strategy) ? StrategySetup.NewProtocolVersion : null);
+            rules?.With(RulesFormat.FromProtocolVersion.Key, ActivatesByProtocolVersion(strategy)
+                ? StrategySetup.NewProtocolVersion : null);
         YamlMapping? parameters = imageRules is null ? null : Yaml.Mapping((Key.Key, imageRules));
         return Yaml.Mapping((ModelFormat.Parameters.Key, parameters));
     }
 
-    private static bool IsVersioned(StrategySetup strategy) =>
+    private static bool ActivatesByProtocolVersion(StrategySetup strategy) =>
         strategy == StrategySetup.ProtocolVersion || strategy == StrategySetup.WhenReady;
 }

@@ -16,31 +16,31 @@ internal static class RolesFormat
 {
     public static readonly IReadOnlyList<Role> All = [.. NodesFormat.Roles.Select(role => role.Role)];
 
-    public static readonly StudyRoles Everybody = new(All);
+    public static readonly StudyRoles AllRoles = new(All);
 
     /// <summary>A list of distinct roles, read in the usual order.</summary>
-    public static readonly YamlShape<IReadOnlyList<Role>> List =
+    public static readonly YamlShape<IReadOnlyList<Role>> RoleList =
         new MappedShape<IReadOnlyList<Role>, IReadOnlyList<Role>>(
             new ListShape<Role>("a list of at least one role", Choices.Define("a role", NodesFormat.Roles), 1, 100),
-            Distinct);
+            InStandardOrder);
 
     private static readonly YamlShape<StudyRoles> WordOrList = new EitherShape<StudyRoles>(
         "a list of roles such as [consensus], 'all' or 'execution-and-verification'",
         scalar: Choices.Define<StudyRoles>("the roles to upgrade",
         [
-            ("all", Everybody), ("execution-and-verification", new(All, SparesOthersUnderHcu: true)),
+            ("all", AllRoles), ("execution-and-verification", new(All, SparesOthersUnderHcu: true)),
             .. NodesFormat.Roles.Select(role => (role.Name, new StudyRoles([role.Role]))),
         ]),
-        list: new MappedShape<IReadOnlyList<Role>, StudyRoles>(List, (roles, _) => new StudyRoles(roles)),
+        list: new MappedShape<IReadOnlyList<Role>, StudyRoles>(RoleList, (roles, _) => new StudyRoles(roles)),
         mapping: null)
-    { Advice = AsList };
+    { Advice = AdviceToWriteList };
 
     public static readonly Field<StudyRoles> Key = new("roles", Applies.WithOwnRoles,
         new MappedShape<StudyRoles, StudyRoles>(WordOrList, (roles, node) => roles with { At = node.At }),
         "The roles that get the release, such as [consensus]; the others keep the old image. rolling takes any, "
         + "protocol-version and when-ready need all, and the other strategies need execution and verification. "
         + "execution-and-verification: those two under hcu, as in Flow's guide, and all under other strategies.",
-        usual: "all")
+        defaultText: "all")
     { Alias = "roles", Label = "Roles" };
 
     /// <summary>Rejects roles without which a strategy of the study cannot work.</summary>
@@ -60,20 +60,20 @@ internal static class RolesFormat
     }
 
     /// <summary>Advice for several roles in one string, such as <c>consensus, execution</c>.</summary>
-    private static string? AsList(YamlNode node)
+    private static string? AdviceToWriteList(YamlNode node)
     {
         if (node is not YamlScalar word) return null;
         string[] names = word.Text.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries);
-        bool isListOfRoles = names.Length > 1 && List.Takes(Yaml.List(names));
+        bool isListOfRoles = names.Length > 1 && RoleList.Accepts(Yaml.List(names));
         return isListOfRoles ? $"write [{string.Join(", ", names)}], without quotes" : null;
     }
 
-    private static IReadOnlyList<Role> Distinct(IReadOnlyList<Role> roles, YamlNode node)
+    private static IReadOnlyList<Role> InStandardOrder(IReadOnlyList<Role> roles, YamlNode node)
     {
         foreach ((int i, Role role) in roles.Index())
         {
             if (roles.Take(i).Contains(role))
-                throw node.Each[i].At.Error($"'{NodesFormat.NameOf(role)}' is listed twice; remove one");
+                throw node.ItemsOrSelf[i].At.Error($"'{NodesFormat.NameOf(role)}' is listed twice; remove one");
         }
 
         return [.. All.Where(roles.Contains)];

@@ -66,9 +66,9 @@ internal sealed record StudySource(
 /// keys that exclude each other.</summary>
 internal static class StudyConflicts
 {
-    private const string Advice = "remove it, or edit the output of 'flowsim plan FILE --expand'";
+    private const string RemoveOrExpandAdvice = "remove it, or edit the output of 'flowsim plan FILE --expand'";
 
-    private const string WithoutStudy = "remove this, or move it to a scenario with 'upgrade-study: {}'";
+    private const string NoStudyAdvice = "remove this, or move it to a scenario with 'upgrade-study: {}'";
 
     private static readonly string[] DerivedKeys = ["upgrade", "grid", "state", "compressed", "expanded"];
 
@@ -105,7 +105,7 @@ internal static class StudyConflicts
     {
         "" => !RefusedKeys.Contains(key),
         "conditions" or "instead" => key is not "upgrade",
-        "sets" => !RefusedKeys.Contains(key) && key is not "epoch" && !IsCount(key),
+        "sets" => !RefusedKeys.Contains(key) && key is not "epoch" && !IsNodeCountKey(key),
         "protocol" => !DerivedProtocolKeys.Contains(key),
         "epoch" => key is "target-view-time",
         "pipeline" => key is not "behaviours",
@@ -116,33 +116,33 @@ internal static class StudyConflicts
     /// <exception cref="ScenarioException">A key conflicts with the study.</exception>
     public static void Validate(YamlMapping scenario)
     {
-        RejectKeys(scenario, DerivedKeys.Contains, key => $"'upgrade-study' derives '{key}'; {Advice}");
+        RejectKeys(scenario, DerivedKeys.Contains, key => $"'upgrade-study' derives '{key}'; {RemoveOrExpandAdvice}");
         RejectKeys(scenario, UnsupportedKeys.Contains, key => "'upgrade-study' compares strategies by how often nodes "
             + $"diverge, and does not support '{key}'; remove it, or move it to a separate scenario");
         RejectKeys(scenario.Find("epoch"), key => key is not "target-view-time", key => "'upgrade-study' fits the "
-            + $"epochs to the rollout, and takes only 'target-view-time' here, not '{key}'; {Advice}");
+            + $"epochs to the rollout, and takes only 'target-view-time' here, not '{key}'; {RemoveOrExpandAdvice}");
         RejectDerivedProtocol(scenario.Find("protocol"));
         RejectKeys(scenario.Find(DivergenceWindowFormat.Key.Key), isRefused: _ => true,
             _ => "'upgrade-study' derives the window's last height; write only the period, such as 0s..10m");
-        ValidateBehaviours(scenario);
+        RejectBehaviours(scenario);
         if (RareCauseFormat.Key.IsSetIn(scenario.Find(StudyFormat.Key.Key)))
             RejectKeys(scenario, PairedKeys.Contains,
                 key => $"'{key}' needs paired verdicts, and the seeds that 'rare-cause' "
                 + "screens are not a random sample; remove one of the two");
-        foreach (YamlMapping set in scenario.Find("sets")?.Each.OfType<YamlMapping>() ?? []) ValidateInSet(set);
-        foreach ((YamlEntry entry, InputPath input) in SweepFactors.In(scenario))
+        foreach (YamlMapping set in scenario.Find("sets")?.ItemsOrSelf.OfType<YamlMapping>() ?? []) ValidateInSet(set);
+        foreach ((YamlEntry entry, InputPath input) in SweepFactors.FactorsIn(scenario))
         {
-            if (input.Root == ModelFormat.Epoch) throw entry.Key.At.Error(OneSchedule(entry.Key.Text));
+            if (input.Root == ModelFormat.Epoch) throw entry.Key.At.Error(SharedScheduleMessage(entry.Key.Text));
             // A factor that can be swept must obey the rules for a set that writes its key.
-            if (input.Refusal is null) ValidateInSet(input.Put(Yaml.Mapping(), entry.Key));
+            if (input.WhyNotSweepable is null) ValidateInSet(input.Put(Yaml.Mapping(), entry.Key));
         }
 
-        foreach (YamlMapping condition in scenario.Find("conditions")?.Each.OfType<YamlMapping>() ?? [])
+        foreach (YamlMapping condition in scenario.Find("conditions")?.ItemsOrSelf.OfType<YamlMapping>() ?? [])
             ValidateInCondition(condition);
 
-        foreach (YamlNode assumption in scenario.Find("assumed")?.Each ?? [])
+        foreach (YamlNode assumption in scenario.Find("assumed")?.ItemsOrSelf ?? [])
         {
-            foreach (YamlNode variant in (assumption as YamlMapping)?.Find("instead")?.Each ?? [])
+            foreach (YamlNode variant in (assumption as YamlMapping)?.Find("instead")?.ItemsOrSelf ?? [])
                 RejectKeys(variant is YamlMapping keys ? WithEditedLists(keys) : variant,
                     key => key is "nodes" or "epoch" or "protocol" or "upgrade",
                     key => $"'upgrade-study' derives its plan from '{key}', so an assumption cannot vary it; write a "
@@ -175,11 +175,12 @@ internal static class StudyConflicts
         // The user may have meant the same input of the scenario's scripted 'upgrade'.
         string? samePath = studyInput?.Path.Replace(StudyFormat.Key.Key, OverrideLayer.Upgrade.Key);
         InputPath? scripted = InputList.All
-            .FirstOrDefault(input => input.IsScripted && (input.Field == studyInput?.Field || input.Path == samePath));
+            .FirstOrDefault(input => input.IsInScriptedUpgrade
+                && (input.Field == studyInput?.Field || input.Path == samePath));
         string subject = factor is null ? "a set overrides keys" : $"'{factor.Text}' is a factor";
-        string advice = scripted is null ? WithoutStudy : $"for its 'upgrade', write '{scripted.Path}'";
-        SourcePosition at = factor?.At ?? offender.Study!.At;
-        throw at.Error($"{subject} of an 'upgrade-study', and this scenario has none; {advice}");
+        string advice = scripted is null ? NoStudyAdvice : $"for its 'upgrade', write '{scripted.Path}'";
+        SourcePosition position = factor?.At ?? offender.Study!.At;
+        throw position.Error($"{subject} of an 'upgrade-study', and this scenario has none; {advice}");
     }
 
     /// <summary>Rejects the <c>upgrade-study</c> keys that conditions and assumptions may not override.</summary>
@@ -189,27 +190,27 @@ internal static class StudyConflicts
         {
             if (scenario.Study is null)
                 throw variant.Study!.At.Error($"'{variant.Name.Text}' overrides keys of an 'upgrade-study', and this "
-                    + "scenario has none; " + WithoutStudy);
+                    + "scenario has none; " + NoStudyAdvice);
             RejectKeys(variant.Study,
-                key => FindStudyField(key) is { SharedBecause: not null } or { OnlyInSets: not null },
+                key => FindStudyField(key) is { SharedBecause: not null } or { SweepRefusalAdvice: not null },
                 key => $"'{key}' cannot differ between conditions or assumptions, which all have the same arms, seeds "
                     + "and schedule; write it in the scenario's 'upgrade-study'");
         }
     }
 
     /// <summary>Rejects combining <c>verifiers: by-operator</c> with <c>max-version</c>.</summary>
-    public static void RejectCappedSwaps(WrittenStudy study)
+    public static void RejectByOperatorWithMaxVersion(WrittenStudy study)
     {
-        if (study is { IsCapped: true, Procedure.ByOperatorAt: { } at })
-            throw at.Error("under a maximum version, verification nodes stop by themselves; write 'verifiers: "
+        if (study is { HasMaxVersion: true, Procedure.ByOperatorAt: { } position })
+            throw position.Error("under a maximum version, verification nodes stop by themselves; write 'verifiers: "
                 + "like-execution' beside 'max-version'");
     }
 
     /// <summary>Rejects <c>never: 100%</c> under any strategy but <c>rolling</c>, as those activate the release even if
     /// no node has it.</summary>
-    public static void RejectActivatedControl(WrittenStudy study)
+    public static void RejectActivationWithoutRollout(WrittenStudy study)
     {
-        if (study.Rollout.Never == StudyFormat.Everything
+        if (study.Rollout.MissedWaveChance == StudyFormat.OneInMillionths
             && study.Strategies.FirstOrDefault(strategy => strategy != StrategySetup.Rolling) is { } other)
             throw study.At.Error($"with 'never: 100%' there is no rollout, which '{other.Name}' needs; write less, or "
                 + "for a control that does not upgrade, also 'strategies: [rolling]'");
@@ -217,10 +218,11 @@ internal static class StudyConflicts
 
     /// <summary>Rejects screening for orderings with late operators, whose steps the screening cannot predict.
     /// </summary>
-    public static void RejectScreenedLateness(WrittenStudy study)
+    public static void RejectLateOperatorsWithRareCause(WrittenStudy study)
     {
-        if (study is { RareCause.IsOrderings: true, Rollout.Late.At: var at })
-            throw at.Error("'rare-cause' predicts when each node is upgraded, and cannot with late operators; remove "
+        if (study is { RareCause.IsUnsafeOrderings: true, Rollout.Late.At: var position })
+            throw position
+                .Error("'rare-cause' predicts when each node is upgraded, and cannot with late operators; remove "
                 + "one of the two");
     }
 
@@ -241,16 +243,16 @@ internal static class StudyConflicts
 
     /// <summary>Adds the key of each list whose entries a layer edits, so that such edits are checked too.</summary>
     private static YamlMapping WithEditedLists(YamlMapping layer) =>
-        ListEdits.In(layer).Aggregate(layer, (all, edit) => edit.Key.List.Put(all, edit.Value));
+        ListEdits.EditsIn(layer).Aggregate(layer, (all, edit) => edit.Key.List.Put(all, edit.Value));
 
     private static void ValidateInSet(YamlMapping set)
     {
         set = WithEditedLists(set);
         RejectKeys(set, DerivedKeys.Contains,
             key => $"'upgrade-study' derives '{key}'; in a set, write what differs under 'upgrade-study'");
-        RejectKeys(set, key => key is "epoch", OneSchedule);
-        ValidateCounts(set);
-        ValidateBehaviours(set);
+        RejectKeys(set, key => key is "epoch", SharedScheduleMessage);
+        RejectNodeCounts(set);
+        RejectBehaviours(set);
         RejectDerivedProtocol(set.Find("protocol"));
         RejectKeys(set.Find(StudyFormat.InSet.Key), key => FindStudyField(key)?.SharedBecause is not null,
             key => $"'{key}' cannot differ between sets, as {FindStudyField(key)!.SharedBecause}; write it in the "
@@ -259,29 +261,31 @@ internal static class StudyConflicts
 
     private static Field? FindStudyField(string key) => InputList.FindByName($"{StudyFormat.Key.Key}.{key}")?.Field;
 
-    private static void ValidateBehaviours(YamlMapping keys) => RejectKeys(keys.Find("pipeline"),
+    private static void RejectBehaviours(YamlMapping keys) => RejectKeys(keys.Find("pipeline"),
         key => key is "behaviours",
         _ => "in an 'upgrade-study' the images determine how nodes execute; remove 'behaviours', and write the "
             + "share of chunks under 'change'");
 
-    private static void ValidateCounts(YamlNode? section) => RejectKeys(section, IsCount, CommitteeFormat.NotInStudy);
+    private static void RejectNodeCounts(YamlNode? section) =>
+        RejectKeys(section, IsNodeCountKey, CommitteeFormat.DescribeConflictWithStudy);
 
-    private static bool IsCount(string key) => CountKey.All.Any(count => Suggestions.IsSame(count.Key, key));
+    private static bool IsNodeCountKey(string key) => CountKey.All.Any(count => Suggestions.IsSame(count.Key, key));
 
-    private static string OneSchedule(string key) => $"'{key}' cannot differ between the sets of an 'upgrade-study', "
+    private static string SharedScheduleMessage(
+        string key) => $"'{key}' cannot differ between the sets of an 'upgrade-study', "
         + "which share one activation time and height; write 'epoch: { target-view-time: … }' under the scenario, "
         + "and a second scenario for another value";
 
     private static void RejectDerivedProtocol(YamlNode? section) => RejectKeys(section,
         key => DerivedProtocolKeys.Any(derived => Suggestions.IsSame(derived, key)),
-        key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {Advice}");
+        key => $"'upgrade-study' derives '{key}' from its rollout, joiners and strategies; {RemoveOrExpandAdvice}");
 
     /// <summary>Throws at the first refused key of a section, unless its value is empty.</summary>
     private static void RejectKeys(YamlNode? section, Func<string, bool> isRefused, Func<string, string> messageFor)
     {
         foreach (YamlEntry entry in (section as YamlMapping)?.Entries ?? [])
         {
-            if (isRefused(entry.Key.Text) && !entry.Value.SaysNothing)
+            if (isRefused(entry.Key.Text) && !entry.Value.IsEmpty)
                 throw entry.Key.At.Error(messageFor(entry.Key.Text));
         }
     }

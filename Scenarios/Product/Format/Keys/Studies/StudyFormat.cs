@@ -7,56 +7,58 @@ namespace FlowSim.Scenarios.Format;
 /// <see cref="Key"/> lists all of them.</summary>
 internal static class StudyFormat
 {
-    public const long Everything = 1_000_000;
+    public const long OneInMillionths = 1_000_000;
 
     public static readonly IReadOnlyList<StrategySetup> DefaultStrategies =
         [StrategySetup.Hcu, StrategySetup.ProtocolVersion, StrategySetup.Rolling];
 
-    internal const string Intervals = "1m 2m 3m 5m 10m 15m 20m 30m 1h 2h 4h 8h 24h 168h 720h none";
-    internal const string Times = "1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 15m 20m 30m 1h 2h 4h 8h 24h";
-    private const long Percent = Everything / 100;
+    internal const string IntervalSliderStops = "1m 2m 3m 5m 10m 15m 20m 30m 1h 2h 4h 8h 24h 168h 720h none";
+    internal const string TimeSliderStops = "1m 2m 3m 4m 5m 6m 7m 8m 9m 10m 15m 20m 30m 1h 2h 4h 8h 24h";
+    private const long PercentInMillionths = OneInMillionths / 100;
 
     private static readonly SimDuration Second = SimDuration.FromSeconds(1);
 
     private static readonly Field<IReadOnlyList<StrategySetup>> Strategies = new("strategies", Applies.Always,
         new MappedShape<IReadOnlyList<YamlScalar>, IReadOnlyList<StrategySetup>>(
-            new ListShape<YamlScalar>("a list of at least one strategy", Scalars.Placed(Scalars.OneOf("a strategy",
-                [.. StrategySetup.All.Select(setup => setup.Name)])), 1, 100), (names, _) => SetupsOf(names)),
+            new ListShape<YamlScalar>("a list of at least one strategy",
+                Scalars.WithPosition(Scalars.OneOf("a strategy",
+                [.. StrategySetup.All.Select(setup => setup.Name)])), 1, 100), (names, _) => DistinctStrategies(names)),
         "The strategies to compare; each gets its own governance, images and rollout. A spork stops all nodes "
-            + "at the time when the others are planned to activate.", usual: "[hcu, protocol-version, rolling]")
+            + "at the time when the others are planned to activate.", defaultText: "[hcu, protocol-version, rolling]")
     {
         Alias = "strategies",
         AppliesToOrderings = true,
-        OnlyInSets = "list them under 'strategies' in 'upgrade-study'",
+        SweepRefusalAdvice = "list them under 'strategies' in 'upgrade-study'",
         Synonyms = ["strategy"],
     };
 
-    internal static readonly Field<long> Changed = new("chunks-affected", Applies.WithExecutingRoles,
+    internal static readonly Field<long> ChunksAffected = new("chunks-affected", Applies.WithExecutingRoles,
         ShareFormat.OfChunks,
-        "Share of chunks whose result the new rules change.", usual: "1%")
+        "Share of chunks whose result the new rules change.", defaultText: "1%")
     {
         Label = "Chunks affected",
-        Stops = ShareFormat.Stops,
+        SliderStops = ShareFormat.ChunkSliderStops,
         Range = new("chunks-affected", "the share of affected chunks", Factor: 10, Order: 1),
         Synonyms = ["sensitivity", "sensitivities", "chance"],
     };
 
     private static readonly Field<StudyBug?> Bug = new("bug", Applies.InExecutingImage,
-        OrNone("{ chunks-affected: 0.3% }", StudyBugFormat.Section), "A bug in the release.", usual: "none")
+        OrNone("{ chunks-affected: 0.3% }", StudyBugFormat.Section), "A bug in the release.", defaultText: "none")
     { NoEstimateIf = bug => bug is not null };
 
-    private static readonly Field<bool> Release = new("release", Applies.UnderBeacons,
+    private static readonly Field<bool> IsPatchRelease = new("release", Applies.UnderBeacons,
         Choices.Define("a kind of release", [("minor", false), ("patch", true)]),
         "Which part of the version rises. Only 'max-version: exact' keeps a patch release from old blocks.",
-        usual: "minor")
+        defaultText: "minor")
     { AppliesToOrderings = true };
 
     private static readonly Field<StudyChange> Change = new("change", Applies.Always,
         new Section<StudyChange>("the change",
-        [Changed, ImageFormat.SystemChunk, ReplayLog.Key, DifferenceFormat.Key, Release, Bug, .. ReleaseCosts.Keys,
+        [ChunksAffected, ImageFormat.SystemChunk, ReplayLog.Key, DifferenceFormat.Key, IsPatchRelease, Bug,
+            .. ReleaseCosts.Keys,
             ReleaseRules.Key],
         ReadChange)
-        { Advice = KeyHints.Empty },
+        { Advice = KeyHints.ForEmptySection },
         "What the release changes. With 'switches' or 'flags', 'chunks-affected' defaults to 0%, and 'strategies' to "
             + "rolling.")
     { AppliesToOrderings = true };
@@ -64,40 +66,41 @@ internal static class StudyFormat
     private static readonly Field[] RestoreKeys =
     [
         new Field<SimDuration>("every", Applies.Always, RestoreFormat.Interval,
-            "Mean time between two restores of one node.", usual: "1h")
+            "Mean time between two restores of one node.", defaultText: "1h")
         {
             Alias = "restores-every",
             Label = "Restore every",
-            Stops = Intervals,
+            SliderStops = IntervalSliderStops,
             Range = new("restore-rate", "the restore rate", Factor: 10, Order: 2, RangeKind.Rate),
-            CompressedAs = "the time between restores",
+            CompressedIntervalName = "the time between restores",
         },
         new Field<(SimDuration, SimDuration)>("backup-age", Applies.Always, RestoreFormat.Ages,
-            "Age of the backup, uniformly distributed over the range.", usual: "1m..6m")
+            "Age of the backup, uniformly distributed over the range.", defaultText: "1m..6m")
         {
             Label = "Backup age",
-            Stops = $"10s 30s {Times}",
+            SliderStops = $"10s 30s {TimeSliderStops}",
             Range = new("backup-age", "the backup age", Factor: 10, Order: 3, RangeKind.BackupAge),
-            CompressedAs = "the oldest backup's age",
+            CompressedIntervalName = "the oldest backup's age",
         },
     ];
 
     private static readonly Field<YamlMapping?> Restores = new("restores", Applies.Always,
         OrNone("{ every: 1h, backup-age: 1m..6m }",
-        new Section<YamlMapping?>("the restores of a study", RestoreKeys, RestoresOf)),
+        new Section<YamlMapping?>("the restores of a study", RestoreKeys, ReadRestores)),
         "Execution, verification and access nodes are restored from backups at random times, and keep their image.",
-        usual: "none");
+        defaultText: "none");
 
     private static readonly Field<long> JoinerShare = new("share", Applies.Always, ShareFormat.Share,
-        "Share of each role's nodes that join during the run, at most 50%; at least one node per role.", usual: "10%")
+        "Share of each role's nodes that join during the run, at most 50%; at least one node per role.",
+        defaultText: "10%")
     {
         Label = "Joining nodes",
-        Stops = "none 5..50/5%",
+        SliderStops = "none 5..50/5%",
         Range = new("joiners", "the number of joiners", Factor: 2, Order: 6, RangeKind.Joiners),
     };
 
     private static readonly Field<long> OnOldImage = new("on-old-image", Applies.Always, ShareFormat.Share,
-        "Probability that a joiner arrives with the old image.", usual: "50%")
+        "Probability that a joiner arrives with the old image.", defaultText: "50%")
     { Range = new("joiner-image", "the joiners' image", Factor: 1, Order: 7, RangeKind.Images) };
 
     private static readonly ScalarShape<SimDuration> Period =
@@ -115,31 +118,31 @@ internal static class StudyFormat
 
     private static readonly Field<StudyJoiners?> Joiners = new("joiners", Applies.Always,
         OrNone("{ share: 10%, on-old-image: 50% }",
-        new Section<StudyJoiners?>("the joiners of a study", [JoinerShare, OnOldImage, JoinBefore], JoinersOf)),
-        "Nodes that bootstrap from a snapshot: half before the rollout, half after activation.", usual: "none");
+        new Section<StudyJoiners?>("the joiners of a study", [JoinerShare, OnOldImage, JoinBefore], ReadJoiners)),
+        "Nodes that bootstrap from a snapshot: half before the rollout, half after activation.", defaultText: "none");
 
     private static readonly Field[] OperatorKeys =
     [
         new Field<Quantiles>("downtime", Applies.WithDowntime, Distributions.OfLongDurations,
-            "How long a node is offline for an upgrade, restart or restore.", usual: "10s")
+            "How long a node is offline for an upgrade, restart or restore.", defaultText: "10s")
         {
             Label = "Node downtime",
             Range = new("downtime", "the downtime", Factor: 3, Order: 8),
-            CompressedDownTo = SimDuration.FromSeconds(10),
+            CompressionFloor = SimDuration.FromSeconds(10),
         },
         new Field<Quantiles>("swap-delay", Applies.WithSwaps, Distributions.OfLongDurations,
-            "From the exit of a node that is too old to its start with the new image.", usual: "20s")
+            "From the exit of a node that is too old to its start with the new image.", defaultText: "20s")
         {
             Label = "Swap delay",
             Range = new("swap-delay", "the swap delay", Factor: 3, Order: 9),
-            CompressedDownTo = SimDuration.FromSeconds(20),
+            CompressionFloor = SimDuration.FromSeconds(20),
         },
     ];
 
     private static readonly Field<YamlMapping> Operators = new("operators", Applies.Always,
-        new Section<YamlMapping>("the operators of a study", OperatorKeys, at => at.Only(OperatorKeys))
+        new Section<YamlMapping>("the operators of a study", OperatorKeys, section => section.Only(OperatorKeys))
         {
-            Advice = KeyHints.Empty,
+            Advice = KeyHints.ForEmptySection,
             KeyAdvice = KeyHints.InStudy,
         },
         "Operator response times.");
@@ -148,7 +151,7 @@ internal static class StudyFormat
         Choices.Define("a stop", [("at-activation", false), ("one-block-later", true)]),
         "Under protocol-version and when-ready. at-activation: the old image stops before the first block of the new "
             + "version. one-block-later: it can still execute that block, under the old rules, like a flow-go build "
-            + "that can create the version but not decode it.", usual: "at-activation")
+            + "that can create the version but not decode it.", defaultText: "at-activation")
     { AppliesToOrderings = true };
 
     public static readonly Field<WrittenStudy> Key = new("upgrade-study", Applies.Always,
@@ -158,7 +161,7 @@ internal static class StudyFormat
             RunbookFormat.InStudy, HaltRiskFormat.Key, RealTimeFormat.InStudy, Observe,
             .. ProcedureFormat.Keys, SporkFormat.InStudy], Build)
         {
-            Advice = KeyHints.Empty,
+            Advice = KeyHints.ForEmptySection,
             KeyAdvice = KeyHints.InStudy,
         },
         "How often do nodes diverge under each strategy? Expands into 'epoch', 'protocol', 'upgrade', 'duration', "
@@ -175,19 +178,20 @@ internal static class StudyFormat
             + "'observe', 'joiners.before' and 'orderings'. A set's own keys take precedence, unless "
             + "'overrides-sets' is true.");
 
-    private static StudyChange ReadChange(SectionReader at) => new(at.Or(Changed, DefaultShare(at)), at.Or(Bug, null))
+    private static StudyChange ReadChange(SectionReader section) =>
+        new(section.GetOrDefault(ChunksAffected, DefaultChunksAffected(section)), section.GetOrDefault(Bug, null))
     {
-        Rules = ReleaseRules.Read(at),
-        Costs = ReleaseCosts.Of(at),
-        Difference = at.Or(DifferenceFormat.Key, default),
-        IsPatch = at.Or(Release, false),
-        Log = at.Has(ReplayLog.Key) ? at.Placed(ReplayLog.Key) : null,
-        ChangesSystemChunk = at.Or(ImageFormat.SystemChunk, false),
+        Rules = ReleaseRules.Read(section),
+        Costs = ReleaseCosts.Of(section),
+        Difference = section.GetOrDefault(DifferenceFormat.Key, default),
+        IsPatch = section.GetOrDefault(IsPatchRelease, false),
+        Log = section.Has(ReplayLog.Key) ? section.GetWithPosition(ReplayLog.Key) : null,
+        ChangesSystemChunk = section.GetOrDefault(ImageFormat.SystemChunk, false),
     };
 
     /// <summary>A release with consensus rules, switches or flags changes no chunks by default.</summary>
-    private static long DefaultShare(SectionReader change) =>
-        ReleaseRules.Read(change) is not null || ReleaseCosts.SwitchKeys.Any(change.Has) ? 0 : Percent;
+    private static long DefaultChunksAffected(SectionReader change) =>
+        ReleaseRules.Read(change) is not null || ReleaseCosts.SwitchKeys.Any(change.Has) ? 0 : PercentInMillionths;
 
     private static IReadOnlyList<StrategySetup> DefaultStrategiesFor(StudyChange change) => change switch
     {
@@ -196,48 +200,50 @@ internal static class StudyFormat
         _ => DefaultStrategies,
     };
 
-    private static WrittenStudy Build(SectionReader at)
+    private static WrittenStudy Build(SectionReader section)
     {
-        YamlMapping empty = new(at.At, []);
-        YamlMapping operators = WithDefaults(at.Or(Operators, empty), OperatorKeys);
+        YamlMapping empty = new(section.At, []);
+        YamlMapping operators = WithDefaults(section.GetOrDefault(Operators, empty), OperatorKeys);
         OperatorFormat.Section.Read(operators); // Only validates; the expansion copies the YAML.
-        StudyChange change = at.Or(Change, Change.Read(empty));
+        StudyChange change = section.GetOrDefault(Change, Change.Read(empty));
         // Readers of these keys take a missing share for the declared default, 1%, so write a share of 0 explicitly.
-        YamlMapping keys = at.Only(Key.Shape.Fields);
-        if (change.ChunksAffected == 0) keys = keys.Put(Yaml.At(at.At, "0%"), Change.Key, Changed.Key);
-        return ReleaseRules.Checked(new WrittenStudy(at.At,
-            at.Or(Strategies, DefaultStrategiesFor(change)),
-            change, at.Or(StudyRolloutFormat.Key, StudyRolloutFormat.Key.Read(empty)),
-            at.Or(RestartFormat.InStudy, null), at.Or(Restores, null), at.Or(Joiners, null), operators)
+        YamlMapping keys = section.Only(Key.Shape.Fields);
+        if (change.ChunksAffected == 0) keys = keys.Put(Yaml.At(section.At, "0%"), Change.Key, ChunksAffected.Key);
+        return ReleaseRules.ValidateStrategies(new WrittenStudy(section.At,
+            section.GetOrDefault(Strategies, DefaultStrategiesFor(change)),
+            change, section.GetOrDefault(StudyRolloutFormat.Key, StudyRolloutFormat.Key.Read(empty)),
+            section.GetOrDefault(RestartFormat.InStudy, null), section.GetOrDefault(Restores, null),
+            section.GetOrDefault(Joiners, null), operators)
         {
-            Keys = Yaml.Mapping((Key.Key, keys)),
-            RareCause = at.Or(RareCauseFormat.Key, null!),
-            Orderings = at.Or(OrderingFormat.Key, null!),
-            Observe = at.Has(Observe) ? at.Get(Observe) : null,
-            Procedure = ProcedureFormat.Read(at),
-            SporkPreparation = at.Or(SporkFormat.InStudy, Upgrades.SporkPlan.DefaultPreparation),
-            Runbook = at.Or(RunbookFormat.InStudy, null),
-            CountsCriticalChunks = HaltRiskFormat.OfStudy(at),
-            IsRealAroundHeight = at.Or(RealTimeFormat.InStudy, !OldPlanning.HasRealTimeThroughout),
-            StopsLate = at.Or(OldImageStops, false),
-            Cap = at.Or(MaxVersionFormat.InStudy, VersionCap.None),
-            Compression = at.Or(CompressionFormat.InStudy, null) is { } factor
-                ? ((int)factor, at.Node(CompressionFormat.InStudy)!.At)
+            ScenarioKeys = Yaml.Mapping((Key.Key, keys)),
+            RareCause = section.GetOrDefault(RareCauseFormat.Key, null!),
+            Orderings = section.GetOrDefault(OrderingFormat.Key, null!),
+            ObservationTime = section.Has(Observe) ? section.Get(Observe) : null,
+            Procedure = ProcedureFormat.Read(section),
+            SporkPreparation = section.GetOrDefault(SporkFormat.InStudy, Upgrades.SporkPlan.DefaultPreparation),
+            Runbook = section.GetOrDefault(RunbookFormat.InStudy, null),
+            CountsCriticalChunks = HaltRiskFormat.UsesCriticalChunks(section),
+            IsRealAroundHeight = section.GetOrDefault(RealTimeFormat.InStudy, !OldPlanning.HasRealTimeThroughout),
+            OldImageStopsLate = section.GetOrDefault(OldImageStops, false),
+            MaxVersionCap = section.GetOrDefault(MaxVersionFormat.InStudy, VersionCap.None),
+            Compression = section.GetOrDefault(CompressionFormat.InStudy, null) is { } factor
+                ? ((int)factor, section.Node(CompressionFormat.InStudy)!.At)
                 : null,
         });
     }
 
     /// <summary>A section, or the word <c>none</c> for null.</summary>
-    internal static EitherShape<T?> OrNone<T>(string example, Section<T?> section, Func<string, string?>? meant = null)
+    internal static EitherShape<T?> OrNone<T>(string example, Section<T?> section, Func<string, string?>? adviceOnWord =
+        null)
     {
         string expected = $"a mapping such as {example}, or 'none'";
         ScalarShape<string> none = Scalars.OneOf("a mapping", ["none"],
-            meant: text => meant?.Invoke(text) ?? $"write for instance {example}, or 'none'");
+            adviseOn: text => adviceOnWord?.Invoke(text) ?? $"write for instance {example}, or 'none'");
         return new EitherShape<T?>(
             expected, scalar: new MappedShape<string, T?>(none, (_, _) => default), list: null, mapping: section);
     }
 
-    private static List<StrategySetup> SetupsOf(IReadOnlyList<YamlScalar> names)
+    private static List<StrategySetup> DistinctStrategies(IReadOnlyList<YamlScalar> names)
     {
         List<StrategySetup> setups = [];
         foreach (YamlScalar name in names)
@@ -250,21 +256,22 @@ internal static class StudyFormat
         return setups;
     }
 
-    private static YamlMapping RestoresOf(SectionReader at)
+    private static YamlMapping ReadRestores(SectionReader section)
     {
-        YamlMapping restores = WithDefaults(at.Only(RestoreKeys), RestoreKeys);
+        YamlMapping restores = WithDefaults(section.Only(RestoreKeys), RestoreKeys);
         RestoreFormat.Section.Read(restores); // Only validates.
         return restores;
     }
 
-    private static StudyJoiners? JoinersOf(SectionReader at)
+    private static StudyJoiners? ReadJoiners(SectionReader section)
     {
-        StudyJoiners joiners = new(at.Or(JoinerShare, 10 * Percent), at.Or(OnOldImage, 50 * Percent))
+        StudyJoiners joiners = new(section.GetOrDefault(JoinerShare, 10 * PercentInMillionths),
+            section.GetOrDefault(OnOldImage, 50 * PercentInMillionths))
         {
-            Before = at.Node(JoinBefore) is { } before ? (at.Get(JoinBefore), before.At) : null,
+            Before = section.Node(JoinBefore) is { } before ? (section.Get(JoinBefore), before.At) : null,
         };
-        if (joiners.Share > 50 * Percent)
-            throw at.Error("joiners count among 'nodes', and the others must run the network until they arrive; "
+        if (joiners.Share > 50 * PercentInMillionths)
+            throw section.Error("joiners count among 'nodes', and the others must run the network until they arrive; "
                 + "write at most 50%", JoinerShare);
         return joiners.Share > 0 ? joiners : null;
     }

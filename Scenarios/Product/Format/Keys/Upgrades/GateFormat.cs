@@ -20,7 +20,8 @@ internal static class GateFormat
 {
     private const string Expected = "true, false, shared, exit or own-result";
 
-    private static readonly RolloutGate[] Named = [RolloutGate.Shared, RolloutGate.Exit, RolloutGate.OwnResult];
+    private static readonly RolloutGate[] GatesWithOwnWord =
+        [RolloutGate.Shared, RolloutGate.Exit, RolloutGate.OwnResult];
 
     /// <summary>A gate; null for none.</summary>
     private static readonly ScalarShape<RolloutGate?> Shape = new(Expected, Parse, () => new JsonObject
@@ -42,22 +43,22 @@ internal static class GateFormat
         + "starts in any role. exit: an upgraded node has exited or stayed offline. true: also if it signed a "
         + "different result than others or reported a chunk fault, or sealing lags. This misses a node whose events "
         + "diverge while it catches up. own-result: also if an upgraded execution node's own result differs from the "
-        + "seal. With a 'canary', the default is true.", usual: Field.None)
-    { Alias = "gate", Label = "Gate", Stops = "none exit true own-result", Synonyms = ["health-gate"] };
+        + "seal. With a 'canary', the default is true.", defaultText: Field.None)
+    { Alias = "gate", Label = "Gate", SliderStops = "none exit true own-result", Synonyms = ["health-gate"] };
 
-    private static string[] Words => [.. Named.Select(gate => gate.Word), Field.None];
+    private static string[] Words => [.. GatesWithOwnWord.Select(gate => gate.Word), Field.None];
 
     private static RolloutGate? Parse(string text)
     {
-        if (Suggestions.Same(text, Words) is { } word)
-            return Array.Find(Named, gate => gate.Word == word);
+        if (Suggestions.FindSame(text, Words) is { } word)
+            return Array.Find(GatesWithOwnWord, gate => gate.Word == word);
         try
         {
             return Scalars.Truth.Parse(text) ? RolloutGate.Health : null;
         }
-        catch (FormatException wrong)
+        catch (FormatException notBoolean)
         {
-            throw new FormatException($"'{text}' is not a gate; write {Expected}", wrong);
+            throw new FormatException($"'{text}' is not a gate; write {Expected}", notBoolean);
         }
     }
 }

@@ -34,7 +34,7 @@ internal sealed record WrittenImage(
 }
 
 /// <summary>Parsed overrides of a set's parameters.</summary>
-internal sealed record WrittenParameter(SourcePosition At, Func<Parameters, Parameters> Over);
+internal sealed record WrittenParameter(SourcePosition At, Func<Parameters, Parameters> Apply);
 
 /// <summary>A parsed entry of an image's <c>behaviours</c> (execution rules).</summary>
 /// <param name="Condition">The key that selects its blocks; null for all blocks.</param>
@@ -52,7 +52,7 @@ internal static class ImageFormat
         isRequired: true);
 
     private static readonly MappedShape<string, SemanticVersion> SoftwareVersion = new(Scalars.Text, (text, node) =>
-        VersionIn(text) ?? throw node.At.Error($"'{text}' is not a version such as 0.42.1 or 0.42.1-rc.3"));
+        ParseVersion(text) ?? throw node.At.Error($"'{text}' is not a version such as 0.42.1 or 0.42.1-rc.3"));
 
     private static readonly Field<SemanticVersion> Version = new("version", Applies.Always, SoftwareVersion,
         "The image's semantic version; a leading v is allowed. It does not determine the image's behaviour.",
@@ -78,17 +78,19 @@ internal static class ImageFormat
 
     internal static readonly Field<bool> SystemChunk = new("system-chunk", Applies.WithExecutingRoles, Scalars.Truth,
         "Whether the rules change every block's system chunk, as a new system transaction does. The share of affected "
-        + "chunks then applies to the others.", usual: "false")
+        + "chunks then applies to the others.", defaultText: "false")
     { NoEstimateIf = isOn => isOn };
 
-    internal static readonly Field<long> ForVersion = new("protocol-version", Applies.Always,
-        Scalars.Version(LastVersion), "Applies only to blocks with this protocol state version.", usual: "all blocks");
+    internal static readonly Field<long> ForProtocol = new("protocol-version", Applies.Always,
+        Scalars.Version(LastVersion), "Applies only to blocks with this protocol state version.",
+        defaultText: "all blocks");
 
     internal static readonly Field<long> ForExecution = new("execution-version", Applies.Always,
-        Scalars.Version(LastVersion), "Applies only to blocks with this execution version.", usual: "all blocks");
+        Scalars.Version(LastVersion), "Applies only to blocks with this execution version.", defaultText: "all blocks");
 
     internal static readonly Field<long> FromHeight = new("from-height", Applies.Always,
-        Scalars.Whole(1, 1_000_000_000_000), "Applies from this compiled-in height on.", usual: "all blocks");
+        Scalars.WholeNumberIn(1, 1_000_000_000_000), "Applies from this compiled-in height on.",
+        defaultText: "all blocks");
 
     private static readonly ScalarShape<SimDuration> SinceStart =
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400));
@@ -100,15 +102,15 @@ internal static class ImageFormat
                 : SinceStart.Parse(text),
             () => SinceStart.Schema(isPartial: false), SinceStart.Allowed, GoDuration.Format),
         "Applies to blocks with this compiled-in timestamp or a later one, counted from the start of the run.",
-        usual: "all blocks")
+        defaultText: "all blocks")
     { Synonyms = ["from-timestamp", "timestamp"] };
 
     internal static readonly Field<SemanticVersion> FromVersion = new("from-version", Applies.Always, SoftwareVersion,
         "Applies to blocks for which the version beacon requires this software version or a newer one.",
-        usual: "all blocks");
+        defaultText: "all blocks");
 
     /// <summary>The keys that restrict a behaviour to some blocks; each upgrade strategy reads at most one.</summary>
-    private static readonly Field[] Conditions = [ForVersion, ForExecution, FromHeight, FromTime, FromVersion];
+    private static readonly Field[] Conditions = [ForProtocol, ForExecution, FromHeight, FromTime, FromVersion];
 
     private static readonly Field<IReadOnlyList<WrittenImageBehaviour>> Behaviours = new("behaviours", Applies.Always,
         new ListShape<WrittenImageBehaviour>("a list of behaviours", new Section<WrittenImageBehaviour>(
@@ -125,14 +127,15 @@ internal static class ImageFormat
         WireFormat.Shape,
         "Message types whose wire format the image changes. Images that cannot read the format drop these messages.");
 
-    private static readonly Field[] ParameterKeys = [.. ParameterFormat.OfImage.Fields, OwnSwitchesFormat.FlagLine];
+    private static readonly Field[] ParameterKeys =
+        [.. ParameterFormat.ImageSection.Fields, OwnSwitchesFormat.ImageFlags];
 
-    private static readonly Field<YamlMapping> Flags = new("parameters", Applies.Always,
-        new Section<YamlMapping>(ParameterFormat.OfImage.Expected, ParameterKeys, at => at.Only(ParameterKeys)),
+    private static readonly Field<YamlMapping> ParametersKey = new("parameters", Applies.Always,
+        new Section<YamlMapping>(ParameterFormat.ImageSection.Expected, ParameterKeys, at => at.Only(ParameterKeys)),
         "Flags and constants of consensus nodes that run this image; they override the parameter set. To roll out "
         + "flags, roll out an image with the same version.");
 
-    private static readonly Field<long> Schema = new("schema", Applies.Always, Scalars.Whole(0, LastVersion),
+    private static readonly Field<long> Schema = new("schema", Applies.Always, Scalars.WholeNumberIn(0, LastVersion),
         "Database schema version. An image does not start on a database with a newer schema. Default 0.");
 
     private static readonly Field<IReadOnlyList<SemanticVersion>> PassesOver = new("passes-over",
@@ -148,65 +151,70 @@ internal static class ImageFormat
 
     internal static readonly Field<Quantiles> StartUp = new("start-up", Applies.Always, Distributions.OfLongDurations,
         "Time that a node with this image stays offline at every restart, in addition to the operator's downtime. "
-        + "Drawn once per node.", usual: "0s")
+        + "Drawn once per node.", defaultText: "0s")
     { NoEstimateIf = _ => true, Synonyms = ["startup", "start-up-time", "startup-time"] };
 
     public static readonly Section<WrittenImage> Section = new("an image",
-        [Name, Version, Protocol, Execution, Behaviours, Bugs, Messages, Schema, Flags, PassesOver, Costs, StartUp,
-            OwnSwitchesFormat.OfImage, OwnSwitchesFormat.FlagLine],
+        [Name, Version, Protocol, Execution, Behaviours, Bugs, Messages, Schema, ParametersKey, PassesOver, Costs,
+            StartUp,
+            OwnSwitchesFormat.ImageSwitches, OwnSwitchesFormat.ImageFlags],
         Build)
     { KeyAdvice = KeyHints.InImage };
 
     private static WrittenImage Build(SectionReader at)
     {
-        VersionSupport support = at.Or(Protocol, VersionSupport.FlowGo);
-        IReadOnlyList<WrittenImageBehaviour> behaviours = at.Or(Behaviours, []);
-        VersionSupport execution = at.Or(Execution, default);
+        VersionSupport support = at.GetOrDefault(Protocol, VersionSupport.FlowGo);
+        IReadOnlyList<WrittenImageBehaviour> behaviours = at.GetOrDefault(Behaviours, []);
+        VersionSupport execution = at.GetOrDefault(Execution, default);
         foreach (WrittenImageBehaviour entry in behaviours) RejectUnused(entry, support, execution);
-        YamlMapping switchKeys = at.Only([OwnSwitchesFormat.OfImage, OwnSwitchesFormat.FlagLine]);
-        YamlMapping? switches = OwnSwitchesFormat.In(switchKeys, at.Node(Flags));
-        YamlMapping? parameterKeys = ParametersIn(at);
+        YamlMapping switchKeys = at.Only([OwnSwitchesFormat.ImageSwitches, OwnSwitchesFormat.ImageFlags]);
+        YamlMapping? switches = OwnSwitchesFormat.ReadImageOverrides(switchKeys, at.Node(ParametersKey));
+        YamlMapping? parameterKeys = ReadParameterKeys(at);
         WrittenParameter? parameters =
-            parameterKeys is null ? null : new(parameterKeys.At, ParameterFormat.OfImage.Read(parameterKeys));
-        if (parameters?.Over(Parameters.Shipped).Rules?.Activation is { Version: var from } && !support.Reads(from))
-            throw at.Error(FormattableString.Invariant($"the image's rules apply from protocol version {from}, which ")
-                + "it does not support; add that version to 'protocol-versions'", Flags);
-        IReadOnlyList<WrittenBug> bugs = at.Or(Bugs, []);
+            parameterKeys is null ? null : new(parameterKeys.At, ParameterFormat.ImageSection.Read(parameterKeys));
+        if (parameters?.Apply(Parameters.Shipped).Rules?.Activation is { Version: var firstVersion }
+            && !support.Reads(firstVersion))
+            throw at.Error(FormattableString
+                .Invariant($"the image's rules apply from protocol version {firstVersion}, which ")
+                + "it does not support; add that version to 'protocol-versions'", ParametersKey);
+        IReadOnlyList<WrittenBug> bugs = at.GetOrDefault(Bugs, []);
         Image image = new(at.Get(Name), at.Get(Version), support,
-            [.. behaviours.Select(entry => entry.Value)], (int)at.Or(Schema, 0))
+            [.. behaviours.Select(entry => entry.Value)], (int)at.GetOrDefault(Schema, 0))
         {
             Execution = execution,
             Bugs = [.. bugs.Select(bug => bug.Value)],
-            Messages = at.Or(Messages, []),
-            PassesOver = at.Or(PassesOver, []),
-            StartUp = at.Or(StartUp, null!),
+            Messages = at.GetOrDefault(Messages, []),
+            PassesOver = at.GetOrDefault(PassesOver, []),
+            StartUp = at.GetOrDefault(StartUp, null!),
             HasSwitches = switches is not null,
         };
-        return new WrittenImage(image, at.Placed(Name), behaviours, bugs)
+        return new WrittenImage(image, at.GetWithPosition(Name), behaviours, bugs)
         {
             Parameters = parameters,
-            Costs = at.Or(Costs, null!) is { Written.Entries.Count: > 0 } costs ? costs : null,
+            Costs = at.GetOrDefault(Costs, null!) is { Written.Entries.Count: > 0 } costs ? costs : null,
             StartUp = at.Node(StartUp),
             WrittenParameters = parameterKeys,
             Switches = switches,
-            FlagNotes = [.. Format.Flags.Notes(switchKeys), .. Format.Flags.Notes(at.Or(Flags, null!))],
+            FlagNotes =
+                [.. Format.Flags.Notes(switchKeys), .. Format.Flags.Notes(at.GetOrDefault(ParametersKey, null!))],
         };
     }
 
     /// <summary>The consensus parameters among an image's <c>parameters</c> and <c>flags</c>; null for none.</summary>
-    private static YamlMapping? ParametersIn(SectionReader at)
+    private static YamlMapping? ReadParameterKeys(SectionReader at)
     {
-        YamlMapping line = at.Only([OwnSwitchesFormat.FlagLine]);
-        YamlMapping written = at.Or(Flags, new YamlMapping(at.At, []));
+        YamlMapping line = at.Only([OwnSwitchesFormat.ImageFlags]);
+        YamlMapping written = at.GetOrDefault(ParametersKey, new YamlMapping(at.At, []));
         YamlMapping keys = Format.Flags.Expand(written with { Entries = [.. written.Entries, .. line.Entries] });
         // An empty 'parameters' section is kept, because the run IDs of earlier releases include it.
-        bool isEmptySection = at.Has(Flags) && written.Entries.Count == 0;
+        bool isEmptySection = at.Has(ParametersKey) && written.Entries.Count == 0;
         return keys.Entries.Count > 0 || isEmptySection ? keys : null;
     }
 
     /// <summary>Parses <c>0.49.0</c>, <c>v0.49.0</c> or <c>registry/execution:v0.49.0</c>; null if invalid.</summary>
-    public static SemanticVersion? VersionIn(string text) =>
-        SemanticVersion.Parse(Regex.Replace(Keyboard.Typed(text).Split("@sha256:")[0], "^(.*:)?[vV]?(?=[0-9])", ""));
+    public static SemanticVersion? ParseVersion(string text) =>
+        SemanticVersion
+            .Parse(Regex.Replace(Keyboard.Normalize(text).Split("@sha256:")[0], "^(.*:)?[vV]?(?=[0-9])", ""));
 
     /// <summary>Rejects an image behaviour (execution rule) that could never apply to any block.</summary>
     private static void RejectUnused(WrittenImageBehaviour entry, VersionSupport support, VersionSupport execution)
@@ -215,9 +223,9 @@ internal static class ImageFormat
             throw entry.ConditionAt.Error("the image does not support protocol state version "
                 + FormattableString.Invariant($"{version} and exits at such a block; allowed: {support.Oldest} to ")
                 + FormattableString.Invariant($"{support.NewestRead} (see protocol-versions)"));
-        if (entry.Value.ExecutionVersion is { } executed && !execution.Reads(executed))
+        if (entry.Value.ExecutionVersion is { } required && !execution.Reads(required))
             throw entry.ConditionAt.Error("the image does not support execution version "
-                + FormattableString.Invariant($"{executed} and exits at such a block; allowed: {execution.Oldest} to ")
+                + FormattableString.Invariant($"{required} and exits at such a block; allowed: {execution.Oldest} to ")
                 + FormattableString.Invariant($"{execution.NewestRead} (see execution-versions)"));
     }
 
@@ -232,19 +240,19 @@ internal static class ImageFormat
             throw at.Error($"'{conditions[0].Key}' and '{conditions[1].Key}' are mutually exclusive; keep one",
                 conditions[1]);
         Field? condition = conditions.FirstOrDefault();
-        var behaviour = new ImageBehaviour(at.Has(ForVersion) ? (ulong)at.Get(ForVersion) : null,
+        var behaviour = new ImageBehaviour(at.Has(ForProtocol) ? (ulong)at.Get(ForProtocol) : null,
             new Behaviour(Mix64.OfText(at.Get(BehaviourName)), (long)Math.Round(at.Get(Sensitivity) * Billion))
             {
-                Difference = at.Or(DifferenceFormat.Key, default),
-                ChangesSystemChunk = at.Or(SystemChunk, false),
+                Difference = at.GetOrDefault(DifferenceFormat.Key, default),
+                ChangesSystemChunk = at.GetOrDefault(SystemChunk, false),
             })
         {
             ExecutionVersion = at.Has(ForExecution) ? (ulong)at.Get(ForExecution) : null,
             FromHeight = at.Has(FromHeight) ? new Height((ulong)at.Get(FromHeight)) : null,
             FromTime = at.Has(FromTime) ? SimTime.Zero + at.Get(FromTime) : null,
-            FromVersion = at.Or(FromVersion, null!),
+            FromVersion = at.GetOrDefault(FromVersion, null!),
         };
-        return new WrittenImageBehaviour(behaviour, at.Placed(BehaviourName), condition,
+        return new WrittenImageBehaviour(behaviour, at.GetWithPosition(BehaviourName), condition,
             at.Node(condition ?? BehaviourName)!.At);
     }
 }
@@ -253,7 +261,7 @@ internal static class ImageFormat
 internal static class ImageName
 {
     /// <summary>Parses an image name, which is looked up once all images are known.</summary>
-    public static readonly MappedShape<string, YamlScalar> Shape = Scalars.Placed(Scalars.Name);
+    public static readonly MappedShape<string, YamlScalar> Shape = Scalars.WithPosition(Scalars.Name);
 
     /// <summary>The index of the named image.</summary>
     /// <exception cref="ScenarioException">There is no such image.</exception>
@@ -262,7 +270,7 @@ internal static class ImageName
         List<string> names = [.. images.Select(image => image.Name)];
         int index = names.IndexOf(name.Text);
         if (index >= 0) return index;
-        throw name.At.Error($"there is no image '{name.Text}'; {Suggestions.Allowed(name.Text, names)}");
+        throw name.At.Error($"there is no image '{name.Text}'; {Suggestions.ListAllowed(name.Text, names)}");
     }
 }
 
@@ -314,53 +322,57 @@ internal static class BugFormat
         + "with the image. Default wrong-result.");
 
     private static readonly Field<long> Version = new("protocol-version", Applies.Always, Scalars.Version(1_000_000),
-        "Affects only blocks with this protocol state version.", usual: "all blocks");
+        "Affects only blocks with this protocol state version.", defaultText: "all blocks");
 
-    private static readonly Field<long> From = new("from-height", Applies.Always, Scalars.Whole(1, 1_000_000_000_000),
+    private static readonly Field<long> From = new("from-height", Applies.Always,
+        Scalars.WholeNumberIn(1, 1_000_000_000_000),
         "The first affected height. Default the first block.");
 
-    private static readonly Field<long> Below = new("below-height", Applies.Always, Scalars.Whole(1, 1_000_000_000_000),
-        "The first height that is no longer affected.", usual: "none");
+    private static readonly Field<long> Below = new("below-height", Applies.Always,
+        Scalars.WholeNumberIn(1, 1_000_000_000_000),
+        "The first height that is no longer affected.", defaultText: "none");
 
     public static readonly Section<WrittenBug> Section = new("an image bug",
         [Name, Chance, Effect, DifferenceFormat.Key, Version, From, Below, .. BugConditionFormat.Keys], Build);
 
     private static WrittenBug Build(SectionReader at)
     {
-        if (at.Has(Below) && at.Get(Below) <= at.Or(From, 1))
+        if (at.Has(Below) && at.Get(Below) <= at.GetOrDefault(From, 1))
             throw at.Error("the height range is empty; 'below-height' must be greater than 'from-height'", Below);
-        Func<ulong, long, Bug> make = at.Or(Effect, (key, chance) => new Bug.WrongResult(key, chance));
+        Func<ulong, long, Bug> createBug = at.GetOrDefault(Effect, (key, chance) => new Bug.WrongResult(key, chance));
         // The "bug" prefix keeps a bug's random chunks independent of those of a behaviour with the same name.
         ulong key = Mix64.OfText($"bug {at.Get(Name)}");
-        Bug bug = make(key, (long)Math.Round(at.Get(Chance) * Billion));
+        Bug bug = createBug(key, (long)Math.Round(at.Get(Chance) * Billion));
         WrittenBugConditions conditions = BugConditionFormat.Read(at);
         bug = bug with
         {
             Conditions = conditions.Spec,
-            Difference = DifferenceFormat.OfBug(at, crashes: bug is Bug.Crash),
+            Difference = DifferenceFormat.ReadForBug(at, crashes: bug is Bug.Crash),
             ProtocolVersion = at.Has(Version) ? (ulong)at.Get(Version) : null,
-            From = new Height((ulong)at.Or(From, 0)),
+            From = new Height((ulong)at.GetOrDefault(From, 0)),
             Below = at.Has(Below) ? new Height((ulong)at.Get(Below)) : null,
         };
-        return new(bug, at.Placed(Name), at.Node(Version)?.At, at.Node(From)?.At) { Conditions = conditions };
+        return new(bug, at.GetWithPosition(Name), at.Node(Version)?.At, at.Node(From)?.At) { Conditions = conditions };
     }
 }
 
 /// <summary>An entry of an image's <c>messages</c>: a kind of message whose format it changes.</summary>
 internal static class WireFormat
 {
-    private const int Newest = 1_000;
+    private const int MaxFormatVersion = 1_000;
 
     private static readonly Field<MessageKind> Kind = new("kind", Applies.Always, Choices.Define("a message type",
         Array.ConvertAll(Enum.GetValues<MessageKind>(),
             kind => (JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString()), kind))), "The message type.",
             isRequired: true);
 
-    private static readonly Field<long> Sends = new("sends", Applies.Always, Scalars.Whole(MessageFormat.First, Newest),
+    private static readonly Field<long> Sends = new("sends", Applies.Always,
+        Scalars.WholeNumberIn(MessageFormat.First, MaxFormatVersion),
         "The format version that the image sends. Images without an entry send and read format 1.", isRequired: true);
 
     private static readonly Field<IReadOnlyList<long>> Reads = new("reads", Applies.Always,
-        new ListShape<long>("a pair [oldest, newest]", Scalars.Whole(MessageFormat.First, Newest), 2, 2),
+        new ListShape<long>("a pair [oldest, newest]", Scalars.WholeNumberIn(MessageFormat.First, MaxFormatVersion), 2,
+            2),
         "The format versions that the image reads; it drops others. Default 1 up to the version that it sends.");
 
     private static readonly Section<MessageFormat> Section = new("a message type", [Kind, Sends, Reads], Build);
@@ -375,7 +387,7 @@ internal static class WireFormat
     private static MessageFormat Build(SectionReader at)
     {
         int sends = (int)at.Get(Sends);
-        IReadOnlyList<long> reads = at.Or(Reads, [MessageFormat.First, sends]);
+        IReadOnlyList<long> reads = at.GetOrDefault(Reads, [MessageFormat.First, sends]);
         (int oldestRead, int newestRead) = ((int)reads[0], (int)reads[1]);
         if (sends < oldestRead || sends > newestRead)
             throw at.Error("nodes with this image could not read each other's messages; 'reads' must include the "

@@ -4,11 +4,11 @@ using FlowSim.Upgrades;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>The parsed <c>operators</c> section.</summary>
-/// <param name="Roles">Source positions of the role-specific keys.</param>
+/// <param name="RoleKeyPositions">Source positions of the role-specific keys.</param>
 /// <param name="AsleepAt">Source position of a nonzero <c>asleep</c>, or null.</param>
 /// <param name="MigrationAt">Source position of the first migration, or null.</param>
 internal sealed record WrittenOperator(
-    OperatorSpec Spec, IReadOnlyList<(Role Role, SourcePosition At)> Roles,
+    OperatorSpec Spec, IReadOnlyList<(Role Role, SourcePosition At)> RoleKeyPositions,
     SourcePosition? AsleepAt, SourcePosition? MigrationAt)
 {
     /// <summary>Random restores; null without any.</summary>
@@ -27,11 +27,11 @@ internal static class OperatorFormat
         Distributions.OfLongDurations,
         "Time from a process's exit to its next start. Default lognormal, median 2m, sigma 0.5. ASSUMPTION.");
 
-    private static readonly IReadOnlyList<Field<Quantiles>> Downtimes = PerRole<Quantiles>(
+    private static readonly IReadOnlyList<Field<Quantiles>> DowntimeByRole = FieldPerRole<Quantiles>(
         "downtime", Distributions.OfLongDurations, "Downtime for this role. Default the value of 'downtime'.",
         Applies.WithDowntimeOf);
 
-    private static readonly IReadOnlyList<Field<Quantiles>> Migrations = PerRole<Quantiles>(
+    private static readonly IReadOnlyList<Field<Quantiles>> MigrationByRole = FieldPerRole<Quantiles>(
         "migration", Distributions.OfLongDurations,
         "Time to migrate this role's database to a newer `schema`, after the downtime. Default 0s.");
 
@@ -41,23 +41,24 @@ internal static class OperatorFormat
         + "release, or from the publication of a spork's root snapshot to the start. Default lognormal, median 5m, "
         + "sigma 0.6. ASSUMPTION.");
 
-    private static readonly Field<long> Asleep = new("asleep", Applies.Always, Scalars.Percent,
+    private static readonly Field<long> AsleepChance = new("asleep", Applies.Always, Scalars.Percent,
         "Probability that the operator is unavailable at that time. Default 0%.");
 
     private static readonly Field<Quantiles> AsleepDelay = new("asleep-delay", Applies.Always,
         Distributions.OfLongDurations,
         "Additional delay if the operator is unavailable. Default lognormal, median 4h, sigma 0.7. ASSUMPTION.");
 
-    private static readonly Field<bool> Restarts = new("restart-after-failure", Applies.Always, Scalars.Truth,
+    private static readonly Field<bool> RestartAfterFailure = new("restart-after-failure", Applies.Always,
+        Scalars.Truth,
         "Whether a node that exits with an error restarts with the image on its disk. Default true.");
 
     private static readonly YamlShape<SimDuration> Interval =
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3_660L * 86_400));
 
-    private static readonly Field<SimDuration> Crash = new("crash-every", Applies.Always, Interval,
-        "Mean time between two random crashes of a node of any role.", usual: "never");
+    private static readonly Field<SimDuration> CrashEvery = new("crash-every", Applies.Always, Interval,
+        "Mean time between two random crashes of a node of any role.", defaultText: "never");
 
-    private static readonly IReadOnlyList<Field<SimDuration>> Crashes = PerRole("crash-every", Interval,
+    private static readonly IReadOnlyList<Field<SimDuration>> CrashEveryByRole = FieldPerRole("crash-every", Interval,
         "Mean time between two random crashes of a node of this role. Default the value of 'crash-every'.");
 
     private static readonly Field<bool> QuietDkg = new("quiet-dkg", Applies.Always, Scalars.Truth,
@@ -66,19 +67,21 @@ internal static class OperatorFormat
 
     private static readonly Field<WrittenRestores> Restores = new("restores", Applies.Always, RestoreFormat.Section,
         "Restores from backups at random times: a Poisson process per node. The node keeps its image. Nodes that are "
-        + "offline or have not joined are skipped.", usual: "none");
+        + "offline or have not joined are skipped.", defaultText: "none");
 
     public static readonly Section<WrittenOperator> Section = new("operators",
-        [Downtime, .. Downtimes, .. Migrations, SwapDelay, Asleep, AsleepDelay, Restarts, Crash, .. Crashes, QuietDkg,
+        [Downtime, .. DowntimeByRole, .. MigrationByRole, SwapDelay, AsleepChance, AsleepDelay, RestartAfterFailure,
+            CrashEvery, .. CrashEveryByRole, QuietDkg,
             Restores, RestartFormat.Key], Build);
 
-    private static WrittenOperator Build(SectionReader at)
+    private static WrittenOperator Build(SectionReader section)
     {
-        long asleep = at.Or(Asleep, Assumed.AsleepPerMillion);
-        if (asleep == 0 && at.Has(AsleepDelay))
-            throw at.Error("'asleep-delay' has no effect without 'asleep'; write for instance 'asleep: 5%', or remove "
+        long asleepPerMillion = section.GetOrDefault(AsleepChance, Assumed.AsleepPerMillion);
+        if (asleepPerMillion == 0 && section.Has(AsleepDelay))
+            throw section
+                .Error("'asleep-delay' has no effect without 'asleep'; write for instance 'asleep: 5%', or remove "
                 + "it", AsleepDelay);
-        List<(Role, SourcePosition)> roles = [];
+        List<(Role, SourcePosition)> roleKeyPositions = [];
         List<RoleDowntime> downtimes = [];
         List<RoleDowntime> migrations = [];
         SourcePosition? migrationAt = null;
@@ -86,40 +89,41 @@ internal static class OperatorFormat
         for (int i = 0; i < NodesFormat.Roles.Count; i++)
         {
             Role role = NodesFormat.Roles[i].Role;
-            if (at.Node(Downtimes[i]) is { } down) roles.Add((role, down.At));
-            if (at.Node(Migrations[i]) is { } migration)
+            if (section.Node(DowntimeByRole[i]) is { } downtime) roleKeyPositions.Add((role, downtime.At));
+            if (section.Node(MigrationByRole[i]) is { } migration)
             {
-                roles.Add((role, migration.At));
-                migrations.Add(new RoleDowntime(role, at.Get(Migrations[i])));
+                roleKeyPositions.Add((role, migration.At));
+                migrations.Add(new RoleDowntime(role, section.Get(MigrationByRole[i])));
                 migrationAt ??= migration.At;
             }
 
-            if (at.Node(Crashes[i]) is { } crash) roles.Add((role, crash.At));
-            if (at.Has(Downtimes[i])) downtimes.Add(new RoleDowntime(role, at.Get(Downtimes[i])));
-            Field<SimDuration> rate = at.Has(Crashes[i]) ? Crashes[i] : Crash;
-            if (at.Has(rate)) crashes.Add(new CrashRate(role, at.Get(rate)));
+            if (section.Node(CrashEveryByRole[i]) is { } crash) roleKeyPositions.Add((role, crash.At));
+            if (section.Has(DowntimeByRole[i])) downtimes.Add(new RoleDowntime(role, section.Get(DowntimeByRole[i])));
+            Field<SimDuration> crashKey = section.Has(CrashEveryByRole[i]) ? CrashEveryByRole[i] : CrashEvery;
+            if (section.Has(crashKey)) crashes.Add(new CrashRate(role, section.Get(crashKey)));
         }
 
         OperatorSpec spec = Assumed with
         {
-            Downtime = at.Or(Downtime, Assumed.Downtime),
+            Downtime = section.GetOrDefault(Downtime, Assumed.Downtime),
             Downtimes = downtimes,
             Migrations = migrations,
-            SwapDelay = at.Or(SwapDelay, Assumed.SwapDelay),
-            AsleepPerMillion = asleep,
-            Asleep = at.Or(AsleepDelay, Assumed.Asleep),
-            RestartsAfterFailure = at.Or(Restarts, Assumed.RestartsAfterFailure),
+            SwapDelay = section.GetOrDefault(SwapDelay, Assumed.SwapDelay),
+            AsleepPerMillion = asleepPerMillion,
+            Asleep = section.GetOrDefault(AsleepDelay, Assumed.Asleep),
+            RestartsAfterFailure = section.GetOrDefault(RestartAfterFailure, Assumed.RestartsAfterFailure),
             Crashes = crashes,
-            QuietDkg = at.Or(QuietDkg, Assumed.QuietDkg),
+            QuietDkg = section.GetOrDefault(QuietDkg, Assumed.QuietDkg),
         };
-        return new WrittenOperator(spec, roles, asleep > 0 ? at.Node(Asleep)!.At : null, migrationAt)
+        return new WrittenOperator(spec, roleKeyPositions, asleepPerMillion > 0 ? section.Node(AsleepChance)!.At
+            : null, migrationAt)
         {
-            Restores = at.Or(Restores, null!),
-            Restarts = at.Or(RestartFormat.Key, null!),
+            Restores = section.GetOrDefault(Restores, null!),
+            Restarts = section.GetOrDefault(RestartFormat.Key, null!),
         };
     }
 
-    private static List<Field<T>> PerRole<T>(
+    private static List<Field<T>> FieldPerRole<T>(
         string key, YamlShape<T> shape, string description, Func<Role, KeyCondition>? applies = null) =>
         [.. NodesFormat.Roles.Select(role =>
             new Field<T>($"{role.Name}-{key}", applies?.Invoke(role.Role) ?? Applies.Always, shape, description))];
@@ -134,6 +138,6 @@ internal sealed record WrittenRecovery(SourcePosition At, RecoveryPlan Plan, IRe
 /// <param name="Role">The only role that the step applies to; null for any.</param>
 /// <param name="After">Delay after the diagnosis.</param>
 /// <param name="Image">The image to install, if any.</param>
-/// <param name="What">The repair to apply on disk, if any.</param>
+/// <param name="Remedy">The repair to apply on disk, if any.</param>
 internal sealed record WrittenRecoveryStep(
-    SourcePosition At, WrittenSelector? Nodes, Role? Role, SimDuration After, YamlScalar? Image, Remedy? What);
+    SourcePosition At, WrittenSelector? Nodes, Role? Role, SimDuration After, YamlScalar? Image, Remedy? Remedy);

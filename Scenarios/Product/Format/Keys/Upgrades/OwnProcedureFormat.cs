@@ -12,29 +12,29 @@ internal sealed record WrittenProcedure(UserRule Code, SimDuration? Within, Sour
 {
     /// <summary>The time allowed for it: <c>within</c>, or else 5 min. A rollout's own length takes
     /// precedence.</summary>
-    public SimDuration Time => Within ?? SimDuration.FromSeconds(300);
+    public SimDuration AllowedTime => Within ?? SimDuration.FromSeconds(300);
 }
 
 /// <summary>The keys <c>procedure</c> and <c>procedure-settings</c>, which select an upgrade procedure that a user's C#
 /// program has registered, and set its public properties.</summary>
 internal static class OwnProcedureFormat
 {
-    private const string Word = "procedure";
-    private const string OneSetEach = "write a set for each procedure";
+    private const string KeyName = "procedure";
+    private const string SweepAdvice = "write a set for each procedure";
 
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);
 
-    private static readonly ScalarShape<UserRule?> Registered = new("the name of a procedure", Find,
+    private static readonly ScalarShape<UserRule?> RegisteredName = new("the name of a procedure", ParseName,
         () => new JsonObject { ["type"] = "string" }, "a registered name | none", rule => rule?.Name ?? Field.None);
 
     /// <summary>A setting's value as text. Its type is known only to the procedure.</summary>
-    private static readonly ScalarShape<string> Number = new("a number or a duration", text => text,
+    private static readonly ScalarShape<string> SettingValue = new("a number or a duration", text => text,
         () => new JsonObject
         {
             ["anyOf"] = new JsonArray(new JsonObject { ["type"] = "number" }, new JsonObject { ["type"] = "string" }),
         });
 
-    private static readonly Field<UserRule?> Name = new("name", Applies.Always, Registered, "Its registered name.",
+    private static readonly Field<UserRule?> Name = new("name", Applies.Always, RegisteredName, "Its registered name.",
         isRequired: true);
 
     private static readonly Field<SimDuration> Within = new("within", Applies.Always,
@@ -44,7 +44,7 @@ internal static class OwnProcedureFormat
             + "is hcu, or else 5m.");
 
     private static readonly EitherShape<WrittenProcedure?> Shape = new("a procedure's name, or a mapping with 'name'",
-        scalar: new MappedShape<UserRule?, WrittenProcedure?>(Registered,
+        scalar: new MappedShape<UserRule?, WrittenProcedure?>(RegisteredName,
             (rule, node) => rule is null ? null : new WrittenProcedure(rule, Within: null, node.At)),
         list: null,
         mapping: new Section<WrittenProcedure?>("a procedure", [Name, Within], Build)
@@ -54,79 +54,80 @@ internal static class OwnProcedureFormat
                 : null,
         });
 
-    public static readonly Field<WrittenProcedure?> InRollout = new(Word, Applies.Always, Shape,
-        "A procedure that your own program registers. It decides when each node restarts.", usual: Field.None);
+    public static readonly Field<WrittenProcedure?> InRollout = new(KeyName, Applies.Always, Shape,
+        "A procedure that your own program registers. It decides when each node restarts.", defaultText: Field.None);
 
-    public static readonly Field<WrittenProcedure?> InStudy = new(Word, Applies.Always, Shape,
+    public static readonly Field<WrittenProcedure?> InStudy = new(KeyName, Applies.Always, Shape,
         "A procedure that your own program registers, which runs in real time. Under hcu, it upgrades the execution "
             + "and verification nodes from the height on. Under other strategies, it replaces the waves.",
-        usual: Field.None)
-    { NoEstimateIf = procedure => procedure is not null, OnlyInSets = OneSetEach };
+        defaultText: Field.None)
+    { NoEstimateIf = procedure => procedure is not null, SweepRefusalAdvice = SweepAdvice };
 
     public static readonly Field<IReadOnlyList<ProcedureSetting>> Settings = new("procedure-settings",
         Applies.InSelectedProcedure,
         new MappedShape<IReadOnlyList<(YamlScalar, string)>, IReadOnlyList<ProcedureSetting>>(
-            new TableShape<string>("settings with their numbers or durations", Number, mergesKeys: true),
+            new TableShape<string>("settings with their numbers or durations", SettingValue, mergesKeys: true),
             (_, node) =>
-                [.. ((YamlMapping)node).Entries.Select(Read).OrderBy(setting => setting.Name, StringComparer.Ordinal)]),
+                [.. ((YamlMapping)node).Entries.Select(ReadSetting)
+                    .OrderBy(setting => setting.Name, StringComparer.Ordinal)]),
         "Values for the public properties of procedures, such as { blocks: 100 }. A sweep names one by its path, such "
             + "as upgrade-study.procedure-settings.blocks or upgrade.procedure-settings.blocks.")
-    { Rows = ("blocks", Setting) };
+    { Rows = ("blocks", SettingField) };
 
     /// <summary>The names of the registered procedures' settings.</summary>
     private static IEnumerable<string> SettingNames => Hosts.SelectMany(host => host.Settings.Keys).Distinct();
 
     /// <summary>An instance of each registered procedure, which knows its settings.</summary>
     private static IEnumerable<ProcedureHost> Hosts =>
-        RuleRegistry.Select<IUpgradeProcedure>().Select(rule => (ProcedureHost)rule.Create());
+        RuleRegistry.RegisteredRules<IUpgradeProcedure>().Select(rule => (ProcedureHost)rule.Create());
 
     /// <summary>Whether a scenario selects a procedure anywhere, also in a set or a variant.</summary>
-    public static bool MayBeIn(YamlNode? scenario) => scenario switch
+    public static bool IsSelectedAnywhere(YamlNode? scenario) => scenario switch
     {
-        YamlMapping keys => keys.Find(Word) is YamlMapping or YamlScalar { SaysNothing: false, Text: not Field.None }
-            || keys.Entries.Any(entry => MayBeIn(entry.Value)
+        YamlMapping keys => keys.Find(KeyName) is YamlMapping or YamlScalar { IsEmpty: false, Text: not Field.None }
+            || keys.Entries.Any(entry => IsSelectedAnywhere(entry.Value)
                 || EntryPaths.FindByName(entry.Key.Text)?.Steps.Any(step => step.Field == InRollout) is true),
-        YamlList list => list.Items.Any(MayBeIn),
+        YamlList list => list.Items.Any(IsSelectedAnywhere),
         _ => false,
     };
 
     /// <summary>A procedure with only the settings that it declares, so that others do not change its runs'
     /// IDs.</summary>
-    public static Procedure With(Procedure procedure, IReadOnlyList<ProcedureSetting> settings)
+    public static Procedure WithOwnSettings(Procedure procedure, IReadOnlyList<ProcedureSetting> settings)
     {
         // The procedure of stored runs may not be registered here, so its declarations are unknown.
-        if (RuleRegistry.IsAbsent(procedure.Code)) return procedure with { Settings = settings };
+        if (RuleRegistry.IsPlaceholder(procedure.Code)) return procedure with { Settings = settings };
         bool IsDeclared(ProcedureSetting setting) =>
             ((ProcedureHost)procedure.Code.Create()).Settings.ContainsKey(setting.Name);
         return procedure with { Settings = [.. settings.Where(IsDeclared)] };
     }
 
-    private static WrittenProcedure? Build(SectionReader at)
+    private static WrittenProcedure? Build(SectionReader section)
     {
-        if (at.Get(Name) is not { } rule) return null;
-        return new WrittenProcedure(rule, at.Has(Within) ? at.Get(Within) : null, at.At);
+        if (section.Get(Name) is not { } rule) return null;
+        return new WrittenProcedure(rule, section.Has(Within) ? section.Get(Within) : null, section.At);
     }
 
     /// <summary>A setting as a key that a sweep can vary.</summary>
-    private static Field Setting(string name) => new Field<string>(name, Applies.Always, Number,
+    private static Field SettingField(string name) => new Field<string>(name, Applies.Always, SettingValue,
         "A procedure's setting.")
     { Label = Analysis.Report.MetricFormatter.Capitalized(name.Replace('-', ' ')) };
 
     /// <summary>If a sweep's unknown parameter ends with a procedure's setting, the paths to write; else
     /// null.</summary>
-    public static string? HintFor(string parameter) =>
+    public static string? AdviceOnUnknownParameter(string parameter) =>
         parameter.Split('.')[^1] is var name && SettingNames.Contains(name)
             ? $"write 'upgrade-study.{Settings.Key}.{name}' in a study, or else 'upgrade.{Settings.Key}.{name}'"
             : null;
 
-    private static UserRule? Find(string text)
+    private static UserRule? ParseName(string text)
     {
-        UserRule[] known = [.. RuleRegistry.Select<IUpgradeProcedure>()];
-        string[] names = [.. known.Select(rule => rule.Name)];
-        if (Suggestions.Same(text, names) is { } name) return known[Array.IndexOf(names, name)];
+        UserRule[] registered = [.. RuleRegistry.RegisteredRules<IUpgradeProcedure>()];
+        string[] names = [.. registered.Select(rule => rule.Name)];
+        if (Suggestions.FindSame(text, names) is { } name) return registered[Array.IndexOf(names, name)];
         if (Suggestions.IsSame(text, Field.None)) return null;
-        if (StoredReading.IsActive) return RuleRegistry.Absent(text) with { IsProcedure = true };
-        string howToRegister = known.Length > 0
+        if (StoredReading.IsActive) return RuleRegistry.CreatePlaceholder(text) with { IsProcedure = true };
+        string howToRegister = registered.Length > 0
             ? $"this program has {string.Join(", ", names)}. Register others with "
             : "run your own program, as in 'dotnet run own-procedure.cs -- run FILE', which registers it with ";
         string drainHint = text is "drain" ? ". The built-in drain has its own key, 'drain'" : "";
@@ -136,7 +137,7 @@ internal static class OwnProcedureFormat
     }
 
     /// <summary>Reads a value as every procedure that has the setting declares it.</summary>
-    private static ProcedureSetting Read(YamlEntry entry)
+    private static ProcedureSetting ReadSetting(YamlEntry entry)
     {
         string name = entry.Key.Text;
         Type[] types = [.. Hosts.Select(host => host.Settings.GetValueOrDefault(name)?.PropertyType).OfType<Type>()];
@@ -145,19 +146,19 @@ internal static class OwnProcedureFormat
         // If no procedure is registered, accept the setting, so that the unknown procedure is the error reported.
         if (!Hosts.Any() || StoredReading.IsActive)
         {
-            bool isNumber = Scalars.Real(double.MinValue, double.MaxValue).Takes(entry.Value);
+            bool isNumber = Scalars.Real(double.MinValue, double.MaxValue).Accepts(entry.Value);
             return new ProcedureSetting(name, ValueAs(isNumber ? typeof(double) : typeof(TimeSpan)));
         }
 
         throw entry.Key.At.Error($"no procedure has the setting '{name}'; " + (SettingNames.Any()
-            ? Suggestions.Allowed(name, [.. SettingNames])
+            ? Suggestions.ListAllowed(name, [.. SettingNames])
             : "declare it in the procedure's class, as in 'public int Blocks { get; set; } = 100;'"));
 
         double ValueAs(Type type) => Type.GetTypeCode(type) switch
         {
-            TypeCode.Int32 => Scalars.Whole(int.MinValue, int.MaxValue).Read(entry.Value),
+            TypeCode.Int32 => Scalars.WholeNumberIn(int.MinValue, int.MaxValue).Read(entry.Value),
             // A setting is stored as a double, which is exact up to 2^53.
-            TypeCode.Int64 => Scalars.Whole(-(1L << 53), 1L << 53).Read(entry.Value),
+            TypeCode.Int64 => Scalars.WholeNumberIn(-(1L << 53), 1L << 53).Read(entry.Value),
             TypeCode.Double => Scalars.Real(double.MinValue, double.MaxValue).Read(entry.Value),
             _ => Scalars.Duration(SimDuration.Zero, Month).Read(entry.Value).TotalSeconds,
         };

@@ -22,7 +22,8 @@ internal static class PaceFormat
         PaceKind.Of("window", Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
             "Each node of a wave restarts at a random time within this window. Default 0s: all at once.",
             length => new Pace.Window(length)),
-        PaceKind.Of("habits", new Section<IReadOnlyList<AdoptionClass>>("habits", [Prompt, Normal, Laggard], HabitsOf),
+        PaceKind
+            .Of("habits", new Section<IReadOnlyList<AdoptionClass>>("habits", [Prompt, Normal, Laggard], ReadHabits),
             "An alternative to 'window': shares of nodes by operator response time. The remaining nodes are never "
             + "upgraded.",
             shares => new Pace.Habits(shares)),
@@ -30,38 +31,40 @@ internal static class PaceFormat
 
     /// <summary>Reads how a wave's restarts are timed; simultaneous by default.</summary>
     /// <exception cref="ScenarioException">Two paces are given.</exception>
-    public static Pace Read(SectionReader at, IReadOnlyList<PaceKind> kinds)
+    public static Pace Read(SectionReader section, IReadOnlyList<PaceKind> kinds)
     {
         PaceKind? chosen = null;
         foreach (PaceKind kind in kinds)
         {
-            if (!at.Has(kind.Key)) continue;
+            if (!section.Has(kind.Key)) continue;
             if (chosen is not null)
-                throw at.Error($"'{kind.Key.Key}' and '{chosen.Key.Key}' are mutually exclusive; keep one", kind.Key);
+                throw section.Error($"'{kind.Key.Key}' and '{chosen.Key.Key}' are mutually exclusive; keep one",
+                    kind.Key);
             chosen = kind;
         }
 
-        return chosen?.Read(at) ?? Pace.AtOnce;
+        return chosen?.Read(section) ?? Pace.AtOnce;
     }
 
-    private static IReadOnlyList<AdoptionClass> HabitsOf(SectionReader at)
+    private static IReadOnlyList<AdoptionClass> ReadHabits(SectionReader section)
     {
         List<AdoptionClass> adoptions = [];
-        long sum = 0;
+        long totalPerMillion = 0;
         (Field<long>, Quantiles)[] delays =
             [(Prompt, AdoptionClass.Prompt), (Normal, AdoptionClass.Normal), (Laggard, AdoptionClass.Laggard)];
         foreach ((Field<long> field, Quantiles delay) in delays)
         {
-            long share = at.Or(field, 0);
-            sum += share;
-            if (sum > Million)
-                throw at.Error(FormattableString.Invariant($"the habits add up to {sum / 10_000m:0.####}% of the ")
+            long share = section.GetOrDefault(field, 0);
+            totalPerMillion += share;
+            if (totalPerMillion > Million)
+                throw section.Error(FormattableString
+                    .Invariant($"the habits add up to {totalPerMillion / 10_000m:0.####}% of the ")
                     + "nodes; at most 100%", field);
             if (share > 0) adoptions.Add(new AdoptionClass(share, delay));
         }
 
         return adoptions.Count > 0
             ? adoptions
-            : throw at.Error("all shares under 'habits' are 0; write for instance { prompt: 60% }");
+            : throw section.Error("all shares under 'habits' are 0; write for instance { prompt: 60% }");
     }
 }

@@ -14,7 +14,7 @@ internal sealed record StudyRestarts(
 {
     /// <summary>Whether <c>returns-with</c> is written without <c>every</c> and <c>for</c>, so that nodes restart
     /// at the default rate.</summary>
-    public bool IsImplied { get; init; }
+    public bool HasImpliedRate { get; init; }
 
     /// <summary>Whether operators upgrade a node before it returns after the height.</summary>
     public bool ReturnsWithNewImage { get => field && For is not null; init; }
@@ -22,7 +22,7 @@ internal sealed record StudyRestarts(
     /// <summary>
     /// Whether all nodes restart at random with the usual downtime, as they do with <c>crash-every</c>.
     /// </summary>
-    public bool IsOrdinary => this is { Every: not null, For: null, Nodes: null };
+    public bool IsLikeCrashEvery => this is { Every: not null, For: null, Nodes: null };
 }
 
 /// <summary>Parsed <c>operators.restarts</c> whose names are not yet resolved.</summary>
@@ -42,7 +42,7 @@ internal static class RestartFormat
     public const string Example =
         $"restarts: {{ every: {OncePerUpgrade}, for: 1h, of: {{ role: execution, count: 1 }} }}";
 
-    public const string ForAlias = "offline-for";
+    public const string OfflineForAlias = "offline-for";
 
     private const string Name = "restarts", NewImage = "new-image", ImageOnDisk = "image-on-disk";
 
@@ -58,23 +58,24 @@ internal static class RestartFormat
 
     private static readonly Field<SimDuration?> StudyEvery = new("every", Applies.Always, Interval,
         $"A node's mean time online between two restarts. {OncePerUpgrade}: each node goes offline once, and returns "
-            + "at the activation, so that it is behind by the whole time of 'for'.", usual: "30m")
+            + "at the activation, so that it is behind by the whole time of 'for'.", defaultText: "30m")
     {
         Alias = "restarts-every",
         Label = "Restart every",
-        Stops = StudyFormat.Intervals,
+        SliderStops = StudyFormat.IntervalSliderStops,
         Range = new("restart-rate", "the restart rate", Factor: 10, Order: 5, RangeKind.Rate),
-        CompressedAs = "the time between restarts",
+        CompressedIntervalName = "the time between restarts",
     };
 
-    private static readonly ScalarShape<SimDuration> Time = Scalars.Duration(SimDuration.FromSeconds(1), Month);
+    private static readonly ScalarShape<SimDuration> TimeOffline = Scalars.Duration(SimDuration.FromSeconds(1), Month);
 
     private static readonly Field<SimDuration> StudyFor = new("for", Applies.Always,
-        new ScalarShape<SimDuration>(Time.Expected, Time.Parse, () => Time.Schema(isPartial: false), Time.Allowed,
-            Time.TextOf)
+        new ScalarShape<SimDuration>(TimeOffline.Expected, TimeOffline.Parse,
+            () => TimeOffline.Schema(isPartial: false), TimeOffline.Allowed,
+            TimeOffline.TextOf)
         {
             Advice = node => node is YamlList { Items.Count: > 1 }
-                ? $"to compare several times, write 'sweep: {{ {ForAlias}: [1m, 1h] }}' beside 'upgrade-study'"
+                ? $"to compare several times, write 'sweep: {{ {OfflineForAlias}: [1m, 1h] }}' beside 'upgrade-study'"
                 : null,
         },
         "How long a node stays offline. The run lasts until it has returned and caught up. Default none: the "
@@ -82,33 +83,34 @@ internal static class RestartFormat
     {
         Default = Field.None,
         Label = "Time offline",
-        Stops = "1m 2m 5m 10m 30m 1h 2h 4h 6h 12h 24h",
-        IsOnlyIfWritten = true,
-        Range = new(ForAlias, "the time offline", Factor: 10, Order: 5),
+        SliderStops = "1m 2m 5m 10m 30m 1h 2h 4h 6h 12h 24h",
+        HasSliderOnlyIfWritten = true,
+        Range = new(OfflineForAlias, "the time offline", Factor: 10, Order: 5),
         NoEstimateIf = _ => true,
         Synonyms = ["offline", "time-offline", "duration", "downtime", "lasting"],
     };
 
-    private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Replaced,
+    private static readonly Field<WrittenSelector> Nodes = new("of", Applies.Always, SelectorFormat.ShapeReplacedWhole,
         "The nodes that restart. A set's selector replaces the scenario's, unless it has only 'count' or 'share'.",
-        usual: "all nodes")
+        defaultText: "all nodes")
     { NoEstimateIf = _ => true, Synonyms = ["nodes", "role", "roles"] };
 
     private static readonly Field<bool> ReturnsWith = new("returns-with", Applies.WithReturningExecutors,
         new MappedShape<string, bool>(Scalars.OneOf("an image to return with", [NewImage, ImageOnDisk],
-                meant: _ => $"write '{NewImage}', or '{ImageOnDisk}' for the old one unless the new one is staged"),
+                adviseOn: _ => $"write '{NewImage}', or '{ImageOnDisk}' for the old one unless the new one is staged"),
             (word, _) => word is NewImage),
         "Under hcu, for an execution or verification node that returns from 'for' at or after the height. new-image: "
             + "its operator upgrades it first, so it applies the new rules to the blocks that it missed. "
             + "image-on-disk: unless the new image is staged, it catches up with the old one, stops at the height and "
-            + "is upgraded.", usual: ImageOnDisk)
+            + "is upgraded.", defaultText: ImageOnDisk)
     { Alias = "returns-with", Label = "Returns with", Synonyms = ["image", "returns-on"] };
 
     public static readonly Field<StudyRestarts?> InStudy = new(Name, Applies.Always,
         StudyFormat.OrNone("{ every: 30m }",
-        new Section<StudyRestarts?>("the restarts of a study", [StudyEvery, StudyFor, OfKey, ReturnsWith], OfStudy)),
+        new Section<StudyRestarts?>("the restarts of a study", [StudyEvery, StudyFor, Nodes, ReturnsWith],
+            BuildInStudy)),
         "Nodes crash at random times and restart with the image on disk, or stay offline for a set time.",
-        usual: Field.None);
+        defaultText: Field.None);
 
     private static readonly Field<SimDuration?> Every = new("every", Applies.Always, Interval,
         $"A node's mean time online between two restarts. {OncePerUpgrade}: each node goes offline once, and returns "
@@ -123,7 +125,7 @@ internal static class RestartFormat
         "When random restarts begin. Default the whole run.");
 
     private static readonly Field<long> UpgradeHeight = new("upgrade-height", Applies.Always,
-        Scalars.Whole(1, 1_000_000_000), "The first height under the new rules.");
+        Scalars.WholeNumberIn(1, 1_000_000_000), "The first height under the new rules.");
 
     private static readonly Field<SimDuration> UpgradeTime = new("upgrade-time", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
@@ -135,10 +137,10 @@ internal static class RestartFormat
 
     public static readonly Field<WrittenRestarts> Key = new(Name, Applies.Always,
         new Section<WrittenRestarts>("the restarts of selected nodes",
-            [Every, For, OfKey, During, UpgradeHeight, UpgradeTime, Install], Build),
+            [Every, For, Nodes, During, UpgradeHeight, UpgradeTime, Install], Build),
         "Restarts of selected nodes, which may stay offline for a set time. Without 'for', offline nodes are "
             + "skipped.",
-        usual: Field.None);
+        defaultText: Field.None);
 
     /// <summary>Whether a value of <c>every</c> is <c>upgrade</c> rather than a duration.</summary>
     public static bool IsOncePerUpgrade(YamlNode? value) =>
@@ -147,21 +149,21 @@ internal static class RestartFormat
     /// <summary>The value of <see cref="Key"/> for a study's restarts.</summary>
     /// <param name="during">When random restarts begin; null for the whole run.</param>
     /// <param name="activation">The first height or view under the new rules, and when it is planned.</param>
-    public static YamlMapping Written(
+    public static YamlMapping ToYaml(
         StudyRestarts restarts, string? during, StrategySetup strategy, (long Height, SimDuration Time) activation)
     {
         // Other strategies upgrade all nodes in waves, which also reach the disk of a node that is offline.
-        bool installs = restarts.ReturnsWithNewImage && strategy == StrategySetup.Hcu;
-        bool isOnce = restarts.Every is null;
-        bool hasHeight = installs || (isOnce && strategy.ActivatesAt == ActivationPoint.Height);
+        bool installsNewImage = restarts.ReturnsWithNewImage && strategy == StrategySetup.Hcu;
+        bool isOncePerUpgrade = restarts.Every is null;
+        bool hasHeight = installsNewImage || (isOncePerUpgrade && strategy.ActivatesAt == ActivationPoint.Height);
         return Yaml.Mapping(
             (Every.Key, (object?)restarts.Every ?? OncePerUpgrade),
             (For.Key, restarts.For),
-            (OfKey.Key, restarts.Nodes?.Text),
-            (During.Key, isOnce ? null : during),
+            (Nodes.Key, restarts.Nodes?.Text),
+            (During.Key, isOncePerUpgrade ? null : during),
             (UpgradeHeight.Key, hasHeight ? activation.Height : null),
-            (UpgradeTime.Key, isOnce && !hasHeight ? activation.Time : null),
-            (Install.Key, installs ? "new" : null));
+            (UpgradeTime.Key, isOncePerUpgrade && !hasHeight ? activation.Time : null),
+            (Install.Key, installsNewImage ? "new" : null));
     }
 
     private static SimDuration? ParseInterval(string text)
@@ -171,35 +173,38 @@ internal static class RestartFormat
             $"'{text}' is no time between restarts; write a duration such as 30m, or '{OncePerUpgrade}'");
     }
 
-    private static StudyRestarts OfStudy(SectionReader at) => new(at.At,
-        Every: at.Or(StudyEvery, DefaultInterval),
-        For: at.Has(StudyFor) ? at.Get(StudyFor) : null,
-        Nodes: at.Node(OfKey) is { } text ? (at.Get(OfKey), text) : null)
+    private static StudyRestarts BuildInStudy(SectionReader section) => new(section.At,
+        Every: section.GetOrDefault(StudyEvery, DefaultInterval),
+        For: section.Has(StudyFor) ? section.Get(StudyFor) : null,
+        Nodes: section.Node(Nodes) is { } text ? (section.Get(Nodes), text) : null)
     {
-        ReturnsWithNewImage = at.Or(ReturnsWith, OldPlanning.ReturnsWithNewImage),
-        IsImplied = at.Has(ReturnsWith) && !at.Has(StudyEvery) && !at.Has(StudyFor),
+        ReturnsWithNewImage = section.GetOrDefault(ReturnsWith, OldPlanning.ReturnsWithNewImage),
+        HasImpliedRate = section.Has(ReturnsWith) && !section.Has(StudyEvery) && !section.Has(StudyFor),
     };
 
-    private static WrittenRestarts Build(SectionReader at)
+    private static WrittenRestarts Build(SectionReader section)
     {
-        bool isOnce = at.Get(Every) is null;
-        if (isOnce && (!at.Has(For) || at.Has(During) || at.Has(UpgradeHeight) == at.Has(UpgradeTime)))
-            throw at.Error($"'every: {OncePerUpgrade}' needs 'for' and either 'upgrade-height' or 'upgrade-time', and "
+        bool isOncePerUpgrade = section.Get(Every) is null;
+        if (isOncePerUpgrade
+            && (!section.Has(For) || section.Has(During) || section.Has(UpgradeHeight) == section.Has(UpgradeTime)))
+            throw section
+                .Error($"'every: {OncePerUpgrade}' needs 'for' and either 'upgrade-height' or 'upgrade-time', and "
                 + "takes no 'during'", Every);
-        if (!isOnce && at.Has(UpgradeTime))
-            throw at.Error($"'upgrade-time' applies only to 'every: {OncePerUpgrade}'; remove it", UpgradeTime);
-        if (at.Has(Install) && !(at.Has(For) && at.Has(UpgradeHeight)))
-            throw at.Error("'install' needs 'for' and 'upgrade-height'", Install);
-        if (!isOnce && at.Has(UpgradeHeight) && !at.Has(Install))
-            throw at.Error("random restarts use 'upgrade-height' only for 'install'; remove it", UpgradeHeight);
+        if (!isOncePerUpgrade && section.Has(UpgradeTime))
+            throw section.Error($"'upgrade-time' applies only to 'every: {OncePerUpgrade}'; remove it", UpgradeTime);
+        if (section.Has(Install) && !(section.Has(For) && section.Has(UpgradeHeight)))
+            throw section.Error("'install' needs 'for' and 'upgrade-height'", Install);
+        if (!isOncePerUpgrade && section.Has(UpgradeHeight) && !section.Has(Install))
+            throw section.Error("random restarts use 'upgrade-height' only for 'install'; remove it", UpgradeHeight);
         RestartPlan plan = new(new NodeSet(0, []))
         {
-            MeanUptime = at.Get(Every),
-            Lasting = at.Has(For) ? at.Get(For) : null,
-            UpgradeHeight = at.Has(UpgradeHeight) ? new Height((ulong)at.Get(UpgradeHeight)) : null,
-            UpgradeTime = SimTime.Zero + at.Or(UpgradeTime, SimDuration.Zero),
+            MeanUptime = section.Get(Every),
+            Lasting = section.Has(For) ? section.Get(For) : null,
+            UpgradeHeight = section.Has(UpgradeHeight) ? new Height((ulong)section.Get(UpgradeHeight)) : null,
+            UpgradeTime = SimTime.Zero + section.GetOrDefault(UpgradeTime, SimDuration.Zero),
         };
         return new WrittenRestarts(
-            at.At, at.Or(OfKey, null!), at.Or(Install, null!), plan with { During = at.Or(During, plan.During) });
+            section.At, section.GetOrDefault(Nodes, null!), section.GetOrDefault(Install, null!),
+            plan with { During = section.GetOrDefault(During, plan.During) });
     }
 }

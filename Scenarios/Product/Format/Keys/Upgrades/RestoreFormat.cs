@@ -20,66 +20,68 @@ internal static class RestoreFormat
 
     private const string Expected = "a duration such as 5m, or a range such as 1m..6m";
 
-    private static readonly SimDuration Longest = SimDuration.FromSeconds(3_660L * 86_400);
+    private static readonly SimDuration MaxDuration = SimDuration.FromSeconds(3_660L * 86_400);
 
-    private static readonly string Duration = GoDuration.Pattern.TrimStart('^').TrimEnd('$');
+    private static readonly string DurationPattern = GoDuration.Pattern.TrimStart('^').TrimEnd('$');
 
     /// <summary>Parses the mean time between two restarts or restores of a node.</summary>
-    public static readonly ScalarShape<SimDuration> Interval = Scalars.Duration(SimDuration.FromSeconds(1), Longest);
+    public static readonly ScalarShape<SimDuration> Interval =
+        Scalars.Duration(SimDuration.FromSeconds(1), MaxDuration);
 
     /// <summary>Parses a backup age, or a range of ages.</summary>
     public static readonly YamlShape<(SimDuration Youngest, SimDuration Oldest)> Ages =
-        new ScalarShape<(SimDuration, SimDuration)>(Expected, ParseAge,
-            () => new JsonObject { ["type"] = "string", ["pattern"] = $@"^{Duration}(\.\.{Duration})?$" }
-                .Also($"(?:{Spellings.Since})?{Spellings.Duration}"));
+        new ScalarShape<(SimDuration, SimDuration)>(Expected, ParseAgeRange,
+            () => new JsonObject { ["type"] = "string", ["pattern"] = $@"^{DurationPattern}(\.\.{DurationPattern})?$" }
+                .Also($"(?:{Spellings.PeriodStart})?{Spellings.Duration}"));
 
     private static readonly Field<SimDuration> Every = new("every", Applies.Always, Interval,
         "Mean time between two restores of one node.", isRequired: true);
 
-    private static readonly Field<(SimDuration Youngest, SimDuration Oldest)> Age = new("backup-age", Applies.Always,
+    private static readonly Field<(SimDuration Youngest, SimDuration Oldest)> BackupAge = new("backup-age",
+        Applies.Always,
         Ages,
         "Age of the backup, uniformly distributed over the range. A backup older than the node's data is its earliest "
             + "state. If the run cannot hold an age of over 10m, its divergence rates are lower bounds.",
         isRequired: true);
 
-    private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
+    private static readonly Field<WrittenSelector> Nodes = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes that are restored. Default all execution, verification and access nodes.");
 
     private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
         "When restores occur. Default the whole run.");
 
     public static readonly Section<WrittenRestores> Section =
-        new("random restores", [Every, Age, OfKey, During], Build);
+        new("random restores", [Every, BackupAge, Nodes, During], Build);
 
-    private static WrittenRestores Build(SectionReader at)
+    private static WrittenRestores Build(SectionReader section)
     {
-        (SimDuration youngest, SimDuration oldest) = at.Get(Age);
-        SimDuration every = at.Get(Every);
+        (SimDuration youngest, SimDuration oldest) = section.Get(BackupAge);
+        SimDuration every = section.Get(Every);
         if (oldest.Nanoseconds / every.Nanoseconds > MaxBackups)
-            throw at.Error(FormattableString.Invariant($"'backup-age' can be at most {MaxBackups} times 'every'; ")
-                + "write a shorter age (any age beyond the length of the run means the earliest state)", Age);
+            throw section.Error(FormattableString.Invariant($"'backup-age' can be at most {MaxBackups} times 'every'; ")
+                + "write a shorter age (any age beyond the length of the run means the earliest state)", BackupAge);
         var rate = new RestoreRate(new NodeSet(0, []), every, youngest, oldest);
-        return new WrittenRestores(at.At, at.Or(OfKey, null!), at.Node(During)?.At,
-            rate with { During = at.Or(During, rate.During) });
+        return new WrittenRestores(section.At, section.GetOrDefault(Nodes, null!), section.Node(During)?.At,
+            rate with { During = section.GetOrDefault(During, rate.During) });
     }
 
-    private static (SimDuration, SimDuration) ParseAge(string text)
+    private static (SimDuration, SimDuration) ParseAgeRange(string text)
     {
         if (WindowFormat.EndsOf(text) is not var (start, end))
             return text.Contains("..")
                 ? throw new FormatException($"'{text}' is not {Expected}")
-                : (AgeOf(text), AgeOf(text));
+                : (ParseOneAge(text), ParseOneAge(text));
         if (end.Length == 0) throw new FormatException($"the range {text} has no upper end; write for instance 1m..6m");
-        (SimDuration youngest, SimDuration oldest) = (AgeOf(start), AgeOf(end));
+        (SimDuration youngest, SimDuration oldest) = (ParseOneAge(start), ParseOneAge(end));
         return youngest <= oldest
             ? (youngest, oldest)
             : throw new FormatException($"the range {text} is empty; write the lower age first");
     }
 
-    private static SimDuration AgeOf(string text)
+    private static SimDuration ParseOneAge(string text)
     {
         SimDuration age = TypedDuration.ParseLong(text);
-        if (age >= SimDuration.Zero && age <= Longest) return age;
-        throw new FormatException($"a backup's age is between 0s and {GoDuration.Format(Longest)}, not {text}");
+        if (age >= SimDuration.Zero && age <= MaxDuration) return age;
+        throw new FormatException($"a backup's age is between 0s and {GoDuration.Format(MaxDuration)}, not {text}");
     }
 }

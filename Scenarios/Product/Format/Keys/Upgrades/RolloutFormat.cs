@@ -16,14 +16,15 @@ internal static class RolloutFormat
     private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
         "The image to roll out.", isRequired: true);
 
-    private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
-        "The nodes to upgrade.", usual: "all nodes");
+    private static readonly Field<WrittenSelector> Nodes = new("of", Applies.Always, SelectorFormat.Section,
+        "The nodes to upgrade.", defaultText: "all nodes");
 
     private static readonly Field<SimDuration> From = new("from", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Year), "When the first wave begins.", isRequired: true);
 
     private static readonly Field<long> NotBefore = new("not-before-height", Applies.Always,
-        Scalars.Whole(1, 1_000_000_000), "The first wave also waits until this height is finalized.", usual: "none");
+        Scalars.WholeNumberIn(1, 1_000_000_000), "The first wave also waits until this height is finalized.",
+        defaultText: "none");
 
     private static readonly Field<bool> ByOperator = new("by", Applies.Always, Choices.Define("a restart unit",
         [("node", false), ("operator", true)]),
@@ -40,7 +41,8 @@ internal static class RolloutFormat
     private static readonly Field<RolloutGate?> Gate = GateFormat.InRollout;
 
     private static readonly Field<long> MaxOffline = new("max-offline", Applies.Always, Scalars.Percent,
-        "Share of a role's weight that the rollout may take offline at a time; at least one node.", usual: "no limit");
+        "Share of a role's weight that the rollout may take offline at a time; at least one node.",
+        defaultText: "no limit");
 
     /// <summary>Whether a rollout waits for nodes to catch up.</summary>
     internal static readonly Field<bool> WaitFor = new("wait-for", Applies.WithWaves,
@@ -56,7 +58,7 @@ internal static class RolloutFormat
         "Minimum duration of each wave before its soak time, so that waves start at fixed times. Default 0s: a wave "
         + "ends when its last node is back online.");
 
-    private static readonly Field<long> Never = new("never", Applies.Always, Scalars.Percent,
+    private static readonly Field<long> NeverUpgradedChance = new("never", Applies.Always, Scalars.Percent,
         "Probability that a node is never upgraded. Default 0%.");
 
     private static readonly Field<long> WrongShare = new("share", Applies.Always, Scalars.Percent,
@@ -66,7 +68,7 @@ internal static class RolloutFormat
 
     private static readonly Field<(long Share, YamlScalar Image)> Wrong = new("wrong", Applies.Always,
         new Section<(long, YamlScalar)>("a wrong image", [WrongShare, WrongImage],
-            at => (at.Get(WrongShare), at.Get(WrongImage))),
+            section => (section.Get(WrongShare), section.Get(WrongImage))),
         "Operator error: some nodes get a different image by mistake.");
 
     private static readonly Field<SimDuration> Lead = new("lead", Applies.Always,
@@ -85,52 +87,53 @@ internal static class RolloutFormat
         Field<IReadOnlyList<Wave>> waveField = new("waves", Applies.Always, WaveFormat.ShapeOf(waves),
             "The waves, in order; nodes in no wave are not upgraded. Default one wave with all nodes.");
         return new Section<WrittenRollout>(
-            "a rollout", [Image, OfKey, From, .. paces.Select(kind => kind.Key), ByOperator,
-            waveField, WaveTime, Gate, MaxOffline, Never, Wrong, Lead, Restart, NotBefore, WaitFor,
+            "a rollout", [Image, Nodes, From, .. paces.Select(kind => kind.Key), ByOperator,
+            waveField, WaveTime, Gate, MaxOffline, NeverUpgradedChance, Wrong, Lead, Restart, NotBefore, WaitFor,
             OwnProcedureFormat.InRollout, AfterPrevious, AddSwapDelay],
-            at => WithProcedure(at, Build(at, paces, waveField), waveField));
+            section => WithProcedure(section, Build(section, paces, waveField), waveField));
     }
 
     private static WrittenRollout Build(
-        SectionReader at, IReadOnlyList<PaceKind> paces, Field<IReadOnlyList<Wave>> waveField)
+        SectionReader section, IReadOnlyList<PaceKind> paces, Field<IReadOnlyList<Wave>> waveField)
     {
-        bool isByOperator = at.Or(ByOperator, false);
-        if (isByOperator && at.Has(MaxOffline))
-            throw at.Error("with 'by: operator' all nodes of an operator restart together; remove 'max-offline', or "
+        bool isByOperator = section.GetOrDefault(ByOperator, false);
+        if (isByOperator && section.Has(MaxOffline))
+            throw section
+                .Error("with 'by: operator' all nodes of an operator restart together; remove 'max-offline', or "
                 + "write 'by: node'",
                 MaxOffline);
-        (long wrongShare, YamlScalar? wrong) = at.Or(Wrong, default);
-        RejectAllWrong(at, wrongShare);
-        IReadOnlyList<Wave> waves = at.Or(waveField, []);
-        RejectIneffectiveKeys(at, waves.Count);
-        RolloutGate? gate = at.Or(Gate, null);
-        Pace pace = PaceFormat.Read(at, paces);
-        if (at.Or(AddSwapDelay, false) && pace is not Pace.Window)
-            throw at.Error("'add-swap-delay' lengthens a 'window'; remove it, or remove 'habits'", AddSwapDelay);
-        YamlScalar image = at.Get(Image);
-        WrittenSelector? nodes = at.Or(OfKey, null!);
+        (long wrongShare, YamlScalar? wrongImage) = section.GetOrDefault(Wrong, default);
+        RejectAllWrong(section, wrongShare);
+        IReadOnlyList<Wave> waves = section.GetOrDefault(waveField, []);
+        RejectIneffectiveKeys(section, waves.Count);
+        RolloutGate? gate = section.GetOrDefault(Gate, null);
+        Pace pace = PaceFormat.Read(section, paces);
+        if (section.GetOrDefault(AddSwapDelay, false) && pace is not Pace.Window)
+            throw section.Error("'add-swap-delay' lengthens a 'window'; remove it, or remove 'habits'", AddSwapDelay);
+        YamlScalar image = section.Get(Image);
+        WrittenSelector? nodes = section.GetOrDefault(Nodes, null!);
         // The image's index and the nodes are placeholders, until the planner resolves the names.
-        Rollout plan = new(Image: 0, new NodeSet(0, []), SimTime.Zero + at.Get(From))
+        Rollout plan = new(Image: 0, new NodeSet(0, []), SimTime.Zero + section.Get(From))
         {
-            NotBefore = at.Has(NotBefore) ? new Height((ulong)at.Get(NotBefore)) : null,
+            NotBefore = section.Has(NotBefore) ? new Height((ulong)section.Get(NotBefore)) : null,
             Pace = pace,
-            AddsSwapDelay = at.Or(AddSwapDelay, false),
+            AddsSwapDelay = section.GetOrDefault(AddSwapDelay, false),
             IsByOperator = isByOperator,
             Waves = waves,
-            WaveTime = at.Or(WaveTime, SimDuration.Zero),
-            AwaitsPrevious = at.Or(AfterPrevious, false),
+            WaveTime = section.GetOrDefault(WaveTime, SimDuration.Zero),
+            AwaitsPrevious = section.GetOrDefault(AfterPrevious, false),
             IsGated = gate is not null,
             Check = gate?.Check ?? default,
             SharesGate = gate?.IsShared ?? false,
-            MaxOfflinePerMillion = at.Has(MaxOffline) ? at.Get(MaxOffline) : null,
-            WaitsForCatchUp = at.Or(WaitFor, ImpliesCatchUp(at.Has(MaxOffline), gate)),
-            NeverPerMillion = at.Or(Never, 0),
+            MaxOfflinePerMillion = section.Has(MaxOffline) ? section.Get(MaxOffline) : null,
+            WaitsForCatchUp = section.GetOrDefault(WaitFor, ImpliesCatchUp(section.Has(MaxOffline), gate)),
+            NeverPerMillion = section.GetOrDefault(NeverUpgradedChance, 0),
             WrongPerMillion = wrongShare,
-            Lead = at.Or(Lead, SimDuration.Zero),
-            Restarts = at.Or(Restart, true),
+            Lead = section.GetOrDefault(Lead, SimDuration.Zero),
+            Restarts = section.GetOrDefault(Restart, true),
         };
-        return new WrittenRollout(image, nodes, wrong, at.Node(From)!.At, at.Node(ByOperator)?.At,
-            WaveFormat.PlacesOf(at.Node(waveField)), plan);
+        return new WrittenRollout(image, nodes, wrongImage, section.Node(From)!.At, section.Node(ByOperator)?.At,
+            WaveFormat.PositionsOf(section.Node(waveField)), plan);
     }
 
     /// <summary>
@@ -143,54 +146,58 @@ internal static class RolloutFormat
     /// <summary>
     /// Attaches a user's procedure, if there is one. The rollout's window becomes the procedure's time limit.
     /// </summary>
-    private static WrittenRollout WithProcedure(SectionReader at, WrittenRollout rollout, Field waves)
+    private static WrittenRollout WithProcedure(SectionReader section, WrittenRollout rollout, Field waves)
     {
-        if (at.Or(OwnProcedureFormat.InRollout, null) is not { } procedure) return rollout;
-        if (Array.Find([waves, ByOperator, MaxOffline, Wrong, Lead, Restart, AfterPrevious, AddSwapDelay], at.Has)
-            is { } idle)
-            throw at.Error($"the procedure decides who restarts when, so '{idle.Key}' has no effect; remove it", idle);
+        if (section.GetOrDefault(OwnProcedureFormat.InRollout, null) is not { } procedure) return rollout;
+        if (Array.Find([waves, ByOperator, MaxOffline, Wrong, Lead, Restart, AfterPrevious, AddSwapDelay], section.Has)
+            is { } ineffective)
+            throw section
+                .Error($"the procedure decides who restarts when, so '{ineffective.Key}' has no effect; remove it",
+                    ineffective);
         if (rollout.Plan.Pace is not Pace.Window { Length: var window })
             throw procedure.At.Error("the procedure decides who restarts when; remove 'habits'");
         if (procedure.Within is not null && window > SimDuration.Zero)
             throw procedure.At.Error("'within' and 'window' both give the time for the procedure; remove one");
-        SimDuration allowed = window > SimDuration.Zero ? window : procedure.Time;
+        SimDuration allowedTime = window > SimDuration.Zero ? window : procedure.AllowedTime;
         return rollout with
         {
             ProcedureAt = procedure.At,
-            Plan = rollout.Plan with { Pace = new Pace.Window(allowed), Procedure = new Procedure(procedure.Code) },
+            Plan = rollout.Plan with { Pace = new Pace.Window(allowedTime), Procedure = new Procedure(procedure.Code) },
         };
     }
 
-    private static void RejectAllWrong(SectionReader at, long wrongShare)
+    private static void RejectAllWrong(SectionReader section, long wrongShare)
     {
         if (wrongShare == Million)
-            throw at.Error(
+            throw section.Error(
                 "with 100% every node gets the wrong image; write a smaller share, or roll out that image", Wrong);
     }
 
     /// <summary>Rejects keys that have no effect in this combination.</summary>
-    private static void RejectIneffectiveKeys(SectionReader at, int waveCount)
+    private static void RejectIneffectiveKeys(SectionReader section, int waveCount)
     {
         foreach (Field field in (Field[])[Lead, MaxOffline, Gate])
         {
-            if (at.Has(field) && !at.Or(Restart, true))
-                throw at.Error($"'{field.Key}' has no effect with 'restart: false'; remove it", field);
+            if (section.Has(field) && !section.GetOrDefault(Restart, true))
+                throw section.Error($"'{field.Key}' has no effect with 'restart: false'; remove it", field);
         }
 
-        RolloutGate? gate = at.Or(Gate, null);
-        bool hasWavesOfRestarts = waveCount > 0 && at.Or(Restart, true);
-        if (at.Or(WaitFor, false) && !at.Has(MaxOffline) && gate is null && !hasWavesOfRestarts)
-            throw at.Error("'wait-for' applies to 'max-offline', 'gate' and 'waves' of restarts; add one of them",
+        RolloutGate? gate = section.GetOrDefault(Gate, null);
+        bool hasWavesOfRestarts = waveCount > 0 && section.GetOrDefault(Restart, true);
+        if (section.GetOrDefault(WaitFor, false) && !section.Has(MaxOffline) && gate is null && !hasWavesOfRestarts)
+            throw section.Error("'wait-for' applies to 'max-offline', 'gate' and 'waves' of restarts; add one of them",
                 WaitFor);
-        if (at.Or(Lead, SimDuration.Zero) > at.Get(From))
-            throw at.Error("the image would be staged before the run begins; 'lead' can be at most 'from', which is "
-                + $"{GoDuration.Format(at.Get(From))}", Lead);
+        if (section.GetOrDefault(Lead, SimDuration.Zero) > section.Get(From))
+            throw section
+                .Error("the image would be staged before the run begins; 'lead' can be at most 'from', which is "
+                + $"{GoDuration.Format(section.Get(From))}", Lead);
         // A shared health gate is allowed even with one wave, because a failed check can stop other rollouts.
         if (gate is { IsShared: true } && waveCount > 0) return;
-        if (at.Has(WaveTime) && waveCount < MinWavesToDelay)
-            throw at.Error("'wave-time' delays the next wave, and there is only one; write two or more", WaveTime);
+        if (section.Has(WaveTime) && waveCount < MinWavesToDelay)
+            throw section.Error("'wave-time' delays the next wave, and there is only one; write two or more", WaveTime);
         if (gate is not null && waveCount < MinWavesToDelay)
-            throw at.Error("'gate' holds back the next wave, and there is only one; write two or more waves", Gate);
+            throw section.Error("'gate' holds back the next wave, and there is only one; write two or more waves",
+                Gate);
     }
 }
 
@@ -199,10 +206,10 @@ internal static class RolloutFormat
 /// <param name="Read">Builds the wave from its values and soak time.</param>
 internal sealed record WaveKind(Field Key, Func<SectionReader, SimDuration, Wave> Read)
 {
-    public static WaveKind Of<T>(string key, YamlShape<T> shape, string description, Func<T, SimDuration, Wave> make)
+    public static WaveKind Of<T>(string key, YamlShape<T> shape, string description, Func<T, SimDuration, Wave> create)
     {
         Field<T> field = new(key, Applies.Always, shape, description);
-        return new WaveKind(field, (at, soak) => make(at.Get(field), soak));
+        return new WaveKind(field, (section, soak) => create(section.Get(field), soak));
     }
 }
 
@@ -211,9 +218,9 @@ internal sealed record WaveKind(Field Key, Func<SectionReader, SimDuration, Wave
 /// <param name="Read">Builds the pace from the rollout's values.</param>
 internal sealed record PaceKind(Field Key, Func<SectionReader, Pace> Read)
 {
-    public static PaceKind Of<T>(string key, YamlShape<T> shape, string description, Func<T, Pace> make)
+    public static PaceKind Of<T>(string key, YamlShape<T> shape, string description, Func<T, Pace> create)
     {
         Field<T> field = new(key, Applies.Always, shape, description);
-        return new PaceKind(field, at => make(at.Get(field)));
+        return new PaceKind(field, section => create(section.Get(field)));
     }
 }

@@ -16,56 +16,58 @@ internal sealed record WrittenRunbook(YamlNode Text, Runbook Spec)
 internal static class RunbookFormat
 {
     public const string Key = "recovery";
-    public const string Word = "runbook";
+    public const string RunbookWord = "runbook";
 
     private static readonly SimDuration MaxDelay = SimDuration.FromSeconds(12 * 3_600);
 
     private static readonly Field<SimDuration> FixAfter = new("fix-after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, MaxDelay),
-        "Time from the diagnosis of a bug to the fixed release. ASSUMPTION.", usual: "2h");
+        "Time from the diagnosis of a bug to the fixed release. ASSUMPTION.", defaultText: "2h");
 
     private static readonly Field<SimDuration> SporkAfter = new("spork-after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, MaxDelay),
-        "Time from the decision to spork until operators have the new root. ASSUMPTION.", usual: "150m");
+        "Time from the decision to spork until operators have the new root. ASSUMPTION.", defaultText: "150m");
 
-    private static readonly Field<bool> Emergency = new("seal-without-approvals", Applies.Always, Scalars.Truth,
+    private static readonly Field<bool> SealWithoutApprovals = new("seal-without-approvals", Applies.Always,
+        Scalars.Truth,
         "If verifiers reject results although every execution node ran the right version, operators first restart one "
-            + "consensus node with emergency sealing. It stays on for the rest of the run.", usual: "false");
+            + "consensus node with emergency sealing. It stays on for the rest of the run.", defaultText: "false");
 
-    private static readonly Field<bool> FixOld = new("fix-old-image", Applies.Always, Scalars.Truth,
+    private static readonly Field<bool> FixOldImage = new("fix-old-image", Applies.Always, Scalars.Truth,
         "Whether a bug that the first image shares with the release is fixed in both, so that the blocks before the "
             + "activation can be executed again. Default true for a bug with conditions or 'in: both'.");
 
-    private static readonly Section<WrittenRunbook?> Times = new("the runbook's times",
-        [RecoveryFormat.For, RecoveryFormat.Diagnosis, FixAfter, SporkAfter, Emergency, FixOld], Build)
+    private static readonly Section<WrittenRunbook?> TimesSection = new("the runbook's times",
+        [RecoveryFormat.AlertAfter, RecoveryFormat.Diagnosis, FixAfter, SporkAfter, SealWithoutApprovals, FixOldImage],
+        Build)
     {
         KeyAdvice = entry => entry.Key.Text is "when" or "steps"
             ? "a scripted recovery is an entry of a list under 'upgrade': write '- ' before it"
             : null,
     };
 
-    private static readonly MappedShape<string, WrittenRunbook?> Words = new(
-        Scalars.OneOf("a recovery", [Word, "none"]),
-        (word, node) => word is Word ? new WrittenRunbook(node, new Runbook(Release: 0)) : null);
+    private static readonly MappedShape<string, WrittenRunbook?> WordShape = new(
+        Scalars.OneOf("a recovery", [RunbookWord, "none"]),
+        (word, node) => word is RunbookWord ? new WrittenRunbook(node, new Runbook(Release: 0)) : null);
 
     public static readonly Field<WrittenRunbook?> InStudy = new(Key, Applies.Always,
         new EitherShape<WrittenRunbook?>(
-            "'runbook', 'none' or the runbook's times", scalar: Words, list: null, mapping: Times),
+            "'runbook', 'none' or the runbook's times", scalar: WordShape, list: null, mapping: TimesSection),
         "runbook: operators diagnose and repair outages and diverged nodes, and finish the upgrade. A run lasts "
             + "until the network is live again, for up to a day longer. A mapping does the same with other times. "
             + "Default none: a halt never ends.")
-    { Default = Field.None, OnWord = Word, NoEstimateIf = runbook => runbook is not null };
+    { Default = Field.None, OnWord = RunbookWord, NoEstimateIf = runbook => runbook is not null };
 
     /// <summary>Accepts the runbook values or a list of scripted recoveries.</summary>
-    public static YamlShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> Or(
+    public static YamlShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> RunbookOrScripts(
         YamlShape<IReadOnlyList<WrittenRecovery>> scripted)
     {
         return new EitherShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
             $"'runbook', 'none' or {scripted.Expected}",
-            scalar: ShapeOf(Words),
+            scalar: ShapeOf(WordShape),
             list: new MappedShape<IReadOnlyList<WrittenRecovery>, (IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)>(
                 scripted, (list, _) => (list, null)),
-            mapping: ShapeOf(Times));
+            mapping: ShapeOf(TimesSection));
 
         static YamlShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> ShapeOf(
             YamlShape<WrittenRunbook?> shape) =>
@@ -78,18 +80,18 @@ internal static class RunbookFormat
     /// the fix, unless the strategy is <c>rolling</c>.
     /// </summary>
     /// <exception cref="ScenarioException">The upgrade does not lead from the first image to one other.</exception>
-    public static WrittenUpgrade With(WrittenUpgrade upgrade, WrittenRunbook runbook)
+    public static WrittenUpgrade Attach(WrittenUpgrade upgrade, WrittenRunbook runbook)
     {
         int release = ReleasedImage(upgrade, runbook);
         Runbook spec = runbook.Spec with { Release = release };
-        bool isFaulty = upgrade.ImageTexts[release].Bugs.Count > 0;
+        bool isFaulty = upgrade.WrittenImages[release].Bugs.Count > 0;
         if (upgrade.Strategy is not RollingUpgrade && isFaulty)
         {
             spec = spec with { Fix = upgrade.Images.Count };
             upgrade = WithFix(upgrade, release);
         }
 
-        IReadOnlyList<WrittenBug> oldImageBugs = upgrade.ImageTexts[0].Bugs;
+        IReadOnlyList<WrittenBug> oldImageBugs = upgrade.WrittenImages[0].Bugs;
         bool fixesOld = runbook.FixesOldImage ?? oldImageBugs.Any(bug => bug.Value.Conditions is not null);
         if (isFaulty && oldImageBugs.Count > 0 && fixesOld)
         {
@@ -107,12 +109,12 @@ internal static class RunbookFormat
     {
         IEnumerable<YamlScalar> names = upgrade.Releases.Select(release => release.Image)
             .Concat(upgrade.Rollouts.Select(rollout => rollout.Image));
-        int[] planned = [.. names.Select(name => ImageName.IndexOf(name, upgrade.Images))
+        int[] targetImages = [.. names.Select(name => ImageName.IndexOf(name, upgrade.Images))
             .Append(upgrade.Strategy.Spork?.Image ?? 0).Where(image => image > 0).Distinct()];
-        if (planned.Length == 0 && upgrade.Strategy is RollingUpgrade) planned = FaultyInitialImages(upgrade);
-        if (planned is [var only]) return only;
-        string problem = planned.Length == 0 ? "no release, rollout or spork names one; add one"
-            : $"this one has {string.Join(", ", planned.Select(i => upgrade.Images[i].Name))}; keep one";
+        if (targetImages.Length == 0 && upgrade.Strategy is RollingUpgrade) targetImages = FaultyInitialImages(upgrade);
+        if (targetImages is [var only]) return only;
+        string problem = targetImages.Length == 0 ? "no release, rollout or spork names one; add one"
+            : $"this one has {string.Join(", ", targetImages.Select(i => upgrade.Images[i].Name))}; keep one";
         throw runbook.Text.At.Error("the runbook is for an upgrade from the first image to one other, and "
             + $"{problem}, or script the recovery as a list");
     }
@@ -121,24 +123,24 @@ internal static class RunbookFormat
     private static int[] FaultyInitialImages(WrittenUpgrade upgrade) =>
     [
         .. upgrade.Initial.Select(initial => ImageName.IndexOf(initial.Image, upgrade.Images)).Distinct()
-            .Where(image => image > 0 && upgrade.ImageTexts[image].Bugs.Count > 0),
+            .Where(image => image > 0 && upgrade.WrittenImages[image].Bugs.Count > 0),
     ];
 
     /// <summary>A study's value of <c>recovery</c> in its expansion.</summary>
-    /// <param name="isInBoth">Whether the old image has the release's bug too.</param>
-    public static object Written(YamlNode times, bool isInBoth)
+    /// <param name="isBugInBothImages">Whether the old image has the release's bug too.</param>
+    public static object ToYaml(YamlNode times, bool isBugInBothImages)
     {
         YamlMapping keys = times as YamlMapping ?? Yaml.Mapping();
-        if (isInBoth && keys.Find(FixOld.Key) is null) return keys.With(FixOld.Key, true);
-        return times is YamlMapping { Entries: [] } ? Word : times;
+        if (isBugInBothImages && keys.Find(FixOldImage.Key) is null) return keys.With(FixOldImage.Key, true);
+        return times is YamlMapping { Entries: [] } ? RunbookWord : times;
     }
 
     /// <summary>Adds a copy of an image without its bugs.</summary>
     private static WrittenUpgrade WithFix(WrittenUpgrade upgrade, int image)
     {
-        WrittenImage faulty = upgrade.ImageTexts[image];
+        WrittenImage faulty = upgrade.WrittenImages[image];
         string name = $"{faulty.Name.Text}-fixed";
-        if (upgrade.ImageTexts.FirstOrDefault(writtenImage => writtenImage.Name.Text == name) is { } taken)
+        if (upgrade.WrittenImages.FirstOrDefault(writtenImage => writtenImage.Name.Text == name) is { } taken)
             throw taken.Name.At.Error($"the runbook adds an image '{name}' as the fix of the release; rename this one");
         WrittenImage fix = faulty with
         {
@@ -146,18 +148,18 @@ internal static class RunbookFormat
             Name = faulty.Name with { Text = name },
             Bugs = [],
         };
-        return upgrade with { ImageTexts = [.. upgrade.ImageTexts, fix], Images = [.. upgrade.Images, fix.Image] };
+        return upgrade with { WrittenImages = [.. upgrade.WrittenImages, fix], Images = [.. upgrade.Images, fix.Image] };
     }
 
     /// <summary>
     /// Whether any part of a scenario may use the recovery runbook. The answer covers the whole scenario, because all
     /// its runs share one epoch schedule.
     /// </summary>
-    public static bool MayBeIn(YamlNode? scenario) => scenario switch
+    public static bool MayBeUsedIn(YamlNode? scenario) => scenario switch
     {
-        YamlMapping keys => keys.Find(Key) is YamlMapping or YamlScalar { SaysNothing: false, Text: not "none" }
-            || keys.Entries.Any(entry => MayBeIn(entry.Value)),
-        YamlList list => list.Items.Any(MayBeIn),
+        YamlMapping keys => keys.Find(Key) is YamlMapping or YamlScalar { IsEmpty: false, Text: not "none" }
+            || keys.Entries.Any(entry => MayBeUsedIn(entry.Value)),
+        YamlList list => list.Items.Any(MayBeUsedIn),
         _ => false,
     };
 
@@ -173,20 +175,20 @@ internal static class RunbookFormat
             + (runbook.TriesEmergencySealing ? "; emergency sealing overrides refusing verifiers" : "");
     }
 
-    private static WrittenRunbook Build(SectionReader at)
+    private static WrittenRunbook Build(SectionReader section)
     {
         Runbook defaults = new(Release: 0);
-        return new WrittenRunbook(at.Only(Times.Fields), defaults with
+        return new WrittenRunbook(section.Only(TimesSection.Fields), defaults with
         {
             Alert = defaults.Alert with
             {
-                For = at.Or(RecoveryFormat.For, defaults.Alert.For),
-                Diagnosis = at.Or(RecoveryFormat.Diagnosis, defaults.Alert.Diagnosis),
+                For = section.GetOrDefault(RecoveryFormat.AlertAfter, defaults.Alert.For),
+                Diagnosis = section.GetOrDefault(RecoveryFormat.Diagnosis, defaults.Alert.Diagnosis),
             },
-            FixAfter = at.Or(FixAfter, defaults.FixAfter),
-            SporkAfter = at.Or(SporkAfter, defaults.SporkAfter),
-            TriesEmergencySealing = at.Or(Emergency, false),
+            FixAfter = section.GetOrDefault(FixAfter, defaults.FixAfter),
+            SporkAfter = section.GetOrDefault(SporkAfter, defaults.SporkAfter),
+            TriesEmergencySealing = section.GetOrDefault(SealWithoutApprovals, false),
         })
-        { FixesOldImage = at.Has(FixOld) ? at.Get(FixOld) : null };
+        { FixesOldImage = section.Has(FixOldImage) ? section.Get(FixOldImage) : null };
     }
 }

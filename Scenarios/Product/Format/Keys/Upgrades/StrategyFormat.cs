@@ -23,12 +23,12 @@ internal sealed record StrategyKind(
     /// <summary>
     /// The key that selects the blocks to which an image's new rules apply; null if they apply to all blocks.
     /// </summary>
-    public Field? Condition { get; init; }
+    public Field? BlockConditionKey { get; init; }
 
     /// <summary>
     /// Ends a message that begins "not implemented in flow-go,"; null if flow-go implements the strategy.
     /// </summary>
-    public string? Ahead { get; init; }
+    public string? NotInFlowGoClause { get; init; }
 }
 
 /// <summary>A parsed strategy whose image names are not yet resolved.</summary>
@@ -64,17 +64,18 @@ internal static class StrategyFormat
         + "'also-stop: { verification: 0 }'. Default none, or like-execution under a maximum version.");
 
     internal static readonly Field<long> StopHeight = new("stop-height", Applies.Always,
-        Scalars.Whole(1, 1_000_000_000),
+        Scalars.WholeNumberIn(1, 1_000_000_000),
         "The value of the stop-height flag, for verification nodes that still run their initial image.");
 
     private static readonly StrategyKind Rolling =
         new("rolling", "nodes upgrade without coordination; used if no strategy is given", new RollingUpgrade())
-        { Condition = ImageFormat.ForVersion };
+        { BlockConditionKey = ImageFormat.ForProtocol };
 
-    private static readonly Field<long> Share = new("share", Applies.Always, Scalars.Percent,
+    private static readonly Field<long> ReadyShare = new("share", Applies.Always, Scalars.Percent,
         "Share of the consensus weight that must be ready. Default 90%.");
 
-    private static readonly Field<long> Within = new("within", Applies.Always, Scalars.Whole(1, 1_000_000),
+    private static readonly Field<long> ReadyWithinViews = new("within", Applies.Always,
+        Scalars.WholeNumberIn(1, 1_000_000),
         "Number of views for which a block's readiness signal counts. Default 1000.");
 
     private static readonly Field<FlagFlip> Flips = new("flips", Applies.Always, Choices.Define("an activation rule",
@@ -86,40 +87,43 @@ internal static class StrategyFormat
     [
         new("hcu", "height-coordinated upgrade; version beacons set the version that execution nodes need from a "
             + "height on, and an image applies the same rules to every block",
-            ReadHcu) { Keys = [Knowledge, AlsoStop, Verifiers, StopHeight, MaxVersionFormat.Initial] },
+            ReadHcu) { Keys = [Knowledge, AlsoStop, Verifiers, StopHeight, MaxVersionFormat.InitialKey] },
         new("protocol-version", "images choose their execution rules by the block's protocol state version",
             new ProtocolVersionUpgrade())
         {
-            Condition = ImageFormat.ForVersion, Ahead = "whose execution does not depend on the protocol version yet",
+            BlockConditionKey = ImageFormat.ForProtocol, NotInFlowGoClause =
+                "whose execution does not depend on the protocol version yet",
         },
         new("component-versions", "execution has its own version, and only execution and verification nodes stop if "
             + "they do not support it", new ComponentVersionUpgrade())
         {
-            Condition = ImageFormat.ForExecution,
-            Ahead = "whose protocol state has a field for that version that nothing reads yet",
+            BlockConditionKey = ImageFormat.ForExecution,
+            NotInFlowGoClause = "whose protocol state has a field for that version that nothing reads yet",
         },
         new("when-ready", "the next protocol version activates when enough consensus nodes signal support for it in "
             + "their blocks", ReadWhenReady)
         {
-            Keys = [Share, Within], Condition = ImageFormat.ForVersion,
-            Ahead = "whose blocks carry no readiness signal, and whose execution does not depend on the protocol "
+            Keys = [ReadyShare, ReadyWithinViews], BlockConditionKey = ImageFormat.ForProtocol,
+            NotInFlowGoClause =
+                "whose blocks carry no readiness signal, and whose execution does not depend on the protocol "
                 + "version yet",
         },
         new("beacon-flag", "images contain both old and new rules, and version beacons select between them",
             ReadBeaconFlag)
         {
-            Keys = [Flips], Condition = ImageFormat.FromVersion,
-            Ahead = "where no execution rule depends on the beacon yet",
+            Keys = [Flips], BlockConditionKey = ImageFormat.FromVersion,
+            NotInFlowGoClause = "where no execution rule depends on the beacon yet",
         },
         new("compiled-height", "the activation height is compiled into the image and is not on the chain",
             new CompiledHeightUpgrade())
         {
-            Condition = ImageFormat.FromHeight, Ahead = "where only access nodes have compiled-in heights",
+            BlockConditionKey = ImageFormat.FromHeight, NotInFlowGoClause =
+                "where only access nodes have compiled-in heights",
         },
         new("compiled-time", "the activation time is compiled into the image and compared with each block's "
             + "timestamp, as for EVM forks", new CompiledTimeUpgrade())
         {
-            Condition = ImageFormat.FromTime,
+            BlockConditionKey = ImageFormat.FromTime,
         },
         Rolling,
         new("spork", "all nodes stop at a set time, and restart from the last sealed state with one image and a new "
@@ -127,59 +131,62 @@ internal static class StrategyFormat
     ];
 
     /// <summary>The strategy of an upgrade that names none.</summary>
-    public static WrittenStrategy Default(SourcePosition at) =>
-        new(Rolling, at, Find: _ => null, Make: _ => new RollingUpgrade());
+    public static WrittenStrategy Default(SourcePosition position) =>
+        new(Rolling, position, Find: _ => null, Make: _ => new RollingUpgrade());
 
     public static Section<WrittenStrategy> SectionOf(IReadOnlyList<StrategyKind> kinds)
     {
         Field<StrategyKind> name = new("name", Applies.Always,
             Choices.Define("a strategy", [.. kinds.Select(kind => (kind.Name, kind))]),
             string.Join(' ', kinds.Select(kind => $"{kind.Name}: {kind.Description}"
-                + (kind.Ahead is { } ahead ? $" (not implemented in flow-go, {ahead})." : "."))), true);
+                + (kind.NotInFlowGoClause is { } clause ? $" (not implemented in flow-go, {clause})." : "."))), true);
         IEnumerable<Field> keys = kinds.SelectMany(kind => kind.Keys).DistinctBy(key => key.Key);
-        return new Section<WrittenStrategy>("a strategy", [name, .. keys], at =>
+        return new Section<WrittenStrategy>("a strategy", [name, .. keys], section =>
         {
-            StrategyKind chosen = at.Get(name);
-            foreach (StrategyKind kind in kinds) RejectForeignKeys(kind, chosen, at);
-            return new WrittenStrategy(chosen, at.At, at.Node, chosen.Make(at));
+            StrategyKind chosen = section.Get(name);
+            foreach (StrategyKind kind in kinds) RejectForeignKeys(kind, chosen, section);
+            return new WrittenStrategy(chosen, section.At, section.Node, chosen.Make(section));
         });
     }
 
     /// <summary>Rejects keys that belong to another strategy than the chosen one.</summary>
-    private static void RejectForeignKeys(StrategyKind kind, StrategyKind chosen, SectionReader at)
+    private static void RejectForeignKeys(StrategyKind kind, StrategyKind chosen, SectionReader section)
     {
         Field[] foreign = [.. kind.Keys.ExceptBy(chosen.Keys.Select(key => key.Key), key => key.Key)];
-        if (!foreign.Any(at.Has)) return;
+        if (!foreign.Any(section.Has)) return;
         string[] keys = [.. foreign.Select(key => key.Key)];
-        string all = keys.Length == 1 ? keys[0] : $"{string.Join(", ", keys[..^1])} and {keys[^1]}";
-        throw at.Error($"only '{kind.Name}' supports {all}", foreign);
+        string keyList = keys.Length == 1 ? keys[0] : $"{string.Join(", ", keys[..^1])} and {keys[^1]}";
+        throw section.Error($"only '{kind.Name}' supports {keyList}", foreign);
     }
 
     private static Func<IReadOnlyList<Image>, Strategy> ReadWhenReady(SectionReader section)
     {
-        var strategy = new WhenReadyUpgrade(section.Or(Share, 900_000), (ulong)section.Or(Within, 1_000));
+        var strategy = new WhenReadyUpgrade(section.GetOrDefault(ReadyShare, 900_000),
+            (ulong)section.GetOrDefault(ReadyWithinViews, 1_000));
         return _ => strategy;
     }
 
     private static Func<IReadOnlyList<Image>, Strategy> ReadBeaconFlag(SectionReader section)
     {
-        var strategy = new BeaconFlagUpgrade(section.Or(Flips, FlagFlip.WhenKnown));
+        var strategy = new BeaconFlagUpgrade(section.GetOrDefault(Flips, FlagFlip.WhenKnown));
         return _ => strategy;
     }
 
-    private static Func<IReadOnlyList<Image>, Strategy> ReadHcu(SectionReader at)
+    private static Func<IReadOnlyList<Image>, Strategy> ReadHcu(SectionReader section)
     {
-        string? verifiers = at.Or(Verifiers, null!);
-        if ((verifiers is StopByFlag) != at.Has(StopHeight))
-            throw at.Error("'stop-height' and 'verifiers: flag' must be used together", StopHeight, Verifiers);
-        RoleStops? others = at.Or(AlsoStop, null!);
-        if (verifiers is not null && others?.Verification is not null)
-            throw at.Error("'also-stop' already sets when verification nodes stop; remove 'verifiers'", Verifiers);
-        if (verifiers is LikeExecution) others = (others ?? new RoleStops()) with { Verification = default(StopRange) };
-        var strategy = new HeightCoordinatedUpgrade(at.Or(Knowledge, BeaconKnowledge.Snapshot), others,
-            at.Has(StopHeight) ? new Height((ulong)at.Get(StopHeight)) : null)
+        string? verifiers = section.GetOrDefault(Verifiers, null!);
+        if ((verifiers is StopByFlag) != section.Has(StopHeight))
+            throw section.Error("'stop-height' and 'verifiers: flag' must be used together", StopHeight, Verifiers);
+        RoleStops? otherRoles = section.GetOrDefault(AlsoStop, null!);
+        if (verifiers is not null && otherRoles?.Verification is not null)
+            throw section.Error("'also-stop' already sets when verification nodes stop; remove 'verifiers'", Verifiers);
+        if (verifiers is LikeExecution)
+            otherRoles = (otherRoles ?? new RoleStops()) with { Verification = default(StopRange) };
+        var strategy = new HeightCoordinatedUpgrade(section.GetOrDefault(Knowledge, BeaconKnowledge.Snapshot),
+            otherRoles,
+            section.Has(StopHeight) ? new Height((ulong)section.Get(StopHeight)) : null)
         {
-            InitialMaxVersion = at.Or(MaxVersionFormat.Initial, null!),
+            InitialMaxVersion = section.GetOrDefault(MaxVersionFormat.InitialKey, null!),
         };
         return _ => strategy;
     }
@@ -188,49 +195,51 @@ internal static class StrategyFormat
 /// <summary>The strategy key <c>also-stop</c>: <c>{ consensus: 0..300, access: 20 }</c>.</summary>
 internal static class RoleStopsFormat
 {
-    private const ulong Max = 1_000_000_000;
+    private const ulong MaxBlocks = 1_000_000_000;
 
     private static readonly ScalarShape<StopRange> Blocks = new("a number of blocks, or a range such as 0..300",
-        FromText, () => new JsonObject
+        ParseRange, () => new JsonObject
         {
             ["anyOf"] = new JsonArray(
                 new JsonObject { ["type"] = "integer", ["minimum"] = 0 },
                 new JsonObject { ["type"] = "string", ["pattern"] = @"^\d+\.\.\d+$" }),
-        }.Also($"[0-9]+{Spellings.Dash}[0-9]+"));
+        }.Also($"[0-9]+{Spellings.RangeSeparator}[0-9]+"));
 
-    private static readonly Field<StopRange> Collection = Define("collection");
+    private static readonly Field<StopRange> Collection = FieldForRole("collection");
 
-    private static readonly Field<StopRange> Consensus = Define("consensus");
+    private static readonly Field<StopRange> Consensus = FieldForRole("consensus");
 
-    private static readonly Field<StopRange> Verification = Define("verification");
+    private static readonly Field<StopRange> Verification = FieldForRole("verification");
 
-    private static readonly Field<StopRange> Access = Define("access");
+    private static readonly Field<StopRange> Access = FieldForRole("access");
 
     public static readonly Section<RoleStops> Section = new("roles other than execution",
-        [Collection, Consensus, Verification, Access], at => new RoleStops(
-            RangeFor(at, Collection), RangeFor(at, Consensus), RangeFor(at, Verification), RangeFor(at, Access)));
+        [Collection, Consensus, Verification, Access], section => new RoleStops(
+            RangeFor(section, Collection), RangeFor(section, Consensus), RangeFor(section, Verification),
+            RangeFor(section, Access)));
 
-    private static Field<StopRange> Define(string role) => new(role, Applies.Always, Blocks,
+    private static Field<StopRange> FieldForRole(string role) => new(role, Applies.Always, Blocks,
         "Nodes of this role stop this many blocks after the boundary; with a range, their stops are staggered over "
         + "it.");
 
-    private static StopRange? RangeFor(SectionReader at, Field<StopRange> role) => at.Has(role) ? at.Get(role) : null;
+    private static StopRange? RangeFor(SectionReader section, Field<StopRange> role) =>
+        section.Has(role) ? section.Get(role) : null;
 
-    private static StopRange FromText(string text)
+    private static StopRange ParseRange(string text)
     {
-        string[] ends = Regex.Split(Keyboard.Typed(text), Spellings.Dash);
+        string[] ends = Regex.Split(Keyboard.Normalize(text), Spellings.RangeSeparator);
         if (ends.Length > 2) ends = [text]; // No range, so let the whole text fail as a number.
-        var range = new StopRange(Number(ends[0], text), Number(ends[^1], text));
+        var range = new StopRange(ParseBlocks(ends[0], text), ParseBlocks(ends[^1], text));
         return range.First <= range.Last
             ? range
             : throw new FormatException($"the range {text} is reversed; write the smaller number first");
     }
 
-    private static ulong Number(string number, string text) =>
-        ulong.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out ulong value) && value <= Max
+    private static ulong ParseBlocks(string number, string text) =>
+        ulong.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out ulong value) && value <= MaxBlocks
             ? value
             : throw new FormatException(FormattableString.Invariant($"'{text}' is not a number of blocks up to ")
-                + FormattableString.Invariant($"{Max}; write for instance 20, or 0..300"));
+                + FormattableString.Invariant($"{MaxBlocks}; write for instance 20, or 0..300"));
 }
 
 /// <summary>The keys of the strategy <c>spork</c>.</summary>
@@ -254,22 +263,22 @@ internal static class SporkFormat
         "Under spork, the time from the stop of all nodes until the new root snapshot is available, which includes "
         + "the state's migration. Each node then bootstraps after its 'swap-delay'. ASSUMPTION: the default is the "
         + "downtime of mainnet's spork of 2023-11-08; later ones took up to 19 h, and 30 min are planned.",
-        usual: "150m")
-    { Label = "Spork preparation", Stops = "1m 5m 10m 30m 1h 150m 4h 8h 24h", IsOnlyIfWritten = true };
+        defaultText: "150m")
+    { Label = "Spork preparation", SliderStops = "1m 5m 10m 30m 1h 150m 4h 8h 24h", HasSliderOnlyIfWritten = true };
 
     /// <summary>The spork's keys, which no other strategy uses.</summary>
     public static readonly IReadOnlyList<Field> Fields = [Image, At, Preparation];
 
     /// <summary>The keys of a spork to a study's new image.</summary>
-    public static YamlMapping Written(PlannedChange change) =>
+    public static YamlMapping ToYaml(PlannedChange change) =>
         Yaml.Mapping((Image.Key, "new"), (At.Key, change.Time), (Preparation.Key, change.Preparation));
 
     /// <summary>Builds the strategy once the images are resolved.</summary>
-    public static Func<IReadOnlyList<Image>, Strategy> Build(SectionReader at)
+    public static Func<IReadOnlyList<Image>, Strategy> Build(SectionReader section)
     {
         foreach (Field needed in (Field[])[Image, At])
-            if (!at.Has(needed)) throw at.At.Error($"'spork' lacks the key '{needed.Key}'");
-        return images => new SporkUpgrade(new SporkPlan(ImageName.IndexOf(at.Get(Image), images),
-            SimTime.Zero + at.Get(At), at.Or(Preparation, SimDuration.Zero)));
+            if (!section.Has(needed)) throw section.At.Error($"'spork' lacks the key '{needed.Key}'");
+        return images => new SporkUpgrade(new SporkPlan(ImageName.IndexOf(section.Get(Image), images),
+            SimTime.Zero + section.Get(At), section.GetOrDefault(Preparation, SimDuration.Zero)));
     }
 }

@@ -15,17 +15,18 @@ internal static class UpgradeFormat
     private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
         "The name of the image.", isRequired: true);
 
-    private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
+    private static readonly Field<WrittenSelector> Nodes = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes that start with it.", isRequired: true);
 
-    private static readonly Field<long> Chance = new("chance", Applies.Always, Scalars.Percent,
+    private static readonly Field<long> InitialChance = new("chance", Applies.Always, Scalars.Percent,
         "Probability that each of these nodes starts with it, drawn per node and seed. Default 100%.");
 
     private static readonly Field<IReadOnlyList<WrittenInitial>> Initial = new("initial", Applies.Always,
         new ListShape<WrittenInitial>("a list of images with their nodes", new Section<WrittenInitial>(
-            "an initial image", [Image, OfKey, Chance], at => new WrittenInitial(at.Get(Image), at.Get(OfKey))
+            "an initial image", [Image, Nodes, InitialChance],
+            section => new WrittenInitial(section.Get(Image), section.Get(Nodes))
             {
-                ChancePerMillion = at.Has(Chance) ? at.Get(Chance) : null,
+                ChancePerMillion = section.Has(InitialChance) ? section.Get(InitialChance) : null,
             }), 0, 1_000),
         "Nodes that start with an image other than the first. If two entries select a node, the last applies.");
 
@@ -35,7 +36,8 @@ internal static class UpgradeFormat
 
     private static readonly Field<IReadOnlyList<WrittenRelease>> Releases = new("releases", Applies.Always,
         new ListShape<WrittenRelease>("a list of releases", new Section<WrittenRelease>("a release", [Image, At],
-            at => new WrittenRelease(at.Get(Image), at.Node(At)!.At, SimTime.Zero + at.Get(At))), 0, 1_000),
+            section => new WrittenRelease(section.Get(Image), section.Node(At)!.At, SimTime.Zero + section.Get(At))), 0,
+            1_000),
         "When images are released. A node that exits as outdated gets the newest release at that time, skipping any in "
         + "between, unless an image staged on its disk meets the requirement that stopped it.");
 
@@ -48,7 +50,7 @@ internal static class UpgradeFormat
         "Operator actions outside any rollout.");
 
     private static readonly Field<(IReadOnlyList<WrittenRecovery>? Scripts, WrittenRunbook? Runbook)> Recovery =
-        new(RunbookFormat.Key, Applies.Always, RunbookFormat.Or(
+        new(RunbookFormat.Key, Applies.Always, RunbookFormat.RunbookOrScripts(
             new ListShape<WrittenRecovery>("a list of incident recoveries", RecoveryFormat.Section, 0, 3)),
         "How operators respond to incidents: a list of scripted recoveries, or the runbook as in an 'upgrade-study'. "
         + "With a recovery, the impact of an incident does not depend on the length of the run.");
@@ -62,13 +64,13 @@ internal static class UpgradeFormat
         + "before that, the first image does. Default the upgrades that the chain accepts from governance, or else the "
         + "first image throughout.");
 
-    private static readonly Field<bool> Reference = new("reference", Applies.Always,
+    private static readonly Field<bool> HasNetworkReference = new("reference", Applies.Always,
         Choices.Define("a reference", [("specified", false), ("network", true)]),
         "What defines the correct result. specified: the rules under 'specified'. network, under 'rolling' only: the "
         + "rules of the sealed result, or of the largest group of execution nodes at a height that is never sealed. "
         + "Default network where it is allowed and an image has 'behaviours', or else specified.");
 
-    private static readonly Field<bool> AffectedChunks = new("affected-chunks", Applies.Always,
+    private static readonly Field<bool> DrawsChunksByHeight = new("affected-chunks", Applies.Always,
         Choices.Define("a way to draw chunks", [("by-block", false), ("by-height", true)]),
         "How the chunks that behaviours and bugs affect are drawn. by-block: by the block's ID. by-height: by height "
         + "and chunk index, so that all sets of a seed meet the same ones. Default by-block.");
@@ -81,48 +83,53 @@ internal static class UpgradeFormat
             "How the upgrade is coordinated.");
         return new Section<WrittenUpgrade>("upgrade",
             [
-                Images, strategy, Initial, Releases, Rollouts, Mistakes, Recovery, Operators, Specified, Reference,
-                AffectedChunks, HaltRiskFormat.Key, RealTimeFormat.Key, DrainFormat.Key, LateFormat.Key,
+                Images, strategy, Initial, Releases, Rollouts, Mistakes, Recovery, Operators, Specified,
+                HasNetworkReference,
+                DrawsChunksByHeight, HaltRiskFormat.Key, RealTimeFormat.Key, DrainFormat.Key, LateFormat.Key,
                 OwnProcedureFormat.Settings,
             ],
-            at => Build(at, at.Or(strategy, StrategyFormat.Default(at.At))))
+            section => Build(section, section.GetOrDefault(strategy, StrategyFormat.Default(section.At))))
         {
             KeyAdvice = KeyHints.InUpgrade,
         };
     }
 
-    private static WrittenUpgrade Build(SectionReader at, WrittenStrategy strategy)
+    private static WrittenUpgrade Build(SectionReader section, WrittenStrategy strategy)
     {
         List<WrittenImage> images = [];
-        foreach (WrittenImage image in at.Get(Images))
+        foreach (WrittenImage image in section.Get(Images))
         {
             if (images.Exists(other => other.Name.Text == image.Name.Text))
                 throw image.Name.At.Error($"two images are called '{image.Name.Text}'; rename one");
             images.Add(image);
         }
 
-        WrittenUpgrade upgrade = new(at.At, images, strategy,
-            at.Or(Initial, []), at.Or(Releases, []), at.Or(Rollouts, []), at.Or(Mistakes, []),
-            at.Or(Operators, new WrittenOperator(OperatorSpec.Assumed, Roles: [], AsleepAt: null, MigrationAt: null)),
-            at.Or(Specified, []))
+        WrittenUpgrade upgrade = new(section.At, images, strategy,
+            section.GetOrDefault(Initial, []), section.GetOrDefault(Releases, []), section.GetOrDefault(Rollouts, []),
+            section.GetOrDefault(Mistakes, []),
+            section.GetOrDefault(Operators,
+                new WrittenOperator(OperatorSpec.Assumed, RoleKeyPositions: [], AsleepAt: null, MigrationAt: null)),
+            section.GetOrDefault(Specified, []))
         {
-            Recoveries = at.Or(Recovery, default).Scripts ?? [],
-            DrawsChunksByHeight = at.Or(AffectedChunks, false),
-            RealTime = at.Or(RealTimeFormat.Key, null!),
-            CountsCriticalChunks = at.Or(HaltRiskFormat.Key, false),
-            Drain = at.Or(DrainFormat.Key, null),
-            Late = at.Or(LateFormat.Key, null),
-            ProcedureSettings = at.Or(OwnProcedureFormat.Settings, []),
+            Recoveries = section.GetOrDefault(Recovery, default).Scripts ?? [],
+            DrawsChunksByHeight = section.GetOrDefault(DrawsChunksByHeight, false),
+            RealTime = section.GetOrDefault(RealTimeFormat.Key, null!),
+            CountsCriticalChunks = section.GetOrDefault(HaltRiskFormat.Key, false),
+            Drain = section.GetOrDefault(DrainFormat.Key, null),
+            Late = section.GetOrDefault(LateFormat.Key, null),
+            ProcedureSettings = section.GetOrDefault(OwnProcedureFormat.Settings, []),
         };
-        upgrade = upgrade with { HasNetworkReference = at.Or(Reference, LeavesRulesToNetwork(upgrade)) };
+        upgrade =
+            upgrade with { HasNetworkReference = section.GetOrDefault(HasNetworkReference, LeavesRulesToNetwork(upgrade)) };
         if (upgrade.HasNetworkReference && upgrade.Strategy is not RollingUpgrade)
-            throw at.Error($"under '{strategy.Name}' the plan says where the rules change; 'reference: network' is for "
-                + "'rolling' only, so remove it", Reference);
+            throw section
+                .Error($"under '{strategy.Name}' the plan says where the rules change; 'reference: network' is for "
+                + "'rolling' only, so remove it", HasNetworkReference);
         if (upgrade.HasNetworkReference && upgrade.Specified.Count > 0)
-            throw at.Error("'reference: network' and 'specified' both define the correct result; remove one",
-                Reference, Specified);
+            throw section.Error("'reference: network' and 'specified' both define the correct result; remove one",
+                HasNetworkReference, Specified);
         if (upgrade.Strategy.Spork is not null && upgrade.Rollouts.Count + upgrade.Releases.Count > 0)
-            throw at.Error("a spork upgrades all nodes at once; remove 'rollouts' and 'releases'", Rollouts,
+            throw section.Error("a spork upgrades all nodes at once; remove 'rollouts' and 'releases'", Rollouts,
                 Releases);
         foreach (WrittenRollout rollout in upgrade.Rollouts)
         {
@@ -132,7 +139,8 @@ internal static class UpgradeFormat
                     $"'{wrong.Text}' is the intended image of this rollout; name a different one under 'wrong'");
         }
 
-        return at.Or(Recovery, default).Runbook is { } runbook ? RunbookFormat.With(upgrade, runbook) : upgrade;
+        return section.GetOrDefault(Recovery, default).Runbook is { } runbook ? RunbookFormat.Attach(upgrade, runbook)
+            : upgrade;
     }
 
     /// <summary>Whether the execution rules can change at a height that the plan does not fix.</summary>
@@ -142,13 +150,13 @@ internal static class UpgradeFormat
 }
 
 /// <summary>The parsed <c>upgrade</c> section, with node selectors not yet resolved.</summary>
-/// <param name="ImageTexts">The images as written, with source positions; runs use <see cref="Images"/>.</param>
+/// <param name="WrittenImages">The images as written, with source positions; runs use <see cref="Images"/>.</param>
 /// <param name="Initial">Initial images; unlisted nodes start with the first image.</param>
 /// <param name="Acts">Operator actions outside rollouts.</param>
 /// <param name="WrittenOperator">Operator response times.</param>
 /// <param name="Specified">Which image defines the correct result, by height or version.</param>
 internal sealed record WrittenUpgrade(
-    SourcePosition At, IReadOnlyList<WrittenImage> ImageTexts, WrittenStrategy WrittenStrategy,
+    SourcePosition At, IReadOnlyList<WrittenImage> WrittenImages, WrittenStrategy WrittenStrategy,
     IReadOnlyList<WrittenInitial> Initial,
     IReadOnlyList<WrittenRelease> Releases, IReadOnlyList<WrittenRollout> Rollouts, IReadOnlyList<WrittenAct> Acts,
     WrittenOperator WrittenOperator, IReadOnlyList<WrittenSpecified> Specified)
@@ -185,7 +193,7 @@ internal sealed record WrittenUpgrade(
     internal IReadOnlyList<Image>? RealImages { get; init; }
 
     /// <summary>The images that runs use; a grid may have overridden their fractions of affected chunks.</summary>
-    public IReadOnlyList<Image> Images { get; init; } = [.. ImageTexts.Select(text => text.Image)];
+    public IReadOnlyList<Image> Images { get; init; } = [.. WrittenImages.Select(text => text.Image)];
 
     /// <summary>The strategy, rebuilt on each access because a grid may replace the images.</summary>
     public Strategy Strategy => WrittenStrategy.Make(Images);
@@ -199,8 +207,8 @@ internal sealed record WrittenInitial(YamlScalar Image, WrittenSelector Nodes)
 }
 
 /// <summary>The release of an image.</summary>
-/// <param name="AtAt">The source position of the time.</param>
-internal sealed record WrittenRelease(YamlScalar Image, SourcePosition AtAt, SimTime At);
+/// <param name="TimePosition">The source position of the time.</param>
+internal sealed record WrittenRelease(YamlScalar Image, SourcePosition TimePosition, SimTime At);
 
 /// <summary>A parsed rollout.</summary>
 /// <param name="Nodes">The nodes to upgrade; null for all.</param>
@@ -219,16 +227,16 @@ internal sealed record WrittenRollout(
 
 /// <summary>A parsed operator action.</summary>
 /// <param name="Kind">The value of <c>act</c>.</param>
-/// <param name="AtAt">The source position of the time.</param>
+/// <param name="TimePosition">The source position of the time.</param>
 /// <param name="Image">The image, if it has one.</param>
 /// <param name="From">The node whose disk is cloned, if any.</param>
 /// <param name="Make">Builds the action from the resolved nodes, image and source node.</param>
 internal sealed record WrittenAct(
-    string Kind, WrittenSelector Nodes, SourcePosition AtAt, SimTime At, YamlScalar? Image, YamlScalar? From,
+    string Kind, WrittenSelector Nodes, SourcePosition TimePosition, SimTime At, YamlScalar? Image, YamlScalar? From,
     Func<NodeSet, int?, int?, OperatorAct> Make)
 {
     /// <summary>Whether the action restarts its target nodes, whichever they are.</summary>
-    public bool Restarts => Make(new NodeSet(0, []), 0, 0).Restarts;
+    public bool RestartsNodes => Make(new NodeSet(0, []), 0, 0).Restarts;
 }
 
 /// <summary>An entry of <c>mistakes</c>: what operators do apart from any rollout.</summary>
@@ -236,7 +244,7 @@ internal static class ActFormat
 {
     public const string Swap = "swap";
     public const string Stage = "stage";
-    public const string Forget = "forget-migration";
+    public const string ForgetMigration = "forget-migration";
     public const string Crash = "crash";
     public const string Restore = "restore-backup";
     public const string Clone = "clone-database";
@@ -244,14 +252,14 @@ internal static class ActFormat
     private static readonly SimDuration Year = SimDuration.FromSeconds(366 * 86_400);
 
     private static readonly Field<string> Act = new("act", Applies.Always,
-        Scalars.OneOf("an operator action", [Swap, Stage, Forget, Crash, Restore, Clone]),
+        Scalars.OneOf("an operator action", [Swap, Stage, ForgetMigration, Crash, Restore, Clone]),
         "swap: restart with an image. stage: put an image on the disk without a restart. forget-migration: from then "
         + "on, run this image instead of one with the same version that needs a newer `schema`. crash: restart with "
         + "the image on disk. restore-backup: restore the disk from an earlier time. clone-database: replace the disk "
         + "with a copy of another node's.",
         isRequired: true);
 
-    private static readonly Field<WrittenSelector> OfKey = new("of", Applies.Always, SelectorFormat.Section,
+    private static readonly Field<WrittenSelector> Nodes = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes to act on.", isRequired: true);
 
     private static readonly ScalarShape<SimDuration> Time = Scalars.Duration(SimDuration.Zero, Year);
@@ -268,43 +276,48 @@ internal static class ActFormat
         Scalars.Duration(SimDuration.Zero, Year), "For restore-backup: the time at which the backup was taken.");
 
     private static readonly Field<YamlScalar> From = new("from", Applies.Always,
-        Scalars.Placed(Scalars.Text),
+        Scalars.WithPosition(Scalars.Text),
         "For clone-database: the node whose disk is copied, in its state at that time.");
 
     public static readonly Section<WrittenAct> Section = new("an operator action",
-        [Act, OfKey, At, Image, Backup, From], Build);
+        [Act, Nodes, At, Image, Backup, From], Build);
 
     private static SimDuration ParseTime(string text) => text.Contains("..")
         ? throw new FormatException($"'{text}' is a period, but an action has one time; for random times write "
             + "'restores: { every: 1h, backup-age: 1m..6m }' or 'crash-every: 30m' under 'operators'")
         : Time.Parse(text);
 
-    private static WrittenAct Build(SectionReader at)
+    private static WrittenAct Build(SectionReader section)
     {
-        string act = at.Get(Act);
-        if (act is Swap or Stage or Forget && !at.Has(Image)) throw at.Error($"'{act}' lacks the key 'image'", Act);
-        if (act is Crash && at.Has(Image)) throw at.Error("'image' does not apply to 'crash'; remove it", Image);
-        if (act is Restore && !at.Has(Backup)) throw at.Error($"'{act}' lacks the key 'backup'", Act);
-        if (act is not Restore && at.Has(Backup))
-            throw at.Error($"'backup' does not apply to '{act}'; remove it", Backup);
-        if (act is Clone && !at.Has(From)) throw at.Error($"'{act}' lacks the key 'from'", Act);
-        if (act is not Clone && at.Has(From)) throw at.Error($"'from' does not apply to '{act}'; remove it", From);
-        SimTime when = SimTime.Zero + at.Get(At);
-        SimTime backup = SimTime.Zero + at.Or(Backup, SimDuration.Zero);
+        string act = section.Get(Act);
+        if (act is Swap or Stage or ForgetMigration && !section.Has(Image))
+            throw section.Error($"'{act}' lacks the key 'image'", Act);
+        if (act is Crash && section.Has(Image))
+            throw section.Error("'image' does not apply to 'crash'; remove it", Image);
+        if (act is Restore && !section.Has(Backup)) throw section.Error($"'{act}' lacks the key 'backup'", Act);
+        if (act is not Restore && section.Has(Backup))
+            throw section.Error($"'backup' does not apply to '{act}'; remove it", Backup);
+        if (act is Clone && !section.Has(From)) throw section.Error($"'{act}' lacks the key 'from'", Act);
+        if (act is not Clone && section.Has(From))
+            throw section.Error($"'from' does not apply to '{act}'; remove it", From);
+        SimTime when = SimTime.Zero + section.Get(At);
+        SimTime backup = SimTime.Zero + section.GetOrDefault(Backup, SimDuration.Zero);
         if (act is Restore && backup >= when)
-            throw at.Error("'backup' must be earlier than 'at', the time of the restore", Backup);
-        return new WrittenAct(act, at.Get(OfKey), at.Node(At)!.At, when, at.Or(Image, null!), at.Or(From, null!),
-            Maker(act, when, backup));
+            throw section.Error("'backup' must be earlier than 'at', the time of the restore", Backup);
+        return new WrittenAct(act, section.Get(Nodes), section.Node(At)!.At, when, section.GetOrDefault(Image, null!),
+            section.GetOrDefault(From, null!),
+            FactoryOf(act, when, backup));
     }
 
-    private static Func<NodeSet, int?, int?, OperatorAct> Maker(string act, SimTime at, SimTime backup) => act switch
+    private static Func<NodeSet, int?, int?, OperatorAct> FactoryOf(string act, SimTime time,
+        SimTime backup) => act switch
     {
-        Swap => (nodes, image, _) => new OperatorAct.Swap(nodes, at, image!.Value),
-        Stage => (nodes, image, _) => new OperatorAct.Stage(nodes, at, image!.Value),
-        Forget => (nodes, image, _) => new OperatorAct.ForgetMigration(nodes, at, image!.Value),
-        Crash => (nodes, _, _) => new OperatorAct.Crash(nodes, at),
-        Clone => (nodes, image, from) => new OperatorAct.CopyDisk(nodes, at, from!.Value, image),
-        Restore => (nodes, image, _) => new OperatorAct.Restore(nodes, at, backup, image),
+        Swap => (nodes, image, _) => new OperatorAct.Swap(nodes, time, image!.Value),
+        Stage => (nodes, image, _) => new OperatorAct.Stage(nodes, time, image!.Value),
+        ForgetMigration => (nodes, image, _) => new OperatorAct.ForgetMigration(nodes, time, image!.Value),
+        Crash => (nodes, _, _) => new OperatorAct.Crash(nodes, time),
+        Clone => (nodes, image, from) => new OperatorAct.CopyDisk(nodes, time, from!.Value, image),
+        Restore => (nodes, image, _) => new OperatorAct.Restore(nodes, time, backup, image),
         _ => throw new ArgumentOutOfRangeException(nameof(act), act, "operators know no such act"),
     };
 }
@@ -332,7 +345,8 @@ internal static class SpecifiedFormat
     private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
         "The name of the image.", isRequired: true);
 
-    private static readonly Field<long> FromHeight = new("from-height", Applies.Always, Scalars.Whole(0, MaxHeight),
+    private static readonly Field<long> FromHeight = new("from-height", Applies.Always,
+        Scalars.WholeNumberIn(0, MaxHeight),
         "From this height on.");
 
     private static readonly Field<long> FromVersion = new("from-protocol-version", Applies.Always,
@@ -344,11 +358,12 @@ internal static class SpecifiedFormat
     public static readonly ListShape<WrittenSpecified> Shape =
         new("a list of at least one change", Section, 1, 100);
 
-    private static WrittenSpecified Build(SectionReader at)
+    private static WrittenSpecified Build(SectionReader section)
     {
-        if (at.Has(FromHeight) == at.Has(FromVersion))
-            throw at.At.Error("write either 'from-height' or 'from-protocol-version'");
-        return new WrittenSpecified(at.Get(Image), at.Has(FromHeight) ? new Height((ulong)at.Get(FromHeight)) : null,
-            (ulong)at.Or(FromVersion, 0));
+        if (section.Has(FromHeight) == section.Has(FromVersion))
+            throw section.At.Error("write either 'from-height' or 'from-protocol-version'");
+        return new WrittenSpecified(section.Get(Image), section.Has(FromHeight)
+            ? new Height((ulong)section.Get(FromHeight)) : null,
+            (ulong)section.GetOrDefault(FromVersion, 0));
     }
 }

@@ -14,7 +14,7 @@ internal static class WaveFormat
 
     public static readonly IReadOnlyList<WaveKind> Kinds =
     [
-        WaveKind.Of("canaries", Scalars.Whole(1, 10_000), "This many nodes of each role.",
+        WaveKind.Of("canaries", Scalars.WholeNumberIn(1, 10_000), "This many nodes of each role.",
             (count, soak) => new Wave.Canaries((int)count, soak)),
         WaveKind.Of("share", Scalars.Percent, "This share of each role's nodes, in addition to earlier waves.",
             (share, soak) => new Wave.Share(share, soak)),
@@ -32,24 +32,25 @@ internal static class WaveFormat
     {
         Field[] keys = [.. kinds.Select(kind => kind.Key)];
         Wave ReadWave(SectionReader wave) =>
-            kinds.First(kind => wave.Has(kind.Key)).Read(wave, wave.Or(Soak, SimDuration.Zero));
+            kinds.First(kind => wave.Has(kind.Key)).Read(wave, wave.GetOrDefault(Soak, SimDuration.Zero));
         Section<Wave> section = new("a wave", [.. keys, Soak], ReadWave, exactlyOne: keys);
         return new MappedShape<IReadOnlyList<Wave>, IReadOnlyList<Wave>>(
-            new ListShape<Wave>("a list of waves", section, 1, 10_000), RejectMoreThanAll);
+            new ListShape<Wave>("a list of waves", section, 1, 10_000), RejectSharesOver100Percent);
     }
 
-    public static IReadOnlyList<SourcePosition> PlacesOf(YamlNode? waves) =>
-        waves is null ? [] : [.. waves.Each.Select(item => item.At)];
+    public static IReadOnlyList<SourcePosition> PositionsOf(YamlNode? waves) =>
+        waves is null ? [] : [.. waves.ItemsOrSelf.Select(item => item.At)];
 
-    private static IReadOnlyList<Wave> RejectMoreThanAll(IReadOnlyList<Wave> waves, YamlNode node)
+    private static IReadOnlyList<Wave> RejectSharesOver100Percent(IReadOnlyList<Wave> waves, YamlNode node)
     {
-        long share = 0;
+        long totalPerMillion = 0;
         for (int i = 0; i < waves.Count; i++)
         {
-            share += waves[i].RaisePerMillion;
-            if (share > Million)
-                throw node.Each[i].At.Error("with this wave the shares add up to "
-                    + System.FormattableString.Invariant($"{share / 10_000m:0.####}% of the nodes; at most 100%"));
+            totalPerMillion += waves[i].RaisePerMillion;
+            if (totalPerMillion > Million)
+                throw node.ItemsOrSelf[i].At.Error("with this wave the shares add up to "
+                    + System.FormattableString
+                        .Invariant($"{totalPerMillion / 10_000m:0.####}% of the nodes; at most 100%"));
         }
 
         return waves;

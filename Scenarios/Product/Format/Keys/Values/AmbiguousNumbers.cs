@@ -14,19 +14,20 @@ internal static class AmbiguousNumbers
     /// A metric whose default equivalence margin is at most this many seconds counts as a latency, not as an outage
     /// duration.
     /// </summary>
-    private const double LatencyMargin = 0.25;
+    private const double MaxLatencyMarginSeconds = 0.25;
 
     /// <summary>The warnings for a scenario's equivalence margins, and for its bounds on metrics.</summary>
     public static IEnumerable<string> Notes(YamlMapping? scenario)
     {
         if (scenario is null) return [];
         IEnumerable<YamlEntry> margins = (scenario.Find("margins") as YamlMapping)?.Entries ?? [];
-        IEnumerable<YamlMapping> bounds = Under(scenario, "expect").Concat(Under(scenario, "limits"))
-            .Concat(Under(scenario, "map", "outcome")).Concat(Under(scenario, "grid", "scoreboard", "all"));
-        return [.. margins.SelectMany(OfMargin), .. bounds.SelectMany(OfBounds)];
+        IEnumerable<YamlMapping> bounds = MappingsUnder(scenario, "expect").Concat(MappingsUnder(scenario, "limits"))
+            .Concat(MappingsUnder(scenario, "map", "outcome"))
+            .Concat(MappingsUnder(scenario, "grid", "scoreboard", "all"));
+        return [.. margins.SelectMany(NotesOnMargin), .. bounds.SelectMany(NotesOnBound)];
     }
 
-    private static IEnumerable<string> OfMargin(YamlEntry entry)
+    private static IEnumerable<string> NotesOnMargin(YamlEntry entry)
     {
         if (BareNumber(entry.Value) is not var (text, number)) yield break;
         MetricDefinition metric = MetricCatalogue.Named(AmountFormat.Metric.Read(entry.Key));
@@ -34,17 +35,18 @@ internal static class AmbiguousNumbers
         if (metric.Unit is "s")
             yield return $"{prefix} {text} s; write {text}s, {text}ms, or {text}% of the baseline";
         else if (metric.Unit is "share" && number >= 1)
-            yield return $"{prefix} {Percent(number)} percentage points; write {Fraction(number)} for {text} points, "
+            yield return $"{prefix} {AsPercent(number)} percentage points; write {AsFraction(number)} for {text} points, "
                 + $"or {text}% of the baseline";
         else if (metric.Unit is not "share" && metric.Criterion.Margin.IsRelative && number >= 1)
             yield return $"{prefix} {text} {metric.Unit}; for a percentage of the baseline write {text}%";
     }
 
-    private static IEnumerable<string> OfBounds(YamlMapping bounds)
+    private static IEnumerable<string> NotesOnBound(YamlMapping bounds)
     {
         if (bounds.Find("metric") is not { } name) yield break;
         MetricDefinition metric = MetricCatalogue.Named(AmountFormat.Metric.Read(name));
-        bool isLatency = metric is { Unit: "s", Criterion.Margin: { IsRelative: false, Width: <= LatencyMargin } };
+        bool isLatency =
+            metric is { Unit: "s", Criterion.Margin: { IsRelative: false, Width: <= MaxLatencyMarginSeconds } };
         foreach (YamlEntry entry in bounds.Entries.Where(entry => entry.Key.Text is "min" or "max" or "within"))
         {
             if (BareNumber(entry.Value) is not var (text, number)) continue;
@@ -53,21 +55,21 @@ internal static class AmbiguousNumbers
             else if (metric.Unit is "s" && number >= 1 && bounds.Find("than") is not null)
                 yield return $"{prefix} {text} s; write {text}s, or {text}% of the reference";
             if (metric.Unit is "share" && number >= 2)
-                yield return $"{prefix} {Percent(number)} %; for {text} % write {Fraction(number)}";
+                yield return $"{prefix} {AsPercent(number)} %; for {text} % write {AsFraction(number)}";
         }
     }
 
     private static (string Text, double Number)? BareNumber(YamlNode node) =>
-        node is YamlScalar scalar && Numeral.Plain(scalar.Text) is { } plain
+        node is YamlScalar scalar && Numeral.Normalize(scalar.Text) is { } plain
             ? (plain, double.Parse(plain, CultureInfo.InvariantCulture))
             : null;
 
-    private static string Percent(double share) => FormattableString.Invariant($"{share * 100:0.######}");
+    private static string AsPercent(double share) => FormattableString.Invariant($"{share * 100:0.######}");
 
-    private static string Fraction(double percent) => FormattableString.Invariant($"{percent / 100:0.########}");
+    private static string AsFraction(double percent) => FormattableString.Invariant($"{percent / 100:0.########}");
 
     /// <summary>The mappings at the end of a path of keys, through any lists on the way.</summary>
-    private static IEnumerable<YamlMapping> Under(YamlMapping root, params string[] path) =>
+    private static IEnumerable<YamlMapping> MappingsUnder(YamlMapping root, params string[] path) =>
         path.Aggregate((IEnumerable<YamlMapping>)[root],
-            (level, key) => level.SelectMany(mapping => mapping.Find(key)?.Each ?? []).OfType<YamlMapping>());
+            (level, key) => level.SelectMany(mapping => mapping.Find(key)?.ItemsOrSelf ?? []).OfType<YamlMapping>());
 }

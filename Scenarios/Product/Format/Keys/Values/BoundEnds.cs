@@ -24,7 +24,7 @@ internal sealed record BoundEnd(string Key, YamlScalar Written, YamlScalar Amoun
 {
     public const string Points = "pp", Relative = " relative";
 
-    private static readonly Regex Spelt = new(
+    private static readonly Regex PointsOrRelative = new(
         @"^(?<number>[-+0-9.,]+) *(?:(?<points>pp)|% *relative)\z",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
 
@@ -37,8 +37,8 @@ internal sealed record BoundEnd(string Key, YamlScalar Written, YamlScalar Amoun
 
     public static BoundEnd Of(string key, YamlScalar written)
     {
-        string typed = Keyboard.Typed(written.Text);
-        if (Spelt.Match(typed) is not { Success: true, Groups: var parts })
+        string typed = Keyboard.Normalize(written.Text);
+        if (PointsOrRelative.Match(typed) is not { Success: true, Groups: var parts })
             return new BoundEnd(key, written, written with { Text = typed }, PercentKind.Plain);
         return new BoundEnd(key, written, written with { Text = $"{parts["number"].Value}%" },
             parts["points"].Success ? PercentKind.Points : PercentKind.Relative);
@@ -47,9 +47,9 @@ internal sealed record BoundEnd(string Key, YamlScalar Written, YamlScalar Amoun
     /// <summary>Whether an entry's ends are percentages of the value of the reference set (<c>than</c>). A zero fits
     /// both kinds.</summary>
     /// <exception cref="ScenarioException">They do not fit the metric, or each other.</exception>
-    public static bool AreRelative(IEnumerable<BoundEnd> all, MetricDefinition metric, bool hasReference)
+    public static bool AreRelative(IEnumerable<BoundEnd> allEnds, MetricDefinition metric, bool hasReference)
     {
-        BoundEnd[] ends = [.. all.Where(end => !end.IsOpen)];
+        BoundEnd[] ends = [.. allEnds.Where(end => !end.IsOpen)];
         foreach (BoundEnd end in ends) end.Check(metric, hasReference);
         if (Array.Find(ends, end => end.IsRelative(metric)) is not { } relative) return false;
         if (Array.Find(ends, end => !end.IsRelative(metric) && !end.IsZero) is not { Written: var other }) return true;
@@ -58,36 +58,36 @@ internal sealed record BoundEnd(string Key, YamlScalar Written, YamlScalar Amoun
     }
 
     /// <summary>What to write for a metric instead of a percentage: "a duration" or "a number".</summary>
-    public static string AmountOf(MetricDefinition metric) => metric.Unit is "s" ? "a duration" : "a number";
+    public static string KindOfAmount(MetricDefinition metric) => metric.Unit is "s" ? "a duration" : "a number";
 
     private bool IsRelative(MetricDefinition metric) =>
-        Kind is PercentKind.Relative || (IsPercentage && AmountFormat.Whole(metric) is null);
+        Kind is PercentKind.Relative || (IsPercentage && AmountFormat.HundredPercentOf(metric) is null);
 
     private void Check(MetricDefinition metric, bool hasReference)
     {
-        const string Compare = "name a set to compare with under 'than'";
-        bool isShare = AmountFormat.Whole(metric) is not null;
+        const string CompareAdvice = "name a set to compare with under 'than'";
+        bool isShare = AmountFormat.HundredPercentOf(metric) is not null;
         if (Kind is PercentKind.Points && !isShare)
         {
             throw Written.At.Error($"{Written.Text} is in percentage points, but {metric.Name} has the unit "
-                + $"{metric.Unit}; write {AmountOf(metric)}, or {Amount.Text} of the value of the set under 'than'");
+                + $"{metric.Unit}; write {KindOfAmount(metric)}, or {Amount.Text} of the value of the set under 'than'");
         }
 
         if (hasReference || !IsPercentage) return;
         if (!isShare)
         {
             throw Written.At.Error($"{Written.Text} is a percentage, but {metric.Name} has the unit {metric.Unit}; "
-                + $"write {AmountOf(metric)}, or {Compare}");
+                + $"write {KindOfAmount(metric)}, or {CompareAdvice}");
         }
 
         if (Kind is not PercentKind.Plain)
-            throw Written.At.Error($"{Written.Text} is a change; {Compare}, or write {Amount.Text} for a value");
+            throw Written.At.Error($"{Written.Text} is a change; {CompareAdvice}, or write {Amount.Text} for a value");
     }
 }
 
 /// <summary>Adds the spellings of a <see cref="BoundEnd"/> to the shape of an amount.</summary>
-/// <param name="isSide">Whether it is <c>min</c> or <c>max</c>, which have a sign and may be open.</param>
-internal sealed class BoundEndShape(YamlShape amount, bool isSide) : YamlShape<YamlNode>
+/// <param name="isMinOrMax">Whether it is <c>min</c> or <c>max</c>, which have a sign and may be open.</param>
+internal sealed class BoundEndShape(YamlShape amount, bool isMinOrMax) : YamlShape<YamlNode>
 {
     public override string Expected => amount.Expected;
 
@@ -95,19 +95,19 @@ internal sealed class BoundEndShape(YamlShape amount, bool isSide) : YamlShape<Y
 
     public override JsonObject Schema(bool isPartial)
     {
-        const string Spelt = "[0-9.,]+ *([Pp][Pp]|% *[Rr][Ee][Ll][Aa][Tt][Ii][Vv][Ee])$";
-        string pattern = isSide ? $"^[-+]?{Spelt}|^{Field.None}$" : $"^[+]?{Spelt}";
+        const string PointsOrRelative = "[0-9.,]+ *([Pp][Pp]|% *[Rr][Ee][Ll][Aa][Tt][Ii][Vv][Ee])$";
+        string pattern = isMinOrMax ? $"^[-+]?{PointsOrRelative}|^{Field.None}$" : $"^[+]?{PointsOrRelative}";
         return new JsonObject
         {
             ["anyOf"] = new JsonArray(amount.Schema(isPartial),
                 new JsonObject { ["type"] = "string", ["pattern"] = pattern }),
-        }.Also($"{(isSide ? "[-+]?" : "")}[0-9.,]+ *{Spellings.AnyCase("(?:pp|% *relative)")}");
+        }.Also($"{(isMinOrMax ? "[-+]?" : "")}[0-9.,]+ *{Spellings.AnyCase("(?:pp|% *relative)")}");
     }
 
     public override YamlNode Read(YamlNode node)
     {
         BoundEnd? end = node is YamlScalar written ? BoundEnd.Of(key: "", written) : null;
-        bool isOpenSide = isSide && end is { IsOpen: true };
+        bool isOpenSide = isMinOrMax && end is { IsOpen: true };
         if (!isOpenSide) amount.Check(end?.Amount ?? node);
         return node;
     }

@@ -17,12 +17,12 @@ internal static class DecimalCommas
     public static IEnumerable<string> Notes(YamlMapping scenario) =>
         from suspect in Search(scenario, "", new HashSet<YamlNode>(ReferenceEqualityComparer.Instance))
             .DistinctBy(candidate => candidate.Key).Take(MaxLists)
-        where IsValid(suspect.WithPoints)
+        where IsValidScenario(suspect.WithPoints)
         from pair in suspect.Pairs
         select $"{pair.Whole.At}: '{pair.Whole.Text},{pair.Decimals.Text}' is read as two values; if it has a decimal "
             + $"comma, write {pair.Whole.Text}.{pair.Decimals.Text}; if not, write a space after the comma";
 
-    public static bool IsValid(YamlNode scenario)
+    public static bool IsValidScenario(YamlNode scenario)
     {
         try
         {
@@ -39,13 +39,13 @@ internal static class DecimalCommas
     /// <param name="seen">The lists and mappings already searched, which YAML aliases can repeat.</param>
     private static IEnumerable<Suspect> Search(YamlNode node, string path, HashSet<YamlNode> seen) => node switch
     {
-        YamlScalar scalar => FindAll(Split(scalar), path),
+        YamlScalar scalar => SuspectsInList(SplitUnbracketedList(scalar), path),
         _ when !seen.Add(node) => [],
         YamlMapping mapping =>
             from entry in mapping.Entries
             from suspect in Search(entry.Value, $"{path}/{entry.Key.Text}", seen)
             select suspect with { WithPoints = mapping.With(entry.Key.Text, suspect.WithPoints) },
-        YamlList list => FindAll(list, path).Concat(
+        YamlList list => SuspectsInList(list, path).Concat(
             from entry in list.Items.Index()
             where entry.Item is not YamlScalar
             from suspect in Search(entry.Item, path, seen)
@@ -60,14 +60,14 @@ internal static class DecimalCommas
     /// Splits a list without brackets, such as <c>1%, 2,5%</c>, at its commas. Empty if no comma is followed by a
     /// space.
     /// </summary>
-    private static YamlList Split(YamlScalar scalar)
+    private static YamlList SplitUnbracketedList(YamlScalar scalar)
     {
         if (!scalar.Text.Contains(", ")) return new(scalar.At, []);
         return new(scalar.At, [.. Regex.Matches(scalar.Text, "[^, ][^,]*").Select(part =>
-            new YamlScalar(scalar.At.Right(part.Index), part.Value, IsQuoted: false, IsVerbatim: true))]);
+            new YamlScalar(scalar.At.MovedRight(part.Index), part.Value, IsQuoted: false, IsVerbatim: true))]);
     }
 
-    private static IEnumerable<Suspect> FindAll(YamlList list, string path)
+    private static IEnumerable<Suspect> SuspectsInList(YamlList list, string path)
     {
         List<(YamlScalar, YamlScalar)> pairs = [];
         List<YamlNode> withPoints = [];
@@ -94,7 +94,7 @@ internal static class DecimalCommas
     /// <summary>Whether the list has no spaces and is strictly monotonic, like <c>[2,3,4]</c>.</summary>
     private static bool IsSeries(YamlList list)
     {
-        if (list.Items.Count < 3 || !list.Items.Zip(list.Items.Skip(1), YamlText.IsBeside).All(isBeside => isBeside))
+        if (list.Items.Count < 3 || !list.Items.Zip(list.Items.Skip(1), YamlText.AreAdjacent).All(isBeside => isBeside))
             return false;
         decimal?[] values = [.. list.Items.Select(item => decimal.TryParse((item as YamlScalar)?.Text,
             NumberStyles.Float, CultureInfo.InvariantCulture, out decimal value) ? value : (decimal?)null)];

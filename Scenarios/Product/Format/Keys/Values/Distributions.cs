@@ -18,27 +18,27 @@ internal static class Distributions
     private static readonly ConcurrentDictionary<(string Kind, long First, double Second), Quantiles> Tables = new();
 
     /// <summary>A distribution of durations, in nanoseconds.</summary>
-    public static readonly YamlShape<Quantiles> OfDurations = Define(
+    public static readonly YamlShape<Quantiles> OfDurations = DistributionShape(
         "a duration such as 5ms, or one of {uniform}, {exponential}, {lognormal}",
-        Nanoseconds(SimDuration.FromSeconds(3600)));
+        NanosecondsShape(SimDuration.FromSeconds(3600)));
 
     /// <summary>A distribution of durations up to a month, in nanoseconds.</summary>
-    public static readonly YamlShape<Quantiles> OfLongDurations = Define(
+    public static readonly YamlShape<Quantiles> OfLongDurations = DistributionShape(
         "a duration such as 5m, or one of {uniform}, {exponential}, {lognormal}",
-        Nanoseconds(SimDuration.FromSeconds(30 * 86_400)),
+        NanosecondsShape(SimDuration.FromSeconds(30 * 86_400)),
         WidestSigmaOfLong);
 
     /// <summary>A distribution of ratios, in millionths.</summary>
-    public static readonly YamlShape<Quantiles> OfRatios = Define(
+    public static readonly YamlShape<Quantiles> OfRatios = DistributionShape(
         "a number such as 0.02, or one of {uniform}, {exponential}, {lognormal}",
         Scalars.Millionths(LargestRatio));
 
     internal static Quantiles Constant(long value) => Cached("constant", value, 0, () => Quantiles.Constant(value));
 
-    private static MappedShape<SimDuration, long> Nanoseconds(SimDuration max) => new(
+    private static MappedShape<SimDuration, long> NanosecondsShape(SimDuration max) => new(
         Scalars.Duration(SimDuration.Zero, max), (time, _) => time.Nanoseconds, count => new SimDuration(count));
 
-    private static EitherShape<Quantiles> Define(
+    private static EitherShape<Quantiles> DistributionShape(
         string expected, YamlShape<long> amount, double widestSigma = WidestSigma)
     {
         Field<Quantiles> uniform = new("uniform", Applies.Always, new MappedShape<IReadOnlyList<long>, Quantiles>(
@@ -47,45 +47,46 @@ internal static class Distributions
         Field<Quantiles> exponential = new("exponential", Applies.Always, new MappedShape<long, Quantiles>(
             amount, (mean, _) => Cached("exponential", mean, 0, () => Quantiles.Exponential(mean))),
             "Exponential with this mean.");
-        Field<Quantiles> lognormal = new("lognormal", Applies.Always, Lognormal(amount, widestSigma),
+        Field<Quantiles> lognormal = new("lognormal", Applies.Always, LognormalSection(amount, widestSigma),
             "Lognormal, given by its median and the standard deviation of its logarithm.");
         Field<Quantiles>[] kinds = [uniform, exponential, lognormal];
-        Section<Quantiles> form = new("a distribution", kinds, at => at.Get(kinds.First(at.Has)), exactlyOne: kinds);
+        Section<Quantiles> form =
+            new("a distribution", kinds, section => section.Get(kinds.First(section.Has)), exactlyOne: kinds);
         MappedShape<long, Quantiles> constant = new(amount,
             map: (value, _) => Constant(value),
-            back: cost => cost.IsConstant ? cost.Min : throw new NotSupportedException("this is no constant"));
+            unmap: cost => cost.IsConstant ? cost.Min : throw new NotSupportedException("this is no constant"));
         return new EitherShape<Quantiles>(expected, scalar: constant, list: null, mapping: form)
         {
-            Advice = node => AsUniform(node, amount),
+            Advice = node => AdviceToWriteUniform(node, amount),
         };
     }
 
-    private static Quantiles Cached(string kind, long first, double second, Func<Quantiles> make)
+    private static Quantiles Cached(string kind, long firstParameter, double secondParameter, Func<Quantiles> make)
     {
-        if (Tables.TryGetValue((kind, first, second), out Quantiles? known)) return known;
+        if (Tables.TryGetValue((kind, firstParameter, secondParameter), out Quantiles? table)) return table;
         if (Tables.Count >= MaxCached) Tables.Clear();
-        return Tables[(kind, first, second)] = make();
+        return Tables[(kind, firstParameter, secondParameter)] = make();
     }
 
     /// <summary>A hint to write a range or pair as <c>uniform</c>; null for other input.</summary>
-    private static string? AsUniform(YamlNode node, YamlShape<long> amount)
+    private static string? AdviceToWriteUniform(YamlNode node, YamlShape<long> amount)
     {
         IReadOnlyList<YamlNode> ends = node is YamlScalar range && WindowFormat.EndsOf(range.Text) is var (low, high)
             ? [range with { Text = low }, range with { Text = high }]
-            : node.Each;
-        return ends is [YamlScalar first, YamlScalar last] && ends.All(amount.Takes) && !amount.Takes(node)
+            : node.ItemsOrSelf;
+        return ends is [YamlScalar first, YamlScalar last] && ends.All(amount.Accepts) && !amount.Accepts(node)
             ? $"for a range write {{ uniform: [{first.Text}, {last.Text}] }}"
             : null;
     }
 
-    private static Section<Quantiles> Lognormal(YamlShape<long> amount, double widestSigma)
+    private static Section<Quantiles> LognormalSection(YamlShape<long> amount, double widestSigma)
     {
         Field<long> median = new("median", Applies.Always, amount, "The median.", isRequired: true);
         Field<double> sigma = new("sigma", Applies.Always, Scalars.Real(0, widestSigma),
             "Standard deviation of the natural logarithm.", isRequired: true);
         return new Section<Quantiles>("a lognormal distribution", [median, sigma],
-            at => Cached("lognormal", at.Get(median), at.Get(sigma),
-                () => Quantiles.Lognormal(at.Get(median), at.Get(sigma))));
+            section => Cached("lognormal", section.Get(median), section.Get(sigma),
+                () => Quantiles.Lognormal(section.Get(median), section.Get(sigma))));
     }
 
     private static Quantiles Uniform(IReadOnlyList<long> range, YamlNode node) => range[0] <= range[1]

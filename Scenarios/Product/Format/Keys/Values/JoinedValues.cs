@@ -10,29 +10,32 @@ internal static class JoinedValues
     private const int MaxValues = 20;
 
     public static IEnumerable<string> Notes(YamlMapping scenario) =>
-        from suspect in Search(scenario, isInList: false, replaced: node => node,
+        from suspect in Search(scenario, isInList: false, scenarioWith: node => node,
             seen: new HashSet<YamlNode>(ReferenceEqualityComparer.Instance)).Take(MaxValues)
         where !KeyTakesAnyText(suspect) && !KeySplitsAtCommas(suspect)
-        select $"{suspect.Value.At}: '{suspect.Value.Text}' is read as one value, {suspect.Read}; write that, or "
+        select $"{suspect.Value.At}: '{suspect.Value.Text}' is read as one value, {suspect.Reading}; write that, or "
             + (suspect.IsInList ? "a comma between the values" : "list several values in brackets, as under 'sweep'");
 
     private static bool KeyTakesAnyText(Suspect suspect) =>
-        DecimalCommas.IsValid(suspect.Replaced(suspect.Value with { Text = "1 word" }));
+        DecimalCommas.IsValidScenario(suspect.ScenarioWith(suspect.Value with { Text = "1 word" }));
 
     private static bool KeySplitsAtCommas(Suspect suspect) => suspect.Value.Text.Contains(", ")
-        && DecimalCommas.IsValid(suspect.Replaced(Yaml.List(suspect.Value.Text.Split(", "))));
+        && DecimalCommas.IsValidScenario(suspect.ScenarioWith(Yaml.List(suspect.Value.Text.Split(", "))));
 
     /// <summary>The suspect values at or below a node.</summary>
-    /// <param name="replaced">Gives the scenario with another node in this node's place.</param>
+    /// <param name="scenarioWith">Gives the scenario with another node in this node's place.</param>
     private static IEnumerable<Suspect> Search(
-        YamlNode node, bool isInList, Func<YamlNode, YamlNode> replaced, HashSet<YamlNode> seen) => node switch
+        YamlNode node, bool isInList, Func<YamlNode, YamlNode> scenarioWith, HashSet<YamlNode> seen) => node switch
         {
-            YamlScalar text => ReadingOf(text.Text, isInList) is { } read ? [new(text, read, isInList, replaced)] : [],
+            YamlScalar text =>
+                ReadingOf(text.Text, isInList) is { } reading ? [new(text, reading, isInList, scenarioWith)] : [],
             _ when !seen.Add(node) => [],
             YamlMapping mapping => mapping.Entries.SelectMany(entry =>
-                Search(entry.Value, isInList: false, other => replaced(mapping.With(entry.Key.Text, other)), seen)),
-            YamlList list => list.Items.SelectMany((item, i) => Search(item, isInList: true, other =>
-                replaced(list with { Items = [.. list.Items.Take(i), other, .. list.Items.Skip(i + 1)] }), seen)),
+                Search(entry.Value, isInList: false,
+                    replacement => scenarioWith(mapping.With(entry.Key.Text, replacement)), seen)),
+            YamlList list => list.Items.SelectMany((item, i) => Search(item, isInList: true, replacement =>
+                scenarioWith(list with { Items = [.. list.Items.Take(i), replacement, .. list.Items.Skip(i + 1)] }),
+                seen)),
             _ => [],
         };
 
@@ -48,10 +51,10 @@ internal static class JoinedValues
         try
         {
             // In one duration, each term has a smaller unit than the one before, and is less than one of that unit.
-            (string Text, SimDuration Unit)[] terms = TypedDuration.Terms(text);
+            (string Text, SimDuration Unit)[] terms = TypedDuration.SplitTerms(text);
             bool mayBeSeveral = terms.Zip(terms.Skip(1)).Any(pair => isInList || pair.Second.Unit >= pair.First.Unit
                 || TypedDuration.Parse(pair.Second.Text) >= pair.First.Unit);
-            return mayBeSeveral ? Scalars.Short(GoDuration.Format(TypedDuration.Parse(text))) : null;
+            return mayBeSeveral ? Scalars.DropZeroUnits(GoDuration.Format(TypedDuration.Parse(text))) : null;
         }
         catch (FormatException)
         {
@@ -60,6 +63,7 @@ internal static class JoinedValues
     }
 
     /// <summary>A value that may be several.</summary>
-    /// <param name="Replaced">Gives the scenario with another node in the value's place.</param>
-    private sealed record Suspect(YamlScalar Value, string Read, bool IsInList, Func<YamlNode, YamlNode> Replaced);
+    /// <param name="ScenarioWith">Gives the scenario with another node in the value's place.</param>
+    private sealed record Suspect(YamlScalar Value, string Reading, bool IsInList,
+        Func<YamlNode, YamlNode> ScenarioWith);
 }

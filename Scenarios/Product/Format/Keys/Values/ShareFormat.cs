@@ -7,7 +7,7 @@ namespace FlowSim.Scenarios.Format;
 internal static class ShareFormat
 {
     /// <summary>Slider positions for a share of chunks.</summary>
-    public const string Stops = "0.01% 0.03% 0.1% 0.3% 0.5% 1% 2% 3% 5% 10% 20% 30% 50% 100%";
+    public const string ChunkSliderStops = "0.01% 0.03% 0.1% 0.3% 0.5% 1% 2% 3% 5% 10% 20% 30% 50% 100%";
 
     private const long Million = 1_000_000;
 
@@ -29,19 +29,19 @@ internal static class ShareFormat
                 : null,
         };
 
-    private static JsonObject Schema(double max) => new()
+    private static JsonObject Schema(double maxFraction) => new()
     {
         ["anyOf"] = new JsonArray(Scalars.Percent.Schema(isPartial: false),
-            new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = max }),
+            new JsonObject { ["type"] = "number", ["minimum"] = 0, ["maximum"] = maxFraction }),
     };
 
     /// <summary>Parses a fraction. Anything else goes to the parser of percentages, which also reports the
     /// errors.</summary>
-    private static long Parse(string text, decimal max)
+    private static long Parse(string text, decimal maxFraction)
     {
-        if (Numeral.Plain(text) is not { } plain
-            || !decimal.TryParse(plain, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal fraction)
-            || fraction < 0 || (fraction >= 1 && fraction > max)) return Scalars.Percent.Parse(text);
+        if (Numeral.Normalize(text) is not { } numeral
+            || !decimal.TryParse(numeral, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal fraction)
+            || fraction < 0 || (fraction >= 1 && fraction > maxFraction)) return Scalars.Percent.Parse(text);
         return decimal.IsInteger(fraction * Million) ? (long)(fraction * Million)
             : throw new FormatException($"{text} is too precise; the smallest step is 0.0001%, one in a million");
     }

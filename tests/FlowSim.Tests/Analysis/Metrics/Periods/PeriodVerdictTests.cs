@@ -21,7 +21,7 @@ public sealed class PeriodVerdictTests
         Assert.That(result.Parts().Answer, Has.Member("Against new:").And.One.StartsWith("  p99 finality during"));
         Assert.That(result.Titles(), Is.EqualTo(
             ["p99 finality after the recovery", "p99 finality during the disturbance", "Length of the recovery"]));
-        Assert.That(ResultText.Of(result).Appendix.Blocks.Select(block => block.Rows[0].Key!.Metric),
+        Assert.That(ResultText.Of(result).DetailParts.Blocks.Select(block => block.Rows[0].Key!.Metric),
             Is.SupersetOf([$"{P99}:before", $"{P99}:recovery", P99]));
         Assert.That(ChangeChart.Build(result)!.Conditions[0].Lines.Select(line => line.Name).Distinct(),
             Is.EqualTo(["same", "new"]));
@@ -68,7 +68,7 @@ public sealed class PeriodVerdictTests
         Assert.That(PValues(divided), Is.EqualTo(PValues(pooled)));
 
         static (string, double?)[] PValues(ScenarioResult result) => [.. result.Estimates
-            .Where(estimate => !RunPeriods.Has(estimate.Metric))
+            .Where(estimate => !RunPeriods.IsMetricByPeriod(estimate.Metric))
             .Select(estimate => (estimate.Metric, estimate.VersusBaseline?.AdjustedP))];
     }
 
@@ -134,10 +134,11 @@ public sealed class PeriodVerdictTests
     public void An_audit_covers_the_verdicts_by_period()
     {
         Measurement[] runs = [.. Result($"{Wide}; decides: [{P50}]").Samples.SelectMany(sample => sample.Runs)];
-        Criteria criteria = Criteria.Default.Deciding;
+        Criteria criteria = Criteria.Default.WithDefaultPrimary;
         Audit divided = Audit.Of(runs, criteria, studies: 2, maxSeeds: 5);
         Audit pooled = Audit.Of([.. runs.Select(run => run with { Periods = null })], criteria, 2, 5);
         // Four latencies in three periods and the recovery's length, for each set and for their difference.
-        Assert.That(divided.Coverages[0].Printed - pooled.Coverages[0].Printed, Is.EqualTo((4 * 3 + 1) * 3));
+        Assert.That(divided.Coverages[0].IntervalCount - pooled.Coverages[0].IntervalCount,
+            Is.EqualTo((4 * 3 + 1) * 3));
     }
 }

@@ -19,7 +19,7 @@ public sealed class SettledLatencyTests
         ScenarioResult calm = Result($"{final}; duration: 6m; warmup-views: 100");
 
         Contrast[] verdicts = [.. brief.Estimates
-            .Where(estimate => RunPeriods.Has(estimate.Metric) && IsJudged(brief, estimate))
+            .Where(estimate => RunPeriods.IsMetricByPeriod(estimate.Metric) && IsJudged(brief, estimate))
             .Select(estimate => estimate.VersusBaseline).OfType<Contrast>()
             .Where(contrast => contrast.IsGain || contrast.IsCost)];
         MetricEstimate[] settled = [.. Settled(brief), .. Settled(longer)];
@@ -35,21 +35,22 @@ public sealed class SettledLatencyTests
         TestContext.Out.WriteLine(
             FormattableString.Invariant($"{verdicts.Length} verdicts and {settled.Length} settled values"));
         Assert.That(exceptions, Is.Empty, Text(disturbed));
-        Assert.That(longer.Periods!.Where(sample => sample.LacksAfter), Is.Empty, Text(disturbed));
+        Assert.That(longer.Periods!.Where(sample => sample.LacksPeriodAfterRecovery), Is.Empty, Text(disturbed));
     }
 
     /// <summary>The answer tells no verdict on a recovery that the runs cut short.</summary>
     private static bool IsJudged(ScenarioResult result, MetricEstimate estimate) =>
-        result.RankingMetrics.Contains(estimate.Metric) || result.Periods!.All(sample => !sample.LacksAfter);
+        result.RankingMetrics.Contains(estimate.Metric)
+            || result.Periods!.All(sample => !sample.LacksPeriodAfterRecovery);
 
     private static IEnumerable<MetricEstimate> Settled(ScenarioResult result) =>
         from sample in result.Periods!
-        where sample.Runs - sample.UnsteadyRuns - sample.TooShortRuns - sample.HaltedRuns >= Median.Min
+        where sample.Runs - sample.UnsteadyRuns - sample.TooShortRuns - sample.HaltedRuns >= Median.MinRuns
         from latency in result.PrimaryMetrics
         select result.Find($"{latency}:after", sample.Set);
 
     private static IntervalEstimate UsualOf(MetricEstimate after, ScenarioResult calm) =>
-        calm.Find(PeriodMetrics.Plain(after.Metric), after.Set)!.Estimate!;
+        calm.Find(PeriodMetrics.WithoutPeriod(after.Metric), after.Set)!.Estimate!;
 
     /// <summary>Whether the two confidence intervals are at most the margin apart.</summary>
     private static bool Agrees(MetricEstimate after, ScenarioResult calm)

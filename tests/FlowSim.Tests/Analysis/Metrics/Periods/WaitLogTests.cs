@@ -8,11 +8,11 @@ public sealed class WaitLogTests
     [Test]
     public void A_stall_leaves_the_time_before_it_as_it_was()
     {
-        WaitLog log = new([At(100), At(160)], mayGetMore: false) { WarmedUp = At(10) };
+        WaitLog log = new([At(100), At(160)], mayGetMoreCuts: false) { WarmUpEnd = At(10) };
         for (int built = 1; built <= 300; built++)
             log.AddEvenly(Kind, At(built - 1), At(built), At(built is > 98 and <= 160 ? 162 : built + 2), false);
 
-        Assert.That(log.Before[Kind]!.Quantile(0.99)!.Value.Value, Is.EqualTo(2.99).Within(1e-9));
+        Assert.That(log.BeforeFirstCut[Kind]!.Quantile(0.99)!.Value.Value, Is.EqualTo(2.99).Within(1e-9));
         Assert.That(log.Slices[0][Kind]!.Quantile(0.5)!.Value.Value, Is.EqualTo((2 + 64) / 2.0).Within(1e-9));
         Assert.That(log.Slices[1].From, Is.EqualTo(At(160)));
         Assert.That(WaitingTimes.Mean(log.Slices.Skip(1).Select(slice => slice[Kind])), Is.EqualTo(2.5).Within(1e-9));
@@ -22,7 +22,7 @@ public sealed class WaitLogTests
     public void Every_wait_is_in_one_slice([Range(1, 5)] int seed)
     {
         Random random = new(seed);
-        WaitLog log = new([At(40), At(90)], mayGetMore: true) { WarmedUp = SimTime.Zero };
+        WaitLog log = new([At(40), At(90)], mayGetMoreCuts: true) { WarmUpEnd = SimTime.Zero };
         WaitingTimes whole = new();
         for (int from = 0, until = 1; until < 2_000; from = until, until += random.Next(1, 20))
         {
@@ -33,7 +33,7 @@ public sealed class WaitLogTests
         }
 
         WaitSlice joined = new(default);
-        foreach (WaitSlice slice in log.Slices.Prepend(log.Before)) joined.Add(slice);
+        foreach (WaitSlice slice in log.Slices.Prepend(log.BeforeFirstCut)) joined.Add(slice);
         foreach (double level in (double[])[0.1, 0.5, 0.99])
             Assert.That(joined[Kind]!.Quantile(level), Is.EqualTo(whole.Quantile(level)));
     }
@@ -41,7 +41,7 @@ public sealed class WaitLogTests
     [Test]
     public void A_year_needs_few_slices_and_points()
     {
-        WaitLog log = new([At(100), At(86_400)], mayGetMore: false);
+        WaitLog log = new([At(100), At(86_400)], mayGetMoreCuts: false);
         for (int hour = 0; hour < 365 * 24; hour++) log.Add(Kind, At(3_600 * hour), SimDuration.FromSeconds(3));
 
         Assert.That(log.Slices, Has.Count.LessThan(300));

@@ -16,9 +16,10 @@ public sealed class WaitWindowTests
         WaitWindows waits = new();
         foreach ((int second, SimDuration took) in all)
             waits.Add(SimTime.FromSeconds(second), took, took + Millisecond, isOpen: false);
-        SecondRange[] windows = [.. SecondRange.ListWindows(waits.Until)];
+        SecondRange[] windows = [.. SecondRange.ListWindows(waits.UntilSecond)];
 
-        Assert.That(waits.FindHighest(level, windows)!.Value.Value, Is.EqualTo(windows.Max(QuantileOf)).Within(1e-9));
+        Assert.That(waits.FindHighestQuantile(level, windows)!.Value.Value, Is.EqualTo(windows.Max(QuantileOf))
+            .Within(1e-9));
 
         double? QuantileOf(SecondRange window)
         {
@@ -39,8 +40,8 @@ public sealed class WaitWindowTests
         waits.AddEvenly(At(200), At(224), At(225), isOpen: false);
         SecondRange[] windows = [.. SecondRange.ListWindows(seconds)];
 
-        Assert.That(waits.FindHighest(0.9, windows)!.Value.Value, Is.EqualTo(25 - 12).Within(1e-6));
-        Assert.That(waits.ShareBeyond(10).FindHighest(windows)!.Value.Share, Is.EqualTo(15 / 120.0).Within(1e-9));
+        Assert.That(waits.FindHighestQuantile(0.9, windows)!.Value.Value, Is.EqualTo(25 - 12).Within(1e-6));
+        Assert.That(waits.SharesLongerThan(10).FindHighest(windows)!.Value.Share, Is.EqualTo(15 / 120.0).Within(1e-9));
     }
 
     [TestCase(1, CensoringKind.None), TestCase(30, CensoringKind.AtLeast)]
@@ -53,7 +54,8 @@ public sealed class WaitWindowTests
             waits.Add(At(second), took, took + Millisecond, isOpen: second >= 600 - open);
         }
 
-        Assert.That(waits.FindHighest(0.9, [.. SecondRange.ListWindows(600)])!.Value.Censoring, Is.EqualTo(censoring));
+        Assert.That(waits.FindHighestQuantile(0.9, [.. SecondRange.ListWindows(600)])!.Value.Censoring,
+            Is.EqualTo(censoring));
     }
 
     private static SimTime At(int second) => SimTime.FromSeconds(second);

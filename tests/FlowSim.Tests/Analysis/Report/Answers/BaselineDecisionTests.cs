@@ -13,7 +13,7 @@ public sealed class BaselineDecisionTests
         Measurement[][] close = [Noisy("today", 3), Noisy("t919", 2.97)];
         ScenarioResult two = Result(close), four = Result([.. close, Noisy("t1500", 6), Noisy("t2000", 9)]);
 
-        Assert.That(four.Decision!.At(SetPlace.Beaten), Is.EqualTo(["t1500", "t2000"]));
+        Assert.That(four.Decision!.SetsAt(SetPlace.Beaten), Is.EqualTo(["t1500", "t2000"]));
         Assert.That((four.Decision.Outcome, four.Decision.Best.Count), Is.EqualTo((DecisionOutcome.Inconclusive, 0)));
         Assert.That(Answer(four)[0], Is.EqualTo("No set is shown to beat today.").And.EqualTo(Answer(two)[0]));
         Assert.That(Answer(four), Has.None.Match("t1500|t2000"));

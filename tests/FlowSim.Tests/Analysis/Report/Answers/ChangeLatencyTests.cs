@@ -35,7 +35,7 @@ public sealed class ChangeLatencyTests
     {
         ScenarioResult result = Result(Image(flag, at));
 
-        Assert.That(KeyMetricText.Schedule(result, "base", "calm").Text, Is.EqualTo(schedule));
+        Assert.That(KeyMetricText.DescribeSchedule(result, "base", "calm").Text, Is.EqualTo(schedule));
         Assert.That(result.Claims.Any(claim => claim.Label is "schedule"), Is.EqualTo(schedule is not "on time"));
     }
 

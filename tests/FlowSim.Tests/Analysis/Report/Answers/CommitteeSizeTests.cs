@@ -97,7 +97,8 @@ public sealed class CommitteeSizeTests
         const string P50 = "wait-to-finality-p50";
         Measurement[] runs =
             [.. DecisionTests.Runs("a", 3, _ => [(P50, 2)]), .. DecisionTests.Runs("b", 3, _ => [(P50, 2)])];
-        Criteria criteria = Criteria.Default.Deciding with { Committees = [new("a", 4, ""), new("b", 7, "")] };
+        Criteria criteria =
+            Criteria.Default.WithDefaultPrimary with { Committees = [new("a", 4, ""), new("b", 7, "")] };
         SetLimit limit = new(new Limit(MetricCatalogue.Named(P50), null, 1), null, []);
         StudyComparison comparison = StudyComparison.Of(runs, criteria) with
         {
@@ -115,7 +116,7 @@ public sealed class CommitteeSizeTests
         LiveDraft draft = new LiveScenario(file, file.Scenarios[0], Plan.Of(file)).Draft(new LiveEdits
         {
             Values = [new ControlValue(ParameterControls.All[0], "1")],
-            From = "consensus-nodes=5",
+            BaseName = "consensus-nodes=5",
         });
         Assert.That(draft.Scenario.Criteria.Committees.Select(size => (size.ConsensusNodes, size.Settings)),
             Is.EqualTo(new[] { (3, ""), (5, ""), (24, ""), (5, "candidate") }));

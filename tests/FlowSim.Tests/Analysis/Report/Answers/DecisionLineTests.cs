@@ -130,8 +130,8 @@ public sealed class DecisionLineTests
         ScenarioResult result = WithWinner();
         Decision open = Opened(result) with
         {
-            FailsMore = failsMore ? [("a", Harm.IncorrectSeal)] : [],
-            Standing = result.Decision!.Standing with { Improvers = [], Ahead = ["a"] },
+            SetsThatFailMore = failsMore ? [("a", Harm.IncorrectSeal)] : [],
+            Standing = result.Decision!.Standing with { Improvers = [], AheadOfBaseline = ["a"] },
         };
 
         Assert.That(Line(result, open), Is.EqualTo($"a is ahead of today, but {doubt}."));
@@ -174,7 +174,7 @@ public sealed class DecisionLineTests
         {
             Scenario = "made-up",
             PrimaryMetrics = [RateMetrics.Rejoin.Metric.Name],
-            Divergence = rates with { Arms = [rates.Arms[0], rates.Arms[1] with { Returns = new(true, null) }] },
+            Divergence = rates with { Arms = [rates.Arms[0], rates.Arms[1] with { TimedReturns = new(true, null) }] },
         };
 
         Assert.That(Line(result, Opened(result)), Does.StartWith(NoGain + "The rate per rejoin ranks no rolling"));

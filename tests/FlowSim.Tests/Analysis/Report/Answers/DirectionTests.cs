@@ -48,7 +48,7 @@ public sealed class DirectionTests
         Assert.That(parts.Answer[0], Is.EqualTo("a is ahead of today, but the gain may be negligible."));
         Assert.That(parts.Next.Single().Text, Does.EndWith("about as large as the margin"));
         Assert.That(comparison.NextSeeds(500), Is.Null);
-        Assert.That(Decision.Of(comparison).Forecast.UntilDecided, Is.Null);
+        Assert.That(Decision.Of(comparison).Forecast.SeedsUntilDecided, Is.Null);
     }
 
     [TestCase(-0.2, 0.8, "--until-decided"), TestCase(-0.09, 0.11, "--seeds")]

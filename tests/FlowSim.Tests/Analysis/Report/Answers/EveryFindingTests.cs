@@ -32,7 +32,7 @@ public sealed partial class EveryFindingTests
         ["estimate-contradicted"] = () => WithRisk(new("a", "calm", new(5, 10, null))
         {
             AsWritten = new(0.001, new(0.01, Statistic.Share, 10) { Low = 0, High = 0.03 }, null),
-            ByShare = [.. HaltRiskResult.Shares.Select(share =>
+            ByShare = [.. HaltRiskResult.ListedShares.Select(share =>
                 new ShareRisk(share, new(share, Statistic.Share, 10) { Low = 0, High = 1 }, null))],
         }),
         ["early-end"] = () => With(ProblemKind.EpochsUsedUp),
@@ -42,16 +42,17 @@ public sealed partial class EveryFindingTests
         ["compression-bias"] = () => Plain() with { TimeCompression = new TimeCompression(900) { ExceedsRule = true } },
         ["divergence"] = () => With(ProblemKind.Divergence),
         ["unapproved-seals"] = () => Plain(run => run with { Values = [.. run.Values, new("emergency-seals", 1)] }),
-        ["dropped-transactions"] = () => Plain(run => run with { Health = new() { Drops = new(100, 3, 0) } }),
+        ["dropped-transactions"] = () => Plain(run => run with { Health = new() { PoolDrops = new(100, 3, 0) } }),
         ["lost-transactions"] = () =>
             Plain(run => run with { Health = new() { Fates = new(97, 0, [new(LossReason.Expired, 3)]) } }),
         ["unsealed-transactions"] = () =>
-            Plain(run => run with { Health = new() { UnsealedShare = 0.3, WorstLoss = new(0.3) } }),
-        ["failed-scripts"] = () => Plain(run => run with { Health = new() { WorstScripts = new(0.3) } }),
+            Plain(run => run with { Health = new() { UnsealedShare = 0.3, WorstTransactionLoss = new(0.3) } }),
+        ["failed-scripts"] = () => Plain(run => run with { Health = new() { WorstScriptLoss = new(0.3) } }),
         ["crash-loop"] = () =>
             Plain(run => run with { Health = new() { Crashes = [new("execution-001", CrashCause.Bug, 5)] } }),
         ["missing-beacon-keys"] = () => Plain(run => run with { Health = new() { Keyless = new(2, 10) } }),
-        ["nodes-behind"] = () => Plain(run => run with { Health = new() { Behind = [new("access-001", 200, false)] } }),
+        ["nodes-behind"] =
+            () => Plain(run => run with { Health = new() { LaggingNodes = [new("access-001", 200, false)] } }),
         ["overload"] = () => Plain(run => run with
         {
             Health = new()
@@ -70,7 +71,8 @@ public sealed partial class EveryFindingTests
             Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, CensoringKind.None)], 0, 0, 1) }),
         ["spork"] = () =>
             Upgrade(Run([]), arm => arm with { Recovery = new([], [new(0, CensoringKind.None)], 0, 1, 0) }),
-        ["no-effect"] = () => Plain() with { IdleKeys = [new("network.jitter", "there is one node", "remove it")] },
+        ["no-effect"] =
+            () => Plain() with { IneffectiveKeys = [new("network.jitter", "there is one node", "remove it")] },
         ["ignored-flag"] = () => Plain() with { IgnoredFlags = ["--chunk-alpha is not applied: it has no value."] },
         ["stuck-nodes"] = () => Upgrade(Run([Case(CaseKind.Restart, 150) with { IsStuck = true }])),
         ["unplanned-change"] = () => Upgrade(Logged(log => log with { Heights = new ChainHeights(9, 9, null, 5) })),
@@ -179,7 +181,8 @@ public sealed partial class EveryFindingTests
 
     private static ScenarioResult Plain(Func<Measurement, Measurement>? change = null, double? max = null)
     {
-        Measurement[] runs = [.. DecisionTests.Set("a", (P50, 3)).Select(run => run with { Gaps = [NotStored.Causes] })
+        Measurement[] runs = [.. DecisionTests.Set("a", (P50, 3))
+            .Select(run => run with { NotStoredParts = [NotStored.Causes] })
             .Select(change ?? (run => run))];
         return SetEvaluation.Evaluate(DecisionTests.Judged([P50], runs) with
         {
@@ -197,7 +200,7 @@ public sealed partial class EveryFindingTests
     private static ScenarioResult Upgrade(Measurement run, Func<DivergenceArm, DivergenceArm>? change = null)
     {
         DivergenceResult rates = MadeUpRuns.Result(run);
-        return FindingCatalogue.Frame(["a"]) with
+        return FindingCatalogue.EmptyResult(["a"]) with
         {
             Scenario = "made-up",
             Seeds = 1,

@@ -97,7 +97,8 @@ public sealed class ExpectedSymptomsTests
     {
         string text = Text(Committee, "duration: 30s", "seeds: [1]", Expect);
         Measurement run = Runs(text)[0];
-        run = run with { Health = run.Health! with { UnsealedShare = share, WorstLoss = null, LateShare = 0 } };
+        run =
+            run with { Health = run.Health! with { UnsealedShare = share, WorstTransactionLoss = null, LateShare = 0 } };
         run = With(RecordMigration.Complete(run, run.Health.End!.Value), share);
         Scenario scenario = ScenarioFile.Of("s.yaml", text).Scenarios[0];
 
@@ -112,13 +113,14 @@ public sealed class ExpectedSymptomsTests
             "*.json", SearchOption.AllDirectories).Min(StringComparer.Ordinal)!), default).Measurement;
         Scenario scenario = ScenarioFile.Of("s.yaml", Text(Committee, "duration: 30s", "seeds: [1]", Expect))
             .Scenarios[0];
-        Assert.That(Expected.Missed(scenario, [Symptoms.Counted(run, null)]).Single(), Does.Contain("is not stored"));
+        Assert.That(Expected.DescribeMisses(scenario, [Symptoms.WithSymptomCount(run, null)]).Single(),
+            Does.Contain("is not stored"));
     }
 
     private static Measurement With(Measurement run, double unsealed) =>
-        Symptoms.Counted(run with
+        Symptoms.WithSymptomCount(run with
         {
-            Health = run.Health! with { UnsealedShare = unsealed, WorstLoss = new(unsealed) },
+            Health = run.Health! with { UnsealedShare = unsealed, WorstTransactionLoss = new(unsealed) },
             SetDrifts = null,
         }, null);
 

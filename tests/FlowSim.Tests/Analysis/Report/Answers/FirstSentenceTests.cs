@@ -66,7 +66,7 @@ public sealed class FirstSentenceTests
     {
         Measurement[] runs = [MadeUpRuns.Run([]), MadeUpRuns.Run([], set: "b"),
             MadeUpRuns.Run([], seed: 2, set: "b") with { Values = [new MetricValue(SkippedActions.Count.Name, 1)] }];
-        ResultFinding found = ResultText.FindingsOf(FindingCatalogue.Frame(["a", "b"]) with
+        ResultFinding found = ResultText.FindingsOf(FindingCatalogue.EmptyResult(["a", "b"]) with
         {
             Divergence = MadeUpRuns.Result(runs),
             Samples = [.. ScopedRuns.Group(runs, condition: null)],
@@ -128,8 +128,8 @@ public sealed class FirstSentenceTests
         Assert.That(said.Answer, Does.StartWith("No set is shown to beat today. 10 seeds cannot separate the sets."));
         Assert.That(said.Parts.Assumptions.Single(row => row.Label is "seeds").Text,
             Does.Contain("0.050 s margin").And.Contain(seeds));
-        Assert.That(said.Appendix.Blocks[0].Notes, Has.Some.EndsWith($" {open.SeedsNeeded} with a"));
-        Assert.That(said.Appendix.Blocks[0].Margin, Is.EqualTo("0.050 s"));
+        Assert.That(said.DetailParts.Blocks[0].Notes, Has.Some.EndsWith($" {open.SeedsNeeded} with a"));
+        Assert.That(said.DetailParts.Blocks[0].Margin, Is.EqualTo("0.050 s"));
         Assert.That(MarginRow.Of(comparison.Metrics[0]).Cells[0].Label, Does.Contain(seeds));
     }
 
@@ -170,7 +170,7 @@ public sealed class FirstSentenceTests
         [
             .. MadeUpArms.Arm("today", Enumerable.Repeat((0.75, 0.0), 20)),
             .. MadeUpArms.Arm("safe", Enumerable.Range(0, 20).Select(i => (0.0, halts && i < 2 ? 1.0 : 0))),
-        ], Criteria.Default with { Decides = [WindowMetrics.Diverged.Name] });
+        ], Criteria.Default with { Decides = [WindowMetrics.DivergedExecutionShare.Name] });
     }
 
     [Test]

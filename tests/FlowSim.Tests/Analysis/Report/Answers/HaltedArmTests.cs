@@ -7,8 +7,9 @@ public sealed class HaltedArmTests
 {
     private const int Nodes = 5;
     private const double WindowSeconds = 600;
-    private static readonly string Diverged = WindowMetrics.Diverged.Name, Halted = WindowMetrics.Halted.Name,
-        Paused = WindowMetrics.Paused.Name;
+    private static readonly string Diverged = WindowMetrics.DivergedExecutionShare.Name, Halted =
+        WindowMetrics.Halted.Name,
+        Paused = WindowMetrics.ExecutionPause.Name;
 
     private static readonly string[][] Aims = [[Diverged, Halted], [Diverged], [Paused], [Diverged, Paused]];
 
@@ -32,8 +33,8 @@ public sealed class HaltedArmTests
                 random.NextDouble() < share ? run with { HaltsAt = run.HaltsAt * random.NextDouble() } : run)];
             Limit? limit = random.Next(3) switch
             {
-                0 => new Limit(WindowMetrics.Diverged, null, 0.2 + 0.7 * random.NextDouble()),
-                1 => new Limit(WindowMetrics.Paused, null, 15 + 40 * random.NextDouble()),
+                0 => new Limit(WindowMetrics.DivergedExecutionShare, null, 0.2 + 0.7 * random.NextDouble()),
+                1 => new Limit(WindowMetrics.ExecutionPause, null, 15 + 40 * random.NextDouble()),
                 _ => null,
             };
             (int Rank, bool IsBest, bool IsMet) was = Standing(Judged(Aims[aims], limit, before), Name(arm)),
@@ -68,8 +69,8 @@ public sealed class HaltedArmTests
                 Is.EqualTo([Name(1), Name(0)]));
         }
 
-        StudyComparison limited = Judged([Paused], new Limit(WindowMetrics.Paused, null, 25), dead, live);
-        Assert.That(limited.Shortlist!.Sets.Select(set => set.IsIn), Is.EqualTo([false, true]));
+        StudyComparison limited = Judged([Paused], new Limit(WindowMetrics.ExecutionPause, null, 25), dead, live);
+        Assert.That(limited.Shortlist!.Sets.Select(set => set.MeetsAllLimits), Is.EqualTo([false, true]));
     }
 
     [Test]
@@ -110,7 +111,8 @@ public sealed class HaltedArmTests
     public void A_map_marks_a_cell_in_which_sealing_halted()
     {
         Measurement run = new Course(0, 0, 1).Measured("a", 1) with { UnsealedSince = SimTime.Zero };
-        Assert.That(MapCell.Of("x", "y", new Limit(WindowMetrics.Paused, null, 5), [run]).Stopped, Is.EqualTo(1));
+        Assert.That(MapCell.Of("x", "y", new Limit(WindowMetrics.ExecutionPause, null, 5), [run]).HaltedRuns,
+            Is.EqualTo(1));
     }
 
     private static Course[] Courses(Random random, int seeds)
@@ -141,7 +143,7 @@ public sealed class HaltedArmTests
         var decision = Decision.Of(comparison);
         return (decision.Ranking.Select(placedSet => placedSet.Set).ToList().IndexOf(set),
             decision.Best.Contains(set),
-            comparison.Shortlist?.Sets.Single(standing => standing.Set == set).IsIn ?? true);
+            comparison.Shortlist?.Sets.Single(standing => standing.Set == set).MeetsAllLimits ?? true);
     }
 
     /// <summary>A run's nodes diverge one by one, and its pause comes halfway. A halt hides all that follows.</summary>
@@ -157,7 +159,7 @@ public sealed class HaltedArmTests
             {
                 Key = run.Key with { Seed = (ulong)seed },
                 Values = [.. run.Values, new(Paused, HaltsAt > 0.5 ? Pause : 0)],
-                Extent = (WindowSeconds, Nodes, Nodes),
+                WindowExtent = (WindowSeconds, Nodes, Nodes),
             };
         }
     }

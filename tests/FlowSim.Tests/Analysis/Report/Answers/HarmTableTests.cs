@@ -128,7 +128,7 @@ public sealed class HarmTableTests
     {
         StudyComparison comparison = runs.Of(Length, Decides, Sets).Comparison;
         ProposedSet set = new("fast", [new ChangedParameter("hotstuff-min-timeout", "2s", "1045ms", false)]);
-        return Answer(TuneEvaluation.With(
+        return Answer(TuneEvaluation.AddTo(
             SetEvaluation.Evaluate(comparison), comparison,
             TuneEvaluation.Evaluate(comparison, [set], searchedFlags: true)));
     }
@@ -189,7 +189,7 @@ public sealed class HarmTableTests
                 {
                     Upgrade = run.Upgrade is not { } timeline ? null : timeline with
                     {
-                        Layers = [.. timeline.Layers.Select(layer => layer with { Standstills = stall })],
+                        Stages = [.. timeline.Stages.Select(layer => layer with { Stalls = stall })],
                     },
                 },
                 "incorrect-seal" => With(run, "unnoticed-wrong-seals", 1),

@@ -36,14 +36,15 @@ public sealed class LateHaltTests
     public void A_check_records_the_miss()
     {
         tiny.Call("check", "--workers", "1", "--accept", "first");
-        Assert.That(CheckSnapshots.RunsOf(Baseline.PathOf(tiny.Scenario)).Select(line => line.Is("missed:halted≤0")),
+        Assert.That(CheckSnapshots.RunsOf(Baseline.PathOf(tiny.Scenario))
+            .Select(line => line.HasFailure("missed:halted≤0")),
             Is.EqualTo([true, true]));
     }
 
     [Test]
     public void Shrinking_keeps_the_halt() => Assert.That(
         FlowSim.Scenarios.Shrinking.FailureSignature.Of(ScenarioFile.Load(tiny.Scenario).Scenarios[0], run),
-        Is.EqualTo(new FlowSim.Scenarios.Shrinking.FailureSignature.Unsealed(HadBegun: true)));
+        Is.EqualTo(new FlowSim.Scenarios.Shrinking.FailureSignature.SealingHalted(HadBegun: true)));
 
     [TestCase("halted", null, 0.0, 0)]
     [TestCase("halted", 1.0, null, 0, Description = "a floor asks for a halt in the window")]

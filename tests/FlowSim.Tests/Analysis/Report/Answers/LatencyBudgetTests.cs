@@ -51,7 +51,7 @@ public sealed class LatencyBudgetTests
     public void It_leads_only_as_far_as_the_question_is_latency(string metric, bool isFirst, bool namesTick)
     {
         ScenarioResult result = Compared.Value with { PrimaryMetrics = [metric] };
-        Overview overview = Budget.AddedTo(new Overview([], []), result, null);
+        Overview overview = Budget.AddTo(new Overview([], []), result, null);
         Assert.That(isFirst ? overview.Charts : overview.More, Has.One.InstanceOf<Budget>());
         Assert.That(Said(result).Contains("request tick"), Is.EqualTo(namesTick));
     }
@@ -95,19 +95,19 @@ public sealed class LatencyBudgetTests
         PlannedRun run = SmallUpgrade.Planned(Text);
         RunRecord record = RunWork.Simulate(run, [], TestHooks.Default, default);
         PackedRun shard = new(record.Build, [.. MetricCatalogue.All.Select(metric => metric.Name)]);
-        Assert.That(shard.Read(record.Id, shard.Write(record), run.Key).Measurement.Budget!.Numbers,
-            Is.EqualTo(record.Measurement.Budget!.Numbers));
+        Assert.That(shard.Read(record.Id, shard.Write(record), run.Key).Measurement.Budget!.StoredNumbers,
+            Is.EqualTo(record.Measurement.Budget!.StoredNumbers));
     }
 
     private static string Said(ScenarioResult result) =>
-        string.Concat(StageBudget.Describe(result)!.List().Select(claim => claim.Sentence));
+        string.Concat(StageBudget.Describe(result)!.ListClaims().Select(claim => claim.Sentence));
 
     private static ScenarioResult With(Func<Measurement, LatencyBudget?> budget) => Compared.Value with
     {
         Samples = [.. Compared.Value.Samples.Select(sample => sample with
         {
             Runs = [.. sample.Runs.Select(run =>
-                run with { Budget = budget(run), Gaps = budget(run) is null ? [NotStored.LatencyBudget] : [] })],
+                run with { Budget = budget(run), NotStoredParts = budget(run) is null ? [NotStored.LatencyBudget] : [] })],
         })],
     };
 }

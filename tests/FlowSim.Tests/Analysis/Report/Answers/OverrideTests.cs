@@ -80,7 +80,8 @@ public sealed class OverrideTests
         foreach (var runs in Plan.Of(file).Where(run => run.Spec.Seed == 1).GroupBy(run => run.Scenario).Skip(1))
         {
             bool areEqual = runs.DistinctBy(run => run.Id).Count() == 1;
-            Assert.That(runs.Key.Cancelled.Select(cancelled => cancelled.Set), areEqual ? Is.Empty : Is.EqualTo(["b"]));
+            Assert.That(runs.Key.CancelledOverrides.Select(cancelled => cancelled.Set), areEqual ? Is.Empty
+                : Is.EqualTo(["b"]));
             Assert.That(areEqual || order.Length == 0);
         }
     }
@@ -95,7 +96,7 @@ public sealed class OverrideTests
                 $"- {{ name: c, {order}upgrade-study: {{ change: {{ rules: {{ broadcast-qc: true }} }} }} }}")
             .Replace("[hcu]", "[rolling]")
             .Replace("chunks-affected: 3%", "release: minor"));
-        Assert.That(file.Scenarios[1].Cancelled.Select(cancelled => (cancelled.Set, cancelled.Keys)),
+        Assert.That(file.Scenarios[1].CancelledOverrides.Select(cancelled => (cancelled.Set, cancelled.Keys)),
             isCancelled ? Is.EqualTo([("b", "upgrade-study.change.chunks-affected")]) : Is.Empty);
         Assert.That(Plan.Of(file).Where(run => run is { Spec.Seed: 1, Scenario.Variant: "c" })
             .DistinctBy(run => run.Id).Count(), Is.EqualTo(isCancelled ? 2 : 1));
@@ -122,7 +123,7 @@ public sealed class OverrideTests
             .Select(contrast => contrast?.Verdict),
             Has.None.AnyOf(VerdictKind.Better, VerdictKind.Worse, VerdictKind.Differs));
         Assert.That(result.Decision!.Winners, Is.Empty);
-        Assert.That(result.Decision.At(SetPlace.BreaksLimit), Is.Empty);
+        Assert.That(result.Decision.SetsAt(SetPlace.BreaksLimit), Is.Empty);
         Assert.That(result.Findings.Any(finding => finding.Code is Code), Is.EqualTo(!isReversed && seed % 4 < 3));
     }
 
@@ -218,9 +219,10 @@ public sealed class OverrideTests
         IReadOnlyList<ModelVariant> variants = StudyInputs.Select(source.Text, source.Profile, file.Files)
             .Single(assumption => name == assumption.Name.Text).Instead;
         Assert.That(string.Join(' ', variants.Select(variant => variant.Name.Text)), Is.EqualTo(levels));
-        WrittenScenario varied = StudyInputs.Applied(source.Text, variants[^1]);
+        WrittenScenario varied = StudyInputs.Apply(source.Text, variants[^1]);
         Assert.That(string.Join(' ', varied.Sets.Select(writtenSet => FlowText.Format(InputList.FindByName(name)!
-            .ValueIn(StudyFormat.Key.Read(Overrides.Study(varied, writtenSet)).Keys)!))), Is.EqualTo(last));
+            .ValueIn(StudyFormat.Key.Read(Overrides.MergedStudy(varied, writtenSet)).ScenarioKeys)!))),
+            Is.EqualTo(last));
         Assert.That(varied.Sets[0].Study, Is.Null);
     }
 
@@ -236,7 +238,7 @@ public sealed class OverrideTests
     public void A_released_variant_name_still_plans_and_is_reported(string variant, int cancelled) => Assert.That(
         ScenarioFile.Of("s.yaml", Study($"challenge: [{variant}]",
                 "sets: [ { name: a }, { name: b, upgrade-study: { operators: { swap-delay: 40s } } } ]"))
-            .Scenarios[1].Cancelled, Has.Count.EqualTo(cancelled));
+            .Scenarios[1].CancelledOverrides, Has.Count.EqualTo(cancelled));
 
     private static ScenarioResult Result(string yaml) => Simulate.Yaml(yaml).Scenarios.Single();
 }

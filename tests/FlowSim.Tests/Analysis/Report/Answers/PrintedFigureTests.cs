@@ -14,7 +14,7 @@ public sealed class PrintedFigureTests
     public void An_interval_has_the_unit_of_its_estimate(double mean, double low, double high, string cell)
     {
         IntervalEstimate stall = new(mean, Statistic.Mean, 15) { Low = low, High = high };
-        Assert.That(MetricFormatter.FigureOf(WindowMetrics.FinalizationStall.Name, stall).Compact.Text,
+        Assert.That(MetricFormatter.FormatForUpgradeStudy(WindowMetrics.FinalizationStall.Name, stall).Compact.Text,
             Is.EqualTo(cell));
     }
 
@@ -47,13 +47,13 @@ public sealed class PrintedFigureTests
     [Test]
     public void A_label_replaces_a_set_in_a_limit_and_no_other_word()
     {
-        SetLimit limit = new(new Limit(WindowMetrics.Halted, null, 0.1), Than: "halt", In: []);
-        ScenarioResult result = FindingCatalogue.Frame(["halt", "other"]) with
+        SetLimit limit = new(new Limit(WindowMetrics.Halted, null, 0.1), Than: "halt", Conditions: []);
+        ScenarioResult result = FindingCatalogue.EmptyResult(["halt", "other"]) with
         {
             Arms = [new StudyArm("halt", "today", "hcu")],
             Limits = [new LimitResult("other", "calm", "halted", limit.Text, LimitState.Broken) { Source = limit }],
         };
-        Assert.That(new ArmLabels(result).Labelled().Limits[0].InPercent,
+        Assert.That(new ArmLabels(result).Labelled().Limits[0].TextInPercent,
             Is.EqualTo("halted − that of today ≤ 10 pp"));
     }
 

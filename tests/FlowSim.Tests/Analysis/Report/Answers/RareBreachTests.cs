@@ -32,8 +32,8 @@ public sealed class RareBreachTests
         ScenarioResult result = SetEvaluation.Evaluate(comparison);
         Assert.That(result.Decision!.Winners, Is.Empty);
         Assert.That(result.PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 2"]));
-        Assert.That(ResultText.Summary(result), Does.StartWith("limit; "));
-        Assert.That(LimitChart.Number(result, comparison, P99, "a")!.Change, Is.EqualTo("2/20 past limit"));
+        Assert.That(ResultText.SummaryLine(result), Does.StartWith("limit; "));
+        Assert.That(LimitChart.BuildKeyNumber(result, comparison, P99, "a")!.Change, Is.EqualTo("2/20 past limit"));
     }
 
     [Test]
@@ -59,7 +59,7 @@ public sealed class RareBreachTests
     public void Runs_without_a_failure_confirm_a_failure_rate_only_if_they_are_enough(int runs, bool isMet)
     {
         SetStanding set = Limited(Forks, 0.1, null, Runs("base", runs, _ => [(Forks, 0)])).Shortlist!.Sets.Single();
-        Assert.That((set.IsIn, set.IsOut), Is.EqualTo((isMet, false)));
+        Assert.That((set.MeetsAllLimits, set.IsRuledOut), Is.EqualTo((isMet, false)));
         Assert.That(LimitResult.FindAll(set).SingleOrDefault()?.Estimate!.High,
             isMet ? Is.Null : Is.EqualTo(1 - Math.Pow(0.025, 1.0 / runs)).Within(1e-9));
     }
@@ -69,17 +69,17 @@ public sealed class RareBreachTests
     {
         SetStanding set = Limited(metric, 0, null, Runs("base", 20, seed => [(metric, fails && seed == 0 ? 1 : 0)]))
             .Shortlist!.Sets.Single();
-        Assert.That((set.IsIn, set.IsOut), Is.EqualTo((!fails, fails)));
+        Assert.That((set.MeetsAllLimits, set.IsRuledOut), Is.EqualTo((!fails, fails)));
     }
 
     [TestCase(5, 0, true), TestCase(5, 1, false), TestCase(4, 0, false)]
     public void No_divergence_is_not_confirmed_by_halted_runs_or_too_few(int runs, int halts, bool isMet)
     {
-        string diverged = WindowMetrics.Diverged.Name;
+        string diverged = WindowMetrics.DivergedExecutionShare.Name;
         SetStanding set = Limited(diverged, 0, null,
             Runs("base", runs, seed => [(diverged, 0), (WindowMetrics.Halted.Name, seed < halts ? 1 : 0)]))
             .Shortlist!.Sets.Single();
-        Assert.That((set.IsIn, set.IsOut), Is.EqualTo((isMet, false)));
+        Assert.That((set.MeetsAllLimits, set.IsRuledOut), Is.EqualTo((isMet, false)));
     }
 
     [Test]
@@ -90,7 +90,7 @@ public sealed class RareBreachTests
             .. Runs("today", 10, seed => [(Forks, seed == 0 ? 1 : 0)]), .. Runs("fewer", 10, _ => [(Forks, 0)]),
             .. Runs("other", 10, seed => [(Forks, seed == 1 ? 1 : 0)]),
         ]);
-        Assert.That(comparison.Shortlist!.Sets.Select(set => (set.Set, set.IsIn, set.IsOut)),
+        Assert.That(comparison.Shortlist!.Sets.Select(set => (set.Set, set.MeetsAllLimits, set.IsRuledOut)),
             Is.EqualTo(new[] { ("today", true, false), ("fewer", true, false), ("other", false, false) }));
     }
 

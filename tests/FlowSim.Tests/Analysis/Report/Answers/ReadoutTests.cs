@@ -111,7 +111,7 @@ public sealed class ReadoutTests
 
         Assert.That(said.Parts.Answer.TakeLast(2),
             Is.EqualTo(["Against a:", "  local timeouts: 300 per 1000, vs 100 per 1000 with today"]));
-        BlockRow cost = said.Appendix.Blocks.RowsOf(Timeouts)[1];
+        BlockRow cost = said.DetailParts.Blocks.RowsOf(Timeouts)[1];
         Assert.That((cost.Value, cost.Change, cost.Verdict), Is.EqualTo(("300", "+200", "worse")));
         Assert.That(said.Drawbacks, Has.One.Contains("block finalization time"));
     }
@@ -122,7 +122,7 @@ public sealed class ReadoutTests
         ScenarioResult result =
             SetEvaluation.Evaluate(Judged([P50, P99], [.. TradeOff[..2].Select(runs => runs[..seeds])]));
 
-        string answer = ResultText.Of(result with { SetsWithRules = ["a"] }).Conclusion;
+        string answer = ResultText.Of(result with { SetsWithCustomRules = ["a"] }).Conclusion;
 
         Assert.That(answer.Split("a (not in flow-go)"), Has.Length.EqualTo(2));
     }

@@ -96,7 +96,7 @@ public sealed class RepetitionTests
         AnswerContent content =
             new() { Verdict = ["a is best.", "b is the next choice."], Evidence = ["a was run twice."] };
 
-        Assert.That(Composer.PartsOf(new ComposedAnswer { Claims = [.. content.List()] }).Decision,
+        Assert.That(Composer.PartsOf(new ComposedAnswer { Claims = [.. content.ListClaims()] }).ClosingLines,
             Is.EqualTo(["a is best.", "b is the next choice."]));
     }
 
@@ -108,8 +108,9 @@ public sealed class RepetitionTests
     {
         using StringWriter text = new();
         using Screen screen = new(text, columns: 20, rows: 3);
-        screen.Remember(new AnswerParts("Which?", [], ["early"], null, null, [], []) { Decision = ["early"] });
-        screen.Remember(new AnswerParts("Which?", ["Error: x"], ["late"], null, null, [], []) { Decision = ["late"] });
+        screen.Remember(new AnswerParts("Which?", [], ["early"], null, null, [], []) { ClosingLines = ["early"] });
+        screen.Remember(new AnswerParts("Which?", ["Error: x"], ["late"], null, null, [],
+            []) { ClosingLines = ["late"] });
         screen.Sharing(TextWriter.Null).Write(notes);
         screen.EndWithDecisions();
         Assert.That(text.ToString(), Is.EqualTo(isFull ? "\nDecision\n  Which?\n    Error: x\n    late\n" : ""));

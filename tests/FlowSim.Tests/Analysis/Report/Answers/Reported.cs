@@ -21,7 +21,7 @@ internal static class Reported
 
     /// <summary>The data of the only scenario in the HTML report.</summary>
     public static JsonElement Html(this Tiny tiny) =>
-        Unpacked(PageBlock.In(File.ReadAllText(Path.Combine(tiny.Results, "s.html"))).Single().Data);
+        Unpacked(PageBlock.ExtractFrom(File.ReadAllText(Path.Combine(tiny.Results, "s.html"))).Single().Data);
 
     /// <summary>Data as the HTML report embeds it.</summary>
     public static JsonElement Unpacked(string text)

@@ -68,7 +68,7 @@ public sealed class ReportedCaseTests
                   - { name: one-ms-more, hotstuff-min-timeout: 1046ms }
                   - { name: long, hotstuff-min-timeout: 2s }
             """);
-        Assert.That(result.Decision!.At(SetPlace.Unbeaten), Is.EquivalentTo(["today", "one-ms-more"]));
+        Assert.That(result.Decision!.SetsAt(SetPlace.Unbeaten), Is.EquivalentTo(["today", "one-ms-more"]));
         Assert.That(result.Drawbacks.Select(drawback => drawback.Contrast.Reference), Has.None.EqualTo("long"));
         Assert.That(ResultText.Of(result).Parts.Answer, Has.None.Contain("with long"));
     }

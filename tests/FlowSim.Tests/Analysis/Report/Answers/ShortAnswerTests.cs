@@ -32,7 +32,7 @@ public sealed class ShortAnswerTests
         foreach (AnswerClaim claim in answer.Claims.Where(claim => claim.Section < Section.Details))
             Assert.That(said, Does.Contain(Flat(claim.Sentence)));
 
-        foreach (FindingGroup finding in answer.Diagnostics) Assert.That(said, Does.Contain($"[{finding.Code}]"));
+        foreach (FindingGroup finding in answer.Findings) Assert.That(said, Does.Contain($"[{finding.Code}]"));
     }
 
     [Test]
@@ -78,7 +78,7 @@ public sealed class ShortAnswerTests
         Assert.That(Flat(said), Does.Contain($"Sets sa {text}"));
         foreach (string set in result.Sets.TakeLast(9).Append("sa")) Assert.That(said, Does.Match($@"\n +{set}\s\s"));
         Assert.That(said, Does.Contain("The details have 5 more sets."));
-        Assert.That(ResultText.Of(result).Appendix.Blocks[0].Rows.Select(row => row.Label), Is.EqualTo(result.Sets));
+        Assert.That(ResultText.Of(result).DetailParts.Blocks[0].Rows.Select(row => row.Label), Is.EqualTo(result.Sets));
     }
 
     [Test, Long]
@@ -96,7 +96,7 @@ public sealed class ShortAnswerTests
 
         string notes = tiny.AsTyped("run").Error;
         PageAnswer all = tiny.PartsShown();
-        IReadOnlyList<BlockRow> rows = ResultText.Of(tiny.LastResult!).Appendix.Blocks[1].Rows;
+        IReadOnlyList<BlockRow> rows = ResultText.Of(tiny.LastResult!).DetailParts.Blocks[1].Rows;
         Assert.That(rows.Select(row => row.Label), Is.EqualTo(["protocol-version°", "rolling"]));
         Assert.That(rows[0].Interval, Is.EqualTo(DivergenceRows.ZeroMark));
         Assert.That(rows[1].Bar!.Low, Is.Positive);
@@ -114,7 +114,7 @@ public sealed class ShortAnswerTests
         tiny.AsTyped("run", "--scenario", "joiner-memory-only");
         PageAnswer answer = tiny.PartsShown();
         Assert.That(answer.Answer, Has.One.Contain("the old image executed"));
-        Assert.That(ResultText.Of(tiny.LastResult!).Appendix.Blocks[1].Rows.Single().Bar!.Value, Is.EqualTo(1));
+        Assert.That(ResultText.Of(tiny.LastResult!).DetailParts.Blocks[1].Rows.Single().Bar!.Value, Is.EqualTo(1));
     }
 
     private static string Printed(ScenarioResult result, int? columns = null)

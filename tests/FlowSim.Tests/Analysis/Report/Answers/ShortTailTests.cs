@@ -22,7 +22,7 @@ public sealed class ShortTailTests
     public void A_limit_needs_enough_waits_beyond_its_quantile(int seconds, int lostViews, int most, string verdict)
     {
         SetLimit limit = new(new Limit(ArrivalObserver.FinalP99, null, most), null, []);
-        SetCheck check = BoundJudge.OfLimits.Judge(limit, "a", new VariantRuns("calm", Sample(seconds, lostViews)));
+        SetCheck check = BoundJudge.ForLimits.Judge(limit, "a", new VariantRuns("calm", Sample(seconds, lostViews)));
         Assert.That(check.Verdict.ToString(), Is.EqualTo(verdict));
     }
 

@@ -56,7 +56,8 @@ public sealed class SlowerNetworkTests
         string slow = result.Sets.Single(set =>
             set.Split('=', '-')[^1].Equals(worse, StringComparison.OrdinalIgnoreCase));
         IEnumerable<Contrast> changes = result.Estimates.Select(estimate => estimate.VersusBaseline).OfType<Contrast>()
-            .Where(contrast => PeriodMetrics.Plain(contrast.Metric) is P50 or "finality-p50" or "wait-to-finality-p99")
+            .Where(contrast => PeriodMetrics.WithoutPeriod(contrast.Metric) is P50 or "finality-p50"
+                or "wait-to-finality-p99")
             .Select(contrast => contrast.Set == slow ? contrast : contrast.Reversed);
         Assert.That(changes.Select(ContrastText.Word), Is.Not.Empty.And.None.Match("better$|ahead"), yaml);
         Assert.That(result.Decision?.Winners ?? [], Does.Not.Contain(slow), yaml);
@@ -108,7 +109,7 @@ public sealed class SlowerNetworkTests
         Criteria criteria = Criteria.Default with
         {
             Decides = [P50],
-            Choices = new Dictionary<string, string>() { ["today"] = "", ["slow"] = "", ["tuned"] = "750ms" },
+            ChoicesBySet = new Dictionary<string, string>() { ["today"] = "", ["slow"] = "", ["tuned"] = "750ms" },
         };
         Measurement[] runs =
         [
@@ -125,7 +126,7 @@ public sealed class SlowerNetworkTests
         Criteria criteria = Criteria.Default with
         {
             Decides = [P50],
-            Choices = new Dictionary<string, string>() { ["right"] = "", ["wrong"] = "" },
+            ChoicesBySet = new Dictionary<string, string>() { ["right"] = "", ["wrong"] = "" },
         };
         Measurement[] runs =
             [.. Set("right", (P50, 2.6), (Runtime, 0.156 + longer)), .. Set("wrong", (P50, 3), (Runtime, 0.156))];

@@ -68,7 +68,7 @@ public sealed class StallCaseTests
                 RecordMigration.Complete(run with { Health = run.Health! with { Crashes = [] } }, SimTime.Zero);
             Assert.That(Symptoms.Detect(run).Single(isLoop).Size?.Value, Is.EqualTo(run["chunk-crashes"]));
             Assert.That(Symptoms.Detect(older).Single(isLoop).Size?.Value, Is.EqualTo(run["chunk-crashes"]));
-            Measurement inFallback = run with { Health = run.Health! with { Fallback = 60 } };
+            Measurement inFallback = run with { Health = run.Health! with { FallbackSeconds = 60 } };
             Measurement joining = run with
             {
                 Health = inFallback.Health with { Crashes = [new("access-002", CrashCause.NotInSnapshot, 2)] },
@@ -93,7 +93,7 @@ public sealed class StallCaseTests
         Assert.That(result.Findings.Single(finding => finding.Code is "missing-beacon-keys").Scope.Set,
             Does.Contain("dkg"));
         Assert.That(result.PartsShown().AffectedBy("missing-beacon-keys"), Is.EqualTo(["phase=dkg: 1"]));
-        Assert.That(ResultText.Of(result).Appendix.Findings, Has.One.Contain("2 of 10 nodes"));
+        Assert.That(ResultText.Of(result).DetailParts.Findings, Has.One.Contain("2 of 10 nodes"));
     }
 
     [Test]

@@ -121,7 +121,7 @@ public sealed class StandingDriftTests
     [TestCase("-", "1", false)]
     public void A_check_overlooks_only_a_zero_that_became_unknown(string before, string now, bool isOverlooked)
     {
-        Assert.That(RedefinedMetrics.Has(Off, Line(before), Line(now)), Is.EqualTo(isOverlooked));
+        Assert.That(RedefinedMetrics.WasRedefined(Off, Line(before), Line(now)), Is.EqualTo(isOverlooked));
 
         static BaselineRun Line(string word)
         {

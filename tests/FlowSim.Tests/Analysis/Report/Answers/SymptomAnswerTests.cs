@@ -20,7 +20,7 @@ public sealed class SymptomAnswerTests
     {
         ScenarioResult result = Case(file);
         ComposedAnswer statement = ResultText.Of(result);
-        Assert.That(statement.Diagnostics.Single(finding => finding.Code == code).Text, Does.Match(words));
+        Assert.That(statement.Findings.Single(finding => finding.Code == code).Text, Does.Match(words));
         PageAnswer answer = result.PartsShown();
         if (code.EndsWith("outage", StringComparison.Ordinal))
         {
@@ -28,7 +28,7 @@ public sealed class SymptomAnswerTests
             return;
         }
         Assert.That(answer.AffectedBy(code), Is.Not.Empty);
-        IEnumerable<string> explained = statement.Diagnostics
+        IEnumerable<string> explained = statement.Findings
             .Where(finding => finding.Occurrences.All(found => found.IsConsequence || found.IsExplained))
             .Select(finding => finding.Code);
         string gravest = answer.ProblemsShown().Select(problem => problem.Code).Except(explained).First();

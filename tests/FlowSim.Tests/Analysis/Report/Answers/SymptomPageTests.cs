@@ -8,12 +8,13 @@ public sealed class SymptomPageTests
 {
     private const string P50 = "wait-to-finality-p50";
 
-    private static readonly Health Fallback = new() { Fallback = 100 };
+    private static readonly Health Fallback = new() { FallbackSeconds = 100 };
 
     [Test]
     public void The_only_set_opens_on_its_symptom()
     {
-        PageScenario page = PageOf(Sick("alone", 3, new Health { UnsealedShare = 0.97, WorstLoss = new(0.97) }));
+        PageScenario page =
+            PageOf(Sick("alone", 3, new Health { UnsealedShare = 0.97, WorstTransactionLoss = new(0.97) }));
         PageRow row = page.Parts!.Problems!.Rows[0];
         Assert.That((row.Cells[0].Text, row.Cells[0].Run?.Set), Is.EqualTo(("10 of 10", "alone")));
         Assert.That(page.Codes, Is.EqualTo(["unsealed-transactions"]));
@@ -56,7 +57,7 @@ public sealed class SymptomPageTests
 
     [Test]
     public void A_graver_symptom_ranks_its_scenario_first() => Assert.That(
-        ((Health[])[new() { HasIncorrectSeal = true }, Fallback, new() { Stuck = ["a"] }, new()])
+        ((Health[])[new() { HasIncorrectSeal = true }, Fallback, new() { StuckNodes = ["a"] }, new()])
             .Select(health => PageOf(Sick("alone", 3, health)).Triage!.Rank),
         Is.Ordered.And.Unique);
 
@@ -92,7 +93,7 @@ public sealed class SymptomPageTests
         RunbookResult[] planned = [new(request.Strategy.Rehearsals(request)[0], [run])];
         Assert.That(new BriefVerdict(request, planned).Warning,
             Does.StartWith("Warning").And.Contain("epoch fallback mode (EFM) in 1 of 1 run"));
-        Assert.That(SymptomSentences.Under("If", [stall]), Does.Contain("4 min"));
+        Assert.That(SymptomSentences.DescribeUnder("If", [stall]), Does.Contain("4 min"));
     }
 
     [Test]
@@ -108,7 +109,8 @@ public sealed class SymptomPageTests
             new ProcedureRuns(all[1], StressCondition.Healthy,
                 [.. Set("fast", ("sealing-lost", 10)).Select(run => run with { Health = Fallback })]),
         ], IsShareKnown: true);
-        Assert.That(compared.Part.Answer, Does.Contain($"With '{all[1].Name}', the network entered epoch fallback mode")
+        Assert.That(compared.Section.Answer,
+            Does.Contain($"With '{all[1].Name}', the network entered epoch fallback mode")
             .And.Contain($"unlike with '{all[0].Name}'"));
     }
 

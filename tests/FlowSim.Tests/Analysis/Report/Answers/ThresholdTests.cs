@@ -85,7 +85,7 @@ public sealed class ThresholdTests
             Levels = [.. written.Select(level =>
                 (level[..1], new FactorLevel("KP", level[..1], ValueOf(level)) { Number = ValueOf(level) }))],
         };
-        return ResultText.Of(ParameterSweep.AddedTo(result, comparison)).Parts;
+        return ResultText.Of(ParameterSweep.AddTo(result, comparison)).Parts;
 
         static double ValueOf(string level) => level[0] - '0';
 

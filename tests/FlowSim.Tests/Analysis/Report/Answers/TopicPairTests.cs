@@ -41,13 +41,13 @@ public sealed class TopicPairTests
             Samples = [.. result.Samples.Select(sample => sample with
             {
                 Runs = [.. sample.Runs.Select(run =>
-                    run with { Health = run.Health! with { UnsealedShare = 0.5, WorstLoss = new(0.5) } })],
+                    run with { Health = run.Health! with { UnsealedShare = 0.5, WorstTransactionLoss = new(0.5) } })],
             })],
         }, "were not sealed"),
         [Topic.Overrides] = (
             result => result with
             {
-                OverriddenConditions = [new("slow", result.Sets[^1], "build") { IsRanked = true }],
+                OverriddenConditions = [new("slow", result.Sets[^1], "build") { AffectsRanking = true }],
             },
             "'slow' does not reach"),
         [Topic.Unchanged] = (
@@ -62,7 +62,8 @@ public sealed class TopicPairTests
                 Runs = [.. sample.Runs.Select(run => run with
                 {
                     Values =
-                        [.. run.Values, .. WindowMetrics.OfLiveness.Select(metric => new MetricValue(metric.Name, 1))],
+                        [.. run.Values,
+                            .. WindowMetrics.LivenessMetrics.Select(metric => new MetricValue(metric.Name, 1))],
                 })],
             })],
         }, "Late nodes per run"),
@@ -92,7 +93,7 @@ public sealed class TopicPairTests
         [Topic.Budget] = (result => result with
         {
             Samples = [.. result.Samples.Select(sample =>
-                sample with { Runs = [.. sample.Runs.Select(run => run with { Gaps = [NotStored.LatencyBudget] })] })],
+                sample with { Runs = [.. sample.Runs.Select(run => run with { NotStoredParts = [NotStored.LatencyBudget] })] })],
         }, "by stage is not stored"),
         [Topic.Expectations] = (result => result with { Expectations = [new("halted", null, null, 0, 2, 0)] },
             "The expectation is met"),
@@ -165,7 +166,7 @@ public sealed class TopicPairTests
 
     private static ScenarioResult WithHaltRisk(ScenarioResult result)
     {
-        ShareRisk[] risks = [.. HaltRiskResult.Shares.Select(share =>
+        ShareRisk[] risks = [.. HaltRiskResult.ListedShares.Select(share =>
             new ShareRisk(share, new(share, Statistic.Share, 2) { Low = 0, High = 1 }, null))];
         return result with
         {

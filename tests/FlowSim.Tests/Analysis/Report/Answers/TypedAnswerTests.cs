@@ -27,10 +27,10 @@ public sealed class TypedAnswerTests
         double nodes = result.Find("diverged-per-upgrade", result.Sets[1])!.Estimate!.Value;
         Assert.That(nodes, Is.Positive);
         Assert.That(Shown(answer.Parts.Results!.Blocks), Is.EqualTo(nodes).Within(1e-9));
-        Assert.That(Shown(answer.Appendix.Blocks), Is.EqualTo(nodes).Within(1e-9));
+        Assert.That(Shown(answer.DetailParts.Blocks), Is.EqualTo(nodes).Within(1e-9));
 
         static double Shown(IEnumerable<ResultBlock> blocks) =>
-            blocks.RowsOf(WindowMetrics.Diverged.Name)[1].Bar!.Value;
+            blocks.RowsOf(WindowMetrics.DivergedExecutionShare.Name)[1].Bar!.Value;
     }
 
     [Test]

@@ -59,7 +59,7 @@ public sealed class UnchangedRunTests
     {
         ScenarioResult result = Simulated(
             "sweep: { cruise-ctl-enabled: [true, false], cruise-ctl-fallback-proposal-duration: [250ms, 400ms] }");
-        Assert.That(result.IdleKeys, Is.Empty);
+        Assert.That(result.IneffectiveKeys, Is.Empty);
         Assert.That(Found(result).Single().Cause, Is.EqualTo("cannot-apply"));
     }
 
@@ -74,7 +74,7 @@ public sealed class UnchangedRunTests
     {
         ScenarioResult result = Simulated(Decides, "challenge: [execute-block=167ms, placement=north-america]",
             $"sets: [ {{ name: a }}, {{ name: fast, {Fast} }} ]");
-        Assert.That(result.Unchanged.Variants, Is.EqualTo(["execute-block=167ms"]));
+        Assert.That(result.Unchanged.UnchangedVariants, Is.EqualTo(["execute-block=167ms"]));
         Assert.That(
             result.Findings.Where(finding => finding.Code is "no-effect").Select(finding => finding.Scope.Condition),
             Has.Member("execute-block=167ms"));
@@ -89,7 +89,7 @@ public sealed class UnchangedRunTests
             .Concat(DecisionTests.Set("b", ("wait-to-finality-p50", 2)))];
         VariantComparison Case(string variant, string digest) => new(VariantComparison.BaseCase, DecisionTests.Judged(
             ["wait-to-finality-p50"], [.. runs.Select(run => run with { Digest = digest })]))
-        { Instead = variant };
+        { ModelVariant = variant };
         Assert.That(RobustnessResult.Of([Case("", "1"), Case("x", "1")], ["b"], ["a", "b"]).Robust, Is.Empty);
         var mixed = RobustnessResult.Of([Case("", "1"), Case("x", "1"), Case("y", "2")], ["b"], ["a", "b"]);
         Assert.That(mixed.Robust, Is.EqualTo(["b"]));
@@ -151,7 +151,7 @@ public sealed class UnchangedRunTests
             $"sets: [ {{ name: a }}, {{ name: b, constants: {{ KI: 0.5 }}{live} }} ]",
             "map: { x: { name: offline, share: [0%, 25%], fault: { clock-skew: 50ms, of: { role: consensus }, "
             + "during: 0s.. } }, y: { name: set, sets: [a, b] }, outcome: { metric: lost-views, max: 0 } }");
-        Assert.That(result.Unchanged.Inputs.Single(input => input.Name is "set b").CannotApply,
+        Assert.That(result.Unchanged.Inputs.Single(input => input.Name is "set b").CanNeverDiffer,
             Is.EqualTo(cause is "cannot-apply"));
     }
 
@@ -160,7 +160,7 @@ public sealed class UnchangedRunTests
     {
         ScenarioResult result = Simulated(Decides, "parameters: { cruise-ctl-enabled: false }",
             "tune: { runs: 400, ranges: { KI: 0.01..1 } }");
-        Assert.That(result.Unchanged.Inputs.Single().CannotApply, Is.True);
+        Assert.That(result.Unchanged.Inputs.Single().CanNeverDiffer, Is.True);
         Assert.That(string.Concat(result.Findings.Select(finding => finding.Message)),
             Does.Contain("write 'cruise-ctl-enabled: true'").And.Not.Contain("add seeds"));
     }

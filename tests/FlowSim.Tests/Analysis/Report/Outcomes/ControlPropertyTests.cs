@@ -46,7 +46,7 @@ public sealed class ControlPropertyTests
     private static string[] Column(Tiny job, int column)
     {
         KeyTable table = ResultText.Of(job.LastResult!).Parts.Problems!;
-        return [.. table.Rows.Zip(table.Columns[column].Cells).Where(pair => !pair.First.IsPart)
+        return [.. table.Rows.Zip(table.Columns[column].Cells).Where(pair => !pair.First.IsSubRow)
             .Select(pair => $"{KeyOf(pair.First)}: {pair.Second.Text}")];
 
         // A finding's words cover both columns, so only its code stays the same.

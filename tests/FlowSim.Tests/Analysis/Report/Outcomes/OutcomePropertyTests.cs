@@ -76,10 +76,10 @@ public sealed class OutcomePropertyTests
     /// <summary>The fates that the run's course contradicts. Another observer records that.</summary>
     private static IEnumerable<string> WrongFates(Measurement run)
     {
-        if (RecordedTimeline.Of(run.Course) is not { } course) yield break;
+        if (RecordedTimeline.Of(run.PackedTimeline) is not { } course) yield break;
         bool isFaulted = run.Upgrade is null && run.Key.Set is not "alpha";
-        if (isFaulted && run.Health!.Nodes is []) yield return $"{run.Key} has no fate";
-        foreach (NodeFate fate in run.Health!.Nodes!)
+        if (isFaulted && run.Health!.NodeFates is []) yield return $"{run.Key} has no fate";
+        foreach (NodeFate fate in run.Health!.NodeFates!)
         {
             TimelineEvent[] entries = [.. course.Events.Where(entry => NodeNames[entry.Node] == fate.Node)];
             bool IsBehindAt(SimTime at) => entries.LastOrDefault(entry => entry.At <= at
@@ -105,7 +105,7 @@ public sealed class OutcomePropertyTests
     {
         Assert.That(Said(run => run with { Health = run.Health! with { Fates = null } }),
             Does.Not.Match("(?i)no transaction was"));
-        Assert.That(Said(run => run with { Health = run.Health! with { Nodes = null } }),
+        Assert.That(Said(run => run with { Health = run.Health! with { NodeFates = null } }),
             Does.Not.Match("caught up|stayed offline"));
         Assert.That(Said(run => run with { Health = null, Periods = null }),
             Does.Not.Match("(?i)no node was left|none of this"));

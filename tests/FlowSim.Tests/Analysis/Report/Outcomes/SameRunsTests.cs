@@ -47,7 +47,7 @@ public sealed class SameRunsTests
         File.WriteAllText(study.Scenario, ExpandedFile.TextOf(file, file.Scenarios));
         study.Run();
 
-        Assert.That((result.IsStudy, study.LastResult!.IsStudy), Is.EqualTo((true, false)));
+        Assert.That((result.IsUpgradeStudy, study.LastResult!.IsUpgradeStudy), Is.EqualTo((true, false)));
         Assert.That(study.LastResult.Answer.Replace("+all+0.5", ""), Is.EqualTo(result.Answer));
     }
 

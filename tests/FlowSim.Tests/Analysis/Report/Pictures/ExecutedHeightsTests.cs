@@ -7,10 +7,11 @@ public sealed class ExecutedHeightsTests
     public void A_steady_pace_needs_two_points_and_a_pause_keeps_its_ends()
     {
         ExecutedHeights heights = new(0, 0);
-        for (int block = 1; block <= 100; block++) heights.Add(StepSeries.Time(800 * block), block);
+        for (int block = 1; block <= 100; block++) heights.Add(StepSeries.FromMilliseconds(800 * block), block);
         Assert.That(heights.Points.Select(point => point.Height), Is.EqualTo((long[])[1, 100]));
 
-        for (int block = 101; block <= 200; block++) heights.Add(StepSeries.Time(200_000 + 100 * block), block);
+        for (int block = 101; block <= 200; block++)
+            heights.Add(StepSeries.FromMilliseconds(200_000 + 100 * block), block);
         Assert.That(heights.Points.Select(point => point.Height),
             Is.EqualTo((long[])[1, 100, 101, 200]).Within((long)ExecutedHeights.FirstTolerance));
     }
@@ -56,7 +57,7 @@ public sealed class ExecutedHeightsTests
     private static ExecutedHeights Downsampled(ExecutedHeights.Point[] all)
     {
         ExecutedHeights heights = new(3, 1);
-        foreach (ExecutedHeights.Point point in all) heights.Add(StepSeries.Time(point.At), point.Height);
+        foreach (ExecutedHeights.Point point in all) heights.Add(StepSeries.FromMilliseconds(point.At), point.Height);
         return heights;
     }
 

@@ -161,7 +161,7 @@ public sealed class MainPictureTests
         foreach (TraceEvent entry in trace.Where(candidate => spec.Nodes[candidate.Node.Index].Name == node))
         {
             if (entry.Notice is Notice.Runs runs) image = spec.Upgrade!.Images[runs.Image].Name;
-            double at = StepSeries.Milliseconds(entry.At) / 1e3;
+            double at = StepSeries.ToMilliseconds(entry.At) / 1e3;
             if (entry.Notice is not Notice.Executed { Result.Height.Value: var height }) continue;
             if (at < chart.GetProperty("from").GetDouble() || at > chart.GetProperty("until").GetDouble()) continue;
             TimeLine line = lines.First(timeLine => timeLine.Points[0][0] <= at && at <= timeLine.Points[^1][0]);

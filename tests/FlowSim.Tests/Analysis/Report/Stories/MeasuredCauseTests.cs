@@ -82,7 +82,7 @@ public sealed class MeasuredCauseTests
         string story = Wording.Flat(tiny.AsTyped("explain").Output);
 
         RunKey slowest = runs.MaxBy(run => run["catch-up-time"])!.Key;
-        Assert.That(story, Does.Contain(LossText.Amount([runs.MaxBy(run => run.Health!.Fates!.Failed)!])));
+        Assert.That(story, Does.Contain(LossText.DescribeWorstRun([runs.MaxBy(run => run.Health!.Fates!.Failed)!])));
         Assert.That(story, Does.Match($"In another run, a node caught up in .* --set executor --seed {slowest.Seed}"));
     }
 
@@ -257,7 +257,7 @@ public sealed class MeasuredCauseTests
             """);
         tiny.Run();
         ScopedRuns sample = tiny.LastResult!.Samples[0];
-        FormattedValue longest = new ClientWaits(tiny.LastResult).ReadTail(sample)!.Alone();
+        FormattedValue longest = new ClientWaits(tiny.LastResult).ReadTail(sample)!.WithoutUpTo();
         string story = Wording.Flat(tiny.AsTyped("explain").Output);
 
         Assert.That(story, Does.Contain($"time to seal reached {longest}")

@@ -147,7 +147,7 @@ public sealed class StoryCaseTests
         StoryEvent pause = told.Story.KeyEvent;
 
         Assert.That(pause.Text, Does.Match($"^Sealing stops, as planned.* while {role} nodes switch images"));
-        Assert.That(pause.Marked, Is.Not.Empty.And.All.StartWith(role));
+        Assert.That(pause.HighlightedNodes, Is.Not.Empty.And.All.StartWith(role));
         Assert.That(pause.IsTrouble, Is.False);
     }
 
@@ -176,7 +176,7 @@ public sealed class StoryCaseTests
     {
         Told told = new("4 1 3 3 1", "upgrade-study: { " + Drain + ", drain: { window: 1m } }");
         Stall Shortened(Stall stall) => stall.Planned is not { } plan ? stall
-            : stall with { Planned = plan with { Rest = stall.Length - plan.Wait - SimDuration.FromSeconds(overrun) } };
+            : stall with { Planned = plan with { FixedPart = stall.Length - plan.Wait - SimDuration.FromSeconds(overrun) } };
         Measurement run = told.Run with
         {
             Health = told.Run.Health! with { Stalls = [.. told.Run.Health.Stalls.Select(Shortened)] },
@@ -237,7 +237,7 @@ public sealed class StoryCaseTests
 
         Assert.That(told.Story.Headline, Does.StartWith($"Finalization stalled at {at[0]} and halted at {at[1]}"));
         Assert.That(told.Chapter("Leaders that still run").Text,
-            Does.Contain(FormattableString.Invariant($"up to block {told.Course.Finalized.Last}, ")));
+            Does.Contain(FormattableString.Invariant($"up to block {told.Course.Finalized.LastValue}, ")));
         Assert.That(told.Text, Does.Not.Contain("resumes"));
     }
 
@@ -342,7 +342,7 @@ public sealed class StoryCaseTests
                 """))).Single();
             RunObserver observer = new(run.Key, Spec = run.Spec, run.Scenario.WarmupViews);
             Run = RunCompletion.CompleteAlone(run, observer.Measure(Simulation.Run(Spec, [observer])));
-            Course = RecordedTimeline.Of(Run.Course)!;
+            Course = RecordedTimeline.Of(Run.PackedTimeline)!;
             Story = RunStory.Of(Spec, Run, Course);
             TestContext.Out.WriteLine(string.Join('\n', Story.Lines(40)));
         }

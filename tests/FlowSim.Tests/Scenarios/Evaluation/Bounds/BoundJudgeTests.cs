@@ -31,7 +31,7 @@ public sealed class BoundJudgeTests
     [TestCase(Count, 0, "0 0 0 0 0 0 0 0 0 -", "Unknown NotMeasured")]
     [TestCase(Count, 0, "1 1 1 1 1 - - - - -", "Missed")]
     public void A_limit_allows_for_the_runs_without_a_value(string metric, int max, string values, string expected) =>
-        Assert.That(Told(BoundJudge.OfLimits.Judge(Cap(metric, max), "b", Runs(metric, "", values))),
+        Assert.That(Told(BoundJudge.ForLimits.Judge(Cap(metric, max), "b", Runs(metric, "", values))),
             Is.EqualTo(expected));
 
     [TestCase("100 200 400", "104 230 404", "Met", 0.04)]
@@ -77,8 +77,8 @@ public sealed class BoundJudgeTests
 
     [Test]
     public void The_sizes_of_symptoms_are_metrics() => Assert.That(
-        SymptomKinds.All.SelectMany(row => row.Sizes).Distinct(),
-        Is.SubsetOf(MetricCatalogue.Known.Select(metric => metric.Name)));
+        SymptomKinds.All.SelectMany(row => row.SizeMetrics).Distinct(),
+        Is.SubsetOf(MetricCatalogue.Nameable.Select(metric => metric.Name)));
 
     private static SetLimit Cap(string metric, double max) =>
         new(new(MetricCatalogue.Named(metric), null, max), null, []);

@@ -28,7 +28,7 @@ public sealed class BoundPropertyTests
         PlannedRun planned = Plan.Of(ScenarioFile.Load(job.Scenario))[0];
         // A scenario can name only the metrics that it may measure. The others are judged directly.
         ILookup<bool, MetricDefinition> isNamed =
-            MetricCatalogue.Known.ToLookup(metric => MetricCatalogue.Lacking(metric, planned.Spec) is null);
+            MetricCatalogue.Nameable.ToLookup(metric => MetricCatalogue.UnmetRequirement(metric, planned.Spec) is null);
         string entries = Choices.List([.. isNamed[true].Select(metric =>
             Choices.Map($"metric: {metric.Name}", draw.Pick("max: 0", "max: 1000000", "min: 0", "within: 1000000")))]);
         File.WriteAllText(job.Scenario, Job.Text([.. keys, $"expect: {entries}",
@@ -37,7 +37,7 @@ public sealed class BoundPropertyTests
         var runs = ScenarioRuns.Simulate(file, file.Scenarios[0], new MemoryRuns(), CancellationToken.None);
         Measurement? run = runs.Measured.SingleOrDefault();
         Assert.That((run is null, run?.Halted is not null), Is.EqualTo((kind is "violating", kind is "halted")));
-        foreach (MetricDefinition metric in MetricCatalogue.Known) AssertDirectly(metric, planned.Key, run);
+        foreach (MetricDefinition metric in MetricCatalogue.Nameable) AssertDirectly(metric, planned.Key, run);
 
         job.AsTyped("run");
         JsonElement[] bounds = job.Bounds();
@@ -66,7 +66,7 @@ public sealed class BoundPropertyTests
     }
 
     private static CensoredValue? ValueOf(Measurement? run, string metric) =>
-        RateMetrics.Has(metric) && run?.Counts?.GetValueOrDefault(metric).Total is 0 ? null : run?.Find(metric);
+        RateMetrics.IsRate(metric) && run?.Counts?.GetValueOrDefault(metric).Total is 0 ? null : run?.Find(metric);
 
     /// <summary>A cap on <c>off-schedule</c> judges whether that symptom was observed.</summary>
     private static bool IsLenient(Measurement? run, string metric) =>
@@ -91,7 +91,7 @@ public sealed class BoundPropertyTests
             : new(VariantComparison.BaseCase, [.. copies.Select(copy => run with { Key = copy })]);
         foreach (SetLimit limit in (SetLimit[])[wide, wide with { Than = "a" }])
         {
-            SetCheck limited = BoundJudge.OfLimits.Judge(limit, "b", variant);
+            SetCheck limited = BoundJudge.ForLimits.Judge(limit, "b", variant);
             Assert.That(limited.Verdict, Is.EqualTo(BoundVerdict.Unknown), metric.Name);
             Assert.That(BoundText.Remedy(limited.Cause!.Value), Does.Not.Contain("seeds"), metric.Name);
         }

@@ -19,9 +19,9 @@ public sealed class DivergenceCapTests
     [Test]
     public void Every_metric_that_is_named_after_divergence_counts()
     {
-        string[] capped = [.. MetricCatalogue.Known.Where(metric => new Limit(metric, null, 0).ForbidsDivergence())
+        string[] capped = [.. MetricCatalogue.Nameable.Where(metric => new Limit(metric, null, 0).ForbidsDivergence())
             .Select(metric => metric.Name)];
-        Assert.That(capped, Is.SupersetOf(MetricCatalogue.Known.Select(metric => metric.Name)
+        Assert.That(capped, Is.SupersetOf(MetricCatalogue.Nameable.Select(metric => metric.Name)
             .Where(name => Regex.IsMatch(name, "(?<!cloned-)diverged|manifest|undetected"))));
         Assert.That(capped.Intersect(["exposed-starts", "fallback-run", "restarts", "lost-views"]), Is.Empty);
     }

@@ -72,11 +72,11 @@ public sealed class HeldRolloutTests
             "decides: ['tx-seal-p99:during']",
             "sets: [ { name: held }, { name: whole, upgrade.rollouts: [ { image: fixed, of: { role: execution }, "
                 + "from: 10s } ] } ]"])).Scenarios[0];
-        Assert.That(result.Decision!.Unfinished, Is.Empty);
+        Assert.That(result.Decision!.SetsWithUnfinishedRollout, Is.Empty);
         Assert.That(result.Decision.PlaceOf("held").Beats, Is.Empty);
         Assert.That(result.Decision.Best, Does.Not.Contain("held"));
         Assert.That(result.Answer, Does.Contain("the rollout of held waits for a node"));
-        Assert.That(NeededDuration.Seconds(result), Is.Null);
+        Assert.That(NeededDuration.ComputeSeconds(result), Is.Null);
     }
 
     private static (int Code, string Text) Run(string[] script, params string[] keys)

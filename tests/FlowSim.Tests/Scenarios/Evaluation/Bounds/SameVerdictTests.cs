@@ -126,10 +126,10 @@ public sealed class SameVerdictTests
         RunOptions options = new(job.Scenario, new Selection(null, "judged", null), job.Results, 1, false, true);
         NewSeeds seeds = new(
             ScenarioFile.Load(job.Scenario), options, Baseline.None, TextWriter.Null, TextWriter.Null, null);
-        seeds.Try(DateOnly.Parse(Night, CultureInfo.InvariantCulture), 1, CancellationToken.None);
-        NewRun run = seeds.Runs.Single();
+        seeds.Simulate(DateOnly.Parse(Night, CultureInfo.InvariantCulture), 1, CancellationToken.None);
+        NewSeedRun run = seeds.Runs.Single();
         Assert.That(run.Key.Seed, Is.EqualTo(Seed));
-        return run.Stored.Events.Contains(RunEvent.Miss.Name);
+        return run.HistoryRecord.Events.Contains(RunEvent.MissedExpectation.Name);
     }
 
     /// <summary>Stops the command once it has written the failing run, as the reductions are tested elsewhere.

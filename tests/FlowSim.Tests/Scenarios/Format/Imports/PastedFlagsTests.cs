@@ -13,7 +13,7 @@ public sealed class PastedFlagsTests
     [TestCaseSource(nameof(Names))]
     public void A_flag_changes_the_run_as_its_key_does(string name)
     {
-        RoleFlag flag = RoleFlag.Named(name)!;
+        RoleFlag flag = RoleFlag.FindByName(name)!;
         (string pasted, string? meant) = name switch
         {
             "ledger-service-addr" => ("", "in-process"),
@@ -30,8 +30,8 @@ public sealed class PastedFlagsTests
             Runs($"{WithProtocol}, sets: [{{ name: a }}, {{ name: b, {key} }}, {{ name: c, {line} }}]");
         Assert.That(runs[2].Id, Is.EqualTo(runs[1].Id).And.Not.EqualTo(runs[0].Id));
         Assert.That(Runs($"{WithProtocol}, parameters: {{ {line} }}")[0].Id, Is.EqualTo(runs[1].Id));
-        Assert.That(flag.ChangedIn(runs[1].EffectiveScenario, runs[1].Set),
-            Is.Not.EqualTo(flag.ChangedIn(runs[0].EffectiveScenario, runs[0].Set)));
+        Assert.That(flag.FormatIfChanged(runs[1].EffectiveScenario, runs[1].Set),
+            Is.Not.EqualTo(flag.FormatIfChanged(runs[0].EffectiveScenario, runs[0].Set)));
         // In flow-go, the in-process ledger needs no flag.
         if (pasted.Length == 0) return;
         string copied = Quote.Yaml(CopiedFlags.Format(runs[1].Scenario, runs[1].Set));
@@ -66,7 +66,7 @@ public sealed class PastedFlagsTests
             .Select(name => ScenarioFile.Of("s.yaml", TextOf(Study).Replace("mainnet-2026", name)).Scenarios[0]
                 .Pipeline!.Spec)
             .Select(spec => (spec.Verification.PerChunk, spec.Sealing.RequiredApprovals)).Distinct(),
-        Is.EqualTo([(Preparations.PerChunk, 1)]));
+        Is.EqualTo([(Preparations.VerifiersPerChunk, 1)]));
 
     [Test]
     public void Flags_reach_the_roles_that_flow_go_gives_them()

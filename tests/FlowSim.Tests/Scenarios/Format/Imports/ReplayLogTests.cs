@@ -247,7 +247,7 @@ public sealed class ReplayLogTests
         File.Copy(Path.Combine(SchemaTests.Repository(), "docs", "examples", "nodes.csv"), files.PathOf("nodes.csv"));
         RunbookRequest request = new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
             StrategyRunbook.All[0],
-            SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1).Measured(Read(Sample), "r.log");
+            SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1).WithReplayLog(Read(Sample), "r.log");
         files.With("s.yaml",
             RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", request.Strategy.Rehearsals(request)));
         Behaviour rules = Plan.Of(files.Load())[0].Spec.Upgrade!.Images[1].ForEveryBlock;

@@ -65,7 +65,7 @@ public sealed class SnapshotReaderTests
     [TestCase("dc0002cd0100a161")]
     [TestCase("82a16192d30000000000000001c0a162de0001a163cc80")]
     public void Unknown_fields_of_the_key_value_store_are_skipped(string value) => Assert.That(
-        KvStoreData.Integers(Convert.FromHexString($"82a178{value}a179cd03e8"))
+        KvStoreData.ReadIntegers(Convert.FromHexString($"82a178{value}a179cd03e8"))
             .Select(field => (field.Key, field.Value)),
         Is.EqualTo([("y", 1000UL)]));
 
@@ -158,7 +158,8 @@ public sealed class SnapshotReaderTests
             if (!Accepts(() => SnapshotReader.Read(path), json)) continue;
             read++;
             Accepts(() => EpochAhead.Read(new DateTime(2027, 2, 1), path, "testnet-2026", []), json);
-            Accepts(() => new RecoverInput { Snapshot = path, Profile = "testnet-2026" }.ToRequest().Later, json);
+            Accepts(() => new RecoverInput { Snapshot = path, Profile = "testnet-2026" }.ToRequest().RecoveryIfMissed,
+                json);
         }
 
         Assert.That(read, Is.InRange(rounds / 10, rounds * 9 / 10), "both outcomes occur");
@@ -175,7 +176,7 @@ public sealed class SnapshotReaderTests
             for (int i = random.Next(1, 6); i > 0; i--) data[random.Next(data.Length)] = (byte)random.Next(256);
             try
             {
-                KvStoreData.Integers(data);
+                KvStoreData.ReadIntegers(data);
             }
             catch (FormatException)
             {

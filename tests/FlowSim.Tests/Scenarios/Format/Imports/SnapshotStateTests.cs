@@ -123,7 +123,7 @@ public sealed class SnapshotStateTests
         DateTime read = DateTime.UnixEpoch.AddSeconds(SomeSnapshot.Small.Now);
         EpochAhead epoch = EpochAhead.Read(read, files.PathOf("snapshot.json"), "mainnet-2025",
             [new NodeSpec("a", Role.Consensus, 100, 0, "a")]);
-        Assert.That((epoch.Ends - read).TotalSeconds, Is.EqualTo((201 - 40) * 0.5).Within(1));
+        Assert.That((epoch.End - read).TotalSeconds, Is.EqualTo((201 - 40) * 0.5).Within(1));
         Assert.That(epoch.Notes, Has.One.Contains("differ from the node list (1 consensus)")
             .And.One.Contains("conflicts with profile mainnet-2025"));
     }
@@ -140,7 +140,7 @@ public sealed class SnapshotStateTests
         Assert.That(epoch.Notes, Has.One.Contains("committed phase with epoch fallback mode (EFM) triggered"));
         // The first extension comes a safety threshold, 500 s, before the committed epoch's end.
         DateTime first = DateTime.UnixEpoch.AddSeconds(SnapshotReader.Read(path).Next!.Timing.TargetEnd - 500);
-        Assert.That(epoch.Ends, days == 0 ? Is.EqualTo(first).Within(TimeSpan.FromSeconds(5)) : Is.GreaterThan(at));
+        Assert.That(epoch.End, days == 0 ? Is.EqualTo(first).Within(TimeSpan.FromSeconds(5)) : Is.GreaterThan(at));
     }
 
     [Test]
@@ -150,7 +150,7 @@ public sealed class SnapshotStateTests
         using Written files = Files(late);
         DateTime read = DateTime.UnixEpoch.AddSeconds(late.Now);
         EpochAhead epoch = EpochAhead.Read(read, files.PathOf("snapshot.json"), "testnet-2026", []);
-        Assert.That((epoch.DkgStart, epoch.Ends),
+        Assert.That((epoch.DkgStart, epoch.End),
             Is.EqualTo((read.AddSeconds(7_600 / 8), read.AddSeconds(16_000 / 8))));
     }
 }

@@ -19,9 +19,9 @@ public sealed class CurveLevelTests
         ScenarioResult brief = Run(Links, Sweep, "duration: 50s");
         Assert.That(brief.Answer, Does.Contain("too short to judge the epoch schedule at 800ms."));
 
-        ScenarioResult longer = Run(Links, Sweep, NeededDuration.Find(brief)!.Trim('\''));
+        ScenarioResult longer = Run(Links, Sweep, NeededDuration.FormatKey(brief)!.Trim('\''));
         Assert.That(longer.Answer, Does.Match("^The epoch was on course to end .* late at added link latency 800ms"));
-        Assert.That(NeededDuration.Find(longer), Is.Null);
+        Assert.That(NeededDuration.FormatKey(longer), Is.Null);
     }
 
     [Test]
@@ -88,7 +88,7 @@ public sealed class CurveLevelTests
     [TestCase(Delays, 10, false)]
     [TestCase("sweep: { waves: [1, 2] }", 3, true)]
     public void The_plan_of_a_study_says_when_the_seeds_cannot_give_a_verdict(string sweep, int seeds, bool isSaid) =>
-        Assert.That(SweepRules.FewSeeds(Load(Links, sweep, Study, $"seeds: 1..{seeds}").Scenarios[0]).Any(),
+        Assert.That(SweepRules.WarnOfFewSeeds(Load(Links, sweep, Study, $"seeds: 1..{seeds}").Scenarios[0]).Any(),
             Is.EqualTo(isSaid));
 
     [Test, Long]

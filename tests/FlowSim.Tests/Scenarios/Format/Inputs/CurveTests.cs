@@ -19,7 +19,7 @@ public sealed class CurveTests
         ComposedAnswer answer = ResultText.Of(result);
         Assert.That(result.Claims[0].Sentence, Is.EqualTo(answer.Claims[0].Sentence));
         Assert.That(ComposedAnswerWriter.Markdown(answer), Does.Not.Match("better|best").And.Contain("is no gain"));
-        Assert.That(answer.Claims[0].Content.Figures.Select(value => value.Value),
+        Assert.That(answer.Claims[0].Content.Values.Select(value => value.Value),
             Is.EqualTo(Values("wait-to-finality-p50")));
         Assert.That(answer.Parts.Results!.Blocks[^1].Rows.Select(row => row.Bar!.Value),
             Is.EqualTo(Values("protocol-runtime")));
@@ -63,9 +63,9 @@ public sealed class CurveTests
     {
         ScenarioResult result = Run(Asked, "seeds: 1..2", "sweep: { KP: [1, 2.0], KI: [0.06, 0.6], KD: [1, 3] }");
         string lowest = result.Sets.MinBy(set => result.Find("wait-to-finality-p50", set)!.Estimate!.Value)!;
-        Assert.That((result.Lowest!.Cell.Set, result.Lowest.Own!.Set), Is.EqualTo((lowest, "KP=2.0+KI=0.6+KD=3")));
+        Assert.That((result.BestCell!.Cell.Set, result.BestCell.Own!.Set), Is.EqualTo((lowest, "KP=2.0+KI=0.6+KD=3")));
         Assert.That(ResultText.Of(result).Parts.Answer, Has.One.Contains($" s with {lowest} to "));
-        Assert.That(ResultText.Of(result).Appendix.Sentences, Has.One.Contains("own values, KP=2.0+KI=0.6+KD=3"));
+        Assert.That(ResultText.Of(result).DetailParts.Sentences, Has.One.Contains("own values, KP=2.0+KI=0.6+KD=3"));
         Curves chart = new FigureCharts(result, null).Sweep[0];
         Assert.That(chart.Facets.Select(facet => (facet.Title, facet.Marks.Count())),
             Is.EqualTo([("KD 1", 4), ("KD 3", 4)]));
@@ -114,7 +114,8 @@ public sealed class CurveTests
         string[] causes = ["publication-delay-p50", "finality-p50"], runtime = ["protocol-runtime"];
         ScenarioResult result = Run("decides: [wait-to-finality-p50]", keys);
         Assert.That(ResultText.Of(result).Parts.Results!.Blocks.Select(block => block.Rows[0].Key!.Metric)
-            .Select(PeriodMetrics.Plain).Intersect([.. causes, .. runtime]), Is.EqualTo(areShown ? runtime : []));
+            .Select(PeriodMetrics.WithoutPeriod).Intersect([.. causes, .. runtime]),
+            Is.EqualTo(areShown ? runtime : []));
         if (!areShown) return;
         using StringWriter csv = new();
         EstimatesCsv.Write(csv, result, []);
@@ -129,7 +130,7 @@ public sealed class CurveTests
             "faults: [{ crash: { role: consensus, share: 20% }, during: 1m..90s }]");
         IEnumerable<double> told = ResultText.Of(result).Claims
             .Where(claim => claim.Section <= Section.Evidence)
-            .SelectMany(claim => claim.Content.Figures).Select(value => value.Value);
+            .SelectMany(claim => claim.Content.Values).Select(value => value.Value);
         Assert.That(told, Is.EqualTo(Values("during").Concat(Values("after"))));
         Assert.That(new FigureCharts(result, null).Sweep.Select(chart => chart.Facets[0].Marks.Count()),
             Is.EqualTo([result.Sets.Count, result.Sets.Count]));
@@ -141,7 +142,7 @@ public sealed class CurveTests
     [TestCase(8, true)]
     [TestCase(9, false)]
     public void The_plan_says_when_the_seeds_cannot_give_a_verdict(int seeds, bool isSaid) => Assert.That(
-        SweepRules.FewSeeds(Load($"seeds: 1..{seeds}", "decides: [wait-to-finality-p50, wait-to-finality-p99]",
+        SweepRules.WarnOfFewSeeds(Load($"seeds: 1..{seeds}", "decides: [wait-to-finality-p50, wait-to-finality-p99]",
             "sweep: { KP: [0.5, 1, 2, 4], KI: [0.06, 0.2, 0.6, 1.2] }").Scenarios[0]).Any(), Is.EqualTo(isSaid));
 
     private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];

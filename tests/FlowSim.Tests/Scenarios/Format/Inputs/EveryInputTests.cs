@@ -96,7 +96,7 @@ public sealed class EveryInputTests
     {
         using (Assert.EnterMultipleScope())
         {
-            foreach (EntryKey key in EntryPaths.OfTroubles.Where(entryKey => Exception(entryKey.Path) is null))
+            foreach (EntryKey key in EntryPaths.FaultAndLiarKeys.Where(entryKey => Exception(entryKey.Path) is null))
             {
                 YamlMapping entry = Entry(key);
                 string[] inside = [.. key.Steps.Skip(1).Select(step => step.Field.Key)];
@@ -170,7 +170,7 @@ public sealed class EveryInputTests
         YamlNode Into(YamlNode? node, string[] rest)
         {
             if (rest is []) return value;
-            if (rest[0] is "1") return Yaml.List([Into(node!.Each[0], rest[1..]), .. node.Each.Skip(1)]);
+            if (rest[0] is "1") return Yaml.List([Into(node!.ItemsOrSelf[0], rest[1..]), .. node.ItemsOrSelf.Skip(1)]);
             YamlMapping section = node as YamlMapping ?? Yaml.Mapping();
             if (rest is ["share"]) section = section.With("count", null);
             return section.With(rest[0], Into(section.Find(rest[0]), rest[1..]));
@@ -180,9 +180,9 @@ public sealed class EveryInputTests
     private static string? Exception(string path) => InputList.WhyShared(path)
         ?? (InputList.FindByName(path) ?? InputList.FindByName(path.Split('.')[0]) switch
         {
-            { Field.OnlyInSets: not null } whole => whole,
+            { Field.SweepRefusalAdvice: not null } whole => whole,
             _ => throw new AssertionException($"{path} is neither an input nor a declared exception"),
-        }).Refusal;
+        }).WhyNotSweepable;
 
     /// <summary>Tries the first sample that changes the run. If the scenario accepts none, every layer must refuse the
     /// first.</summary>
@@ -193,7 +193,7 @@ public sealed class EveryInputTests
         string unchanged = Outcome(usual);
         (string Value, string Run)? best = null;
         foreach (string sample in Forms(schema).SelectMany(form => form["enum"]?.AsArray().Reverse() ?? [])
-            .Select(word => word!.ToString()).Concat(Samples).Where(text => input.Field.Shape.Takes(Yaml.Word(text))))
+            .Select(word => word!.ToString()).Concat(Samples).Where(text => input.Field.Shape.Accepts(Yaml.Word(text))))
         {
             string run = Outcome(write(usual, Yaml.Word(sample)));
             if (best is null || run is not ['!', ..]) best = (sample, run);
@@ -204,7 +204,8 @@ public sealed class EveryInputTests
         if (best is not var (value, expected)) return;
         // A script's keys and a group need others. Only the nodes of a list have operators, and only collection nodes
         // have a cluster.
-        if (!mayBeInvalid && !input.IsScripted && path.Split('.')[^1] is not ("operator" or "group" or "cluster"))
+        if (!mayBeInvalid && !input.IsInScriptedUpgrade && path.Split('.')[^1] is not ("operator" or "group"
+            or "cluster"))
             Assert.That(expected, Does.Not.StartWith("!"), path);
         string name = input.Names.Concat(input.Endings).Where(text => InputList.FindByName(text) == input)
             .MinBy(text => text.Length)!;

@@ -21,7 +21,7 @@ public sealed class IneffectiveKeyTests
 
     [TestCaseSource(nameof(Shipped))]
     public void Every_key_of_a_template_library_scenario_or_example_takes_effect(string path) => Assert.That(
-        ShippedFile.Load(path).Scenarios.SelectMany(PlanNotes.Warnings), Is.Empty);
+        ShippedFile.Load(path).Scenarios.SelectMany(PlanNotes.IneffectiveKeyWarnings), Is.Empty);
 
     [TestCaseSource(nameof(Shipped))]
     public void None_of_them_has_an_ambiguous_bound(string path) => Assert.That(

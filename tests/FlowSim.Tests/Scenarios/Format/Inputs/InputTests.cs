@@ -14,7 +14,7 @@ public sealed class InputTests
             + "rollout: { wait-for: started }, early: { execution: 1 }, recovery: runbook }";
         string[] usual = Ids(Study);
         foreach (InputPath input in InputList.All.Where(
-            inputPath => inputPath is { BelongsToStudy: true, Refusal: null }
+            inputPath => inputPath is { BelongsToStudy: true, WhyNotSweepable: null }
             && !inputPath.Path.Contains(".rules.") && inputPath.Field.Default is not null))
         {
             // A written start-up of 0s is part of the run ID.
@@ -85,7 +85,7 @@ public sealed class InputTests
     [Long]
     public void A_sweep_of_words_marks_the_level_that_flow_go_lacks() => Assert.That(
         ResultText.Of(Simulate.Yaml(Study("sweep: { upgrade-study.verifiers: [by-operator, like-execution] }")
-            .Replace("1..2", "[1]")).Scenarios[0]).Appendix.Blocks[0].Rows.Select(row => row.Label),
+            .Replace("1..2", "[1]")).Scenarios[0]).DetailParts.Blocks[0].Rows.Select(row => row.Label),
         Is.EqualTo(["verifiers=by-operator", "verifiers=like-execution°"]));
 
     [Test]
@@ -136,7 +136,8 @@ public sealed class InputTests
     {
         YamlMapping scenario = Parsed("name: s, question: q, profile: mainnet-2026, seeds: [1], upgrade-study: { "
             + "strategies: [hcu] }, nodes: { consensus: 5, collection: 2, execution: 4, verification: 4, access: 1 }");
-        return ScenarioFile.Of("s.yaml", $"format: 2\nscenarios: [ {FlowText.Inner(scenario.With(Parsed(keys)))} ]");
+        return ScenarioFile
+            .Of("s.yaml", $"format: 2\nscenarios: [ {FlowText.FormatWithBraces(scenario.With(Parsed(keys)))} ]");
     }
 
     private static YamlMapping Parsed(string keys) =>

@@ -66,7 +66,7 @@ public sealed class KeyConditionTests
     private static IEnumerable<Field> FieldsIn(YamlShape shape) =>
         shape.Fields.Concat(shape.Inner.SelectMany(FieldsIn)).Distinct();
 
-    private static IReadOnlyList<KeyNeed> NeedsOf(Field field) => (field.Condition as RunCondition)?.All ?? [];
+    private static IReadOnlyList<KeyNeed> NeedsOf(Field field) => (field.Condition as RunCondition)?.Needs ?? [];
 
     /// <summary>The field of a key, or of a table's row.</summary>
     private static Field FieldAt(string path) =>

@@ -54,7 +54,7 @@ public sealed class OverrideLayerTests
         string[] keys = [$"faults: [{Crash}]", $"sets: [{{ name: a }}, {{ name: b, {own} }}]"];
         PlannedRun[] runs = Runs([.. keys, $"conditions: [{{ name: c, {other} }}]"]);
         Assert.That(runs[3].Id, Is.EqualTo(runs[1].Id));
-        Assert.That(runs[0].Scenario.Cancelled.Select(cancelled => cancelled.Set), Is.EqualTo(["b"]));
+        Assert.That(runs[0].Scenario.CancelledOverrides.Select(cancelled => cancelled.Set), Is.EqualTo(["b"]));
         Assert.That(Ids([.. keys, $"conditions: [{{ name: c, {other}, overrides-sets: true }}]"])[3],
             Is.EqualTo(runs[2].Id));
     }
@@ -87,9 +87,9 @@ public sealed class OverrideLayerTests
     {
         ScenarioFile file = Load(AllRoles, $"tune: {{ runs: 3000, ranges: {{ {name}: {range} }} }}");
         TunedScenario tuned = new(file, file.Scenarios[0]);
-        Assert.That(Plan.Of(tuned.With([new Point([0])], [1])).Select(run => run.Id),
+        Assert.That(Plan.Of(tuned.WithCandidates([new Point([0])], [1])).Select(run => run.Id),
             Is.EqualTo(Ids(AllRoles, $"sets: [{{ name: a }}, {{ name: b, {name}: {least} }}]")));
-        Assert.That(tuned.Flags.Any(), Is.EqualTo(isFlag));
+        Assert.That(tuned.FlagIndexes.Any(), Is.EqualTo(isFlag));
     }
 
     [TestCase($"faults: [{SlowLink}]")]

@@ -20,10 +20,10 @@ public sealed class SweepLineTests
         string[] metrics = ["wait-to-finality-p50", "wait-to-finality-p99"];
         ScenarioResult result = Run(Sets, $"sweep-each-set: true, sweep: {{ {factor} }}",
             $"decides: [{string.Join(", ", metrics)}]");
-        AnswerClaim[] lists = [.. Answer(result).Where(claim => claim.Content.Figures.Any())];
+        AnswerClaim[] lists = [.. Answer(result).Where(claim => claim.Content.Values.Any())];
         Assert.That(lists[^1].Sentence, Does.Match($"{span}:\n  a: .* and .*\n  b: .* and "));
         Assert.That(lists, Has.Length.EqualTo(metrics.Length));
-        Assert.That(lists[^1].Content.Figures.Select(value => value.Value),
+        Assert.That(lists[^1].Content.Values.Select(value => value.Value),
             Is.EqualTo(result.Sets.Select(set => result.Find(metrics[^1], set)!.Estimate!.Value)));
     }
 
@@ -47,7 +47,7 @@ public sealed class SweepLineTests
     [Test, Long]
     public void The_grid_names_a_metric_above_its_rows_and_not_beside_them()
     {
-        SummaryTable grid = ResultText.Of(Strategies.Value).Key!;
+        SummaryTable grid = ResultText.Of(Strategies.Value).KeyTable!;
         Assert.That(grid.Header, Is.EqualTo(["", "90%", "100%"]));
         Assert.That(grid.Groups.Take(4),
             Is.EqualTo(["Runs with a divergence", "Runs with a divergence", "Diverged execution nodes",

@@ -60,7 +60,7 @@ public sealed class DefaultsTests
         ScenarioFile file = Written.Load(Plain
             + "    decides: [finality-p50]\n    tune: { runs: 3000, ranges: { KI: 0.1..0.6 } }");
         FlowSim.Scenarios.Tuning.TunedScenario tuned = new(file, file.Scenarios[0]);
-        Assert.That(tuned.With([tuned.Space.Home], [1]).Scenarios[0].Sets.Select(set => set.Name),
+        Assert.That(tuned.WithCandidates([tuned.Space.Reference], [1]).Scenarios[0].Sets.Select(set => set.Name),
             Is.EqualTo(new[] { "base", "tried-1" }));
         file = Written.Load(Plain);
         Assert.That(FlowSim.Scenarios.Shrinking.ShrinkInput.Build(file.Files.Root, Plan.Of(file)[0], "Why?")

@@ -55,7 +55,7 @@ public sealed class FaultDeclarationTests
     {
         foreach (FaultEntry entry in FaultFormat.Entries.Where(entry => entry.Example is not null))
         {
-            string nodes = entry.Kind.Needs is { } needs ? $", {needs.Field.Key}: {{ role: consensus }}" : "";
+            string nodes = entry.Kind.RequiredKey is { } needs ? $", {needs.Field.Key}: {{ role: consensus }}" : "";
             string text = $"{{ {entry.Key}: {entry.Example}{nodes}, during: 0s.. }}";
             Assert.That(FaultFormat.Shape.Read(YamlText.Parse(new InputFile("s.yaml", [], text))).Kind,
                 Is.EqualTo(entry.Key));
@@ -68,7 +68,7 @@ public sealed class FaultDeclarationTests
         foreach (FaultEntry entry in FaultFormat.Entries)
         {
             IEnumerable<string> shown =
-                EntryPaths.OfTroubles.Where(key => key.Kind?.Key == entry.Key).Select(key => key.Label);
+                EntryPaths.FaultAndLiarKeys.Where(key => key.Kind?.Key == entry.Key).Select(key => key.Label);
             Assert.That(shown, Is.SupersetOf(entry.Labels.Select(label => MetricFormatter.Capitalized(label.Text))));
         }
     }

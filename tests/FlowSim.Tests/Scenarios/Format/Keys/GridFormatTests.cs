@@ -111,7 +111,7 @@ public sealed class GridFormatTests
         var answered = Answered.Of(tiny);
         Assert.That(answered.Result.Findings.Where(one => one.Code is "divergence").Select(one => one.Scope.Set),
             Is.EqualTo(["hcu+early+1", "rolling+calm+1", "rolling+early+1", "rolling+away+1"]));
-        Assert.That(ResultText.Of(answered.Result).Diagnostics.Where(one => one.CountsRuns)
+        Assert.That(ResultText.Of(answered.Result).Findings.Where(one => one.HasRunCounts)
             .SelectMany(one => one.Occurrences).Select(one => one.Evidence.OfRuns),
             Is.All.EqualTo(2), "no count is summed over cells");
     }

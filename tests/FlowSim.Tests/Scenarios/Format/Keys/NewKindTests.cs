@@ -7,16 +7,16 @@ namespace FlowSim.Tests.Scenarios;
 /// type, and its entry in a list.</summary>
 public sealed class NewKindTests
 {
-    private static readonly Kind<WrittenFault> OfHold = FaultFormat.OnTheWay(
+    private static readonly Kind<WrittenFault> OfHold = FaultFormat.DefineLinkFault(
         new Field<bool>("hold", Applies.Always, Scalars.Truth, "Messages wait until it is over."),
         _ => (during, from, to) => new Hold(during, from, to));
 
-    private static readonly Kind<WrittenFault> OfHang = FaultFormat.AtSome(
+    private static readonly Kind<WrittenFault> OfHang = FaultFormat.DefineNodeFault(
         new Field<SimDuration>("hang", Applies.Always, Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(9)),
             "The machine stands still, and its clock is behind by so much."),
         behind => (during, nodes) => new Hang(during, nodes, behind));
 
-    private static readonly Kind<WrittenByzantine> OfSilence = ByzantineFormat.These(
+    private static readonly Kind<WrittenByzantine> OfSilence = ByzantineFormat.DefineBehaviour(
         "silent-leader", "These never publish a proposal.", _ => (nodes, _) => new SilentLeader(nodes));
 
     [Test]
@@ -107,7 +107,7 @@ public sealed class NewKindTests
         return times;
     }
 
-    private static OracleDispatcher Watching(RunSpec spec) => OracleCatalogue.Watching(spec,
+    private static OracleDispatcher Watching(RunSpec spec) => OracleCatalogue.CreateDispatcher(spec,
         [.. OracleCatalogue.Select(spec), watch => new BlocksHaveHeights(watch.CheckedNodes)],
         oracle => oracle is BlocksHaveHeights);
 
@@ -151,7 +151,7 @@ public sealed class NewKindTests
         public override void On(in TraceEvent entry)
         {
             Block block = ((Notice.Incorporated)entry.Notice).Block;
-            if (block.Height == default) throw Broken(entry, block.View, "it took the block in", "its height is 0");
+            if (block.Height == default) throw Violation(entry, block.View, "it took the block in", "its height is 0");
         }
     }
 }

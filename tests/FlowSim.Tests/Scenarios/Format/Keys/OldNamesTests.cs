@@ -48,7 +48,7 @@ public sealed class OldNamesTests
     public void Every_class_and_outcome_has_a_name_that_the_old_one_leads_to()
     {
         string[] classes = [.. Enumerable.Range(1, 12).Select(i => $"rj{i}"), "rj-other"];
-        Assert.That(classes.Select(old => FirstNames.MetricNow($"{old}-starts")),
+        Assert.That(classes.Select(old => FirstNames.CurrentMetricName($"{old}-starts")),
             Is.EqualTo(Enum.GetValues<RejoinClass>()[1..].Select(one => $"{ClassMetrics.NameOf(one)}-starts")));
     }
 

@@ -75,8 +75,8 @@ public sealed class SchemaValidationTests
     [Test]
     public void Shared_anchors_and_the_names_of_format_1_satisfy_both()
     {
-        string former = MetricCatalogue.All.Select(metric => FirstNames.MetricThen(metric.Name))
-            .First(name => FirstNames.MetricNow(name) is not null);
+        string former = MetricCatalogue.All.Select(metric => FirstNames.LegacyMetricName(metric.Name))
+            .First(name => FirstNames.CurrentMetricName(name) is not null);
         string text = FileWith($"seeds: *seeds\nexpect: [{{ metric: {former}, min: 0 }}]")
             .Replace("format: 2", "format: 1\nx-seeds: &seeds 1..2", StringComparison.Ordinal);
         Assert.That(Plan.Of(Written.Load(text)), Is.Not.Empty);

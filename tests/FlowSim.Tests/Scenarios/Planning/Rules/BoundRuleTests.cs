@@ -26,7 +26,7 @@ public sealed class BoundRuleTests
     [Test]
     public void A_metric_whose_meaning_allows_more_has_no_such_bound()
     {
-        foreach (MetricDefinition metric in MetricCatalogue.Known)
+        foreach (MetricDefinition metric in MetricCatalogue.Nameable)
         {
             (double least, double most) = BoundRules.RangeOf(metric, []);
             if (metric.Meaning.Contains("negative"))

@@ -13,37 +13,43 @@ public sealed class PlanRuleTests
     /// <summary>By rule, a scenario and words that the rule says of it.</summary>
     private static readonly Dictionary<string, (string Scenario, string Words)> Examples = new(StringComparer.Ordinal)
     {
-        ["QuestionRules.Length"] = (World("warmup-views: 375"),
+        ["QuestionRules.RejectTooShortRun"] = (World("warmup-views: 375"),
             "the warm-up of 375 views covers the whole run of 375 views; write fewer 'warmup-views'"),
-        ["StudyRules.ViewTime"] = (Studies.SomeStudy.Text("", "epoch: { target-view-time: 2s }"),
+        ["StudyRules.ValidateViewTime"] = (Studies.SomeStudy.Text("", "epoch: { target-view-time: 2s }"),
             "cannot meet a target of 2s"),
-        ["QuestionRules.Chances"] = (World("conditions: [ { name: a, chance: 5%, processing: { build: 1ms } } ]"),
+        ["QuestionRules.ValidateChances"] =
+            (World("conditions: [ { name: a, chance: 5%, processing: { build: 1ms } } ]"),
             "or remove 'chance'"),
-        ["QuestionRules.Cases"] = (Grid("{ name: two, of: { nodes: [nobody] } }"), "no node 'nobody'"),
-        ["MemberRules.TooFewNodes"] = (World("nodes: { consensus: 4, collection: 1, execution: 1, verification: 3 }"),
+        ["QuestionRules.ValidateGridCases"] = (Grid("{ name: two, of: { nodes: [nobody] } }"), "no node 'nobody'"),
+        ["MemberRules.RejectTooFewNodes"] =
+            (World("nodes: { consensus: 4, collection: 1, execution: 1, verification: 3 }"),
             "the pipeline needs 2 execution nodes"),
-        ["MemberRules.Leaders"] = (World("epoch: { views: 300, target-view-time: 800ms, leaders: [nobody] }"),
+        ["MemberRules.ValidateLeaders"] = (World("epoch: { views: 300, target-view-time: 800ms, leaders: [nobody] }"),
             "no consensus node 'nobody'"),
-        ["ClusterRules.Unreached"] = (Fault("crash: { cluster: 2 }", "10s..20s"), "there is no cluster 2"),
-        ["ClusterRules.OtherEpoch"] = (Fault("crash: { cluster: 0 }", "270s..280s"), "epoch 1, which has cluster 1"),
-        ["QuestionRules.OneSeed"] = (World("seeds: 5"), "write 'seeds: 1..5' for 5 runs"),
-        ["NetworkRules.Oversized"] = (World("network: { broadcast: direct, sizes: { proposal: 6MB } }"),
+        ["ClusterRules.RejectUnreachedClusters"] =
+            (Fault("crash: { cluster: 2 }", "10s..20s"), "there is no cluster 2"),
+        ["ClusterRules.WarnOfOtherEpoch"] =
+            (Fault("crash: { cluster: 0 }", "270s..280s"), "epoch 1, which has cluster 1"),
+        ["QuestionRules.WarnOfSingleSeed"] = (World("seeds: 5"), "write 'seeds: 1..5' for 5 runs"),
+        ["NetworkRules.WarnOfOversizedMessages"] = (World("network: { broadcast: direct, sizes: { proposal: 6MB } }"),
             "at most 5 MiB; direct delivery ignores this"),
-        ["NetworkRules.Unmeasured"] = (World("network: { rtt: rtt.csv, placement: { a: 1, c: 1 } }"),
+        ["NetworkRules.RejectMissingRoundTrips"] = (World("network: { rtt: rtt.csv, placement: { a: 1, c: 1 } }"),
             "between 'a' and 'c' is missing"),
-        ["QuestionRules.Cancelled"] = (OverrideTests.Consensus("processing: { build: 1ms }",
+        ["QuestionRules.WarnOfCancelledOverrides"] = (OverrideTests.Consensus("processing: { build: 1ms }",
             "conditions: [ { name: slow, processing: { build: 9ms } } ]"), "'slow' is not tested for own"),
-        ["QuestionRules.FewSeeds"] = (World("limits: [ { metric: lost-views, max: 5 } ]"), "too few seeds"),
-        ["SweepRules.FewSeeds"] = (World("sweep: { KI: [1, 2] }", "decides: [lost-views]"), "cannot give a verdict"),
-        ["SweepRules.Uncrossed"] = (World("sweep: { persist: [1ms, 2ms] }", "sets: [{ name: a }, { name: b }]"),
+        ["QuestionRules.WarnOfFewSeeds"] = (World("limits: [ { metric: lost-views, max: 5 } ]"), "too few seeds"),
+        ["SweepRules.WarnOfFewSeeds"] =
+            (World("sweep: { KI: [1, 2] }", "decides: [lost-views]"), "cannot give a verdict"),
+        ["SweepRules.WarnOfSetsOutsideSweep"] =
+            (World("sweep: { persist: [1ms, 2ms] }", "sets: [{ name: a }, { name: b }]"),
             "add 'sweep-each-set: true'"),
-        ["SweepRules.Challenge"] = (World("sweep: { uplink: [9Mbps, 1Gbps] }", "decides: [lost-views]",
+        ["SweepRules.ValidateChallenge"] = (World("sweep: { uplink: [9Mbps, 1Gbps] }", "decides: [lost-views]",
             "challenge: [KI=1]"), "write the levels as 'conditions'"),
-        ["ProtocolRules.Missing"] = (World($"upgrade: {{ strategy: {{ name: hcu }}, {Images} }}"),
+        ["ProtocolRules.RejectMissingSection"] = (World($"upgrade: {{ strategy: {{ name: hcu }}, {Images} }}"),
             "needs a protocol section"),
         ["ProtocolRules.ShortEpochs"] = (AtHeight("staking-views: 170", "staking-views: 270"),
             "an epoch must have more"),
-        ["ProtocolRules.AfterTheEnd"] = (AtHeight("joins: 1", "joins: 3"), "these nodes never join"),
+        ["ProtocolRules.RejectEventsAfterEnd"] = (AtHeight("joins: 1", "joins: 3"), "these nodes never join"),
         ["ImageRules.BesideBehaviours"] = (World($"upgrade: {{ {Images} }}",
             "pipeline: { behaviours: [ { name: other, sensitivity: 1, of: { nodes: [execution-001] } } ] }"),
             "remove 'behaviours' from 'pipeline'"),
@@ -56,7 +62,7 @@ public sealed class PlanRuleTests
             "no activation time"),
         ["ImageRules.Bugs"] = (Newer("bugs: [ { name: slip, chance: 0.1 }, { name: slip, chance: 0.2 } ]"),
             "bugs with the same name"),
-        ["StrategyRules.Spork"] = (Spork("20s", Boundary), "a spork already changes the software"),
+        ["StrategyRules.ValidateSpork"] = (Spork("20s", Boundary), "a spork already changes the software"),
         ["StrategyRules.Awaited"] = (AtHeight("version-boundary: { height: 80, version: 0.42.0 }", "freeze-period: 9"),
             "needs a governance action"),
         ["GovernanceRules.Boundaries"] = (AtHeight("height: 80, version", "height: 8, version"),
@@ -69,80 +75,93 @@ public sealed class PlanRuleTests
             "is already the specified image"),
         ["RolloutRules.Releases"] = (AtHeight("image: newer, at: 60s", "image: newer, at: 20s"),
             "earlier than the one before"),
-        ["OperatorRules.Restores"] = (
+        ["OperatorRules.ValidateRandomRestores"] = (
             AtHeight("execution-crash-every: 10h", "restores: { every: 1h, backup-age: 1m, during: 9h.. }"),
             "the run is planned to end at"),
         ["OperatorRules.Habits"] = (AtHeight("execution-crash-every: 10h", "execution-migration: 1m"),
             "no database is ever migrated"),
-        ["RolloutRules.Rollouts"] = (AtHeight("lead: 20s", "by: operator"), "has its own operator"),
-        ["RolloutRules.Waves"] = (AtHeight("canaries: 1,", "canaries: 7,"), "no role has 7 nodes"),
-        ["RolloutRules.Overlaps"] = (AtHeight("{ role: consensus }, from: 200s", "{ role: verification }, from: 40s"),
+        ["RolloutRules.ValidateRollouts"] = (AtHeight("lead: 20s", "by: operator"), "has its own operator"),
+        ["RolloutRules.RejectEmptyWaves"] = (AtHeight("canaries: 1,", "canaries: 7,"), "no role has 7 nodes"),
+        ["RolloutRules.RejectOverlaps"] =
+            (AtHeight("{ role: consensus }, from: 200s", "{ role: verification }, from: 40s"),
             "in the same period from the rollout in line 35"),
-        ["OperatorRules.Acts"] = (AtHeight("backup: 60s", "backup: 0s"), "nothing on disk to back up"),
+        ["OperatorRules.ValidateActs"] = (AtHeight("backup: 60s", "backup: 0s"), "nothing on disk to back up"),
         ["OperatorRules.AbsentNodes"] = (AtHeight("at: 160s", "at: 260s"), "access-002 leaves after epoch 0"),
         ["RolloutRules.NothingNew"] = (AtHeight("of: { nodes: [access-001] }", "of: { role: access }"),
             "gives all these nodes another image"),
         ["OperatorRules.Recoveries"] = (Upgrade($"recovery: [ {NoSeal}, {NoSeal} ]"), "handles the same alert"),
-        ["FaultRules.Crashes"] = (Fault("crash: { role: access }", "5s..9s }, { crash: { role: access }, during: 9s.."),
+        ["FaultRules.RejectOverlappingCrashes"] =
+            (Fault("crash: { role: access }", "5s..9s }, { crash: { role: access }, during: 9s.."),
             "is already offline from the crash"),
         ["MemberRules.ThinEpochs"] = (AtHeight("{ nodes: [access-002] }, leaves", "{ role: access }, leaves"),
             "epoch 1 needs 1 access node"),
         ["QuestionRules.Metrics"] = (World("limits: [ { metric: execution-pause, max: 1 } ]"), "cannot be measured"),
-        ["QuestionRules.PrimaryMetrics"] = (World("decides: [execution-pause]"), "execution-pause cannot be measured"),
-        ["BoundRules.Ambiguous"] = (World("sets: [ { name: a }, { name: b, KI: 1 } ]",
+        ["QuestionRules.ValidatePrimaryMetrics"] =
+            (World("decides: [execution-pause]"), "execution-pause cannot be measured"),
+        ["BoundRules.WarnOfAmbiguousBounds"] = (World("sets: [ { name: a }, { name: b, KI: 1 } ]",
             "expect: [ { metric: block-rate, max: 5%, than: a } ]"), "passes however far block-rate falls"),
-        ["BoundRules.CannotFail"] = (World("expect: [ { metric: tx-unfinished, max: 20 } ]"), "cannot fail"),
-        ["FaultRules.UnequalLengths"] = (Fault("loss: 1%", "20s..30s", "duration: { views: 100 }",
+        ["BoundRules.WarnIfCannotFail"] = (World("expect: [ { metric: tx-unfinished, max: 20 } ]"), "cannot fail"),
+        ["FaultRules.WarnOfUnequalLengths"] = (Fault("loss: 1%", "20s..30s", "duration: { views: 100 }",
             "sets: [ { name: one }, { name: two, epoch: { target-view-time: 700ms } } ]"), "the same fault covers"),
-        ["SelectorRules.Repeated"] = (Fault("crash: { count: 1 }", "5s..9s",
+        ["SelectorRules.WarnOfRepeatedDraws"] = (Fault("crash: { count: 1 }", "5s..9s",
             $"upgrade: {{ {Images}, rollouts: [ {{ image: new, from: 20s, of: {{ count: 1 }} }} ] }}"), "'group: "),
-        ["ImageRules.Unused"] = (World($"upgrade: {{ {Images} }}"), "no node gets image 'new'"),
-        ["ParameterRules.Limits"] = (World("epoch: { views: 300, target-view-time: 2s }"), "so epochs can end early"),
-        ["ParameterRules.OfImages"] = (Newer("parameters: { cruise-ctl-max-view-duration: 5s }"),
+        ["ImageRules.WarnOfUnusedImages"] = (World($"upgrade: {{ {Images} }}"), "no node gets image 'new'"),
+        ["ParameterRules.WarnOfTimingConflicts"] =
+            (World("epoch: { views: 300, target-view-time: 2s }"), "so epochs can end early"),
+        ["ParameterRules.WarnOfConflictsInImages"] = (Newer("parameters: { cruise-ctl-max-view-duration: 5s }"),
             "with image 'newer' views time out"),
-        ["MemberRules.NoQuorum"] = (Fault("crash: { role: consensus }", "50s.."),
+        ["MemberRules.WarnOfNoQuorum"] = (Fault("crash: { role: consensus }", "50s.."),
             "0 % of the consensus weight can vote"),
-        ["MemberRules.NoCollections"] = (Fault("crash: { role: collection }", "50s.."), "a cluster has no quorum"),
-        ["MemberRules.NoSeals"] = (Fault("crash: { role: execution }", "50s.."), "0 of 4 execution nodes are online"),
-        ["MemberRules.NoApprovals"] = (World("parameters: { flags: --required-construction-seal-approvals=0 }"),
+        ["MemberRules.WarnOfNoCollections"] =
+            (Fault("crash: { role: collection }", "50s.."), "a cluster has no quorum"),
+        ["MemberRules.WarnOfNoSeals"] =
+            (Fault("crash: { role: execution }", "50s.."), "0 of 4 execution nodes are online"),
+        ["MemberRules.WarnOfNoApprovals"] = (World("parameters: { flags: --required-construction-seal-approvals=0 }"),
             "seals need no approvals"),
-        ["SwitchRules.Unread"] = (World("pipeline: { clusters: 1, node-switches: [ { of: { role: access }, "
+        ["SwitchRules.WarnOfUnreadSwitches"] =
+            (World("pipeline: { clusters: 1, node-switches: [ { of: { role: access }, "
             + "switches: { chunk-workers: 1 } } ] }"), "only verification nodes read it"),
-        ["LiveChangeRules.Values"] = (
+        ["LiveChangeRules.RejectRefusedValues"] = (
             World("set-config: [ { at: 1m, values: { consensus-required-approvals-for-sealing: 9 } } ]"), "at most 3"),
-        ["LiveChangeRules.Late"] = (World("set-config: [ { at: 1h, values: { cruise-ctl-enabled: false } } ]"),
+        ["LiveChangeRules.WarnOfLateChanges"] =
+            (World("set-config: [ { at: 1h, values: { cruise-ctl-enabled: false } } ]"),
             "when the run is over"),
-        ["LiveChangeRules.Limits"] = (World("set-config: [ { at: 1m, values: { cruise-ctl-max-view-duration: 2s } } ]"),
+        ["LiveChangeRules.WarnOfTimingConflicts"] =
+            (World("set-config: [ { at: 1m, values: { cruise-ctl-max-view-duration: 2s } } ]"),
             "healthy views can fail"),
-        ["LiveChangeRules.ThrottleInImage"] = (World("upgrade: { images: [ { name: old, version: 0.41.0, switches: "
+        ["LiveChangeRules.WarnOfThrottleInImage"] =
+            (World("upgrade: { images: [ { name: old, version: 0.41.0, switches: "
             + "{ collection-builder-rate-limiter-min-sealing-lag: 9 } } ] }"), "write 'set-config'"),
-        ["FaultRules.Late"] = (Fault("loss: 1%", "400s..500s"), "the loss in line 5 begins at 6m40s"),
-        ["DefaultWarmup.EarlyEvents"] = (Fault("loss: 1%", "5s..9s", "warmup-views: 50"), "excluded from means"),
-        ["ProtocolRules.ShortPhases"] = (AtHeight("dkg-phase-views: 15", "dkg-phase-views: 5"), "below 12s"),
-        ["ProtocolRules.Restarts"] = (AtHeight("from: 200s", "from: 140s"), "restart during the DKG"),
-        ["MemberRules.Ejections"] = (Spork("20s", "{ at: 9s, eject: { role: access } }, { at: 9s, eject: { role: "
+        ["FaultRules.WarnOfLateFaults"] = (Fault("loss: 1%", "400s..500s"), "the loss in line 5 begins at 6m40s"),
+        ["DefaultWarmup.WarnOfEarlyEvents"] = (Fault("loss: 1%", "5s..9s", "warmup-views: 50"), "excluded from means"),
+        ["ProtocolRules.WarnOfShortDkgPhases"] = (AtHeight("dkg-phase-views: 15", "dkg-phase-views: 5"), "below 12s"),
+        ["ProtocolRules.WarnOfRestartsInDkg"] = (AtHeight("from: 200s", "from: 140s"), "restart during the DKG"),
+        ["MemberRules.WarnOfEjections"] = (Spork("20s", "{ at: 9s, eject: { role: access } }, { at: 9s, eject: { role: "
             + "consensus } }"), "the ejection at 9s leaves"),
-        ["OperatorRules.LateReturn"] = (AtHeight("downtime: 10s", "downtime: 9s"), "to load its state"),
-        ["RestoreRules.TooFewExecutors"] = (Fault("crash: { role: execution, count: 3 }, loses: everything", "9s..20s"),
+        ["OperatorRules.WarnOfLateReturn"] = (AtHeight("downtime: 10s", "downtime: 9s"), "to load its state"),
+        ["RestoreRules.WarnOfTooFewExecutors"] =
+            (Fault("crash: { role: execution, count: 3 }, loses: everything", "9s..20s"),
             "only 1 of 4 execution nodes work"),
-        ["WaitRules.Compressed"] = (
+        ["WaitRules.RejectCompressedRecovery"] = (
             Studies.SomeStudy.Text("recovery: runbook, rollout: { over: 1d, late: { by: 1d } }"),
             "a recovery runs in real time, but time compression shortens the late operators' delay"),
-        ["LoadRules.Compressed"] = (World(Burst, $"upgrade: {{ {Images} }}", "compressed: { by: 2 }"),
+        ["LoadRules.RejectCompressedSteps"] = (World(Burst, $"upgrade: {{ {Images} }}", "compressed: { by: 2 }"),
             "remove 'compressed', or remove 'steps'"),
-        ["LoadRules.Late"] = (World(Burst, "duration: { time: 50s }"), "or an earlier step"),
-        ["LoadRules.Receipts"] = (World("nodes: { consensus: 4, collection: 1, execution: 201, verification: 3 }"),
+        ["LoadRules.WarnOfLateStep"] = (World(Burst, "duration: { time: 50s }"), "or an earlier step"),
+        ["LoadRules.WarnOfTooManyReceipts"] =
+            (World("nodes: { consensus: 4, collection: 1, execution: 201, verification: 3 }"),
             "a block holds at most 200 receipts"),
-        ["WaitRules.Late"] = (Upgrade("late: { share: 25%, by: 1d }"), "the late operators return at"),
-        ["OperatorRules.LateRecovery"] = (Upgrade($"recovery: [ {NoSeal} ]"),
+        ["WaitRules.WarnOfLateOperators"] = (Upgrade("late: { share: 25%, by: 1d }"), "the late operators return at"),
+        ["OperatorRules.WarnOfLateRecovery"] = (Upgrade($"recovery: [ {NoSeal} ]"),
             "operators typically resolve an incident"),
-        ["StrategyRules.LateSpork"] = (Spork("290s"), "the spork stops all nodes"),
-        ["ImageRules.NoWayBack"] = (ByVersion("behaviours:\n", "schema: 1\n          behaviours:\n"),
+        ["StrategyRules.WarnOfLateSpork"] = (Spork("290s"), "the spork stops all nodes"),
+        ["ImageRules.WarnOfImpossibleDowngrade"] = (ByVersion("behaviours:\n", "schema: 1\n          behaviours:\n"),
             "cannot start once 'new' has migrated"),
-        ["BehaviourRules.EarlyRollout"] = (AtHeight("window: 30s", "window: 20s"),
+        ["BehaviourRules.WarnOfEarlyRollout"] = (AtHeight("window: 30s", "window: 20s"),
             "apply the new rules to old blocks"),
-        ["BehaviourRules.Untied"] = (ByVersion("view: 120", "view: 119"), "'cheaper' is not tied to the activation"),
-        ["BehaviourRules.StopsLate"] = (World("protocol: { staking-views: 170, dkg-phase-views: 15, "
+        ["BehaviourRules.WarnOfUntiedBehaviour"] =
+            (ByVersion("view: 120", "view: 119"), "'cheaper' is not tied to the activation"),
+        ["BehaviourRules.WarnOfLateStop"] = (World("protocol: { staking-views: 170, dkg-phase-views: 15, "
             + "safety-threshold: 30, extension-views: 100, "
             + "governance: [ { at: 20s, protocol-version: { version: 3, view: 120 } } ] }",
             "upgrade: { strategy: { name: protocol-version }, releases: [ { image: new, at: 0s } ], " + Images.Replace(
@@ -150,24 +169,27 @@ public sealed class PlanRuleTests
                     + "behaviours: [ { name: fees, sensitivity: 1, protocol-version: 3 } ]", StringComparison.Ordinal)
                 + " }"), "stops only after the first block of protocol version 3"),
         ["DrainRules.OneBoundary"] = (Upgrades.DrainTests.Scripted("name: beacon-flag", ""), "a procedure for 'hcu'"),
-        ["ProcedureRules.Room"] = (SomeProcedure.Scripted(keys: "duration: { views: 100 }"), "must be a time"),
-        ["DrainRules.Hazards"] = (Upgrades.DrainTests.Scripted("name: hcu", "absent-verifiers: 99"), "at most that"),
-        ["MaxVersionRules.Enforced"] = (MaxVersionRuleTests.Text("name: beacon-flag"), "no node enforces a maximum"),
-        ["MaxVersionRules.TooWide"] = (MaxVersionRuleTests.Text("name: hcu, initial-max-version: 0.42"),
+        ["ProcedureRules.RejectUnrunnable"] =
+            (SomeProcedure.Scripted(keys: "duration: { views: 100 }"), "must be a time"),
+        ["DrainRules.RejectExcessMishaps"] =
+            (Upgrades.DrainTests.Scripted("name: hcu", "absent-verifiers: 99"), "at most that"),
+        ["MaxVersionRules.RejectUnenforced"] =
+            (MaxVersionRuleTests.Text("name: beacon-flag"), "no node enforces a maximum"),
+        ["MaxVersionRules.WarnOfTooWideRange"] = (MaxVersionRuleTests.Text("name: hcu, initial-max-version: 0.42"),
             "write 'initial-max-version: 0.41'"),
-        ["MaxVersionRules.NoBoundary"] = (Upgrades.ExactMaxVersionTests.WithHotfix, "none allows 'hotfix'"),
-        ["MaxVersionRules.NoDowngrade"] = (MaxVersionRuleTests.Text(image: "version: 0.42.0, schema: 1"),
+        ["MaxVersionRules.WarnOfMissingBoundary"] = (Upgrades.ExactMaxVersionTests.WithHotfix, "none allows 'hotfix'"),
+        ["MaxVersionRules.WarnOfBlockedDowngrade"] = (MaxVersionRuleTests.Text(image: "version: 0.42.0, schema: 1"),
             "cannot start 'old'"),
-        ["ForkRules.Revised"] = (Forks("0.42.0"), "'fork' still activates at 20s"),
-        ["ForkRules.SameVersion"] = (Forks("0.41.0"), "give it a higher version"),
-        ["TimingRules.TooLate"] = (AtHeight("height: 80, version", "height: 35, version"),
+        ["ForkRules.WarnOfRevisedForks"] = (Forks("0.42.0"), "'fork' still activates at 20s"),
+        ["ForkRules.WarnOfSameVersion"] = (Forks("0.41.0"), "give it a higher version"),
+        ["TimingRules.WarnOfRejections"] = (AtHeight("height: 80, version", "height: 35, version"),
             "the contract will reject the boundary"),
-        ["ActivationRules.Stranded"] = (ActivationRuleTests.Hcu(""), "will exit as outdated"),
-        ["GovernanceRules.ConsensusStops"] = (AtHeight("verifiers: flag, stop-height: 80",
+        ["ActivationRules.WarnOfStrandedNodes"] = (ActivationRuleTests.Hcu(""), "will exit as outdated"),
+        ["GovernanceRules.WarnOfConsensusStops"] = (AtHeight("verifiers: flag, stop-height: 80",
             "also-stop: { consensus: 9 }"), "stagger their stops"),
-        ["StrategyRules.TooFewTurns"] = (ByVersion("name: protocol-version",
+        ["StrategyRules.WarnOfTooFewLeaders"] = (ByVersion("name: protocol-version",
             "name: when-ready, share: 80%, within: 9"), "write for instance 'within: 18'"),
-        ["StrategyRules.AheadOfFlowGo"] = (ByVersion("view: 120", "view: 119"), "is not implemented in flow-go"),
+        ["StrategyRules.WarnIfNotInFlowGo"] = (ByVersion("view: 120", "view: 119"), "is not implemented in flow-go"),
     };
 
     private static IEnumerable<string> Names => PlanRules.All.Select(rule => rule.Name).Union(Examples.Keys);

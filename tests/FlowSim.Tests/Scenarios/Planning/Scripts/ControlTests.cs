@@ -14,7 +14,7 @@ public sealed class ControlTests
             "upgrade-study: { strategies: [rolling], change: { chunks-affected: 0% } }",
             "expect: [{ metric: tx-seal-p90:during, max: 1%, than: control }, "
                 + "{ metric: tx-seal-p90:during, max: 900%, than: control }]")).Scenarios[0];
-        Assert.That(SamplePeriods.All(result).Select(sample => sample.Set), Is.EqualTo(["upgraded"]));
+        Assert.That(SamplePeriods.FindAll(result).Select(sample => sample.Set), Is.EqualTo(["upgraded"]));
         Assert.That(result.Findings.Select(finding => finding.Code), Has.None.AnyOf("not-activated", "plan-deviation"));
         Assert.That(result.Problems.Where(problem => problem.Bound is not null).Select(problem => problem.Bound!.Entry),
             Is.EqualTo([0]));

@@ -50,7 +50,7 @@ public sealed class EntryPathTests
     {
         PlannedRun Under(string more) => Runs(Script, $"sets: [{{ name: a, {own} }}]",
             $"conditions: [{{ name: c, rollouts.2.from: 29s{more} }}]")[^1];
-        Assert.That(Under("").Scenario.Cancelled.Select(cancelled => cancelled.Set), Is.EqualTo(["a"]));
+        Assert.That(Under("").Scenario.CancelledOverrides.Select(cancelled => cancelled.Set), Is.EqualTo(["a"]));
         Assert.That(Under("").Spec.Upgrade!.Rollouts[1].From.TotalSeconds, Is.LessThan(29));
         Assert.That(Under(", overrides-sets: true").Spec.Upgrade!.Rollouts[1].From.TotalSeconds, Is.EqualTo(29));
     }
@@ -82,7 +82,7 @@ public sealed class EntryPathTests
     public void Adoption_is_a_choice_whose_sweep_is_a_curve(string path, string label)
     {
         Scenario swept = Load(Script, $"sweep: {{ {path}: [0%, 100%] }}").Scenarios[0];
-        Assert.That(swept.Criteria.Choices, Is.Null);
+        Assert.That(swept.Criteria.ChoicesBySet, Is.Null);
         FactorLevel level = SweepFactors.LevelsOf(swept.Sets[0]).Single();
         Assert.That((level.Kind, level.Label), Is.EqualTo((FactorKind.Environment, label)));
     }

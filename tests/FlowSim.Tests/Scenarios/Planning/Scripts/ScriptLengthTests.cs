@@ -70,23 +70,23 @@ public sealed class ScriptLengthTests
     [TestCase("40s", true)]
     [TestCase("5m", false)]
     public void The_plan_warns_of_a_short_one(string duration, bool warns) => Assert.That(
-        ScriptLength.Line(Runs(Upgrade(Rollback), $"duration: {duration}")) is not null, Is.EqualTo(warns));
+        ScriptLength.DescribeLength(Runs(Upgrade(Rollback), $"duration: {duration}")) is not null, Is.EqualTo(warns));
 
     [Test, Long]
     public void An_unfinished_rollout_beats_no_other_and_gets_one_duration()
     {
         ScenarioResult cut = Simulate.Yaml(Text(Orders)).Scenarios[0];
-        Assert.That(cut.Decision!.Unfinished, Is.EqualTo(["late"]));
+        Assert.That(cut.Decision!.SetsWithUnfinishedRollout, Is.EqualTo(["late"]));
         Assert.That(cut.Decision.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(cut.Decision.Ranking.SelectMany(set => set.Beats), Is.Empty);
         Assert.That(cut.Decision.Open.Single().Verdict, Is.EqualTo(VerdictKind.Incomplete));
-        Assert.That(NeededDuration.Seconds(cut), Is.EqualTo(UntimedRuns(Orders)[0].End.TotalSeconds));
+        Assert.That(NeededDuration.ComputeSeconds(cut), Is.EqualTo(UntimedRuns(Orders)[0].End.TotalSeconds));
         Assert.That(Regex.Matches(ComposedAnswerWriter.Markdown(ResultText.Of(cut)), @"time: \d+m")
             .DistinctBy(match => match.Value), Has.One.Items);
 
         ScenarioResult whole = Simulate.Yaml(Untimed([.. Orders, "seeds: 1..2"])).Scenarios[0];
-        Assert.That(whole.Decision!.Unfinished, Is.Empty);
-        Assert.That(NeededDuration.Seconds(whole), Is.Null);
+        Assert.That(whole.Decision!.SetsWithUnfinishedRollout, Is.Empty);
+        Assert.That(NeededDuration.ComputeSeconds(whole), Is.Null);
     }
 
     private static string Order(string name, string first, string second, string soak) =>

@@ -17,14 +17,15 @@ public sealed class CriticalChunkTests
     {
         ArmHaltRisk arm = Estimate(MadeUp("a", 20, seed => seed % 2 * 60)).Arms.Single();
         double risk = (1 - Math.Pow(0.99, 60)) / 2;
-        Assert.That(arm.At(0.01).Risk.Value, Is.EqualTo(risk).Within(1e-12));
-        Assert.That(arm.At(0.01).DowntimeSeconds!.Value, Is.EqualTo(20 + 2_700 * risk).Within(1e-9));
-        Assert.That((arm.At(0).Risk.High, arm.At(1).Risk.Value, arm.MostCriticalChunks), Is.EqualTo((0, 0.5, 70)));
+        Assert.That(arm.EstimateAt(0.01).Risk.Value, Is.EqualTo(risk).Within(1e-12));
+        Assert.That(arm.EstimateAt(0.01).DowntimeSeconds!.Value, Is.EqualTo(20 + 2_700 * risk).Within(1e-9));
+        Assert.That((arm.EstimateAt(0).Risk.High, arm.EstimateAt(1).Risk.Value, arm.MostCriticalChunks),
+            Is.EqualTo((0, 0.5, 70)));
     }
 
     [Test]
     public void Without_a_critical_chunk_the_interval_allows_for_a_run_at_the_cap() =>
-        Assert.That(Estimate(MadeUp("a", 20, _ => 0)).Arms.Single().At(0.001).Risk.High,
+        Assert.That(Estimate(MadeUp("a", 20, _ => 0)).Arms.Single().EstimateAt(0.001).Risk.High,
             Is.EqualTo((1 - Math.Pow(0.025, 1 / 20.0)) * (1 - Math.Pow(0.999, 70))).Within(1e-9));
 
     [Test]
@@ -50,7 +51,8 @@ public sealed class CriticalChunkTests
     [TestCase("drain: { auto-upgrades: 1 }", "emergency")]
     [TestCase("restarts: none", "emergency", "pipeline: { switches: { emergency-sealing: true } }")]
     public void What_would_bias_the_estimate_is_named(string study, string reason, params string[] keys) => Assert.That(
-        CriticalChunks.Obstacle(Runs($"halt-risk: by-critical-chunks, {study}", keys)[0].Spec), Does.Contain(reason));
+        CriticalChunks.UnsupportedFeature(Runs($"halt-risk: by-critical-chunks, {study}", keys)[0].Spec),
+        Does.Contain(reason));
 
     [Test]
     public void Screened_seeds_are_refused() =>
@@ -102,7 +104,7 @@ public sealed class CriticalChunkTests
     {
         ScenarioResult result = Result($"{Counted}, {Repair}, change: {{ chunks-affected: 0.1% }}", "seeds: 1..2",
             "conditions: [ { name: late, chance: 10%, upgrade-study: { verifier-restarts: { after: 2m } } } ]");
-        double[] risks = [.. result.HaltRisk!.Arms.Select(arm => arm.At(0.01).Risk.Value)];
+        double[] risks = [.. result.HaltRisk!.Arms.Select(arm => arm.EstimateAt(0.01).Risk.Value)];
         Assert.That(risks[2], Is.EqualTo(0.9 * risks[0] + 0.1 * risks[1]).Within(1e-12).And.Not.EqualTo(risks[0]));
         IntervalEstimate curve = result.HaltRisk.Arms[2].AsWritten!.DowntimeSeconds!;
         IntervalEstimate verdict = result.Find("expected-downtime", result.Sets[0])!.Estimate!;
@@ -154,6 +156,6 @@ public sealed class CriticalChunkTests
     private static HaltRiskResult Estimate(params IEnumerable<Measurement>[] sets)
     {
         var comparison = StudyComparison.Of([.. sets.SelectMany(runs => runs)], Criteria.Default);
-        return HaltRiskResult.Of(FindingCatalogue.Frame(comparison.Study.Sets), comparison)!;
+        return HaltRiskResult.Of(FindingCatalogue.EmptyResult(comparison.Study.Sets), comparison)!;
     }
 }

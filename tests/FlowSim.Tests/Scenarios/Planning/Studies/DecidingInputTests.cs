@@ -19,7 +19,7 @@ public sealed class DecidingInputTests
         Scenario scenario = ScenarioFile.Of("s.yaml", SomeStudy.Text($"{Days}, {study}", Seven,
             own.Length == 0 ? Seven : $"sets: [ {{ name: a, upgrade-study: {{ {own} }} }} ]")).Scenarios[0];
         ScheduleEstimate estimate = StudyEstimates.Of(scenario).WithDecidingInput([scenario.Sets[0].Name])[0];
-        Assert.That(EstimateTopic.Deciding(estimate)?.Text,
+        Assert.That(EstimateTopic.DescribeMainInput(estimate)?.Text,
             Does.Match($"mostly set by {input}: .*{low}, .*% {high}\\.$"));
     }
 
@@ -31,7 +31,8 @@ public sealed class DecidingInputTests
     {
         Scenario scenario = ScenarioFile.Of("s.yaml",
             SomeStudy.Text($"{Days}, restarts: {{ every: 10d }}, {restores}", Seven)).Scenarios[0];
-        Assert.That(EstimateTopic.Deciding(StudyEstimates.Of(scenario).Ranked()[0])?.Text, Does.Match(sentence));
+        Assert.That(EstimateTopic.DescribeMainInput(StudyEstimates.Of(scenario).WithInputEffects()[0])?.Text,
+            Does.Match(sentence));
     }
 
     [TestCase("2d", "joiners: { share: 5% }", "is most sensitive to the backup age: .* at 10 d.$")]
@@ -41,7 +42,8 @@ public sealed class DecidingInputTests
         Scenario scenario = ScenarioFile.Of("s.yaml", SomeStudy.Text(
             $"{Days.Replace("2d", rollout)}, restores: {{ every: 30d, backup-age: 1d }}, "
             + joiners, Seven)).Scenarios[0];
-        Assert.That(EstimateTopic.Deciding(StudyEstimates.Of(scenario).Ranked()[0])?.Text, Does.Match(sentence));
+        Assert.That(EstimateTopic.DescribeMainInput(StudyEstimates.Of(scenario).WithInputEffects()[0])?.Text,
+            Does.Match(sentence));
     }
 
     [TestCase("10h", "1", 1), TestCase("11h", "1", 0), TestCase("11h", "auto", 1)]

@@ -78,7 +78,7 @@ public sealed class FlowGoDefaultTests
         double[] seconds =
         [
             .. Enumerable.Range(1, 1_000).SelectMany(seed =>
-                new RolloutPlan(rollout, spec.Upgrade, spec.Nodes, new KeyedRandom((ulong)seed)).Wave(0))
+                new RolloutPlan(rollout, spec.Upgrade, spec.Nodes, new KeyedRandom((ulong)seed)).StepsOf(0))
                 .Select(step => step.After.TotalSeconds),
         ];
         // The product of two uniform draws has a mean of 1/4, and a standard error of 0.004 here.
@@ -94,7 +94,8 @@ public sealed class FlowGoDefaultTests
 
     [Test]
     public void Verifiers_that_stop_are_not_in_flow_go() => Assert.That(
-        ((string[])["", "verifiers: like-execution"]).Select(study => StrategyRules.Ahead(Hcu(study)) is null),
+        ((string[])["", "verifiers: like-execution"])
+            .Select(study => StrategyRules.FindFeatureNotInFlowGo(Hcu(study)) is null),
         Is.EqualTo([true, false]));
 
     [Test]
@@ -135,7 +136,7 @@ public sealed class FlowGoDefaultTests
             "processing: { load-state: 90s }", Script(
                 $"rollouts: [ {{ image: new, of: {{ role: execution }}, from: 30s, max-offline: 34%{wait} }} ]"))[0]);
         Assert.That(run.Health!.Stalls.Count(stall => stall.Stage is StalledStage.Sealing), Is.EqualTo(stalls));
-        Assert.That(run.Health.Awaited, Is.Empty, "the default length covers the rollout");
+        Assert.That(run.Health.AwaitedNodes, Is.Empty, "the default length covers the rollout");
     }
 
     [TestCase("mistakes: [ { act: restore-backup, of: TWO, at: 1m, backup: 30s } ]", null)]

@@ -19,7 +19,7 @@ public sealed class LargeOperatorTests
     [TestCase("of: { operator: b }", 0)]
     public void The_chance_is_that_of_the_draw(string late, double chance)
     {
-        LargeOperators large = LateSelection.Large(Runs(Study(late, "1..600"))).Single();
+        LargeOperators large = LateSelection.FindLargeOperators(Runs(Study(late, "1..600"))).Single();
         Assert.That(large.All, Is.EqualTo([("big", 0.4)]));
         Assert.That(large.Chance, Is.EqualTo(chance).Within(1e-12));
         Assert.That(large.Runs, Is.EqualTo(600 * chance).Within(3 * Math.Sqrt(600 * chance * (1 - chance))));
@@ -29,7 +29,8 @@ public sealed class LargeOperatorTests
     [TestCase(3, 3)]
     [TestCase(4, 0)]
     public void Without_operators_each_node_has_its_own(int consensus, int named) => Assert.That(
-        LateSelection.Large(SomeStudy.Runs("strategies: rolling, rollout: { late: { share: 34%, by: 1m } }",
+        LateSelection
+            .FindLargeOperators(SomeStudy.Runs("strategies: rolling, rollout: { late: { share: 34%, by: 1m } }",
             $"nodes: {{ consensus: {consensus}, collection: 1, execution: 3, verification: 3, access: 1 }}"))
             .Sum(operators => operators.All.Count * operators.Chance), Is.EqualTo(named));
 

@@ -90,7 +90,8 @@ public sealed class LivenessStudyTests
         ScenarioResult result = Result("strategies: [rolling], rollout: { roles: [consensus], waves: 1, "
             + $"wait-for: caught-up, phase: {phase}, late: {{ share: {late}, by: 10m }} }}");
         Measurement run = result.Samples[0].Runs[0];
-        Assert.That((run["next-epoch-missed"], run.Health!.Fallback is not null), Is.EqualTo((missed, missed > 0)));
+        Assert.That((run["next-epoch-missed"], run.Health!.FallbackSeconds is not null),
+            Is.EqualTo((missed, missed > 0)));
         Assert.That(run["finalization-stall"], Is.Zero);
         Assert.That(result.Findings.Select(finding => finding.Code), Has.None.EqualTo("not-activated"));
     }
@@ -113,7 +114,7 @@ public sealed class LivenessStudyTests
         }
 
         Assert.That(run.Health!.Stalls.Where(stall => stall.IsOpen), Is.Empty);
-        Assert.That(run.Upgrade!.Changes.Select(change => change.PassedAt), Has.None.Null);
+        Assert.That(run.Upgrade!.Changes.Select(change => change.ActivatedAt), Has.None.Null);
     }
 
     private static ScenarioResult Result(string study, params string[] keys) =>

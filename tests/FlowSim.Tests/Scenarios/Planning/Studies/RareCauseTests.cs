@@ -48,7 +48,7 @@ public sealed class RareCauseTests
         PlannedRun run = Runs("rollout: { across: epoch-switchover }, restarts: { every: 5h }, joiners: {}, "
             + $"restores: {{ every: 2h }}, rare-cause: {{ event: {cause}, role: {role} }}")[0];
         SeedStrata strata = run.Scenario.Strata!;
-        Window period = new(run.Scenario.DivergenceWindow!.From, run.Scenario.DivergenceWindow.LastEntry);
+        Window period = new(run.Scenario.DivergenceWindow!.From, run.Scenario.DivergenceWindow.LatestCountedStart);
         EventScreen screen = (cause is "restore" ? EventScreen.OfRestores(run.Spec, strata.Cause.Role, period)
             : EventScreen.OfCrashes(run.Spec, strata.Cause.Role, period))!;
         int found = Enumerable.Range(0, Seeds).Count(seed => screen.IsDueUnder((ulong)seed));

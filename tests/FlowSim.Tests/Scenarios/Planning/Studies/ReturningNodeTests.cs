@@ -93,7 +93,7 @@ internal sealed class ReturningNodeTests
         SimTime FirstOf(CaseKind kind) =>
             cases.Where(nodeCase => nodeCase.Kind == kind).Min(nodeCase => nodeCase.BeganAt);
         Assert.That(FirstOf(CaseKind.Restart), Is.InRange(FirstOf(CaseKind.OldVersion), FirstOf(CaseKind.Upgrade)));
-        Assert.That(run.Health!.Waits.Select(wait => wait.Kind),
+        Assert.That(run.Health!.OperatorWaits.Select(wait => wait.Kind),
             Has.Some.EqualTo(WaitKind.SwapDelay).And.None.EqualTo(WaitKind.Outage));
     }
 

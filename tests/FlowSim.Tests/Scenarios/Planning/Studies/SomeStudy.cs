@@ -64,10 +64,10 @@ internal static class SomeStudy
         {
             RolloutPlan plan = new(rollout, spec.Upgrade, spec.Nodes, new KeyedRandom(spec.Seed));
             SimTime begin = rollout.From;
-            for (int wave = 0; wave < plan.Waves; wave++)
+            for (int wave = 0; wave < plan.WaveCount; wave++)
             {
-                foreach (RolloutStep step in plan.Wave(wave))
-                    yield return (step.Node, wave, begin + step.After, begin + step.Back);
+                foreach (RolloutStep step in plan.StepsOf(wave))
+                    yield return (step.Node, wave, begin + step.After, begin + step.BackAfter);
                 begin += plan.LengthOf(wave) + plan.SoakOf(wave);
             }
         }

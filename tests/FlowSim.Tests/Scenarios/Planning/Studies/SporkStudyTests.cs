@@ -88,7 +88,7 @@ public sealed class SporkStudyTests
 
         Assert.That(length.Seconds.Value, Is.InRange(preparation + 20, preparation + 80));
         Assert.That(length.IsUnderstated, Is.False);
-        Assert.That(RealLengths.PlannedOf(run, stall), Is.InRange(preparation + 20, preparation + 80));
+        Assert.That(RealLengths.PlannedSecondsOf(run, stall), Is.InRange(preparation + 20, preparation + 80));
         Assert.That((run["upgrades-passed"], run["halted"], run["diverged-executors"]), Is.EqualTo((1, 0, 0)));
     }
 

@@ -135,7 +135,7 @@ public sealed class StudyArmTests
         IReadOnlyList<PlannedRun> capped = Runs("max-version: true");
         Assert.That(capped.Select(run => run.Spec.Upgrade!.Strategy.InitialRange is not null),
             Is.EqualTo([true, false, false]));
-        SimDuration swap = SimDuration.FromSeconds(20) + StudyNetwork.Long(plain.Spec.Processing.ReachLedger);
+        SimDuration swap = SimDuration.FromSeconds(20) + StudyNetwork.Percentile99(plain.Spec.Processing.ReachLedger);
         Assert.That((capped[0].Scenario.DivergenceWindow!.Until - plain.Scenario.DivergenceWindow!.Until).TotalSeconds,
             Is.EqualTo(2 * swap.TotalSeconds).Within(1));
         Assert.That(Warnings(Runs("max-version: true, strategies: [rolling]")).Single(), Does.Contain("hcu is not"));

@@ -123,7 +123,7 @@ public sealed class StudyConditionTests
             PlannedOutage = 600,
         }];
         Estimate shift = SensitivityStudy.Of(runs, [new OtherRuns("a", "b", runs)],
-            Criteria.Default with { Decides = ["expected-downtime"] }).Answers[0].Others[0].Moved!;
+            Criteria.Default with { Decides = ["expected-downtime"] }).Answers[0].Others[0].Shift!;
         Assert.That((double[])[-shift.Low, shift.High], Is.All.InRange(500, 700));
     }
 
@@ -137,7 +137,8 @@ public sealed class StudyConditionTests
         [
             .. from scenario in scenarioFile.Scenarios
                from set in scenario.Sets
-               select (Plan.BySeed(scenario, set, checksInvariants: true)(scenario.Seeds[^1]).Id, scenario.Seeds.Count,
+               select (Plan.CreatePlannerForSet(scenario, set, checksInvariants: true)(scenario.Seeds[^1]).Id,
+                   scenario.Seeds.Count,
                    scenario.DivergenceWindow),
         ];
     }

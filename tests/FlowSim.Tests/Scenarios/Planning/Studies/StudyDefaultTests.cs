@@ -18,7 +18,7 @@ public sealed class StudyDefaultTests
     [TestCase("strategies: rolling, operators: { downtime: { uniform: [4s, 8s] } }", null, "a median of 6 s", Service)]
     public void The_answer_assumes_those_that_bear_on_it(string study, string? swap, string? down, string? ledger) =>
         Assert.That(Habits(study), Is.EqualTo(
-            string.Join(' ', OperatorAssumptions.Habits("upgrade-study", swap, down, ledger)
+            string.Join(' ', OperatorAssumptions.DescribeTimesAndLedger("upgrade-study", swap, down, ledger)
                 .Select(assumption => assumption.Text))));
 
     [Test]
@@ -56,7 +56,8 @@ public sealed class StudyDefaultTests
         {
             IEnumerable<YamlNode> values = KeyPath.Values(expanded, "grid.strategies").Prepend(expanded)
                 .SelectMany(layer => KeyPath.Values(layer, studyDefault.Path));
-            Assert.That(values.Select(FlowText.Inner), Is.EqualTo([studyDefault.InStudy]), studyDefault.Path);
+            Assert.That(values.Select(FlowText.FormatWithBraces), Is.EqualTo([studyDefault.InStudy]),
+                studyDefault.Path);
         }
 
         static IEnumerable<string> Leaves(YamlNode node, string path) => node is YamlMapping keys

@@ -21,7 +21,7 @@ public sealed class StudyDescriptionTests
     {
         ScenarioFile file = ScenarioFile.Of("s.yaml", Text("strategies: hcu"));
         StoredDesign silent = StoredDesign.Of(file, file.Scenarios[0]) with { Assumptions = [] };
-        Assert.That(silent.Over(file.Scenarios[0]).IsStudy, Is.True);
+        Assert.That(silent.ApplyTo(file.Scenarios[0]).IsStudy, Is.True);
         ScenarioFile expanded = ScenarioFile.Of("e.yaml", ExpandedFile.TextOf(file, file.Scenarios));
         Assert.That(expanded.Scenarios[0].IsStudy, Is.False);
     }

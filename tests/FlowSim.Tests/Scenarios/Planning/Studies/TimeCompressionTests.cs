@@ -19,12 +19,12 @@ public sealed class TimeCompressionTests
     [TestCase(500_000_000, 3, 875_000_000)]
     [TestCase(1_000_000_000, 7, 1_000_000_000)]
     public void A_chunk_stands_for_several(long perBillion, int factor, long raised) =>
-        Assert.That(CompressionFormat.Raised(perBillion, factor), Is.EqualTo(raised));
+        Assert.That(CompressionFormat.ScaledForCompression(perBillion, factor), Is.EqualTo(raised));
 
     [Test]
     public void The_raised_share_is_accurate_to_the_last_digit(
         [Values(1, 1_000, 3_000_000)] long perBillion, [Values(2, 97, 10_000)] int factor) => Assert.That(
-        CompressionFormat.Raised(perBillion, factor),
+        CompressionFormat.ScaledForCompression(perBillion, factor),
         Is.EqualTo(1e9 * (1 - Math.Pow(1 - perBillion / 1e9, factor))).Within(0.51));
 
     /// <summary>Each interval allows itself over the separation times 60 s of detection.</summary>
@@ -110,7 +110,7 @@ public sealed class TimeCompressionTests
             SimTime staged = upgrade.Rollouts.First(rollout => !rollout.Restarts).From;
             Assert.That(staged - SimTime.Zero, Is.AtLeast(restores.OldestBackup), "the history of a backup");
             Assert.That(window.From, Is.AtMost(staged));
-            Assert.That(window.LastEntry, Is.AtLeast(
+            Assert.That(window.LatestCountedStart, Is.AtLeast(
                 PlannedLength.TimeOf(ActivationOf(run) - 1, run.Set) + restores.OldestBackup));
             double lead = (activation - staged).TotalSeconds;
             return
@@ -121,7 +121,7 @@ public sealed class TimeCompressionTests
                 lead * upgrade.Images[1].Behaviours[0].Behaviour.SensitivityPerBillion,
                 lead * upgrade.Images[1].Bugs[0].ChancePerBillion,
                 restores.OldestBackup.TotalSeconds / restores.MeanBetween.TotalSeconds,
-                (window.LastEntry - window.From).TotalSeconds / restores.MeanBetween.TotalSeconds,
+                (window.LatestCountedStart - window.From).TotalSeconds / restores.MeanBetween.TotalSeconds,
                 run.Spec.Protocol!.DkgPhaseViews * (double)factor,
             ];
         }

@@ -93,7 +93,7 @@ public sealed class UnfinishedObservationTests
     {
         ScenarioResult result = Result("strategies: hcu, rollout: { waves: 1, over: 1m }, restarts: { every: 40s }",
             $"faults: [ {{ crash: {One}, during: 30s.. }} ]", "seeds: 1..4");
-        Assert.That(result.Samples[0].Runs.SelectMany(run => run.Health!.Awaited), Is.Not.Empty);
+        Assert.That(result.Samples[0].Runs.SelectMany(run => run.Health!.AwaitedNodes), Is.Not.Empty);
         Assert.That(Finding(result), Is.Null);
     }
 

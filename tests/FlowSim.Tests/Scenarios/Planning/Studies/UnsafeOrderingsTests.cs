@@ -28,7 +28,7 @@ public sealed class UnsafeOrderingsTests
         {
             int[] upgraded = [.. Steps(spec).Select(step => step.Node)];
             Assert.That(
-                expected.Under(spec.Seed).Select(start => (start.Node, start.Kind, start.IsImageNew,
+                expected.Predict(spec.Seed).Select(start => (start.Node, start.Kind, start.IsImageNew,
                     start.Kind == CaseKind.Join && start.At > expected.Activation)),
                 Is.EqualTo(spec.Nodes.Index().Where(node => node.Item.Role == Role.Execution).Select(node =>
                     node.Item.FirstEpoch > 0
@@ -94,7 +94,7 @@ public sealed class UnsafeOrderingsTests
         Scenario scenario = Runs($"{study}, {Cause}", "seeds: 1..3")[0].Scenario;
         Assert.That(scenario.Seeds, Is.EqualTo((ulong[])[1, 2, 3]));
         Assert.That(scenario.Strata!.Screening!.WithoutGain.Single().Reason, Is.EqualTo(reason));
-        Assert.That(SeedScreening.Lines(scenario), Has.One.Contain("gains nothing"));
+        Assert.That(SeedScreening.DescribeScreening(scenario), Has.One.Contain("gains nothing"));
     }
 
     [Test]
@@ -160,11 +160,11 @@ public sealed class UnsafeOrderingsTests
 
     private static OrderingOutcome OutcomeOf(DivergenceCase nodeCase, PlannedRun run, Measurement measured)
     {
-        SimTime activation = measured.Upgrade!.Changes[0].PassedAt ?? SimTime.Never;
+        SimTime activation = measured.Upgrade!.Changes[0].ActivatedAt ?? SimTime.Never;
         SimTime announcement = ExpectedStarts.AnnouncementOf(run);
         SimTime state = nodeCase.Group!.Value.IsStateOld == true
             ? SimTime.Min(nodeCase.BeganAt, announcement) : activation;
-        return OrderingOutcomes.Run(run.Scenario.ArmMechanisms[0], Ordering.Of(Role.Execution,
+        return OrderingOutcomes.SimulateOutcome(run.Scenario.ArmMechanisms[0], Ordering.Of(Role.Execution,
             ExpectedStarts.EventOf(nodeCase.Kind), nodeCase.BeganAt, nodeCase.Group.Value.IsImageNew, state,
             announcement, activation));
     }

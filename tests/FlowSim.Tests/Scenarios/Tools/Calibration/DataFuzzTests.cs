@@ -40,8 +40,9 @@ public sealed class DataFuzzTests
                 MeasuredData data = FitRun.Read(text.ToString());
                 double[] values =
                 [
-                    .. data.Observations(0.8).SelectMany(witness => witness.Measured), data.Chain.Lost ?? 0,
-                    data.Chain.Speed?.PerView ?? 1, data.Dashboard.Speed?.PerView ?? 1,
+                    .. data.Observations(0.8).SelectMany(witness => witness.Measured), data.Chain.LostViewsPerThousand
+                        ?? 0,
+                    data.Chain.Speed?.SecondsPerView ?? 1, data.Dashboard.Speed?.SecondsPerView ?? 1,
                 ];
                 if (!Array.TrueForAll(values, double.IsFinite)) throw new NotFiniteNumberException();
                 read++;

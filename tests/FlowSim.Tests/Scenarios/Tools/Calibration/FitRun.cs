@@ -50,10 +50,11 @@ internal static class FitRun
     {
         var all = (YamlMapping)YamlText.Parse(profile);
         static string NameOf(YamlNode entry) => ((YamlScalar)((YamlMapping)entry).Find("name")!).Text;
-        YamlNode[] assumed = [.. all.Find("assumed")!.Each.Cast<YamlMapping>()
-            .Select(mapping => mapping.With("instead", new YamlList(mapping.At, [.. mapping.Find("instead")!.Each.Where(
+        YamlNode[] assumed = [.. all.Find("assumed")!.ItemsOrSelf.Cast<YamlMapping>()
+            .Select(mapping =>
+                mapping.With("instead", new YamlList(mapping.At, [.. mapping.Find("instead")!.ItemsOrSelf.Where(
                 other => kept.Contains($"{NameOf(mapping)}={NameOf(other)}"))])))
-            .Where(mapping => !mapping.Find("instead")!.SaysNothing)];
+            .Where(mapping => !mapping.Find("instead")!.IsEmpty)];
         return InputFile.Of("few.yaml",
             Encoding.UTF8.GetBytes(BlockText.Format(all.With("assumed", new YamlList(all.At, assumed)))));
     }

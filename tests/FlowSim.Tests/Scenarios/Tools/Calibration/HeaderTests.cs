@@ -89,8 +89,8 @@ public sealed class HeaderTests
             for (int cut = write(Heights[..7]).Length + 1; cut < first.Length - 2; cut++)
             {
                 MeasuredData stopped = FitRun.Read(first[..cut]);
-                Assert.That(stopped.Chain.Count, Is.InRange(7, 8), first[..cut]);
-                AssertBlocks(stopped, Heights[..stopped.Chain.Count]);
+                Assert.That(stopped.Chain.UsableCount, Is.InRange(7, 8), first[..cut]);
+                AssertBlocks(stopped, Heights[..stopped.Chain.UsableCount]);
                 Assert.That(stopped.Use.Ignored.Select(one => one.Reason), Is.EqualTo([IgnoredAs.CutOff]),
                     first[..cut]);
                 AssertBlocks(FitRun.Read(first[..cut] + rest), Heights, first[..cut] + rest);
@@ -139,7 +139,7 @@ public sealed class HeaderTests
     public void Stalls_and_earlier_rates_are_not_the_view_time(string rows, string note)
     {
         ObservedChain chain = FitRun.Read("height,seconds\n" + rows).Chain;
-        Assert.That(chain.Speed!.PerView, Is.EqualTo(0.8).Within(1e-6));
+        Assert.That(chain.Speed!.SecondsPerView, Is.EqualTo(0.8).Within(1e-6));
         Assert.That(chain.Notes.Single(), Does.StartWith(note));
     }
 
@@ -150,7 +150,7 @@ public sealed class HeaderTests
     {
         MeasuredData data = FitRun.Read("height;seconds\n" + string.Concat(Enumerable.Range(1, 300).Select(i =>
             Invariant($"{i};{(0.803 * i).ToString(format, CultureInfo.InvariantCulture)}\n").Replace('.', ','))));
-        Assert.That(data.Chain.Speed!.PerView, Is.EqualTo(0.803).Within(0.004));
+        Assert.That(data.Chain.Speed!.SecondsPerView, Is.EqualTo(0.803).Within(0.004));
         Assert.That(FitRun.Ignored(data), Is.EqualTo(isCoarse ? [IgnoredAs.TooCoarse] : (IgnoredAs[])[]));
     }
 

@@ -75,24 +75,25 @@ public sealed class HiddenNetworkTests
             Network network = Networks[number - 1];
             FitResult result = FitRun.Of(files, [Headers(files, network, 100 * Math.Max(1, series) + number)],
                 isWhole ? profile : FitRun.WithOnly(profile, Validation, America), seeds: isWhole ? 4 : 2);
-            IReadOnlyList<Indication> findings = result.Fit?.Findings ?? [];
-            bool IsTrue(Indication finding, Candidate choice) =>
+            IReadOnlyList<AssumptionTest> findings = result.Fit?.Findings ?? [];
+            bool IsTrue(AssumptionTest finding, Candidate choice) =>
                 network.Truth.StartsWith(finding.Assumption.Name + "=", StringComparison.Ordinal)
                     ? network.Truth.EndsWith("=" + choice.Name, StringComparison.Ordinal)
                     : choice.Name is Candidate.Assumed;
             // These networks have no clock skew.
-            bool isWrong = findings.Any(finding => finding.Out.Any(choice => IsTrue(finding, choice)))
+            bool isWrong = findings.Any(finding => finding.RejectedChoices.Any(choice => IsTrue(finding, choice)))
                 || result.Data.Chain.Notes.Any(note => note.StartsWith("the clock of", StringComparison.Ordinal));
-            int ruledOut = findings.Sum(finding => finding.Out.Count(choice => !IsTrue(finding, choice)));
+            int ruledOut = findings.Sum(finding => finding.RejectedChoices.Count(choice => !IsTrue(finding, choice)));
             int verdicts = findings.Count(finding => finding.Verdict != AssumptionVerdict.Open
-                && finding.Left.Any(choice =>
+                && finding.RemainingChoices.Any(choice =>
                 IsTrue(finding, choice)));
             (wrong, right, decided) =
                 (wrong + (isWrong ? 1 : 0), right + (ruledOut > 0 ? 1 : 0), decided + (verdicts > 0 ? 1 : 0));
             TestContext.Progress.WriteLine(Invariant($"{number}: wrong {isWrong}, ruled out {ruledOut}, verdicts ")
                 + Invariant($"{verdicts}, misfit {result.Fit?.Misfit:0.00}, reproduced {result.Check?.IsReproduced}; ")
-                + string.Join("; ", findings.Where(indication => indication.Out.Count > 0).Select(indication =>
-                    $"{indication.Assumption.Name}: {FitText.Answer(indication)}")));
+                + string.Join("; ", findings.Where(indication => indication.RejectedChoices.Count > 0)
+                    .Select(indication =>
+                    $"{indication.Assumption.Name}: {FitText.FormatVerdict(indication)}")));
         }
 
         TestContext.Progress.WriteLine(Invariant($"Certain of something false: {wrong}. Ruled out something false: ")

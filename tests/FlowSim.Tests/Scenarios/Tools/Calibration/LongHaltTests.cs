@@ -12,7 +12,7 @@ public sealed class LongHaltTests
         ObservedChain chain = new([Headers(seconds, decimals)]);
 
         Assert.That(Stalls(chain), Has.Length.EqualTo(2).And.All.EqualTo(seconds + 0.8).Within(2));
-        Assert.That(chain.Count, Is.EqualTo(600));
+        Assert.That(chain.UsableCount, Is.EqualTo(600));
     }
 
     [Test]

@@ -51,13 +51,14 @@ public sealed class MetricTests
     public void The_view_time_is_that_of_live_nodes_on_the_main_chain(string text, string[] ignored)
     {
         MeasuredData data = FitRun.Read(text);
-        Assert.That(data.Dashboard.Speed?.PerView, Is.EqualTo(0.5).Within(1e-9));
+        Assert.That(data.Dashboard.Speed?.SecondsPerView, Is.EqualTo(0.5).Within(1e-9));
         Assert.That(FitRun.Ignored(data).Select(reason => reason.ToString()), Is.EqualTo(ignored));
     }
 
     [Test]
     public void A_step_that_is_no_multiple_of_the_scrape_interval_adds_no_bias() => Assert.That(
-        FitRun.Read(Matrix(Series(View, "a", time => Live(time - time % 15), step: 20))).Dashboard.Speed?.PerView,
+        FitRun
+            .Read(Matrix(Series(View, "a", time => Live(time - time % 15), step: 20))).Dashboard.Speed?.SecondsPerView,
         Is.EqualTo(0.5).Within(0.01));
 
     [TestCase(View + "{chain=\"x\"} 1.37e+08\n" + View + "{chain=\"x\"} 1.38e+08\n", nameof(IgnoredAs.NoTimestamps))]
@@ -73,7 +74,7 @@ public sealed class MetricTests
     {
         MeasuredData data = FitRun.Read(text);
         Assert.That(FitRun.Ignored(data).Select(ignoredAs => ignoredAs.ToString()), Is.EqualTo([reason]));
-        Assert.That((data.Dashboard.Speed, data.Use.Part.Points.Count), Is.EqualTo(((ChainSpeed?)null, 1)));
+        Assert.That((data.Dashboard.Speed, data.Use.ReportSection.Points.Count), Is.EqualTo(((ChainSpeed?)null, 1)));
     }
 
     [Test]
@@ -143,8 +144,8 @@ public sealed class MetricTests
             FitRun.Command(files, "export", "openmetrics", files.PathOf("s.yaml"), "--to", export);
         Assert.That(code, Is.EqualTo(ExitCode.Ok), error);
         FitResult result = FitRun.Of(files, [export], FitTests.ProfileOf(files), flags: "profile", gains: "profile");
-        Assert.That(result.Known.Speed?.PerView, Is.EqualTo(0.8).Within(0.005));
-        Assert.That(result.Fit!.Figures, Has.Count.EqualTo(2));
+        Assert.That(result.Known.Speed?.SecondsPerView, Is.EqualTo(0.8).Within(0.005));
+        Assert.That(result.Fit!.Statistics, Has.Count.EqualTo(2));
         Assert.That(result.Fit.Findings.Single().Verdict, Is.Not.EqualTo(AssumptionVerdict.Contradicted));
         Assert.That(result.Check!.IsReproduced, Is.True);
     }

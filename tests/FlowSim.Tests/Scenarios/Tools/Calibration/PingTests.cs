@@ -24,7 +24,7 @@ public sealed class PingTests
     {
         double[] times = [.. Enumerable.Range(0, 60).Select(i => 90.0 + i % 3)];
         PingPath path = FitRun.Read(Log(reply, host, times) + $"{host}:\r\n  Min = 90ms, Max = 92ms, Mittel = 91ms\r\n"
-            + "rtt min/avg/max/mdev = 90.0/91.0/92.0/0.8 ms\n").Paths.Single();
+            + "rtt min/avg/max/mdev = 90.0/91.0/92.0/0.8 ms\n").PingPaths.Single();
         Assert.That(path.Host, Is.EqualTo(host));
         Assert.That(path.Times, Is.EqualTo(times));
     }
@@ -32,7 +32,7 @@ public sealed class PingTests
     [Test]
     public void A_console_code_page_is_read() => Assert.That(FitRun.Read([Encoding.Latin1.GetBytes(
         Log("\u008E\u00E2 HOST: \u00A1\u00A0=32 \u00A2\u00E0=#\u00AC\u00E1 TTL=55", "192.0.2.7", Steady(37, 60)))])
-        .Paths.Single().Times, Is.EqualTo(Steady(37, 60)));
+        .PingPaths.Single().Times, Is.EqualTo(Steady(37, 60)));
 
     [Test]
     public void Each_host_and_each_route_is_its_own_path()
@@ -41,11 +41,11 @@ public sealed class PingTests
             $"PING {host} ({host}) 56(84) bytes of data.\n" + Log(Linux, host, Steady(median, count));
         MeasuredData data = FitRun.Read(
             Run("192.0.2.1", 20, 30) + Run("192.0.2.2", 24, 50) + Run("192.0.2.1", 20, 40) + Run("192.0.2.1", 80, 60));
-        Assert.That(data.Paths.Select(path => (path.Host, Math.Floor(path.Median), path.Times.Count)),
+        Assert.That(data.PingPaths.Select(path => (path.Host, Math.Floor(path.Median), path.Times.Count)),
             Is.EqualTo([("192.0.2.1", 20.0, 70), ("192.0.2.1", 80.0, 60), ("192.0.2.2", 24.0, 50)]));
         data = FitRun.Read("host,rtt (ms)\n" + string.Concat(Steady(20, 50).Select(time =>
             Invariant($"a,{time}\nb,{3 * time:0.00}\n"))));
-        Assert.That(data.Paths.Select(path => (path.Host, path.Times.Count)), Is.EqualTo([("a", 50), ("b", 50)]));
+        Assert.That(data.PingPaths.Select(path => (path.Host, path.Times.Count)), Is.EqualTo([("a", 50), ("b", 50)]));
     }
 
     [TestCase("peer", 2, 0)]
@@ -54,7 +54,7 @@ public sealed class PingTests
     {
         MeasuredData data = FitRun.Read($"{column},rtt\n" + string.Concat(Steady(20, 50).Select(time =>
             Invariant($"a,{time}\nb,{3 * time:0.00}\n"))));
-        Assert.That((data.Paths.Count, data.Use.Ignored.Count), Is.EqualTo((paths, ignored)));
+        Assert.That((data.PingPaths.Count, data.Use.Ignored.Count), Is.EqualTo((paths, ignored)));
     }
 
     [TestCase("timestamp,host,latency(ms)")]
@@ -69,7 +69,7 @@ public sealed class PingTests
     public void The_only_column_in_milliseconds_has_the_pings(string heading)
     {
         PingPath path = FitRun.Read($"{heading}\n" + string.Concat(Steady(20, 50).Select(time =>
-            Invariant($"1790000000000,a,{time}\n")))).Paths.Single();
+            Invariant($"1790000000000,a,{time}\n")))).PingPaths.Single();
         Assert.That(path.Host, Is.EqualTo("a"));
         Assert.That(path.Times, Is.EqualTo(Steady(20, 50)));
     }
@@ -89,25 +89,25 @@ public sealed class PingTests
     {
         MeasuredData data = FitRun.Read(string.Concat(Enumerable.Repeat(lines, 100)));
         Assert.That(FitRun.Ignored(data).Select(ignoredAs => ignoredAs.ToString()), Is.EqualTo([reason]));
-        Assert.That(data.Paths, Is.Empty);
+        Assert.That(data.PingPaths, Is.Empty);
     }
 
     [Test]
     public void Steady_pings_contradict_the_assumed_jitter_unless_they_are_rounded()
     {
-        Indication steady = Jitter(Steady(88, 200));
+        AssumptionTest steady = Jitter(Steady(88, 200));
         Assert.That((steady.Verdict, steady.Assumption.Choices[steady.ChoiceInProfile].Name),
             Is.EqualTo((AssumptionVerdict.Contradicted, "hardly-any")));
         // Whole milliseconds hide the 4 % by which a path of 22 ms varies.
         Assert.That(Jitter([.. Enumerable.Range(0, 200).Select(i => i % 50 == 0 ? 33.0 : 22)]).Verdict,
             Is.EqualTo(AssumptionVerdict.Open));
 
-        static Indication Jitter(double[] times)
+        static AssumptionTest Jitter(double[] times)
         {
             using Written files = new Written().With("ping.txt", Log(Linux, "192.0.2.7", times));
             FitResult result = FitRun.Of(files, [files.PathOf("ping.txt")],
                 InputFile.BuiltIn("Profiles", "mainnet-2024.yaml"));
-            Assert.That(result.Fit!.Held.Runs, Is.Empty, "pings need no simulation");
+            Assert.That(result.Fit!.BaseModel.Runs, Is.Empty, "pings need no simulation");
             return result.Fit.Findings.Single(finding => finding.Assumption.Name is "jitter");
         }
     }

@@ -57,7 +57,7 @@ public sealed class RecoverRunbookTests
     {
         using Written files = new();
         RecoveryRequest request = OrderOf(files, SomeSnapshot.Small);
-        Assert.That((request.At.LastToSubmit, request.Recovery.FirstView, request.Later.FirstView),
+        Assert.That((request.At.LastViewToSubmit, request.Recovery.FirstView, request.RecoveryIfMissed.FirstView),
             Is.EqualTo((7_560_919UL, 7_561_000UL, 7_561_600UL)));
         Assert.That(request.Recovery.AheadOfSchedule(request.At), Is.EqualTo(300));
     }
@@ -77,7 +77,7 @@ public sealed class RecoverRunbookTests
         };
         RecoveryRequest request = OrderOf(files, snapshot);
         RecoveryEpoch printed = request.Recovery;
-        long deadline = Runbook(files, request).Deadlines.Earliest(request.At.LastToSubmit) - snapshot.Now;
+        long deadline = Runbook(files, request).Deadlines.Earliest(request.At.LastViewToSubmit) - snapshot.Now;
         RunSpec spec = Plan.Of(files.With("s.yaml", FormattableString.Invariant($$"""
             format: 2
             scenarios:
@@ -102,7 +102,7 @@ public sealed class RecoverRunbookTests
         Simulation.Run(spec, [new Listener(entry =>
         {
             if (entry is not { Node.Index: 0, Notice: Notice.Finalized { Block: var block } }) return;
-            if (snapshot.View + block.View.Value <= request.At.LastToSubmit) reached = entry.At.TotalSeconds;
+            if (snapshot.View + block.View.Value <= request.At.LastViewToSubmit) reached = entry.At.TotalSeconds;
             epochs = ((KeyValueSnapshot)block.State!).Epochs;
         }), .. OracleCatalogue.All(spec)]);
         EpochTiming entered = epochs!.Current.Timing;
@@ -127,7 +127,7 @@ public sealed class RecoverRunbookTests
             ViewTime = rate is { } views ? new SimDuration((long)(1e9 / views)) : null,
         }.ToRequest();
         Deadlines deadlines = new(request, CruiseControlConfig.Default, 1 / 7.0);
-        Assert.That(deadlines.Earliest(request.At.LastToSubmit) - request.RequestedAt, Is.InRange(least, most));
+        Assert.That(deadlines.Earliest(request.At.LastViewToSubmit) - request.RequestedAt, Is.InRange(least, most));
     }
 
     [Test]
@@ -137,8 +137,8 @@ public sealed class RecoverRunbookTests
         RecoveryRequest request =
             OrderOf(files, SomeSnapshot.Testnet with { ViewsLeft = 1_500, SecondsBehind = 21_600 });
         Deadlines deadlines = new(request, CruiseControlConfig.Default, 1 / 7.0);
-        Assert.That(request.IsMissed);
-        Assert.That(deadlines.Earliest(request.At.LastToSubmit) - request.RequestedAt,
+        Assert.That(request.IsTooLate);
+        Assert.That(deadlines.Earliest(request.At.LastViewToSubmit) - request.RequestedAt,
             Is.InRange(99_500 / 2 - 21_600 - 70, 99_500 / 2 - 21_600));
     }
 
@@ -156,8 +156,8 @@ public sealed class RecoverRunbookTests
     {
         EpochLengths lengths = new(4_000, 4_000, 200, 100, 600);
         FallbackState at = new(lengths, 0, 0, 3_999, lengths.ViewTime, 4_000, 0);
-        Forecast forecast = Forecast.Of(at, RecoveryEpoch.Ending(at, 8_000, 1_200)!, CruiseControlConfig.Default,
-            SimDuration.FromMilliseconds(90), [CruiseControlConfig.Default.MinViewDuration], isMoved: true);
+        Forecast forecast = Forecast.Of(at, RecoveryEpoch.TryEndingAt(at, 8_000, 1_200)!, CruiseControlConfig.Default,
+            SimDuration.FromMilliseconds(90), [CruiseControlConfig.Default.MinViewDuration], isScheduleMoved: true);
         Assert.That(forecast.Surge, Is.Null);
     }
 
@@ -187,7 +187,7 @@ public sealed class RecoverRunbookTests
         RecoveryRequest request = OrderOf(files, SomeSnapshot.Testnet);
         RecoveryEpoch epoch =
             request.Recovery with { FirstView = request.Recovery.FirstView + shifted, StakingViews = staking };
-        if (rule is null) Assert.That(RecoveryRules.Violation(request.At, epoch), Is.Null);
+        if (rule is null) Assert.That(RecoveryRules.FirstViolation(request.At, epoch), Is.Null);
         else
         {
             Assert.That(() => Runbook(files, request with { Recovery = epoch }),

@@ -18,7 +18,7 @@ public sealed class RecoveryEpochTests
     private static FallbackState At(ulong view = View, ulong extensions = 1)
     {
         FallbackState at = new(Testnet, Now, view, FinalView, Testnet.ViewTime, 0, extensions);
-        return at with { TargetEnd = at.When(FinalView + 1) };
+        return at with { TargetEnd = at.StartOf(FinalView + 1) };
     }
 
     /// <summary>Published: March 2025, January 2026 and November 2026, with the views that operators left after the
@@ -30,10 +30,10 @@ public sealed class RecoveryEpochTests
         long seconds, ulong afterStaking, ulong views, ulong staking)
     {
         FallbackState at = At();
-        RecoveryEpoch recovery = RecoveryEpoch.Ending(at, at.TargetEnd + seconds, afterStaking)!;
+        RecoveryEpoch recovery = RecoveryEpoch.TryEndingAt(at, at.TargetEnd + seconds, afterStaking)!;
         Assert.That((recovery.Views, recovery.StakingViews, recovery.Seconds), Is.EqualTo((views, staking, seconds)));
-        Assert.That(afterStaking, Is.GreaterThan(Testnet.MinAfterStaking), "the rule for the staking phase");
-        Assert.That(Testnet.DefaultAfterStaking, Is.GreaterThan(Testnet.MinAfterStaking));
+        Assert.That(afterStaking, Is.GreaterThan(Testnet.MinViewsAfterStaking), "the rule for the staking phase");
+        Assert.That(Testnet.DefaultViewsAfterStaking, Is.GreaterThan(Testnet.MinViewsAfterStaking));
         Assert.That((recovery.FirstView, recovery.StakingEndView, recovery.FinalView),
             Is.EqualTo((FinalView + 1, FinalView + staking, FinalView + views)));
     }
@@ -42,10 +42,10 @@ public sealed class RecoveryEpochTests
     public void The_window_closes_a_threshold_before_the_extension()
     {
         FallbackState at = At();
-        Assert.That((at.LastToSubmit, at.NextExtension), Is.EqualTo((137_218_565UL, 137_219_565UL)));
-        Assert.That((at.When(FinalView) - Now) / 3600.0, Is.EqualTo(10.8).Within(0.05), "published: 10.8 h left");
-        Assert.That(At(at.LastToSubmit).IsOpen);
-        Assert.That(At(at.LastToSubmit + 1).IsOpen, Is.False);
+        Assert.That((at.LastViewToSubmit, at.NextExtensionView), Is.EqualTo((137_218_565UL, 137_219_565UL)));
+        Assert.That((at.StartOf(FinalView) - Now) / 3600.0, Is.EqualTo(10.8).Within(0.05), "published: 10.8 h left");
+        Assert.That(At(at.LastViewToSubmit).CanSubmitInTime);
+        Assert.That(At(at.LastViewToSubmit + 1).CanSubmitInTime, Is.False);
     }
 
     /// <summary>The plan of November 2026 had a second one for that case: the end half a day later, with 81,500 views.
@@ -55,10 +55,10 @@ public sealed class RecoveryEpochTests
     {
         FallbackState at = At();
         long end = at.TargetEnd + 47_550;
-        FallbackState extended = at.Extended;
+        FallbackState extended = at.AfterNextExtension;
         Assert.That(extended.TargetEnd - end, Is.EqualTo(50_000 - 47_550), "the epoch would begin after its end");
-        Assert.That(RecoveryEpoch.Ending(extended, end, 12_000), Is.Null);
-        RecoveryEpoch later = RecoveryEpoch.EndingFrom(extended, end, 12_000);
+        Assert.That(RecoveryEpoch.TryEndingAt(extended, end, 12_000), Is.Null);
+        RecoveryEpoch later = RecoveryEpoch.EndingAtOrAfter(extended, end, 12_000);
         Assert.That((later.FirstView, later.Views, later.StakingViews, later.TargetEnd),
             Is.EqualTo((137_320_566UL, 81_500UL, 69_500UL, end + 43_200)));
     }
@@ -69,14 +69,14 @@ public sealed class RecoveryEpochTests
         EpochLengths lengths = new(
             SomeEpochs.Length, SomeEpochs.Length, 10, SomeEpochs.Threshold, SomeEpochs.Extension);
         FallbackState at = new(lengths, 0, 200, SomeEpochs.Final, lengths.ViewTime, 1_100, 0);
-        Assert.That(FaultAt(at.NextExtension - 1, at), Is.EqualTo(EpochEventFault.None));
-        Assert.That(FaultAt(at.NextExtension, at), Is.EqualTo(EpochEventFault.WrongFirstView));
-        Assert.That(FaultAt(at.NextExtension, at.Extended), Is.EqualTo(EpochEventFault.None));
+        Assert.That(FaultAt(at.NextExtensionView - 1, at), Is.EqualTo(EpochEventFault.None));
+        Assert.That(FaultAt(at.NextExtensionView, at), Is.EqualTo(EpochEventFault.WrongFirstView));
+        Assert.That(FaultAt(at.NextExtensionView, at.AfterNextExtension), Is.EqualTo(EpochEventFault.None));
     }
 
     private static EpochEventFault FaultAt(ulong view, FallbackState planned)
     {
-        RecoveryEpoch recovery = RecoveryEpoch.EndingFrom(planned, planned.TargetEnd + 1_000, 300);
+        RecoveryEpoch recovery = RecoveryEpoch.EndingAtOrAfter(planned, planned.TargetEnd + 1_000, 300);
         return SomeEpochs.In(EpochPhase.Fallback)
             .After(view, SomeEpochs.Recover(SomeEpochs.Setup(2, recovery.FirstView))).Outcomes.Single().Fault;
     }
@@ -89,7 +89,7 @@ public sealed class RecoveryEpochTests
     public void Extensions_put_the_contracts_schedule_ahead(ulong extensions, long seconds, long expected)
     {
         FallbackState at = At(extensions: extensions);
-        RecoveryEpoch recovery = RecoveryEpoch.Ending(at, at.TargetEnd + seconds, 12_000)!;
+        RecoveryEpoch recovery = RecoveryEpoch.TryEndingAt(at, at.TargetEnd + seconds, 12_000)!;
         Assert.That(recovery.AheadOfSchedule(at), Is.EqualTo(expected));
     }
 }

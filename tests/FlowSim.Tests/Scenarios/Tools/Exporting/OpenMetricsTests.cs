@@ -128,7 +128,7 @@ public sealed class OpenMetricsTests
         RunSpec run = Plan.Of(ScenarioFile.Load(tiny.Scenario))[0].Spec;
         Scrape scrape = new(run, [0], SimDuration.FromSeconds(10));
         Simulation.Run(run, [scrape]);
-        Assert.That(scrape.Answers[0].Values[FlowGoMetrics.PlaceOf("consensus_compliance_current_epoch_final_view")],
+        Assert.That(scrape.Answers[0].Values[FlowGoMetrics.IndexOf("consensus_compliance_current_epoch_final_view")],
             Is.EqualTo(run.Epochs[0].FinalView.Value));
     }
 

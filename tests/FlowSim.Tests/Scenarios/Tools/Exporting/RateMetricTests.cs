@@ -48,7 +48,7 @@ public sealed class RateMetricTests
         CsvRow[] runs = CsvRow.Read(tiny.Derived, AllRunsCsv.File), printed = Rates(tiny);
         Assert.That(runs, Has.Length.EqualTo(Sizes.Of(2 * 2 * 2 * 2, full: 2 * 2 * 2 * 3 * 2)));
         var groups = runs.ToLookup(Key);
-        foreach (RatePerCase rate in RateMetrics.Main)
+        foreach (RatePerCase rate in RateMetrics.AlwaysExported)
         {
             string cases = $"execution-{rate.Column}";
             CsvRow[] rows = [.. printed.Where(row => row.Has("metric", rate.Metric.Name))];
@@ -72,7 +72,7 @@ public sealed class RateMetricTests
                 Notation.MeanCount.Text(all.Average(run => run.Number("execution-nodes-diverged"))).ToString())));
 
         foreach (CsvRow row in CsvRow.Read(tiny.Derived, EstimatesCsv.File)
-            .Where(row => row.Has("metric", WindowMetrics.Diverged.Name)))
+            .Where(row => row.Has("metric", WindowMetrics.DivergedExecutionShare.Name)))
         {
             Assert.That(Sum(groups[Key(row)], "execution-nodes-diverged") / Sum(groups[Key(row)], "execution-nodes"),
                 Is.EqualTo(row.Number("value")).Within(1e-12));
@@ -80,7 +80,7 @@ public sealed class RateMetricTests
 
         Assert.That(CsvRow.Read(tiny.Derived, ArmsCsv.File).Select(row => row["metric"]), Has.None.EqualTo(Rejoin));
         File.AppendAllText(tiny.Scenario,
-            $"    decides: [{string.Join(", ", RateMetrics.Main.Select(rate => rate.Metric.Name))}]\n");
+            $"    decides: [{string.Join(", ", RateMetrics.AlwaysExported.Select(rate => rate.Metric.Name))}]\n");
         var named = Answered.Of(tiny, "--figures");
         Assert.That(named.Table.Caption, Does.Contain("runs with a divergence by backup-age over"));
         Assert.That(named.Output, Does.Contain("\n0 runs simulated"));
@@ -247,7 +247,7 @@ public sealed class RateMetricTests
     }
 
     private static CsvRow[] Rates(Tiny tiny) => [.. CsvRow.Read(tiny.Derived, EstimatesCsv.File)
-        .Where(row => RateMetrics.Main.Any(rate => row.Has("metric", rate.Metric.Name)))];
+        .Where(row => RateMetrics.AlwaysExported.Any(rate => row.Has("metric", rate.Metric.Name)))];
 
     private static double Sum(IEnumerable<CsvRow> rows, string heading) => rows.Sum(row => row.Number(heading));
 }

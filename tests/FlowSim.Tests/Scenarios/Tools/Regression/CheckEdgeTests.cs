@@ -58,7 +58,7 @@ internal sealed class CheckEdgeTests : AcceptedNight
         (int code, _, string error) = Check("--budget", "1ns", "--accept", "anything");
         Assert.That(code, Is.EqualTo(ExitCode.InputOutputFailure));
         Assert.That(error, Does.Contain("the time limit (--budget) was reached"));
-        Assert.That(Read().Accepted, Has.Count.EqualTo(1));
+        Assert.That(Read().Acceptances, Has.Count.EqualTo(1));
     }
 
     [Test, Long]
@@ -88,7 +88,7 @@ internal sealed class CheckEdgeTests : AcceptedNight
             "nodes: nodes.csv\n    faults: [ { crash: { role: consensus, count: 1 }, during: 20s.. } ]");
         Edit(Night.Scenario, "max: 1.5", "max: 100");
         Check("--accept", "somebody leaves");
-        Assert.That(Read().Runs.SelectMany(run => run.Wrong), Is.Empty);
+        Assert.That(Read().Runs.SelectMany(run => run.FailureCodes), Is.Empty);
         (int code, _, string error) = Check("--new-seeds", "9", "--night", "2026-12-24");
         Assert.That(code, Is.EqualTo(ExitCode.ExpectationMissed));
         Assert.That(error, Does.Match(
@@ -96,7 +96,7 @@ internal sealed class CheckEdgeTests : AcceptedNight
 
         Edit(Night.Scenario, "count: 1", "count: 3");
         Check("--accept", "three leave");
-        Assert.That(Read().Runs.SelectMany(run => run.Wrong), Has.Member("chain-stopped"));
+        Assert.That(Read().Runs.SelectMany(run => run.FailureCodes), Has.Member("chain-stopped"));
         Assert.That(Check("--new-seeds", "2").Code, Is.EqualTo(ExitCode.Ok), "that chains stop here is known");
     }
 

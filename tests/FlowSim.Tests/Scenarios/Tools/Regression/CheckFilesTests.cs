@@ -92,7 +92,7 @@ public sealed class CheckFilesTests
         RunNote broken = new(new RunKey("s", "set", 1), "s, set set, seed 1: invariant violated: agreement");
         Check check = new("s.yaml", new DateOnly(2026, 12, 24), Baseline.None, [], [], [])
         {
-            Failed = [broken],
+            RunsWithoutResult = [broken],
             WhyIncomplete = "FlowSim is wrong",
         };
         using MemoryStream xml = new();

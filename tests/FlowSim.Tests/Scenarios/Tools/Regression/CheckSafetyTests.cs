@@ -84,8 +84,8 @@ public sealed class CheckSafetyTests
     {
         ComparedRun pair = Of(1, _ => [("local-timeouts", 3)], _ => [("local-timeouts", 3)]).Runs[0];
         pair = pair with { Before = pair.Before! with { EndsHalted = before } };
-        BaselineRun now = SafetyMeasure.WithHalt(pair.Now! with { EndsHalted = true }, pair);
-        Assert.That(now.Figures[SafetyMeasure.HaltedAtEnd.Name].Value, Is.EqualTo(halted));
+        BaselineRun now = SafetyMeasure.WithHaltedAtEnd(pair.Now! with { EndsHalted = true }, pair);
+        Assert.That(now.MetricValues[SafetyMeasure.HaltedAtEnd.Name].Value, Is.EqualTo(halted));
     }
 
     [Test]
@@ -94,7 +94,7 @@ public sealed class CheckSafetyTests
         Check check = Of(2, _ => [("diverged-executors", 0), ("sealing-lost", 5)],
             _ => [(Share, 0.5), ("halted", 1), ("diverged-nodes", 5), ("diverged-executors", 1),
                 ("sealing-lost", new CensoredValue(90, CensoringKind.AtLeast))]);
-        Assert.That(check.SafetyChanges.Select(change => change.What), Is.EqualTo((string[])
+        Assert.That(check.SafetyChanges.Select(change => change.Description), Is.EqualTo((string[])
         [
             "runs that ended halted or stalled rose from 0 of 2 to 2 of 2",
             "execution nodes that detected their divergence rose from 0 to 2",
@@ -158,11 +158,11 @@ public sealed class CheckSafetyTests
             ["s"] = Criteria.Default with { Decides = decides },
         });
         return new Check("s.yaml", default, Baseline.None with { Runs = [.. runs.Select(run => run.Before!)] }, runs,
-            tests.Moved, [])
+            tests.ChangedMetrics, [])
         { SafetyChanges = SafetyChange.FindAll(runs, tests, new HashSet<string>()) };
 
         static BaselineRun Line(int seed, string digest, Func<int, (string, CensoredValue)[]> values) => new(
             new RunKey("s", "hcu", (ulong)seed), "", digest, [], [],
-            values(seed).ToDictionary(), [new CountedWindow("0s..5m", 6, 3).Line]);
+            values(seed).ToDictionary(), [new CountedWindow("0s..5m", 6, 3).PlanLine]);
     }
 }

@@ -40,8 +40,8 @@ internal sealed class CheckTests : AcceptedNight
         using StringWriter again = new();
         BaselineText.Write(again, read);
         Assert.That(again.ToString(), Is.EqualTo(File.ReadAllText(Baseline)));
-        Assert.That(read.Accepted, Is.EqualTo((Acceptance[])[new(new DateOnly(2026, 12, 23), "first night")]));
-        Assert.That(read.Runs.Select(run => run.Figures.Count), Has.All.GreaterThan(10));
+        Assert.That(read.Acceptances, Is.EqualTo((Acceptance[])[new(new DateOnly(2026, 12, 23), "first night")]));
+        Assert.That(read.Runs.Select(run => run.MetricValues.Count), Has.All.GreaterThan(10));
     }
 
     /// <summary>Fingerprints of the first format covered messages that change nothing.</summary>
@@ -56,7 +56,7 @@ internal sealed class CheckTests : AcceptedNight
             .Split(' ', StringSplitOptions.RemoveEmptyEntries)[2];
         Edit(Baseline, other, "0123456789abcdef0123456789abcdef");
         Assert.That(Check().Code, Is.EqualTo(expected));
-        string finality = MetricToken.Format(run.Figures["finality-p50"]);
+        string finality = MetricToken.Format(run.MetricValues["finality-p50"]);
         Edit(Baseline, $" {finality} ", " 9.25 ");
         Assert.That(Check().Code, Is.EqualTo(ExitCode.ExpectationMissed));
     }
@@ -195,7 +195,7 @@ internal sealed class CheckTests : AcceptedNight
     public void A_figure_that_is_measured_otherwise_is_named()
     {
         Baseline read = Read();
-        double[] gaps = [.. read.Runs.Select(run => run.Figures["view-time-p50"].Value)];
+        double[] gaps = [.. read.Runs.Select(run => run.MetricValues["view-time-p50"].Value)];
         string digits = gaps[0].ToString(CultureInfo.InvariantCulture);
         Edit(Baseline, digits, digits + "1");
         Assert.That(Check().Error,

@@ -106,7 +106,7 @@ internal sealed class HistoryTests : AcceptedNight
     {
         Pool(27, 1);
         // Files in place of the cache's future folders stop the check, as a full disk does.
-        string[] blocked = [.. Enumerable.Range(0, 256).Select(i => Path.Combine(Night.Results, RecordStore.Name,
+        string[] blocked = [.. Enumerable.Range(0, 256).Select(i => Path.Combine(Night.Results, RecordStore.FolderName,
             i.ToString("x2", CultureInfo.InvariantCulture))).Where(path => !Directory.Exists(path))];
         foreach (string path in blocked) File.WriteAllText(path, "");
         (int code, string output, string error) = Check("--night", "2026-12-27", "--new-seeds", "5");
@@ -136,7 +136,7 @@ internal sealed class HistoryTests : AcceptedNight
     public void An_interrupted_night_counts_its_new_seeds_as_unfinished()
     {
         Pool(27, 1);
-        string records = Path.Combine(Night.Results, RecordStore.Name);
+        string records = Path.Combine(Night.Results, RecordStore.FolderName);
         int Cached() => Directory.GetFiles(records, "*", SearchOption.AllDirectories).Length;
         int before = Cached();
         using CancellationTokenSource interrupt = new();

@@ -24,7 +24,7 @@ public sealed class DiffTests
             DigestEntries = [Before.DigestEntries[0], new("b", "2 s  x waits")],
             Sentences = ["It went well.", "x leads it.", "Few vote."],
         };
-        Assert.That(after.Since(Before), Is.EqualTo([
+        Assert.That(after.DescribeDifferencesFrom(Before), Is.EqualTo([
             "older build:  2 s  x votes", "this build:   2 s  x waits", "",
             "Explanation of the view (- older build only, + this build only):",
             "  It went well.", "  x leads it.", "- All vote.", "+ Few vote."]));
@@ -34,7 +34,7 @@ public sealed class DiffTests
     public void What_has_no_words_of_its_own_is_named_by_those_that_it_has()
     {
         ViewStory after = Before with { DigestEntries = [Before.DigestEntries[0], new("c", "2 s  x votes")] };
-        Assert.That(after.Since(Before), Is.EqualTo([
+        Assert.That(after.DescribeDifferencesFrom(Before), Is.EqualTo([
             "same event, different content:  1 s  x starts", "",
             "Both builds explain the view the same way:", "  It went well.", "  x leads it.", "  All vote."]));
     }
@@ -44,7 +44,8 @@ public sealed class DiffTests
     {
         ViewStory older = new([new("a", "x begins"), new("b", "x votes"), new("c", "x waits")], []);
         ViewStory newer = new([new("a", "x starts"), new("b", "x times out"), new("d", "x waits")], []);
-        Assert.That(newer.Since(older), Has.Some.EndsWith("x times out").And.Some.Contains("in wording only"));
+        Assert.That(newer.DescribeDifferencesFrom(older),
+            Has.Some.EndsWith("x times out").And.Some.Contains("in wording only"));
     }
 
     [Test]
@@ -58,7 +59,7 @@ public sealed class DiffTests
 
     [Test]
     public void A_field_that_the_older_build_lacks_is_no_difference_but_a_new_halt_is() => Assert.That(
-        ChangedRecordField.KnownToBoth("""{"metrics":{"same":1},"starts":[{"at":1},{"at":2}]}""",
+        ChangedRecordField.CompareKnownFields("""{"metrics":{"same":1},"starts":[{"at":1},{"at":2}]}""",
             """
             {"metrics":{"same":1,"new":5},"starts":[{"at":1,"by":7},{"at":3}],"latency_ms":[1],"haltedSince_ns":9}
             """u8.ToArray()).Select(figure => figure.Name), Is.EqualTo(["starts[1].at", "haltedSince_ns"]));
@@ -67,7 +68,7 @@ public sealed class DiffTests
     public void The_folder_of_a_native_program_is_that_program()
     {
         using Written files = new Written().With("flowsim", "");
-        Assert.That(OlderBuild.At(Path.GetDirectoryName(files.PathOf("flowsim"))!).Path,
+        Assert.That(OlderBuild.Locate(Path.GetDirectoryName(files.PathOf("flowsim"))!).Path,
             Is.EqualTo(files.PathOf("flowsim")));
     }
 
@@ -77,12 +78,12 @@ public sealed class DiffTests
         using Tiny tiny = new();
         PlannedRun run = Plan.Of(ScenarioFile.Load(tiny.Scenario))[0];
         List<DigestCheckpoint> course = [];
-        RunRecord? record = new CheckpointEmitter(run).Views(mark =>
+        RunRecord? record = new CheckpointEmitter(run).SimulateByView(mark =>
         {
             course.Add(mark);
             return true;
         }, CancellationToken.None);
-        ViewStory story = new CheckpointEmitter(run).Within(new View(9), CancellationToken.None);
+        ViewStory story = new CheckpointEmitter(run).TraceView(new View(9), CancellationToken.None);
         Assert.That(course.Select(mark => mark.Name), Is.EqualTo([
             .. Enumerable.Range(2, course.Count - 1).Select(view => $"{view}"), "end"]));
         Assert.That(record!.Digest, Is.EqualTo(course[^1].Digest));

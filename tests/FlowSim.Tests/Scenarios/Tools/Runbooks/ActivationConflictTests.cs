@@ -79,7 +79,7 @@ public sealed class ActivationConflictTests
         {
             At = DateTime.UnixEpoch.AddSeconds(Mainnet.Now).AddHours(4),
             Height = height,
-            Versions = SnapshotReader.Versions(files.PathOf("state.json")),
+            SnapshotVersions = SnapshotReader.ReadVersions(files.PathOf("state.json")),
         }).Select(conflict => conflict.Text)];
     }
 

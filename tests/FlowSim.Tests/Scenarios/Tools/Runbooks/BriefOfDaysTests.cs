@@ -52,16 +52,19 @@ public sealed class BriefOfDaysTests
         using Written files = new Written().With("nodes.csv",
             ListOf("100@0.49.0 100@0.49.0 100@0.49.0 100@0.49.0 100@0.49.0 100@0.49.0 100@0.49.0", "0.49.0"));
         RunbookRequest order = OrderOf(files, strategy);
-        Measurement run = new(new RunKey("s", "a", 1), [new MetricValue(DivergenceMetrics.FinalityLost.Name, 1.21e6)],
+        Measurement run = new(new RunKey("s", "a", 1),
+            [new MetricValue(DivergenceMetrics.FinalityDowntime.Name, 1.21e6)],
             new DurationHistogram(), new ViewSeries(1, []));
         RunbookResult planned = new(new RunbookScenario("as-planned", "") { Length = SimDuration.Zero }, [run]);
         Preparations checks = new(order, order.Clusters);
-        Assert.That(new LongAnswer(order, planned, checks).Text, Does.StartWith(answer));
+        Assert.That(new CompressedHaltAnswer(order, planned, checks).Text, Does.StartWith(answer));
         RunbookResult stuck = planned with { Runs = [run with { UnsealedSince = SimTime.Zero }] };
         if (strategy is "spork")
-            Assert.That(new LongAnswer(order, stuck, checks).Text, Does.StartWith(FirstAnswer.Unplanned));
+            Assert.That(new CompressedHaltAnswer(order, stuck, checks).Text,
+                Does.StartWith(HaltAnswer.NoRecoveryAnswer));
         else
-            Assert.That(new LongAnswer(order, stuck, checks).Text, Does.StartWith("Possibly, and without recovering: "
+            Assert.That(new CompressedHaltAnswer(order, stuck, checks).Text,
+                Does.StartWith("Possibly, and without recovering: "
                 + "that happened in 1 of 1 run.").And.Not.Contain("Unlikely"));
     }
 
@@ -114,9 +117,9 @@ public sealed class BriefOfDaysTests
         };
         using Written files = new Written().With("nodes.csv", ListOf("100@0.49.0" + SixNew, "0.49.0"));
         RunbookRequest order = OrderOf(files, "rolling") with { At = read.AddHours(1) };
-        order = order with { Epoch = EpochAhead.At(order.At!.Value, saved, order.Lengths) };
-        Assert.That(order.Epoch!.Until(read.AddDays(14), order.Lengths).Select(epoch =>
-            (epoch.Ends - epoch.DkgStart, epoch.DkgEnd - epoch.DkgStart)), Is.EqualTo(Enumerable.Repeat(
+        order = order with { Epoch = EpochAhead.At(order.At!.Value, saved, order.ProfileLengths) };
+        Assert.That(order.Epoch!.EpochsUntil(read.AddDays(14), order.ProfileLengths).Select(epoch =>
+            (epoch.End - epoch.DkgStart, epoch.DkgEnd - epoch.DkgStart)), Is.EqualTo(Enumerable.Repeat(
                 (TimeSpan.FromSeconds(32_000), TimeSpan.FromSeconds(24_000)), 2)));
         Assert.That((order.HasProfileDkgLength, order.FirstState(Days)), Is.EqualTo((false, (YamlMapping?)null)));
     }

@@ -39,7 +39,7 @@ public sealed class BriefPlanTests
             seen.UnionWith(plan.Steps.Select(step => step.Kind.ToString()));
             if (plan.IsDowngrade) seen.Add("downgrade");
             if (plan.KeptNewer.Any()) seen.Add("newer");
-            if (plan.Steps.Any(step => step.Limits.Count > 0)) seen.Add("limit");
+            if (plan.Steps.Any(step => step.OperatorLimits.Count > 0)) seen.Add("limit");
             if (plan.Steps.Any(step => step.Batches.Count > 0)) seen.Add("batches");
         }
 
@@ -56,7 +56,7 @@ public sealed class BriefPlanTests
             Version = "0.49.0", Operator = node.Role == Role.Verification ? "one" : node.Operator,
         })];
         Assert.That(OrderOf(files, fleet, "rolling").Plan.Steps.SelectMany(step => step.Batches)
-            .Single(batches => batches.Role == Role.Verification).Size, Is.EqualTo(most));
+            .Single(batches => batches.Role == Role.Verification).MaxBatchSize, Is.EqualTo(most));
     }
 
     [TestCase("hcu", 1), TestCase("protocol-version", 0), TestCase("rolling", 0)]
@@ -64,8 +64,8 @@ public sealed class BriefPlanTests
     {
         using Written files = new();
         RunbookRequest request = OrderOf(files, FleetOf("0.49.0", "verificationB=0.50.0"), strategy);
-        Assert.That(request.Plan.Nodes(StepKind.Revert), Is.Empty);
-        Assert.That(VersionChecks.Select(request, request.Plan).Select(check => check.Text),
+        Assert.That(request.Plan.NodesIn(StepKind.Revert), Is.Empty);
+        Assert.That(VersionChecks.FindWarnings(request, request.Plan).Select(check => check.Text),
             Has.Exactly(checks).StartsWith("verificationB"));
     }
 
@@ -136,7 +136,7 @@ public sealed class BriefPlanTests
         {
             Timing = VerifierTiming.Candidates(request).Single(timing => timing.Name == name),
         };
-        Assert.That(Duties.List(request)[2],
+        Assert.That(Duties.BuildTable(request)[2],
             Has.One.Contains($"Within 10 s after the node finalizes height {block}"));
         Assert.That(new BriefSheet(request, []).Make().Step("Start the restart script").Command,
             Does.EndWith($" finalized {block} && RESTART"));
@@ -144,7 +144,7 @@ public sealed class BriefPlanTests
         Assert.That(Blocks("late-scripts") - Blocks("as-planned"), Is.EqualTo(25));
 
         long? Blocks(string scenario) => request.Strategy.Rehearsals(request)
-            .Single(candidate => candidate.Name == scenario).Upgrade.Rollouts[0].NotBefore;
+            .Single(candidate => candidate.Name == scenario).Upgrade.Rollouts[0].NotBeforeHeight;
     }
 
     [TestCase("registry.example/consensus:v0.50.0-without-adx", "0.50.0", "-without-adx")]
@@ -157,7 +157,7 @@ public sealed class BriefPlanTests
     public void An_image_has_a_version_and_a_flavour(string text, string? version, string flavour)
     {
         var image = NodeImage.Parse(text);
-        Assert.That((image.Version?.ToString(), image.Flavour), Is.EqualTo((version, flavour)));
+        Assert.That((image.Version?.ToString(), image.BuildSuffix), Is.EqualTo((version, flavour)));
     }
 
     [Test]
@@ -170,8 +170,8 @@ public sealed class BriefPlanTests
         {
             string text = string.Concat(random.GetItems(pieces, random.Next(5)));
             if (NodeImage.Parse(text) is not { Version: { } version } image) continue;
-            Assert.That(NodeImage.Reported(version, "-arm"), Is.Not.Null, text);
-            Assert.That(text, Does.Contain(version + image.Flavour).Or.Contain(" ").Or.Contain("\n"));
+            Assert.That(NodeImage.ReportedVersion(version, "-arm"), Is.Not.Null, text);
+            Assert.That(text, Does.Contain(version + image.BuildSuffix).Or.Contain(" ").Or.Contain("\n"));
             read++;
         }
 
@@ -184,7 +184,7 @@ public sealed class BriefPlanTests
         using Written files = new();
         RunbookRequest request = OrderOf(files, FleetOf("0.50.0",
             "consensusA=v0.50.0-without-adx consensusB=v0.50.0-arm"), "protocol-version");
-        Assert.That((request.Plan.Steps.Count, request.Inventory.IsDone), Is.EqualTo((0, true)));
+        Assert.That((request.Plan.Steps.Count, request.Inventory.HasNoOlderNodes), Is.EqualTo((0, true)));
     }
 
     [TestCase("executionA=0.49.0", "0.50.0")]
@@ -206,7 +206,7 @@ public sealed class BriefPlanTests
             + $"consensusB=consensus{Digest} accessA=access@sha256:cd"), "rolling", to: "access:v0.50.0@sha256:CD")
             .Inventory;
         Assert.That(inventory.Nodes.Where(node => node.Name is "accessA" or "consensusB")
-            .Select(node => $"{inventory.Current(node)}{inventory.FlavourOf(node)}"),
+            .Select(node => $"{inventory.CurrentVersionOf(node)}{inventory.BuildSuffixOf(node)}"),
             Is.EqualTo((string[])["0.50.0", "0.48.2-arm"]));
     }
 
@@ -228,19 +228,19 @@ public sealed class BriefPlanTests
     private static void AssertAgreement(Node[] fleet, RunbookRequest request, RunSpec spec, string round)
     {
         UpgradeSpec upgrade = spec.Upgrade!;
-        Assert.That(spec.Nodes.Select((node, i) => (node.Name, upgrade.FirstOf(i).Version!.ToString())),
+        Assert.That(spec.Nodes.Select((node, i) => (node.Name, upgrade.InitialImageOf(i).Version!.ToString())),
             Is.EquivalentTo(fleet.Select(node => (node.Name, node.Version))), round);
 
         Sheet sheet = new BriefSheet(request, []).Make();
-        IReadOnlyList<IReadOnlyList<string>> table = Duties.List(request);
+        IReadOnlyList<IReadOnlyList<string>> table = Duties.BuildTable(request);
         List<string> printed = [];
         for (int column = 1; column < table[0].Count; column++)
         {
             if (request.Plan.Steps[column - 1].Turns is { } turns)
             {
                 // In a downgrade, each node waits only for the one before.
-                printed.AddRange(sheet.Parts.Single(part => part.Question is RollingText.Order).Table.Skip(1)
-                    .Select(row => $"{row[1]} 0.50.0 {(turns.Plan is null ? "12:00" : row[3])} "));
+                printed.AddRange(sheet.Parts.Single(part => part.Question is RollingText.OrderHeading).Table.Skip(1)
+                    .Select(row => $"{row[1]} 0.50.0 {(turns.SoakPlan is null ? "12:00" : row[3])} "));
                 continue;
             }
 
@@ -249,7 +249,7 @@ public sealed class BriefPlanTests
                 .Distinct());
             // Batches end when their nodes have caught up, so a scenario has only their start.
             if (request.Plan.Steps[column - 1].Batches.Count > 0) times = times[..5];
-            foreach (string part in table.Skip(Duties.Heads).SelectMany(row => row[column].Split(';')))
+            foreach (string part in table.Skip(Duties.HeaderRowCount).SelectMany(row => row[column].Split(';')))
             {
                 string limit = Regex.Match(part, @"at most (\d+)").Groups[1].Value
                     + Regex.Match(table[1][column], $@"(\d+) {Regex.Match(part, "[a-z]+")} node").Groups[1].Value;

@@ -27,7 +27,7 @@ public sealed class BriefProcedureTests
     {
         Measurement run = Run("drain", "shared-bug");
         Assert.That(Harm.FindAll(run).Select(harm => harm.Code), Is.EqualTo(["incorrect-seal"]));
-        Assert.That(RunbookResult.DivergedIn(run).Select(start => start.By),
+        Assert.That(RunbookResult.DivergedExecutorsIn(run).Select(start => start.DetectedBy),
             Is.Not.Empty.And.All.EqualTo(Detector.Nobody));
     }
 
@@ -45,7 +45,7 @@ public sealed class BriefProcedureTests
     public void Verifiers_that_missed_the_last_upgrade_take_part_in_a_drain(string variant, bool fallsBack)
     {
         Measurement run = Run("drain", variant, verifiers: "0.48.0");
-        Assert.That((RunbookResult.IsStuck(run), RunbookResult.IsUnverified(run)), Is.EqualTo((false, fallsBack)));
+        Assert.That((RunbookResult.IsStuck(run), RunbookResult.HasUnverifiedSeal(run)), Is.EqualTo((false, fallsBack)));
     }
 
     [Test, Long]
@@ -56,8 +56,9 @@ public sealed class BriefProcedureTests
         RunbookResult[] halted = [new(request.Strategy.Rehearsals(request)[0], [Run("at-height", "as-planned")])];
         Assert.That(new BriefVerdict(request, halted).Warning,
             Does.StartWith("Warning: this plan halted in 1 of 1 run; try --procedure drain"));
-        FailureCause trouble = FailureCause.FindAll(request, halted).Single(cause => cause.Trial(request) is not null);
-        RunbookScenario trial = trouble.Trial(request)!;
+        FailureCause trouble =
+            FailureCause.FindAll(request, halted).Single(cause => cause.RecoveryTrial(request) is not null);
+        RunbookScenario trial = trouble.RecoveryTrial(request)!;
         files.With("s.yaml", RunbookScenario.FileOf(request, "flowsim brief", "nodes.csv", [trial]));
         Assert.That(
             trouble.Row(request, new RunbookResult(trial, [new RunbookWorld(Plan.Of(files.Load())[0]).Measured]))[^1],
@@ -68,9 +69,10 @@ public sealed class BriefProcedureTests
     public void The_comparison_keeps_its_released_scenario_and_sets()
     {
         string text = "";
-        new ProcedureStudy(Order(Path.Combine(Examples, "nodes.csv"), "drain") with { Chosen = null }).Run(scenarios =>
+        new ProcedureStudy(Order(Path.Combine(Examples, "nodes.csv"), "drain") with { ChosenTiming = null })
+            .Run(scenarios =>
         {
-            text = BlockText.OfCommand("flowsim brief", "", scenarios.Take(1));
+            text = BlockText.FormatGeneratedFile("flowsim brief", "", scenarios.Take(1));
             return null;
         });
         Assert.That(Plan.Of(Written.Load(text)).Where(run => run.Key is { Scenario: "procedures", Seed: 1 })
@@ -108,7 +110,7 @@ public sealed class BriefProcedureTests
             Does.Match("""cancelled, NEW_HEIGHT is 999999999999.*"height": NEW_HEIGHT, "crash": false"""));
         Assert.That(sheet.Summary.Skip(1), Is.EqualTo(
         [
-            (Headlines.Bug, Headlines.DrainTrade),
+            (Headlines.IncorrectSealLabel, Headlines.DrainTradeOff),
             ("Already on 0.50.0", "access-2 (Beta) and verification-5 (Epsilon): no upgrade needed."),
         ]));
     }
@@ -123,7 +125,8 @@ public sealed class BriefProcedureTests
     {
         DateTime at = new(2027, 1, 13, 14, 0, 0);
         RunbookRequest request = Order(Path.Combine(Examples, "nodes.csv"), "drain") with { Profile = "mainnet-2025" };
-        request = request with { At = at, Epoch = EpochAhead.Ending(at.AddHours(hoursToEpochEnd), request.Lengths) };
+        request =
+            request with { At = at, Epoch = EpochAhead.FromEnd(at.AddHours(hoursToEpochEnd), request.ProfileLengths) };
         Assert.That(Draft(request).Summary.Any(line => line.Text.Contains("'committed'")), Is.EqualTo(warns));
     }
 
@@ -133,8 +136,8 @@ public sealed class BriefProcedureTests
         RunbookRequest request = Order(Path.Combine(Examples, "next-upgrade.csv"), "drain");
         IReadOnlyList<SheetPart> parts = Draft(request).Parts;
         SheetPart sheetPart = parts.Single(part => part.Question is "Which nodes are yours?");
-        Assert.That((parts[0].Table.Count, sheetPart.IsOnNewSheet), Is.EqualTo((Duties.Heads, true)));
-        Assert.That(sheetPart.Table.Skip(1), Is.EqualTo(Duties.List(request).Skip(Duties.Heads)));
+        Assert.That((parts[0].Table.Count, sheetPart.IsOnNewSheet), Is.EqualTo((Duties.HeaderRowCount, true)));
+        Assert.That(sheetPart.Table.Skip(1), Is.EqualTo(Duties.BuildTable(request).Skip(Duties.HeaderRowCount)));
     }
 
     private static Sheet Draft(RunbookRequest request) =>
@@ -144,10 +147,11 @@ public sealed class BriefProcedureTests
     {
         RunbookRequest request = new(Inventory.Read(list, "0.50.0"), StrategyRunbook.All[0],
             SimDuration.FromSeconds(60), null, null, "mainnet-2026", 1);
-        return request.Affecting("", "100%") with
+        return request.WithChangedShare("", "100%") with
         {
             Height = 1500,
-            Chosen = VerifierTiming.Candidates(request).Single(timing => Suggestions.IsSame(timing.Name, procedure)),
+            ChosenTiming =
+                VerifierTiming.Candidates(request).Single(timing => Suggestions.IsSame(timing.Name, procedure)),
         };
     }
 

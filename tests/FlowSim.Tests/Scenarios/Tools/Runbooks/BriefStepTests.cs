@@ -13,13 +13,13 @@ public sealed class BriefStepTests
         null, "mainnet-2025", 1)
     {
         Height = 140_000_000,
-        Chosen = VerifierTiming.Drain,
+        ChosenTiming = VerifierTiming.Drain,
     };
 
     [Test]
     public void A_change_of_plan_first_ends_the_scripts_of_verification_nodes()
     {
-        SheetPart change = Draft(Drain).Parts.Single(part => part.Question is ChangeSteps.Question);
+        SheetPart change = Draft(Drain).Parts.Single(part => part.Question is ChangeSteps.Heading);
         Assert.That(change.Steps[1].Text, Does.StartWith("End watch-height.sh")
             .And.Contain("return it to 0.49.0. If it is cancelled, also return verification-5 (Epsilon)"));
         Assert.That(change.Steps[^1].Text, Does.Contain("every verification node and every execution node"));

@@ -47,7 +47,7 @@ public sealed class BriefTests
             RunbookRequest asked = new(Inventory.Read(list, "0.50.0"), Named(name),
                 SimDuration.FromSeconds(60 * minutes), null, null, world, 3);
             Assert.That(asked.Strategy.Duties(asked).All(duty => duty.From <= duty.Until), name);
-            RunbookRequest order = asked.Rehearsed;
+            RunbookRequest order = asked.AsSimulated;
             files.With("s.yaml", RunbookScenario.FileOf(order, "flowsim brief", "nodes.csv",
                 order.Strategy.Rehearsals(order)));
             IReadOnlyList<PlannedRun> runs = Plan.Of(files.Load());
@@ -69,7 +69,7 @@ public sealed class BriefTests
             Assert.That(text, Does.Contain("Will the network halt?"));
         Assert.That(output, Does.StartWith("Warning: even one restart").And.Contain("Blanks to fill in"));
         Assert.That(chat.IndexOf("Who does what?", StringComparison.Ordinal), Is.Positive.And.LessThan(
-            chat.IndexOf(StallSteps.Question, StringComparison.Ordinal)));
+            chat.IndexOf(StallSteps.Heading, StringComparison.Ordinal)));
         Assert.That(output.IndexOf("Runbook: ", StringComparison.Ordinal), Is.Positive.And.LessThan(
             output.IndexOf("Simulation report: ", StringComparison.Ordinal)));
         Assert.That(File.ReadAllLines(files.PathOf("results/nodes-rolling.yaml"))[0], Does.StartWith("# Written by: ")
@@ -137,8 +137,8 @@ public sealed class BriefTests
         DateTime day = new(2027, 1, 13);
         RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named(strategy),
             SimDuration.FromSeconds(1800), day.AddHours(14), null, "mainnet-2025", 1);
-        order = order with { Epoch = EpochAhead.Ending(day.AddHours(epochEndsAt), order.Lengths) };
-        return new Preparations(order, order.Clusters).All;
+        order = order with { Epoch = EpochAhead.FromEnd(day.AddHours(epochEndsAt), order.ProfileLengths) };
+        return new Preparations(order, order.Clusters).Warnings;
     }
 
     [Test]
@@ -170,13 +170,14 @@ public sealed class BriefTests
         RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("rolling"),
             SimDuration.FromSeconds(1800), at, null, "mainnet-2025", 1);
         Preparations Ending(double hours) => new(
-            order with { Epoch = EpochAhead.Ending(at.AddHours(hours), order.Lengths) }, clusters: 4);
+            order with { Epoch = EpochAhead.FromEnd(at.AddHours(hours), order.ProfileLengths) }, clusters: 4);
         Preparations lost = Ending(8);
-        Assert.That(lost.Fatal, Does.StartWith("The DKG fails: about 4 of 4 consensus nodes restart"));
-        Assert.That((Ending(24).Fatal, Ending(8.4).Fatal, Ending(8.3).Fatal is null),
+        Assert.That(lost.DkgFailureWarning, Does.StartWith("The DKG fails: about 4 of 4 consensus nodes restart"));
+        Assert
+            .That((Ending(24).DkgFailureWarning, Ending(8.4).DkgFailureWarning, Ending(8.3).DkgFailureWarning is null),
             Is.EqualTo(((string?)null, (string?)null, false)), "keys are made in the last 6 or 12 of 30 minutes");
-        string all = StopText.Warning(order) + string.Join('\n', lost.All) + string.Join('\n', new Preparations(
-            order with { Strategy = Named("hcu") }, 4).All);
+        string all = StopText.Warning(order) + string.Join('\n', lost.Warnings) + string.Join('\n', new Preparations(
+            order with { Strategy = Named("hcu") }, 4).Warnings);
         Assert.That(all, Does.Contain("It has 4 collection nodes, and needs 7 to spare one.")
             .And.Not.Contain("at most 0").And.Not.Contain("Infinity").And.Not.Contain("∞"));
     }
@@ -201,14 +202,14 @@ public sealed class BriefTests
         RunbookResult planned = new(new RunbookScenario("as-planned", "") { Length = SimDuration.Zero },
             [.. runs.Split(' ').Select(run => double.Parse(run, CultureInfo.InvariantCulture)).Select(lost =>
                 new Measurement(new RunKey("s", "a", 1),
-                    [new MetricValue(DivergenceMetrics.FinalityLost.Name, Math.Max(0, lost))],
+                    [new MetricValue(DivergenceMetrics.FinalityDowntime.Name, Math.Max(0, lost))],
                     new DurationHistogram(), new ViewSeries(1, []))
                 {
                     Halted = lost is -1 ? new Halt(SimTime.Zero, null) : null,
                     UnsealedSince = lost is -2 ? SimTime.Zero : null,
                 })]);
-        Assert.That(new FirstAnswer(planned, isStop, null).Text, Is.EqualTo(answer));
-        Assert.That(new FirstAnswer(planned, isStop, "Yes, when the epoch ends.").Text,
+        Assert.That(new HaltAnswer(planned, isStop, null).Text, Is.EqualTo(answer));
+        Assert.That(new HaltAnswer(planned, isStop, "Yes, when the epoch ends.").Text,
             Does.StartWith("Yes, when the epoch ends."));
     }
 
@@ -270,17 +271,17 @@ public sealed class BriefTests
         RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("protocol-version"),
             SimDuration.FromSeconds(14 * 86_400), null, null, "mainnet-2025", 1);
         LateNodes ready = new(order, order.Clusters);
-        Assert.That(((Role[])[Role.Consensus, Role.Execution, Role.Verification]).Select(ready.MayBeLate),
+        Assert.That(((Role[])[Role.Consensus, Role.Execution, Role.Verification]).Select(ready.MaxOutdated),
             Is.EqualTo((int[])[14, 5, 2]));
-        Assert.That(ready.MayBeLate(Role.Collection), Is.InRange(6, 15), "between 15% of one cluster and of three");
-        Assert.That(ready.Part.Table.Single(row => row[0] is "Verification")[^1],
+        Assert.That(ready.MaxOutdated(Role.Collection), Is.InRange(6, 15), "between 15% of one cluster and of three");
+        Assert.That(ready.Section.Table.Single(row => row[0] is "Verification")[^1],
             Is.EqualTo("Sealing halts within 5 h 18 min on average"));
         Assert.That(ready.Verdict, Does.StartWith("No. First "));
 
         // The height asks less: a late verification node refuses only what the new rules change.
         LateNodes height = new(order with { Strategy = Named("hcu") }, order.Clusters);
-        Assert.That(height.MayBeLate(Role.Verification), Is.InRange(20, 30));
-        Assert.That(height.Part.Table.Single(row => row[0] is "Verification")[2], Is.EqualTo("2"),
+        Assert.That(height.MaxOutdated(Role.Verification), Is.InRange(20, 30));
+        Assert.That(height.Section.Table.Single(row => row[0] is "Verification")[2], Is.EqualTo("2"),
             "any three halt sealing in the end");
     }
 
@@ -291,7 +292,8 @@ public sealed class BriefTests
     {
         DateTime read = new(2027, 1, 13, 0, 0, 0);
         long seconds = (long)(read - DateTime.UnixEpoch).TotalSeconds;
-        EpochLengths week = new(756_000, 604_800, 3_000, 1_000, 100_000) { StakingViews = 720_000, MayLackKeys = 0.3 };
+        EpochLengths week =
+            new(756_000, 604_800, 3_000, 1_000, 100_000) { StakingViews = 720_000, FatalShareWithoutKeys = 0.3 };
         // A day before its end, of which the keys take two hours.
         SavedState saved = new(1_648_000, seconds, 7, 1_719_999, 0,
             new EpochTiming(new View(1_000_000), new View(1_755_999), 604_800, (ulong)seconds + 86_400), false)
@@ -299,20 +301,21 @@ public sealed class BriefTests
             DkgPhaseViews = 3_000,
         };
         EpochAhead soon = EpochAhead.At(read.AddHours(1), saved, week);
-        Assert.That((soon.DkgStart, soon.DkgEnd, soon.Ends),
+        Assert.That((soon.DkgStart, soon.DkgEnd, soon.End),
             Is.EqualTo((read.AddHours(16), read.AddHours(18), read.AddDays(1))));
         EpochAhead later = EpochAhead.At(read.AddDays(2), saved, week);
-        Assert.That((later.DkgStart, later.Ends), Is.EqualTo((read.AddDays(8).AddHours(-8), read.AddDays(8))));
+        Assert.That((later.DkgStart, later.End), Is.EqualTo((read.AddDays(8).AddHours(-8), read.AddDays(8))));
 
         // In fallback the epoch is extended a threshold before its end, and again and again.
         EpochAhead fallback = EpochAhead.At(read.AddDays(2), saved with { IsFallback = true }, week);
         DateTime first = read.AddSeconds(86_400 - 800);
-        Assert.That((fallback.IsFallback, fallback.Ends), Is.EqualTo((true, first.AddSeconds(2 * 80_000))));
+        Assert.That((fallback.IsFallback, fallback.End), Is.EqualTo((true, first.AddSeconds(2 * 80_000))));
         Assert.That(StateAt(soon, read.AddHours(15)), Is.EqualTo("{ view: 0, final-view: 40500, staking-ends: 4500 }"));
-        Assert.That((StateAt(fallback, fallback.Ends.AddHours(-1)), StateAt(soon, read)),
+        Assert.That((StateAt(fallback, fallback.End.AddHours(-1)), StateAt(soon, read)),
             Is.EqualTo(("{ view: 0, final-view: 5500, phase: fallback }", (string?)null)));
         string? StateAt(EpochAhead epoch, DateTime begin) =>
-            epoch.FirstState(begin, SimDuration.FromSeconds(7200), week) is { } state ? BlockText.InLine(state) : null;
+            epoch.FirstState(begin, SimDuration.FromSeconds(7200), week) is { } state ? BlockText.FormatInline(state)
+                : null;
     }
 
     [Test]
@@ -348,11 +351,11 @@ public sealed class BriefTests
     {
         SimDuration minute = SimDuration.FromSeconds(60);
         Clock day = new("the height", new DateTime(2027, 1, 13, 14, 0, 0)), any = new("the height", null);
-        Assert.That(day.Text(SimDuration.Zero - minute, minute), Is.EqualTo("from 13:59 to 14:01"));
-        Assert.That(any.Text(SimDuration.Zero - minute, minute),
+        Assert.That(day.Phrase(SimDuration.Zero - minute, minute), Is.EqualTo("from 13:59 to 14:01"));
+        Assert.That(any.Phrase(SimDuration.Zero - minute, minute),
             Is.EqualTo("from 1 min before the height to 1 min after it"));
-        Assert.That(day.Text(SimDuration.FromSeconds(3 * 86_400)), Is.EqualTo("at 2027-01-16 14:00"));
-        Assert.That((day.Text(SimDuration.Zero), any.Text(SimDuration.Zero), any.Text(minute)),
+        Assert.That(day.Phrase(SimDuration.FromSeconds(3 * 86_400)), Is.EqualTo("at 2027-01-16 14:00"));
+        Assert.That((day.Phrase(SimDuration.Zero), any.Phrase(SimDuration.Zero), any.Phrase(minute)),
             Is.EqualTo(("at 14:00", "at the height", "1 min after the height")));
     }
 
@@ -373,7 +376,7 @@ public sealed class BriefTests
             Does.Match(@"network halt.* halts in about [0-9.]+ % .*critical chunks in 4 runs")
                 .And.Match("Expected downtime:.* Sealing is delayed for .* per upgrade")
                 .And.Match("have a ledger service.*; for 1[0-9] min if they have the script but no ledger service")
-                .And.Contain("After about 8 min without a seal").And.Not.Contain(Headlines.Bug));
+                .And.Contain("After about 8 min without a seal").And.Not.Contain(Headlines.IncorrectSealLabel));
 
         RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("hcu"),
             SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1);

@@ -10,11 +10,11 @@ public sealed class BriefTimingTests
         Preparations soon = Of(1_800, at.AddHours(8.75)), spanning = Of(14 * 86_400, at.AddDays(7));
         // The collection nodes outlast the window.
         DateTime latest = at.AddMinutes(45).AddSeconds(-OrderOf(1_800).Plan.End.TotalSeconds)
-            .AddSeconds(-ProcedureStudy.RecordedOutage.TotalSeconds);
-        Assert.That(soon.RepairInDkg, Does.Contain(FormattableString.Invariant(
+            .AddSeconds(-ProcedureStudy.MainnetHaltLength.TotalSeconds);
+        Assert.That(soon.RepairInDkgWarning, Does.Contain(FormattableString.Invariant(
             $"Reschedule the upgrade to start before {latest:yyyy-MM-dd HH:mm}, or once the epoch phase")));
-        Assert.That(soon.RestartsInDkg, Is.Null);
-        Assert.That(spanning.RestartsInDkg, Does.StartWith(
+        Assert.That(soon.RestartsInDkgWarning, Is.Null);
+        Assert.That(spanning.RestartsInDkgWarning, Does.StartWith(
             "Restart no consensus node during the DKG, which runs from 2027-01-20 06:00 to 08:00 and 2027-01-27"));
 
         RunbookRequest OrderOf(int window) => new(
@@ -24,7 +24,7 @@ public sealed class BriefTimingTests
         Preparations Of(int window, DateTime epochEnd)
         {
             RunbookRequest request = OrderOf(window);
-            return new Preparations(request with { Epoch = EpochAhead.Ending(epochEnd, request.Lengths) },
+            return new Preparations(request with { Epoch = EpochAhead.FromEnd(epochEnd, request.ProfileLengths) },
                 request.Clusters);
         }
     }

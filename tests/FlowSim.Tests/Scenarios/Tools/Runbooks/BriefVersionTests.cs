@@ -19,7 +19,7 @@ public sealed class BriefVersionTests
     public void The_version_is_the_users_and_the_verdict_depends_on_its_test(long? version, string shown, int minutes)
     {
         using RunbookFleet fleet = new("protocol-version", minutes, Counts);
-        Sheet sheet = Finished(fleet.Order with { ProtocolVersion = version, Versions = new(2, 1_000, []) });
+        Sheet sheet = Finished(fleet.Order with { ProtocolVersion = version, SnapshotVersions = new(2, 1_000, []) });
         Assert.That(sheet.Lead, Does.Match(@"^Will the network halt\? That depends.*last check.*test network"));
         Assert.That(sheet.Step("Set the view").Action, Does.StartWith($"Name protocol version {shown},"));
         Assert.That(sheet.Step("Last check: the build").Expected, Does.EndWith($"protocol version {shown}."));
@@ -39,7 +39,8 @@ public sealed class BriefVersionTests
     {
         using RunbookFleet fleet = new(strategy, 10, Counts, edit: row => row.Replace("0.49.0", current));
         using Written files = Snapshot(least, height);
-        Sheet sheet = Finished(fleet.Order with { Versions = SnapshotReader.Versions(files.PathOf("state.json")) });
+        Sheet sheet =
+            Finished(fleet.Order with { SnapshotVersions = SnapshotReader.ReadVersions(files.PathOf("state.json")) });
         Assert.That(sheet.Lead, Does.StartWith(opening));
         Assert.That(sheet.Lead[1..], Does.Not.Contain("Will the network halt?"));
         Assert.That(sheet.Steps().Any(), Is.EqualTo(!opening.StartsWith("Do not", StringComparison.Ordinal)));

@@ -9,8 +9,8 @@ namespace FlowSim.Tests.Scenarios;
 [Platform("Linux,MacOsX")]
 public sealed class CheckScriptTests
 {
-    private const string Failing = $"3 LAGGING: the node {NodeScripts.Fails}";
-    private const string Unapproved = $"3 LAGGING: the node {NodeScripts.Unapproved}";
+    private const string Failing = $"3 LAGGING: the node {NodeScripts.NotVotingPhrase}";
+    private const string Unapproved = $"3 LAGGING: the node {NodeScripts.UnapprovedPhrase}";
 
     private const string SaveAndRestore =
         "settings $NODE > settings.sh && curl -s --noproxy '*' -d restart $NODE && sh settings.sh";
@@ -48,7 +48,7 @@ public sealed class CheckScriptTests
     public async Task The_log_decides_on_unapproved_chunks(int perPoll, int busyWith, int all) => Assert.That(
         await new ScriptedNode(Role.Verification) { Rejects = perPoll, Unapproved = _ => busyWith }.Check(),
         Does.StartWith(Invariant($"{Unapproved} ({all}). Search its log")).And.Contain("'chunk fault'")
-            .And.Contain("neither, the node counts as HEALTHY").And.Not.Contain(NodeScripts.Fails));
+            .And.Contain("neither, the node counts as HEALTHY").And.Not.Contain(NodeScripts.NotVotingPhrase));
 
     /// <summary>A verifier that hangs in its chunks logs no fault.</summary>
     [Test]
@@ -97,7 +97,7 @@ public sealed class CheckScriptTests
             new(Role.Consensus) { Works = 0, Finalizes = 3 },
         ];
         foreach (ScriptedNode node in nodes)
-            Assert.That(await node.Check(), Does.StartWith("3 LAGGING").And.Not.Contain(NodeScripts.Fails));
+            Assert.That(await node.Check(), Does.StartWith("3 LAGGING").And.Not.Contain(NodeScripts.NotVotingPhrase));
     }
 
     [TestCase(Role.Consensus, "0 HEALTHY"), TestCase(Role.Verification, "0 HEALTHY")]
@@ -113,8 +113,9 @@ public sealed class CheckScriptTests
     [Test]
     public async Task A_failed_save_keeps_the_saved_settings()
     {
-        string save = System.Text.RegularExpressions.Regex.Replace(NodeScripts.Settings, @"http://\S+", "$$NODE");
-        Assert.That(await MockNode.Shell(NodeScripts.Check, $"echo old > settings.sh; {save}; cat settings.sh",
+        string save =
+            System.Text.RegularExpressions.Regex.Replace(NodeScripts.SaveSettingsCommand, @"http://\S+", "$$NODE");
+        Assert.That(await MockNode.Shell(NodeScripts.CheckScript, $"echo old > settings.sh; {save}; cat settings.sh",
             _ => "\n"), Is.EqualTo((0, "old\n")));
     }
 
@@ -130,7 +131,7 @@ public sealed class CheckScriptTests
         Assert.That(await diverged.Check(), Does.Contain(IdOf(2 * Last)).And.Not.Contain("HEALTHY"));
         Assert.That(await correct.Check($"result $NODE {newest}"), Does.StartWith("0 AGREES"));
         Assert.That(await diverged.Check($"result $NODE {newest}"), Does.StartWith("1 DISAGREES"));
-        Assert.That(await correct.Check("$NODE", NodeScripts.Compare),
+        Assert.That(await correct.Check("$NODE", NodeScripts.CompareScript),
             Does.StartWith("2 UNKNOWN").And.Contain(results));
 
         ScriptedNode Stalled(long from) =>

@@ -95,10 +95,11 @@ internal sealed class CheckingOperators : IProbe, IDisposable
         public bool IsHealthy => Answer.StartsWith("HEALTHY", StringComparison.Ordinal)
             || (Answer.Contains("counts as HEALTHY", StringComparison.Ordinal) && !HasRejected);
 
-        public bool AsksForLog => Answer.Contains(NodeScripts.Unapproved, StringComparison.Ordinal);
+        public bool AsksForLog => Answer.Contains(NodeScripts.UnapprovedPhrase, StringComparison.Ordinal);
 
         /// <summary>Whether the runbook says to call, and not to repeat the check.</summary>
-        public bool Stops => Answer.Contains(NodeScripts.Fails, StringComparison.Ordinal) || (AsksForLog && HasRejected)
+        public bool Stops => Answer.Contains(NodeScripts.NotVotingPhrase, StringComparison.Ordinal)
+            || (AsksForLog && HasRejected)
             || !(IsHealthy || Answer.StartsWith("LAGGING", StringComparison.Ordinal));
     }
 }

@@ -11,16 +11,17 @@ public sealed class ChecklistTests
     public void Steps_are_complete_and_keep_the_live_settings(string strategy, string version, bool drains)
     {
         using RunbookFleet fleet = FleetOn(strategy, version);
-        if (drains) fleet.Order = fleet.Order with { Chosen = VerifierTiming.Drain };
+        if (drains) fleet.Order = fleet.Order with { ChosenTiming = VerifierTiming.Drain };
         Sheet sheet = fleet.Sheet;
         SheetStep[] steps = [.. sheet.Steps()];
         Assert.That(steps.SelectMany(step => (string[])[step.Who, step.Action, step.Expected, step.Otherwise]),
             Has.None.Empty);
         Assert.That(
-            steps.Select(step => step.Command).Where(command => command is NodeScripts.Settings or "sh settings.sh"),
-            Is.EqualTo([NodeScripts.Settings, "sh settings.sh"]));
+            steps.Select(step => step.Command)
+                .Where(command => command is NodeScripts.SaveSettingsCommand or "sh settings.sh"),
+            Is.EqualTo([NodeScripts.SaveSettingsCommand, "sh settings.sh"]));
         Assert.That(steps.Where(step => step.Expected.StartsWith("HEALTHY", StringComparison.Ordinal))
-            .Select(step => step.Command), Has.All.EqualTo(NodeScripts.State));
+            .Select(step => step.Command), Has.All.EqualTo(NodeScripts.StateCommand));
         string[] places = [.. steps.Select(step => step.Name), .. sheet.Parts.Select(part => part.Question)];
         Assert.That(places, Is.Unique);
         Assert.That(steps.SelectMany(step => Regex.Matches(step.Text, "(?<=([Gg]o to|Order|have|until) ')[^']+"))
@@ -80,7 +81,7 @@ public sealed class ChecklistTests
 
     [Test]
     public void A_spork_gives_its_longest_downtime_beside_the_median() => Assert.That(
-        FirstAnswer.Downtime([1200, 2400, 1200]),
+        HaltAnswer.DescribePlannedStop([1200, 2400, 1200]),
         Does.EndWith("for about 20 min (median), and for 40 min in the slowest of 3 runs."));
 
     [Test]
@@ -103,10 +104,10 @@ public sealed class ChecklistTests
     public void A_spork_warns_of_unsealed_transactions_but_not_of_its_planned_stop()
     {
         using RunbookFleet fleet = new("spork", 5, [4, 1, 2, 3, 1]);
-        fleet.Order = fleet.Order with { LoadState = SimDuration.FromSeconds(1200) };
+        fleet.Order = fleet.Order with { StateLoadTime = SimDuration.FromSeconds(1200) };
         RunbookResult planned = fleet.Run(fleet.Scenario()).Outcome;
 
-        Assert.That(planned.Pauses.Single(), Is.GreaterThan(60));
+        Assert.That(planned.FinalizationStallSeconds.Single(), Is.GreaterThan(60));
         Assert.That(new BriefVerdict(fleet.Order, [planned]).Text,
             Does.Contain("no new blocks for about").And.Not.Contain("finalization stalled")
                 .And.Contain("of transactions were not sealed"));
@@ -117,7 +118,8 @@ public sealed class ChecklistTests
     public void The_script_does_not_confirm_the_spork_of_a_repair()
     {
         using RunbookFleet fleet = FleetOn("rolling", "0.49.0");
-        Assert.That(fleet.Sheet.Step("Spork").Text, Does.Not.Match("HEALTHY|check-node").And.Contain(BySpork.Worked));
+        Assert.That(fleet.Sheet.Step("Spork").Text,
+            Does.Not.Match("HEALTHY|check-node").And.Contain(BySpork.SuccessCheck));
     }
 
     [Test]
@@ -126,7 +128,7 @@ public sealed class ChecklistTests
         using RunbookFleet fleet = FleetOn("rolling", "0.51.0");
         Sheet sheet = fleet.Sheet;
         Assert.That(sheet.Step("Judge the reports").Otherwise,
-            Does.StartWith($"If nodes print STALLED or STUCK, reinstall nothing, and go to '{StallSteps.Question}'"));
+            Does.StartWith($"If nodes print STALLED or STUCK, reinstall nothing, and go to '{StallSteps.Heading}'"));
         Assert.That(sheet.Parts.SelectMany(part => part.Table)
                 .Single(row => row[0].Contains("DISAGREES"))[1],
             Does.EndWith("After a stall: roll back, re-verify, clear the fork, re-execute and finish."));

@@ -62,7 +62,7 @@ public sealed class CompareScriptTests
 
         public async Task<string> Compare()
         {
-            (int code, string output) = await MockNode.Run(NodeScripts.Compare, "", Answer);
+            (int code, string output) = await MockNode.Run(NodeScripts.CompareScript, "", Answer);
             return Invariant($"{code} {output}");
         }
 

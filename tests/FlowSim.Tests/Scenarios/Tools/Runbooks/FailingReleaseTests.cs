@@ -37,7 +37,7 @@ public sealed class FailingReleaseTests
     /// <summary>The nodes follow by synchronization. Three of them would halt finalization.</summary>
     [TestCaseSource(nameof(Seeds)), Long]
     public void A_consensus_node_that_cannot_read_proposals_stops_the_rollout(int seed) => Assert.That(
-        Stopped(Rollout(Deaf, "consensus", 7, 3, seed)).Single().Answer, Does.Contain(NodeScripts.Fails));
+        Stopped(Rollout(Deaf, "consensus", 7, 3, seed)).Single().Answer, Does.Contain(NodeScripts.NotVotingPhrase));
 
     private static List<CheckingOperators.Reading> Stopped(PlannedRun run)
     {

@@ -12,8 +12,8 @@ public sealed class HaltRiskTests
     public void The_choice_has_the_smallest_regret_under_any_condition(double share, string best, string other)
     {
         Assert.That((Compared(share).Best.Name, Compared(share).Rivals.Count()), Is.EqualTo((best, 0)));
-        Assert.That(Compared(share).Part.Answer, Does.EndWith(
-            best is "drain" ? $"{other} The trade-off: {Headlines.DrainTrade}" : other));
+        Assert.That(Compared(share).Section.Answer, Does.EndWith(
+            best is "drain" ? $"{other} The trade-off: {Headlines.DrainTradeOff}" : other));
     }
 
     [Test]
@@ -63,8 +63,8 @@ public sealed class HaltRiskTests
         Measurement direct = Run(2, new RiskBasis.Direct("emergency sealing")) with { UnsealedSince = SimTime.Zero };
         ProcedureRuns cell =
             new(Quick, StressCondition.Healthy, [Run(1, new RiskBasis.Counted(0, 5, 9, 20, null)), direct]);
-        Assert.That((cell.IsEstimated, cell.Risk(0.01).Value), Is.EqualTo((false, 0.5)));
-        Assert.That(cell.Downtimes(0.01, ProcedureStudy.Outage), Is.EqualTo([25, 2_700]));
+        Assert.That((cell.HasRiskEstimate, cell.HaltRiskAt(0.01).Value), Is.EqualTo((false, 0.5)));
+        Assert.That(cell.DowntimeSeconds(0.01, ProcedureStudy.AssumedHaltLength), Is.EqualTo([25, 2_700]));
     }
 
     [TestCase(0, "quick")]
@@ -94,6 +94,6 @@ public sealed class HaltRiskTests
     ], IsShareKnown: true);
 
     private static Measurement Run(int seed, RiskBasis risk) => new(new RunKey("s", "a", (ulong)seed),
-        [new MetricValue(DivergenceMetrics.SealingLost.Name, 25)], new DurationHistogram(), new ViewSeries(1, []))
+        [new MetricValue(DivergenceMetrics.SealingDowntime.Name, 25)], new DurationHistogram(), new ViewSeries(1, []))
     { Risk = risk };
 }

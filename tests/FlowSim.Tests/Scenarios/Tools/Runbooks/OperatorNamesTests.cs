@@ -190,7 +190,7 @@ public sealed class OperatorNamesTests
     [Test]
     public void The_scripts_name_what_exists()
     {
-        string text = NodeScripts.TextOf(NodeScripts.Check) + NodeScripts.TextOf(NodeScripts.Watch);
+        string text = NodeScripts.TextOf(NodeScripts.CheckScript) + NodeScripts.TextOf(NodeScripts.WatchScript);
         Assert.That(Regex.Matches(text, @"\b[a-z]+(_[a-z]+){2,}|(?<=\bask )[a-z-]+").Select(match => match.Value)
             .Except(OfScripts.Select(entry => entry.Name)), Is.Empty);
         Assert.That(OfScripts.Where(entry => !text.Contains(entry.Name)), Is.Empty);

@@ -54,7 +54,7 @@ public sealed class OperatorsPageTests
         Assert.That(evidence, Has.One.Contains(Sizes.Of("'drain' was set with", full: "drain (this plan)")));
         Assert.That(evidence, Has.One.Match(
             @"If verification-3, 4 and 5 miss this upgrade too((?!\. If ).)* sealed without verification"));
-        Assert.That(output.ToString(), Does.Not.Contain("to fill in").And.Contain(Headlines.DrainTrade));
+        Assert.That(output.ToString(), Does.Not.Contain("to fill in").And.Contain(Headlines.DrainTradeOff));
         Assert.That(evidence,
             Has.One.Match(@"^\| If 0.50.0 has a bug that all nodes share.*\| 0 of 1 .*\| 1 of 1 \|$"));
         Assert.That(page,
@@ -80,7 +80,7 @@ public sealed class OperatorsPageTests
             [
                 new ProcessStart(RejoinClass.First, "some-1", role, "v0-49-0", 0, 0, false)
                 {
-                    ManifestHeight = isWrong ? 90UL : null, ExposedBlocks = isExposed ? 1 : 0,
+                    DivergenceHeight = isWrong ? 90UL : null, ExposedBlocks = isExposed ? 1 : 0,
                     EndedBy = isWrong ? null : StopCause.Outdated,
                 },
             ],

@@ -30,14 +30,15 @@ public sealed class RestartRuleTests
         ulong seed = (ulong)((100 * list) + minutes + (activates ? 1 : 0));
         var (outcome, trace) = fleet.Run(fleet.Scenario() with { Seed = seed });
         double longest = RunStalls.FindAll(outcome.Runs[0]).Select(stall => stall.Length.Seconds.Value).Append(0).Max();
-        string symptoms = SymptomSentences.Under($"With {string.Join('/', counts)} nodes", outcome.OtherSymptoms);
+        string symptoms =
+            SymptomSentences.DescribeUnder($"With {string.Join('/', counts)} nodes", outcome.OtherSymptoms);
         Assert.That(StopText.Warning(fleet.Order), Is.Empty);
         Assert.That(trace.Most, Is.EquivalentTo(fleet.PrintedLimits.Append(new(Role.Execution, 1))));
-        Assert.That((trace.Returns, outcome.Activated), Is.EqualTo((counts.Sum(), activates ? 1 : 0)));
+        Assert.That((trace.Returns, outcome.ActivatedRunCount), Is.EqualTo((counts.Sum(), activates ? 1 : 0)));
         Assert.That(trace.ReturnsAtAnnouncement, Is.EqualTo(activates ? counts.Sum() : null));
-        Assert.That(longest, Is.LessThan(RunStall.Minute), symptoms);
+        Assert.That(longest, Is.LessThan(RunStall.OutageSeconds), symptoms);
         // A client waits for its own access node, whose restart can take over two minutes.
-        Assert.That(outcome.OtherSymptoms.SelectMany(symptom => symptom.Each).Select(symptom =>
+        Assert.That(outcome.OtherSymptoms.SelectMany(symptom => symptom.ByRun).Select(symptom =>
             (symptom.Kind, symptom.Cause?.Cause)), Is.All.EqualTo(
             (SymptomKind.UnsealedTransactions, (StallCause?)StallCause.UnavailableAccessNodes)), symptoms);
     }
@@ -51,7 +52,7 @@ public sealed class RestartRuleTests
             Sizes.AreFull ? null : Upgraded("(?!consensus-[01]|verification-0|collection-0)"));
         RunbookScenario planned = fleet.Scenario();
         // The checks take longer than the judgement of the simulated operators.
-        SimDuration checks = SimDuration.FromSeconds(60).Times(fleet.Order.Plan.Restarting(Role.Consensus).Count);
+        SimDuration checks = SimDuration.FromSeconds(60).Times(fleet.Order.Plan.RestartingNodes(Role.Consensus).Count);
         PlannedRun run = fleet.Planned(planned with { Seed = (ulong)list, Length = planned.Length + checks });
         using CheckingOperators operators = new(run.Spec);
         Measurement measured = operators.Follow(run);
@@ -61,9 +62,9 @@ public sealed class RestartRuleTests
             $"{counts.Sum()} nodes, {operators.Readings.Count} checks, longest stall {longest:0} s"));
         TestContext.Out.WriteLine(string.Join('\n', others.AsEnumerable()));
         Assert.That(others.Where(reading => reading.Stops), Is.Empty);
-        Assert.That(operators.Passes, Is.EqualTo(fleet.Order.Inventory.Older.Count()));
-        Assert.That(new RunbookResult(planned, [measured]).Stopped, Is.Zero);
-        Assert.That(longest, Is.LessThan(RunStall.Minute));
+        Assert.That(operators.Passes, Is.EqualTo(fleet.Order.Inventory.OlderNodes.Count()));
+        Assert.That(new RunbookResult(planned, [measured]).StoppedRolloutCount, Is.Zero);
+        Assert.That(longest, Is.LessThan(RunStall.OutageSeconds));
     }
 
     /// <summary>25 restarts of 2 min do not fit into the window, and 15% of 94 nodes are 14.</summary>
@@ -113,8 +114,8 @@ public sealed class RestartRuleTests
         string[] Schedule(string strategy)
         {
             using RunbookFleet fleet = new(strategy, minutes, Least);
-            return [.. RolloutsOf(fleet.Scenario()).Select(rollout => BlockText.InLine(rollout)),
-                .. Duties.List(fleet.Order)[2].Skip(1)];
+            return [.. RolloutsOf(fleet.Scenario()).Select(rollout => BlockText.FormatInline(rollout)),
+                .. Duties.BuildTable(fleet.Order)[2].Skip(1)];
         }
     }
 
@@ -123,11 +124,12 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new(strategy, 10, [1, 1, 3, 3, 1], edit: Upgraded("co|access"));
         var (bug, trace) = fleet.Run(fleet.Scenario("bug"));
-        Assert.That((bug.Stopped, bug.Stuck, bug.EndDiverged), Is.EqualTo((1, 0, 1)));
+        Assert.That((bug.StoppedRolloutCount, bug.StuckRunCount, bug.RunsEndingDiverged), Is.EqualTo((1, 0, 1)));
         RunbookScenario trial = FailureCause.FindAll(fleet.Order, [bug])
-            .Single(cause => cause.Affected.Count > 0).Trial(fleet.Order)!;
+            .Single(cause => cause.Affected.Count > 0).RecoveryTrial(fleet.Order)!;
         var (repaired, after) = fleet.Run(trial);
-        Assert.That((trial.Name, repaired.Stuck, repaired.EndDiverged), Is.EqualTo(("faulty-version", 0, 0)));
+        Assert.That((trial.Name, repaired.StuckRunCount, repaired.RunsEndingDiverged),
+            Is.EqualTo(("faulty-version", 0, 0)));
         Assert.That(trace.ReturnsAtAnnouncement ?? after.ReturnsAtAnnouncement, Is.Null);
     }
 
@@ -139,9 +141,10 @@ public sealed class RestartRuleTests
             new("protocol-version", 10, [1, 1, 3, 3, 1], edit: Upgraded("co|access|execution-[12]"));
         RunbookScenario planned = fleet.Scenario();
         UpgradePlan faulty = planned.Upgrade.WithBug("slip", 0.1, ("difference", "events"), ("from-height", 1_300),
-            ("of", UpgradePlan.Named(["execution-0"])));
+            ("of", UpgradePlan.SelectorOfNames(["execution-0"])));
         var (outcome, trace) = fleet.Run(planned with { Upgrade = faulty });
-        Assert.That((trace.Returns, outcome.Stopped, trace.ReturnsAtAnnouncement), Is.EqualTo((4, 1, (int?)null)));
+        Assert.That((trace.Returns, outcome.StoppedRolloutCount, trace.ReturnsAtAnnouncement),
+            Is.EqualTo((4, 1, (int?)null)));
     }
 
     [Test, Long]
@@ -163,7 +166,7 @@ public sealed class RestartRuleTests
         using RunbookFleet fleet = new("protocol-version", 10, [1, 1, 2, 3, 2], edit: Upgraded("(?!access-0)"));
         const string Act = "{ at: 9s, protocol-version: { version: 3, view: 1050 }, after-rollouts: true }";
         var (outcome, _) = fleet.Run(Governed(fleet.Scenario(), Act) with { Length = SimDuration.FromSeconds(900) });
-        Assert.That(RecordedTimeline.Of(outcome.Runs[0].Course)!.Texts,
+        Assert.That(RecordedTimeline.Of(outcome.Runs[0].PackedTimeline)!.Texts,
             Has.One.EndsWith("the activation at view 1050"));
     }
 
@@ -172,16 +175,17 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new("protocol-version", 10, [1, 1, 2, 3, 1], edit: Upgraded("(?!access)"));
         Assert.That(new LateNodes(fleet.Order, 1).Verdict, Is.EqualTo("No. First upgrade 1 more access node."));
-        Assert.That(fleet.Run(fleet.Scenario("today")).Outcome.Normal!.Value, Is.GreaterThan(RunStall.Minute));
+        Assert.That(fleet.Run(fleet.Scenario("today")).Outcome.MedianTimeToNormal!.Value,
+            Is.GreaterThan(RunStall.OutageSeconds));
     }
 
     [Test, Long]
     public void Slow_blocks_delay_the_rollout_and_the_activation_follows()
     {
         using RunbookFleet fleet = new("protocol-version", 10, [1, 1, 3, 3, 1], edit: Upgraded("(?!execution-0)"));
-        fleet.Order = fleet.Order with { LoadState = SimDuration.FromSeconds(1_200) };
+        fleet.Order = fleet.Order with { StateLoadTime = SimDuration.FromSeconds(1_200) };
         RunbookResult slow = fleet.Run(fleet.Scenario("slow-blocks")).Outcome;
-        Assert.That(slow.Activated, Is.EqualTo(1));
+        Assert.That(slow.ActivatedRunCount, Is.EqualTo(1));
         Assert.That(new RunSections(fleet.Order, [slow, slow]).All[^1].Answer, Does.Match("rollout can take 1 h"));
     }
 
@@ -199,7 +203,8 @@ public sealed class RestartRuleTests
     public void A_soak_does_not_count_on_several_clusters()
     {
         using RunbookFleet fleet = new("rolling", 10, [7, 25, 3, 3, 2]);
-        Assert.That((fleet.Order.Clusters, NodeByNode.TimesOf(fleet.Order)!.ChunksPerSecond), Is.EqualTo((3, 2 / 0.8)));
+        Assert.That((fleet.Order.Clusters, NodeByNode.RollingTimesOf(fleet.Order)!.ChunksPerSecond),
+            Is.EqualTo((3, 2 / 0.8)));
     }
 
     [TestCase("rolling", "0.49.0"), TestCase("rolling", "0.51.0"), TestCase("protocol-version", "0.49.0")]
@@ -207,7 +212,7 @@ public sealed class RestartRuleTests
     {
         using RunbookFleet fleet = new(strategy, 10, Least, edit: row => row.Replace("0.49.0", version));
         RunbookScenario trial =
-            FailureCause.FindAll(fleet.Order, []).Select(cause => cause.Trial(fleet.Order))
+            FailureCause.FindAll(fleet.Order, []).Select(cause => cause.RecoveryTrial(fleet.Order))
                 .OfType<RunbookScenario>().Single();
         Assert.That(fleet.Planned(trial).Scenario.Name, Is.EqualTo("faulty-version"));
     }
@@ -231,8 +236,8 @@ public sealed class RestartRuleTests
         RunbookFleet.Absences trace = new(spec);
         Simulation.Run(spec with { Stop = spec.Stop with { Time = beforeWindow } }, [trace]);
         Assert.That(trace.Most.Values.Append(trace.Returns), Is.EqualTo((int[])[1, 1, 5]));
-        Assert.That(fleet.Sheet.Parts[0].Question, Is.EqualTo(RollingSteps.CompareFirst));
-        Assert.That(Duties.List(fleet.Order)[1][^1], Does.Contain("at most 1 access node may be offline"));
+        Assert.That(fleet.Sheet.Parts[0].Question, Is.EqualTo(RollingSteps.FindDivergedHeading));
+        Assert.That(Duties.BuildTable(fleet.Order)[1][^1], Does.Contain("at most 1 access node may be offline"));
     }
 
     [TestCase("cluster-restarts", "caught-up"), TestCase("no-new-software", "rollout"), Long]
@@ -244,7 +249,7 @@ public sealed class RestartRuleTests
         Rollout rollout = spec.Upgrade!.Rollouts[0];
         NodeSpec node = spec.Nodes[rollout.Nodes.Members[0]];
         int together =
-            (int)(OfflineLimit.WeightOf(node, spec.Nodes, rollout.MaxOfflinePerMillion!.Value) / node.Weight);
+            (int)(OfflineLimit.MaxOfflineWeight(node, spec.Nodes, rollout.MaxOfflinePerMillion!.Value) / node.Weight);
         Assert.That((together, rollout.WaitsForCatchUp), Is.EqualTo((fleet.PrintedLimits[node.Role], true)));
     }
 
@@ -252,8 +257,9 @@ public sealed class RestartRuleTests
     public void The_manual_states_the_rule([Values] Role role)
     {
         string page = File.ReadAllText(Path.Combine(SchemaTests.Repository(), "docs", "reference", "runbooks.md"));
-        string together = role == Role.Consensus ? $"{RestartRule.AbsentPercent}% " : "";
-        Assert.That(page, Does.Match($@"\| {role} \| {together}.*\| {RestartRule.MinNodes(role)}\b[^|]*\|\n"));
+        string together = role == Role.Consensus ? $"{RestartRule.MaxOfflinePercent}% " : "";
+        Assert
+            .That(page, Does.Match($@"\| {role} \| {together}.*\| {RestartRule.MinNodesToSpareOne(role)}\b[^|]*\|\n"));
     }
 
     private static int[] CountsOf(int list)
@@ -269,7 +275,7 @@ public sealed class RestartRuleTests
         row => Regex.Replace(row, $"(?<=^({names}).*)0.49.0", "0.50.0");
 
     private static IReadOnlyList<YamlNode> RolloutsOf(RunbookScenario scenario) =>
-        scenario.Upgrade.Written([], "", RunbookScenario.Text).Find("rollouts")!.Each;
+        scenario.Upgrade.ToYaml([], "", RunbookScenario.FormatSeconds).Find("rollouts")!.ItemsOrSelf;
 
     private static RunbookScenario Governed(RunbookScenario scenario, string act) =>
         scenario with { Upgrade = scenario.Upgrade with { Governance = [Parse(act)] } };

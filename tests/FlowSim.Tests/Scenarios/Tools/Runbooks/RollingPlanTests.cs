@@ -11,7 +11,7 @@ public sealed class RollingPlanTests
     [TestCase("docs/divergence-study.md")]
     public void The_manual_quotes_the_plan(string page) => Assert.That(
         Regex.Replace(File.ReadAllText(Path.Combine(SchemaTests.Repository(), page)), @"\s+", " "),
-        Does.Contain(BlockText.InLine(RollingPlan.Tested.InStudy)));
+        Does.Contain(BlockText.FormatInline(RollingPlan.Tested.StudyRolloutKeys)));
 
     [TestCase("Scenarios/Templates/bugs.yaml"), TestCase("Scenarios/Library/Studies/rolling-plan.yaml"), Long]
     public void A_shipped_study_runs_the_plan(string file) => AssertIsPlan(RollingPlan.Tested,
@@ -22,8 +22,8 @@ public sealed class RollingPlanTests
     public void A_working_day_gives_a_runbook_and_a_study_of_one_plan()
     {
         using Written files = new();
-        RunbookRequest request = OrderOf(files, 7, 8 * 60) with { LoadState = Minutes(20) };
-        RollingTimes times = NodeByNode.TimesOf(request)!;
+        RunbookRequest request = OrderOf(files, 7, 8 * 60) with { StateLoadTime = Minutes(20) };
+        RollingTimes times = NodeByNode.RollingTimesOf(request)!;
         RunSpec study = Plan.Of(files.With("s.yaml", RollingStudy.FileOf(request, times, "flowsim")).Load())[0].Spec;
         Assert.That(files.Load().Scenarios[0].StudyAssumptions, Has.Some.Contains("verifiers do not share it"));
         foreach (RunSpec spec in (RunSpec[])[study, RunOf(files, request, "as-planned").Spec])
@@ -45,7 +45,7 @@ public sealed class RollingPlanTests
     {
         using Written files = new();
         RunbookRequest request = OrderOf(files, 3, window) with { BugShare = share };
-        Assert.That(request.Plan.InTurns!.Turns!.Plan!.Soak, Is.EqualTo(Minutes(soak)));
+        Assert.That(request.Plan.StepWithTurns!.Turns!.SoakPlan!.Soak, Is.EqualTo(Minutes(soak)));
         Assert.That(string.Join(' ', BriefSheet.DescribeCoverage(request).Select(line => line.Text)), Does.Match(said));
     }
 
@@ -54,13 +54,13 @@ public sealed class RollingPlanTests
     {
         using Written files = new();
         RunbookRequest request = OrderOf(files, 3, window);
-        if (loading > 0) request = request with { LoadState = SimDuration.FromSeconds(loading) };
+        if (loading > 0) request = request with { StateLoadTime = SimDuration.FromSeconds(loading) };
         RunSpec spec = RunOf(files, request, scenario).Spec;
         Restarts trace = new(spec);
         Simulation.Run(spec, [trace]);
         (string Node, double Stop, double Start)[] turns = trace.Of(Role.Execution);
-        double soak = request.Plan.InTurns!.Turns!.Plan!.Soak.TotalSeconds / request.Factor;
-        Assert.That(request.Factor > 1, Is.EqualTo(window > 240));
+        double soak = request.Plan.StepWithTurns!.Turns!.SoakPlan!.Soak.TotalSeconds / request.CompressionFactor;
+        Assert.That(request.CompressionFactor > 1, Is.EqualTo(window > 240));
         Assert.That(turns.Select(turn => turn.Node), Is.EqualTo(TurnsOf(request).Select(row => row[1])));
         Assert.That(trace.Of(Role.Verification), Has.Length.EqualTo(3));
         double[] next = [.. turns.Skip(1).Select(turn => turn.Stop), trace.Of(Role.Verification)[0].Stop];
@@ -78,7 +78,7 @@ public sealed class RollingPlanTests
         RunbookRequest request = OrderOf(files, 4, 30);
         RunbookScenario planned = request.Strategy.Rehearsals(request)[0];
         UpgradePlan faulty = planned.Upgrade.WithBug("slip", 0.1, ("difference", "events"),
-            ("from-height", fromHeight), ("of", UpgradePlan.Named(["e0"])));
+            ("from-height", fromHeight), ("of", UpgradePlan.SelectorOfNames(["e0"])));
         files.With("s.yaml",
             RunbookScenario.FileOf(request, "flowsim", "nodes.csv", [planned with { Upgrade = faulty }]));
         RunSpec spec = Plan.Of(files.Load())[0].Spec;
@@ -103,15 +103,16 @@ public sealed class RollingPlanTests
     {
         using Written files = new();
         RunbookRequest request = Downgrade(files);
-        Assert.That(RunOf(files, request, NodeByNode.Bug).Spec.Upgrade!.Images.Where(image => image.Bugs.Count > 0)
+        Assert.That(RunOf(files, request, NodeByNode.BugScenario).Spec.Upgrade!.Images
+            .Where(image => image.Bugs.Count > 0)
             .Select(image => image.Version!.ToString()), Is.EqualTo((string[])["0.51.0"]));
         Assert.That(string.Concat(TurnsOf(request).Select(row => row[0])), Is.EqualTo("1233"));
         SheetPart first = Draft(request).Parts[0];
         Assert.That((first.Question, first.Steps[0].Command),
-            Is.EqualTo((RollingSteps.CompareFirst, NodeScripts.State)));
+            Is.EqualTo((RollingSteps.FindDivergedHeading, NodeScripts.StateCommand)));
         Assert.That(first.Answer, Does.Contain("Reinstalling 0.50.0 repairs no diverged node"));
         Assert.That(new FaultyVersion().Remedy(request), Does.StartWith("0.51.0 has a bug."));
-        Assert.That(string.Concat(RepairSteps.For(request).Select(term => term.Text)),
+        Assert.That(string.Concat(RepairSteps.OfferedSteps(request).Select(term => term.Text)),
             Does.Match("find-inconsistent-result.*rollback-executed-height.*find-trie-root.*Use 0.50.0"));
     }
 
@@ -135,13 +136,13 @@ public sealed class RollingPlanTests
             Has.Exactly(warnings).Contains("may not prevent a halt"));
     }
 
-    [TestCase(RollingDowngrade.Reinstalled, 1), TestCase(RollingDowngrade.Repaired, 0), Long]
+    [TestCase(RollingDowngrade.ReinstalledScenario, 1), TestCase(RollingDowngrade.RolledBackScenario, 0), Long]
     public void Only_a_rollback_repairs_a_diverged_node(string scenario, int left)
     {
         using Written files = new();
         RunbookResult outcome = OutcomeOf(files, Downgrade(files), scenario);
-        Assert.That(outcome.Wrong, Is.Not.Empty);
-        Assert.That((outcome.EndDiverged, outcome.Stuck), Is.EqualTo((left, 0)));
+        Assert.That(outcome.DivergedExecutors, Is.Not.Empty);
+        Assert.That((outcome.RunsEndingDiverged, outcome.StuckRunCount), Is.EqualTo((left, 0)));
     }
 
     private static void AssertIsPlan(RollingPlan plan, RunSpec spec)
@@ -160,7 +161,7 @@ public sealed class RollingPlanTests
         new BriefSheet(request, []).Make();
 
     private static IEnumerable<IReadOnlyList<string>> TurnsOf(RunbookRequest request) =>
-        Draft(request).Parts.Single(part => part.Question is RollingText.Order).Table.Skip(1);
+        Draft(request).Parts.Single(part => part.Question is RollingText.OrderHeading).Table.Skip(1);
 
     private static RunbookRequest Downgrade(Written files) => OrderOf(files, 4, 30, "0.51.0", "0.50.0");
 

@@ -22,7 +22,7 @@ internal sealed class RunbookFleet : IDisposable
             .Prepend("id,role,weight,version,region,operator")));
         Order = new RunbookRequest(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"),
             StrategyRunbook.All.Single(runbook => runbook.Name == strategy),
-            SimDuration.FromSeconds(60 * minutes), null, null, "mainnet-2025", 1).Checked();
+            SimDuration.FromSeconds(60 * minutes), null, null, "mainnet-2025", 1).Validated();
     }
 
     public RunbookRequest Order { get; set; }
@@ -30,7 +30,7 @@ internal sealed class RunbookFleet : IDisposable
     public Sheet Sheet => new BriefSheet(Order, []).Make();
 
     /// <summary>The runbook's limits on restarts, by role.</summary>
-    public Dictionary<Role, int> PrintedLimits => Sheet.Parts.Single(part => part.Question is RestartText.Question)
+    public Dictionary<Role, int> PrintedLimits => Sheet.Parts.Single(part => part.Question is RestartText.Heading)
         .Table.Skip(1).ToDictionary(row => Enum.Parse<Role>(row[0]), row => int.Parse(row[1], null));
 
     public RunbookScenario Scenario(string name = "as-planned") =>

@@ -20,7 +20,8 @@ internal sealed class RunningCheck : IDisposable
     public RunningCheck(ReplayedNode node, SimTime start)
     {
         (this.node, now) = (node, start);
-        script = MockNode.Shell(NodeScripts.Check, $"exec sh {NodeScripts.Check} state $NODE $NODE/metrics", Answer,
+        script = MockNode.Shell(NodeScripts.CheckScript, $"exec sh {NodeScripts.CheckScript} state $NODE $NODE/metrics",
+            Answer,
             edit: text => Invariant($"date() {{ echo {ReplayedNode.Clock}; }}\n")
                 + $"sleep() {{ curl -q -s --noproxy '*' -d \"{Sleep}$1\" \"$NODE\"; }}\n{text}");
         Task.WaitAny(script, asleep.Task);

@@ -103,7 +103,8 @@ internal sealed class ScriptedNode(Role role)
 
     /// <summary>The exit code and output of check-node.sh, and of any commands that follow its arguments.</summary>
     /// <remarks>Its clock stands still, and it polls less often, which saves time.</remarks>
-    public async Task<string> Check(string arguments = "state $NODE $NODE/metrics", string script = NodeScripts.Check)
+    public async Task<string> Check(string arguments = "state $NODE $NODE/metrics", string script =
+        NodeScripts.CheckScript)
     {
         (int code, string output) = await MockNode.Shell(script, $"sh {script} {arguments}", Answer,
             edit: text => Invariant($"date() {{ echo {Now}; }}\n")

@@ -23,7 +23,7 @@ public sealed class StopTextTests
         using RunbookFleet fleet = new("hcu", 10, [8, 7, 3, 3, 2], edit: row => row
             .Replace("-0,execution,100", "-0,execution,0").Replace("-0,consensus,100", "-0,consensus,0"));
         Assert.That(fleet.Sheet.Lead, Does.Contain("2 execution nodes with a weight above 0, and needs 3"));
-        Assert.That(fleet.Sheet.Step(CommonSteps.Checking).Action,
+        Assert.That(fleet.Sheet.Step(CommonSteps.CheckNodeStep).Action,
             Does.Contain($"check of consensus-0, add '{NodeScripts.ChainOnly}'"));
     }
 
@@ -55,7 +55,7 @@ public sealed class StopTextTests
         Assert.That(fleet.Sheet.Step(step).Text, Does.Contain(rule));
     }
 
-    [TestCase("rolling", CommonSteps.WithoutKey), TestCase("rolling", "Call each batch")]
+    [TestCase("rolling", CommonSteps.StartWithoutKeyStep), TestCase("rolling", "Call each batch")]
     [TestCase("rolling", "Clear the fork"), TestCase("hcu", "Seal without approvals")]
     public void A_key_holder_stops_only_if_enough_others_run(string strategy, string step)
     {
@@ -101,11 +101,11 @@ public sealed class StopTextTests
     {
         using RunbookFleet fleet = new(strategy, 10, [10, 7, 3, 3, 2], edit: row => row.Replace("0.49.0", version));
         Sheet sheet = fleet.Sheet;
-        Assert.That(sheet.Step(CommonSteps.Checking).Otherwise, Does.Contain("failed to find a valid beacon key"));
-        Assert.That(sheet.Step(CommonSteps.WithoutKey).Expected,
+        Assert.That(sheet.Step(CommonSteps.CheckNodeStep).Otherwise, Does.Contain("failed to find a valid beacon key"));
+        Assert.That(sheet.Step(CommonSteps.StartWithoutKeyStep).Expected,
             Does.Match("At least 6 of 10.*--require-beacon-key=false"));
         Assert.That(sheet.Steps().First(step => step.Command?.Split(' ')[0] is "util").Name,
-            Is.EqualTo(NodeScripts.Fetching));
+            Is.EqualTo(NodeScripts.FetchToolStep));
         using StringWriter markdown = new(), terminal = new();
         using MemoryStream page = new();
         SheetText.Write(markdown, sheet);
@@ -122,10 +122,10 @@ public sealed class StopTextTests
     {
         using RunbookFleet fleet = new(strategy, 10, [7, 7, 3, 3, 2]);
         Sheet sheet = fleet.Sheet;
-        Assert.That(sheet.Step(RestartText.Rechecking).Who, Is.EqualTo("consensus and verification operators"));
+        Assert.That(sheet.Step(RestartText.RecheckStep).Who, Is.EqualTo("consensus and verification operators"));
         IReadOnlyList<IReadOnlyList<string>> repairs =
             sheet.Parts.Single(part => part.Question is "Which repair?").Table;
-        Assert.That(repairs.Single(row => row[0].Contains(NodeScripts.Fails))[1],
+        Assert.That(repairs.Single(row => row[0].Contains(NodeScripts.NotVotingPhrase))[1],
             Does.Contain("does not vote to 0.49.0"));
         Assert.That(string.Join('|', repairs.Single(row => row[0].Contains("'chunk fault'"))),
             Does.Match(@"results agree\. .*\|.*After a stall: re-verify and finish"));
@@ -140,7 +140,7 @@ public sealed class StopTextTests
         Assert.That(sheet.Parts.Select(part => part.Answer), Has.One.Contains("cannot see whether other nodes accept"));
         Assert.That(sheet.Step("Call each batch").Text,
             Does.Match("Expect: The chain progresses.*does not progress.*reports a chunk fault, stop the restarts"));
-        Assert.That(NodeScripts.Answers.Table.Single(row => row[0].Contains(NodeScripts.Unapproved))[2],
+        Assert.That(NodeScripts.AnswersSection.Table.Single(row => row[0].Contains(NodeScripts.UnapprovedPhrase))[2],
             Does.Match("'chunk fault'.*counts as HEALTHY"));
         Assert.That(sheet.Step("Configure the node").Action, Does.Contain("--loglevel info"));
     }
@@ -153,12 +153,14 @@ public sealed class StopTextTests
     {
         using RunbookFleet fleet = new(strategy, 10, [7, 7, 3, 3, 2], edit: row => row.Replace("0.49.0", version));
         Sheet sheet = fleet.Sheet;
-        Assert.That(sheet.Step(CommonSteps.Watching).Text,
+        Assert.That(sheet.Step(CommonSteps.WatchSealingStep).Text,
             Does.Match("send a few.*Expect: .*transactions are sealed.*unsealed transaction lasts 2 min"));
         Assert.That(sheet.Steps().Where(step => step.Name is "Call the next turn" or "Call each batch")
                 .Select(step => step.Text).ToArray(),
-            Has.Length.EqualTo(calls).And.All.Contain(CommonSteps.Progress).And.All.Contain(CommonSteps.NoProgress));
-        Assert.That(sheet.Parts.SelectMany(part => part.Table).Single(row => row[0] is StallSteps.NoTransactions)[1],
+            Has.Length.EqualTo(calls).And.All.Contain(CommonSteps.ProgressCondition).And.All
+                .Contain(CommonSteps.StallCondition));
+        Assert.That(sheet.Parts.SelectMany(part => part.Table)
+            .Single(row => row[0] is StallSteps.NoTransactionsSymptom)[1],
             Does.Contain(repair));
     }
 

@@ -52,7 +52,7 @@ public sealed class WatchScriptTests
     private static async Task<(int Code, int Requests, string Output)> Run(string arguments, params string[] answers)
     {
         int requests = 0;
-        (int code, string output) = await MockNode.Run(NodeScripts.Watch, $"metrics {arguments}",
+        (int code, string output) = await MockNode.Run(NodeScripts.WatchScript, $"metrics {arguments}",
             _ => requests < answers.Length ? Response(answers[requests++]) : null,
             Array.Exists(answers, answer => answer is Hangs) ? "" : "600");
         return (code, requests, output);

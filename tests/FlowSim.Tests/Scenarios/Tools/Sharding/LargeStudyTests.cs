@@ -27,7 +27,8 @@ public sealed class LargeStudyTests
                 [.. asked.Filter(whole).Where((_, place) => Shard.NumberOf(place, 7) == 2)];
             Assert.That(
                 new IndexedPlan(file, asked, true).RunsOf(new Shard(2, 7)).SelectMany(runs => runs).Select(Name),
-                Is.EquivalentTo(ownRuns.Concat(ScenarioVariants.FindAll(ownRuns, whole)).Select(Name)).And.Not.Empty);
+                Is.EquivalentTo(ownRuns.Concat(ScenarioVariants.FindRepeatsUnderVariants(ownRuns, whole))
+                    .Select(Name)).And.Not.Empty);
         }
 
         using StringWriter exact = new(), sampled = new();

@@ -25,8 +25,8 @@ public sealed class OutageMemoryTests
     public void A_change_to_a_shared_record_does_not_reach_the_disk()
     {
         var saved = (VerificationDisk)VerifierWithUnsealedResults().Saved!;
-        ResultRecord onDisk = saved.Files[0];
-        new ResultFiles(saved.Files, saved.LastSeal).Edit(onDisk.Result.Id)!.HasFault = true;
+        ResultRecord onDisk = saved.Records[0];
+        new VerifierResults(saved.Records, saved.LastSeal).Edit(onDisk.Result.Id)!.HasFault = true;
         Assert.That(onDisk.HasFault, Is.False);
     }
 

@@ -93,8 +93,8 @@ public sealed class ShardTests
         string[] metrics = [.. MetricCatalogue.All.Select(metric => metric.Name)];
         PackedRun format = new(file.Build, metrics);
         byte[][] lines = [.. file.Runs(Assert.Fail).Select(run =>
-            ShardFile.Line(run.Id, format.Write(run.Read(default) with { Digest = new string('0', 32) })))];
-        File.WriteAllBytes(file.Path, [.. ShardFile.Head(metrics), .. lines.SelectMany(line => line)]);
+            ShardFile.EncodeLine(run.Id, format.Write(run.Read(default) with { Digest = new string('0', 32) })))];
+        File.WriteAllBytes(file.Path, [.. ShardFile.HeaderLine(metrics), .. lines.SelectMany(line => line)]);
         (code, _, string error) = Shards(tiny, "verify");
         Assert.That(code, Is.EqualTo(ExitCode.Inconsistent));
         Assert.That(error, Does.Contain("the same run gave two results"));

@@ -29,14 +29,16 @@ public sealed class DivergenceShrinkTests
     {
         var file = ScenarioFile.Of("s.yaml", RestoreStudy.Head + RestoreStudy.Scenario("study", "4m", "[1]"));
         TrialRunner runner = new(file.Files.Pack(), TestHooks.Default, CancellationToken.None);
-        Attempt first = runner.Make(ShrinkInput.Build(file.Files.Root, Plan.Of(file)[0], "Why?")
+        Attempt first = runner.Run(ShrinkInput.Build(file.Files.Root, Plan.Of(file)[0], "Why?")
             .With("expect", Yaml.List(Yaml.Mapping(("metric", "diverged-execution-share"), ("max", 0)))),
             long.MaxValue)!;
-        Assert.That((first.Signature as FailureSignature.Missed)?.How, Is.EqualTo(FailureSignature.Miss.Above));
-        Attempt scripted = runner.Make(OldBackup.Scripted(first).First(), long.MaxValue)!;
+        Assert.That((first.Signature as FailureSignature.MissedExpectation)?.Kind,
+            Is.EqualTo(FailureSignature.MissKind.Above));
+        Attempt scripted = runner.Run(OldBackup.ScriptedCandidates(first).First(), long.MaxValue)!;
         Assert.That(scripted.Run.Spec.Upgrade!.Operators.Restores, Is.Null);
         Assert.That(scripted.Run.Spec.Upgrade.Acts, Has.Count.EqualTo(1));
-        Assert.That(DivergenceCause.CasesOf(scripted).Select(DivergenceCause.Of), Is.EqualTo(new[] { OldBackup }));
+        Assert.That(DivergenceCause.DivergedCasesOf(scripted).Select(DivergenceCause.Of),
+            Is.EqualTo(new[] { OldBackup }));
     }
 
     /// <remarks>Without <c>verifiers: like-execution</c>, outdated verifiers diverge, which is another failure.

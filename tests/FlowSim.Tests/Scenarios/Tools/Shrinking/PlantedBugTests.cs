@@ -65,10 +65,10 @@ public sealed class PlantedBugTests
         int started = 0;
         (int code, string output) = Shrink(tiny, enough.Token, Silent with
         {
-            Participant = start =>
+            MakeCore = start =>
             {
                 if (++started == 60) enough.Cancel();
-                return Silent.Participant(start);
+                return Silent.MakeCore(start);
             },
         });
         Assert.That(code, Is.EqualTo(ExitCode.Interrupted));

@@ -123,7 +123,8 @@ public sealed class UpkeepTests
         string output = Call(["unpack", folder.PathOf("n.zip"), "--to", folder.PathOf("opened")]).Output;
         Assert.That(output, Does.Contain("opened: night/s.yaml with 2 of 4 runs;"));
         Assert.That(File.ReadAllText(folder.PathOf("opened/night/s.baseline")), Is.EqualTo("as it was"));
-        Edit(folder.PathOf("n.zip"), Bundle.Name, text => text.Replace(Build.Hash, Other, StringComparison.Ordinal));
+        Edit(folder.PathOf("n.zip"), Bundle.ManifestName,
+            text => text.Replace(Build.Hash, Other, StringComparison.Ordinal));
         Assert.That(Call(["unpack", folder.PathOf("n.zip"), "--to", folder.PathOf("older")]).Output,
             Does.Contain($"flowsim check {Quote.Argument(folder.PathOf("older/night/s.yaml"))} --out "));
         Assert.That(Call(["plan", folder.PathOf("opened/night/s.yaml")]).Code, Is.EqualTo(ExitCode.Ok));
@@ -159,7 +160,7 @@ public sealed class UpkeepTests
     public void Another_programs_bundle_says_so()
     {
         string zip = Packed("o.zip");
-        Edit(zip, Bundle.Name, text => text.Replace(Build.Hash, Other, StringComparison.Ordinal));
+        Edit(zip, Bundle.ManifestName, text => text.Replace(Build.Hash, Other, StringComparison.Ordinal));
         Assert.That(Call(["unpack", zip, "--to", tiny.PathOf("o")]).Output,
             Does.Contain($"simulated by another build, {Build.Name}; this is {Build.Name}"));
     }

@@ -92,7 +92,8 @@ public sealed class SavedSearchTests
             Does.Contain(NoSearch));
     }
 
-    private static PageBlock[] Page(Tiny tiny) => [.. PageBlock.In(File.ReadAllText(tiny.PathOf("results/s.html")))];
+    private static PageBlock[] Page(Tiny tiny) =>
+        [.. PageBlock.ExtractFrom(File.ReadAllText(tiny.PathOf("results/s.html")))];
 
     private static string[] Records(string results) => [.. Directory
         .GetFiles(Path.Combine(results, "records"), "*.json", SearchOption.AllDirectories)

@@ -65,6 +65,6 @@ public sealed class SearchTests
             tried.UnionWith(asked.Select(one => one.Set));
             return problem.Make(asked);
         }).Find(400);
-        Assert.That(tried.Where(set => set.Levels[0] > set.Levels[1]), Is.SubsetOf(new[] { problem.Space.Home }));
+        Assert.That(tried.Where(set => set.Levels[0] > set.Levels[1]), Is.SubsetOf(new[] { problem.Space.Reference }));
     }
 }

@@ -41,7 +41,8 @@ public sealed class SharedReportTests
         }
 
         IEnumerable<string> Reported() =>
-            PageBlock.In(File.ReadAllText(Path.Combine(tiny.Results, "s.html"))).Select(block => block.Scenario);
+            PageBlock.ExtractFrom(File.ReadAllText(Path.Combine(tiny.Results, "s.html")))
+                .Select(block => block.Scenario);
     }
 
     [Test]

@@ -165,7 +165,7 @@ public sealed class TuneCommandTests
     {
         ScenarioFile file = Written.Load(Text.Replace("900ms..3s", $"{range}, KI: 0.05..1", StringComparison.Ordinal));
         Space space = new TunedScenario(file, file.Scenarios[0]).Space;
-        Assert.That(space.IsAllowed(new Point([space.Home.Levels[0], 0])), Is.EqualTo(isAllowed));
+        Assert.That(space.IsAllowed(new Point([space.Reference.Levels[0], 0])), Is.EqualTo(isAllowed));
     }
 
     [TestCase("KI", "0.01..1", "0.01 0.015 0.02 0.03 0.05 0.07 0.1 0.15 0.2 0.3 0.5 0.7 1")]

@@ -26,7 +26,7 @@ public sealed class CruiseSessionTests
             ["Schedule: candidate", "Median finality: candidate", "p99 finality: candidate", "Recovery: candidate"]));
         Assert.That(Value("schedule-drift", "calm"), Is.Zero);
         Assert.That((string?)cards[0]!["value"],
-            Is.EqualTo(KeyMetricText.Schedule(screen.Result, "candidate", "tenth-offline").Text)
+            Is.EqualTo(KeyMetricText.DescribeSchedule(screen.Result, "candidate", "tenth-offline").Text)
                 .And.Contain("late"));
         Assert.That(Value("schedule-drift", "tenth-offline"), Is.Positive);
         Assert.That((string?)cards[0]!["note"], Does.StartWith("under tenth-offline"));
@@ -76,7 +76,7 @@ public sealed class CruiseSessionTests
         JsonElement seed = single.All("seeds")[0];
         int late = Array.FindLastIndex(Known([.. seed.All("sets")[0].All("values")[1].EnumerateArray()]),
             milliseconds => Math.Abs(milliseconds) > 2_000);
-        Assert.That(late, Is.InRange(ControllerRuns.ViewsAtFirst, seed.GetProperty("until").GetInt32()));
+        Assert.That(late, Is.InRange(ControllerRuns.InitialViewCount, seed.GetProperty("until").GetInt32()));
 
         static double[] Heights(JsonElement line) => [.. line.All("points").Select(point => point[1].GetDouble())];
 

@@ -106,8 +106,8 @@ public sealed class LiveEnvironmentTests
     {
         using LiveSession session = Open(With($"{keys}|sets: [ {{ name: a }}, {{ name: odd, {own} }} ]"));
         session.Set(id, value);
-        Assert.That(session.State.Error?.Control?.Id, Is.EqualTo(id));
-        Assert.That(session.State.Error!.Message, Does.Contain("'odd'"));
+        Assert.That(session.State.ControlError?.Control?.Id, Is.EqualTo(id));
+        Assert.That(session.State.ControlError!.Message, Does.Contain("'odd'"));
     }
 
     [Test]
@@ -116,7 +116,7 @@ public sealed class LiveEnvironmentTests
         using LiveSession session = Open(Loaded[..Loaded.IndexOf("sets:", StringComparison.Ordinal)]
             + "sweep: { pipeline.workload.rate: [1, 2] }");
         session.Set(Load.Names[0], "3");
-        Assert.That(session.State.Error?.Message, Does.Contain("sweep"));
+        Assert.That(session.State.ControlError?.Message, Does.Contain("sweep"));
     }
 
     private static IEnumerable<int> Seeds => Enumerable.Range(1, Sizes.Of(4, full: 40));
@@ -149,13 +149,13 @@ public sealed class LiveEnvironmentTests
                 case 0 or 1 when now.Draft!.Candidate is not null: session.Pin(); break;
                 case 2 when now.Edits.Pins is [_, ..] pins: session.Unpin(Any([.. pins]).Name); break;
                 case 3: session.StartAt(Any([.. now.Scenario!.SetsOf(now.Edits)]).Name); break;
-                case 4 when now.Edits.Discarded is not []: session.Undo(); break;
+                case 4 when now.Edits.UndoStack is not []: session.Undo(); break;
                 case 5: session.Confirm(); break;
                 case 6 when Any(edits) is var edit: Reload(session, text = text.Replace(edit.Old, edit.New)); break;
                 default: session.Set(id, Any(values)); break;
             }
 
-            while (session.State.Error is { } error) session.Set(error.Control!.Id, "");
+            while (session.State.ControlError is { } error) session.Set(error.Control!.Id, "");
             AssertOneEnvironment(session);
         }
 

@@ -61,9 +61,10 @@ public sealed class LiveInputTests
         session.Set(id, value);
         session.Load(() => ScenarioFile.Of("s.yaml", $"{Files[file]}\n# saved again"), new Selection(null, null, null));
         LiveDraft after = Valid(session);
-        Assert.That((control.Read(before.Now), control.Read(after.Now)), Is.EqualTo((start, value)));
+        Assert.That((control.Read(before.CurrentValues), control.Read(after.CurrentValues)),
+            Is.EqualTo((start, value)));
         Assert.That(after.Plan.Select(run => run.Id), Is.Not.SubsetOf(before.Plan.Select(run => run.Id)));
-        Assert.That(after.Scenario.Cancelled, Is.Empty);
+        Assert.That(after.Scenario.CancelledOverrides, Is.Empty);
         Assert.That(after.Scenario.IgnoredFlags, Is.Empty);
     }
 
@@ -76,14 +77,14 @@ public sealed class LiveInputTests
         ControlValue[] moves =
         [
             .. from control in scenario.Controls
-               where control.Disabled(Valid(session).Start) is null
+               where control.WhyDisabled(Valid(session).InitialValues) is null
                let all = Positions(control, Valid(session))
                from value in all.Count > 5 ? [all[0], all[1], all[^2], all[^1]] : all
                select new ControlValue(control, value),
         ];
         IEnumerable<ControlValue> extremes = moves.GroupBy(move => move.Control)
             .SelectMany(group => (ControlValue[])[group.First(), group.Last()])
-            .Where(move => move.Text != move.Control.Read(Valid(session).Now));
+            .Where(move => move.Text != move.Control.Read(Valid(session).CurrentValues));
         Assert.That(
             from move in Sizes.Of(extremes, full: moves)
             let error = ErrorOf(move)
@@ -105,5 +106,5 @@ public sealed class LiveInputTests
     }
 
     private static IReadOnlyList<string> Positions(LiveControl control, LiveDraft draft) =>
-        control.IsSwitch ? ["false", "true"] : [.. control.StopsFrom(draft.Start), .. control.Choices];
+        control.IsSwitch ? ["false", "true"] : [.. control.StopsFrom(draft.InitialValues), .. control.Choices];
 }

@@ -63,7 +63,7 @@ public sealed class LiveSessionTests
         Assert.That(draft.Plan.Where(run => !draft.Candidate!.HasName(run.Set.Name)).Select(run => run.Id),
             Is.EqualTo(before.Plan.Select(run => run.Id)));
         var first = before.Scenario.Sets[0].Parameters;
-        Assert.That(draft.Now.Set.Parameters,
+        Assert.That(draft.CurrentValues.Set.Parameters,
             Is.EqualTo(first with { CruiseControl = first.CruiseControl with { Ki = 0.06 } }));
     }
 
@@ -137,12 +137,12 @@ public sealed class LiveSessionTests
         session.Set(control, value);
         session.Set("KD", "2");
         Assert.That(session.State.IsValid, Is.False);
-        Assert.That(session.State.Error!.Control!.Id, Is.EqualTo(control));
-        Assert.That(session.State.Error.Message, Does.Contain(message));
-        Assert.That(session.State.Error.Message.Contains(session.State.Scenario!.FileName),
+        Assert.That(session.State.ControlError!.Control!.Id, Is.EqualTo(control));
+        Assert.That(session.State.ControlError.Message, Does.Contain(message));
+        Assert.That(session.State.ControlError.Message.Contains(session.State.Scenario!.FileName),
             Is.False, "a place in the generated text means nothing to the user");
         session.Set(control, "");
-        Assert.That(Valid(session).Now.Set.Parameters.CruiseControl.Kd, Is.EqualTo(2));
+        Assert.That(Valid(session).CurrentValues.Set.Parameters.CruiseControl.Kd, Is.EqualTo(2));
     }
 
     [TestCase("parameters: { cruise-ctl-enabled: false }", "KI")]
@@ -151,8 +151,8 @@ public sealed class LiveSessionTests
     {
         using LiveSession session = Open(With(keys));
         session.Set(control, "1");
-        Assert.That(session.State.Error!.Message,
-            Is.EqualTo(session.State.Error.Control!.Disabled(session.State.Draft!.Start)));
+        Assert.That(session.State.ControlError!.Message,
+            Is.EqualTo(session.State.ControlError.Control!.WhyDisabled(session.State.Draft!.InitialValues)));
     }
 
     [Test]
@@ -200,7 +200,7 @@ public sealed class LiveSessionTests
         using LiveSession session = new();
         session.Load(() => ScenarioFile.Load(tiny.Scenario), All);
         session.Set("KI", "0.06");
-        Assert.That(Valid(session).Needs, Is.EqualTo((string[])["nodes.csv"]));
+        Assert.That(Valid(session).ReferencedFiles, Is.EqualTo((string[])["nodes.csv"]));
         Assert.That(Valid(session).Text.TrimEnd().Split('\n')[^1], Does.StartWith("#").And.EndWith("nodes.csv"));
     }
 
@@ -209,9 +209,9 @@ public sealed class LiveSessionTests
     {
         using LiveSession session = Open(With(""));
         session.Set("hotstuff-min-timeout", "1500ms");
-        var parameters = Valid(session).Now.Set.Parameters;
+        var parameters = Valid(session).CurrentValues.Set.Parameters;
         session.Set("KI", "0.06");
-        string flags = CopiedFlags.Format(Valid(session).Scenario, Valid(session).Now.Set);
+        string flags = CopiedFlags.Format(Valid(session).Scenario, Valid(session).CurrentValues.Set);
         Assert.That(ScenarioFile.Of("s.yaml", With($"parameters: {{ flags: {Quote.Yaml(flags)} }}"))
             .Scenarios[0].Sets[0].Parameters, Is.EqualTo(parameters));
         Assert.That(flags.Split('\n')[^2], Does.StartWith("#").And.Contain("KI=0.06 (default 0.6)"));
@@ -225,15 +225,16 @@ public sealed class LiveSessionTests
         MemoryRuns records = RecordsOf(tiny);
         session.Set("KI", "0.2");
         LiveScreen last = Show(session, records, tiny)[^1];
-        Assert.That(last.Seeds, Is.EqualTo(last.OfSeeds));
-        Assert.That((records.Simulated, tiny.Records().Count), Is.EqualTo((12, 6)), "only the file's runs are stored");
+        Assert.That(last.Seeds, Is.EqualTo(last.TotalSeeds));
+        Assert.That((records.SimulatedCount, tiny.Records().Count), Is.EqualTo((12, 6)),
+            "only the file's runs are stored");
         session.Set("KI", "0.06");
         List<LiveScreen> screens = Show(session, records, tiny);
         Assert.That(screens.Select(screen => (screen.Result.Seeds, screen.Result.Runs)),
             Is.EqualTo(screens.Select(screen => (screen.Seeds, 4 * screen.Seeds))), "seeds are whole");
         session.Pin();
         LiveScreen pinned = Show(session, records, tiny).Single();
-        Assert.That((records.Simulated, session.State.Tried.Count), Is.EqualTo((18, 2)));
+        Assert.That((records.SimulatedCount, session.State.TriedHashes.Count), Is.EqualTo((18, 2)));
         FileResult expected = Simulate.Yaml(Valid(session).Text);
         Assert.That(ResultJson.Of(expected with { Scenarios = [pinned.Result] }), Is.EqualTo(ResultJson.Of(expected)));
     }
@@ -255,19 +256,19 @@ public sealed class LiveSessionTests
         using LiveSession session = Open(With(""));
         MemoryRuns records = RecordsOf(tiny);
         LiveScreen screen = Show(session, records, tiny)[^1];
-        Assert.That(session.State.IsCurrent);
+        Assert.That(session.State.HasCurrentResult);
         session.Set("KI", "0.2");
         LiveState stale = session.State;
         session.Set("KI", "0.1");
-        session.Show(stale.Generation, new LiveProgress(1, 0), screen);
-        Assert.That((session.State.IsCurrent, session.State.Tried.Count), Is.EqualTo((false, 0)));
+        session.ShowProgress(stale.Generation, new LiveProgress(1, 0), screen);
+        Assert.That((session.State.HasCurrentResult, session.State.TriedHashes.Count), Is.EqualTo((false, 0)));
 
         session.Load(() => ScenarioFile.Of("s.yaml", With("").Replace("60, target-duration: 48s",
             "1000000, target-view-time: 800ms")), All);
         stale = session.State;
         Assert.That(() => new LiveStudy(stale.Scenario!, stale.Draft!, records, OptionsOf(tiny))
-            .Run((_, _) => session.Reset(), stale.Outdated), Throws.InstanceOf<OperationCanceledException>());
-        Assert.That(records.Simulated, Is.Zero, "the run of a million views did not finish");
+            .Run((_, _) => session.Reset(), stale.OutdatedToken), Throws.InstanceOf<OperationCanceledException>());
+        Assert.That(records.SimulatedCount, Is.Zero, "the run of a million views did not finish");
     }
 
     [Test]
@@ -326,7 +327,7 @@ public sealed class LiveSessionTests
                 LiveControl control = controls[i % controls.Count];
                 string value = string.Concat(random.GetItems(parts, random.Next(1, 4)));
                 session.Set(control.Id, value);
-                Assert.That(session.State.IsValid || session.State.Error!.Control == control, value);
+                Assert.That(session.State.IsValid || session.State.ControlError!.Control == control, value);
                 Assert.That(() => LiveJson.Serialize(session.State, 0), Throws.Nothing, value);
                 session.Reset();
             }
@@ -358,12 +359,13 @@ public sealed class LiveSessionTests
 
     internal static LiveDraft Valid(LiveSession session)
     {
-        Assert.That(session.State.FileError ?? session.State.Error?.Message, Is.Null);
+        Assert.That(session.State.FileError ?? session.State.ControlError?.Message, Is.Null);
         return session.State.Draft!;
     }
 
     internal static string Values(LiveSession session) =>
-        string.Join('|', session.State.Scenario!.Controls.Select(control => control.Read(Valid(session).Now)));
+        string
+            .Join('|', session.State.Scenario!.Controls.Select(control => control.Read(Valid(session).CurrentValues)));
 
     internal static MemoryRuns RecordsOf(Tiny tiny) =>
         new(OptionsOf(tiny).Workers, RecordStore.In(tiny.Results, Assert.Fail));
@@ -377,7 +379,7 @@ public sealed class LiveSessionTests
         List<LiveScreen> screens = [];
         new LiveStudy(state.Scenario!, Valid(session), records, OptionsOf(tiny)).Run((progress, screen) =>
         {
-            session.Show(state.Generation, progress, screen);
+            session.ShowProgress(state.Generation, progress, screen);
             if (screen is not null) screens.Add(screen);
         }, CancellationToken.None);
         return screens;

@@ -20,7 +20,7 @@ public sealed class LiveUpgradeStudyTests
         Assert.That(string.Join(' ', draft.Scenario.Arms.Select(arm => arm.Label)), Is.EqualTo(arms));
         Assert.That(draft.Plan.Where(run => !run.Set.Name.StartsWith("candidate", StringComparison.Ordinal))
             .Select(run => run.Id), Is.EqualTo(before.Plan.Select(run => run.Id)));
-        Assert.That(draft.Notes, Does.Not.Contain(LiveScenario.BaselineMoved));
+        Assert.That(draft.Notes, Does.Not.Contain(LiveScenario.BaselineMovedNote));
         session.Set("backup-age", "120s");
         Assert.That(Valid(session).IsOriginal, "the candidate is back at its start");
     }
@@ -30,9 +30,9 @@ public sealed class LiveUpgradeStudyTests
     {
         using LiveSession session = Open(Study("hcu", Sets));
         session.Set("strategies", "rolling, hcu");
-        Assert.That(Valid(session).Notes, Does.Not.Contain(LiveScenario.BaselineMoved));
+        Assert.That(Valid(session).Notes, Does.Not.Contain(LiveScenario.BaselineMovedNote));
         session.Set("over", "5m");
-        Assert.That(Valid(session).Notes, Does.Contain(LiveScenario.BaselineMoved));
+        Assert.That(Valid(session).Notes, Does.Contain(LiveScenario.BaselineMovedNote));
     }
 
     [Test]
@@ -57,7 +57,7 @@ public sealed class LiveUpgradeStudyTests
     {
         using LiveSession session = Open(Study("hcu", "sweep: { restores-every: [5m, 10m] }"));
         session.Set("restores-every", "1h");
-        Assert.That(session.State.Error?.Control?.Id, Is.EqualTo("restores-every"));
+        Assert.That(session.State.ControlError?.Control?.Id, Is.EqualTo("restores-every"));
     }
 
     [TestCase("hcu", "base")]
@@ -65,7 +65,7 @@ public sealed class LiveUpgradeStudyTests
     public void An_expectation_of_a_strategy_stays_with_the_baseline(string strategies, string set)
     {
         using LiveSession session = Open(Study(strategies,
-            $"expect: [ {{ set: hcu, metric: {WindowMetrics.Diverged.Name}, max: 1 }} ]"));
+            $"expect: [ {{ set: hcu, metric: {WindowMetrics.DivergedExecutionShare.Name}, max: 1 }} ]"));
         session.Set("max-version", "true");
         Assert.That(Valid(session).Scenario.Expectations.Single().Set, Is.EqualTo(set));
     }
@@ -93,7 +93,7 @@ public sealed class LiveUpgradeStudyTests
     ];
 
     private static string Values(LiveSession session) => string.Join('|', Usual.Join(session.State.Scenario!.Controls,
-        id => id, control => control.Id, (_, control) => control.Read(Valid(session).Now)));
+        id => id, control => control.Id, (_, control) => control.Read(Valid(session).CurrentValues)));
 
     private static string Study(string strategies, string keys) => $$"""
         format: 2

@@ -74,9 +74,9 @@ public sealed class PageServerTests
     [Test]
     public async Task Requests_are_small_json()
     {
-        Assert.That(await Post(Change.Replace("0.06", new string('1', LiveRoutes.LongestValue + 1))),
+        Assert.That(await Post(Change.Replace("0.06", new string('1', LiveRoutes.MaxValueLength + 1))),
             Is.EqualTo((HttpStatusCode.BadRequest, false)));
-        Assert.That(await Post(Change.PadRight(PageServer.LargestBody + 1)),
+        Assert.That(await Post(Change.PadRight(PageServer.MaxBodyBytes + 1)),
             Is.EqualTo((HttpStatusCode.RequestEntityTooLarge, false)));
         Assert.That(await Post(Change, request => request.Headers.TransferEncodingChunked = true),
             Is.EqualTo((HttpStatusCode.RequestEntityTooLarge, false)));

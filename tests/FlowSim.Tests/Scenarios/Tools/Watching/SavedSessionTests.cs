@@ -48,7 +48,7 @@ public sealed class SavedSessionTests
         using LiveSession session = Open(Text);
         Work(session);
         Reload(session, With("sets: [ { name: b }, { name: a, KP: 1 } ]"));
-        Assert.That(session.State.Edits.From, Is.EqualTo("a"));
+        Assert.That(session.State.Edits.BaseName, Is.EqualTo("a"));
     }
 
     [Test]
@@ -66,7 +66,7 @@ public sealed class SavedSessionTests
         {
             File.WriteAllText(path, text);
             using LiveSession damaged = Start(tiny);
-            Assert.That(damaged.State.Offers, Is.Empty);
+            Assert.That(damaged.State.ResumableSessions, Is.Empty);
             Assert.That(damaged.State.Notices.Single(), Does.Contain(path).And.Contain(damage));
         }
 
@@ -168,7 +168,7 @@ public sealed class SavedSessionTests
         Assert.That(new SessionFiles(tiny.Results, namesake.Scenario).Find([]), Is.Empty);
 
         using LiveSession last = Start(tiny);
-        Assert.That(last.State.Offers, Has.Count.EqualTo(4));
+        Assert.That(last.State.ResumableSessions, Has.Count.EqualTo(4));
         last.Resume(Path.GetFileName(path));
         Assert.That(Runs(last), Is.EqualTo(Runs(first)));
     }
