@@ -59,7 +59,8 @@ public sealed class DurationHistogram
 
     internal void Add(DurationHistogram other)
     {
-        for (int bin = 0; bin < other.usedBins; bin++) AddAt(bin, other.CountAt(bin));
+        for (int bin = other.FindFilledBin(0); bin < other.usedBins; bin = other.FindFilledBin(bin + 1))
+            AddAt(bin, other.CountAt(bin));
         AddAt(Bins, other.Overflow);
         shortest = SimDuration.Min(shortest, other.shortest);
         longest = SimDuration.Max(longest, other.longest);
@@ -71,10 +72,10 @@ public sealed class DurationHistogram
     {
         double rank = q * Total;
         long samplesBelow = 0;
-        for (int bin = 0; bin < usedBins; bin++)
+        for (int bin = FindFilledBin(0); bin < usedBins; bin = FindFilledBin(bin + 1))
         {
             long count = CountAt(bin);
-            if (count > 0 && samplesBelow + count >= rank)
+            if (samplesBelow + count >= rank)
             {
                 double shareOfBin = (rank - samplesBelow) / count;
                 double seconds = (bin + shareOfBin) * BinSeconds;
@@ -87,6 +88,21 @@ public sealed class DurationHistogram
         }
 
         return null;
+    }
+
+    /// <summary>The first bin from a given one on that has a sample; at least <see cref="UsedBins"/> if none has.
+    /// </summary>
+    /// <remarks>A stall spreads few samples over all bins, so a search is much faster than a visit to each.</remarks>
+    private int FindFilledBin(int from)
+    {
+        if (CountAt(from) > 0) return from;
+        for (; from < usedBins; from += PageBins - (from % PageBins))
+        {
+            int distance = pages[from / PageBins]?.AsSpan(from % PageBins).IndexOfAnyExcept(0) ?? -1;
+            if (distance >= 0) return from + distance;
+        }
+
+        return from;
     }
 
     private void AddAt(long bin, long count)

@@ -95,13 +95,7 @@ internal sealed record RunPeriods(
         CensoredValue? undisturbed = metric is RecoveryLength ? 0 : run.Find(wholeRunMetric);
         // Time compression removes a whole-run value, but leaves its periods without operator actions.
         if (undisturbed is null && !run.Biased.Unmeasured.Contains(wholeRunMetric)) return null;
-        if (!IsDisturbed) return undisturbed;
-        foreach (MetricValue value in Values)
-        {
-            if (value.Name == metric) return value.Number;
-        }
-
-        return null;
+        return IsDisturbed ? MetricIndex.Find(Values, metric) : undisturbed;
     }
 
     private Outage ActivePeriodOf(Disturbance disturbance) =>

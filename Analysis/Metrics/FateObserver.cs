@@ -157,7 +157,8 @@ internal sealed class FateObserver : IMeter
 
     private void RecordReturn(int node, SimTime at)
     {
-        if (watches[node] is { IsUp: true, AwaitsOperator: false, AwaitsSnapshot: false, CurrentEpisode: { BackAt: null } episode }
+        if (watches[node]
+            is { IsUp: true, AwaitsOperator: false, AwaitsSnapshot: false, CurrentEpisode: { BackAt: null } episode }
             && !singledOut.IsHeldOffline(node, at)) episode.BackAt = at;
     }
 

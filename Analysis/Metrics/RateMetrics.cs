@@ -29,8 +29,8 @@ internal sealed record RatePerCase(
     public MetricDefinition Metric { get; init; } = WindowMetrics.DefineShare(
         Slug($"{(Role is Role.Execution ? "" : RateMetrics.NameOf(Role))} diverged per {Noun} {Group?.Label}"),
         $"divergence {HeadingOf(Noun, Role, Group)}",
-        $"The share of the {RateMetrics.NameOf(Role)} nodes' {ListKinds(Kinds)} cases{GroupSuffix(Group)} in which the node "
-        + "diverged.");
+        $"The share of the {RateMetrics.NameOf(Role)} nodes' {ListKinds(Kinds)} cases{GroupSuffix(Group)} in which the "
+        + "node diverged.");
 
     public bool Includes(DivergenceCase nodeCase) =>
         nodeCase.Role == Role && Kinds.Contains(nodeCase.Kind) && (Group is null || nodeCase.Group == Group);

@@ -50,14 +50,22 @@ internal sealed class TransactionRecord(TransactionId id, SimTime submittedAt)
 
     public SimTime? GuaranteedAt { get; set; }
 
-    public SimDuration? TimeToSubmission { get => field ?? LatencyIfRefused(Block is null ? null : IngestedAt); private set; }
+    public SimDuration? TimeToSubmission
+    {
+        get => field ?? LatencyIfRefused(Block is null ? null : IngestedAt);
+        private set;
+    }
 
     public SimDuration? TimeToFinality { get => field ?? LatencyIfRefused(Block?.FinalizedAt); private set; }
 
     public SimDuration? TimeToExecution { get => field ?? LatencyIfRefused(Block?.ExecutedAt); private set; }
 
     /// <summary>The time until its block is both finalized and executed.</summary>
-    public SimDuration? TimeToSoftFinality { get => field ?? LatencyIfRefused(Block?.FinalizedAndExecutedAt); private set; }
+    public SimDuration? TimeToSoftFinality
+    {
+        get => field ?? LatencyIfRefused(Block?.FinalizedAndExecutedAt);
+        private set;
+    }
 
     public SimDuration? TimeToSeal { get => field ?? LatencyIfRefused(Block?.SealedAt); private set; }
 

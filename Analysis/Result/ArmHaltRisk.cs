@@ -68,7 +68,11 @@ public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
                 HaltEstimator.MaxCriticalChunks([.. seeds.SelectMany(seed => seed.Terms, (_, term) => term.Run)]),
             SaferThan = [],
         };
-        return arm with { AsWritten = arm.EstimateAt(AsWritten!.Share), ByShare = [.. HaltRiskResult.ListedShares.Select(arm.EstimateAt)] };
+        return arm with
+        {
+            AsWritten = arm.EstimateAt(AsWritten!.Share),
+            ByShare = [.. HaltRiskResult.ListedShares.Select(arm.EstimateAt)],
+        };
     }
 
     internal static ArmHaltRisk Of(SetSample set, VariantComparison variant)

@@ -1,7 +1,7 @@
 namespace FlowSim.Analysis.Result;
 
 /// <content>The part of the rule that compares the sets with the baseline, to say whether to change anything.
-/// DecisionRule.cs has the rest, and defines <c>beats</c> and <c>ahead</c>.</content>
+/// DecisionRule.cs makes the decision, and defines <c>beats</c> and <c>ahead</c>.</content>
 internal sealed partial class DecisionRule
 {
     /// <summary>The baseline or, if that does not compete, the first set that does.</summary>

@@ -15,7 +15,8 @@ internal sealed record ExcessLoss(ScopedRuns Own, ScopedRuns Rival, double P, bo
     private const double Margin = 0.001;
 
     /// <summary>A cache, as the significance of each loss depends on all tests of its study.</summary>
-    private static readonly ConditionalWeakTable<IReadOnlyList<ScopedRuns>, ILookup<FindingScope, ExcessLoss>> LossesByStudy =
+    private static readonly ConditionalWeakTable<IReadOnlyList<ScopedRuns>, ILookup<FindingScope, ExcessLoss>>
+        LossesByStudy =
         [];
 
     public bool IsSignificant { get; private init; }

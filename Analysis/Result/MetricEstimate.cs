@@ -48,8 +48,10 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
     /// <summary>Whether it is a difference from or to a wait that never ends, and so has no size.</summary>
     internal bool IsEndless { get; private init; }
 
-    internal IntervalEstimate AsDifferenceBetween(SetEstimate set, SetEstimate reference) =>
-        this with { IsEndless = Value != 0 && (set.Estimate?.EndlessWaits ?? reference.Estimate?.EndlessWaits) is not null };
+    internal IntervalEstimate AsDifferenceBetween(SetEstimate set, SetEstimate reference) => this with
+    {
+        IsEndless = Value != 0 && (set.Estimate?.EndlessWaits ?? reference.Estimate?.EndlessWaits) is not null,
+    };
 
     /// <summary>Converts a metric's estimate. Unlike <see cref="OfLimitCheck"/>, it drops the confidence interval of a
     /// mean failure count.</summary>

@@ -100,7 +100,8 @@ internal sealed record ScopedRuns(FindingScope Scope, IReadOnlyList<Measurement>
 
     /// <summary>Caches <see cref="Symptoms"/>. An instance field would change the record's equality, and be stale in a
     /// copy with other <c>Runs</c>.</summary>
-    private static readonly ConditionalWeakTable<IReadOnlyList<Measurement>, IReadOnlyList<SharedSymptom>> SymptomsByRuns = [];
+    private static readonly ConditionalWeakTable<IReadOnlyList<Measurement>, IReadOnlyList<SharedSymptom>>
+        SymptomsByRuns = [];
 
     /// <summary>The symptoms of these runs, most severe first.</summary>
     internal IReadOnlyList<SharedSymptom> Symptoms => SymptomsByRuns.GetValue(Runs, Comparison.Symptoms.Detect);

@@ -24,7 +24,8 @@ internal static class HopText
             + (announcedCount == 0 ? "." : $"; {Count(announcedCount, "node")} only after an announcement (IHAVE).");
         (int lastReceiver, MessageDelivery slowest) =
             receivers.MaxBy(member => member.Proposal.Latency!.Value.Nanoseconds);
-        yield return $"It reaches {facts.Directory.Name(lastReceiver)} last, {Describe(slowest.Path!, facts.Directory)}.";
+        yield return $"It reaches {facts.Directory.Name(lastReceiver)} last, "
+            + $"{Describe(slowest.Path!, facts.Directory)}.";
     }
 
     /// <summary>Formats a gossip path, such as "in 3 hops, via consensus-004 and consensus-017".</summary>

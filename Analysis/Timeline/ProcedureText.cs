@@ -16,7 +16,8 @@ internal static class ProcedureText
         Notice.ProcedureReached reached => $"{ProcedureName(reached.Rollout, spec)} ends",
         Notice.ProcedureNote note => $"{ProcedureName(note.Rollout, spec)}: {note.Text}",
         Notice.PausePlanned pause => FormattableString.Invariant(
-            $"{ProcedureName(pause.Rollout, spec)} plans a pause of {WorkOf(pause.Role)} for {pause.Length.TotalSeconds:0.#} s"),
+            $"{ProcedureName(pause.Rollout, spec)} plans a pause of {WorkOf(pause.Role)} for ")
+            + FormattableString.Invariant($"{pause.Length.TotalSeconds:0.#} s"),
         _ => throw new ArgumentOutOfRangeException(nameof(notice)),
     };
 

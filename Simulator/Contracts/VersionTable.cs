@@ -36,7 +36,11 @@ internal sealed record VersionTable
     {
         VersionTable empty = Empty(freezePeriod);
         VersionBoundary[] boundaries = [.. empty.Boundaries.Concat(announced).DistinctBy(boundary => boundary.Height)];
-        return empty with { Boundaries = boundaries, UpcomingIndex = boundaries.Count(boundary => boundary.Height <= executedHeight) };
+        return empty with
+        {
+            Boundaries = boundaries,
+            UpcomingIndex = boundaries.Count(boundary => boundary.Height <= executedHeight),
+        };
     }
 
     /// <summary>The table after a call. Returns this table if the call is reverted or is for another

@@ -52,7 +52,10 @@ internal sealed class LeaderChoice
         // The block certifies its parent, which finalizes the grandparent if their views are consecutive.
         FailedLeaders final = parent.View.Follows(parent.Qc.View) ? parentHistory.OfParent : parentHistory.Final;
         if (!constants.LeadersNeedFinality) final = failed;
-        return block with { History = new LeaderHistory(Basis: parentHistory.Final, final, OfParent: parentHistory.Own, failed) };
+        return block with
+        {
+            History = new LeaderHistory(Basis: parentHistory.Final, final, OfParent: parentHistory.Own, failed),
+        };
     }
 
     private LeaderChoice ChoiceInForce(View view, Block asOf) =>

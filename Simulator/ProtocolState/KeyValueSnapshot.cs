@@ -166,7 +166,10 @@ internal sealed record ParameterChange(int Number, View ActivationView, Paramete
     {
         if (activationView > ActivationView) return new ParameterChange(number, activationView, this);
         if (activationView == ActivationView) return this with { Number = number };
-        return this with { Before = Before?.With(number, activationView) ?? new ParameterChange(number, activationView) };
+        return this with
+        {
+            Before = Before?.With(number, activationView) ?? new ParameterChange(number, activationView),
+        };
     }
 
     /// <summary>Mixes the schedule into a hash.</summary>

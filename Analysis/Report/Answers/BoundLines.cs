@@ -44,6 +44,7 @@ internal static class BoundLines
         int setCount = result.Sets.Union(result.Bounds.Select(bound => bound.Set)).Count();
         if (setCount == 1) return "";
         if (sameVerdict.Length == setCount) return " with every set";
-        return $" with {OverrideText.JoinAtMostFour(sameVerdict.Select(bound => SweepLabels.InFull(result, bound.Set)))}";
+        return " with "
+            + $"{OverrideText.JoinAtMostFour(sameVerdict.Select(bound => SweepLabels.InFull(result, bound.Set)))}";
     }
 }

@@ -62,15 +62,21 @@ internal static class NextSteps
         }
 
         string Command(string verb, string scenario, string extraOptions) =>
-            $"{context.Executable} {verb} {context.File} --scenario {Quote.Argument(scenario)}{extraOptions}{context.Options}";
+            $"{context.Executable} {verb} {context.File} --scenario "
+            + $"{Quote.Argument(scenario)}{extraOptions}{context.Options}";
     }
 
     /// <summary>The forecast that needs the most seeds, of a result and of each level of its sweep of the environment;
     /// null if there is none.</summary>
     private static (Contrast Reported, int? Seeds)? LargestForecast(ScenarioResult result)
     {
-        bool decidesByLevel =
-            result is { RankingMetricsAsWritten: [_, ..], HasDefaultMetric: false, VariesNodeCounts: false, IsArmStudy: false };
+        bool decidesByLevel = result is
+        {
+            RankingMetricsAsWritten: [_, ..],
+            HasDefaultMetric: false,
+            VariesNodeCounts: false,
+            IsArmStudy: false,
+        };
         IEnumerable<CurveLevel> levels = decidesByLevel ? result.Curve?.Levels ?? [] : [];
         return levels.Select(level => level.Result).Append(result).Select(ForecastSeeds)
             .Where(entry => entry is not null)

@@ -233,7 +233,8 @@ internal static class HaltFindings
             .Where(stall => stall.Ending is StallEnding.Resumed).Select(stall => stall.Length.Seconds)];
         if (lengths is []) return null;
         var longest = FormattedValue.Longest(lengths);
-        return $"{(lengths.Length > 1 ? "the longest stall" : "the stall")} ended by itself after {longest.WithoutUpTo()}";
+        return $"{(lengths.Length > 1 ? "the longest stall" : "the stall")} ended by itself after "
+            + $"{longest.WithoutUpTo()}";
     }
 
     private static string? UnreadableText(long? messages) => messages > 0

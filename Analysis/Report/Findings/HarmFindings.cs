@@ -45,7 +45,8 @@ internal static class HarmFindings
     {
         string earlyOrLate = ProblemLabels.JoinCauses(occurrences, occurrence => occurrence.Evidence.Cause!);
         if (occurrences.All(occurrence => occurrence.Size is not null))
-            return $"the epoch ran {FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))} {earlyOrLate}";
+            return $"the epoch ran "
+                + $"{FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))} {earlyOrLate}";
         if (FindEpochError(occurrences) is { } error)
             return $"the epoch ended {error.WordsWithoutIdleUpTo} {earlyOrLate}";
         if (occurrences.Any(occurrence => occurrence.Evidence.Value is null || occurrence.Size is not null))

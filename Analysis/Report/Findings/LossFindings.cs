@@ -27,7 +27,8 @@ internal static class LossFindings
 
     public static RichText Say(FindingText text) =>
         text.SentenceWithRuns(
-            $"{MetricFormatter.Capitalized(LossText.Clause(text.Occurrences.SelectMany(occurrence => occurrence.Runs)))},");
+            $"{MetricFormatter.Capitalized(LossText.Clause(
+                text.Occurrences.SelectMany(occurrence => occurrence.Runs)))},");
 
     private static Occurrence OccurrenceIn(ScopedRuns sample)
     {

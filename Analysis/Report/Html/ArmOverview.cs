@@ -122,7 +122,8 @@ internal sealed class ArmOverview(ScenarioResult result)
         string metricName = result.LabelledMetric(metricShown).DisplayName;
         string levels = string.Join(", ", arm.Factors.Select(level => level.Text));
         string? versus = change is null || result.Find(metricShown, change.Reference)?.Estimate is not { } other ? null
-            : $"vs {ArmLabels.ArmOf(result, change.Reference).Series} ({MetricFormatter.FormatForUpgradeStudy(metricShown, other).Cell}): "
+            : $"vs {ArmLabels.ArmOf(result, change.Reference).Series} "
+                + $"({MetricFormatter.FormatForUpgradeStudy(metricShown, other).Cell}): "
                 + ContrastText.Word(change);
         string value =
             result.Find(metricShown, arm.Set)?.Estimate is { } mean

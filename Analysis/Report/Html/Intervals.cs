@@ -24,7 +24,9 @@ internal sealed record Intervals(string Name, string Title, IReadOnlyList<Series
         return [.. facets
             .Select(facet => facet with { Rows = [.. facet.Rows.Select(row => WithNewProblemsOnly(facet, row))] })];
 
-        ChartRow WithNewProblemsOnly(Facet facet, ChartRow row) =>
-            row with { ProblemList = Array.FindAll(row.ProblemList, problem => shown.Add((facet.Title, row.Label, problem))) };
+        ChartRow WithNewProblemsOnly(Facet facet, ChartRow row) => row with
+        {
+            ProblemList = Array.FindAll(row.ProblemList, problem => shown.Add((facet.Title, row.Label, problem))),
+        };
     }
 }

@@ -68,7 +68,11 @@ internal sealed record SetBadge(string Set, string Rank, Tone Tone)
         else if (isOpen) return row;
         if (result.Conditions.Count > 1 || result.RankingMetricsAsWritten.Count > 1) rank += " overall";
         if (tone is Tone.Bad) return row with { ProblemList = [new(rank, CountsRuns: false), .. row.ProblemList] };
-        return row with { Badge = ChartRow.JoinRemarks(rank, row.Badge), Tone = row.Problems is "" ? tone : Tone.Plain };
+        return row with
+        {
+            Badge = ChartRow.JoinRemarks(rank, row.Badge),
+            Tone = row.Problems is "" ? tone : Tone.Plain,
+        };
     }
 
     /// <summary>A set's rank in words, its colour, and whether the rank is still open. The text is empty if the set's

@@ -103,10 +103,12 @@ internal static class SheetHtml
     private static string StepHtml(SheetStep step) =>
         $"<li><b>{Escape(step.Name)}</b> ({Escape(step.Who)}). {Escape(step.Action)}"
         + (step.Command is { } command ? $"<pre>{Escape(command)}</pre>" : "")
-        + $"<div><i>Expect:</i> {Escape(step.Expected)}</div><div><i>Otherwise:</i> {Escape(step.Otherwise)}</div></li>";
+        + $"<div><i>Expect:</i> {Escape(step.Expected)}</div><div><i>Otherwise:</i> "
+        + $"{Escape(step.Otherwise)}</div></li>";
 
     private static string TableHtml(SheetPart part) =>
-        $"<table><thead>{string.Concat(part.Table.Take(part.HeaderRows).Select(row => RowHtml(row, "th scope=\"col\"", "th")))}"
+        "<table><thead>"
+        + $"{string.Concat(part.Table.Take(part.HeaderRows).Select(row => RowHtml(row, "th scope=\"col\"", "th")))}"
         + $"</thead><tbody>{string.Concat(part.Table.Skip(part.HeaderRows).Select(row => RowHtml(row, "td", "td")))}"
         + "</tbody></table>";
 

@@ -63,7 +63,10 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
             if (result.Curve is not { } curve) return arm;
             FactorLevel[] levels = [.. result.LevelsOf(arm.Set).OrderBy(level => level.Factor != curve.Axis)];
             return arm with
-            { Factors = [levels[0].ForDisplay, .. levels.Skip(1).Select(level => SweepLabels.ForAllSets(result, level))] };
+            {
+                Factors =
+                    [levels[0].ForDisplay, .. levels.Skip(1).Select(level => SweepLabels.ForAllSets(result, level))],
+            };
         }
     }
 

@@ -218,12 +218,14 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             {
                 if (reportsError)
                     yield return new Fact(sample.Scope, MissedEndClause,
-                        _ => MissedEndClause) { Sequel = Sequel.Aside(offset) };
+                        _ => MissedEndClause)
+                    { Sequel = Sequel.Aside(offset) };
                 continue;
             }
 
             string label =
-                $"the next {(switchoverCounts.Min() > 1 ? Strings.Count(switchoverCounts.Min(), "epoch") : "epoch")} started";
+                $"the next "
+                + $"{(switchoverCounts.Min() > 1 ? Strings.Count(switchoverCounts.Min(), "epoch") : "epoch")} started";
             yield return new Fact(sample.Scope, "the next epoch started", _ => label)
             {
                 Label = label,

@@ -65,6 +65,11 @@ internal sealed record TypicalTime(ScopedRuns Sample, string Metric,
             || top.Median.Value > HarmFindings.DistinctSizeRatio * Math.Abs(time.Median.Value) + 1;
 
         Fact ToFact(TypicalTime time, int grade) => new(time.Sample.Scope, topic, alike => say(Fact.SayTypical(alike)))
-        { Superlative = superlative, Size = time.Median, Grade = grade, Metric = time.Metric is "" ? null : time.Metric };
+        {
+            Superlative = superlative,
+            Size = time.Median,
+            Grade = grade,
+            Metric = time.Metric is "" ? null : time.Metric,
+        };
     }
 }

@@ -17,12 +17,14 @@ internal static class CountText
 
     /// <summary>Formats a failure count: <c>mean 0.25; runs with any: 3 of 20 (95% CI 3 to 38%)</c>.</summary>
     public static string FormatLong(SetEstimate estimate, RunsWithAny affectedRuns, MetricDefinition metric) =>
-        Invariant($"{Mean(estimate, metric)}; runs with any: {LowerBoundSign(affectedRuns)}{affectedRuns.Affected} of {affectedRuns.Runs} ")
+        Invariant($"{Mean(estimate, metric)}; runs with any: {LowerBoundSign(affectedRuns)}{affectedRuns.Affected} ")
+        + Invariant($"of {affectedRuns.Runs} ")
         + $"({Interval(affectedRuns.Share)})";
 
     /// <summary>Formats a failure count for a narrow column: <c>mean 0.25; 3/20 runs</c>.</summary>
     public static string FormatShort(SetEstimate estimate, RunsWithAny affectedRuns, MetricDefinition metric) =>
-        Invariant($"{Mean(estimate, metric)}; {LowerBoundSign(affectedRuns)}{affectedRuns.Affected}/{affectedRuns.Runs} runs");
+        Invariant($"{Mean(estimate, metric)}; ")
+        + Invariant($"{LowerBoundSign(affectedRuns)}{affectedRuns.Affected}/{affectedRuns.Runs} runs");
 
     /// <summary>A suffix that says how the end of a run censored a failure count; usually empty.</summary>
     public static string Censoring(SetEstimate estimate, MetricDefinition metric)

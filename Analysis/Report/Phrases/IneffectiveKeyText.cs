@@ -23,6 +23,7 @@ internal static class IneffectiveKeyText
         string keys = Joined(keysOfOneCause.Select(NameKey), "and");
         string effect =
             keysOfOneCause[0].MovesOnlySchedule ? "no effect beyond the schedule that all runs share" : "no effect";
-        return $"{keys} {(keysOfOneCause.Length > 1 ? "have" : "has")} {effect}, as {keysOfOneCause[0].Reason}; {keysOfOneCause[0].Remedy}.";
+        return $"{keys} {(keysOfOneCause.Length > 1 ? "have" : "has")} {effect}, as {keysOfOneCause[0].Reason}; "
+            + $"{keysOfOneCause[0].Remedy}.";
     }
 }

@@ -168,6 +168,7 @@ internal static class LimitText
             && decision.Ranking.Any(rival => rival.Set == limit.Set));
         if (inapplicable is null) return null;
         return ownEntries is [] ? "remains, but no limit applies to it"
-            : $"remains, but the limit on {result.LabelledMetric(inapplicable.Metric).DisplayName} does not apply to it";
+            : $"remains, but the limit on "
+                + $"{result.LabelledMetric(inapplicable.Metric).DisplayName} does not apply to it";
     }
 }

@@ -40,7 +40,8 @@ internal static class LossText
         if (!HasLoss(run)) yield break;
         yield return $"{Clause([run])}.";
         string[] others = [.. run.Health!.Fates!.Losses.Skip(1).Select(loss =>
-            Invariant($"{loss.Count:N0} {WasOrWere(loss.Count)} {Strings.NameOf(loss.Fate)} as {ExplainReason(loss.Reason)}"))];
+            Invariant($"{loss.Count:N0} {WasOrWere(loss.Count)} {Strings.NameOf(loss.Fate)} as ")
+            + Invariant($"{ExplainReason(loss.Reason)}"))];
         if (others is not []) yield return $"Of these, {Strings.Joined(others, "and")}.";
     }
 

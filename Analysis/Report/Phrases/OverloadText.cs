@@ -43,6 +43,6 @@ internal static class OverloadText
     public static string DescribeWorkers(Overload overload) => overload.Stage is not LoadedStage.Verification ? ""
         : $" Chunks wait for a free worker. Each holds one for {Hundredths.Text(overload.PerChunk.Total)}: "
             + $"{Hundredths.Text(overload.PerChunk.TickWait)} until the request tick, "
-            + $"{Hundredths.Text(overload.PerChunk.DataWait)} for its data and {Hundredths.Text(overload.PerChunk.Work)} "
-            + $"to verify it.";
+            + $"{Hundredths.Text(overload.PerChunk.DataWait)} for its data and "
+            + $"{Hundredths.Text(overload.PerChunk.Work)} to verify it.";
 }

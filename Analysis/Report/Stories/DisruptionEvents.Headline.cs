@@ -29,7 +29,8 @@ internal sealed partial class DisruptionEvents
             int unobservedCount = UnobservedNode.FindAll(run, spec, end, new DivergenceWindow(SimTime.Zero, end))
                 .Count(node => node.MayDiverge);
             return unobservedCount == 0 ? "The run did not halt, and no node diverged."
-                : $"The run did not halt, but ended before the return of {Count(unobservedCount, "node")} that could diverge.";
+                : $"The run did not halt, but ended before the return of "
+                    + $"{Count(unobservedCount, "node")} that could diverge.";
         }
     }
 

@@ -103,7 +103,11 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
         let predicate = $"have no beacon key for {same.Key.Epochs}, {CauseText.WhyKeyless(same.Key.Why)}"
         select new StoryEvent(same.First().At, StoryEventKind.Outcome,
             StoryWords.Sentence(words.Clause(nodes, predicate)))
-        { Nodes = nodes, HighlightedNodes = nodes, Series = new EventSeries("occasions on which nodes lack a beacon key") };
+        {
+            Nodes = nodes,
+            HighlightedNodes = nodes,
+            Series = new EventSeries("occasions on which nodes lack a beacon key"),
+        };
 
     private static string NameEpochs(long[] epochs) => epochs switch
     {

@@ -90,7 +90,8 @@ internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, stri
         (string set, FactorLevel level) = QuotedPoints(line)[0];
         RichText first = Words(set, hasNoun: true);
         if (IsFlat(line))
-            return $"{first} at every level{(namesAxis ? $" {SweepLabels.Span(level, QuotedPoints(line)[^1].Level)}" : "")}";
+            return $"{first} at every "
+                + $"level{(namesAxis ? $" {SweepLabels.Span(level, QuotedPoints(line)[^1].Level)}" : "")}";
         RichText start = $"{first} at {(namesAxis ? SweepLabels.InWords(level) : SweepLabels.Brief(level))}";
         IEnumerable<RichText> rest =
             QuotedPoints(line).Skip(1).Select(entry => Say($"{Words(entry.Set)} at {SweepLabels.Brief(entry.Level)}"));

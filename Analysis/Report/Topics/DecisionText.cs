@@ -26,10 +26,10 @@ internal static class DecisionText
 
         return content + (result.HasDefaultMetric ? JudgeLimits(result, markedResult) : Rank(result))
             + new AnswerContent
-        {
-            Assumptions = [DefaultMetric(result)],
-            Details = LimitText.Exclusions(result, decision.Ranking),
-        };
+            {
+                Assumptions = [DefaultMetric(result)],
+                Details = LimitText.Exclusions(result, decision.Ranking),
+            };
     }
 
     /// <summary>A file with only limits asks which sets meet them, and for no ranking.</summary>
@@ -135,7 +135,8 @@ internal static class DecisionText
 
     private static IEnumerable<string> StallNote(ScenarioResult result) => result.Estimates
         .Any(estimate =>
-            estimate.VersusBaseline is { Verdict: VerdictKind.Differs, HasBetterDirection: true, IsMedianAgainstMean: false })
+            estimate.VersusBaseline is
+            { Verdict: VerdictKind.Differs, HasBetterDirection: true, IsMedianAgainstMean: false })
         ? ["A set that stalls more (latencies over 10 s) gets no 'better' in per-view or per-block metrics."]
         : [];
 

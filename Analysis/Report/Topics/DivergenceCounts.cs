@@ -128,7 +128,8 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
     {
         DivergenceArm[] unknownSets = Array.FindAll(WorstArms, arm => !HasDiverged(arm) && IsUnknown(arm));
         if (unknownSets is []) return null;
-        return $"It is unknown how often nodes diverge with {OverrideText.JoinAtMostFour(unknownSets, nameOf)}: a halt, or the end of "
+        return $"It is unknown how often nodes diverge with {OverrideText.JoinAtMostFour(unknownSets, nameOf)}: "
+            + $"a halt, or the end of "
             + "the observed period, came first.";
     }
 

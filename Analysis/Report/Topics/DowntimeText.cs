@@ -39,8 +39,8 @@ internal sealed class DowntimeText(ScenarioResult result)
         if (change is null) return null;
         if (change.MeanGain <= 0) return "No simulated change to flow-go has less downtime.";
         return Say($"The change to flow-go with the lowest estimate is {bestChangedSet}, with {Value(bestChangedSet!)}")
-            + $"{SymptomText.Caveat(result, bestChangedSet!)}. That is {(change.IsGain ? "" : "not ")}significantly less than "
-            + $"with {BestSet}.";
+            + $"{SymptomText.Caveat(result, bestChangedSet!)}. That is {(change.IsGain ? "" : "not ")}significantly "
+            + $"less than with {BestSet}.";
     }
 
     /// <summary>Names the conditions that the expected downtime omits for lack of a probability.</summary>
@@ -91,7 +91,8 @@ internal sealed class DowntimeText(ScenarioResult result)
             .Except(downtime.BreakEvens.Select(breakEven => breakEven.Condition)).Select(name => $"'{name}'")];
         if (conditionsWithoutBreakEven.Length > 0)
         {
-            yield return $"Whatever the chance of {Joined(conditionsWithoutBreakEven, "or")}, no other set's mean leads by more than "
+            yield return $"Whatever the chance of {Joined(conditionsWithoutBreakEven, "or")}, "
+                + $"no other set's mean leads by more than "
                 + Invariant($"{BreakEvenSearch.Margin} s.");
         }
     }

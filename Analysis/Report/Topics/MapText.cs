@@ -74,7 +74,8 @@ internal static class MapText
         if (firstChange > 0)
         {
             return $"in {RunCounts(cells[firstChange - 1])} runs at {Level(cells[firstChange - 1])} {factor}, but "
-                + $"{(OutcomeHolds(cells[0]) ? "only " : "")}{RunCounts(cells[firstChange])} at {Level(cells[firstChange])}";
+                + $"{(OutcomeHolds(cells[0]) ? "only " : "")}{RunCounts(cells[firstChange])} at "
+                + $"{Level(cells[firstChange])}";
         }
 
         return OutcomeHolds(cells[0])

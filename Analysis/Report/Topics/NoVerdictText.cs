@@ -69,7 +69,8 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
         bool isWithinMargin = contrast is { Margin: > 0, SizeInMargins: <= 1 };
         string relation = isWithinMargin ? "so far differ by less than" : "are not shown to differ by";
         string sets = new DisplayNames(result, marksNotInFlowGo: false).Sets([contrast.Set, contrast.Reference]);
-        return $"{sets} {relation} the {MarginOf(contrast)} margin in {result.LabelledMetric(contrast.Metric).DisplayName}"
+        return $"{sets} {relation} the {MarginOf(contrast)} margin in "
+            + $"{result.LabelledMetric(contrast.Metric).DisplayName}"
             + $"{MetricFormatter.Under(contrast, result)}; {Forecast(contrast)}.";
     }
 

@@ -59,7 +59,8 @@ internal static class RareCauseTopic
             [.. strategies.Where(strategy => FindRiskWithoutCause(result, strategy) is not null)];
         risks = [.. risks.Where(risk => !divergingAnyway.Contains(risk.Strategy))];
         if (risks.Length == 0)
-            return $"Nodes diverge even {NameStratum(result, Stratum.WithoutCause)}, under {Joined(divergingAnyway, "and")}.";
+            return $"Nodes diverge even {NameStratum(result, Stratum.WithoutCause)}, "
+                + $"under {Joined(divergingAnyway, "and")}.";
         string what = $"Risk per upgrade that {DescribeEvent(result.Event, result.Role)} and a node diverges: ";
         RichText riskList = RichText.Join("; ",
             risks.Select(risk => Say($"{NameWithFlowGoMark(result, risk.Strategy)} {SizeOf(result, risk)}")));
@@ -104,7 +105,8 @@ internal static class RareCauseTopic
             yield return Say($"95% CI under {risk.Strategy}: {Range(risk.Risk)}, ")
                 + Invariant($"from {risk.Events} of {Count(risk.Runs, "run")}.")
                 + (risk.Risk.High > 4 * risk.Risk.Low
-                    ? Invariant($" About {EventsForPreciseInterval * risk.Runs / risk.Events} seeds would narrow it to a factor ")
+                    ? Invariant($" About {EventsForPreciseInterval * risk.Runs / risk.Events} seeds would ")
+                        + "narrow it to a factor "
                         + "of two."
                     : "");
         }
@@ -177,7 +179,8 @@ internal static class RareCauseTopic
             ], []);
 
         RichText Cell(StratumRisk? risk) => risk is not { Risk: { Low: not null, High: not null } } ? "-"
-            : Say($"{risk.Events}/{risk.Runs}: {FormattedValue.Of(risk.Risk, Notation.TwoDigits("", denominator)).Compact}");
+            : Say($"{risk.Events}/{risk.Runs}: ")
+                + Say($"{FormattedValue.Of(risk.Risk, Notation.TwoDigits("", denominator)).Compact}");
     }
 
     private static IEnumerable<string> Notes(RareCauseResult result)

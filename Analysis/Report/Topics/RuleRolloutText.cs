@@ -19,8 +19,10 @@ internal static class RuleRolloutText
     {
         if (result.RuleRollouts is not { } rollouts) return null;
         RuleRollout[] nodeByNode = [.. rollouts.Where(rollout => rollout.IsNodeByNode)];
-        AnswerContent content =
-            new() { Assumptions = [("messages", nodeByNode.Any(rollout => rollout.AddsMessage) ? UnknownMessageCaveat : null)] };
+        AnswerContent content = new()
+        {
+            Assumptions = [("messages", nodeByNode.Any(rollout => rollout.AddsMessage) ? UnknownMessageCaveat : null)],
+        };
         bool hasSeveralOfOneKind = nodeByNode.Length > 1 || rollouts.Count > nodeByNode.Length + 1;
         if (!result.Subject.IsUpgrade() || hasSeveralOfOneKind)
             return content with { Reasons = [.. rollouts.Select(DescribeRollout)], Values = Disputes(rollouts) };

@@ -93,12 +93,13 @@ internal static class SensitivityTopic
         claim += $" in {metric}";
         if (answer.Variants.FirstOrDefault(effect => effect.Reverses) is { } reversed)
         {
-            return $"The verdict depends on {NameAssumption(reversed)}: {claim} as assumed, but {Verdict(reversed)} with "
-                + $"{reversed.Name}.";
+            return $"The verdict depends on {NameAssumption(reversed)}: {claim} as assumed, but {Verdict(reversed)} "
+                + $"with {reversed.Name}.";
         }
 
         if (answer.Variants.FirstOrDefault(effect => effect.MayReverse) is { } mayReverse)
-            return $"The verdict may depend on {NameAssumption(mayReverse)}: {claim} as assumed, but {mayReverse.Name} may reverse that.";
+            return $"The verdict may depend on {NameAssumption(mayReverse)}: {claim} as assumed, "
+                + $"but {mayReverse.Name} may reverse that.";
         string influenceSentence = $". The difference {influence}.";
         if (!answer.Assumed.IsDecided)
             return $"{answer.Set} vs {answer.Reference} is {Verdict(answer.Assumed)} in {metric}{influenceSentence}";

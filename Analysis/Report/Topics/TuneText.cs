@@ -289,7 +289,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             {
                 { IsRuledOut: true } => Invariant($"most of {step.Seeds} runs break a limit or halt."),
                 { Loss: { } loss } => Say($"{MetricCatalogue.Named(step.Metric).DisplayName} is "
-                    + $"{new MetricFormatter(step.Metric, [], loss).FormatDifferenceSize(loss)} worse (mean of {step.Seeds} seeds)."),
+                    + $"{new MetricFormatter(step.Metric, [], loss).FormatDifferenceSize(loss)} worse (mean "
+                    + $"of {step.Seeds} seeds)."),
                 _ => "some runs halt or end too early.",
             };
             yield return $"Drawback of {set.Set}: one step away, at {step.Parameter} {step.Value}, " + effect;

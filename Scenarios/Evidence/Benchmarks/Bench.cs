@@ -202,7 +202,8 @@ internal sealed class Bench(BenchPlan plan, Action<string> reportProgress, Cance
             notes.Add(FormattableString.Invariant(
                 $"{configuration.Nodes} nodes, oracles {OnOff(configuration)}: an event costs {ratio:F1} bare ones"));
             terminalNotes.Add(FormattableString.Invariant(
-                $"{configuration.Nodes} nodes, checks {OnOff(configuration)}: a simulated event takes {ratio:F1} times as long"));
+                $"{configuration.Nodes} nodes, checks {OnOff(configuration)}: ")
+                + FormattableString.Invariant($"a simulated event takes {ratio:F1} times as long"));
         }
 
         return new BenchTable("hold",

@@ -124,7 +124,8 @@ internal static class BenchNetwork
         string faults = offlineShare == 0
             ? ""
             : string.Create(CultureInfo.InvariantCulture,
-                $"\n    faults: [ {{ crash: {{ role: consensus, share: {offlineShare:P0} }}, during: 0s..100000000s }} ]")
+                $"\n    faults: [ {{ crash: {{ role: consensus, share: {offlineShare:P0} }}, "
+                + $"during: 0s..100000000s }} ]")
                 .Replace(" %", "%");
         string text = string.Create(CultureInfo.InvariantCulture, $$"""
             format: 2

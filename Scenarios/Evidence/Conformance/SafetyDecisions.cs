@@ -199,8 +199,8 @@ internal sealed class ViewChanges : IRecordings
     private static string FormatEvents(ViewChange? change) => change is not { } viewChange
         ? ""
         : string.Create(CultureInfo.InvariantCulture,
-            $"{(viewChange.ByTc ? "tc" : "qc")}TriggeredViewChange:{viewChange.From}->{viewChange.To} viewChange:{viewChange.From}->{viewChange.To} "
-            + $"startingTimeout:{viewChange.To}");
+            $"{(viewChange.ByTc ? "tc" : "qc")}TriggeredViewChange:{viewChange.From}->{viewChange.To} "
+            + $"viewChange:{viewChange.From}->{viewChange.To} startingTimeout:{viewChange.To}");
 
     private static QuorumCertificate QcFor(ulong view) =>
         QuorumCertificate.Trusted(new View(view), new BlockId(view));

@@ -40,9 +40,11 @@ internal sealed class CruisePartition : IPublishedFigures
     public ReferenceKind ReferenceKind => ReferenceKind.Authors;
 
     public string Setup => string.Create(CultureInfo.InvariantCulture,
-        $"94 replicas without latency. {CruiseNetwork.SetupText} All pause for 100 s. The share of offline nodes is not ")
+        $"94 replicas without latency. {CruiseNetwork.SetupText} All pause for 100 s. "
+        + $"The share of offline nodes is not ")
         + string.Create(CultureInfo.InvariantCulture,
-            $"stated; the published recovery rate ({100 / (PublishedCrossingView - PublishedStallView):F3} s per view) ")
+            $"stated; the published recovery rate "
+            + $"({100 / (PublishedCrossingView - PublishedStallView):F3} s per view) ")
         + string.Create(CultureInfo.InvariantCulture,
             $"implies {100 * FailedViewShare:F1} % failed views, or {OfflineNodes} of 94 nodes. 10 seeds.");
 

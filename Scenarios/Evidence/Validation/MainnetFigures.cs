@@ -113,7 +113,8 @@ internal sealed class MainnetFigures : IPublishedFigures
     [
         "Predictions without a published value:", "",
         .. predicted.Select(prediction =>
-            $"- protocol runtime, {prediction.Variant}: {Mean(ValuesOf(prediction.Runs, PublicationDelays.ProtocolRuntime), 3)} s"),
+            $"- protocol runtime, {prediction.Variant}: "
+            + $"{Mean(ValuesOf(prediction.Runs, PublicationDelays.ProtocolRuntime), 3)} s"),
         $"- local timeouts, 94 nodes: {Mean(ValuesOf(current, ViewTimes.LocalTimeouts), 1)} per 1000 views; "
             + $"views left by a TC: {Mean(ValuesOf(current, ViewTimes.LeftByTc), 1)}",
     ];

@@ -141,7 +141,8 @@ internal sealed class TransactionLatency : IPublishedFigures
         int probeCount = AllProbes.Measured(Sealed).Probes;
         int timedOut = probeCount - ProbesWithoutTimeouts.Measured(Sealed).Probes;
         return string.Create(CultureInfo.InvariantCulture,
-                $"**Client timeouts.** {timedOut} of the {probeCount:N0} probes ({100.0 * timedOut / probeCount:F1} %) took over 30 s. ")
+            $"**Client timeouts.** {timedOut} of the {probeCount:N0} probes "
+            + $"({100.0 * timedOut / probeCount:F1} %) took over 30 s. ")
             + "The probe's library, FCL, aborts a request after 30 s and retries 1 s later. 74 of these probes ended "
             + "31.0 to 31.25 s after their first status request, and 17 one poll later. All learned of execution and "
             + "seal at once, and the EVM probes of the same hours were as fast as usual. So one status request hung, "
@@ -150,7 +151,8 @@ internal sealed class TransactionLatency : IPublishedFigures
 
     private static string[] VariantTable(RunFigures[] fitted, RunFigures[] byOperator, RunFigures[] current) =>
     [
-        $"The variant `{ByOperatorVariant}` puts the largest operator's collection, verification and execution nodes in one "
+        $"The variant `{ByOperatorVariant}` puts the largest operator's collection, "
+            + "verification and execution nodes in one "
             + "region, at its shares of 2022. It is an assumption, chosen after the miss was known, so it has no "
             + "verdict.",
         "", "| latency, s | model | p10 | p50 | p90 | p99 |", "|---|---|---|---|---|---|",
@@ -194,7 +196,8 @@ internal sealed class TransactionLatency : IPublishedFigures
             profile: mainnet-2025
             pipeline: { workload: { rate: {{load}} } }
             parameters: { {{parameters}} }
-            epoch: { views: 1000, target-view-time: {{targetViewMilliseconds.ToString(CultureInfo.InvariantCulture)}}ms }
+            epoch: { views: 1000, target-view-time: {{targetViewMilliseconds
+                .ToString(CultureInfo.InvariantCulture)}}ms }
             seeds: 1..6
             duration: { views: 300 }
             """, variant), RunFigures.Of, warmupViews: 30);

@@ -24,7 +24,10 @@ internal sealed partial record ScenarioRuns
     /// <summary>As <see cref="Comparison"/>, but the given metrics are also judged in each period of a
     /// disturbance.</summary>
     internal StudyComparison CompareWith(IEnumerable<string> metrics) =>
-        CompareSets(Scenario.Criteria with { OtherNamedMetrics = [.. metrics, .. Scenario.NamedMetrics.Select(metric => metric.Name)] });
+        CompareSets(Scenario.Criteria with
+        {
+            OtherNamedMetrics = [.. metrics, .. Scenario.NamedMetrics.Select(metric => metric.Name)],
+        });
 
     private StudyComparison CompareSets(Criteria criteria) => StudyComparison.Of(Comparable, criteria) with
     {

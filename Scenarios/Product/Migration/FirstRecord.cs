@@ -20,7 +20,11 @@ internal static class FirstRecord
         views["leader"] = new JsonArray([.. GetMember(views, "leader").AsArray().Select(NumberAsName)]);
         if (run["starts"] is JsonArray starts) run["starts"] = new JsonArray([.. starts.Select(MigrateStart)]);
         RunRecord record = run.Deserialize(RecordJson.Default.RunJson)!.ToRecord(key);
-        return record with { HasStoredKey = true, Measurement = WithHalt(record.Measurement, record.EndedAtNanoseconds) };
+        return record with
+        {
+            HasStoredKey = true,
+            Measurement = WithHalt(record.Measurement, record.EndedAtNanoseconds),
+        };
     }
 
     /// <summary>That release stored no halts, and no value as censored. A run halted if its longest gap between

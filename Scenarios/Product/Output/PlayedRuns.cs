@@ -115,8 +115,11 @@ internal sealed class PlayedRuns
     {
         (ScenarioRuns scenarioRuns, PlannedRun plan, Measurement run) = runsByKey[key];
         if (hasTimeline)
-            run =
-                run with { PackedTimeline = run.PackedTimeline ?? scenarioRuns.FindRecord?.Invoke(plan)?.Measurement.PackedTimeline };
+            run = run with
+            {
+                PackedTimeline = run.PackedTimeline
+                    ?? scenarioRuns.FindRecord?.Invoke(plan)?.Measurement.PackedTimeline,
+            };
         var arm = result.Divergence?.Arms.FirstOrDefault(divergenceArm => divergenceArm.Set == key.Set);
         bool isMechanismMissing = result.Limitations is { } limitations && limitations.Mechanisms.Any(mechanism =>
             mechanism.InFlowGo is FlowGoSupport.No && mechanism.Name == limitations.MechanismBySet[key.Set]);

@@ -181,7 +181,8 @@ internal sealed class PastedFlags(WrittenScenario written, Profile profile, Func
         from entry in unapplied
         let sets = entry.Flag.ExemptSets is [] ? "" : $" to {Words.List(entry.Flag.ExemptSets)}"
         group $"--{entry.Flag.Flag.Name}" by (Place: prefixOf(entry.Flag), Why: $"{sets}: {entry.Why}") into sameReason
-        select $"{sameReason.Key.Place}{string.Join(", ", sameReason)} {(sameReason.Skip(1).Any() ? "are" : "is")} not applied"
+        select $"{sameReason.Key.Place}{string.Join(", ", sameReason)} "
+            + $"{(sameReason.Skip(1).Any() ? "are" : "is")} not applied"
             + sameReason.Key.Why;
 
     /// <summary>A flag in one of the layers, with its key's value.</summary>

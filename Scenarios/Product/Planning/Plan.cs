@@ -230,7 +230,10 @@ public static class Plan
     {
         DivergenceWindow? window = scenario.DivergenceWindow?.Overtime ?? scenario.DivergenceWindow;
         if (window?.LastHeight is not { } lastHeight) return set.Timeline.Stop;
-        return set.Timeline.Stop with { Awaited = new AwaitedBlocks(new Height(lastHeight), DivergenceWindow.FollowUp) };
+        return set.Timeline.Stop with
+        {
+            Awaited = new AwaitedBlocks(new Height(lastHeight), DivergenceWindow.FollowUp),
+        };
     }
 
     /// <summary>Leaves <c>access-failover</c> out of the ID of a run in which no call can change its access node.

@@ -65,7 +65,8 @@ internal sealed record AlignedRows(Line[] Rows, IReadOnlyList<string> Notes)
             if (!isPadded || cell.At.Column < EndColumnOf(header[columnIndex])) continue;
             if (EndColumnOf(cell) < header[columnIndex + 1].At.Column) continue;
             yield return $"{cell.At}: this row is short and the table is not aligned under its headings, so the cells "
-                + $"are read in order, and '{cell.Text}' belongs to '{header[columnIndex].Text}'; write - in each empty cell";
+                + $"are read in order, and '{cell.Text}' belongs to '{header[columnIndex].Text}'; "
+                + "write - in each empty cell";
         }
     }
 }

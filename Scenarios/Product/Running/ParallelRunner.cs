@@ -98,8 +98,8 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
 
     private FinishedRun LoadOrSimulate(PlannedRun run, WorkSlot slot, CancellationToken cancel)
     {
-        // Records from shards were validated when their files were read.
-        if (!isFresh && !isCrossChecked && store.IsPacked(run.Id))
+        // The evaluation parses the records, so here it is enough to know that one is intact.
+        if (!isFresh && !isCrossChecked && store.HasIntact(run.Id))
             return new FinishedRun(run, Deliveries: 0, Failure: null, IsReused: true);
         RunRecord? cached = isFresh ? null : store.Find(run);
         (byte[]? wheelRecord, Failure? failure) = cached is null ? Simulate(run, QueueKind.Wheel, slot, cancel)

@@ -50,8 +50,10 @@ internal sealed record UpgradePlan(string Strategy)
     public UpgradePlan With(string key, object? value) => this with { ExtraKeys = ExtraKeys.With(key, value) };
 
     /// <summary>The plan with a bug in the new images, which affects a share of chunks.</summary>
-    public UpgradePlan WithBug(string name, double share, params IReadOnlyList<(string, object?)> keys) =>
-        this with { NewImageKeys = NewImageKeys.With("bugs", List(Mapping([("name", name), ("chance", share), .. keys]))) };
+    public UpgradePlan WithBug(string name, double share, params IReadOnlyList<(string, object?)> keys) => this with
+    {
+        NewImageKeys = NewImageKeys.With("bugs", List(Mapping([("name", name), ("chance", share), .. keys]))),
+    };
 
     /// <summary>An entry of <c>images</c>.</summary>
     public YamlMapping Image(string name, string version, bool isNew) =>

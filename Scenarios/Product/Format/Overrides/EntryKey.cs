@@ -185,7 +185,8 @@ internal sealed class EntryKey(EntryStep[] steps)
         int[] suggested = found is [] ? address.IndexesOfKind(items) : found;
         string start = $"'{Path}' changes an entry of '{list}', and {owner} has";
         if (suggested is [])
-            return $"{start} {(address.Kind is { } kind ? $"no '{kind.Key}'" : "none")} there; add one{ExampleEntry(depth)}";
+            return $"{start} {(address.Kind is { } kind ? $"no '{kind.Key}'" : "none")} there; "
+                + $"add one{ExampleEntry(depth)}";
         string has = (address.Kind, found.Length) switch
         {
             (not null, _) => Invariant($"{suggested.Length} with '{address.Kind.Key}'"),

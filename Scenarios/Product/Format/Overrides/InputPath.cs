@@ -230,7 +230,10 @@ internal sealed class InputPath(Field[] chain)
     /// <summary>A selector's share replaces its count, and the reverse.</summary>
     private YamlMapping WithoutCountOrShareCounterpart(YamlMapping keys, YamlNode? value) =>
         Entry is null || value is not { IsNull: false } ? keys
-            : keys with { Entries = [.. keys.Entries.Where(entry => !Entry.IsCountOrShareCounterpart(entry.Key.Text))] };
+            : keys with
+            {
+                Entries = [.. keys.Entries.Where(entry => !Entry.IsCountOrShareCounterpart(entry.Key.Text))],
+            };
 
     private YamlNode? EntryValueIn(YamlMapping keys) => Entry?.ValueIn(keys)
         ?? (Entry is { IsFault: false, Leaf.Default: { } defaultText } ? Yaml.Word(defaultText) : null);

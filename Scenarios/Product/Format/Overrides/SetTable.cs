@@ -89,7 +89,8 @@ internal sealed class SetTable
 
     private YamlList ReadSets(SourcePosition position) =>
         new(position,
-            [.. grid.Sets.Select(ReadSet)]) { Notes = [.. grid.Notes, .. MissingBaselineNote(), .. EmptyCellNote()] };
+            [.. grid.Sets.Select(ReadSet)])
+        { Notes = [.. grid.Notes, .. MissingBaselineNote(), .. EmptyCellNote()] };
 
     private YamlMapping ReadSet(IReadOnlyList<YamlScalar> cells, int index)
     {
@@ -121,8 +122,9 @@ internal sealed class SetTable
         int nameColumn = Array.FindIndex(columns, column => column?.Name is SetColumn.NameKey);
         bool hasNames = grid.Sets.Any(set => set.ElementAtOrDefault(nameColumn) is { } name && !SetGrid.IsEmpty(name));
         if (hasNames || grid.EmptyLineBeforeSets is not var (position, gap)) yield break;
-        yield return $"{position}: {gap} is empty, so it is no set, and the baseline is the first {grid.SetLineWord} with values; "
-            + $"to compare with the scenario's values, add a {grid.InputLineWord} 'name' and name the empty {grid.SetLineWord}";
+        yield return $"{position}: {gap} is empty, so it is no set, and the baseline is the first {grid.SetLineWord} "
+            + $"with values; to compare with the scenario's values, add a {grid.InputLineWord} 'name' and name the "
+            + $"empty {grid.SetLineWord}";
     }
 
     /// <summary>The note on an empty cell beside a current value, which people read as "unchanged".</summary>
@@ -140,7 +142,8 @@ internal sealed class SetTable
         if (emptyCells is not [var (first, row), ..]) yield break;
         string others = emptyCells.Length == 1 ? "" : FormattableString.Invariant($" ({emptyCells.Length} such cells)");
         yield return $"{grid.Sets[first][row].At}: {grid.DescribeCell(first, row)} is empty{others}, so it has the "
-            + $"scenario's value, and not the {grid.Sets[0][row].Text} of {grid.DescribeColumn(0)}; write the value it needs";
+            + $"scenario's value, and not the {grid.Sets[0][row].Text} of {grid.DescribeColumn(0)}; "
+            + "write the value it needs";
     }
 
     private sealed class ListOrPath(ListShape<WrittenSet> list) : YamlShape<IReadOnlyList<WrittenSet>>

@@ -87,7 +87,8 @@ internal static class FaultAssumptions
                 + $"for {StudyText.Interval(outages.Lasting)} "
                 + $"after an average of {StudyText.Interval(outages.Every)} online{SimulatedTimeRemark(scenario)}.";
         foreach (WrittenByzantine byzantine in scenario.Liars)
-            yield return $"{Clause(scenario, byzantine.Selector, "are Byzantine", isByzantine: true)} ({byzantine.Kind}).";
+            yield return $"{Clause(scenario, byzantine.Selector, "are Byzantine", isByzantine: true)} "
+                + $"({byzantine.Kind}).";
     }
 
     /// <summary>The remark that follows a time which is simulated, and not real; empty without compression.</summary>

@@ -45,11 +45,11 @@ internal static class StudyDetails
                 + FormattableString.Invariant($"{schedule.Activation}, planned for ")
                 + $"{Span(StudySchedule.RoundUpToSeconds(uncompressed.ActivationTime))}.";
         if (uncompressed.Period.Window.Overtime is { Until: var overtimeEnd })
-            yield return $"Nodes that return from an outage have until {RealSpan(overtimeEnd - SimTime.Zero)} to process "
-                + "the window's blocks.";
+            yield return $"Nodes that return from an outage have until {RealSpan(overtimeEnd - SimTime.Zero)} to "
+                + "process the window's blocks.";
         else if (schedule.Overtime > SimDuration.Zero && uncompressed.Period.RandomEventsEnd is { } lastOutage)
-            yield return $"Nodes go offline until {RealSpan(lastOutage)} at the latest, and the window stays open for their "
-                + $"return until {Span(uncompressed.WindowUntil)}.";
+            yield return $"Nodes go offline until {RealSpan(lastOutage)} at the latest, and the window stays open for "
+                + $"their return until {Span(uncompressed.WindowUntil)}.";
         if (uncompressed.Study.Change.Bug is not null && uncompressed.Period.LastBugHeight is not null)
             yield return "The bug affects only the window's blocks.";
     }
@@ -83,8 +83,8 @@ internal static class StudyDetails
         if (hcu.Clause(variant => variant.Study.Rollout.Roles.SparesOthersUnderHcu, "Under hcu") is { } underHcu)
             yield return $"{underHcu}, only execution and verification nodes upgrade.";
         if (hcu.Clause(variant => variant.Study.HasTimedVerifierRestarts, "Under hcu") is { } underTimedHcu)
-            yield return $"{underTimedHcu}, 'verifier-restarts' sets when operators restart the verification nodes, and with "
-                + "it the rate of halts; they do not stop, as in flow-go.";
+            yield return $"{underTimedHcu}, 'verifier-restarts' sets when operators restart the verification nodes, "
+                + "and with it the rate of halts; they do not stop, as in flow-go.";
         if (hcu.Text(DrainHazards) is { } hazards) yield return $"In the drain, {hazards}.";
         if (uncompressed.StudiesOfAllSets.Any(study => study.HasMaxVersion))
             yield return "With max-version, which is not in flow-go, a node that is too new for a block stops; its "
@@ -114,8 +114,8 @@ internal static class StudyDetails
             .Where(variant => variant.Study.Strategies.Any(strategy => versionedStrategies.Contains(strategy.Name)))
             .Text(variant => variant.Study.OldImageStopsLate ? "after" : "before");
         if (beforeOrAfter is not null)
-            yield return $"Under {Words.List(versionedStrategies)}, the old image stops {beforeOrAfter} the first block of the new "
-                + "version.";
+            yield return $"Under {Words.List(versionedStrategies)}, the old image stops {beforeOrAfter} the first "
+                + "block of the new version.";
         if (strategies.Contains(StrategySetup.WhenReady))
             yield return "Under when-ready, the version activates once 90% of the consensus weight has signalled "
                 + "readiness, whatever the other roles run.";
@@ -194,6 +194,7 @@ internal static class StudyDetails
         yield return uncompressed.Clock.Factor == 1 ? sentence
             : $"{sentence} A run covers {Span(uncompressed.WindowUntil)} in "
                 + $"{Span(StudySchedule.RoundUpToSeconds(uncompressed.SimulatedWindowEnd))}. "
-                + $"{uncompressed.Clock.DescribeDowntimes(uncompressed.Variant.Real)} Replays, timelines and runs.csv show simulated time.";
+                + $"{uncompressed.Clock.DescribeDowntimes(uncompressed.Variant.Real)} Replays, "
+                + "timelines and runs.csv show simulated time.";
     }
 }

@@ -64,7 +64,8 @@ internal static class BehaviourRules
     /// <summary>Warns if an image's new execution rules apply before the strategy's activation, or never.</summary>
     public static IEnumerable<Note> WarnOfUntiedBehaviour(PlannedRun run)
     {
-        if (run.EffectiveScenario.Upgrade is not { WrittenStrategy.Kind: { BlockConditionKey: { } activationKey } kind } text
+        if (run.EffectiveScenario.Upgrade
+            is not { WrittenStrategy.Kind: { BlockConditionKey: { } activationKey } kind } text
             || run.Spec.Upgrade is not { Strategy: not RollingUpgrade } upgrade) yield break;
         Image firstImage = upgrade.Images[0];
         foreach (int index in PlannedOperations
@@ -97,7 +98,8 @@ internal static class BehaviourRules
             {
                 yield return new Note($"never {neverActive.Name.Text}",
                     Invariant($"line {neverActive.ConditionAt.Line}: ")
-                    + $"'{neverActive.Name.Text}' never applies, as governance never activates its version; write {fix}");
+                    + $"'{neverActive.Name.Text}' never applies, "
+                    + $"as governance never activates its version; write {fix}");
             }
         }
     }

@@ -49,7 +49,10 @@ internal static class FaultRules
             string offline = $"{nodes[node].Name} is already offline from";
             throw new ScenarioException(text.DuringAt.AsTuple, FormattableString.Invariant(
                 $"{offline} the crash in line {earlierText.At.Line}; leave time between them, or exclude the node"))
-            { ProblemWithoutLineNumbers = $"{offline} another crash in the file; add the offline nodes there, with 'except'" };
+            {
+                ProblemWithoutLineNumbers = $"{offline} another crash in the file; "
+                    + "add the offline nodes there, with 'except'",
+            };
         }
     }
 

@@ -57,18 +57,20 @@ internal static class ForkRules
                 long deadline = long.Min(oldPosition, newPosition ?? oldPosition);
                 string wrongPeriod = newPosition is null
                     ? "from then on; list the fork in that image too, or "
-                    : $"from {FormatPosition(deadline)} until {FormatPosition(long.Max(oldPosition, newPosition.Value))}; ";
+                    : $"from {FormatPosition(deadline)} until "
+                        + $"{FormatPosition(long.Max(oldPosition, newPosition.Value))}; ";
                 yield return new Note($"late release {image} {name}",
-                    $"{linePrefix}'{image}' {revision}, but no node is planned to get that image before {FormatPosition(deadline)}. "
-                    + $"So '{name}' still activates at {FormatPosition(oldPosition)}, and a node that runs '{image}' has the wrong "
-                    + $"rules {wrongPeriod}roll the image out earlier");
+                    $"{linePrefix}'{image}' {revision}, but no node is planned to get that image before "
+                    + $"{FormatPosition(deadline)}. "
+                    + $"So '{name}' still activates at {FormatPosition(oldPosition)}, and a node that runs '{image}' "
+                    + $"has the wrong rules {wrongPeriod}roll the image out earlier");
             }
             else if (isInTime && schedule.ActivationOf(fork) is null && images[release].Behaviours.Count > 0)
             {
                 yield return new Note($"withdrawn {image} {name}", linePrefix
                     + $"'{image}' lacks '{name}' and so withdraws "
-                    + $"it: a node that activates it at {FormatPosition(oldPosition)} has the wrong rules. Forks add up; to keep this "
-                    + $"one, list it in '{image}' too");
+                    + $"it: a node that activates it at {FormatPosition(oldPosition)} has the wrong rules. Forks add "
+                    + $"up; to keep this one, list it in '{image}' too");
             }
         }
 

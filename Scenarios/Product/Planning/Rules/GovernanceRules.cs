@@ -193,7 +193,8 @@ internal static class GovernanceRules
     /// earlier rollout reaches are left out.</summary>
     public static IEnumerable<(Height At, int Node, SimTime When)> PlannedConsensusStops(PlannedRun run)
     {
-        if (run.Spec.Upgrade is not { Strategy: HeightCoordinatedUpgrade { Others.Consensus: { } stopOffsets } } upgrade)
+        if (run.Spec.Upgrade
+            is not { Strategy: HeightCoordinatedUpgrade { Others.Consensus: { } stopOffsets } } upgrade)
             yield break;
         Rank[] ranks = Rank.Among(run.Spec.Nodes);
         foreach (GovernanceAct act in run.Spec.Protocol!.Governance)

@@ -36,6 +36,7 @@ internal static class LoadRules
         if (executors <= maxReceipts) yield break;
         yield return new Note("too many receipts",
             Invariant($"sealing cannot keep up: {executors} execution nodes each send a receipt for every block, but ")
-            + Invariant($"a block holds at most {maxReceipts} receipts, as in flow-go; write at most {maxReceipts} execution nodes"));
+            + Invariant($"a block holds at most {maxReceipts} receipts, as in flow-go; ")
+            + Invariant($"write at most {maxReceipts} execution nodes"));
     }
 }

@@ -109,7 +109,8 @@ internal static class MaxVersionRules
                 .Where(range => image.Exceeds(range) && image.Schema > ImageRequiredBy(upgrade, range)?.Schema)
             where ranges.Any()
             select new Note($"no downgrade {image.Name}", $"'{image.Name}' migrates the database before it checks its "
-                + $"version, so a node that stops as too new cannot start '{ImageRequiredBy(upgrade, ranges.First())!.Name}' "
+                + "version, so a node that stops as too new cannot start "
+                + $"'{ImageRequiredBy(upgrade, ranges.First())!.Name}' "
                 + "and stays offline until it is restored from a backup");
     }
 

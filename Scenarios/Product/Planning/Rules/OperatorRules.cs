@@ -205,7 +205,8 @@ internal static class OperatorRules
             sets.Max(set => PlannedLength.TimeOf(set.Epoch.FirstViewOf((ulong)(spec.LastEpoch + 1L)), set));
         return act.At < leaveTime ? null
             : FormattableString.Invariant($"{spec.Name} leaves after epoch {spec.LastEpoch}, at about ")
-                + $"{PlannedLength.Format(leaveTime)}, and no longer participates; choose an earlier time, or another node";
+                + $"{PlannedLength.Format(leaveTime)}, and no longer participates; "
+                + "choose an earlier time, or another node";
     }
 
     /// <summary>The first view at which a joining node may take its bootstrap snapshot.</summary>
@@ -257,9 +258,10 @@ internal static class OperatorRules
         SimTime firstRestart = FirstRestart(run.Spec, upgrade);
         if (firstRestart == SimTime.Never || firstRestart + downtime + MedianOf(load) < run.End) return [];
         return [new Note("back after the end",
-            $"the first execution node restarts at {PlannedLength.Format(firstRestart)} at the earliest; it typically needs "
-            + $"{GoDuration.Format(downtime)} to restart and {GoDuration.Format(MedianOf(load))} to load its state, but the "
-            + $"run ends at {PlannedLength.Format(run.End)}; write a longer 'duration', or the switch 'ledger: "
+            $"the first execution node restarts at {PlannedLength.Format(firstRestart)} at the "
+            + "earliest; it typically needs "
+            + $"{GoDuration.Format(downtime)} to restart and {GoDuration.Format(MedianOf(load))} to load its state, "
+            + $"but the run ends at {PlannedLength.Format(run.End)}; write a longer 'duration', or the switch 'ledger: "
             + "service'")];
     }
 

@@ -68,15 +68,15 @@ internal static class ParameterRules
                 : $"'cruise-ctl-max-view-duration: {FormatFlag(sufficient)}' and 'hotstuff-min-timeout: "
                     + $"{FormatFlag(sufficient + RoomToArrive)}' or more, or ";
             yield return new Note("target above the longest view",
-                $"the target view time is {FormatFlag(target)}, but cruise control limits views to at most {FormatFlag(maxViewDuration)}, "
-                + $"so epochs can end early; write {raiseLimitsAdvice}a shorter target");
+                $"the target view time is {FormatFlag(target)}, but cruise control limits views to at most "
+                + $"{FormatFlag(maxViewDuration)}, so epochs can end early; write {raiseLimitsAdvice}a shorter target");
         }
 
         if (target < cruise.MinViewDuration)
             yield return new Note("target below the shortest view",
                 $"the target view time is {FormatFlag(target)}, but "
-                + $"cruise control keeps views to at least {FormatFlag(cruise.MinViewDuration)}, so epochs end late; write a "
-                + "shorter 'cruise-ctl-min-view-duration', or a longer target");
+                + $"cruise control keeps views to at least {FormatFlag(cruise.MinViewDuration)}, so epochs end late; "
+                + "write a shorter 'cruise-ctl-min-view-duration', or a longer target");
         if (timeout <= maxViewDuration && target <= maxViewDuration)
             yield return WarnOfShortTimeout(set, "cruise control's maximum view duration", maxViewDuration,
                 AdviseFit(set, maxViewDuration));

@@ -38,8 +38,10 @@ internal static class RestoreRules
                 !absences.Any(absence => absence.During.Contains(at) && absence.Nodes.Contains(node)));
             if (working >= int.Min(requiredExecutors, executors.Length)) continue;
             return Invariant($"from {PlannedLength.Format(at)}, only {working} of {executors.Length} execution nodes ")
-                + Invariant($"work, and a seal needs receipts from {requiredExecutors}: sealing stalls while the others load the ")
-                + $"state of their new disk, for about {LoadText(run)}; take fewer nodes at once, or {ShorterLoadAdvice}";
+                + Invariant($"work, and a seal needs receipts from {requiredExecutors}: ")
+                + "sealing stalls while the others load the "
+                + $"state of their new disk, for about {LoadText(run)}; take fewer nodes at once, "
+                + $"or {ShorterLoadAdvice}";
         }
 
         return null;

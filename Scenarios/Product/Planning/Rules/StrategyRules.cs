@@ -71,8 +71,8 @@ internal static class StrategyRules
         if (returnTime < run.End) return [];
         return [new Note("spork after the end",
             $"the spork stops all nodes at {PlannedLength.Format(spork.At)} and they are typically back at "
-            + $"{PlannedLength.Format(returnTime)}, but the run ends at {PlannedLength.Format(run.End)}; write a longer "
-            + "'duration', or a shorter 'preparation'")];
+            + $"{PlannedLength.Format(returnTime)}, but the run ends at {PlannedLength.Format(run.End)}; write a "
+            + "longer 'duration', or a shorter 'preparation'")];
     }
 
     /// <summary>Warns if a version activates once enough leaders signal readiness in their blocks, but too few
@@ -119,7 +119,8 @@ internal static class StrategyRules
         // Only a strategy with a maximum version has an initial range.
         if (strategy?.InitialRange is not null)
             return ("", MaxVersionFormat.BoundaryKey.Key, MaxVersionFormat.NotInFlowGoClause);
-        if (run.EffectiveScenario.Upgrade is { WrittenStrategy.Kind: { NotInFlowGoClause: { } flowGoBehaviour, Name: var name } } upgrade
+        if (run.EffectiveScenario.Upgrade
+            is { WrittenStrategy.Kind: { NotInFlowGoClause: { } flowGoBehaviour, Name: var name } } upgrade
             && upgrade.Images.Any(image => image.Behaviours.Count > 0)) return ("", name, flowGoBehaviour);
         bool stopsVerifiers = strategy is HeightCoordinatedUpgrade { Others.Verification: not null };
         bool isSampledStudy = run.Scenario is { OrderingArms: [], IsStudy: true };

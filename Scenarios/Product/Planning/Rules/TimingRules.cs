@@ -34,7 +34,8 @@ internal static class TimingRules
             string line = Invariant($"line {act.Written.At.Line}");
             bool isCertain = ifFast?.What == ifSlow?.What;
             yield return new Note(line, $"{line}: the transaction sent at {PlannedLength.Format(act.Time)} is "
-                + $"{rejection.When}, so {rejection.Who} {(isCertain ? "will" : "may")} {rejection.What}; {rejection.Advice}");
+                + $"{rejection.When}, so {rejection.Who} {(isCertain ? "will" : "may")} "
+                + $"{rejection.What}; {rejection.Advice}");
         }
     }
 

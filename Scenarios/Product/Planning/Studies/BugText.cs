@@ -58,7 +58,8 @@ internal static class BugText
         string effects = Alternatives.Format(bugs.Select(bug => BugFormat.EffectText(bug.Effect)));
         string shares = Alternatives.Format(bugs.Select(bug => bug.ChunksAffected), Scalars.Percent.TextOf);
         string[] kinds = [.. bugs.Select(bug => bug.Difference).Distinct().Select(DifferenceFormat.SentenceSuffix)];
-        return $"{effects}{(kinds is [var kind] ? kind : "")} on {shares} of chunks{DescribeConditions(variantsWithBug)}";
+        return $"{effects}{(kinds is [var kind] ? kind : "")} on {shares} of "
+            + $"chunks{DescribeConditions(variantsWithBug)}";
     }
 
     /// <summary>Whether the bugs form a full factorial design over the described properties.</summary>

@@ -236,8 +236,12 @@ internal sealed class StudyClock
         // Allow 1% for rounding, which can make a rollout without slack a little too short.
         if (restartsTime > rolloutLength.Times(101, 100))
             throw FactorTooLarge(
-                $"{StudyText.Format(rolloutLength)} for the rollout, whose restarts take {StudyText.Format(restartsTime)}");
-        return divided with { Rollout = divided.Rollout with { Over = (SimDuration.Max(rolloutLength, restartsTime), study.At) } };
+                $"{StudyText.Format(rolloutLength)} for the rollout, "
+                + $"whose restarts take {StudyText.Format(restartsTime)}");
+        return divided with
+        {
+            Rollout = divided.Rollout with { Over = (SimDuration.Max(rolloutLength, restartsTime), study.At) },
+        };
 
         static WrittenStudy ReadStudy(YamlMapping root) => StudyFormat.Key.Read(root.Find(StudyFormat.Key.Key)!);
     }
@@ -350,9 +354,11 @@ internal sealed class StudyClock
         string backupAdvice = slowestLimit.RequiredLength?.Input is "backup-age"
             ? $", or vary how far a node is behind by '{RestartFormat.OfflineForAlias}', with '{RestartFormat.Example}'"
             : "";
-        return $"each run simulates over {StudyText.Span(StudySchedule.RoundUpToSeconds(Simulated(longestRollout)))}, which is slow: "
+        return "each run simulates over "
+            + $"{StudyText.Span(StudySchedule.RoundUpToSeconds(Simulated(longestRollout)))}, which is slow: "
             + Invariant($"all sets share one compression factor, and '{slowest}' allows {Factor} where '{fastest}' ")
-            + Invariant($"allows {fastestLimit.Factor}, as {slowestLimit.Why}; move the short values to a scenario with a shorter ")
+            + Invariant($"allows {fastestLimit.Factor}, as {slowestLimit.Why}; ")
+            + "move the short values to a scenario with a shorter "
             + $"'over'{backupAdvice}";
     }
 

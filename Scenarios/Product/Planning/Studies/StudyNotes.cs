@@ -112,7 +112,7 @@ internal static class StudyNotes
             $"with the bug's 'chunks-affected: {Scalars.Percent.TextOf(share)}' an execution node meets fewer than one "
             + Invariant($"affected chunk on average among the up to {chunks:0} chunks in the {StudyText.Span(time)} ")
             + "after the first wave begins, so many runs do not trigger the bug; write a larger share, a longer "
-            + $"'{(uncompressed.Waves.OneByOne is null ? "over" : "soak")}' under 'rollout', or a higher workload 'rate' "
-            + "under 'pipeline'");
+            + $"'{(uncompressed.Waves.OneByOne is null ? "over" : "soak")}' under 'rollout', or a higher workload "
+            + "'rate' under 'pipeline'");
     }
 }

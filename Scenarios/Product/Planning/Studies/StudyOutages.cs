@@ -122,8 +122,8 @@ internal static class StudyOutages
         if (real.Study.Restarts is { HasImpliedRate: true, Every: { } defaultInterval } implied)
             yield return new Note("implied restarts",
                 $"without 'every', 'restarts' restarts {NodesText(implied)} every "
-                + $"{StudyText.Interval(defaultInterval)} on average, and 'returns-with' needs 'for'; for one outage, write "
-                + $"'{RestartFormat.Example}'");
+                + $"{StudyText.Interval(defaultInterval)} on average, and 'returns-with' needs 'for'; for one outage, "
+                + $"write '{RestartFormat.Example}'");
         if (real.Study.Restarts is not { For: { } offline } restarts) yield break;
         SimDuration block = real.Clock.Real(real.Network.TargetView);
         if (restarts.Every is null && offline < block)

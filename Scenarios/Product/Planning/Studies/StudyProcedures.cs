@@ -44,10 +44,11 @@ internal static class StudyProcedures
     private static IEnumerable<string> DescribeProcedures(StudyVariant variant)
     {
         if (variant.Study.UserProcedureAtHeight is { } procedure)
-            yield return $"Under hcu, the procedure '{procedure.Code.Name}' has {StudyText.Interval(procedure.AllowedTime)} "
+            yield return $"Under hcu, the procedure '{procedure.Code.Name}' has "
+                + $"{StudyText.Interval(procedure.AllowedTime)} "
                 + "from the height to upgrade the execution and verification nodes.";
         if (variant.Study.UserProcedureForWaves is { } insteadOfWaves)
-            yield return $"The procedure '{insteadOfWaves.Code.Name}' replaces the waves, with their canaries and offline "
-                + $"limit, and has {StudyText.Interval(insteadOfWaves.Within ?? variant.Waves.Length)}.";
+            yield return $"The procedure '{insteadOfWaves.Code.Name}' replaces the waves, with their canaries and "
+                + $"offline limit, and has {StudyText.Interval(insteadOfWaves.Within ?? variant.Waves.Length)}.";
     }
 }

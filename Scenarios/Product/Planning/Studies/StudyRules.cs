@@ -40,7 +40,8 @@ internal static class StudyRules
         if (!CanMaintain(cruise, target))
             throw (target < ShortestView ? epochPosition : parametersPosition)
                 .Error($"{Why}, and views cannot meet a target of "
-                + $"{StudyText.Format(target)} here; write a 'target-view-time' of at least {StudyText.Format(shortestTarget)} "
+                + $"{StudyText.Format(target)} here; write a 'target-view-time' of at least "
+                + $"{StudyText.Format(shortestTarget)} "
                 + $"and at most 'cruise-ctl-max-view-duration', which is {StudyText.Format(cruise.MaxViewDuration)}");
     }
 }

@@ -166,8 +166,8 @@ internal sealed class StudyWaves
     {
         if (bottleneck is not { } slowest || rollout.Over is not var (over, at) || over >= MinSlotsLength) return;
         throw at.Error(
-            $"{StudyText.Format(over)} is too short for {Words.Count(rollout.CumulativeShares.Count, "wave")}: the largest "
-            + $"wave of {NodesFormat.NameOf(slowest.Role)} nodes restarts in "
+            $"{StudyText.Format(over)} is too short for {Words.Count(rollout.CumulativeShares.Count, "wave")}: the "
+            + $"largest wave of {NodesFormat.NameOf(slowest.Role)} nodes restarts in "
             + $"{Words.Count(slowest.Batches, "batch", "batches")} of up to {StudyText.Format(slowest.BatchTime)}"
             + (slowest.ComparisonWait > SimDuration.Zero
                 ? $", and the comparison of results needs {StudyText.Format(slowest.ComparisonWait)} more"

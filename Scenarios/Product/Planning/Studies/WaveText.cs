@@ -46,7 +46,8 @@ internal static class WaveText
         bool hasSafeguard = rollout.Gate is not null || rollout.Canary is not null || rollout.Soak > SimDuration.Zero;
         if (!hasSafeguard || !uncompressed.Study.HasWavesOf(Role.Execution)) yield break;
         RoleWaves execution = waves.WavesOf(Role.Execution);
-        yield return $"The waves have {FormatSizes(execution.Sizes)} execution nodes, each at a random time in its wave.";
+        yield return $"The waves have {FormatSizes(execution.Sizes)} execution nodes, "
+            + "each at a random time in its wave.";
     }
 
     /// <summary>The pause between each role's canaries and its next wave with a node; null if it is the written one,
@@ -80,8 +81,8 @@ internal static class WaveText
         string awaited = waves.WavesOf(Role.Execution).WaitsForCatchUp ? "caught up" : "started";
         string gate = rollout.Gate == RolloutGate.OwnResult ? ", but not before its result can be compared" : "";
         yield return $"The next wave begins {after} the last upgraded node has {awaited}{gate}.";
-        yield return $"The schedule allows up to {Interval(uncompressed.Clock.Real(simulated.OneByOne!.WaveLength))} for a "
-            + "wave.";
+        yield return $"The schedule allows up to {Interval(uncompressed.Clock.Real(simulated.OneByOne!.WaveLength))} "
+            + "for a wave.";
         string waveCount = Words.Count(rollout.CumulativeShares.Count, "wave");
         string order = rollout.Order == VerifierOrder.First ? "before" : "after";
         if (uncompressed.Study.OrdersVerifiers)

@@ -201,8 +201,8 @@ internal sealed class Dashboard
         ChainSpeed[] agreeing = [.. advancing.Where(node => Agree(referenceNode, node)).Select(node => node.Speed!)];
         double viewTime = agreeing.Sum(speed => speed.Seconds) / agreeing.Sum(speed => speed.Views);
         ChainSpeed longest = agreeing.MaxBy(speed => speed.Views)!;
-        dataUse.RecordUsed(
-            $"{metricName}: {agreeing.Length} series over {Words.Time(longest.Seconds)}, one step per {viewTime:0.000} s");
+        string period = Words.Time(longest.Seconds);
+        dataUse.RecordUsed($"{metricName}: {agreeing.Length} series over {period}, one step per {viewTime:0.000} s");
         return longest with { Seconds = viewTime * longest.Views };
     }
 

@@ -88,8 +88,9 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
         NewFile.ReplaceText(profilePath, text);
         output.Write("\n");
         FitText.Write(output, Result);
-        output
-            .Write($"\nHTML report: {results.Write(options.File, FitText.CreateReport($"Fit to {dataFileNames}", Result), ReportName)}\n"
+        output.Write(
+            "\nHTML report: "
+            + $"{results.Write(options.File, FitText.CreateReport($"Fit to {dataFileNames}", Result), ReportName)}\n"
             + $"Fitted profile{(check!.IsReproduced ? "" : " (does not reproduce the data)")}: {profilePath}\n");
         return ExitCode.Ok;
 

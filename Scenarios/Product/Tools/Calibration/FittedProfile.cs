@@ -159,5 +159,6 @@ internal static class YamlEdit
 
     /// <summary>A YAML comment that stays on one line, whatever a file name in it contains.</summary>
     public static string Comment(string text) =>
-        $"# {string.Concat(text.ReplaceLineEndings(" ").Select(character => char.IsControl(character) ? ' ' : character))}\n";
+        "# " + string.Concat(text.ReplaceLineEndings(" ")
+            .Select(character => char.IsControl(character) ? ' ' : character)) + "\n";
 }

@@ -131,6 +131,7 @@ internal sealed class MetricSamples(DataUse use)
                 + $"not the mean block rate; query {ViewMetric}");
         if (unreadNames.Count > 0)
             use.Ignore(IgnoredAs.OtherMetric, "", Words.List([.. unreadNames.Select(DataUse.Excerpt)], 3)
-                + $": not among the metrics that fit reads ({ViewMetric}, {HeightMetric}, {TimeoutsMetric}, {TargetDurationMetric}, {PublicationDelayMetric})");
+                + $": not among the metrics that fit reads ({ViewMetric}, {HeightMetric}, {TimeoutsMetric}, "
+                + $"{TargetDurationMetric}, {PublicationDelayMetric})");
     }
 }

@@ -86,8 +86,8 @@ internal sealed class RecordedScenario(IReadOnlyList<Header> blocks, OfflineInfe
             .. unexplainedShare == 0 ? (string[])[] :
             [
                 "    # Outages that were too short to attribute to a node.",
-                Invariant($"    outages: {{ of: {{ role: consensus }}, every: {Math.Max(1, OutageSeconds / unexplainedShare):0}s,")
-                    + Invariant($" for: {OutageSeconds:0}s }}"),
+                Invariant($"    outages: {{ of: {{ role: consensus }}, every: ")
+                    + Invariant($"{Math.Max(1, OutageSeconds / unexplainedShare):0}s, for: {OutageSeconds:0}s }}"),
             ],
             faults.Length == 0 ? "    faults: []" : "    faults:",
             .. faults.Select(fault => $"      - {fault}"),

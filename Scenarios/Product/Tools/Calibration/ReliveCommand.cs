@@ -110,8 +110,8 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
             .Where(node => node is { Role: Role.Consensus, Weight: > 0 }).Select(node => node.Id.Text))];
         if (missingLeaders.Length == 0) return true;
         throw new ScenarioException(
-            $"{path}: this edited list lacks {Words.Count(missingLeaders.Length, "proposer")}, such as {missingLeaders[0]}; add "
-            + "them as consensus nodes, or delete the file to regenerate it");
+            $"{path}: this edited list lacks {Words.Count(missingLeaders.Length, "proposer")}, such as "
+            + $"{missingLeaders[0]}; add them as consensus nodes, or delete the file to regenerate it");
     }
 
     /// <summary>Renames proposers whose ids a node list would reject or misread.</summary>

@@ -123,7 +123,8 @@ internal sealed record RecoverInput
             throw new ScenarioException(FormattableString.Invariant($"{finalViewText} is before --view {view}"));
         if (view + lengths.SafetyThreshold >= finalView)
             throw new ScenarioException(FormattableString.Invariant(
-                $"{finalViewText} is outdated in view {view}: fallback has extended the epoch by {lengths.ExtensionViews} ")
+                $"{finalViewText} is outdated in view {view}: ")
+                + FormattableString.Invariant($"fallback has extended the epoch by {lengths.ExtensionViews} ")
                 + "views; give the current final view");
         if (lengths.SecondsOf(finalView - view) > SecondsPerYear
             || lengths.SecondsOf(lengths.ExtensionViews) > SecondsPerYear)
@@ -168,7 +169,8 @@ internal sealed record RecoverInput
                     $"--view is before {snapshotMoment}; omit it, or add the time of that view with --at");
             case ({ } view, null) when view > snapshot.View:
                 return (snapshot.Seconds + (long)lengths.SecondsOf(ulong.Min(view - snapshot.View, int.MaxValue)),
-                    $"The time of --view is estimated from {snapshotMoment} and the target view time. Add --at to give it.");
+                    $"The time of --view is estimated from {snapshotMoment} and the target view "
+                    + "time. Add --at to give it.");
             default:
                 return (At ?? snapshot.Seconds, null);
         }

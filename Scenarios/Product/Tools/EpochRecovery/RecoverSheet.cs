@@ -60,7 +60,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         string warning = memberProblems.Count > 0
             ? $" Warning: nodes would reject a recovery with the current members: {JoinSentence(memberProblems)}"
             : "";
-        return $"{missed}Submit the recovery before view {WithSeparators(at.LastViewToSubmit)}, {DescribeEarliest(at.LastViewToSubmit)}."
+        return $"{missed}Submit the recovery before view {WithSeparators(at.LastViewToSubmit)}, "
+            + $"{DescribeEarliest(at.LastViewToSubmit)}."
             + DescribeLag() + clock + warning;
     }
 
@@ -68,10 +69,11 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
     {
         if (!request.KnowsTargetEnd)
             return " This assumes that the network is on schedule. If it is behind, that view can come as early as "
-                + $"{FormatTime(deadlines.EarliestIfBehind(at.LastViewToSubmit))}; give --snapshot or --target-end to be sure.";
+                + $"{FormatTime(deadlines.EarliestIfBehind(at.LastViewToSubmit))}; "
+                + "give --snapshot or --target-end to be sure.";
         return deadlines.SecondsBehind >= 60
-            ? $" The network is {SnapshotLayer.DescribeLag(deadlines.SecondsBehind)} and catches up, so views are shorter "
-                + "than their target."
+            ? $" The network is {SnapshotLayer.DescribeLag(deadlines.SecondsBehind)} and catches up, so views are "
+                + "shorter than their target."
             : "";
     }
 
@@ -87,8 +89,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
     }
 
     private SheetPart ArgumentsPart() => new("What do you submit?",
-        $"The recoverEpoch transaction (recover_epoch.cdc), for an epoch of {WithSeparators(recovery.Views)} views with a "
-        + $"staking phase of {WithSeparators(recovery.StakingViews)} views.")
+        $"The recoverEpoch transaction (recover_epoch.cdc), for an epoch of {WithSeparators(recovery.Views)} views "
+        + $"with a staking phase of {WithSeparators(recovery.StakingViews)} views.")
     {
         Table =
         [
@@ -126,7 +128,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         $"util epochs efm-recover-tx-args --recovery-epoch-counter {(request.Counter is null ? "N" : RecoveryCounter)} "
         + FormattableString.Invariant($"--epoch-length {epoch.Views} --epoch-staking-phase-length ")
         + FormattableString.Invariant($"{epoch.StakingViews} --epoch-timing-recovery-duration {epoch.Seconds} ")
-        + $"--collection-clusters {(request.Snapshot?.Clusters is { } clusters ? WithoutSeparators((ulong)clusters) : "CLUSTERS")} "
+        + "--collection-clusters "
+        + $"{(request.Snapshot?.Clusters is { } clusters ? WithoutSeparators((ulong)clusters) : "CLUSTERS")} "
         + $"--root-chain-id {request.Snapshot?.ChainId ?? "CHAIN"} --access-address HOST:PORT --access-network-key KEY "
         + "--config FILE --internal-priv-dir DIR";
 
@@ -154,8 +157,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
     {
         if (forecast.WithRateLimit is not { } limited) yield break;
         string offline = forecast.WithOneOffline is { } safe && safe.MinViewDuration < forecast.Steps[0]
-            ? $" While a consensus node is offline, use {GoDuration.FormatFlag(safe.MinViewDuration)}, or the network falls "
-                + "behind schedule."
+            ? $" While a consensus node is offline, use {GoDuration.FormatFlag(safe.MinViewDuration)}, or the network "
+                + "falls behind schedule."
             : "";
         string updated = recovery.AheadOfSchedule(at) != 0 && forecast.RateLimit - limited.PeakRate >= 0.1
             ? FormattableString.Invariant($", and about {limited.PeakRate:0.0} with the timing config updated")
@@ -195,7 +198,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
                 + "write this runbook again from a new snapshot.");
         yield return new("Check the counter", Actor.Governance, "Read FlowEpoch.currentEpochCounter.", null,
             $"It is {CurrentCounter}. Set {OverwriteArgument} to false.",
-            $"If it is {RecoveryCounter}, set {OverwriteArgument} to true. With any other value the transaction fails.");
+            $"If it is {RecoveryCounter}, set {OverwriteArgument} to true. "
+            + "With any other value the transaction fails.");
         yield return new("Check the network", Actor.Coordinator, "Do so just before the submission.",
             NodeScripts.StateCommand,
             $"HEALTHY, with epoch phase 'fallback' and final view {WithoutSeparators(at.FinalView)}.",
@@ -213,9 +217,10 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
         if (secondsAhead != 0)
         {
             yield return new("Update the timing config", Actor.Governance,
-                $"Once the phase is committed, submit update_epoch_timing_config.cdc with {DescribeTimingConfig(recovery)}. If the "
-                    + "config now has another duration, keep that one.", null,
-                $"It is sealed before view {WithSeparators(recovery.StakingEndView)}, {DescribeEarliest(recovery.StakingEndView)}.",
+                "Once the phase is committed, submit update_epoch_timing_config.cdc with "
+                    + $"{DescribeTimingConfig(recovery)}. If the config now has another duration, keep that one.", null,
+                $"It is sealed before view {WithSeparators(recovery.StakingEndView)}, "
+                + $"{DescribeEarliest(recovery.StakingEndView)}.",
                 "Submit it again. Without it, later epochs get target end times "
                     + $"{Words.Time(Math.Abs(secondsAhead))} too {(secondsAhead > 0 ? "early" : "late")}.");
         }
@@ -248,8 +253,10 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
                 WaitStep(extended),
                 new("Generate new arguments", Actor.Governance,
                     "First look for unstaked members once more. "
-                        + $"Then check the counter, and submit before view {WithSeparators(extended.LastViewToSubmit)}, "
-                        + $"{DescribeEarliest(extended.LastViewToSubmit)}. For the timing config, use {DescribeTimingConfig(recoveryIfMissed)}.",
+                        + "Then check the counter, and submit before view "
+                        + $"{WithSeparators(extended.LastViewToSubmit)}, "
+                        + $"{DescribeEarliest(extended.LastViewToSubmit)}. For the timing config, "
+                        + $"use {DescribeTimingConfig(recoveryIfMissed)}.",
                     CommandOf(recoveryIfMissed), ArgumentsOf(recoveryIfMissed),
                     "Do not submit. Write this runbook again."),
             ],
@@ -272,8 +279,9 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
             new("Retry",
                 Actor.Governance, "Look for unstaked members once more. Generate all arguments again, as for a "
                     + "missed deadline if the final view is "
-                    + $"no longer {WithoutSeparators(at.FinalView)}. Keep recoveryEpochCounter at {RecoveryCounter}, and set "
-                    + $"{OverwriteArgument} to true (--unsafe-overwrite-epoch-data). Submit, and check a node after the seal.",
+                    + $"no longer {WithoutSeparators(at.FinalView)}. Keep recoveryEpochCounter at {RecoveryCounter}, "
+                    + $"and set {OverwriteArgument} to true (--unsafe-overwrite-epoch-data). Submit, "
+                    + "and check a node after the seal.",
                 NodeScripts.StateCommand, "Epoch phase 'committed'.", "Repeat these two steps."),
         ],
     };
@@ -287,11 +295,11 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
                 (null, null) => FormattableString.Invariant(
                     $"No. It peaks at {forecast.WithCurrentSchedule.PeakRate:0.0} blocks/s; the target is {target}."),
                 ({ } surge, null) =>
-                    $"Yes, unless you update the timing config: {DescribeSurge(forecast.WithCurrentSchedule, surge)} The "
-                    + $"target is {target}.",
+                    $"Yes, unless you update the timing config: {DescribeSurge(forecast.WithCurrentSchedule, surge)} "
+                    + $"The target is {target}.",
                 (_, { } surge) =>
-                    $"Yes, because the network is behind schedule: {DescribeSurge(forecast.WithMovedSchedule, surge)} The "
-                    + $"target is {target}.",
+                    $"Yes, because the network is behind schedule: {DescribeSurge(forecast.WithMovedSchedule, surge)} "
+                    + $"The target is {target}.",
             })
         {
             IsSimulated = true,
@@ -335,7 +343,8 @@ internal sealed class RecoverSheet(RecoveryRequest request, BlockRateForecast fo
 
     private string DescribeSurge(Forecast forecast, (long From, long Until) surge) =>
         FormattableString.Invariant($"up to {forecast.PeakRate:0.0} blocks/s, ")
-        + $"{DescribeStart(surge.From)}, for {(forecast.EndsOnTarget ? Words.Time(surge.Until - surge.From) : "two weeks or more")}.";
+        + $"{DescribeStart(surge.From)}, for "
+        + $"{(forecast.EndsOnTarget ? Words.Time(surge.Until - surge.From) : "two weeks or more")}.";
 
     /// <summary>A view's earliest time, absolute and relative to the observation.</summary>
     private string DescribeEarliest(ulong view)

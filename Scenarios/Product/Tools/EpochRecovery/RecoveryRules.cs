@@ -56,7 +56,8 @@ internal static class RecoveryRules
         int requiredHolders = EpochValidity.RandomBeaconSafetyThreshold(beaconKeyHolders.Count);
         if (activeHolders < requiredHolders)
             problems.Add(FormattableString.Invariant(
-                $"{activeHolders} of the {beaconKeyHolders.Count} holders of a random beacon key are left, and {requiredHolders} are required"));
+                $"{activeHolders} of the {beaconKeyHolders.Count} holders of a random beacon key are left, ")
+                + FormattableString.Invariant($"and {requiredHolders} are required"));
         return problems;
     }
 }

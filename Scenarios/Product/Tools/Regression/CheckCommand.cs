@@ -93,8 +93,10 @@ internal sealed class CheckCommand(
         if (acceptedFile is not null)
             check = check with { Edits = acceptedFile.Edits(Path.GetFileName(run.File), scenarioBytes) };
         if (lastPassing?.Older is { } older && check.RunToReplay is { } first)
-            check =
-                check with { FirstDifferenceLines = DescribeFirstDifference(current.FindPlanned(first.Key), first, older, cancel) };
+            check = check with
+            {
+                FirstDifferenceLines = DescribeFirstDifference(current.FindPlanned(first.Key), first, older, cancel),
+            };
         // Update the history even if runs with new seeds did not finish. Skip the update if runs with the file's seeds
         // are missing, as their median would be partial.
         string? saveError = null;
@@ -110,14 +112,14 @@ internal sealed class CheckCommand(
         if (check.WhyIncomplete is null && options.AcceptReason is { } why)
             check =
                 RequireFinishedSeeds(current.CompareWith(options.Date, Accept(baselinePath, current, check, why)) with
-            {
-                NewSeedFailures = newSeeds.FailureNotes,
-                NewSeedRuns = newSeeds.Runs,
-                UnfinishedNewSeeds = newSeeds.Unfinished,
-                Story = check.Story,
-                History = check.History,
-                HistoryNotes = check.HistoryNotes,
-            });
+                {
+                    NewSeedFailures = newSeeds.FailureNotes,
+                    NewSeedRuns = newSeeds.Runs,
+                    UnfinishedNewSeeds = newSeeds.Unfinished,
+                    Story = check.Story,
+                    History = check.History,
+                    HistoryNotes = check.HistoryNotes,
+                });
         if (options.AcceptReason is not null && check.HasPassed && check.Bounds.Any(bound => bound.IsUnmetExpectation))
             output.Write("note: the expectations that are not met no longer fail this check; they still fail 'run'\n");
         saveError = TrySave(() =>

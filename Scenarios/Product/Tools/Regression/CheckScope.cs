@@ -68,11 +68,11 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
         {
             if (FindSuccessor(runs.Key)?.Scenario is not { } successor || !selection.IsTagged(successor)) continue;
             if (WasAcceptedWithTag(runs.Key) is not true && SelectedTag is not null)
-                yield return $"{successor.NameInFile}: note: the baseline lacks its tag '{SelectedTag}'; after --accept, losing the "
-                    + "tag fails this check";
+                yield return $"{successor.NameInFile}: note: the baseline lacks its tag '{SelectedTag}'; after "
+                    + "--accept, losing the tag fails this check";
             foreach (string tag in (TagsOf(runs.First()) ?? []).Except(successor.Tags))
-                yield return $"{successor.NameInFile}: note: it lost the tag '{tag}', so 'check --tag {tag}' skips it, and "
-                    + "fails until this is accepted";
+                yield return $"{successor.NameInFile}: note: it lost the tag '{tag}', so 'check --tag {tag}' skips it, "
+                    + "and fails until this is accepted";
         }
     }
 

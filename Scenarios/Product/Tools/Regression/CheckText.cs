@@ -193,7 +193,8 @@ internal static class CheckText
             .DistinctBy(change => change.Metric)];
         if (losses.Length == 0) return "";
         IEnumerable<string> named = losses.Take(MaxNamed).Select(loss =>
-            $"{loss.Metric.DisplayName} ({PageNews.DescribeChange(loss.Metric, loss.Compared.Before, loss.Compared.Now)})");
+            $"{loss.Metric.DisplayName} "
+            + $"({PageNews.DescribeChange(loss.Metric, loss.Compared.Before, loss.Compared.Now)})");
         return $"; {losses[0].VerdictText}: {string.Join(", ", named)}{AndMore(losses.Length, MaxNamed)}";
     }
 

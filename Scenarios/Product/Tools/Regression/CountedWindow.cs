@@ -15,7 +15,8 @@ internal sealed record CountedWindow(string Period, int Executors, int Verifiers
     public const string PlanLinePrefix = "counted in: ";
 
     private static readonly Regex PlanLinePattern =
-        new($"^{PlanLinePrefix}(?<period>.+); execution (?<executors>[0-9]{{1,9}}), verification (?<verifiers>[0-9]{{1,9}})$");
+        new($"^{PlanLinePrefix}(?<period>.+); execution (?<executors>[0-9]{{1,9}}), "
+            + $"verification (?<verifiers>[0-9]{{1,9}})$");
 
     public string PlanLine =>
         FormattableString.Invariant($"{PlanLinePrefix}{Period}; execution {Executors}, verification {Verifiers}");

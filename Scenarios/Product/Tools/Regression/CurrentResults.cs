@@ -247,8 +247,11 @@ internal sealed class CurrentResults(
         foreach (BaselineRun accepted in baseline.Runs.Where(line => line.Key.Scenario == challenge.Name))
         {
             if (results.TryGetValue(accepted.Key, out BaselineRun? now) && now.Digest == accepted.Digest)
-                results[now.Key] =
-                    now with { FailureCodes = [.. now.FailureCodes.Union(accepted.FailureCodes.Where(RunFailureCode.IsMissedExpectation))] };
+                results[now.Key] = now with
+                {
+                    FailureCodes =
+                        [.. now.FailureCodes.Union(accepted.FailureCodes.Where(RunFailureCode.IsMissedExpectation))],
+                };
         }
     }
 

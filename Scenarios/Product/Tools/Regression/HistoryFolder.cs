@@ -54,9 +54,9 @@ internal sealed partial class HistoryFolder(string folder)
             else if (newerFormat is not null)
             {
                 mayWrite &= date != checkDate;
-                notes
-                    .Add($"{path} has the format {newerFormat}, and this build reads {HistoryEntry.CurrentFormat}: that night is "
-                    + $"left out{(date == checkDate ? ", and this check is not saved" : "")}. Update FlowSim");
+                notes.Add(
+                    $"{path} has the format {newerFormat}, and this build reads {HistoryEntry.CurrentFormat}: that "
+                    + $"night is left out{(date == checkDate ? ", and this check is not saved" : "")}. Update FlowSim");
             }
             else
             {

@@ -17,7 +17,8 @@ internal sealed record HostChange(string Rules, bool IsCertain)
 
     /// <summary>That line for a run; none if it uses no rule of the host.</summary>
     public static string[] PlanLines(PlannedRun run) => OwnRules.UsedByRuns(run) is [_, ..] rules
-        ? [$"{PlanLinePrefix}{Build.Id} {string.Join(' ', rules.Select(rule => $"{rule.Name}={Build.ShortOf(rule.Code)}"))}"]
+        ? [$"{PlanLinePrefix}{Build.Id} "
+            + string.Join(' ', rules.Select(rule => $"{rule.Name}={Build.ShortOf(rule.Code)}"))]
         : [];
 
     /// <summary>The change between two results of a run; null for none.</summary>

@@ -76,7 +76,8 @@ internal static class NewSeedText
         IReadOnlyList<NewSeedRun> findings = RunsWithFindings(check.NewSeedRuns);
         yield return $"\n{heading}:{(findings.Count == 0 ? " no findings" : "\n")}";
         foreach (NewSeedRun run in findings)
-            yield return $"- {Quote.Markdown(run.Finding!)}. See: {Quote.Markdown(run.SuggestedCommand, MarkdownPlace.Code)}";
+            yield return $"- {Quote.Markdown(run.Finding!)}. See: "
+                + $"{Quote.Markdown(run.SuggestedCommand, MarkdownPlace.Code)}";
     }
 
     /// <summary>The halts, findings and pooled rates of one set, for the output of its JUnit test case.</summary>

@@ -17,8 +17,8 @@ internal static class ReversalKey
             clauses.Add(
                 $"turns to {ListVariants(answer.Reversing, variant => $"{variant.VerdictName} with {variant.Name}")}");
         if (answer.MayReverse.Count > 0)
-            clauses
-                .Add($"may turn with {ListVariants(answer.MayReverse, variant => $"{variant.Name} ({DescribePreliminary(answer, variant)})")}");
+            clauses.Add("may turn with " + ListVariants(answer.MayReverse,
+                variant => $"{variant.Name} ({DescribePreliminary(answer, variant)})"));
         return $"{scenario}: {answer.Question.Text}: {answer.Assumed.VerdictName} {string.Join("; it ", clauses)}";
     }
 

@@ -166,7 +166,8 @@ internal sealed class ActivationConflicts
     {
         string after = $"about {Words.Time(SecondsOf(views))} after the snapshot";
         return SecondsOf(views) - snapshot.SecondsUntil(request.At) is { } secondsAfterUpgrade
-            ? $"{after} ({Words.Time(Math.Abs(secondsAfterUpgrade))} {(secondsAfterUpgrade < 0 ? "before" : "after")} the upgrade's time)"
+            ? $"{after} ({Words.Time(Math.Abs(secondsAfterUpgrade))} "
+                + $"{(secondsAfterUpgrade < 0 ? "before" : "after")} the upgrade's time)"
             : after;
     }
 

@@ -36,8 +36,14 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
             return sheet with { Summary = [.. StopText.DescribeRepairCost(request)], Parts = [.. PartsAfterRollout()] };
         string provenance = outcomes.Count == 0
             ? "If the simulation was interrupted, repeat the command; finished runs are kept."
-            : $"Written by {Build.Name}. The simulation's results and assumptions are in {EvidenceSheet.PageName}.html.";
-        return sheet with { Summary = [.. Summary()], Parts = [.. Parts()], SmallPrint = [provenance, .. sheet.SmallPrint] };
+            : $"Written by {Build.Name}. The simulation's results and assumptions are in "
+                + $"{EvidenceSheet.PageName}.html.";
+        return sheet with
+        {
+            Summary = [.. Summary()],
+            Parts = [.. Parts()],
+            SmallPrint = [provenance, .. sheet.SmallPrint],
+        };
     }
 
     public static string TitleOf(RunbookRequest request) =>

@@ -43,7 +43,8 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
             string halts = PlannedOutcome.StuckRunCount == 0 ? ""
                 : $"Warning: this plan halted in {HaltRisk.FormatRuns(PlannedOutcome.StuckRate)}{advice}. ";
             if (request.Strategy is NodeByNode && PlannedOutcome.StoppedRolloutCount > 0)
-                halts += $"Warning: without a bug, the rollout was stopped in {Words.Count(PlannedOutcome.StoppedRolloutCount, "run")}. ";
+                halts += "Warning: without a bug, the rollout was stopped in "
+                    + $"{Words.Count(PlannedOutcome.StoppedRolloutCount, "run")}. ";
 
             // A spork stops finalization on purpose, and the answer says for how long.
             string otherSymptoms = SymptomSentences
@@ -58,8 +59,8 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
 
     /// <summary>What the plan's own runs assume.</summary>
     private string Condition => request.IsRollingDowngrade
-        ? $"if {request.Inventory.Target} can run on this chain, and no bug of {request.Plan.AbandonedVersions} has struck or "
-            + $"strikes"
+        ? $"if {request.Inventory.Target} can run on this chain, and no bug of {request.Plan.AbandonedVersions} has "
+            + "struck or strikes"
         : HaltAnswer.AsPlanned;
 
     private string SimulatedAnswer
@@ -71,7 +72,8 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
                 return new CompressedHaltAnswer(request, PlannedOutcome, preparations).Text;
             bool isSpork = request.Strategy is BySpork;
             return new HaltAnswer(PlannedOutcome, isSpork,
-                preparations.DkgFailureWarning) { Condition = Condition }.Text;
+                preparations.DkgFailureWarning)
+            { Condition = Condition }.Text;
         }
     }
 

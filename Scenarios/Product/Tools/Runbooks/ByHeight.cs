@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Runbooks;
 /// one timing, the drain, execution nodes wait at the height until the verification nodes have upgraded. The members
 /// give the restart schedule (<see cref="PlanFor"/>), the operators' tasks (<see cref="Day"/>), and the scenarios that
 /// simulate the plan and its variants (<see cref="Rehearsals"/>).</remarks>
-internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
+internal sealed partial class ByHeight() : StrategyRunbook("hcu", "the height")
 {
     /// <summary>The share of chunks that the new rules change, unless the user gives one.</summary>
     /// <remarks>ASSUMPTION: it depends on the release. Mainnet's record is consistent with it (<c>hcu-record</c> in
@@ -56,7 +56,8 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
     public override string Introduce(RunbookRequest request) =>
         (request.Timing.Drains ? "Execution nodes stop executing at " : "Execution nodes stop automatically at ")
         + (request.Height is { } height ? FormattableString.Invariant($"height {height}") : "the announced height")
-        + $", and resume with {request.Inventory.Target}{(request.Timing.Drains ? " after the verification nodes" : "")}. "
+        + ", and resume with "
+        + $"{request.Inventory.Target}{(request.Timing.Drains ? " after the verification nodes" : "")}. "
         + "Consensus and collection nodes keep their version.";
 
     public override IReadOnlyList<Role> Needed => [Role.Execution, Role.Verification];
@@ -149,55 +150,6 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
             .Prepend(inventory.Target).Min()!;
     }
 
-    public override IReadOnlyList<OperatorTask> Day(RunbookRequest request)
-    {
-        const string Pending = "To be determined by the simulation";
-        IReadOnlyList<PlanStep> steps = PlanFor(request).Steps;
-        string height =
-            request.Height is { } givenHeight ? FormattableString.Invariant($"height {givenHeight}") : "the height";
-        int revertBatches = steps.Count(step => step is { Kind: StepKind.Revert, Roles: [Role.Execution] });
-        string old = revertBatches > 0 ? "the old version" : "the current version";
-        return [.. steps.Select((step, index) => step.Kind switch
-        {
-            StepKind.Revert => RevertTask(step, step.Roles[0], index),
-            StepKind.AtHeight when request.Timing.Drains => OperatorTask.Of(step, "Execution nodes",
-                $"Keep the node up with {old}, also after it stops executing. Then restart it with {step.Version}.",
-                $"On the coordinator's signal, after {height}{Expected(step)}", NodeScripts.HealthyCondition),
-            StepKind.AtHeight => OperatorTask.Of(step, "Execution nodes",
-                $"Keep {old}, also across restarts, until the node stops at the height. Then start {step.Version}.",
-                request.IsTimingUndecided ? Pending : $"At {height}{Expected(step)}", NodeScripts.HealthyCondition),
-            _ => OperatorTask.Of(step, $"{Capitalize(NodesFormat.NameOf(step.Roles[0]))} nodes",
-                $"Restart with {step.Version}{(step.IsScripted ? ", by script" : "")}.{RestartText.DescribeLimits(step)}",
-                RestartTime(step), NodeScripts.HealthyCondition),
-        })];
-
-        // The execution nodes' batches are the plan's first steps.
-        OperatorTask RevertTask(PlanStep step, Role role, int index)
-        {
-            bool isExecutionBatch = index < revertBatches;
-            string batch = isExecutionBatch && revertBatches > 1 ? $", batch {index + 1}" : "";
-            string start = "Now";
-            if (isExecutionBatch)
-                start = index == 0 ? "Now, after the comparison" : "Once the previous batch has caught up";
-            string deadline = request.Timing.Drains && role == Role.Execution ? ", and before you set the stop"
-                : $", at the latest {request.Clock.Phrase(step.From)}";
-            return OperatorTask.Of(step, $"{Capitalize(NodesFormat.NameOf(role))} nodes to revert{batch}",
-                $"Restart with {step.Version}.{RestartText.DescribeLimits(step)}", start
-                    + deadline, NodeScripts.HealthyCondition);
-        }
-
-        string RestartTime(PlanStep step)
-        {
-            if (step.Roles[0] == Role.Verification && request.IsTimingUndecided) return Pending;
-            if (!step.IsScripted) return Capitalize(request.Clock.Phrase(step.From, step.Until));
-            string trigger = request.Timing.Drains ? $"the block before {height} is sealed"
-                : $"the node finalizes {DescribeTriggerHeight(request)}";
-            return $"Within {Words.Time(step.Until - step.From)} after {trigger}{Expected(step)}";
-        }
-
-        string Expected(PlanStep step) => request.At is null ? "" : $", expected {request.Clock.Phrase(step.From)}";
-    }
-
     /// <summary>How many blocks before the upgrade height verification nodes begin to restart.</summary>
     internal static long VerifierLeadBlocks(RunbookRequest request) => ViewAt(request, request.Timing.Before);
 
@@ -206,15 +158,6 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
         SimDuration heightTime) => Mapping(("pause", Mapping(("role", "execution"))),
         ("during",
             FormattableString.Invariant($"{heightTime.TotalSeconds - 40:0}s..{heightTime.TotalSeconds + 15:0}s")));
-
-    /// <summary>The height at which a scripted restart begins, as text for the runbook.</summary>
-    private static string DescribeTriggerHeight(RunbookRequest request)
-    {
-        long lead = VerifierLeadBlocks(request);
-        if (request.Height is { } givenHeight)
-            return FormattableString.Invariant($"height {Math.Max(1, givenHeight - lead)}");
-        return lead == 0 ? "the height" : FormattableString.Invariant($"the height minus {lead}");
-    }
 
     /// <remarks>The contract counts blocks, so the time is only an estimate.</remarks>
     public override string CallOff(RunbookRequest request)
@@ -261,7 +204,11 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
                 OperatorChoice = "If the execution nodes have a ledger service, and a script restarts them "
                     + (request.Timing.Drains ? "on an instant signal" : "at once"),
             },
-            (planned with { OperatorChoice = "If they have the script but no ledger service", HasLedgerService = false })
+            (planned with
+            {
+                OperatorChoice = "If they have the script but no ledger service",
+                HasLedgerService = false,
+            })
                 .Variant("no-ledger-service", "If execution nodes have no ledger service", upgrade,
                     TimeAfterLastChange.Times(3)),
             // The 13 min swap delay matches mainnet's HCU pauses up to 2026-02-13 (hcu-backtest in VALIDATION.md).
@@ -371,7 +318,10 @@ internal sealed class ByHeight() : StrategyRunbook("hcu", "the height")
         return [.. plan.Rollouts(heightTime, absentNodes)
             .Select(rollout => rollout.From < heightTime - request.Timing.Before
             ? rollout
-            : rollout with { NotBeforeHeight = ViewAt(request, heightTime) - ViewAt(request, heightTime - rollout.From) })];
+            : rollout with
+            {
+                NotBeforeHeight = ViewAt(request, heightTime) - ViewAt(request, heightTime - rollout.From),
+            })];
     }
 
     /// <summary>

@@ -28,8 +28,8 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
 
     /// <summary>What every verdict depends on, since the simulation gives any release the new version.</summary>
     public static string DescribeAssumption(RunbookRequest request) => "The last check requires that this build of "
-        + $"{request.Inventory.Target} has activated {NameNewVersion(request)} on a test network. If the build does not "
-        + "support that version, finalization halts at the activation view.";
+        + $"{request.Inventory.Target} has activated {NameNewVersion(request)} on a test network. If the build does "
+        + "not support that version, finalization halts at the activation view.";
 
     /// <summary>The section that follows the rollout.</summary>
     /// <remarks>flow-go's rules are in state/protocol/protocol_state/kvstore/upgrade_statemachine.go.</remarks>
@@ -42,13 +42,14 @@ internal sealed class ByProtocolVersion() : NodeByNode("protocol-version")
         // Nodes ignore a view within the safety threshold, so stay at least 50 % beyond it.
         ulong leadViews = Math.Max(lengths.ViewsIn((long)ActivationLead.TotalSeconds), lengths.SafetyThreshold * 3 / 2);
         return new SheetPart("When does governance set the view?",
-            $"Only after both parts of the last check{plannedTime}. If the rollout was stopped, governance sets no view.")
+            $"Only after both parts of the last check{plannedTime}. If the rollout was stopped, "
+            + "governance sets no view.")
         {
             Steps =
             [
                 new("Last check: the build", Actor.Coordinator,
-                    $"Run this on a test network that has activated {NameNewVersion(request)} with this very build, on a "
-                        + "node of each role.", NodeScripts.StateCommand,
+                    $"Run this on a test network that has activated {NameNewVersion(request)} with this very build, on "
+                        + "a node of each role.", NodeScripts.StateCommand,
                     $"HEALTHY, with the commit of {request.Inventory.Target} and protocol version {version}.",
                     "Governance sets no view. An activation cannot be cancelled."),
                 new("Last check: the nodes", Actor.All,

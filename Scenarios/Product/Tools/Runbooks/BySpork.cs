@@ -38,8 +38,8 @@ internal sealed class BySpork() : StrategyRunbook("spork", "the announced time")
         "Check the version and root snapshot of each before you start the first.";
 
     public override string Introduce(RunbookRequest request) =>
-        $"All nodes stop, and start again with {request.Inventory.Target} on an empty database once the new root snapshot "
-            + "is ready.";
+        $"All nodes stop, and start again with {request.Inventory.Target} on an empty database once the new root "
+            + "snapshot is ready.";
 
     public override IReadOnlyList<RestartWindow> Duties(RunbookRequest request) =>
         WindowForAllRoles(request.Window, request.Window);
@@ -66,7 +66,8 @@ internal sealed class BySpork() : StrategyRunbook("spork", "the announced time")
     /// <remarks>flow-go reads the root snapshot only if its database has no state (initState in cmd/scaffold.go).
     /// </remarks>
     public static SheetPart GuideSection => new(Heading,
-        $"This runbook covers neither the root snapshot nor the nodes' steps. Operators follow Flow's guide: {GuideUrl}")
+        "This runbook covers neither the root snapshot nor the nodes' steps. "
+        + $"Operators follow Flow's guide: {GuideUrl}")
     {
         Points =
         [

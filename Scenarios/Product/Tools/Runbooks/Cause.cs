@@ -54,7 +54,8 @@ internal sealed class EarlyExecution() : Cause("early-execution")
     internal override IncidentCause Diagnosis => IncidentCause.WrongVersion;
 
     public override string Remedy(RunbookRequest request) =>
-        $"Revert these nodes to {request.Plan.PreviousVersion} for the blocks before the height.{RepairSteps.StepsSentence(Diagnosis)}";
+        $"Revert these nodes to {request.Plan.PreviousVersion} for the blocks before the "
+        + $"height.{RepairSteps.StepsSentence(Diagnosis)}";
 }
 
 /// <summary>A release has a bug: it computes incorrect results for blocks that it should support.</summary>
@@ -78,7 +79,8 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
 
     public override string Remedy(RunbookRequest request) =>
         $"{request.Suspicion.Faulty} has a bug. {request.Strategy.InsteadOfFaulty(request)} While sealing is live: "
-            + $"{RepairSteps.ListStepNamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.ListStepNames(Diagnosis)}.";
+            + $"{RepairSteps.ListStepNamesWhileSealing(Diagnosis)}. After a stall: "
+            + $"{RepairSteps.ListStepNames(Diagnosis)}.";
 }
 
 /// <summary>All verifiers of a correct chunk reject it: their version is wrong for its height, or has a bug.</summary>
@@ -121,7 +123,8 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     private string RemedyInRollout(RunbookRequest request) =>
         $"Stop the rollout. If only nodes on {request.Suspicion.Faulty} reject chunks, it has a bug: give the "
             + $"verification nodes {request.VersionAfterRepair}. While sealing is live: "
-            + $"{RepairSteps.ListStepNamesWhileSealing(Diagnosis)}. After a stall: {RepairSteps.ListStepNames(Diagnosis)}. If other "
+            + $"{RepairSteps.ListStepNamesWhileSealing(Diagnosis)}. After a stall: "
+            + $"{RepairSteps.ListStepNames(Diagnosis)}. If other "
             + "verification nodes reject chunks too, suspect the execution nodes, and repair as after DIVERGED.";
 
     private string RemedyInHcu(RunbookRequest request) => "Do not roll back the upgrade. A block needs "
@@ -150,7 +153,8 @@ internal sealed class OutdatedNodes() : Cause("outdated-nodes")
     public override string Remedy(RunbookRequest request) => (request switch
     {
         { Drains: true } => $"{HeightSteps.LostStopAdvice(request.Plan)} After the signal, start it with "
-            + $"{request.Inventory.Target}, without that flag. Start access nodes with {request.Inventory.Target} at once.",
+            + $"{request.Inventory.Target}, without that flag. "
+            + $"Start access nodes with {request.Inventory.Target} at once.",
         { Strategy: ByHeight } => $"Start them with {request.Inventory.Target}, and also any that stop later. If the "
             + "coordinator has ordered a drain, execution nodes get it only with the signal.",
         _ => $"Start them with {request.Inventory.Target}, and also any that stop later.",

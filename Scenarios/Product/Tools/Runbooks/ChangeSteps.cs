@@ -28,10 +28,11 @@ internal static class ChangeSteps
             Command: null, Expected: "All of that is sealed. For a move, the coordinator sends a new runbook.",
             Otherwise: "Keep to the plan.");
         yield return new("Call off the restarts", "all operators, verification first",
-            $"End {NodeScripts.WatchScript} and any other restart script: a restart at the old height can halt sealing. "
-                + $"If you have already upgraded a node, return it to {plan.PreviousVersion}."
+            $"End {NodeScripts.WatchScript} and any other restart script: a restart at the old height can halt "
+                + $"sealing. If you have already upgraded a node, return it to {plan.PreviousVersion}."
                 + (alreadyUpgradedVerifiers.Length > 0
-                    ? $" If it is cancelled, also return {Words.List(alreadyUpgradedVerifiers, alreadyUpgradedVerifiers.Length)}." : "")
+                    ? " If it is cancelled, also return "
+                        + $"{Words.List(alreadyUpgradedVerifiers, alreadyUpgradedVerifiers.Length)}." : "")
                 + $" {StopText.Condition(request.RestartRule, Role.Verification)}",
             Command: null, Expected: "No restart is set for the old height. After a move, set it for the new one.",
             Otherwise: "Call.");
@@ -43,7 +44,8 @@ internal static class ChangeSteps
                         $"If the upgrade is cancelled, NEW_HEIGHT is {Upgrades.Drain.UnreachableHeight.Value}."),
                 NodeScripts.StopAtCommand("NEW_HEIGHT"), Expected: "'ok'.",
                 Otherwise: "After 'new stop height is later', send it with NEW_HEIGHT minus 1, and at once with "
-                    + $"NEW_HEIGHT. After 'already stopped' or 'stopping commenced', restart with {plan.PreviousVersion}, "
+                    + "NEW_HEIGHT. After 'already stopped' or 'stopping commenced', "
+                    + $"restart with {plan.PreviousVersion}, "
                     + "without --pause-execution, and send it again. Call unless that ends in 'ok'.");
         }
 

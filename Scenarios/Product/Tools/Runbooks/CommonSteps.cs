@@ -35,7 +35,8 @@ internal static class CommonSteps
             new(CheckNodeStep, Actor.Owner, $"Report the output to the coordinator.{DescribeSilentNodes(request)}",
                 NodeScripts.StateCommand,
                 "HEALTHY, with the version that you started.", RetryAdvice(request.Strategy)
-                    + $" If a consensus node exits with '{MissingKeyLogLine}', call, and go to '{StartWithoutKeyStep}'."),
+                    + $" If a consensus node exits with '{MissingKeyLogLine}', call, "
+                    + $"and go to '{StartWithoutKeyStep}'."),
             StartWithoutKey(request.RestartRule),
         ],
     };
@@ -56,8 +57,9 @@ internal static class CommonSteps
         bool hasOneConsensusNode = request.RestartRule.CommitteeSize(Role.Consensus) == 1;
         string[] silentNodes = [.. request.Inventory.Nodes.Where(SendsNothing).Select(node => node.Name)];
         return silentNodes.Length == 0 ? ""
-            : $" In every check of {Words.List(silentNodes, silentNodes.Length)}, add '{NodeScripts.ChainOnly}' to the command: a "
-                + $"node of weight 0{(hasOneConsensusNode ? ", or the only consensus node," : "")} sends no votes or approvals.";
+            : $" In every check of {Words.List(silentNodes, silentNodes.Length)}, add '{NodeScripts.ChainOnly}' to the "
+                + $"command: a node of weight 0{(hasOneConsensusNode ? ", or the only consensus node," : "")} sends "
+                + "no votes or approvals.";
 
         bool SendsNothing(NodeSpec node) => RestartRule.HasWeight(node)
             ? hasOneConsensusNode && node.Role == Role.Consensus
@@ -90,7 +92,8 @@ internal static class CommonSteps
         string automaticUpgradesClause = startsAtHeight ? "" : ", and turn automatic upgrades off";
         // flow-go's units in deploy/systemd-docker use the host's network, which ignores Docker's -p.
         yield return new("Configure the node", Actor.All,
-            $"Download {request.Inventory.Target}{automaticUpgradesClause}. Keep the current image, and install curl and awk. Add "
+            $"Download {request.Inventory.Target}{automaticUpgradesClause}. Keep the current image, "
+                + "and install curl and awk. Add "
                 + $"{NodeScripts.AdminFlag} to all later starts. Keep 'localhost' in Docker too: anyone who reaches "
                 + $"that port can stop the node. Give verification nodes {NodeScripts.LogFlag} too, as a quieter log "
                 + "hides chunk faults.", null,

@@ -50,8 +50,8 @@ internal sealed class CompressedHaltAnswer(RunbookRequest request, RunbookResult
         + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.DefaultChangedShare:N0}.");
 
     private string DescribeStallRisk() => estimates.StallChance < NegligibleChance
-        ? $"{UnlikelyOpening}The probability that too many consensus nodes restart at the same time is {Preparations.Percent(0)}, "
-            + "if the restarts are spread as planned."
+        ? $"{UnlikelyOpening}The probability that too many consensus nodes restart at the same time is "
+            + $"{Preparations.Percent(0)}, if the restarts are spread as planned."
         : "Finalization may stall for some minutes, whenever too many consensus nodes restart at once: the "
             + $"probability is {Preparations.Percent(estimates.StallChance)}.";
 

@@ -30,8 +30,8 @@ internal static class EmergencyCases
     /// has.</summary>
     public static string DescribeAssumption(RunbookRequest request) =>
         $"Assumed: {(request.EmergencySealing is true ? "one" : "no")} consensus node runs with "
-            + $"--emergency-sealing-active, and all require approvals. If {NodeScripts.CheckScript} shows 'seals without "
-            + "approvals' rising, verifiers can neither halt sealing nor prevent an incorrect seal.";
+            + $"--emergency-sealing-active, and all require approvals. If {NodeScripts.CheckScript} shows 'seals "
+            + "without approvals' rising, verifiers can neither halt sealing nor prevent an incorrect seal.";
 
     /// <summary>The scenarios beside the plan's own. None if emergency sealing is known to be off.</summary>
     public static IEnumerable<RunbookScenario> Rehearsals(RunbookRequest request)
@@ -69,8 +69,8 @@ internal static class EmergencyCases
                 + EmergencySuffix) is not { } early) yield break;
         string caveat = isOn ? "" : "Mainnet may have it on; the other answers assume that it is off. ";
         yield return new SheetPart("What does emergency sealing change?", caveat
-            + $"With it on one consensus node, the plan halted in {HaltRisk.FormatRuns(planned.StuckRate)}. It seals rejected "
-            + "blocks unverified" + (early.Runs.Any(Harm.IncorrectSeal.IsIn)
+            + $"With it on one consensus node, the plan halted in {HaltRisk.FormatRuns(planned.StuckRate)}. It seals "
+            + "rejected blocks unverified" + (early.Runs.Any(Harm.IncorrectSeal.IsIn)
                 ? ", and sealed incorrect results when the execution nodes upgraded too early." : "."))
         {
             Table =

@@ -84,15 +84,17 @@ internal sealed record EpochAhead(DateTime DkgStart, DateTime DkgEnd, DateTime E
         string listedMembers =
             SnapshotLayer.DescribeCounts(role => nodes.Count(node => node.Role == role && node.Weight > 0));
         if (snapshotMembers.Length > 0 && snapshotMembers != listedMembers)
-            notes
-                .Add($"{path}: its members ({snapshotMembers}) differ from the node list ({listedMembers}); the list is simulated");
+            notes.Add(
+                $"{path}: its members ({snapshotMembers}) differ from the node list "
+                + $"({listedMembers}); the list is simulated");
         if (snapshot is { Phase: SnapshotPhase.Committed, IsFallbackTriggered: true })
             notes.Add($"{path}: epoch fallback mode (EFM) is triggered; the committed next epoch begins, but no DKG "
                 + "takes place until the network is recovered");
         double ageSeconds = (time - DateTime.UnixEpoch).TotalSeconds - snapshot.Seconds;
         if (ageSeconds < 0 || ageSeconds > snapshot.Epoch.Timing.TargetDurationSeconds)
-            notes
-                .Add($"{path}: its newest block is from {Words.Time(Math.Abs(ageSeconds))} {(ageSeconds < 0 ? "after" : "before")} "
+            notes.Add(
+                $"{path}: its newest block is from {Words.Time(Math.Abs(ageSeconds))} "
+                + $"{(ageSeconds < 0 ? "after" : "before")} "
                 + "the upgrade, so the epoch times are extrapolated; check them with a snapshot from that epoch");
         return At(time, SavedState.Of(snapshot), EpochLengths.Of(builtIn)!) with { Notes = notes };
     }

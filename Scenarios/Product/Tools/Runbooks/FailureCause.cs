@@ -100,7 +100,8 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
         if (wasRepaired || RunbookResult.IsStuck(trialRun))
         {
             string fixClause = Cause is FaultyVersion ? " and no wait for the fix" : "";
-            return $"With the repair after a diagnosis of {Words.Time(DiagnosisTime)}{fixClause}, {DescribeEnding(trial)}"
+            return $"With the repair after a diagnosis of {Words.Time(DiagnosisTime)}{fixClause}, "
+                + $"{DescribeEnding(trial)}"
                 + DescribeReload(request, trialRun) + harm;
         }
 

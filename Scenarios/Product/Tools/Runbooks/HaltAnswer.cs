@@ -64,7 +64,8 @@ internal sealed class HaltAnswer(RunbookResult planned, bool stopsAllNodes, stri
         if (stallSeconds.Length == 0 || stopsAllNodes) return "";
         return stallSeconds.Length == runCount
             ? $"Finalization stalls for {Words.Time(Median.Compute(stallSeconds, "s")!.Value)} (median), then resumes."
-            : $"{InRuns(stallSeconds.Length)} finalization stalled for up to {Words.Time(stallSeconds.Max())}, then resumed.";
+            : $"{InRuns(stallSeconds.Length)} finalization stalled for up to "
+                + $"{Words.Time(stallSeconds.Max())}, then resumed.";
     }
 
     private string DescribeHalts() => planned.FinalizationHaltCount == 0 ? ""

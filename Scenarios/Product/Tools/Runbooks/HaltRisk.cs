@@ -23,8 +23,8 @@ internal sealed record HaltRisk(string? Change, Frequency WithAllNodes, Procedur
 
     /// <summary>The risk with its conditions, for the runbook's first page.</summary>
     public string Summary => IsHarmless ? $"None {HarmlessClause}"
-        : $"If the release changes {Change ?? "no chunk"} and all operators follow the plan, {DescribeRisk()}.{DescribeWorstCase()} A "
-            + $"bug or a mistake adds to this risk.";
+        : $"If the release changes {Change ?? "no chunk"} and all operators follow the plan, "
+            + $"{DescribeRisk()}.{DescribeWorstCase()} A bug or a mistake adds to this risk.";
 
     /// <summary>The estimated probability of a halt on a healthy network.</summary>
     public double Chance => Evidence.Risk.Value;

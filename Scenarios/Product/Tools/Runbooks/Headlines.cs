@@ -30,8 +30,8 @@ internal static class Headlines
         string text = $"Sealing is delayed {string.Join("; ", delays)} (median{(delays.Length > 1 ? "s" : "")}).";
         if (request.Strategy is ByHeight) text += $" {DescribeTransactionExpiry(request)}";
         if (haltProbability == 0) return text;
-        return $"{text} A halt is assumed to last {Words.Time(ProcedureStudy.AssumedHaltLength)}, which at this risk is "
-            + $"{(expectedHaltSeconds < 1 ? "less than 1 s" : Words.Time(expectedHaltSeconds))} per upgrade.";
+        return $"{text} A halt is assumed to last {Words.Time(ProcedureStudy.AssumedHaltLength)}, which at this risk "
+            + $"is {(expectedHaltSeconds < 1 ? "less than 1 s" : Words.Time(expectedHaltSeconds))} per upgrade.";
 
         string DescribeDelay(
             RunbookResult outcome) => $"for {outcome.MedianText(DivergenceMetrics.SealingRecoveryTime)}"
@@ -41,7 +41,8 @@ internal static class Headlines
 
     /// <summary>A sentence on how long sealing may pause while finalization stays live.</summary>
     public static string DescribeTransactionExpiry(RunbookRequest request) => FormattableString.Invariant(
-        $"After about {request.ProfileLengths.SecondsOf(Access.AccessSpec.FlowGo.GreatestAge) / 60:0} min without a seal, ")
+        $"After about {request.ProfileLengths.SecondsOf(Access.AccessSpec.FlowGo.GreatestAge) / 60:0} min without a ")
+        + "seal, "
         + "transactions that refer to the latest sealed block are refused.";
 
     /// <summary>The nodes that already run the release, and what they do; empty if there are none.</summary>

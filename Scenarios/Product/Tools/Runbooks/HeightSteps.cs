@@ -54,12 +54,13 @@ internal sealed class HeightSteps(RunbookRequest request)
             + (drains ? "" : " Each node upgrades only after its exit at the height, and drops --pause-execution."),
         Command: null,
         Expected:
-        $"All old verification nodes are down. From {Words.Time(drainTimes.Window + drainTimes.Grace)} after the seal of the "
-            + "last old block, two may be old or offline.",
+        $"All old verification nodes are down. From {Words.Time(drainTimes.Window + drainTimes.Grace)} after the seal "
+            + "of the last old block, two may be old or offline.",
         Otherwise:
-        $"Call their operators. Go to '{BypassVerifiersStep}' {Words.Time(drainTimes.LongestWait)} after that seal, or at once if "
-            + $"a node has executed the height. If sealing stalls for {Words.Time(drainTimes.Deadline)} before that block "
-            + "and you find no cause, have the verification nodes restart anyway.");
+        $"Call their operators. Go to '{BypassVerifiersStep}' {Words.Time(drainTimes.LongestWait)} after "
+            + "that seal, or at once if "
+            + $"a node has executed the height. If sealing stalls for {Words.Time(drainTimes.Deadline)} before that "
+            + "block and you find no cause, have the verification nodes restart anyway.");
 
     private SheetStep BypassOldVerifiers => new(BypassVerifiersStep, Actor.Coordinator,
         Action: "Give the signal. " + (RepairSteps.OffersEmergencySealing(request)
@@ -167,8 +168,8 @@ internal sealed class HeightSteps(RunbookRequest request)
     {
         yield return new("Restore an execution node", Actor.Owner,
             Action:
-            $"Never start {target} on a backup from before the height, even days later. Start {plan.PreviousVersion}, wait "
-                + $"until it stops at the height, and then start {target}"
+            $"Never start {target} on a backup from before the height, even days later. Start {plan.PreviousVersion}, "
+                + $"wait until it stops at the height, and then start {target}"
                 + (drains ? ", but not before the signal." : "."),
             Command: NodeScripts.StateCommand,
             Expected: "HEALTHY. Then take a new backup, when the coordinator calls it.",

@@ -122,7 +122,8 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
             Role.Execution => "Sealing halts",
             Role.Verification when PermittedOutdated(role) == total => "",
             Role.Verification => "Sealing halts within "
-                + $"{Words.Time(Math.Max(1, SecondsToHalt(Math.Min(total, PermittedOutdated(role) + 1), total)))} on average",
+                + $"{Words.Time(Math.Max(1, SecondsToHalt(Math.Min(total, PermittedOutdated(role) + 1), total)))} on "
+                + "average",
             Role.Access => "Clients have no node left to switch to",
             _ => throw new InvalidOperationException($"{role} has no words"),
         };

@@ -32,15 +32,15 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
     {
         FleetSchedule plan = PlanFor(request);
         if (plan.IsDowngrade)
-            return $"This runbook assumes that {plan.AbandonedVersions} is faulty. First compare each execution node's result "
-                + $"with the seal, because reinstalling {request.Inventory.Target} repairs no diverged node.";
+            return $"This runbook assumes that {plan.AbandonedVersions} is faulty. First compare each execution node's "
+                + $"result with the seal, because reinstalling {request.Inventory.Target} repairs no diverged node.";
         string requirement = Release(request);
         if (plan.StepWithTurns?.Turns!.SoakPlan is not { } soakPlan)
             return $"{requirement} No execution node has to restart. Begin only once each has had its soak, and "
                 + $"{NodeScripts.HealthyCondition} on it.";
         return $"{requirement} Execution nodes upgrade one at a time. Each catches up and runs for "
-            + $"{RollingText.FormatDuration(soakPlan.Soak)} (the soak). The next node follows only if every node's own result "
-            + "then matches the seal.";
+            + $"{RollingText.FormatDuration(soakPlan.Soak)} (the soak). The next node follows only if every node's own "
+            + "result then matches the seal.";
     }
 
     public override IReadOnlyList<RestartWindow> Duties(RunbookRequest request)
@@ -201,7 +201,8 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
         ExecutionTurns turns = times?.Turns ?? RollingDowngrade.Turns(request, executors);
         SimDuration end = turns.TurnLength.Times(turns.SplitIntoTurns(executors).Length);
         yield return new(StepKind.Restart, executors, request.Inventory.Target, SimDuration.Zero,
-            end) { Turns = turns };
+            end)
+        { Turns = turns };
         if (PlanVerifierStep(request) is not { } verifiers) yield break;
         yield return times is null ? verifiers
             : verifiers with { From = end, Until = times.LengthOf(times.Plan), AwaitsPrevious = true };
@@ -234,8 +235,8 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
 internal sealed class AfterHeight() : NodeByNode("hcu")
 {
     public override string Introduce(RunbookRequest request) =>
-        $"All execution and verification nodes already run {request.Inventory.Target} or newer, so the upgrade height is "
-            + $"taken to have passed. Only {Words.Count(PlanFor(request).Steps[0].Nodes.Count, "access node")} must "
+        $"All execution and verification nodes already run {request.Inventory.Target} or newer, so the upgrade height "
+            + $"is taken to have passed. Only {Words.Count(PlanFor(request).Steps[0].Nodes.Count, "access node")} must "
             + "restart.";
 
     public override IReadOnlyList<RestartWindow> Duties(RunbookRequest request) =>
@@ -246,8 +247,8 @@ internal sealed class AfterHeight() : NodeByNode("hcu")
         NodeSpec[] nodes = [.. request.Inventory.OlderNodes.Where(node => node.Role == Role.Access)];
         if (nodes.Length == 0 && !request.Inventory.HasNoOlderNodes)
             throw new ScenarioException($"{request.Inventory.File}: all execution, verification and access nodes run "
-                + $"{request.Inventory.Target} or newer, and an HCU restarts no others; upgrade the rest with --strategy "
-                + "rolling");
+                + $"{request.Inventory.Target} or newer, and an HCU restarts no others; upgrade the rest with "
+                + "--strategy rolling");
         return new FleetSchedule(request.Inventory,
             Inventory.MostCommon(nodes.Select(request.Inventory.CurrentVersionOf)) ?? request.Inventory.Target,
             [.. RestartsInBatches(request, nodes, request.Window, RestartTimes.DefaultDowntime)]);

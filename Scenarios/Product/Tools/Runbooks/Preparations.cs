@@ -50,7 +50,8 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
     {
         get
         {
-            if (request is not { At: { } at, Epoch: { IsFallback: false } epoch, HasShortWindow: true, HasNodeSteps: true })
+            if (request
+                is not { At: { } at, Epoch: { IsFallback: false } epoch, HasShortWindow: true, HasNodeSteps: true })
                 return null;
             if (RestartsDuringDkg != 0) return null;
             EpochAhead? near = epoch.EpochsUntil(at + RepairPeriod, request.ProfileLengths)
@@ -67,7 +68,8 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
 
     /// <summary>A warning if consensus nodes restart in a long window that includes a DKG; otherwise null.</summary>
     internal string? RestartsInDkgWarning => ConsensusRestarts is not null && DkgsInLongWindow is [_, ..] dkgPeriods
-        ? $"Restart no consensus node during the DKG, which runs from {Words.List(dkgPeriods)}, and on until {CommittedPhrase}. "
+        ? $"Restart no consensus node during the DKG, which runs from {Words.List(dkgPeriods)}, "
+            + $"and on until {CommittedPhrase}. "
             + FormattableString
                 .Invariant($"If {100 * request.ProfileLengths.FatalShareWithoutKeys:0} % of them restart during it, ")
             + "the network enters epoch fallback mode (EFM)."

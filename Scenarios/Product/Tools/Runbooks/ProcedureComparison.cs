@@ -55,7 +55,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
                 $"In a stress test, {DescribeImpact(stressTest, ProcedureStudy.CarefulSet)} with this "
                 + $"plan. With the version staged {Words.Time(ProcedureStudy.StagedFor)} before the height, "
                 + $"{DescribeImpact(stressTest, ProcedureStudy.StagedSet)}. With restores and joins, "
-                + $"{DescribeImpact(stressTest, ProcedureStudy.RestoringSet)}. At least 1 % of chunks changed, and each node "
+                + $"{DescribeImpact(stressTest, ProcedureStudy.RestoringSet)}. "
+                + "At least 1 % of chunks changed, and each node "
                 + $"restarted, and in the last case was restored, every {Words.Time(ProcedureStudy.StressInterval)} on "
                 + "average. Real rates are far lower."),
         ],
@@ -66,7 +67,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     public string Assumptions => (Timings.Count() == 1
             ? "The risk is simulated with the list's numbers of execution and verification nodes, and few other nodes. "
             : "Procedures are compared with the list's numbers of execution and verification nodes, and few other "
-                + $"nodes. The table assumes that a halt lasts {Words.Time(ProcedureStudy.AssumedHaltLength)}; the choice also "
+                + "nodes. The table assumes that a halt lasts "
+                + $"{Words.Time(ProcedureStudy.AssumedHaltLength)}; the choice also "
                 + $"allows for {Words.Time(ProcedureStudy.MainnetHaltLength)}, like mainnet's one outage in an HCU. ")
         + (Cells.Any(cell => cell.HasRiskEstimate)
             ? "Risks in % are estimates from critical chunks, those that would halt sealing if they changed. They "
@@ -187,8 +189,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
         foreach (double share in sharesWithOtherBest.Where(value => value < Share).TakeLast(1)
             .Concat(sharesWithOtherBest.Where(value => value > Share).Take(1)))
         {
-            yield return $"At {FormatMillionths((long)Math.Round(share * StudyFormat.OneInMillionths))} of chunks, the choice would "
-                + $"be '{BestAt(share).Name}'.";
+            yield return $"At {FormatMillionths((long)Math.Round(share * StudyFormat.OneInMillionths))} of chunks, the "
+                + $"choice would be '{BestAt(share).Name}'.";
         }
     }
 

@@ -50,7 +50,8 @@ internal static class RepairSteps
     /// wrong version for them.</summary>
     public static string AfterLastCheck(RunbookRequest? request) =>
         "A verification node that rejected chunks of a diverged "
-        + $"node, or of the other version, '{NodeScripts.UnapprovedPhrase}' until it restarts. Once those blocks are sealed, "
+        + $"node, or of the other version, '{NodeScripts.UnapprovedPhrase}' until it restarts. "
+        + "Once those blocks are sealed, "
         + "restart such nodes one at a time on the coordinator's word, and call if one reports a new chunk fault."
         + $"{DescribeStopRule(request, Role.Verification)} Those that wait for this restart count as working. "
         + $"With any other node, repeat the check while LAGGING improves, or else go to '{StallSteps.Heading}'";
@@ -92,13 +93,13 @@ internal static class RepairSteps
             "Any answer but UNREACHABLE or UNKNOWN. Do not wait for approvals.", "Call.")],
         RunbookStep.ClearForkEvidence => [new("Clear the fork", Actor.Consensus,
             "In the epoch phase 'setup', first get governance's consent: this step then causes epoch fallback mode "
-                + $"(EFM). Stop every consensus node once. If it has logged '{ForkLogLine}', run this. Start it again, and "
-                + "restore its live settings. If finalization has halted, all nodes do so together. If it is live, "
+                + $"(EFM). Stop every consensus node once. If it has logged '{ForkLogLine}', run this. Start it again, "
+                + "and restore its live settings. If finalization has halted, all nodes do so together. If it is live, "
                 + $"they wait for the coordinator's word.{DescribeStopRule(request, Role.Consensus)}",
             "util remove-execution-fork --datadir PROTOCOL_DIR",
             "'execution fork removed' or 'no execution fork was found', and the node stays up.",
-            $"If it exits with '{ForkLogLine}', run this and start it again. After '{CommonSteps.MissingKeyLogLine}', go to "
-                + $"'{CommonSteps.StartWithoutKeyStep}'. For anything else, call.")],
+            $"If it exits with '{ForkLogLine}', run this and start it again. After '{CommonSteps.MissingKeyLogLine}', "
+                + $"go to '{CommonSteps.StartWithoutKeyStep}'. For anything else, call.")],
         RunbookStep.Reexecute => [new("Re-execute", Actor.Execution,
             "Start the nodes of the rollback, each after any ledger service has logged 'ledger ready'. Use "
                 + $"{VersionFor("its next block", request)}.", NodeScripts.StateCommand,
@@ -115,7 +116,8 @@ internal static class RepairSteps
             "HEALTHY, before the next node stops.",
             "If sealing stops, take the steps for a stall.")],
         RunbookStep.EmergencySeal => [new("Seal without approvals", "one consensus operator",
-            $"This can seal an incorrect result for good. First have '{StallSteps.CompareResultsStep}' done: two execution "
+            "This can seal an incorrect result for good. "
+                + $"First have '{StallSteps.CompareResultsStep}' done: two execution "
                 + "nodes must have unsealed results, none may print DISAGREES or DIVERGED, and none may have run the "
                 + "wrong version for an unsealed block. Then restart one consensus node with "
                 + $"--emergency-sealing-active.{DescribeStopRule(request, Role.Consensus)}",

@@ -21,13 +21,15 @@ internal static class RestartText
         if (!plan.NodesIn(StepKind.Restart).All(RestartRule.HasWeight)) answer += " A node of weight 0 needs no batch.";
         SheetStep[] recheckSteps = RecheckSteps(plan);
         SheetStep callBatchStep = new("Call each batch", Actor.Coordinator,
-            $"Spread a role's batches evenly over its period. First collect the reports of '{CommonSteps.CheckNodeStep}'"
+            "Spread a role's batches evenly over its period. "
+                + $"First collect the reports of '{CommonSteps.CheckNodeStep}'"
                 + (recheckSteps.Length > 0 ? $" and '{RecheckStep}'." : ".")
                 + (plan.RestartingNodes(Role.Consensus).Count > 0 ? StopText.BeaconKeyRule(rule) : ""),
             Command: null,
             Expected: $"{CommonSteps.ProgressCondition} Every node of the previous batch is HEALTHY"
                 + (recheckSteps.Length > 0 ? ", and so is every node that was checked again." : "."),
-            Otherwise: $"If {CommonSteps.StallCondition}, or a node {NodeScripts.NotVotingPhrase} or reports a chunk fault, stop "
+            Otherwise: $"If {CommonSteps.StallCondition}, or a node {NodeScripts.NotVotingPhrase} or "
+                + "reports a chunk fault, stop "
                 + $"the restarts of all roles, and go to '{StallSteps.Heading}' For any other node, wait, even if "
                 + "that is late. If a node was offline before the upgrade and cannot return, restart one node of its "
                 + "role at a time, and expect stalls. Even then, over two thirds of the consensus weight and of each "
@@ -66,9 +68,10 @@ internal static class RestartText
         return
         [
             new(RecheckStep, $"{Words.List(roles)} operators", "Do so just before each batch of your node's role, and "
-                    + $"after the last. Check every node of that role that has {plan.Inventory.Target} and --admin-addr, "
-                    + "and report the output.", NodeScripts.StateCommand, "HEALTHY.",
-                $"If the node {NodeScripts.NotVotingPhrase}, call at once. If it {NodeScripts.UnapprovedPhrase}, search its log as the "
+                    + $"after the last. Check every node of that role that has {plan.Inventory.Target} and "
+                    + "--admin-addr, and report the output.", NodeScripts.StateCommand, "HEALTHY.",
+                $"If the node {NodeScripts.NotVotingPhrase}, call at once. If it {NodeScripts.UnapprovedPhrase}, "
+                    + "search its log as the "
                     + "table of answers says. Repeat the check after any other LAGGING, or else call."),
         ];
     }

@@ -19,10 +19,10 @@ internal static class RollingSteps
             "Do so before the first turn and at the end of every turn, whatever the node's version. Report the output.",
             NodeScripts.StateCommand, "HEALTHY.", "Repeat it after LAGGING. After any other answer, call at once.");
         yield return new("Call the next turn", Actor.Coordinator, "First collect those reports.", null,
-            $"{CommonSteps.ProgressCondition} Every execution node is HEALTHY, and no upgraded node has exited or stays "
-                + "offline.",
-            $"Wait for a node that is LAGGING. If {CommonSteps.StallCondition}, and for anything else, stop the restarts "
-                + $"of all roles. {StallSteps.GoToStallSection}");
+            $"{CommonSteps.ProgressCondition} Every execution node is HEALTHY, and no upgraded node has exited or "
+                + "stays offline.",
+            $"Wait for a node that is LAGGING. If {CommonSteps.StallCondition}, and for anything else, stop the "
+                + $"restarts of all roles. {StallSteps.GoToStallSection}");
         yield return new("Restart and soak", Actor.Owner,
             $"Restart with {request.Inventory.Target}. Let the node run until the end of its turn, and for at least "
                 + $"{RollingText.FormatDuration(soakPlan.Soak)} after its first HEALTHY.", NodeScripts.StateCommand,
@@ -84,7 +84,8 @@ internal static class RollingSteps
                 new(CheckAllStep, Actor.Execution, "Report the output, whatever the node's version.",
                     NodeScripts.StateCommand,
                     "HEALTHY.",
-                    $"If the node lacks --admin-addr or keeps exiting, first take the step '{NodeScripts.FetchToolStep}'. "
+                    "If the node lacks --admin-addr or keeps exiting, "
+                        + $"first take the step '{NodeScripts.FetchToolStep}'. "
                         + "Then stop the node on the coordinator's word, one working node at a time. "
                         + $"{StopText.Condition(request.RestartRule, Role.Execution)} Report the output of "
                         + $"'{RepairSteps.FindMismatchCommand}'. A mismatch counts as DIVERGED. "

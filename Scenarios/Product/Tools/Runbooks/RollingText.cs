@@ -17,12 +17,13 @@ internal static class RollingText
         double chunks = times.Plan.Soak.TotalSeconds * times.ChunksPerSecond;
         string coverage =
             Invariant($"A soak of {FormatDuration(times.Plan.Soak)} has about {chunks:N0} chunks. With 98 % ")
-            + $"probability, it finds a bug that affects {FormatShare(times.Plan.SmallestDetectedShare(times.ChunksPerSecond))} of "
+            + "probability, it finds a bug that affects "
+            + $"{FormatShare(times.Plan.SmallestDetectedShare(times.ChunksPerSecond))} of "
             + "them at random. It can miss a rarer bug, or one that needs a longer uptime or a periodic job. Such a "
             + "bug can halt the network, or get an incorrect result sealed.";
         string windowWarning = times.RequestedPlan is { } wanted && wanted != times.Plan
-            ? $"{window} is too short to find a bug in {ProcedureComparison.FormatMillionths(request.BugShare!.Value)} of "
-                + $"chunks, which needs a window of {FormatDuration(times.LengthOf(wanted))}. "
+            ? $"{window} is too short to find a bug in {ProcedureComparison.FormatMillionths(request.BugShare!.Value)} "
+                + $"of chunks, which needs a window of {FormatDuration(times.LengthOf(wanted))}. "
             : "";
         yield return ("Which bugs the plan finds", windowWarning + coverage);
         if (WhyUnprotected(request.Inventory) is { } why) yield return ("Finding a bug may not prevent a halt", why);
@@ -80,8 +81,8 @@ internal static class RollingText
         NodeSpec[] alreadyUpgraded = [.. executors.Except(inventory.OlderNodes)];
         return alreadyUpgraded.Length == 0 ? null
             : "That needs a soak in which only one execution node has the release, and it is already on "
-                + $"{Words.Nodes(alreadyUpgraded)}. Begin only after a full soak there, and HEALTHY. The simulated bugs assume "
-                + "that there was no such soak.";
+                + $"{Words.Nodes(alreadyUpgraded)}. Begin only after a full soak there, and HEALTHY. The simulated "
+                + "bugs assume that there was no such soak.";
     }
 
     private static string DescribeOrder(PlanStep step, ExecutionTurns turns)

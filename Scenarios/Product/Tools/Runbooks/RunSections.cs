@@ -44,7 +44,8 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
             .Where(result => result.Scenario.Name is RollingDowngrade.RolledBackScenario
                 or RollingDowngrade.ReinstalledScenario)
             .Select(result =>
-                $" {result.Scenario.Condition}, it recovers in {FormatRuns(result.Runs.Count - result.RunsEndingDiverged, result)}.");
+                $" {result.Scenario.Condition}, it recovers in "
+                + $"{FormatRuns(result.Runs.Count - result.RunsEndingDiverged, result)}.");
         return new SheetPart("Does a node diverge?",
             $"Any execution node that ran {request.Plan.AbandonedVersions} may have "
             + $"diverged already, or may before its restart.{string.Concat(endings)}")
@@ -218,8 +219,8 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
         foreach (RunbookResult variant in outcomes.Skip(1))
         {
             if (variant.LongestRollout is not { } longest || longest.Value <= 1.25 * planned.TotalSeconds) continue;
-            yield return $"{variant.Scenario.Condition}, the rollout can take {Words.Pause(longest.Value, longest.Censoring)} "
-                + $"instead of {RollingText.FormatDuration(planned)}.";
+            yield return $"{variant.Scenario.Condition}, the rollout can take "
+                + $"{Words.Pause(longest.Value, longest.Censoring)} instead of {RollingText.FormatDuration(planned)}.";
         }
     }
 

@@ -68,11 +68,11 @@ internal static class StallSteps
         string returnVersion = VersionToReturnTo(request);
         yield return
         [
-            $"A consensus node on {request.Inventory.Target} {NodeScripts.NotVotingPhrase}, or finalization has halted since such "
-                + "nodes restarted, and none has exited.",
+            $"A consensus node on {request.Inventory.Target} {NodeScripts.NotVotingPhrase}, or finalization has halted "
+                + "since such nodes restarted, and none has exited.",
             $"Stop the rollout. Return each node that does not vote to {returnVersion}. After a halt, return every "
-                + $"{(request.Plan.IsDowngrade ? "downgraded" : "upgraded")} consensus node to {returnVersion}. If they still "
-                + "do not vote, check their network, clock and weight.",
+                + $"{(request.Plan.IsDowngrade ? "downgraded" : "upgraded")} consensus node to {returnVersion}. If "
+                + "they still do not vote, check their network, clock and weight.",
         ];
     }
 

@@ -37,8 +37,8 @@ internal static class StopText
             .. from indispensable in GroupIndispensable(request, request.Inventory.Nodes)
                where indispensable.Key is Role.Consensus or Role.Execution or Role.Verification
                    && !warnedRoles.Contains(indispensable.Key)
-               select $"{ExplainIndispensable(indispensable, request, "The network")} If a repair restarts such a node, "
-                   + $"{EffectOfStop(indispensable.Key)} until it is back.",
+               select $"{ExplainIndispensable(indispensable, request, "The network")} If a repair restarts such a "
+                   + $"node, {EffectOfStop(indispensable.Key)} until it is back.",
         ];
         if (costs.Length > 0) yield return ("Cost of a repair", string.Join(' ', costs));
     }
@@ -69,8 +69,9 @@ internal static class StopText
 
     private static string BackupWarning(RunbookRequest request) => string
         .Concat(FindBackedUp(request).Select(indispensable =>
-        $"Warning: during each {NodesFormat.NameOf(indispensable.Key)} node's backup, {EffectOfStop(indispensable.Key)} until the node has "
-            + $"copied its data, restarted and caught up. {ExplainIndispensable(indispensable, request, "The network")} The expected "
+        $"Warning: during each {NodesFormat.NameOf(indispensable.Key)} node's backup, "
+            + $"{EffectOfStop(indispensable.Key)} until the node has copied its data, restarted and caught up. "
+            + $"{ExplainIndispensable(indispensable, request, "The network")} The expected "
             + "downtime leaves the backups out, so add at least the time of each copy. "));
 
     /// <summary>The nodes that the plan restarts, although they cannot be spared. At an HCU's height, nodes restart

@@ -11,10 +11,12 @@ internal static class VersionChecks
         Inventory inventory = plan.Inventory;
         if (Reverting(Role.Execution) is { Length: > 0 } earlyExecutors)
             yield return ("Upgraded too early",
-                $"{NodesWithVerb(earlyExecutors)} {inventory.Target} or newer. An execution node on the new version can diverge on any "
-                + $"block before the height: the probability is {ChancePerHour(exposedShare: 1)} per hour if the new rules change "
-                + $"{request.ChangeText}. Compare it with the latest seal now, and then revert. If the height has already "
-                + "passed, do not revert: finish with a rolling upgrade.");
+                $"{NodesWithVerb(earlyExecutors)} {inventory.Target} or newer. "
+                + "An execution node on the new version can diverge on any "
+                + $"block before the height: the probability is {ChancePerHour(exposedShare: 1)} per hour "
+                + "if the new rules change "
+                + $"{request.ChangeText}. Compare it with the latest seal now, and then revert. If the height has "
+                + "already passed, do not revert: finish with a rolling upgrade.");
         if (plan.Boundary is { } boundary && boundary.CompareTo(inventory.Target) != 0)
             yield return ("Version boundary", $"Set it to {boundary}, not {inventory.Target}. flow-go reads a build "
                 + $"suffix as a pre-release, so a node on {boundary} would count as too old and stop again.");
@@ -30,8 +32,8 @@ internal static class VersionChecks
                 _ => FormattableString.Invariant($"1 chunk in {1 / shareAssignedToThem:N0} is"),
             };
             yield return ("Verification nodes upgraded early",
-                $"{NodesWithVerb(earlyVerifiers)} {inventory.Target} or newer. Until they revert, {chunks} assigned to them alone. "
-                + "If the new rules change such a chunk, sealing halts: the probability is "
+                $"{NodesWithVerb(earlyVerifiers)} {inventory.Target} or newer. Until they revert, {chunks} assigned to "
+                + "them alone. If the new rules change such a chunk, sealing halts: the probability is "
                 + $"{ChancePerHour(shareAssignedToThem)} per hour.");
         }
         else if (request.Strategy is ByHeight

@@ -53,7 +53,12 @@ internal sealed class StoredReports(
             (plannedOutcome?.Source!.Variants.Prepend(plannedOutcome.Source) ?? [])
             .SelectMany(variant => variant.Measured).ToDictionary(run => run.Key);
         runs = [.. runs.Select(run => evaluated.TryGetValue(run.Key, out Measurement? evaluatedRun)
-            ? evaluatedRun with { Views = run.Views, Finality = run.Finality, CompressionFactor = run.CompressionFactor }
+            ? evaluatedRun with
+            {
+                Views = run.Views,
+                Finality = run.Finality,
+                CompressionFactor = run.CompressionFactor,
+            }
             : run)];
         Measurement[][] variants = [.. runs.GroupBy(run => run.Key.Scenario)
             .OrderBy(variant => variant.Key, StringComparer.Ordinal).Select(variant => variant.ToArray())];

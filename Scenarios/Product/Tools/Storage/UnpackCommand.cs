@@ -135,7 +135,8 @@ internal sealed class UnpackCommand(string zipPath, TextWriter output)
             : $"""
                 simulated by another build, {bundle.BuildName}; this is {Build.Name}
                   show its results:            {recordsCommand}
-                  simulate with this build:    {CommandHint.Executable} {(bundle.HasBaseline ? "check" : "run")} {arguments}
+                  simulate with this build:    {CommandHint.Executable} {(bundle.HasBaseline
+                      ? "check" : "run")} {arguments}
 
                 """);
     }

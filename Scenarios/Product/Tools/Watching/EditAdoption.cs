@@ -21,8 +21,11 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
             if (name != pin.Name) notices.Add($"Another set is called {pin.Name}, so the pin is now {name}.");
             // If this pin is the candidate's base, the reference to it must follow its new name.
             bool isBase = pin.HasName(edits.BaseName) && (edits.BaseKeys ?? pin.KeysText) == pin.KeysText;
-            renamed =
-                renamed with { Pins = [.. renamed.Pins, pin with { Name = name }], BaseName = isBase ? name : renamed.BaseName };
+            renamed = renamed with
+            {
+                Pins = [.. renamed.Pins, pin with { Name = name }],
+                BaseName = isBase ? name : renamed.BaseName,
+            };
         }
 
         return renamed;

@@ -86,7 +86,10 @@ internal sealed record LiveEdits
     /// <summary>A copy that can return to the present edits.</summary>
     /// <param name="description">What is about to be discarded; empty for nothing.</param>
     public LiveEdits WithUndoPoint(string description) => description is "" ? this
-        : this with { UndoStack = [.. UndoStack.TakeLast(MaxUndos - 1), new(description, this with { UndoStack = [] })] };
+        : this with
+        {
+            UndoStack = [.. UndoStack.TakeLast(MaxUndos - 1), new(description, this with { UndoStack = [] })],
+        };
 
     /// <summary>Returns to earlier edits. Newer pins and confirmations stay, and newer values can be restored.
     /// </summary>

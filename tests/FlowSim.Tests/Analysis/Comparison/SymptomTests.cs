@@ -201,7 +201,12 @@ public sealed class SymptomTests
             ownHealth = ownHealth with { Repairs = health.Repairs, Crashes = health.Crashes };
             Assert.That(
                 ownHealth with
-                { Stalls = health.Stalls, OperatorWaits = health.OperatorWaits, StuckNodes = health.StuckNodes, LaggingNodes = health.LaggingNodes },
+                {
+                    Stalls = health.Stalls,
+                    OperatorWaits = health.OperatorWaits,
+                    StuckNodes = health.StuckNodes,
+                    LaggingNodes = health.LaggingNodes,
+                },
                 Is.EqualTo(health));
         }
 

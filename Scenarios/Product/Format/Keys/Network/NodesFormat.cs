@@ -194,6 +194,7 @@ internal sealed class Placement
                 + "region, such as eu-central-1 for Frankfurt, or give your own table under 'rtt'";
         }
 
-        return $"region '{region}' is not in the matrix {matrix.Name}; {Suggestions.ListAllowed(region, matrix.Regions)}";
+        return $"region '{region}' is not in the matrix {matrix.Name}; "
+            + $"{Suggestions.ListAllowed(region, matrix.Regions)}";
     }
 }

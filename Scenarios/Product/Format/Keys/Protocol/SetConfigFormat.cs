@@ -112,7 +112,10 @@ internal static class SetConfigFormat
             mapping: new MappedShape<WrittenLiveChange, IReadOnlyList<WrittenLiveChange>>(
                 Entry, (change, _) => [change])),
         "Replaces the scenario's 'set-config'; none for a set without live changes.")
-    { SweepRefusalAdvice = "it is a list; name a key such as set-config.of.share, or write one of 'sets' for each value" };
+    {
+        SweepRefusalAdvice = "it is a list; name a key such as set-config.of.share, "
+            + "or write one of 'sets' for each value",
+    };
 
     private static string[] SettingKeys => [.. Settings.Select(setting => setting.Field.Key)];
 
@@ -163,7 +166,8 @@ internal static class SetConfigFormat
         if (!isOtherInput) meant ??= Suggestions.FindClosest(name, SettingKeys);
         if (meant is not null) return $"did you mean '{meant}'?";
         return "other settings need a restart, so simulate a rollout of flags, as in 'upgrade-study: { strategies: "
-            + $"[rolling], change: {{ flags: --hotstuff-min-timeout=2s }} }}'; allowed: {string.Join(", ", SettingKeys)}";
+            + $"[rolling], change: {{ flags: --hotstuff-min-timeout=2s }} }}'; allowed: "
+            + $"{string.Join(", ", SettingKeys)}";
     }
 
     private static (Field, Func<SectionReader, LiveValue>) DurationSetting(LiveSetting setting,

@@ -80,8 +80,8 @@ internal static class RareCauseFormat
 
     private static readonly Field<string> Allocation = new("allocation", Applies.Always,
         Scalars.OneOf("an allocation", ["equal", ByWeight]),
-        $"For {UnsafeOrderings}. equal: 'seeds' in each stratum. {ByWeight}: 'seeds' in all, which bounds the total risk "
-            + "best. Default equal.");
+        $"For {UnsafeOrderings}. equal: 'seeds' in each stratum. {ByWeight}: 'seeds' in all, which bounds the total "
+            + "risk best. Default equal.");
 
     private static readonly Field<long> MinSeeds = new("min-seeds", Applies.Always, Scalars.WholeNumberIn(1, 1_000_000),
         $"With {ByWeight}, rare strata are filled up to this many seeds. Default 5% of 'seeds'.");
@@ -98,7 +98,8 @@ internal static class RareCauseFormat
         new EitherShape<WrittenRareCause>(Expected, scalar: ShortForm, list: null,
             mapping: new Section<WrittenRareCause>("a rare cause",
                 [Event, RoleName, SeedsWithout, Allocation, MinSeeds], Build)),
-        $"Estimates small risks per upgrade from screened seeds. With {UnsafeOrderings}, each of 'seeds' is replaced by one "
+        $"Estimates small risks per upgrade from screened seeds. With {UnsafeOrderings}, "
+            + "each of 'seeds' is replaced by one "
             + "seed per stratum, by the number of execution nodes that are predicted to diverge or get stuck. With an "
             + "event, each is replaced by a seed under which the event occurs.", defaultText: "none")
     { SharedBecause = "it chooses the seeds, which all sets share" };

@@ -22,7 +22,12 @@ internal static class StudyRolloutFormat
         "The time for all waves, without their soak times; each gets an equal part. Default 3m, or as long as the "
             + "waves need, also for execution nodes to load their state. A wait for nodes to catch up lengthens it, "
             + "unless 'wait-for' is written.")
-    { Alias = "over", Label = "Rollout time", SliderStops = $"{TimeSliderStops} 48h", CompressedIntervalName = "the rollout" };
+    {
+        Alias = "over",
+        Label = "Rollout time",
+        SliderStops = $"{TimeSliderStops} 48h",
+        CompressedIntervalName = "the rollout",
+    };
 
     private static readonly Field<string> Across = new("across", Applies.Always,
         Scalars.OneOf("an event", [Switchover, "none"]),

@@ -148,7 +148,11 @@ internal static class RunbookFormat
             Name = faulty.Name with { Text = name },
             Bugs = [],
         };
-        return upgrade with { WrittenImages = [.. upgrade.WrittenImages, fix], Images = [.. upgrade.Images, fix.Image] };
+        return upgrade with
+        {
+            WrittenImages = [.. upgrade.WrittenImages, fix],
+            Images = [.. upgrade.Images, fix.Image],
+        };
     }
 
     /// <summary>

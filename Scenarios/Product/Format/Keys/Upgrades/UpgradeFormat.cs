@@ -119,8 +119,10 @@ internal static class UpgradeFormat
             Late = section.GetOrDefault(LateFormat.Key, null),
             ProcedureSettings = section.GetOrDefault(OwnProcedureFormat.Settings, []),
         };
-        upgrade =
-            upgrade with { HasNetworkReference = section.GetOrDefault(HasNetworkReference, LeavesRulesToNetwork(upgrade)) };
+        upgrade = upgrade with
+        {
+            HasNetworkReference = section.GetOrDefault(HasNetworkReference, LeavesRulesToNetwork(upgrade)),
+        };
         if (upgrade.HasNetworkReference && upgrade.Strategy is not RollingUpgrade)
             throw section
                 .Error($"under '{strategy.Name}' the plan says where the rules change; 'reference: network' is for "
@@ -311,15 +313,15 @@ internal static class ActFormat
 
     private static Func<NodeSet, int?, int?, OperatorAct> FactoryOf(string act, SimTime time,
         SimTime backup) => act switch
-    {
-        Swap => (nodes, image, _) => new OperatorAct.Swap(nodes, time, image!.Value),
-        Stage => (nodes, image, _) => new OperatorAct.Stage(nodes, time, image!.Value),
-        ForgetMigration => (nodes, image, _) => new OperatorAct.ForgetMigration(nodes, time, image!.Value),
-        Crash => (nodes, _, _) => new OperatorAct.Crash(nodes, time),
-        Clone => (nodes, image, from) => new OperatorAct.CopyDisk(nodes, time, from!.Value, image),
-        Restore => (nodes, image, _) => new OperatorAct.Restore(nodes, time, backup, image),
-        _ => throw new ArgumentOutOfRangeException(nameof(act), act, "operators know no such act"),
-    };
+        {
+            Swap => (nodes, image, _) => new OperatorAct.Swap(nodes, time, image!.Value),
+            Stage => (nodes, image, _) => new OperatorAct.Stage(nodes, time, image!.Value),
+            ForgetMigration => (nodes, image, _) => new OperatorAct.ForgetMigration(nodes, time, image!.Value),
+            Crash => (nodes, _, _) => new OperatorAct.Crash(nodes, time),
+            Clone => (nodes, image, from) => new OperatorAct.CopyDisk(nodes, time, from!.Value, image),
+            Restore => (nodes, image, _) => new OperatorAct.Restore(nodes, time, backup, image),
+            _ => throw new ArgumentOutOfRangeException(nameof(act), act, "operators know no such act"),
+        };
 }
 
 /// <summary>

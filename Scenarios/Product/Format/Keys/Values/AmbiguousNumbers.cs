@@ -35,8 +35,8 @@ internal static class AmbiguousNumbers
         if (metric.Unit is "s")
             yield return $"{prefix} {text} s; write {text}s, {text}ms, or {text}% of the baseline";
         else if (metric.Unit is "share" && number >= 1)
-            yield return $"{prefix} {AsPercent(number)} percentage points; write {AsFraction(number)} for {text} points, "
-                + $"or {text}% of the baseline";
+            yield return $"{prefix} {AsPercent(number)} percentage points; write {AsFraction(number)} for {text} "
+                + $"points, or {text}% of the baseline";
         else if (metric.Unit is not "share" && metric.Criterion.Margin.IsRelative && number >= 1)
             yield return $"{prefix} {text} {metric.Unit}; for a percentage of the baseline write {text}%";
     }

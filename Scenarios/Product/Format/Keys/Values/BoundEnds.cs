@@ -70,7 +70,8 @@ internal sealed record BoundEnd(string Key, YamlScalar Written, YamlScalar Amoun
         if (Kind is PercentKind.Points && !isShare)
         {
             throw Written.At.Error($"{Written.Text} is in percentage points, but {metric.Name} has the unit "
-                + $"{metric.Unit}; write {KindOfAmount(metric)}, or {Amount.Text} of the value of the set under 'than'");
+                + $"{metric.Unit}; write {KindOfAmount(metric)}, "
+                + $"or {Amount.Text} of the value of the set under 'than'");
         }
 
         if (hasReference || !IsPercentage) return;

@@ -97,8 +97,10 @@ public sealed class ExpectedSymptomsTests
     {
         string text = Text(Committee, "duration: 30s", "seeds: [1]", Expect);
         Measurement run = Runs(text)[0];
-        run =
-            run with { Health = run.Health! with { UnsealedShare = share, WorstTransactionLoss = null, LateShare = 0 } };
+        run = run with
+        {
+            Health = run.Health! with { UnsealedShare = share, WorstTransactionLoss = null, LateShare = 0 },
+        };
         run = With(RecordMigration.Complete(run, run.Health.End!.Value), share);
         Scenario scenario = ScenarioFile.Of("s.yaml", text).Scenarios[0];
 

@@ -107,7 +107,11 @@ public sealed class LatencyBudgetTests
         Samples = [.. Compared.Value.Samples.Select(sample => sample with
         {
             Runs = [.. sample.Runs.Select(run =>
-                run with { Budget = budget(run), NotStoredParts = budget(run) is null ? [NotStored.LatencyBudget] : [] })],
+                run with
+                {
+                    Budget = budget(run),
+                    NotStoredParts = budget(run) is null ? [NotStored.LatencyBudget] : [],
+                })],
         })],
     };
 }

@@ -93,7 +93,10 @@ public sealed class TopicPairTests
         [Topic.Budget] = (result => result with
         {
             Samples = [.. result.Samples.Select(sample =>
-                sample with { Runs = [.. sample.Runs.Select(run => run with { NotStoredParts = [NotStored.LatencyBudget] })] })],
+                sample with
+                {
+                    Runs = [.. sample.Runs.Select(run => run with { NotStoredParts = [NotStored.LatencyBudget] })],
+                })],
         }, "by stage is not stored"),
         [Topic.Expectations] = (result => result with { Expectations = [new("halted", null, null, 0, 2, 0)] },
             "The expectation is met"),

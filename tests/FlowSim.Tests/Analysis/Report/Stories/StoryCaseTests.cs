@@ -176,7 +176,10 @@ public sealed class StoryCaseTests
     {
         Told told = new("4 1 3 3 1", "upgrade-study: { " + Drain + ", drain: { window: 1m } }");
         Stall Shortened(Stall stall) => stall.Planned is not { } plan ? stall
-            : stall with { Planned = plan with { FixedPart = stall.Length - plan.Wait - SimDuration.FromSeconds(overrun) } };
+            : stall with
+            {
+                Planned = plan with { FixedPart = stall.Length - plan.Wait - SimDuration.FromSeconds(overrun) },
+            };
         Measurement run = told.Run with
         {
             Health = told.Run.Health! with { Stalls = [.. told.Run.Health.Stalls.Select(Shortened)] },

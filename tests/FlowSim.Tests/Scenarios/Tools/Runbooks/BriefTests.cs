@@ -186,8 +186,7 @@ public sealed class BriefTests
     /// and −2 if seals did not.</summary>
     [TestCase("0 0", false, "No, if all goes as planned. Finalization never stalled in 2 runs; rare halts may have "
         + "been missed.")]
-    [TestCase("184 184", false, "It stalls, but resumes. Finalization stalls for 3 min 10 s (median), "
-        + "then resumes.")]
+    [TestCase("184 184", false, "It stalls, but resumes. Finalization stalls for 3 min 10 s (median), then resumes.")]
     [TestCase("0 184", false, "It may stall, but resumes. In 1 of 2 runs finalization stalled for up to 3 min "
         + "10 s, then resumed.")]
     [TestCase("0 -1", false, "Possibly, and without recovering. In 1 of 2 runs finalization halted and had not resumed "
@@ -297,9 +296,7 @@ public sealed class BriefTests
         // A day before its end, of which the keys take two hours.
         SavedState saved = new(1_648_000, seconds, 7, 1_719_999, 0,
             new EpochTiming(new View(1_000_000), new View(1_755_999), 604_800, (ulong)seconds + 86_400), false)
-        {
-            DkgPhaseViews = 3_000,
-        };
+        { DkgPhaseViews = 3_000 };
         EpochAhead soon = EpochAhead.At(read.AddHours(1), saved, week);
         Assert.That((soon.DkgStart, soon.DkgEnd, soon.End),
             Is.EqualTo((read.AddHours(16), read.AddHours(18), read.AddDays(1))));
