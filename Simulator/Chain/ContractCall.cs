@@ -89,7 +89,7 @@ public abstract record ContractCall
     /// <param name="FirstViewAhead">Offset from the correct first view, to model a faulty recovery.</param>
     public sealed record Recover(ulong CounterAhead, ulong FirstViewAhead) : ContractCall
     {
-        /// <summary>The recovery epoch's lengths; null for those of a regular epoch.</summary>
+        /// <summary>The recovery epoch's lengths; null to use the lengths of a regular epoch.</summary>
         public EpochShape? Shape { get; init; }
 
         /// <summary>Whether the recovery keeps the epoch contract's original schedule, so that later epochs end at the

@@ -6,7 +6,7 @@ namespace FlowSim.Chain;
 /// </summary>
 /// <remarks>
 /// Like the protocol state, the history is derived from the block's ancestors and stored with the block, so that
-/// restarts, backups and snapshots preserve it. A spork's root has none.
+/// restarts, backups and snapshots preserve it. A spork's root has no history.
 /// </remarks>
 /// <param name="Basis">The failures used to select this block's leader: its parent's <paramref name="Final"/>.</param>
 /// <param name="Final">The failures as of the newest ancestor that every node with this block has finalized.</param>

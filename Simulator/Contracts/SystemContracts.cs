@@ -26,7 +26,7 @@ internal sealed record SystemContracts(
     /// they leave the contracts unchanged.</summary>
     internal Height SporkedAt { get; private init; }
 
-    /// <summary>Whether the last block's system transaction failed, and so left a beacon unsent.</summary>
+    /// <summary>Whether the last block's system transaction failed, and so left a version beacon unsent.</summary>
     internal bool HasSystemTransactionFailed => Versions.IsDirty;
 
     /// <summary>The contracts after a spork (FlowEpoch.cdc, resetEpoch).</summary>
@@ -48,7 +48,7 @@ internal sealed record SystemContracts(
         SystemContracts next = this;
         foreach (ContractCall call in calls.Items()) next = next.AfterCall(call, height, events);
 
-        // A failed system transaction advances no epoch either, and the next block's tries the same beacon again.
+        // A failed system transaction advances no epoch either, and the next block's tries the same version beacon again.
         if (next.Versions.Heartbeat(height) is not var (versions, beacon)) return (next, events);
         if (beacon is not null)
         {

@@ -4,7 +4,7 @@ namespace FlowSim.Contracts;
 /// (NodeVersionBeacon.cdc).</summary>
 /// <remarks>
 /// Immutable. The contract compares boundaries with the height being executed, and never checks whether nodes are ready
-/// or have received a beacon.
+/// or have received a version beacon.
 /// </remarks>
 internal sealed record VersionTable
 {
@@ -21,16 +21,16 @@ internal sealed record VersionTable
     /// <summary>The number of blocks before a boundary during which it cannot change.</summary>
     public ulong FreezePeriod { get; private init; }
 
-    /// <summary>The next beacon's sequence number.</summary>
+    /// <summary>The next version beacon's sequence number.</summary>
     public ulong Sequence { get; private init; }
 
-    /// <summary>Whether the boundaries changed since the last beacon.</summary>
+    /// <summary>Whether the boundaries changed since the last version beacon.</summary>
     public bool IsDirty { get; private init; }
 
     /// <summary>A table without versions.</summary>
     public static VersionTable Empty(ulong freezePeriod) => new([new VersionBoundary(default, "0.0.0")], freezePeriod);
 
-    /// <summary>The table of a chain at a height, as far as its latest beacon shows it.</summary>
+    /// <summary>The table of a chain at a height, as far as its latest version beacon shows it.</summary>
     /// <param name="announced">The beacon's boundaries, by height.</param>
     public static VersionTable Of(IEnumerable<VersionBoundary> announced, Height executedHeight, ulong freezePeriod)
     {

@@ -23,7 +23,7 @@ internal sealed class AccessClients(NodeId self, IEndpoints? endpoints, Submissi
     private NodeId? current;
     private bool hasAnyCallFailed;
 
-    /// <summary>The access node with which a call begins; null if the epoch has none.</summary>
+    /// <summary>The access node with which a call begins; null if the epoch has no access node.</summary>
     /// <param name="draw">Picks the node for the first call.</param>
     public NodeId? Current(Head head, ulong draw)
     {

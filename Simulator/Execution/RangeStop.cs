@@ -22,7 +22,7 @@ internal sealed class RangeStop(VersionRanges ranges, ExecutionPlan plan)
     }
 
     /// <summary>Reconsiders the held-back blocks after a finalization, which may have sealed a new version
-    /// beacon.</summary>
+    /// version beacon.</summary>
     public void OnFinalized()
     {
         foreach (PlannedBlock planned in held.Items())

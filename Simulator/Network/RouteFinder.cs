@@ -129,6 +129,7 @@ internal sealed class RouteFinder(GossipSpec spec, Links links, ActiveLinkFaults
     private void PassOn(int holder, bool forwards)
     {
         SimTime resumes = peers.ResumesAt(NodeOf(holder));
+        // A selective publisher sends only to its first hops, so it announces the message to nobody else.
         if (resumes == SimTime.Never || (holder == query.Origin && query.FirstHop is not null)) return;
         long pause = Math.Max(0, (resumes - query.Begin!.Value).Nanoseconds - bestTimes[holder]);
         if (forwards) Forward(holder, pause);

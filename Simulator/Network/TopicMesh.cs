@@ -144,6 +144,7 @@ internal sealed class TopicMesh
         Stack<int> reached = new();
         for (int first = 0; first < components.Length; first++)
         {
+            // Components are numbered from 1, so that 0 marks a member that is not visited yet.
             if (components[first] != 0) continue;
             components[first] = first + 1;
             reached.Push(first);

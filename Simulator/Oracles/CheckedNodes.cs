@@ -29,10 +29,7 @@ internal sealed class CheckedNodes : NodeDirectory
         isPunctual = FindPunctual();
         parameters = new Parameters[NodeCount];
         for (int node = 0; node < NodeCount; node++)
-        {
-            int image = node < spec.Upgrade?.Initial.Count ? spec.Upgrade.Initial[node] : 0;
-            parameters[node] = spec.ParametersOf(image);
-        }
+            parameters[node] = spec.ParametersOf(spec.Upgrade?.InitialIndexOf(node) ?? 0);
 
         lastKnownView = new View[NodeCount];
         learnedEpochs = new List<(View, SimTime)>?[NodeCount];
@@ -118,16 +115,21 @@ internal sealed class CheckedNodes : NodeDirectory
         lastKnownView[node.Index] = finalView;
     }
 
-    private void CheckFaultyWeight(CommittedEpoch epoch)
+    /// <summary>Whether the faulty weight is so low that any two quorums share an honest member.</summary>
+    internal bool QuorumsShareHonestMember(Committee committee)
     {
-        Committee committee = epoch.Committee;
         ulong faulty = 0;
         for (int member = 0; member < committee.Size; member++)
         {
-            if (!isHonest[committee.Members[member].Index]) faulty += committee.WeightOf(member);
+            if (!IsHonest(committee.Members[member])) faulty += committee.WeightOf(member);
         }
 
-        if (2 * committee.WeightToCertify <= committee.TotalWeight + faulty) unsafeFrom ??= epoch.Timing.FirstView;
+        return 2 * committee.WeightToCertify > committee.TotalWeight + faulty;
+    }
+
+    private void CheckFaultyWeight(CommittedEpoch epoch)
+    {
+        if (!QuorumsShareHonestMember(epoch.Committee)) unsafeFrom ??= epoch.Timing.FirstView;
     }
 
     private bool[] FindHonest()

@@ -60,6 +60,7 @@ internal sealed class ClusterChains(CheckedNodes checkedNodes) : Oracle(
     {
         int epoch = plan.EpochOf(cluster);
         ulong finalizedHeight = finalizedHeights[entry.Node.Index];
+        // Epoch 0 runs from the root. A later epoch's first height is null until that epoch begins.
         if (epoch > 0 && (firstHeights[epoch] is not { } first || finalizedHeight < first))
             throw Violation(entry, block.View, $"participates in cluster {cluster.Index} of epoch {epoch}",
                 $"its main chain is finalized up to height {finalizedHeight}, before that epoch");
@@ -93,13 +94,7 @@ internal sealed class ClusterChains(CheckedNodes checkedNodes) : Oracle(
     private SharedChain CreateChain(ClusterId cluster)
     {
         Committee committee = plan.CommitteeOf(cluster);
-        ulong faulty = 0;
-        for (int member = 0; member < committee.Size; member++)
-        {
-            if (!CheckedNodes.IsHonest(committee.Members[member])) faulty += committee.WeightOf(member);
-        }
-
-        return new SharedChain(committee.Size, 2 * committee.WeightToCertify > committee.TotalWeight + faulty);
+        return new SharedChain(committee.Size, mustAgree: CheckedNodes.QuorumsShareHonestMember(committee));
     }
 
     /// <summary>A cluster's finalized blocks above the height of its slowest member.</summary>

@@ -202,7 +202,7 @@ internal sealed class FallbackEndsByRecovery(CheckedNodes checkedNodes) : Finali
     {
         if (!step.IsChange) return;
         (EpochState before, EpochState after) = (step.Before.Epochs, step.After.Epochs);
-        if (before.IsFallback && !after.IsFallback && !SealsRecovery(step))
+        if (before.IsFallback && !after.IsFallback && !step.SealsRecovery())
             throw Violation(entry, step.View, "EFM ends", "the block seals no recovery of the next epoch");
         if (!before.IsFallback && after.IsFallback && !MayEnterFallback(step))
             throw Violation(entry, step.View, "EFM starts",
@@ -211,15 +211,6 @@ internal sealed class FallbackEndsByRecovery(CheckedNodes checkedNodes) : Finali
         EpochEntry? kept = step.IsSwitchover ? after.Current : after.Next;
         if (kept?.Setup.Key != committed.Setup.Key || kept.Commit?.Key != committed.Commit.Key)
             throw Violation(entry, step.View, $"epoch {committed.Counter} is dropped or replaced", "it was committed");
-    }
-
-    private static bool SealsRecovery(in StateStep step)
-    {
-        foreach (ServiceEvent sealedEvent in step.SealedEvents())
-            if (sealedEvent is ServiceEvent.EpochRecover recover
-                && step.After.Epochs.Next?.Setup.Key == recover.Setup.Key)
-                return true;
-        return false;
     }
 
     private static bool MayEnterFallback(in StateStep step)

@@ -17,6 +17,7 @@ internal sealed class EventsCountWhenSealed(CheckedNodes checkedNodes) : Finaliz
 
     private void JudgeChanges(in TraceEvent entry, in StateStep step)
     {
+        // At a switchover the former next epoch becomes the current one, so any next epoch is new.
         EpochEntry? before = step.IsSwitchover ? null : step.Before.Epochs.Next;
         if (step.After.Epochs.Next is { } next)
         {
@@ -46,11 +47,11 @@ internal sealed class EventsCountWhenSealed(CheckedNodes checkedNodes) : Finaliz
                 throw Violation(entry, step.View, $"the block seals that {CheckedNodes.NameOf(node)} is ejected",
                     "it is still a member");
             case ServiceEvent.EpochSetup setup when !after.IsFallback && after.Next?.Setup.Key != setup.Key
-                && !SealsRecovery(step):
+                && !step.SealsRecovery():
                 throw Violation(entry, step.View, $"the block seals that epoch {setup.Counter} is set up",
                     "it is not, and EFM is not active");
             case ServiceEvent.EpochCommit commit when !after.IsFallback && after.Next?.Commit?.Key != commit.Key
-                && !SealsRecovery(step):
+                && !step.SealsRecovery():
                 throw Violation(entry, step.View, $"the block seals that epoch {commit.Counter} is committed",
                     "it is not, and EFM is not active");
         }
@@ -58,15 +59,6 @@ internal sealed class EventsCountWhenSealed(CheckedNodes checkedNodes) : Finaliz
 
     private static bool IsUnejectedMember(EpochEntry? epoch, NodeId node) =>
         epoch is not null && epoch.HasMember(node) && !epoch.HasEjected(node);
-
-    private static bool SealsRecovery(in StateStep step)
-    {
-        foreach (ServiceEvent sealedEvent in step.SealedEvents())
-            if (sealedEvent is ServiceEvent.EpochRecover { Setup.Key: var key }
-                && step.After.Epochs.Next?.Setup.Key == key)
-                return true;
-        return false;
-    }
 
     private static bool SealsSetup(in StateStep step, ulong key)
     {

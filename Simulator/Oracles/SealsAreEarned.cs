@@ -97,7 +97,7 @@ internal sealed class SealsAreEarned : Oracle
 
     private static long ApprovalKey(int chunk, NodeId verifier) => ((long)chunk << 32) + verifier.Index;
 
-    /// <summary>A result's evidence, created if necessary; null if it has none and its height is already
+    /// <summary>A result's evidence, created if necessary; null if no evidence exists yet and the height is already
     /// sealed.</summary>
     private ResultEvidence? GetOrAddEvidence(ResultId id, Height height, SimTime computedAt = default)
     {

@@ -19,7 +19,7 @@ namespace FlowSim.Oracles;
 /// message delay may exceed the maximum timeout; if uplinks cannot carry the protocol's traffic; if messages are too
 /// large for gossip; or under a user's rule, which may be harmful.</para>
 /// <para>With on-chain epochs, liveness is required only while a quorum knows the epoch of the upcoming views, starting
-/// one maximum view duration later. Only beacon keys generated in time count. A joining node counts, as lagging, once
+/// one maximum view duration later. Only random beacon keys generated in time count. A joining node counts, as lagging, once
 /// it has a snapshot; an ejected node does not count.</para>
 /// </remarks>
 internal sealed class Stabilization
@@ -59,6 +59,7 @@ internal sealed class Stabilization
 
         if (checkedNodes.Spec.Network is { Gossip: not null, Sizes: var sizes }
             && long.Max(sizes.Proposal, sizes.Timeout) > GossipSpec.MaxMessageBytes) StableFrom = SimTime.Never;
+        // After the last fault, gossip still needs time to repair its meshes.
         if (checkedNodes.Spec.Network.Gossip is { } gossip && StableFrom > SimTime.Zero && StableFrom != SimTime.Never)
             StableFrom += gossip.Settling;
         attendanceWithoutExits = [.. attendance];
@@ -258,6 +259,7 @@ internal sealed class Stabilization
         for (int member = 0; member < committee.Size; member++)
         {
             NodeId node = committee.Members[member];
+            // A greater attendance value is a worse one.
             if (AttendanceOf(node) > worstAttendance || !checkedNodes.Knows(node, view)) continue;
             weight += committee.WeightOf(member);
             if (checkedNodes.HoldsKey(committee, member)) keys++;

@@ -11,6 +11,7 @@ internal sealed class Endpoints(ProcessTable processTable, ActiveLinkFaults link
     public EndpointState StateOf(NodeId server, NodeId client)
     {
         (int to, int from, SimTime now) = (server.Index, client.Index, clock());
+        // A joining node has no chain to serve until it is bootstrapped.
         if (!processTable.IsUp(to) || processTable.ChainOf(to) is null || linkFaults.IsCut(now, from, to)
             || linkFaults.IsCut(now, to, from))
             return EndpointState.Unreachable;

@@ -87,6 +87,7 @@ internal sealed partial class EventLoop
         processes = new Processes(spec, scheduler, coreFactory, processTable, observers,
             ResetForNewProcess, arrivals, calls, hooks.HasCaughtUp);
         arrivals.Begin(processes.HoldsAnnouncement);
+        // A network listener is told of every message's stages, so it rules out the shortcuts that bypass the queue.
         if (networkListener is null)
             inboxes = TimeoutInboxes.Of(spec, hooks, scheduler, processTable, links, processing, work);
         transport.TimeoutBuffer = inboxes;

@@ -269,6 +269,7 @@ internal sealed class Processes
         }
 
         Block? root = coreFactory.SporkRootFor(node, lost);
+        // A node that bootstraps from a spork's root gets a new database, which needs no migration.
         if (root is null && EnsureMigrated(now, node) is var migrated && migrated > now)
         {
             Schedule(migrated, node, new NodeCommand.Start(lost));

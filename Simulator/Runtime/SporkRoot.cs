@@ -11,7 +11,7 @@ namespace FlowSim;
 /// <summary>The root from which a network restarts at a spork.</summary>
 /// <remarks>
 /// <para>As in flow-go (cmd/bootstrap), the execution state is that of the last sealed block, under a new root result,
-/// and a new epoch begins, with new clusters, new beacon keys and a new schedule. No unsealed result counts. The
+/// and a new epoch begins, with new clusters, new random beacon keys and a new schedule. No unsealed result counts. The
 /// key-value store is new (cmd/bootstrap/cmd/rootblock.go), and the snapshot has no version beacon
 /// (state/protocol/inmem/convert.go), although the contract keeps its boundaries.</para>
 /// <para>A real spork also discards the unsealed blocks, and restarts the views. Here the root extends the highest

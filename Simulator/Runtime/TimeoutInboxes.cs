@@ -186,6 +186,7 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         if (done.Payload is Message.Timeout { View.Value: var timeoutView })
             deferral.HighestQueuedView = Math.Max(deferral.HighestQueuedView, timeoutView);
         if (deferral.HighestQueuedView > view) view = 0;
+        // A fault or an operator (EventClass.Order) may have stopped or paused the node. View 0 means that nothing can be deferred any more.
         if (done.Class == EventClass.Order || (view == 0 && deferral.View > 0)) RequeueAll(node, done);
         if (view != deferral.View)
         {
@@ -326,7 +327,8 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
             Math.Max(deferral.NextBroadcast, broadcasts.FirstNumber); number < broadcasts.NextNumber; number++)
         {
             Message.Timeout timeout = broadcasts[number];
-            if (timeout.Tick > 0 && replica?.Filter(timeout) != FilterResult.Reading) continue;
+            bool isRebroadcast = timeout.Tick > 0;
+            if (isRebroadcast && replica?.Filter(timeout) != FilterResult.Reading) continue;
             if (broadcasts.TryTake(number, node, out Copy copy)) inboxes[node].Add(copy);
         }
 

@@ -70,11 +70,7 @@ internal sealed class NodeSettings(RunSpec spec)
     }
 
     /// <summary>The index of the image that a node last started, or else of its initial image.</summary>
-    private int ImageOf(int node)
-    {
-        if (runningImages[node] is { } image) return image;
-        return node < spec.Upgrade?.Initial.Count ? spec.Upgrade.Initial[node] : 0;
-    }
+    private int ImageOf(int node) => runningImages[node] ?? spec.Upgrade?.InitialIndexOf(node) ?? 0;
 
     private void RecordChange(int node, SimTime at, LiveValue value) => (changes[node] ??= []).Add((at, value));
 }

@@ -50,6 +50,7 @@ internal sealed class ChainView(Func<int, Ledger?> chainOf, int nodeCount)
     {
         Ledger? chain = LongestChain;
         Dictionary<BlockId, (ResultId Result, bool HasSelectedSigner)> firstResultByBlock = [];
+        // Without a chain the comparison with null is false, and nothing is searched.
         for (Height height = from; height <= chain?.Height; height = height.Next)
         {
             if (chain.At(height)?.Block.Payload is not Payload.Main payload) continue;

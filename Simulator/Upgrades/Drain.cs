@@ -25,7 +25,7 @@ internal sealed record Drain(SimDuration Window, SimDuration Deadline, SimDurati
     /// node stops.</summary>
     public int MissedChanges { get; init; }
 
-    /// <summary>How many execution nodes restart once the beacon is sealed, and so lose the manual stop.</summary>
+    /// <summary>How many execution nodes restart once the version beacon is sealed, and so lose the manual stop.</summary>
     public int LostStops { get; init; }
 
     /// <summary>How many other execution nodes lose the manual stop, and get the release automatically when they
@@ -46,7 +46,7 @@ internal sealed record Drain(SimDuration Window, SimDuration Deadline, SimDurati
     /// <summary>The time from the last old seal until the last verification node stops.</summary>
     public SimDuration Length => Absent > 0 ? Window + AbsentFor : Window;
 
-    /// <summary>The height from which a beacon requires the release; null if it does not.</summary>
+    /// <summary>The height from which a version beacon requires the release; null if it does not.</summary>
     public Height? BoundaryHeightIn(ServiceEvent.VersionBeacon beacon) => beacon.Boundaries
         .Where(boundary => boundary.Version == Boundary.Version).Min(boundary => (Height?)boundary.Height);
 }

@@ -24,7 +24,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private Phase phase;
 
-    /// <summary>The block that first emitted a beacon with the boundary; null if the newest beacon lacks it.</summary>
+    /// <summary>The block that first emitted a version beacon with the boundary; null if the newest beacon lacks it.</summary>
     private Height? announcedIn;
 
     private ulong newestBeaconSequence;
@@ -40,6 +40,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     /// <summary>When operators stop waiting in the current phase.</summary>
     private SimTime deadline = SimTime.Never;
 
+    /// <summary>In chronological order, on which comparisons with &lt; and &gt; rely.</summary>
     private enum Phase : byte { AwaitingSeal, AwaitingVerifiers, Upgrading, CalledOff }
 
     /// <summary>Until when operators keep execution stopped or a node down, as far as is known yet.</summary>
@@ -104,17 +105,18 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
     /// or has lost it. Null if none of these applies.</summary>
     private DrainStep? StepAtStart(int node)
     {
-        if (phase > Phase.AwaitingVerifiers || context.Nodes[node].Role != Role.Execution || !RunsOldImage(node))
-            return null;
+        if (phase is Phase.Upgrading or Phase.CalledOff) return null;
+        if (context.Nodes[node].Role != Role.Execution || !RunsOldImage(node)) return null;
         if (Changes.IsCancelled || !IsOperatorPresent(node)) return null;
         if (executors[node].HasExited && HasExecutedAllOldBlocks(node)) return DrainStep.Paused;
+        // A restart erases the manual stop. Operators set it again while no version beacon announces the boundary.
         if (announcedIn is null && context.Chain.Final < BoundaryHeight && TakesPart(node)) return DrainStep.StopSet;
         return executors[node].HasManualStop ? DrainStep.StopLost : null;
     }
 
     private void Poll(SimTime now)
     {
-        if (!wereStopsLost && context.Chain.Sealed >= announcedIn) LoseStops(now);
+        if (!wereStopsLost && announcedIn is { } announced && context.Chain.Sealed >= announced) LoseStops(now);
         if (phase == Phase.AwaitingSeal)
             Changes.Poll(now, OldNodes(Role.Execution).Where(TakesPart).Where(IsOperatorPresent));
         bool isUpgradeDue = !Changes.IsCancelled && context.Chain.Final >= BoundaryHeight && now >= Release.At;
@@ -140,9 +142,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         foreach ((int rank, int node) in candidates.Take(drain.AutoUpgrades + drain.LostStops).Index())
         {
             executors[node].UpgradesAutomatically = rank < drain.AutoUpgrades;
-            if (!context.Restarts.IsUp(node)) continue;
-            context.Schedule(now, node, new NodeCommand.Stop(StopCause.Crash));
-            context.Restarts.StartAfter(context.Delays.Downtime(node), now, node);
+            context.Restarts.Crash(now, node);
         }
     }
 
@@ -244,6 +244,7 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
         foreach (int node in WaitingExecutors().Where(HasExecutedAllOldBlocks).Where(IsOperatorPresent))
         {
             bool isUp = context.Restarts.IsUp(node);
+            // A node that is down for another reason than its exit at the stop is upgraded once it is back.
             if (!isUp && !executors[node].HasExited) continue;
             executors[node].IsUpgradeStarted = true;
             context.Schedule(now, node, new NodeCommand.Stop(StopCause.Outdated));

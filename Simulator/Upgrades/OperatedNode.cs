@@ -71,7 +71,7 @@ public sealed class OperatedNode
     /// <summary>Whether the node works and has caught up, as <c>wait-for: caught-up</c> defines it.</summary>
     public bool HasCaughtUp => context.Status.HasCaughtUp(Index);
 
-    /// <summary>The version of the image that the node runs, or last ran; null if the image has none.</summary>
+    /// <summary>The version of the image that the node runs, or last ran; null if the image has no version.</summary>
     public string? Version => context.Installations.ImageOf(Index).Version?.ToString();
 
     /// <summary>The highest finalized height that an execution node has executed; 0 for other roles.</summary>

@@ -106,6 +106,15 @@ internal sealed class Restarts
         StartAfter(downtime ?? delays.Downtime(node), now, node);
     }
 
+    /// <summary>Crashes a process, if it is running, and schedules its restart.</summary>
+    /// <param name="downtime">Null to draw one.</param>
+    public void Crash(SimTime now, int node, SimDuration? downtime = null)
+    {
+        if (!isUp[node]) return;
+        schedule(now, node, new NodeCommand.Stop(StopCause.Crash));
+        StartAfter(downtime ?? delays.Downtime(node), now, node);
+    }
+
     /// <summary>Schedules the return from an outage. Any other start of the node waits for it.</summary>
     public void KeepOffline(SimDuration duration, SimTime now, int node)
     {

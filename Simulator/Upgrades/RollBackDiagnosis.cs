@@ -3,7 +3,7 @@ namespace FlowSim.Upgrades;
 /// <summary>Decides from an execution node's log and database whether it needs a rollback: the removal of its results
 /// above the last one that matches a seal.</summary>
 /// <remarks>The runbook distrusts the results of the images that operators have abandoned
-/// (<see cref="IsNeededToAbandon"/>). A scripted recovery distrusts those of all images but the one that the node
+/// (<see cref="IsNeededToAbandon"/>). A scripted recovery distrusts the results of all images but the one that the node
 /// continues with (<see cref="IsNeededToContinueWith"/>).</remarks>
 internal sealed class RollBackDiagnosis(OperatorContext context, NodeLogs logs)
 {

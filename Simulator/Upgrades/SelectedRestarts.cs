@@ -111,9 +111,7 @@ internal sealed class SelectedRestarts(RestartPlan plan, OperatorContext context
     {
         if (plan.Lasting is not { } lasting)
         {
-            if (!context.Restarts.IsUp(node)) return;
-            context.Schedule(now, node, new NodeCommand.Stop(StopCause.Crash));
-            context.Restarts.StartAfter(context.Delays.Downtime(node), now, node);
+            context.Restarts.Crash(now, node);
             return;
         }
 

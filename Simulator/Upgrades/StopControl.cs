@@ -3,7 +3,7 @@ namespace FlowSim.Upgrades;
 /// <summary>The node state that stop control reads: finalized blocks, executed blocks and version beacons.</summary>
 internal interface IExecutionKnowledge
 {
-    /// <summary>The newest beacon sealed at or below a height.</summary>
+    /// <summary>The newest version beacon sealed at or below a height.</summary>
     SealedBeacon? Highest(Height height);
 
     /// <summary>The finalized block at a height; null if unknown.</summary>
@@ -29,14 +29,14 @@ internal readonly record struct StopStep(StopControl Control, StopEffect Effect)
 
 /// <summary>Decides at which height an execution node stops executing (engine/execution/ingestion/stop).</summary>
 /// <remarks>
-/// <para>Immutable: each step returns a new value. It does not survive a restart; the beacons do.</para>
+/// <para>Immutable: each step returns a new value. It does not survive a restart; the version beacons do.</para>
 /// <para>Only a minimum version is enforced: the node stops at the first boundary above its version. Nothing keeps it
 /// from executing heights for which it is too new.</para>
 /// <para>As in flow-go, if finalization is already past the stop height, the node checks the wrong block: it stops if
 /// the finalized block's parent is executed, not if the last block below the stop height is. The node may then neither
 /// stop nor execute.</para>
 /// </remarks>
-/// <param name="NodeVersion">The software version; if null, beacons are ignored.</param>
+/// <param name="NodeVersion">The software version; if null, version beacons are ignored.</param>
 /// <param name="ExitsAtBoundary">Whether the process exits at a beacon's stop height; always true in flow-go.</param>
 /// <param name="IsStopped">Whether the node has stopped executing.</param>
 internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBoundary = true, bool IsStopped = false)
@@ -87,7 +87,7 @@ internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBou
             ? StopNow()
             : new StopStep(this, StopEffect.None);
 
-    /// <summary>The stop height for a beacon's first boundary that requires a newer version; null for none.</summary>
+    /// <summary>The stop height for a version beacon's first boundary that requires a newer version; null for none.</summary>
     public Height? StopHeightIn(ServiceEvent.VersionBeacon beacon)
     {
         foreach (VersionBoundary boundary in beacon.Boundaries)

@@ -14,10 +14,10 @@ internal abstract record Strategy
     public abstract IBehaviours BehavioursOf(Image image, SealedBeacons beacons);
 
     /// <summary>The successive changes of the reference image, which defines correct execution and is initially image
-    /// 0. A scenario can override them.</summary>
+    /// 0. By default these are the changes that governance requests. A scenario can override them.</summary>
     /// <param name="calls">Governance's contract calls, in order.</param>
-    public abstract IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls);
+    public virtual IReadOnlyList<SpecifiedChange> Changes(
+        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.RequestedBy(images, calls);
 
     /// <summary>The event that governance must trigger for the upgrade to activate.</summary>
     public virtual AwaitedEvent Awaits => AwaitedEvent.Nothing;
@@ -42,7 +42,7 @@ internal abstract record Strategy
     /// <summary>A node's stop control for version boundaries; null if it does not stop at them.</summary>
     public virtual StopControl? StopOf(Role role, Image image, Rank rank) => null;
 
-    /// <summary>The height at which verification nodes stop regardless of beacons; null for none.</summary>
+    /// <summary>The height at which verification nodes stop regardless of version beacons; null for none.</summary>
     /// <param name="isFirst">Whether the process runs its node's initial image.</param>
     public virtual Height? VerifierStop(bool isFirst) => null;
 }
@@ -59,7 +59,7 @@ internal enum AwaitedEvent : byte
 /// <summary>Which earlier version beacons a joining node learns.</summary>
 internal enum BeaconKnowledge : byte
 {
-    /// <summary>A joining node learns no earlier beacons. This is hypothetical.</summary>
+    /// <summary>A joining node learns no earlier version beacons. This is hypothetical.</summary>
     MemoryOnly,
 
     /// <summary>A joining node learns the newest beacon, which its snapshot carries
@@ -89,9 +89,6 @@ internal enum VersionRecord : byte
 internal sealed record RollingUpgrade : Strategy
 {
     public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => new ImageBehaviours(image);
-
-    public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.RequestedBy(images, calls);
 }
 
 /// <summary>Height-coordinated upgrade (HCU): version beacons announce the height from which execution nodes need a
@@ -102,7 +99,7 @@ internal sealed record RollingUpgrade : Strategy
 /// spec here). Stopping other roles was proposed (verification nodes, after the incident of 2026-02-23) but not
 /// implemented.
 /// </remarks>
-/// <param name="Learning">Which earlier beacons a joining node learns.</param>
+/// <param name="Learning">Which earlier version beacons a joining node learns.</param>
 /// <param name="Others">The other roles that stop.</param>
 /// <param name="VerifierFlag">The stop height that a flag gives verification nodes (cmd/verification_builder.go); null
 /// without one.</param>
@@ -126,9 +123,6 @@ internal sealed record HeightCoordinatedUpgrade(
     public override VersionRecord Record => VersionRecord.Beacons;
 
     public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => image.ForEveryBlock;
-
-    public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.RequestedBy(images, calls);
 
     public override StopControl? StopOf(Role role, Image image, Rank rank)
     {
@@ -154,9 +148,6 @@ internal sealed record BeaconFlagUpgrade(FlagFlip Flip = FlagFlip.WhenKnown) : S
     public override VersionRecord Record => VersionRecord.Beacons;
 
     public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => new ByFlag(image, beacons, Flip);
-
-    public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.RequestedBy(images, calls);
 
     public override StopControl? StopOf(Role role, Image image, Rank rank) =>
         role == Role.Execution ? new StopControl(image.Version) : null;
@@ -231,9 +222,6 @@ internal sealed record ComponentVersionUpgrade : Strategy
 
     public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => new ByExecutionVersion(image);
 
-    public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.RequestedBy(images, calls);
-
     private sealed class ByExecutionVersion(Image image) : IBehaviours
     {
         public Behaviour Get(Height height, CommittedState? state)
@@ -256,9 +244,6 @@ internal sealed record ProtocolVersionUpgrade : Strategy
     public override AwaitedEvent Awaits => AwaitedEvent.ProtocolVersion;
 
     public override IBehaviours BehavioursOf(Image image, SealedBeacons beacons) => new ImageBehaviours(image);
-
-    public override IReadOnlyList<SpecifiedChange> Changes(
-        IReadOnlyList<Image> images, IReadOnlyList<ContractCall> calls) => SpecifiedChange.RequestedBy(images, calls);
 }
 
 /// <summary>Readiness signalling: the protocol state activates the next version once enough consensus nodes signal

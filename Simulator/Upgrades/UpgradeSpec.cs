@@ -13,8 +13,9 @@ internal sealed record UpgradeSpec
     /// <summary>Each node's initial image index; nodes beyond the list get image 0.</summary>
     public IReadOnlyList<int> Initial { get; init; } = [];
 
-    /// <summary>A node's initial image.</summary>
-    public Image InitialImageOf(int node) => Images[node < Initial.Count ? Initial[node] : 0];
+    public int InitialIndexOf(int node) => node < Initial.Count ? Initial[node] : 0;
+
+    public Image InitialImageOf(int node) => Images[InitialIndexOf(node)];
 
     /// <summary>A quantile of the start-up time, for the slowest image. <c>draw</c> selects the quantile: 0 is the
     /// lowest, <c>ulong.MaxValue</c> the highest.</summary>

@@ -1,8 +1,8 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>The maximum-version safeguard: which blocks an image may execute or verify. flow-go has none.</summary>
+/// <summary>The maximum-version safeguard: which blocks an image may execute or verify. flow-go has no such safeguard.</summary>
 /// <remarks>The boundary in force for a block gives a minimum and a maximum. Both are checked per block, because a node
-/// that replays old blocks with an old image must stop at every boundary on its way, also at one that the newest beacon
+/// that replays old blocks with an old image must stop at every boundary on its way, also at one that the newest version beacon
 /// no longer lists.</remarks>
 /// <param name="image">What the process runs.</param>
 /// <param name="initial">The range of the blocks below the first boundary.</param>
@@ -36,10 +36,9 @@ internal sealed class AvailableImages(UpgradeSpec spec)
     /// neither.</summary>
     public Choice? Choose(int node, VersionBoundary range, SimTime now)
     {
-        int initialImage = node < spec.Initial.Count ? spec.Initial[node] : 0;
         Choice[] candidates =
         [
-            new(Image: 0, SimTime.Zero), new(initialImage, SimTime.Zero),
+            new(Image: 0, SimTime.Zero), new(spec.InitialIndexOf(node), SimTime.Zero),
             .. spec.Releases.Select((release, index) => new Choice(release.Image, release.At, index)),
             .. installed.Where(entry => entry.Node == node).Select(entry => entry.Choice),
         ];

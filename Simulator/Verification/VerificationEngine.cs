@@ -241,6 +241,7 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
             {
                 if (verifier != self) continue;
                 into.Stages?.ChunkAssigned(self, result, chunk, assigningBlock);
+                // A certified block may have queued this chunk already.
                 if (record.Early?.Chunks.Contains(chunk) is true) continue;
                 record.Early = record.Early?.WithChunk(chunk);
                 Enqueue(result, chunk, into);

@@ -70,6 +70,7 @@ internal sealed class VerifierResults
     /// <remarks>The executed block may be orphaned too. A worker must not wait for its data.</remarks>
     public bool TryWithdraw(ChunkJob job, View finalized)
     {
+        // An assigning block above the finalized view is not orphaned yet.
         if (!hasEarlyRecords || Find(job.Result.Id)?.Early is not { } early || early.NewestView > finalized)
             return false;
         Edit(job.Result.Id)!.Early = early.WithoutChunk(job.Chunk);
