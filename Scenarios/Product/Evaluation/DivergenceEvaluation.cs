@@ -15,7 +15,7 @@ internal static class DivergenceEvaluation
     private const int StrategyPart = 0, CasePart = 1, SensitivityPart = 2;
 
     /// <summary>The divergence result of the runs; null if no run has an upgrade.</summary>
-    /// <param name="planned">All runs of the scenario, followed by those of its model variants.</param>
+    /// <param name="planned">All runs of the scenario, followed by the runs of its model variants.</param>
     /// <param name="runs">The runs that have a result.</param>
     public static DivergenceResult? Evaluate(
         IReadOnlyList<PlannedRun> planned, IReadOnlyList<CompletedRun> runs)

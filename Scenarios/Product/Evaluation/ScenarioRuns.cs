@@ -127,8 +127,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
         return this with { Control = this with { Completed = runs, Divergence = divergence, Failures = [] } };
     }
 
-    /// <summary>Whether a scenario's reports need per-view data. Those of maps, grids and upgrade studies do
-    /// not.</summary>
+    /// <summary>Whether a scenario's reports need per-view data; false for maps, grids and upgrade studies.</summary>
     internal static bool ShowsViews(Scenario scenario) => scenario is { Map: null, Grid: null, Arms.Count: 0 };
 
     /// <summary>Restricts a study to some seeds and recomputes its divergence result.</summary>
@@ -220,7 +219,7 @@ internal sealed partial record ScenarioRuns(Scenario Scenario, int Planned, IRea
     /// <summary>All runs, if this instance is a selection of them; otherwise null.</summary>
     private ScenarioRuns? Unfiltered { get; init; }
 
-    /// <summary>The same runs with those of a reference set, even if the selection left that out.</summary>
+    /// <summary>The selected runs plus all runs of a reference set, even if the selection left that set out.</summary>
     internal ScenarioRuns WithReference(string set)
     {
         HashSet<RunKey> keys = [.. Completed.Select(run => run.Run.Key), .. Failures.Select(result => result.Run.Key)];

@@ -16,8 +16,6 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
     /// <summary>The draw that gives a distribution's 99th percentile.</summary>
     private const ulong P99Draw = ulong.MaxValue / 100 * 99;
 
-    private const ulong MedianDraw = 1UL << 63;
-
     private static readonly SimDuration Minute = SimDuration.FromSeconds(60);
 
     private Scenario Scenario => scenarioRuns.Scenario;
@@ -63,7 +61,7 @@ internal sealed class UnfinishedSearch(ScenarioRuns scenarioRuns, DivergenceResu
         // matter only if they typically last over half of it.
         bool IsNotable(UnobservedNode node) => node.Absence.Cause is StopCause.Fault
             ? node.Absence.Start != end
-            : TimeOffline(spec, node, MedianDraw).Times(2) > end - SimTime.Zero;
+            : TimeOffline(spec, node, Distributions.MedianDraw).Times(2) > end - SimTime.Zero;
     }
 
     /// <summary>When a node will have returned and caught up, which takes up to a quarter of its time offline.

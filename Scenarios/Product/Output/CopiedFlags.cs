@@ -20,6 +20,7 @@ internal static class CopiedFlags
         IEnumerable<(Role Role, string Text)> roleFlags =
             from flag in RoleFlag.All
             let text = flag.FormatIfChanged(scenario.WithSet(set), set)
+            // Omit a flag that both the baseline and the profile already have.
             where text is not null && (text != InBaseline(flag) || text != flag.FormatFromProfile(scenario))
             from role in flag.Roles
             select (role, text);

@@ -35,14 +35,13 @@ internal sealed class ErrorCollector(SourceFiles files)
 
         // Report the error that stopped the load even if the checks above missed it, such as an invalid metric name in
         // a format 1 file.
-        if (!found.Exists(error => TextOf(error).StartsWith(TextOf(first), StringComparison.Ordinal)))
+        if (!found.Exists(error => error.Problem.StartsWith(first.Problem, StringComparison.Ordinal)))
         {
             found.RemoveAll(error => error.At is not null && error.At == first.At);
             found.Add(first);
         }
 
-        // The scenario file's errors come first, and then those of included files, each in the order of their
-        // positions.
+        // The scenario file's errors come first (false sorts before true), then the errors of included files, each by position.
         string[] lines =
         [
             .. found.OrderBy(error => error.At?.File != files.Root.Name)
@@ -119,7 +118,7 @@ internal sealed class ErrorCollector(SourceFiles files)
 
         // Group errors about a whole section by their text, since their position differs between grid cells.
         foreach (var sameError in errors.GroupBy(entry =>
-            entry.Cell.PointsAtWholeSection(entry.Error) ? (null, TextOf(entry.Error))
+            entry.Cell.PointsAtWholeSection(entry.Error) ? (null, entry.Error.Problem)
                 : (entry.Error.At, entry.Error.Rule)))
         {
             ScenarioException error = sameError.MinBy(entry => entry.Error.At?.Line).Error;
@@ -149,10 +148,6 @@ internal sealed class ErrorCollector(SourceFiles files)
 
         return errors;
     }
-
-    /// <summary>An error's message without its source position.</summary>
-    private static string TextOf(ScenarioException error) =>
-        error.Message[(error.Message.IndexOf(": ", StringComparison.Ordinal) + 1)..];
 
     private static bool IsKnown(ScenarioException error, List<ScenarioException> known) =>
         known.Exists(other => other.At == error.At);

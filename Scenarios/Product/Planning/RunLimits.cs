@@ -83,6 +83,7 @@ internal static class RunLimits
     {
         foreach (IGrouping<Scenario, PlannedRun> group in runs.GroupBy(run => run.Scenario))
         {
+            // Maps and grids are evaluated by their outcomes, and have no ranking.
             if (group.Key is not { Map: null, Grid: null } scenario) continue;
             long sets = group.DistinctBy(run => run.Set.Name).Count();
             int rankedMetrics = scenario.Criteria.WithDefaultPrimary.Decides.Count;

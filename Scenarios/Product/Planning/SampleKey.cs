@@ -2,7 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Identifies the runs whose symptoms are judged together: those of one scenario and set. If seeds were
+/// <summary>Identifies a sample: the runs of one scenario and set, whose symptoms are judged together. If seeds were
 /// screened for a rare cause, each stratum of seeds is a sample of its own.</summary>
 /// <param name="LostNodes">The predicted number of diverged or stuck nodes, if that defines the stratum.</param>
 internal sealed record SampleKey(string Scenario, string Set, Stratum? Stratum, NodeRange? LostNodes)

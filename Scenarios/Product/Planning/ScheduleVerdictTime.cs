@@ -29,9 +29,6 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
 
     private const double LongestCatchUpSeconds = 600;
 
-    /// <summary>The middle of the range of random draws, at which a distribution yields its median.</summary>
-    private const ulong MedianDraw = 1UL << 63;
-
     private readonly RunSpec spec = run.Spec;
 
     private double TargetSeconds => spec.Epochs[0].TargetViewTimeSeconds;
@@ -105,7 +102,7 @@ internal sealed class ScheduleVerdictTime(PlannedRun run)
 
         if (restartsEnd is not { } restartsEndTime) yield break;
         // In turn or at once, all leaders together are offline for one downtime, and each of their views times out.
-        SimDuration downtime = new(spec.Upgrade!.Operators.DowntimeOf(Role.Consensus).Value(MedianDraw));
+        SimDuration downtime = OperatorRules.MedianOf(spec.Upgrade!.Operators.DowntimeOf(Role.Consensus));
         // The time is already lost when the last node is back, so this period has no length.
         yield return (new Window(restartsEndTime, restartsEndTime),
             downtime.TotalSeconds * Math.Max(1, TimeoutSeconds / TargetSeconds));

@@ -62,6 +62,7 @@ internal sealed record AlignedRows(Line[] Rows, IReadOnlyList<string> Notes)
         {
             bool isPadded =
                 cell.At.Column > (columnIndex == 0 ? 1 : EndColumnOf(row[columnIndex - 1])) + separatorWidth;
+            // Note only a cell that starts past its own heading and reaches the next heading.
             if (!isPadded || cell.At.Column < EndColumnOf(header[columnIndex])) continue;
             if (EndColumnOf(cell) < header[columnIndex + 1].At.Column) continue;
             yield return $"{cell.At}: this row is short and the table is not aligned under its headings, so the cells "

@@ -5,7 +5,7 @@ namespace FlowSim.Scenarios.Reading;
 
 /// <summary>The files that the current command reads, on any of its threads, so that it overwrites none of them.
 /// </summary>
-/// <remarks>A file's first use decides: one that the command writes and then reads back is no input.</remarks>
+/// <remarks>A file's first use decides: a file that the command writes and then reads back is not an input.</remarks>
 internal static class InputPaths
 {
     /// <summary>Ends a cycle of symbolic links, as Linux does.</summary>

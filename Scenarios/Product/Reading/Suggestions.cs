@@ -72,6 +72,7 @@ internal static class Suggestions
             // Check lengths first: the edit-distance matrix of a huge word would exhaust memory.
             if (Math.Abs(word.Length - written.Length) >= bestDistance) continue;
             int distance = Distance(written.ToLowerInvariant(), word.ToLowerInvariant());
+            // Allow typos by the length of the part that differs, so that a long shared part does not make words close.
             if (distance >= bestDistance || distance > MaxTypos(UnsharedLength(written, word))) continue;
             best = word;
             bestDistance = distance;

@@ -62,7 +62,7 @@ internal abstract class YamlShape
     /// <summary>Advice for a node of the wrong kind; null to guess from the node.</summary>
     internal Func<YamlNode, string?>? Advice { get; init; }
 
-    /// <summary>All errors of a node: those of its children or, failing that, its own first error.</summary>
+    /// <summary>All errors of a node's children or, if the children are valid, the node's own first error.</summary>
     /// <param name="isComplete">Whether no other configuration layer adds to the node.</param>
     internal IEnumerable<ScenarioException> Mistakes(YamlNode node, bool isComplete)
     {

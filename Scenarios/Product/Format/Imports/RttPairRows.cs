@@ -76,6 +76,7 @@ internal sealed class RttPairRows(IReadOnlyList<IReadOnlyList<YamlScalar>> rows,
         {
             IReadOnlyList<YamlScalar> cells = rows[row];
             followsPair |= IsPair(cells);
+            // A header is directly above a pair.
             if (!IsPair(rows[row + 1]) || !MayBeHeader(cells)) continue;
             // A row such as 'lisbon,osaka,timeout' among the pairs is a mistake. Taking it for the header would hide
             // the rows above it.

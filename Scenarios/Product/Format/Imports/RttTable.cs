@@ -154,8 +154,8 @@ internal sealed class RttTable
             IReadOnlyList<YamlScalar> cells = sheet.Rows[row];
             if (cells.Count <= Math.Max(from, to)) continue;
             if (RttPairs.NamesBothEnds(cells)) break;
-            if (Summary.IsMatch(cells[0].Text) && (cells[from].Text.Length == 0 || cells[to].Text.Length == 0))
-                continue;
+            bool lacksRegion = cells[from].Text.Length == 0 || cells[to].Text.Length == 0;
+            if (lacksRegion && Summary.IsMatch(cells[0].Text)) continue; // A row such as 'average,,42'.
             if (headings is not null) RejectWider(cells, headings.Count);
             if (timeColumn >= cells.Count || RepeatsHeader(cells)) continue;
             if (ParseNanoseconds(cells[timeColumn], scale) is { } time)

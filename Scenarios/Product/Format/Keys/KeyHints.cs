@@ -124,7 +124,7 @@ internal static class KeyHints
         string[] inputSteps = input.Path.Split('.');
         return IsAmong(steps[^1], inputSteps[^1..]) && steps[..^1].All(step => IsAmong(step, inputSteps[..^1]));
 
-        // A step that names another section is no typo.
+        // Accept a step of the path that is one of the keys, or a typo of one. A valid key of another input is no typo.
         static bool IsAmong(string step, string[] keys) => keys.Contains(step)
             || (Suggestions.FindClosest(step, keys) is not null
                 && !InputList.All.Any(other => other.Field.Key == step));

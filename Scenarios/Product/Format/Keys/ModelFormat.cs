@@ -276,7 +276,7 @@ internal sealed record ModelVariant(
     /// <summary>Whether the variant's values take precedence over those of the sets.</summary>
     internal bool OverridesSets { get; init; }
 
-    /// <summary>Live changes in addition to those of the scenario or set.</summary>
+    /// <summary>The live changes that the variant adds to the scenario's or set's live changes.</summary>
     internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
 
     /// <summary>The keys <c>faults</c>, <c>liars</c> and <c>set-config</c> as written.</summary>
@@ -287,7 +287,7 @@ internal sealed record ModelVariant(
     internal IEnumerable<string> ClearedKeys =>
         Additions.Where(entry => entry.Value.IsEmpty).Select(entry => entry.Key.Text);
 
-    /// <summary>The <c>faults</c> or <c>liars</c> under this variant, given those of the lower layers.</summary>
+    /// <summary>The lower layers' <c>faults</c> or <c>liars</c> plus this variant's; empty if the variant writes <c>[]</c>.</summary>
     internal IEnumerable<YamlMapping> ApplyTo(string key, IEnumerable<YamlMapping> lowerLayers)
     {
         if (ClearedKeys.Contains(key)) return [];
@@ -295,7 +295,7 @@ internal sealed record ModelVariant(
         return lowerLayers.Concat(added?.ItemsOrSelf.OfType<YamlMapping>() ?? []);
     }
 
-    /// <summary>The live changes under this variant, given those of the lower layers.</summary>
+    /// <summary>The lower layers' live changes plus this variant's; empty if the variant writes <c>[]</c>.</summary>
     internal IReadOnlyList<WrittenLiveChange> ApplyTo(IReadOnlyList<WrittenLiveChange> lowerLayers) =>
         ClearedKeys.Contains(SetConfigFormat.Name) ? [] : [.. lowerLayers, .. LiveChanges];
 

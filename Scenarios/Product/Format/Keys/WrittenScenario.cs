@@ -84,7 +84,7 @@ internal sealed record WrittenScenario(
 
     internal IReadOnlyList<string> Tags { get; init; } = [];
 
-    /// <summary>The <c>set-config</c> of the sets that have none of their own.</summary>
+    /// <summary>The scenario's <c>set-config</c>, which applies to each set without its own <c>set-config</c>.</summary>
     internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
 
     /// <summary>For a scripted upgrade without a <c>duration</c>, the divergence window that sets its length; otherwise

@@ -116,7 +116,7 @@ public sealed record Scenario
     /// </summary>
     internal WrittenExpansion? ExpandedFrom { get; init; }
 
-    /// <summary>The arms that reports name: those of the study that it was expanded from, or else its own.</summary>
+    /// <summary>The arms that reports name: the original study's arms if the scenario is an expansion, or else <see cref="Arms"/>.</summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> ReportedArms => ExpandedFrom?.Arms ?? Arms;
 
     /// <summary>Whether only a study's default metrics rank its sets, so that it asks for no verdict.</summary>
@@ -181,8 +181,7 @@ public sealed record Scenario
     /// <summary>Names of the <c>conditions</c>: variants, such as added faults, whose impact is measured.</summary>
     internal IReadOnlyList<string> Conditions { get; init; } = [];
 
-    /// <summary>This variant's overrides that a set's own keys cancel. The base case has those of all
-    /// variants.</summary>
+    /// <summary>This variant's overrides that a set's own keys cancel. The base case lists the cancelled overrides of all variants.</summary>
     internal IReadOnlyList<Analysis.Result.CancelledOverride> CancelledOverrides { get; init; } = [];
 
     /// <summary>The conditions' probabilities.</summary>
@@ -231,7 +230,7 @@ public sealed record Scenario
     /// <summary>The source of <see cref="Faults"/>, <see cref="Liars"/> and <see cref="Outages"/>.</summary>
     internal InjectedFaults? InjectedFaults { get; init; }
 
-    /// <summary>The faults of the sets that have none of their own.</summary>
+    /// <summary>The scenario's faults, which apply to each set without its own <c>faults</c>.</summary>
     internal IReadOnlyList<WrittenFault> Faults { get; init; } = [];
 
     /// <summary>The live changes of the set that <see cref="WithSet"/> has applied.</summary>
@@ -240,7 +239,7 @@ public sealed record Scenario
     /// <summary>Random node outages; null for none.</summary>
     internal WrittenOutage? Outages { get; init; }
 
-    /// <summary>The Byzantine nodes of the sets that have none of their own.</summary>
+    /// <summary>The scenario's Byzantine nodes, which apply to each set without its own <c>liars</c>.</summary>
     internal IReadOnlyList<WrittenByzantine> Liars { get; init; } = [];
 
     /// <summary>Node images and their upgrade; null when all nodes follow the specification.</summary>
@@ -354,7 +353,7 @@ public sealed record Scenario
     /// <summary>Whether operators follow the runbook in some set.</summary>
     internal bool HasRunbook => Upgrade?.Runbook is not null || Sets.Any(set => set.Upgrade?.Runbook is not null);
 
-    /// <summary>The primary metrics, those of limits and expectations, and the map's outcome.</summary>
+    /// <summary>The primary metrics, the metrics of limits and expectations, and the map's outcome.</summary>
     internal IEnumerable<MetricDefinition> NamedMetrics => Criteria.Decides.Select(MetricCatalogue.Named)
         .Concat(BoundedMetrics).Concat(Map is null ? [] : [Map.Map.Outcome.Metric]);
 

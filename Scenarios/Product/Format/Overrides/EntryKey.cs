@@ -79,7 +79,7 @@ internal sealed class EntryKey(EntryStep[] steps)
     /// <summary>The index of the step that holds the outermost list.</summary>
     private int ListDepth => Array.FindIndex(steps, step => step.Entry is not null);
 
-    /// <summary>Whether a value of either key would replace that of the other, whatever the lists.</summary>
+    /// <summary>Whether the two keys set the same value, whichever entries the lists have.</summary>
     public bool Overlaps(EntryKey other) => HasSameKeysAs(other) && steps.Zip(other.Steps).All(pair =>
         pair.First.Entry is null || pair.Second.Entry is null
             || pair.First.Entry.AlwaysMatchesSameEntryAs(pair.Second.Entry));

@@ -48,7 +48,7 @@ internal static class EntryPaths
 
     private static bool HasEntry(EntryStep[] steps) => steps.Any(step => step.Entry is not null);
 
-    /// <summary>The keys that a value has as a section, without those of list entries.</summary>
+    /// <summary>The keys that a field accepts when written as a section. The keys of its list entries are left out.</summary>
     private static IEnumerable<Field> SectionKeysOf(Field section) =>
         section.Shape.Forms.Where(form => form != section.Shape.EntryForm).SelectMany(form => form.Fields);
 
@@ -97,6 +97,7 @@ internal static class EntryPaths
     private static IEnumerable<EntryStep[]> ParseAddressByNameOrNumber(Field list, YamlShape entry, string[] words) =>
         from length in Enumerable.Range(0, words.Length)
         let address = string.Join('.', words[..length])
+        // An entry is addressed by nothing, by its number, or by a name if such entries have names.
         where address is "" || EntryAddress.NumberOf(address) is not null || EntryAddress.HasNames(entry)
         from tail in Parse(entry.Fields, words[length..])
         select (EntryStep[])[new(list, new EntryAddress(Kind: null, address)), .. tail];

@@ -47,7 +47,7 @@ internal static class ExpansionFormat
         (Arms.Key, study.Arms.Select(WriteArm)),
         (DefaultMetrics.Key, study.Criteria.PrimaryAsWritten is [] ? expansion.Find("decides") : null));
 
-    /// <summary>The arms of a scenario's sets; null if the sets are no longer those of the study.</summary>
+    /// <summary>The arms of a scenario's sets; null if the sets no longer match the study's arms.</summary>
     public static WrittenExpansion? MatchToSets(WrittenExpansion? written, IReadOnlyList<ParameterSet> sets)
     {
         if (written is null || sets.Count < 2) return null;

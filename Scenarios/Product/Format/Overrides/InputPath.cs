@@ -157,7 +157,7 @@ internal sealed class InputPath(Field[] chain)
     public bool Contains(InputPath other) => other.Path.StartsWith(Path, StringComparison.Ordinal)
         && (other.Path.Length == Path.Length || other.Path[Path.Length] is '.');
 
-    /// <summary>Whether a value of either input would replace that of the other. Rules complete each other.</summary>
+    /// <summary>Whether setting one input would overwrite the other, as when one is a section that contains the other. A consensus rule does not overlap its section, because rules are merged.</summary>
     public bool Overlaps(InputPath other)
     {
         if ((Entry, other.Entry) is ({ } ownKey, { } otherKey)) return ownKey.Overlaps(otherKey);
@@ -260,6 +260,7 @@ internal sealed class InputPath(Field[] chain)
         foreach (Field field in chain)
         {
             node = (node as YamlMapping)?.Find(field.Key) is { IsEmpty: false } yaml ? yaml : whenMissing(field);
+            // Only a word in place of an enclosing section can end the descent.
             if (field == Field || node is not YamlScalar word) continue;
             bool turnsSectionOn = field.OnWord is { } onWord && Suggestions.IsSame(word.Text, onWord);
             if (!turnsSectionOn) return (node, false);

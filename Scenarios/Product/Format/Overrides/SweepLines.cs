@@ -13,7 +13,7 @@ internal sealed class SweepLines
 
     private readonly Point[] points;
 
-    /// <summary>Drops the lines that have no name, or that of a set, as such a name means the set.</summary>
+    /// <summary>Drops each line that has no name or is named like a set, since such a name refers to the set.</summary>
     private SweepLines(IEnumerable<Point> allPoints, IEnumerable<string> sets)
     {
         HashSet<string> setNames = new(sets.Append(""));
@@ -86,8 +86,7 @@ internal sealed class SweepLines
     private IEnumerable<Point> PointsOn(string? line) => points.Where(point => point.Line == line);
 
     /// <summary>
-    /// The lines that a swept set lies on: that of its listed set and, if the sweep varies both choices and other
-    /// factors, that of the sets with the same choices.
+    /// The lines that a swept set lies on. One joins the sets swept from the same listed set. If the sweep varies both choices and other factors, another joins the sets with the same choices.
     /// </summary>
     private static IEnumerable<Point> PointsOf(WrittenSet set)
     {

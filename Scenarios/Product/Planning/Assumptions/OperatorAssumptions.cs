@@ -16,8 +16,7 @@ internal static class OperatorAssumptions
             Quantiles quantiles = timeOf(set);
             bool varies = quantiles.Value(0) != quantiles.Value(ulong.MaxValue);
             anyVaries |= varies;
-            const ulong MedianDraw = 1UL << 63;
-            double seconds = Math.Round(quantiles.Value(MedianDraw) / 1e9, digits: varies ? 0 : 3);
+            double seconds = Math.Round(quantiles.Value(Distributions.MedianDraw) / 1e9, digits: varies ? 0 : 3);
             return SimDuration.FromMilliseconds((long)Math.Round(seconds * 1e3));
         });
         return anyVaries ? $"a median of {medians}" : medians;

@@ -28,7 +28,7 @@ internal static class IneffectiveDifference
         where !key.HasInnerKeys && !others.Any(other => HasSameValueIn(key, other))
         select run.FindUnmetNeed(layer, key) is not null;
 
-    /// <summary>Whether a layer has a key's value, or that of a list or section around it.</summary>
+    /// <summary>Whether a layer gives the same value to a key, or to a list or section that contains the key.</summary>
     private static bool HasSameValueIn(WrittenKey key, KeyLayer layer) =>
         (!key.IsInList && key.ValueIn(layer.Keys) is { } value && key.HasValue(value))
         || (key.Parent is { } parent && HasSameValueIn(parent, layer));

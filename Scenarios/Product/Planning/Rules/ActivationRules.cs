@@ -81,7 +81,8 @@ internal static class ActivationRules
         }
     }
 
-    private static bool Replaces(ContractCall call, Height height) => call switch
+    /// <summary>Whether a call replaces or deletes the version boundary at a height.</summary>
+    public static bool Replaces(ContractCall? call, Height height) => call switch
     {
         ContractCall.DeleteBoundary deleted => deleted.Height == height,
         ContractCall.SetBoundary set => set.Boundary.Height == height,

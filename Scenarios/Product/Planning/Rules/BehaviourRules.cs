@@ -33,6 +33,7 @@ internal static class BehaviourRules
                 && upgrade.Images[rollout.Image].Exceeds(range)) continue;
             SimTime plannedTime = PlannedLength.TimeOf(height, run.Set);
             SimDuration rolloutLength = rollout.Pace.Everybody ?? SimDuration.Zero;
+            // Verification nodes do not stop at the height, so a rollout that spans it is their best plan.
             if (roles is [Role.Verification] && rollout.From + rolloutLength >= plannedTime) continue;
             string verifierAdvice =
                 roles.Contains(Role.Verification) ? " and 'verifiers: like-execution' in the strategy" : "";

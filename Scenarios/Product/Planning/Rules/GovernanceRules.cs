@@ -28,7 +28,7 @@ internal static class GovernanceRules
                     break;
                 case ContractCall.SetBoundary { Boundary: var boundary }:
                     SemanticVersion version = SemanticVersion.Parse(boundary.Version)!;
-                    ValidateForImages(plan, at, boundary, IsTakenBack(plan, i, boundary.Height.Value));
+                    ValidateForImages(plan, at, boundary, IsTakenBack(plan, i, boundary.Height));
                     plan.PlannedLength.Validate(at, "boundary height", boundary.Height.Value);
                     RejectStopAfterRun(plan, boundary.Height.Value);
                     RejectFrozen(plan, at, boundary.Height.Value, freezePeriod);
@@ -73,14 +73,8 @@ internal static class GovernanceRules
             : "remove this action";
 
     /// <summary>Whether a later action replaces or deletes the boundary, which then needs no matching image.</summary>
-    private static bool IsTakenBack(PlannedUpgrade plan, int actIndex,
-        ulong height) => plan.Governance.Skip(actIndex + 1)
-        .Any(later => later.Call switch
-        {
-            ContractCall.DeleteBoundary deleted => deleted.Height.Value == height,
-            ContractCall.SetBoundary set => set.Boundary.Height.Value == height,
-            _ => false,
-        });
+    private static bool IsTakenBack(PlannedUpgrade plan, int actIndex, Height height) =>
+        plan.Governance.Skip(actIndex + 1).Any(later => ActivationRules.Replaces(later.Call, height));
 
     private static void RejectStopAfterRun(PlannedUpgrade plan, ulong boundary)
     {

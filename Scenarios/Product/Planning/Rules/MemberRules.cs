@@ -260,6 +260,7 @@ internal static class MemberRules
             int[] members = MembersAt(run, Role.Collection, start);
             int[] offline = [.. members.Where(node =>
                 lastingFaults.Any(fault => fault.During.From <= start && fault.Nodes.Contains(node)))];
+            // A cluster's quorum needs more than two thirds of its weight.
             if (offline.Length == 0 || 3 * Weight(offline) < Weight(members)) continue;
             return [new Note("too few to collect", $"from {PlannedLength.Format(start)} to the end of the run "
                 + FormattableString.Invariant($"{offline.Length} of {members.Length} collection nodes are offline: ")

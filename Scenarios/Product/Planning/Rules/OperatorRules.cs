@@ -13,9 +13,6 @@ namespace FlowSim.Scenarios.Planning;
 /// and with its nodes resolved (<c>Spec</c>).</remarks>
 internal static class OperatorRules
 {
-    /// <summary>The random draw that selects a distribution's median: the middle of the 64-bit range.</summary>
-    private const ulong MedianDraw = 1UL << 63;
-
     /// <summary>Rejects <c>operators</c> settings that apply to no node, migration, release or recovery.</summary>
     public static void Habits(PlannedUpgrade plan)
     {
@@ -252,7 +249,8 @@ internal static class OperatorRules
     {
         if (run.Spec is not { Upgrade: { } upgrade, Pipeline: not null }) return [];
         Quantiles load = run.Spec.LoadTimes.MaxBy(MedianOf)!;
-        SimDuration downtime = MedianOf(upgrade.Operators.DowntimeOf(Role.Execution)) + upgrade.StartUpAt(MedianDraw);
+        SimDuration downtime =
+            MedianOf(upgrade.Operators.DowntimeOf(Role.Execution)) + upgrade.StartUpAt(Distributions.MedianDraw);
         if (RoleDowntime.Find(Role.Execution, upgrade.Operators.Migrations) is { } migration)
             downtime += MedianOf(migration);
         SimTime firstRestart = FirstRestart(run.Spec, upgrade);
@@ -291,7 +289,8 @@ internal static class OperatorRules
         SimDuration swapTime = MedianOf(upgrade.Operators.SwapDelay) + MedianOf(upgrade.Operators.Downtime);
         bool reloads = run.Spec.Pipeline is not null
             && upgrade.Recoveries.SelectMany(plan => plan.Steps).Any(step => step.What is Remedy.RollBack);
-        SimDuration load = reloads ? run.Spec.LongestLoadTime(MedianDraw, StateReload.RollBack) : SimDuration.Zero;
+        SimDuration load =
+            reloads ? run.Spec.LongestLoadTime(Distributions.MedianDraw, StateReload.RollBack) : SimDuration.Zero;
         SimDuration fastestRecovery = upgrade.Recoveries.Min(plan =>
         {
             SimDuration untilAlert = plan.When == Alarm.NodeFailure ? SimDuration.Zero : plan.For;
@@ -306,5 +305,5 @@ internal static class OperatorRules
             + (fasterPlanFits ? ", or shorter times under 'recovery'" : ""))];
     }
 
-    public static SimDuration MedianOf(Quantiles time) => new(time.Value(MedianDraw));
+    public static SimDuration MedianOf(Quantiles time) => new(time.Value(Distributions.MedianDraw));
 }

@@ -1,4 +1,5 @@
 using FlowSim.Faults;
+using FlowSim.Scenarios.Format;
 using FlowSim.Specs;
 using FlowSim.Upgrades;
 using MathNet.Numerics.Distributions;
@@ -9,9 +10,6 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Checks that enough execution nodes work while others load a restored state.</summary>
 internal static class RestoreRules
 {
-    /// <summary>The random draw that selects a distribution's median: the middle of the 64-bit range.</summary>
-    private const ulong MedianDraw = 1UL << 63;
-
     /// <summary>Random restores get a warning if at least this share of runs would stall.</summary>
     private const double MinStallChance = 0.05;
 
@@ -50,7 +48,7 @@ internal static class RestoreRules
     /// <summary>The periods in which nodes are offline for a new disk, with the typical downtime and loading.</summary>
     private static IEnumerable<(NodeSet Nodes, Window During)> Absences(RunSpec spec)
     {
-        SimDuration load = spec.LongestLoadTime(MedianDraw, StateReload.NewDisk);
+        SimDuration load = spec.LongestLoadTime(Distributions.MedianDraw, StateReload.NewDisk);
         foreach (OperatorAct act in spec.Upgrade?.Acts.Where(act => act.ReplacesDisk) ?? [])
             yield return (act.Nodes, new Window(act.At, act.At + Downtime(spec) + load));
         foreach (NodeFault fault in spec.NodeFaults.Where(fault => fault.Effect.Loses is DiskLoss.Everything))
@@ -65,11 +63,13 @@ internal static class RestoreRules
         if (run.Spec.Upgrade?.Operators.Restores is not { } restores) return null;
         int[] executors = MemberRules.MembersAt(run, Role.Execution, run.End);
         int restored = executors.Count(restores.Nodes.Contains), spare = executors.Length - requiredExecutors;
+        // Restores cause a stall only if enough execution nodes exist, and more than the spare ones can be restored.
         if (spare < 0 || restored <= spare || restores.During.From >= run.End) return null;
 
         // If loading takes no longer than a restart, it adds no notable stall.
         if (RealLoadTime(run) <= Downtime(run.Spec)) return null;
-        SimDuration offline = run.Spec.LongestLoadTime(MedianDraw, StateReload.NewDisk) + Downtime(run.Spec);
+        SimDuration offline =
+            run.Spec.LongestLoadTime(Distributions.MedianDraw, StateReload.NewDisk) + Downtime(run.Spec);
         SimDuration period = SimTime.Min(run.End, restores.During.Until) - restores.During.From;
         double meanSecondsBetween = restores.MeanBetween.TotalSeconds;
         double stallChance = ChanceOfStall(restored, spare, offline.TotalSeconds / meanSecondsBetween,
@@ -111,10 +111,9 @@ internal static class RestoreRules
     private static SimDuration Downtime(RunSpec spec) =>
         OperatorRules.MedianOf(spec.Upgrade!.Operators.DowntimeOf(Role.Execution));
 
-    /// <summary>The median time to load a state in real time. It is that of a rollback, which compression does not
-    /// shorten.</summary>
+    /// <summary>The median time to load a state in real time. This is a rollback's load time, which compression does not shorten.</summary>
     private static SimDuration RealLoadTime(PlannedRun run) =>
-        run.Spec.LongestLoadTime(MedianDraw, StateReload.RollBack);
+        run.Spec.LongestLoadTime(Distributions.MedianDraw, StateReload.RollBack);
 
     private static string LoadText(PlannedRun run) =>
         StudyText.Interval(StudySchedule.RoundUpToSeconds(RealLoadTime(run)));

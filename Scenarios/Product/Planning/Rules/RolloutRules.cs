@@ -242,6 +242,7 @@ internal static class RolloutRules
         for (int later = entryIndex + 1; later < plan.Written.Initial.Count; later++)
         {
             WrittenInitial text = plan.Written.Initial[later];
+            // An entry that picks its nodes at random may leave any node unreplaced.
             if (!plan.AreNodesKnown(text.Nodes) || text.ChancePerMillion is not null) continue;
             unreplacedNodes.ExceptWith(plan.InitialNodes[later].Members.ToArray());
             if (unreplacedNodes.Count == 0)

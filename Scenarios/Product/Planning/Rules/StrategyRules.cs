@@ -3,7 +3,8 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks that each upgrade strategy has the trigger it needs.</summary>
+/// <summary>Checks that each upgrade strategy has the trigger it needs: a fork compiled into an image, a spork's time or a governance action. Also warns of strategies that are unlikely to finish, or that flow-go lacks.</summary>
+/// <remarks>Every rule is called for every upgrade, and returns at once if the strategy is not the rule's own.</remarks>
 internal static class StrategyRules
 {
     private const long Million = 1_000_000;
@@ -13,9 +14,8 @@ internal static class StrategyRules
     {
         if (plan.Spec.Strategy is not CompiledHeightUpgrade) return;
         (WrittenImageBehaviour firstFork, bool isOfNewest) = ForkRules.FindEarliest(plan, "from-height", "height");
-        plan.PlannedLength.Validate(plan.Written.WrittenStrategy.At,
-            isOfNewest ? "height in the newest image"
-                : "first activation height", firstFork.Value.FromHeight!.Value.Value);
+        string noun = isOfNewest ? "height in the newest image" : "first activation height";
+        plan.PlannedLength.Validate(plan.Written.WrittenStrategy.At, noun, firstFork.Value.FromHeight!.Value.Value);
     }
 
     /// <summary>Some release must have a fork time within the run, even if a later release postpones it.</summary>
@@ -39,7 +39,7 @@ internal static class StrategyRules
         }
     }
 
-    /// <summary>Governance must send the event that the strategy waits for.</summary>
+    /// <summary>Governance must send the event that the strategy waits for, and a <c>stop-height</c> must be within the run.</summary>
     public static void Awaited(PlannedUpgrade plan)
     {
         WrittenStrategy text = plan.Written.WrittenStrategy;
@@ -81,6 +81,7 @@ internal static class StrategyRules
     {
         if (run.Spec.Upgrade?.Strategy.Readiness is not { } readiness) yield break;
         int members = run.Spec.Nodes.Count(node => node.IsMemberIn(0));
+        // The share of the members, rounded up.
         long requiredSignals = ((members * readiness.SharePerMillion) + Million - 1) / Million;
         if (ExpectedLeaders(members, readiness.Within) >= requiredSignals) yield break;
         ulong sufficientViews = readiness.Within;
@@ -98,31 +99,31 @@ internal static class StrategyRules
     private static long ExpectedLeaders(int members, ulong views)
     {
         double notYetLeaders = members;
+        // Stop once further views cannot change the rounded result.
         for (ulong view = 0; view < views && notYetLeaders > 0.1; view++) notYetLeaders *= 1 - (1d / members);
         return (long)Math.Floor(members - notYetLeaders + 0.5);
     }
 
-    /// <summary>Warns if flow-go does not fully implement the strategy, so real nodes would behave differently.
-    /// </summary>
-    public static IEnumerable<Note> WarnIfNotInFlowGo(PlannedRun run) => FindFeatureNotInFlowGo(run) is var (key, name,
-        lack)
-        ? [new Note($"ahead {key}{name}", $"'{key}{name}' is not implemented in flow-go, {lack}")]
-        : [];
+    /// <summary>Warns if flow-go does not fully implement the strategy, so real nodes would behave differently.</summary>
+    public static IEnumerable<Note> WarnIfNotInFlowGo(PlannedRun run)
+    {
+        if (FindFeatureNotInFlowGo(run) is not var (key, name, lack)) return [];
+        return [new Note($"ahead {key}{name}", $"'{key}{name}' is not implemented in flow-go, {lack}")];
+    }
 
-    /// <summary>
-    /// If the run uses a strategy or safeguard that flow-go lacks, returns its name and a clause saying what flow-go
-    /// does instead; otherwise null. The key precedes a name that a file has only as a value, and is otherwise empty.
-    /// </summary>
+    /// <summary>The run's strategy or safeguard that flow-go lacks; null for none. <c>Lack</c> is a clause on what flow-go does instead. <c>Key</c> is empty unless the name needs its key to be understood, as in <c>verifiers: like-execution</c>.</summary>
     public static (string Key, string Name, string Lack)? FindFeatureNotInFlowGo(PlannedRun run)
     {
         Strategy? strategy = run.Spec.Upgrade?.Strategy;
         // Only a strategy with a maximum version has an initial range.
         if (strategy?.InitialRange is not null)
             return ("", MaxVersionFormat.BoundaryKey.Key, MaxVersionFormat.NotInFlowGoClause);
+        // Without a behaviour in any image, the strategy has no change of execution rules to activate.
         if (run.EffectiveScenario.Upgrade
             is { WrittenStrategy.Kind: { NotInFlowGoClause: { } flowGoBehaviour, Name: var name } } upgrade
             && upgrade.Images.Any(image => image.Behaviours.Count > 0)) return ("", name, flowGoBehaviour);
         bool stopsVerifiers = strategy is HeightCoordinatedUpgrade { Others.Verification: not null };
+        // Stopping verifiers are reported only for an 'upgrade-study' without 'orderings'.
         bool isSampledStudy = run.Scenario is { OrderingArms: [], IsStudy: true };
         return stopsVerifiers && isSampledStudy
             ? ("verifiers: ", "like-execution", "whose verification nodes do not stop at a version boundary")

@@ -188,6 +188,7 @@ internal sealed class StudyClock
         CensoredValue Ratio(string key, Quantiles? delay)
         {
             SimDuration floor = InputList.FindByName(key)!.Field.CompressionFloor!.Value;
+            // Compression never shortens a delay below its floor, so such a delay is real.
             if (!compression.ShortensDowntimes || (delay is not null && Median(delay) < floor)) return 1;
             return delay is not null && Median(delay) > floor
                 ? compression.Factor : new CensoredValue(1, CensoringKind.AtLeast);

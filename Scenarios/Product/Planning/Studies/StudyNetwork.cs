@@ -123,7 +123,7 @@ internal sealed class StudyNetwork
     /// <summary>The compression factor of the study's times.</summary>
     public int CompressionFactor { private get; init; } = 1;
 
-    /// <summary>The profile's number of clusters; null if it has none.</summary>
+    /// <summary>The profile's number of clusters; null if the profile does not set <c>clusters</c>.</summary>
     public long? ClustersInProfile =>
         (PipelineOfProfile as YamlMapping)?.Find("clusters") is { } count
             ? Scalars.WholeNumberIn(1, long.MaxValue).Read(count)

@@ -28,7 +28,8 @@ internal static class StudyProcedures
     /// <param name="isLong">Whether the study has waves that are compressed by default.</param>
     public static void ValidateCompression(WrittenStudy study, int? factor, bool isLong)
     {
-        if (study.UserProcedureForWaves is { } insteadOfWaves && (factor > 1 || (factor is null && isLong)))
+        bool isCompressed = factor is null ? isLong : factor > 1;
+        if (study.UserProcedureForWaves is { } insteadOfWaves && isCompressed)
             throw insteadOfWaves.At
                 .Error("a procedure runs in real time, so it cannot replace waves that are compressed; write "
                 + "'time-compression: 1', which is slow for a long rollout"

@@ -199,8 +199,7 @@ internal sealed class StudyWaves
             .Concat(inWaves.Contains(Role.Execution) ? PlanOrderedRollouts(OneByOne, from) : []);
     }
 
-    /// <summary>Builds the rollout of execution nodes that go one by one, and that of the verification nodes before or
-    /// after it. The second also waits for the first to end, should that overrun.</summary>
+    /// <summary>Builds two rollouts: execution nodes one by one, and verification nodes before or after them. The later rollout also waits for the earlier one to end, in case it overruns.</summary>
     private PlannedRollout[] PlanOrderedRollouts(OneByOneWaves execution, SimDuration from)
     {
         PlannedRollout Executors(SimDuration at) => execution.PlanRollout(SelectorOf(Role.Execution), at);

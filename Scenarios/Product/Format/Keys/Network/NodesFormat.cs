@@ -82,8 +82,7 @@ internal sealed record WrittenSelector(
     SourcePosition At, IReadOnlyList<YamlScalar>? Names, Role? Role, YamlScalar? Region, YamlScalar? Operator,
     long? Count, long? SharePerMillion)
 {
-    /// <summary>Only nodes of this cluster, numbered across epochs. The role is then that of collection nodes.
-    /// </summary>
+    /// <summary>Selects only the collection nodes of this cluster, which is numbered across epochs.</summary>
     internal int? Cluster { get; init; }
 
     /// <summary>Nodes and groups that are left out, by name.</summary>

@@ -175,6 +175,7 @@ internal static class ParameterFormat
         foreach (Setting<Parameters> setting in settings)
         {
             YamlNode? written = section.Node(setting.Field) ?? constants?.Find(setting.Field.Key);
+            // Point only at a parameter that is written in the same file as the section, not at an inherited one.
             if (written is null || written.At.File != section.At.File) continue;
             Parameters withDefault = setting.Copy(from: Parameters.Shipped, to: parameters);
             if (WhyInvalid(withDefault) is null) return written.At.Error(text);

@@ -136,6 +136,7 @@ internal static class SetConfigFormat
             section.Get(NewValues), section.Only(Entry.Fields));
         foreach (LiveValue value in change.Values)
         {
+            // Each setting exists in one role, so a selector for another role is an error.
             if (change.Nodes?.Role is not { } role || role == value.Role) continue;
             string keyThatSetsRole = change.Nodes.Cluster is null ? "role" : "cluster";
             throw change.Nodes.At.Error($"only {NodesFormat.NameOf(value.Role)} nodes have "

@@ -3,8 +3,8 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>What makes the release in an upgrade study faster or slower: its times, switches and flags.</summary>
-/// <param name="Processing">The image's processing costs; null for those of the scenario.</param>
-/// <param name="StartUp">Its start-up time; null for none.</param>
+/// <param name="Processing">The image's processing costs; null to use the scenario's costs.</param>
+/// <param name="StartUp">The image's start-up time; null for none.</param>
 /// <param name="WrittenStartUp">The start-up time as written.</param>
 internal sealed record ReleaseCosts(ImageCosts? Processing, Quantiles? StartUp, YamlNode? WrittenStartUp)
 {

@@ -170,8 +170,7 @@ internal static class RunbookFormat
     /// <summary>What the runbook assumes, in a sentence.</summary>
     public static string Assumptions(Runbook runbook, Func<SimDuration, string> format)
     {
-        const ulong MedianDraw = 1UL << 63;
-        SimDuration exactMedian = new(runbook.Alert.Diagnosis.Value(MedianDraw));
+        SimDuration exactMedian = new(runbook.Alert.Diagnosis.Value(Distributions.MedianDraw));
         var median = SimDuration.FromSeconds((long)Math.Round(exactMedian.TotalSeconds));
         return $"the alert fires after {format(runbook.Alert.For)} without a seal or when a node fails, a diagnosis "
             + $"takes {format(median)} (median), a bug's fix {format(runbook.FixAfter)}, and a spork "

@@ -8,6 +8,9 @@ namespace FlowSim.Scenarios.Format;
 /// times exp(3 × 4.2) is below 1.2e18 nanoseconds, and one month times exp(1.2 × 4.8) is below 8.3e17.</remarks>
 internal static class Distributions
 {
+    /// <summary>The random draw that selects a distribution's median: the middle of the 64-bit range.</summary>
+    public const ulong MedianDraw = 1UL << 63;
+
     private const double WidestSigma = 3;
     private const double WidestSigmaOfLong = 1.2;
     private const long LargestRatio = 1_000;
