@@ -52,7 +52,7 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
     /// <summary>The usual time for a block without any work.</summary>
     public double SecondsPerBlock { get; init; }
 
-    /// <summary>Among how many such queues the load is split evenly. Rates are those of the whole load.</summary>
+    /// <summary>The number of parallel queues that share the load evenly. Rates refer to the whole load.</summary>
     public int QueueCount { get; init; } = 1;
 
     /// <summary>The usual time for a unit of work. It tells a few large items from an interrupted one.</summary>
@@ -78,6 +78,7 @@ internal sealed class Backlog(LoadedStage stage, WorkUnit unit)
     public void AddCounts(SimTime at, int arrived, int departed, StallCause? limit)
     {
         double seconds = SecondsSinceDeparture(at);
+        // A queue that was idle, and not held back, begins a new period.
         if (limit is null && current.Steps > 0 && (at - current.Until).TotalSeconds > IdleSeconds)
             EndPeriod(lastsToEnd: false);
         bool wasWorking = departed > 0 && seconds < IdleSeconds;

@@ -9,8 +9,7 @@ internal sealed class ExecutionBacklog(FinalityBlockers mainChain, List<Disrupti
     /// at most two.</summary>
     private const int MinGrowingChecks = 3;
 
-    /// <summary>The time between checks. It is a convention: long enough that a few slow blocks are no growth.
-    /// </summary>
+    /// <summary>The time between checks, chosen so that a few slow blocks do not look like a growing backlog.</summary>
     private static readonly SimDuration CheckInterval = SimDuration.FromSeconds(20);
 
     private (SimTime At, long Executed, long Backlog) lastCheck;

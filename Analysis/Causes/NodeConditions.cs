@@ -35,7 +35,7 @@ internal sealed class NodeConditions(RunSpec spec)
                 if (exitReasons[node] is not NodeStallState.SawEarlyRecovery) exitReasons[node] = null;
                 break;
             case Notice.Sporked:
-                // The new chain has none of the blocks on which they exited.
+                // Nodes exited with these reasons on blocks of the old chain, which the new chain lacks.
                 exitReasons.AsSpan().Replace(NodeStallState.SawEarlyRecovery, null, comparer: null);
                 exitReasons.AsSpan().Replace(NodeStallState.LacksVerifiers, null, comparer: null);
                 break;

@@ -57,6 +57,7 @@ internal sealed class ShortTimeouts(RunSpec spec, Func<int, bool> isMember, Lazy
     /// <param name="leaders">The leaders of that view and the next; null for one that is unavailable.</param>
     public void OnViewTimedOut(View view, SimDuration timeout, SimTime at, NodeId?[] leaders)
     {
+        // The short timeout is blamed only if no disturbance or leader explains the failed view.
         if (IsUndisturbed(at) && leaders.All(IsAvailableAndHonest) && timeout < ampleTimeout.Value)
             (failedViews, lastFailedView) = (failedViews + 1, view);
 

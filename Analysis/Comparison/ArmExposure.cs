@@ -7,7 +7,7 @@ using FlowSim.Upgrades;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>One kind of start in an arm, with its counts over all runs.</summary>
-/// <param name="Risk">The exposed starts, and those of them that diverged.</param>
+/// <param name="Risk">The risk that an exposed start of this kind diverges, with its counts.</param>
 /// <param name="DivergedNodes">Nodes whose first divergence followed such a start.</param>
 /// <param name="Starts">The starts that are known to be exposed.</param>
 internal sealed record KindExposure(CaseKind Kind, KindRate Risk, int DivergedNodes, int Starts);

@@ -175,7 +175,8 @@ internal sealed record BoundJudge(bool IsExpectation)
 
     private UnknownCause CauseOf(SetCheck check)
     {
-        // UnknownCause lists the causes by precedence. A run without a case of a rate is no cause if another has one.
+        // UnknownCause lists the causes by precedence, so Min picks the one to report. NoCase (a run has no event that
+        // the rate counts) is the cause only if that holds for every run.
         UnknownCause? cause = check.FailingRuns.Where(run => run.Verdict is BoundVerdict.Unknown)
             .Min(run => run.Observed.Cause);
         bool hasCase = check.Runs.Any(run => run.Observed.Cause is not UnknownCause.NoCase);

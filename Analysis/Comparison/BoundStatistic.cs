@@ -85,7 +85,7 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
 
     private string? ReferenceName => bound.ReferenceOf(check.Set);
 
-    /// <summary>The sets that the estimate needs. Downtime allows for an outage as long as those of any set.</summary>
+    /// <summary>The judged set and its reference. Downtime needs all sets, as its estimate allows for the longest outage that any set had.</summary>
     private SetSample[] Sets => field ??= Grouped([.. variant.Runs
         .Where(run => metric == WindowMetrics.Downtime || run.Key.Set == check.Set || run.Key.Set == ReferenceName)
         .Select(bound.Limit.WithJudgedValue)]);

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Comparison;
 /// <param name="Settings">A label for the set's other overrides; empty for none.</param>
 internal sealed record CommitteeSize(string Set, int ConsensusNodes, string Settings)
 {
-    /// <summary>The counts of all roles. That of consensus nodes is always <see cref="ConsensusNodes"/>.</summary>
+    /// <summary>The node count of each role. The consensus count is always <see cref="ConsensusNodes"/>.</summary>
     internal NetworkSize Nodes { get => field with { Consensus = ConsensusNodes }; init; }
 
     /// <summary>The role whose count orders the sets. Other counts are among the <see cref="Settings"/>.</summary>

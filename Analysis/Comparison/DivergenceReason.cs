@@ -28,7 +28,7 @@ internal enum DivergenceReason : byte
 internal static class DivergenceReasons
 {
     /// <summary>Whether any image plans to change the result of a chunk.</summary>
-    private static bool ChangesResults(UpgradeSpec upgrade) =>
+    public static bool ChangesResults(UpgradeSpec upgrade) =>
         upgrade.Images.Any(image => image.Behaviours.Any(entry => entry.Behaviour.ChangesChunks));
 
     /// <summary>Why a case's node diverged; null without a divergence, and if the record fits several causes or

@@ -83,23 +83,20 @@ internal sealed class ExposureRule
     private static ExposureSource SourceOf(RunSpec plan)
     {
         UpgradeSpec upgrade = plan.Upgrade!;
-        bool isRolling = upgrade.Strategy is RollingUpgrade && ChangesRules(upgrade);
+        bool isRolling = upgrade.Strategy is RollingUpgrade && DivergenceReasons.ChangesResults(upgrade);
         if (isRolling || plan.MayDisputeLeaders) return ExposureSource.Rolling;
         Bug[] bugs = [.. upgrade.Images.SelectMany(BugsOf)];
         if (bugs.Length == 0) return ExposureSource.OldBlocks;
         return bugs.All(IsCold) ? ExposureSource.ColdBug : ExposureSource.Bug;
     }
 
-    private static bool ChangesRules(UpgradeSpec? upgrade) =>
-        upgrade?.Images.Any(image => image.Behaviours.Any(entry => entry.Behaviour.ChangesChunks)) is true;
-
     private static IEnumerable<Bug> BugsOf(Image image) => image.Bugs.Where(bug => bug.ChancePerBillion > 0);
 
     private static bool IsCold(Bug bug) =>
         bug is { Conditions.When: ProcessAge.Cold, ProtocolVersion: null } and not Bug.Crash;
 
-    private bool AppliesWrongRules(DivergenceCase nodeCase) =>
-        nodeCase is { Role: Role.Execution, Exposure: not null } && ChangesRules(plan?.Upgrade);
+    private bool AppliesWrongRules(DivergenceCase nodeCase) => nodeCase is { Role: Role.Execution, Exposure: not null }
+        && plan?.Upgrade is { } upgrade && DivergenceReasons.ChangesResults(upgrade);
 
     /// <summary>Whether a node began the run on a version below the network's. One that is downgraded later has not
     /// missed a release.</summary>

@@ -93,7 +93,8 @@ internal static class MergedStalls
             yield return AsStall(run, StalledStage.Sealing, new Outage(since, Until: null));
     }
 
-    private static Stall AsStall(Measurement run, Disruption disruption) =>
+    /// <summary>A disruption's period as a stall. An open one lasts until the end of the run.</summary>
+    public static Stall AsStall(Measurement run, Disruption disruption) =>
         AsStall(run, disruption.Stage, disruption.During, disruption.Held);
 
     /// <param name="fallbackLength">The length of an open period, if the run's end is unknown.</param>
@@ -115,6 +116,7 @@ internal static class MergedStalls
     private static bool IsSame(Stall stall, Stall other)
     {
         if (stall.Stage != other.Stage) return false;
+        // Some old records lack a stall's start, and such a stall matches no other.
         if (stall.IsOpen && other.IsOpen) return stall.From is not null && other.From is not null;
         if (stall.IsOpen != other.IsOpen && stall.Stage is not StalledStage.Collection) return false;
         return CoversMostOf(stall, other) || CoversMostOf(other, stall);

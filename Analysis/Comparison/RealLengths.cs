@@ -19,12 +19,8 @@ internal static class RealLengths
 {
     /// <summary>A disruption's real length. This and its overload for stalls are the one conversion: never multiply a
     /// length by the compression factor.</summary>
-    public static RealLength Compute(Measurement run, Disruption disruption)
-    {
-        Outage during = disruption.During;
-        SimTime until = during.Until ?? run.Health?.End ?? run.Upgrade?.End ?? during.From + disruption.Held;
-        return Compute(run, new Stall(disruption.Stage, during.From, until - during.From, during.Until is null));
-    }
+    public static RealLength Compute(Measurement run, Disruption disruption) =>
+        Compute(run, MergedStalls.AsStall(run, disruption));
 
     /// <summary>A stall's real length.</summary>
     public static RealLength Compute(Measurement run, Stall stall)
@@ -71,6 +67,7 @@ internal static class RealLengths
             bool isExact = wait.Effect is WaitEffect.Blocks
                 || (wait.Effect is WaitEffect.BlocksByOverlap && clock.IsToScale(wait.Kind));
             isUnderstated |= !isExact || clock.Get(wait.Kind).Censoring is not CensoringKind.None;
+            // Waits can overlap, and no second is stretched twice.
             if (!isExact || wait.Until <= stretchedUntil) continue;
             SimDuration waited = wait.Until - SimTime.Max(wait.From, stretchedUntil);
             seconds += waited.TotalSeconds * (clock.Get(wait.Kind).Value - 1);

@@ -13,8 +13,7 @@ internal sealed record RealChange(double Share, double SystemShare, double Block
 
 /// <summary>A start at which a node ran the new image on blocks from before the activation, and how far behind it
 /// was.</summary>
-/// <param name="SecondsBehind">The real blocks up to the activation height that it had not yet executed with this
-/// image, at the target view time.</param>
+/// <param name="SecondsBehind">The blocks up to the activation height that the node had not yet executed with this image, in real seconds at the target view time.</param>
 internal sealed record ExposedStart(WindowedCase Start, double SecondsBehind)
 {
     public bool HasDiverged => Start.Outcome is CaseOutcome.Diverged;
@@ -26,16 +25,19 @@ internal sealed record ExposedStart(WindowedCase Start, double SecondsBehind)
     public SimDuration? Offline { get; init; }
 }
 
-/// <summary>An arm's exposed starts, and the blocks and chunks that such starts executed.</summary>
+/// <summary>An arm's exposed starts, to which the formula for the risk is applied.</summary>
+/// <param name="Blocks">The blocks that exposed processes executed under the wrong rules.</param>
+/// <param name="Chunks">The chunks of these blocks. Only the ratio of chunks to blocks is used.</param>
 internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart> Starts, long Blocks, long Chunks)
 {
     /// <summary>Collects the starts; null without any, or without a formula for them.</summary>
-    /// <param name="runs">The runs behind <paramref name="counted"/>.</param>
+    /// <param name="counted">For each of the runs, its cases (occasions to diverge) as classified by the observation window: which of them count, and which diverged.</param>
     public static RiskSample? Of(ArmRuns arm, Measurement[] runs, CountedRun[] counted)
     {
         if (arm.Change is not { } change) return null;
         ExposedStart[] starts = [.. runs.Zip(counted).SelectMany(run => StartsOf(run.First, run.Second, arm))];
-        // A process that inherits a diverged state records its blocks, but not their chunks.
+        // The starts above are only the cases that the window counts. Chunks per block come from the records of all
+        // exposed processes, except one that inherited a diverged state: it records its blocks, but not their chunks.
         ProcessStart[] processes = [.. runs.SelectMany(run => run.Starts)
             .Where(start => start is { Role: Role.Execution, IsExposed: true }
                 && start.ExposedChunks >= start.ExposedBlocks)];
@@ -51,6 +53,7 @@ internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart>
         if (run.Upgrade!.Changes is not [{ Height: { } activation }]) return null;
         if (start.StateHeight is not { } stateHeight || stateHeight + 1 >= activation) return null;
         ulong nextHeight = stateHeight + 1;
+        // Blocks that the node has executed with this image before add no risk. The sum is null if there are none.
         ulong? firstAlreadyExecuted = CountedRun.AlreadyExecutedAbove(start, run) + 1;
         ulong until = ulong.Min(activation, firstAlreadyExecuted ?? activation);
         return long.Max(0, (long)until - (long)nextHeight);
@@ -65,6 +68,7 @@ internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart>
                 : null;
         return from start in counted.CasesOf(ExposureMetrics.Risk)
                where start is { IsCounted: true, Case.Exposure: not null }
+               // A backup that is older than the simulated chain lacks further blocks. A null count stays null.
                let blocks = BlocksBehind(start.Case, run) + (counted.Backups?.CountMissingBlocks(start.Case) ?? 0)
                where blocks is not null
                select new ExposedStart(start, blocks.Value * secondsPerBlock)

@@ -123,6 +123,7 @@ internal sealed class RunClock
         foreach ((double from, double until, double real) in spans.OrderBy(span => span.Until - span.From))
         {
             (double start, double end) = (Interpolate(points, from), Interpolate(points, until));
+            // Skip a period that is empty, or that shorter periods have already stretched to its real length.
             if (end == start || real <= end - start) continue;
             // Knots within the period move in proportion, and later ones by the whole extra time.
             double extra = real - (end - start);

@@ -26,7 +26,7 @@ internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, CensoredVal
     /// <summary>Whether a more severe symptom explains it, as a halt explains unsealed transactions.</summary>
     public bool IsConsequence { get; init; }
 
-    /// <summary>Whether it follows from a divergence, which answers report although it is no symptom.</summary>
+    /// <summary>Whether a divergence caused the symptom. Answers report divergences, though not as symptoms.</summary>
     public bool FollowsDivergence { get; init; }
 
     /// <summary>Whether time compression may have shortened it by an unknown amount.</summary>

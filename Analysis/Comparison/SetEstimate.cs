@@ -47,7 +47,7 @@ internal sealed record SetEstimate(string Set, int Runs, Estimate? Estimate)
             { CountsFailures: true } => MeanFailureCount(runs, metric.Unit),
             _ => Median.Compute(runs, metric.Unit),
         };
-        // A rate's mean is that of its runs' terms, which weigh each run by its cases.
+        // A rate is averaged over its runs' terms, which weight each run by the number of events that it counts.
         var mean = PairedSample.Of(RateMetrics.IsRate(metric.Name)
             ? [.. RateTerms.Of(set.Runs, metric.Name).Terms.Select(term => term.Value)]
             : runs);

@@ -172,8 +172,7 @@ internal sealed class StructuralZeros
     private StructuralZero? Find(CaseKind? kind, CaseGroup? group)
     {
         if (upgrade.Images.Any(image => image.Bugs.Any(bug => bug.ChancePerBillion > 0))) return null;
-        if (upgrade.Images.All(image => image.Behaviours.All(entry => !entry.Behaviour.ChangesChunks)))
-            return StructuralZero.SameRules;
+        if (!DivergenceReasons.ChangesResults(upgrade)) return StructuralZero.SameRules;
         if (HasBothRules && StopsBeforeVersion) return StructuralZero.RulesFollowVersion;
         if (MayBeRecovered) return null;
         if (StopsAtBoundary && !IsDisturbed && RangesSeparateImages) return StructuralZero.VersionRanges;

@@ -129,6 +129,7 @@ internal sealed record ComparedMetric(MetricDefinition Metric, Criterion Criteri
     internal bool IsLowerBySlowness(int set, int other)
     {
         (int first, int later) = (Math.Min(set, other), Math.Max(set, other));
+        // Against[i] has the verdicts of the sets after set i. Only primary metrics have more than the baseline's row.
         if (first < 0 || first == later || first >= Against.Count) return false;
         return Against[first][later - first - 1] is { FavoursSlower: true, Difference.Value: var change }
             && (set == later ? change < 0 : change > 0);
@@ -164,7 +165,7 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
     {
         var study = Study.Of(runs);
         SetSample[] sets = SetSample.Group(runs);
-        // Like the share of diverged nodes, which they stand for, the metrics of exposure precede that of halts.
+        // Among the primary metrics, exposure precedes the halt risk, as does the diverged share that it stands for.
         MetricComparison[] metrics = [.. study.Metrics.OrderBy(metric => IsPrimary(metric) ? 0 : 1)
             .ThenByDescending(metric => IsPrimary(metric) && ExposureMetrics.All.Contains(metric.Metric))];
         int decisive = metrics.Count(IsPrimary);

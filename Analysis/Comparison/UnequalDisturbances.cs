@@ -25,7 +25,7 @@ internal static class UnequalDisturbances
 
     public static bool DifferInLength(SetSample set, SetSample other) => DifferInLength(set.Disturbed, other.Disturbed);
 
-    /// <summary>Whether both sets have temporary disturbances, and those of one last longer.</summary>
+    /// <summary>Whether both sets have temporary disturbances, and one set is disturbed for longer.</summary>
     public static bool DifferInLength(DisturbedTime? time, DisturbedTime? otherTime)
     {
         if (time is not { } ownTime || otherTime is not { } other) return false;

@@ -25,8 +25,7 @@ internal static class UpgradeCounts
     }
 
     /// <summary>The mean count with its 95% confidence interval; null without runs.</summary>
-    /// <remarks>The interval of diverged nodes is that of their share, so the two never disagree. Its upper end takes
-    /// the worst case of each censored run.</remarks>
+    /// <remarks>For diverged nodes, the interval is derived from the diverged share's interval, so the two never disagree. The upper end takes the worst case of each censored run.</remarks>
     /// <param name="nodes">The execution nodes that can diverge in a run.</param>
     public static Estimate? Mean(
         IReadOnlyList<(CensoredValue Value, double Worst)> runs, MetricDefinition metric, int nodes,

@@ -139,6 +139,7 @@ internal sealed record WindowedCase(
             CaseOutcome outcome = CaseOutcome.OutsideWindow;
             if (!IsOutside(nodeCase, isAwaited))
                 outcome = isUnfinished ? CaseOutcome.Censored : OutcomeOf(nodeCase, hasDiverged, isAwaited);
+            // A return that was due only after the run's end is listed only if the window would have counted it.
             if (nodeCase.BeganAt >= timeline.End && isUnfinished && outcome is CaseOutcome.OutsideWindow) continue;
             yield return new WindowedCase(run.Key, nodeCase, outcome, hasDiverged, timeline.End)
             {

@@ -85,6 +85,7 @@ internal sealed class GrantedVersions
         // The table's first entry is the contract's initial boundary, which nobody requested.
         foreach (VersionBoundary boundary in predicted.Table.Boundaries.Skip(1))
         {
+            // Every version compares higher than null, so the first valid boundary is kept.
             if (SemanticVersion.Parse(boundary.Version) is not { } version || version.CompareTo(minimum) < 0) continue;
             minimum = version;
             rising.Add(boundary);

@@ -184,6 +184,7 @@ internal sealed class NetworkReference
                     (int rules, int count) = (RulesByMember.GetValueAtIndex(i), 0);
                     for (int k = i; k < RulesByMember.Count; k++)
                         count += RulesByMember.GetValueAtIndex(k) == rules ? 1 : 0;
+                    // A tie goes to the rules with the lower number.
                     if (count > bestCount || (count == bestCount && rules < bestRules))
                         (bestCount, bestRules) = (count, rules);
                     if (2 * bestCount > RulesByMember.Count) break;

@@ -112,7 +112,7 @@ internal sealed class PerformanceRecorder(RunSpec run)
     /// <summary>The index of an instant's bin, which is added if necessary.</summary>
     private int BinIndexOf(SimTime at)
     {
-        int index = (int)(at.Nanoseconds / PerformanceBin.Width.Nanoseconds);
+        int index = PeriodSums.BinIndexOf(at);
         while (bins.Count <= index) bins.Add(default);
         return index;
     }

@@ -165,7 +165,7 @@ internal enum WaitEffect : byte
 
 /// <summary>A period in which nodes were offline until their operators acted.</summary>
 /// <param name="Stage">The first stage that it holds up.</param>
-/// <param name="Until">Its end, or that of the run.</param>
+/// <param name="Until">The end of the wait, or the end of the run if that came first.</param>
 internal readonly record struct OperatorWait(
     StalledStage Stage, WaitKind Kind, WaitEffect Effect, SimTime From, SimTime Until)
 {

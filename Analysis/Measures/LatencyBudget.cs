@@ -25,7 +25,7 @@ internal enum LatencyStage : byte
 
 /// <summary>Where the time to seal of a run's transactions went.</summary>
 /// <param name="Transactions">The transactions that the latency metrics count.</param>
-/// <param name="Sealed">Those of them that were sealed, which the means cover.</param>
+/// <param name="Sealed">How many of these transactions were sealed. The means cover only the sealed ones.</param>
 /// <param name="Microseconds">The mean of each stage; empty if no transaction was sealed.</param>
 internal sealed record LatencyBudget(long Transactions, long Sealed, IReadOnlyList<long> Microseconds)
 {

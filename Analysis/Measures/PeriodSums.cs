@@ -34,6 +34,7 @@ internal sealed class PeriodSums
             waitedBins += (long)bin.Transactions.Submitted * (until - 1 - index);
             finalTransactions = finalTransactions.Plus(bin.Transactions.Finalized);
             sealedTransactions = sealedTransactions.Plus(bin.Transactions.Sealed);
+            // The intervals of a bin's blocks are measured from the last block before the bin, so there must be one.
             if (bin.TimedBlocks == 0 || LastTimedBefore(bins, index) is not { } previousBlockAt) continue;
             BlockIntervals += bin.TimedBlocks;
             intervalSum += bin.LastTimed - previousBlockAt;

@@ -43,7 +43,7 @@ internal readonly record struct LossWindow(double Share, Outage? During = null)
     public bool Overlaps(Outage other) => During?.Overlaps(other) is not false;
 }
 
-/// <summary>The longest waits for a seal in a run. Refused and lost transactions have none.</summary>
+/// <summary>The longest waits for a seal in a run, without refused and lost transactions.</summary>
 /// <param name="Seconds">The longest. A transaction that still waits counts until the run's end.</param>
 /// <param name="Overdue">The transactions that were still unsealed at the end, after over 30 s.</param>
 internal readonly record struct LongestWaits(double Seconds, long Overdue);

@@ -81,7 +81,7 @@ internal sealed class BlockShares(CheckedNodes checkedNodes, ObservedCommittee c
 
     /// <summary>One node's counts.</summary>
     /// <param name="DrawnViews">The views for which flow-go's lottery drew it.</param>
-    /// <param name="SuccessfulViews">Those of them in which its block was finalized.</param>
+    /// <param name="SuccessfulViews">The drawn views in which its block was finalized.</param>
     /// <param name="Weight">Its share of the weight, summed over all blocks.</param>
     private record struct Tally(int Blocks, int DrawnViews, int SuccessfulViews, double Weight, bool HasStarted,
         bool WasOffline);

@@ -42,7 +42,7 @@ internal sealed class CollectionWatch(int clusters, ulong maxReferenceAge)
     /// <summary>The outages, and the shorter waits that may be outages in real time.</summary>
     public IReadOnlyList<Stall> Stalls => stalls;
 
-    /// <summary>The index of the guarantees' queue, which follows those of the clusters.</summary>
+    /// <summary>The index of the guarantees' queue, which comes after one queue per cluster.</summary>
     private int GuaranteeQueue => clusters;
 
     /// <summary>Handles a transaction whose client waits for an access node.</summary>

@@ -224,6 +224,7 @@ internal sealed class FateObserver : IMeter
     {
         NodeSpec nodeSpec = spec.Nodes[node];
         SimTime? leftAt = timeline.FindFirst(TimelineEventKind.NoLongerMember, node);
+        // A twin shares another node's identity, so it has no departure of its own.
         if (nodeSpec.TwinOf is not null || (leftAt is null && nodeSpec.LastEpoch is int.MaxValue)) return null;
         FateKind kind = leftAt is { } at && !timeline.HasSwitchover(at) ? FateKind.Ejected : FateKind.Leaving;
         return new NodeFate(nodeSpec.Name, nodeSpec.Role, kind, leftAt is null ? FateEnding.Pending : FateEnding.Left)

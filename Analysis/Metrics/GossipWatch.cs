@@ -26,6 +26,7 @@ internal sealed class GossipWatch(long uplinkBitsPerSecond) : IMeter
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
+        // An uplink of 0 is unlimited.
         if (uplinkBitsPerSecond > 0 && result?.Relayed is { } needed && needed.BitsPerSecond > uplinkBitsPerSecond)
             RateAboveUplink = needed;
     }

@@ -20,7 +20,7 @@ internal static class HealthIndicators
         UnverifiedSeals =
             (int)(run[PipelineMetrics.UnverifiedSeals.Name] ?? run[PipelineMetrics.EmergencySeals.Name] ?? 0),
         UnsealedShare = run[PipelineMetrics.Unsealed.Name],
-        // The whole run's share is a lower bound for that of its worst two minutes.
+        // The unsealed share of the whole run is a lower bound for the share in the worst two minutes.
         WorstTransactionLoss = run[PipelineMetrics.Unsealed.Name] is { } share ? new LossWindow(share) : null,
         FallbackSeconds = FallbackSecondsOf(run),
         StuckNodes =

@@ -160,6 +160,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         HeldCopies shared = new(guaranteePools.Count, LossNow(ifUnreceived, at)) { IsGuarantee = true };
         foreach (Transaction transaction in collection.Transactions.Items())
         {
+            // A transaction that is already in a block no longer depends on any copies.
             if (account.Find(transaction.Id) is not { Block: null } record) continue;
             Forget(record.Copies);
             record.Copies = shared;

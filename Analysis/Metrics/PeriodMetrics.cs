@@ -93,10 +93,10 @@ internal static class PeriodMetrics
         or LatencyKind.TxExecution or LatencyKind.TxSoftFinality or LatencyKind.TxSeal or LatencyKind.ToldExecuted
         or LatencyKind.ToldSealed;
 
-    /// <summary>Whether a name is that of one of the <see cref="Latencies"/>.</summary>
+    /// <summary>Whether a metric is one of the <see cref="Latencies"/>.</summary>
     public static bool IsLatency(string metric) => ByPeriod.ContainsKey((metric, Period.Before));
 
-    /// <summary>Whether a name is that of one of the <see cref="Latencies"/> or <see cref="Shares"/>.</summary>
+    /// <summary>Whether a metric is one of the <see cref="Latencies"/> or <see cref="Shares"/>.</summary>
     public static bool HasPeriods(string metric) => ByPeriod.ContainsKey((metric, Period.After));
 
     /// <summary>One of the <see cref="Latencies"/> or <see cref="Shares"/> in a period.</summary>

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Lists the disturbances whose times are known before a run: faults, load steps, live changes, and a start
 /// off schedule.</summary>
-/// <remarks>Byzantine nodes and random outages last for the whole run, so they are no disturbances.</remarks>
+/// <remarks>Byzantine nodes and random outages last for the whole run, so they do not count as disturbances.</remarks>
 internal static class PlannedDisturbances
 {
     public static Disturbance[] FindAll(RunSpec spec)
@@ -48,7 +48,7 @@ internal static class PlannedDisturbances
     {
         if (spec.Upgrade is not { } upgrade) return false;
         if (upgrade.MaySpork || upgrade.Releases.Count + upgrade.Recoveries.Count > 0) return true;
-        // Restarts without a mean uptime happen once. The others recur at random, and are no disturbance.
+        // Restarts without a mean uptime happen once, and count. With a mean uptime, they recur at random.
         return upgrade.Acts.Any(act => HasConsensusNode(spec, act.Nodes))
             || (upgrade.Operators.Restarts is { MeanUptime: null, Nodes: { } restartedOnce }
                 && HasConsensusNode(spec, restartedOnce));

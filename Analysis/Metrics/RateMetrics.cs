@@ -3,6 +3,7 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>A divergence rate: the share of some kinds of case, such as restores, in which the node diverged.</summary>
+/// <remarks>A case (<see cref="DivergenceCase"/>) is one occasion for one node to diverge, such as a restart.</remarks>
 /// <param name="Noun">The word for one case, as in "per restore".</param>
 /// <param name="Column">The part of the headings in all-runs.csv that names the cases.</param>
 /// <param name="Group">Restricts the cases by whether the image and the state were old or new; null for all.</param>
@@ -50,8 +51,8 @@ internal sealed record RatePerCase(
         string.Join(", ", kinds.Select(kind => $"`{RateMetrics.NameOf(kind)}`"));
 }
 
-/// <summary>The rates of a divergence result, as metrics. Each is a ratio of sums over runs, not a mean of the runs'
-/// ratios. Runs have them only if their scenario names them, so they change no other verdict.</summary>
+/// <summary>The rates of a divergence result, as metrics. Each is a ratio of sums over runs, not a mean of the runs' ratios. Runs have them only if their scenario names them, so they change no other verdict.</summary>
+/// <remarks>Each list of rates per case contains the one before: <see cref="AlwaysExported"/>, <see cref="OfExecutionNodes"/>, <see cref="ByRoleAndGroup"/>. <see cref="All"/> adds <see cref="ExposedStart"/>, and the shares of nodes and of runs, which are not per case.</remarks>
 internal static class RateMetrics
 {
     public static readonly RatePerCase Rejoin = new("rejoin", "rejoins", CaseKinds.Rejoins);
@@ -69,7 +70,7 @@ internal static class RateMetrics
                 + "start of the faulty image is exposed. It is not measured under `rolling`, or with another bug."),
         };
 
-    /// <summary>The rates that all-runs.csv always has the counts of.</summary>
+    /// <summary>The rates whose counts are always in all-runs.csv.</summary>
     public static readonly IReadOnlyList<RatePerCase> AlwaysExported = [Rejoin, Upgrade, Outdated];
 
     /// <summary>The execution nodes' rates, whatever their image and state.</summary>
@@ -81,6 +82,7 @@ internal static class RateMetrics
         new("first start", "first-starts", [CaseKind.FirstStart]),
     ];
 
+    /// <summary>Each combination of image and state. The state is null in a run that plans no change of the rules.</summary>
     private static readonly CaseGroup[] Groups =
     [
         new(IsImageNew: true, IsStateOld: true), new(IsImageNew: true, IsStateOld: false),
@@ -99,8 +101,7 @@ internal static class RateMetrics
                : new RatePerCase(rate.Noun, rate.Column, rate.Kinds, role, caseGroup),
     ];
 
-    /// <summary>The shares of diverged nodes in the roles that have none among the <see cref="WindowMetrics"/>.
-    /// </summary>
+    /// <summary>The share of diverged nodes in each role but execution and verification, whose shares are among the <see cref="WindowMetrics"/>.</summary>
     private static readonly (Role Role, MetricDefinition Metric)[] NodeShares =
     [
         .. from role in Enum.GetValues<Role>().Except([Role.Execution, Role.Verification])
@@ -116,7 +117,7 @@ internal static class RateMetrics
     public static readonly MetricDefinition FallbackRun = WindowMetrics.DefineShare("fallback-run",
         "runs in epoch fallback mode", "1 if the network had entered epoch fallback mode, and otherwise 0.");
 
-    /// <summary>The rates that the reference lists. The names of the others follow from them.</summary>
+    /// <summary>The metrics that the manual's reference lists. It omits the rates by role and group, whose names follow a pattern.</summary>
     public static readonly IReadOnlyList<MetricDefinition> InReference =
         [.. OfExecutionNodes.Select(rate => rate.Metric), DivergedRun, FallbackRun,
             .. NodeShares.Select(entry => entry.Metric)];
@@ -134,7 +135,7 @@ internal static class RateMetrics
     /// <summary>The rate per case that a metric stands for; null for any other metric.</summary>
     public static RatePerCase? Find(string metric) => ByName.GetValueOrDefault(metric);
 
-    /// <summary>The role whose diverged nodes one of these rates counts; null for any other metric.</summary>
+    /// <summary>The role of one of the <see cref="NodeShares"/>; null for any other metric.</summary>
     public static Role? RoleOfShare(string metric) => NodeShares
         .Where(entry => entry.Metric.Name == metric).Select(entry => (Role?)entry.Role)
         .FirstOrDefault();
@@ -142,7 +143,7 @@ internal static class RateMetrics
     public static string NameOf(Enum value) =>
         System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
-    /// <summary>Null, for all cases together. A rate of a single kind of rejoin also has each group.</summary>
+    /// <summary>The groups that a rate is split into: null for all cases together and, for a single kind of rejoin, each of the <see cref="Groups"/>.</summary>
     private static IEnumerable<CaseGroup?> ListGroups(RatePerCase rate) =>
         rate.Kinds is [var only] && only.Traits().IsRejoin ? [null, .. Groups] : [null];
 }

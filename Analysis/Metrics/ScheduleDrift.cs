@@ -97,7 +97,7 @@ internal sealed class ScheduleDrift(ObservedCommittee committee, RunSpec spec, T
     /// <summary>The drift that a run showed; null if it showed none.</summary>
     public static double? DriftOf(Measurement run) => run[Drift.Name] is { } drift and not 0 ? drift : null;
 
-    /// <summary>Whether a run shows either a drift, or that it has none.</summary>
+    /// <summary>Whether a run is conclusive: it shows a drift, or rules one out.</summary>
     public static bool IsKnown(Measurement run) =>
         run.Find(OffSchedule.Name) is { Value: > 0 } or { Censoring: CensoringKind.None };
 

@@ -5,9 +5,7 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Splits the time to seal of the transactions that <see cref="TransactionTimes"/> counts into stages.
 /// </summary>
-/// <remarks>A transaction's record notes the stages up to its guarantee, and a <see cref="BlockPath"/> notes those of
-/// its block. <see cref="Count"/> adds both to the sums when the record closes, and <see cref="ComputeBudget"/>
-/// averages them. A block is forgotten at its seal, or after <see cref="MaxTimeToSeal"/>.</remarks>
+/// <remarks>A transaction's record notes the stages up to its guarantee, and a <see cref="BlockPath"/> notes the stages of its block. <see cref="Count"/> adds both to the sums when the record closes, and <see cref="ComputeBudget"/> averages them. A block is forgotten at its seal, or after <see cref="MaxTimeToSeal"/>.</remarks>
 internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : IStageProbe
 {
     private readonly int maxApprovals = spec.AllRequiredApprovals.DefaultIfEmpty().Max();
@@ -22,8 +20,7 @@ internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : ISt
     /// that.</summary>
     private SimTime sealableAt;
 
-    /// <summary>The transactions that the latencies include, and those of them that could be split into
-    /// stages.</summary>
+    /// <summary>How many transactions the latencies include, and how many could be split into stages.</summary>
     private long countedTransactions, splitTransactions;
 
     /// <summary>The longest time to seal that is still split into stages. This bounds the memory in a stall.</summary>

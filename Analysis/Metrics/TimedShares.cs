@@ -62,6 +62,7 @@ internal sealed class TimedShares
         (SecondRange Range, double Share)? highest = null;
         foreach (SecondRange range in ranges)
         {
+            // While highest is null, the comparison is false, so the first share is kept.
             if (ShareIn(range) is not { } share || share <= highest?.Share) continue;
             highest = (range, share);
         }

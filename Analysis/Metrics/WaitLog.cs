@@ -51,7 +51,7 @@ internal sealed class WaitLog
 
     public IEnumerable<WaitCurve> Curves => curves.OfType<CurveRecorder>().Select(recorder => recorder.Curve);
 
-    /// <summary>All waits of a kind, also those of the warm-up.</summary>
+    /// <summary>All waits of a kind, including the warm-up's.</summary>
     public WaitWindows WindowsOf(LatencyKind kind) => windows[(int)kind] ??= new WaitWindows();
 
     /// <summary>Ends the current slice, as a disturbance begins or ends now.</summary>

@@ -14,7 +14,7 @@ internal sealed class WaitWindows
     private readonly List<WaitRange> waits = [];
     private bool hasOpen, hasEndless;
 
-    /// <summary>The second up to which waits were measured. Those of a run's last seconds are not.</summary>
+    /// <summary>The second up to which waits were measured. Waits that began in a run's last seconds are left out.</summary>
     public int UntilSecond { get; private set; }
 
     /// <summary>Adds waits that began in one second, and whose lengths are spread evenly over a range.</summary>

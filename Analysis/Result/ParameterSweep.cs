@@ -38,7 +38,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
         Drawback[] costs = [.. sweep.Thresholds.SelectMany(set => CostsOf(set, sweep.ReferenceFor(set, result)))];
         result = result with { Sweep = sweep with { Costs = costs } };
 
-        // Besides the leaders' drawbacks, the result lists those of the last value before a broken limit.
+        // If a value breaks a limit, the result lists the thresholds' drawbacks besides the leaders' drawbacks.
         return swept.Any(BreaksLimit) ? result with { Drawbacks = [.. result.Drawbacks.Union(costs)] } : result;
 
         bool BreaksLimit(string set) => decision.PlaceOf(set).IsRuledOut
@@ -55,8 +55,7 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
         }
     }
 
-    /// <summary>The set from which a threshold's costs count: the baseline, unless that is ruled out or is the
-    /// threshold, and then the other end of the range. Null if there is no other.</summary>
+    /// <summary>The set against which a threshold's costs are measured: the baseline, or else an end of the range within the limits. It must be neither ruled out nor the threshold itself; null if no set qualifies.</summary>
     public string? ReferenceFor(string threshold, ScenarioResult result) =>
         new[] { result.Sets[0], SetsWithinLimits[0], SetsWithinLimits[^1] }.FirstOrDefault(set =>
             set != threshold && !result.Decision!.PlaceOf(set).IsRuledOut);

@@ -19,8 +19,7 @@ internal enum VariedKind : byte
     Search,
 }
 
-/// <summary>Something that a scenario varies without any effect: in every seed, its run is identical to that of its
-/// baseline.</summary>
+/// <summary>An input that a scenario varies without any effect: in every seed, the run is the same with and without the change.</summary>
 /// <param name="Reference">The set or level that has the same runs; null for a variant or a search.</param>
 internal sealed record UnchangedInput(VariedKind Kind, string Name, string? Reference, int Seeds)
 {
