@@ -54,10 +54,9 @@ internal static partial class MetricFamilies
         if (family is [var only]) return Row(FormatName(only), only);
         if (IsPercentile(family[0])) return PercentileRow(family);
         MetricDefinition pattern = PatternOf(family[0]);
-        if (CaseKinds().IsMatch(family[0].Meaning))
+        if (CaseKindsOf(family[0]) is not null)
         {
-            string cases = string.Join(' ', family.Select(metric =>
-                $"`{metric.Name}` counts {CaseKinds().Match(metric.Meaning).Value}."));
+            string cases = string.Join(' ', family.Select(metric => $"`{metric.Name}` counts {CaseKindsOf(metric)}."));
             return Row(string.Join(", ", family.Select(FormatName)),
                 pattern with { Meaning = $"{pattern.Meaning} {cases}" });
         }
@@ -95,8 +94,8 @@ internal static partial class MetricFamilies
             };
         }
 
-        if (CaseKinds().Match(metric.Meaning) is { Success: true } kinds)
-            return Replaced(metric, metric.Name, placeholder: "", ownWords: $"{kinds.Value} ", commonWords: "");
+        if (CaseKindsOf(metric) is { } kinds)
+            return Replaced(metric, metric.Name, placeholder: "", ownWords: $"{kinds} ", commonWords: "");
         if (IsPerMessageKind(metric)) return Replaced(metric, KindOf(metric), "KIND", KindOf(metric), "KIND");
         foreach (RejoinClass startClass in Enum.GetValues<RejoinClass>())
         {
@@ -154,9 +153,10 @@ internal static partial class MetricFamilies
         ];
     }
 
-    /// <summary>Matches the kinds of case that a rate's definition lists.</summary>
-    [GeneratedRegex("(?<=^The share of the execution nodes' )`.*`(?= cases)")]
-    private static partial Regex CaseKinds();
+    /// <summary>The kinds of case that an execution nodes' rate counts, as its definition lists them; null for any other metric.</summary>
+    private static string? CaseKindsOf(MetricDefinition metric) => RateMetrics.ByRoleAndGroup
+        .Where(rate => rate.Role is Role.Execution && rate.Metric.Name == metric.Name)
+        .Select(rate => string.Join(", ", rate.Kinds.Select(kind => $"`{RateMetrics.NameOf(kind)}`"))).FirstOrDefault();
 
     [GeneratedRegex("^[^.:]*")]
     private static partial Regex FirstClause();

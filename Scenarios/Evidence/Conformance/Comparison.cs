@@ -115,6 +115,7 @@ internal sealed class Comparison(TextWriter output, TextWriter error)
     /// <summary>Compares within a tolerance; null, for "never", equals only null.</summary>
     public void ExpectNear(string field, decimal? expected, decimal? actual, decimal tolerance)
     {
+        // The difference is null if either value is null.
         bool isEqual = expected - actual is { } deviation ? Math.Abs(deviation) <= tolerance : expected == actual;
         object? shown = actual;
         if (!isEqual && actual is not null && tolerance != 0)

@@ -13,7 +13,7 @@ internal sealed class MainnetFigures : IPublishedFigures
     private const string Source = "working group, 2024";
 
     /// <summary>Mainnet's consensus flags before the Crescendo upgrade.</summary>
-    private const string FlagsBeforeCrescendo = "hotstuff-min-timeout: 2500ms, cruise-ctl-min-view-duration: 600ms, "
+    public const string FlagsBeforeCrescendo = "hotstuff-min-timeout: 2500ms, cruise-ctl-min-view-duration: 600ms, "
         + "cruise-ctl-max-view-duration: 1600ms";
 
     private const string LowKi = "constants: { KI: 0.06 }";
@@ -103,7 +103,7 @@ internal sealed class MainnetFigures : IPublishedFigures
         + "regression test, and the mean";
 
     /// <summary>Per seed, the share by which a metric falls; by default, the median finality.</summary>
-    private static double[] Reduction(RunFigures[] before, RunFigures[] after, MetricDefinition? metric = null) =>
+    public static double[] Reduction(RunFigures[] before, RunFigures[] after, MetricDefinition? metric = null) =>
     [
         .. ValuesOf(before, metric ?? FinalityTimes.P50).Zip(ValuesOf(after, metric ?? FinalityTimes.P50),
             (slow, fast) => 1 - fast / slow),

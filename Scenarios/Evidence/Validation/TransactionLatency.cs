@@ -25,10 +25,6 @@ internal sealed class TransactionLatency : IPublishedFigures
     /// </summary>
     internal const string FittedLoad = "2.5";
 
-    /// <summary>Mainnet's consensus flags before the Crescendo upgrade.</summary>
-    private const string FlagsBeforeCrescendo = "hotstuff-min-timeout: 2500ms, cruise-ctl-min-view-duration: 600ms, "
-        + "cruise-ctl-max-view-duration: 1600ms";
-
     private const string ServeCallFit = "`serve-call` (497 ms) is fitted on the median of this sample";
 
     private const string LoadFit =
@@ -75,7 +71,7 @@ internal sealed class TransactionLatency : IPublishedFigures
     public Func<FamilyResult> Prepare(ValidationQueue queue)
     {
         Func<RunFigures[]> current = ScheduleRuns(queue, 800, "", load: "5");
-        Func<RunFigures[]> before = ScheduleRuns(queue, 1250, FlagsBeforeCrescendo, load: "5");
+        Func<RunFigures[]> before = ScheduleRuns(queue, 1250, MainnetFigures.FlagsBeforeCrescendo, load: "5");
         Func<RunFigures[]> fitted = ScheduleRuns(queue, 800, "", FittedLoad);
         Func<RunFigures[]> byOperator = ScheduleRuns(queue, 800, "", FittedLoad, ByOperatorVariant);
         Func<RunFigures[]> noApprovals = ScheduleRuns(queue, 800, "", FittedLoad, NoApprovalsVariant);
@@ -98,11 +94,11 @@ internal sealed class TransactionLatency : IPublishedFigures
         findings.Add(ValidationResult.Of(new Target("tx-finality-gain",
             "reduction of time to finality from τ0 1,250 to 800 ms, share; projected 15 to 18 %",
             WorkingGroup, Expected: 0.165, Margin: 0.015),
-            Reduction(before, current, PipelineMetrics.TimeToFinality[P50])) with
+            MainnetFigures.Reduction(before, current, PipelineMetrics.TimeToFinality[P50])) with
         { ReferenceOverride = ReferenceKind.Authors });
         findings.Add(ValidationResult.Of(new Target("tx-consensus-finality-gain",
             "reduction of block finalization time in the same runs, share", WorkingGroup, Expected: 0.36, Margin: 0.03),
-            Reduction(before, current, FinalityTimes.P50),
+            MainnetFigures.Reduction(before, current, FinalityTimes.P50),
             "see finality-gain: the default KI of 0.6 oscillates at 800 ms") with
         { ReferenceOverride = ReferenceKind.Authors });
         return new FamilyResult(findings,
@@ -186,9 +182,6 @@ internal sealed class TransactionLatency : IPublishedFigures
 
         return notes;
     }
-
-    private static double[] Reduction(RunFigures[] before, RunFigures[] after, MetricDefinition metric) =>
-        [.. ValuesOf(before, metric).Zip(ValuesOf(after, metric), (slow, fast) => 1 - fast / slow)];
 
     private static Func<RunFigures[]> ScheduleRuns(
         ValidationQueue queue, int targetViewMilliseconds, string parameters, string load, string? variant = null) =>

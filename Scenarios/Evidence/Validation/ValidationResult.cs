@@ -33,7 +33,7 @@ internal sealed record Target(string Id, string Description, string Source, doub
 /// <summary>A validation result: a reference value compared with FlowSim's.</summary>
 /// <param name="Target">The reference value.</param>
 /// <param name="Simulated">The mean over runs; n is 1 if deterministic.</param>
-/// <param name="Explanation">Explains a gap, or why this is no evidence; may be empty.</param>
+/// <param name="Explanation">Why the two values differ, or why their comparison is no evidence; may be empty.</param>
 internal sealed record ValidationResult(Target Target, Estimate Simulated, FigureVerdict Verdict, string Explanation)
 {
     /// <summary>Compares the mean of independent runs.</summary>

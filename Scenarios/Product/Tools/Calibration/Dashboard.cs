@@ -135,6 +135,7 @@ internal sealed class Dashboard
             if (names.Length > 1)
                 throw new ScenarioException($"the metrics are from several networks: {label} is {Words.List(names)}; "
                     + $"select one in the query, as in {{{label}=\"{names[0]}\"}}");
+            // Block headers name only their chain, so only that label can contradict them.
             if (label is "chain" && chain is not null && names is [var other] && !HeaderList.IsSameChain(chain, other))
                 throw new ScenarioException(
                     $"the headers are from {chain} and the metrics from {other}; give the data of one network");

@@ -26,7 +26,7 @@ internal sealed class Fit
     private readonly IReadOnlyList<IObservation> observations;
     private readonly Covariance[] covariances;
 
-    /// <summary>The measured statistics minus those of the base model, whitened.</summary>
+    /// <summary>The measured statistics minus the base model's statistics, whitened.</summary>
     private readonly double[] measuredShift;
     private readonly FittedMixture bestMixture;
 
@@ -246,7 +246,7 @@ internal sealed class Mixture(double[][][] shifts)
     private const double Negligible = 1e-7;
 
     /// <summary>The least-squares fit.</summary>
-    /// <param name="measured">The measured statistics minus those of the base model.</param>
+    /// <param name="measured">The measured statistics minus the base model's statistics.</param>
     /// <param name="fixedWeights">An assumption whose weights are fixed.</param>
     public FittedMixture FindBestFit(double[] measured, (int Assumption, double[] Weights)? fixedWeights = null)
     {

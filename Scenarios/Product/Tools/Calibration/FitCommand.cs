@@ -94,7 +94,7 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
             + $"Fitted profile{(check!.IsReproduced ? "" : " (does not reproduce the data)")}: {profilePath}\n");
         return ExitCode.Ok;
 
-        // Sets the values and the check to those of the first attempt that reproduces the data, or else the closest.
+        // Sets parameterValues and check from the first attempt that reproduces the data, or else from the closest attempt.
         int CheckProfile()
         {
             foreach (double[] attempt in ListAttempts(fit, parameters))
@@ -112,6 +112,7 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
                     result = fit.Check(fittedModel, known.ViewSeconds);
                 }
 
+                // An unchecked attempt has a null distance, and so is never the closer one.
                 if (check is null || result.IsReproduced || result.Distance < check.Distance)
                     (parameterValues, check) = (attempt, result);
                 if (result.IsReproduced) break;

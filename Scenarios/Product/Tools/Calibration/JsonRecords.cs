@@ -72,6 +72,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         (key, label) = (-1, null);
     }
 
+    /// <summary>Takes a string or number: a label's value, a known key's value, a Prometheus warning, or a sample's time or value. Other values are ignored.</summary>
     private void TakeValue(ref Utf8JsonReader reader, SourcePosition at, Frame frame)
     {
         if (label is not null) (frame.Labels ??= new(StringComparer.Ordinal))[label] = ReadText(ref reader);
@@ -80,24 +81,28 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
             use.Ignore(IgnoredAs.FailedRequest, file + " warnings",
                 $"{frame.At}: the response may be incomplete: {DataUse.Excerpt(ReadText(ref reader))}");
         else if (SeriesDepth(depth - 1) >= 0 && frame.PairCount < frame.TimeAndValue.Length)
-            frame.TimeAndValue[frame.PairCount++] = double.TryParse(
-                reader.ValueSpan, NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
-                ? number
-                : double.NaN;
+            frame.TimeAndValue[frame.PairCount++] = NumberOrNaN(reader.ValueSpan);
     }
+
+    private static double NumberOrNaN(ReadOnlySpan<byte> text) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number)
+            ? number
+            : double.NaN;
 
     /// <summary>
     /// The nesting depth of the Prometheus series that owns a sample array; -1 if the array is not a sample.
     /// </summary>
+    /// <param name="array">The array's nesting depth.</param>
     private int SeriesDepth(int array)
     {
         if (array >= 1 && frames[array].Name is "value") return array - 1;
         return array >= 2 && frames[array - 1].Name is "values" ? array - 2 : -1;
     }
 
+    /// <summary>Notes a query's empty <c>result</c>, or adds a sample <c>[TIME, "VALUE"]</c> to its series.</summary>
     private void CloseArray(Frame array)
     {
-        if (array.Name is "result" && Count == array.CountBefore && depth > 0) frames[depth - 1].IsEmptyResult = true;
+        if (array.Name is "result" && !HasRecords(array) && depth > 0) frames[depth - 1].IsEmptyResult = true;
         bool hasTimeAndValue = array.PairCount >= array.TimeAndValue.Length;
         int seriesDepth = hasTimeAndValue ? SeriesDepth(depth) : -1;
         if (seriesDepth < 0) return;
@@ -107,27 +112,35 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         (series.Samples ??= []).Add(new MetricSample(array.TimeAndValue[0], array.TimeAndValue[1]));
     }
 
+    /// <summary>Takes the object as the first of these that it can be: a series' labels, a series, a header, a header's protobuf timestamp, or a failed response.</summary>
     private void CloseObject(Frame frame)
     {
         Frame? outer = depth > 0 ? frames[depth - 1] : null;
         if (frame.Name is "metric" && outer is not null) outer.Labels = frame.Labels ?? new(StringComparer.Ordinal);
-        else if (frame.Labels is { } labels)
-        {
-            MetricSeries? series = metrics.SeriesOf(file, labels);
-            foreach (MetricSample sample in frame.Samples ?? []) series?.Add(sample.Seconds, sample.Value);
-            Count++;
-        }
+        else if (frame.Labels is { } labels) AddSeries(frame, labels);
         else if (frame[HeaderField.Height] is { } height && frame[HeaderField.Time] is { } time)
             AddHeader(frame, height, time);
-        else if (outer is not null && KeysOfField[(int)HeaderField.Time].Contains(frame.Key)
-            && frame["seconds"] is { } wholeSeconds)
-        {
-            // A protobuf timestamp is an object with seconds and nanos.
-            double seconds = Timestamps.ParseSeconds(wholeSeconds)
-                + (frame["nanos"] is { } nanos ? Timestamps.ParseSeconds(nanos) / 1e9 : 0);
-            outer.Values[frame.Key] = wholeSeconds with { Text = seconds.ToString("R", CultureInfo.InvariantCulture) };
-        }
-        else if (Count == frame.CountBefore) ReportFailedResponse(frame);
+        else if (outer is not null && frame.HasTimeKey && frame["seconds"] is { } wholeSeconds)
+            outer.Values[frame.Key] = ReadProtobufTimestamp(wholeSeconds, frame["nanos"]);
+        else if (!HasRecords(frame)) ReportFailedResponse(frame);
+    }
+
+    /// <summary>Whether a header, series or error response was found inside an object or array.</summary>
+    private bool HasRecords(Frame frame) => Count > frame.CountBefore;
+
+    private void AddSeries(Frame frame, SortedDictionary<string, string> labels)
+    {
+        MetricSeries? series = metrics.SeriesOf(file, labels);
+        foreach (MetricSample sample in frame.Samples ?? []) series?.Add(sample.Seconds, sample.Value);
+        Count++;
+    }
+
+    /// <summary>Joins the two fields of a protobuf timestamp into one value, in seconds.</summary>
+    private static YamlScalar ReadProtobufTimestamp(YamlScalar wholeSeconds, YamlScalar? nanos)
+    {
+        double seconds = Timestamps.ParseSeconds(wholeSeconds)
+            + (nanos is null ? 0 : Timestamps.ParseSeconds(nanos) / 1e9);
+        return wholeSeconds with { Text = seconds.ToString("R", CultureInfo.InvariantCulture) };
     }
 
     /// <summary>Reports an object without records if it is an error message or an empty query result.</summary>
@@ -148,7 +161,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
     {
         Header header = headers.Parse(height, time, frame[HeaderField.View], frame[HeaderField.Proposer]);
         // A full gRPC block repeats the height and time of the header within it.
-        if (Count > frame.CountBefore && headers.Current is [.., var inner])
+        if (HasRecords(frame) && headers.Current is [.., var inner])
         {
             if (inner.Height == header.Height)
                 headers.Current[^1] =
@@ -168,6 +181,7 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         int length = 0;
         foreach (byte character in name)
         {
+            // Setting this bit puts an ASCII letter in lower case, and leaves a digit as it is.
             if (char.IsAsciiLetterOrDigit((char)character)) letters[length++] = (char)(character | 0x20);
         }
 
@@ -194,13 +208,16 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         /// <summary>The time and value of a Prometheus sample.</summary>
         public double[] TimeAndValue { get; } = new double[2];
 
-        /// <summary>How many of those two have been read.</summary>
+        /// <summary>How many entries of <see cref="TimeAndValue"/> have been read.</summary>
         public int PairCount { get; set; }
 
         /// <summary>The index in <c>Keys</c> of this object's or array's key; -1 if that key is not read.</summary>
         public int Key { get; private set; }
 
         public string? Name => Key < 0 ? null : Keys[Key];
+
+        /// <summary>Whether this object is the value of a header's time field.</summary>
+        public bool HasTimeKey => KeysOfField[(int)HeaderField.Time].Contains(Key);
 
         public SourcePosition At { get; private set; }
 

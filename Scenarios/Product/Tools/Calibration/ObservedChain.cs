@@ -3,8 +3,7 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Calibration;
 
 /// <summary>A real network's block headers, merged and sorted by height.</summary>
-/// <remarks>The constructor aligns the files' clocks, corrects the timestamps after long halts, leaves out those of
-/// skewed clocks (misdated blocks), and derives the block intervals and the view rate from the rest.</remarks>
+/// <remarks>The constructor aligns the files' clocks, corrects the timestamps after long halts, leaves out the timestamps from skewed clocks (misdated blocks), and derives the block intervals and the view rate from the remaining headers.</remarks>
 internal sealed class ObservedChain
 {
     /// <summary>Two files are from the same chain if their timestamps for equal heights have a constant offset, within
@@ -28,6 +27,7 @@ internal sealed class ObservedChain
             Dictionary<ulong, Header> ofFile = new(files[file].Count);
             foreach (Header header in files[file])
             {
+                // A file may repeat a header, but only with the same time.
                 if (ofFile.TryAdd(header.Height, header) || ofFile[header.Height].Seconds == header.Seconds) continue;
                 throw header.At.Error(FormattableString.Invariant($"height {header.Height} has another time in line ")
                     + FormattableString.Invariant($"{ofFile[header.Height].At.Line}; keep one chain per file"));

@@ -26,6 +26,7 @@ internal sealed record RateChange(double Before, double After)
             // Skip stalls and restarts.
             if (rise <= 0 || time > 2.5 * medianStepSeconds) continue;
             (count, views, seconds) = (count + 1, views + rise, seconds + time);
+            // A window closes once it has both enough samples and enough time.
             if (count < WindowSamples || seconds < WindowSeconds) continue;
             windowViewTimes.Add(seconds / views);
             (count, views, seconds) = (0, 0, 0);

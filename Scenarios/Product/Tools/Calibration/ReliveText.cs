@@ -235,10 +235,9 @@ internal sealed class ReliveText(IReadOnlyList<Header> blocks, double? totalSeco
 
     private string ListOfflineIn(double from, double until)
     {
-        string names = Words.List(
-            [.. inference.Absences.Where(absence => absence.ShareOf(from, until) > 0).Select(NameOf).Distinct()]);
-        // That is how an empty list is worded.
-        return names is "nobody" ? "" : names;
+        string[] names =
+            [.. inference.Absences.Where(absence => absence.ShareOf(from, until) > 0).Select(NameOf).Distinct()];
+        return names is [] ? "" : Words.List(names);
     }
 
     private static string NameOf(Absence absence) => absence.Node

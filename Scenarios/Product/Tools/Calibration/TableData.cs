@@ -216,6 +216,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
                     Timestamps.ParseSeconds(Cell(row, timeColumn) ?? throw row[0].At.Error("this line has no time"));
                 for (int i = 0; i < Math.Min(row.Count, series.Length); i++)
                 {
+                    // The time column, and each column that names no metric, has no series.
                     if (series[i] is null || NumberIn(row[i]) is not { } value) continue;
                     metrics.CountSample(file.Name);
                     series[i]!.Add(seconds, value);

@@ -53,6 +53,7 @@ internal sealed class InputSensitivity
             assumption with { Instead = [.. assumption.Instead.Where(alternative => alternative.Study is not null)] });
         foreach ((string name, _, _) in ModelVariants.List(changingStudy))
         {
+            // Without an estimate for the base case, there is no verdict to reverse.
             if (baseShares is null) continue;
             Scenario varied = ResolveVariant(name);
             if (EstimateShares(varied) is not { } variedShares) continue;

@@ -62,7 +62,8 @@ internal sealed record Forecast(
             bool isOnTarget = Math.Abs(rate / targetRate - 1) < OnTargetTolerance;
             minutesOnTarget = isOnTarget && firstView >= recovery.FirstView ? minutesOnTarget + 1 : 0;
             endsOnTarget = isOnTarget;
-            if (minutesOnTarget < SettledMinutes || loweringTimes.Count + 1 >= minViewDurations.Count) continue;
+            bool hasLowerMinimum = loweringTimes.Count + 1 < minViewDurations.Count;
+            if (minutesOnTarget < SettledMinutes || !hasLowerMinimum) continue;
             loweringTimes.Add(minute + SecondsPerMinute);
             cruise.Config = cruise.Config with { MinViewDuration = minViewDurations[loweringTimes.Count] };
             minutesOnTarget = 0;

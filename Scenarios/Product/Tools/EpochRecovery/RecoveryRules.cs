@@ -48,6 +48,7 @@ internal static class RecoveryRules
         if (snapshot.CountActive(Role.Execution) == 1)
             problems.Add("one execution node is left, and a seal needs receipts from two");
         int collectors = snapshot.CountActive(Role.Collection);
+        // The lack of any collection node is already listed above.
         if (collectors > 0 && snapshot.Clusters is { } clusters && collectors < clusters)
             problems.Add(FormattableString.Invariant($"{clusters} clusters cannot be formed from {collectors} nodes"));
         HashSet<string> beaconKeyHolders = new(snapshot.BeaconHolders);

@@ -56,6 +56,7 @@ internal sealed class CheckCommand(
         CurrentResults current = new(file, run, baseline, output, error, columns);
         int fileSeedCode = current.Simulate(budget.Token);
         NewSeeds newSeeds = new(file, run, current.AsBaseline, output, error, columns);
+        // Higher exit codes mean that the simulation itself failed or was interrupted.
         bool hasAllFileRuns = fileSeedCode <= ExitCode.ExpectationMissed;
         int newSeedCode = hasAllFileRuns && options.NewSeeds > 0
             ? newSeeds.Simulate(options.Date, options.NewSeeds, budget.Token)

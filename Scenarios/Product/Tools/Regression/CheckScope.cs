@@ -67,6 +67,7 @@ internal sealed class CheckScope(Selection selection, IReadOnlyList<PlannedRun> 
         foreach (IGrouping<string, BaselineRun> runs in acceptedByScenario.Where(runs => Includes(runs.Key)))
         {
             if (FindSuccessor(runs.Key)?.Scenario is not { } successor || !selection.IsTagged(successor)) continue;
+            // "Not true" includes a baseline that stores no tags.
             if (WasAcceptedWithTag(runs.Key) is not true && SelectedTag is not null)
                 yield return $"{successor.NameInFile}: note: the baseline lacks its tag '{SelectedTag}'; after "
                     + "--accept, losing the tag fails this check";

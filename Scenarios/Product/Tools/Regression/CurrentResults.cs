@@ -228,6 +228,7 @@ internal sealed class CurrentResults(
         {
             Scenario variant = simulated.SelectVariants([bound.Condition]).FirstOrDefault(simulated).Scenario;
             bounds.Add(new CheckedBound(variant.Name, bound));
+            // Only the bounds under 'expect' have an entry in Expectations.
             if (bound.Key is not BoundKey.Expect) continue;
             Expectation expectation = variant.Expectations[bound.Entry];
             unmet.AddRange(bound.Check.FailingRuns.Select(check => (check.Key, expectation)));
@@ -284,7 +285,6 @@ internal sealed class CurrentResults(
 /// <remarks>No file is written if the results equal the previous snapshot.</remarks>
 internal sealed class CheckSnapshots(string folder)
 {
-    private const string DateFormat = "yyyy-MM-dd";
     private const string Extension = ".baseline";
 
     public void Save(DateOnly date, Baseline current)
@@ -342,14 +342,11 @@ internal sealed class CheckSnapshots(string folder)
         List<(DateOnly Date, string Path)> files = [];
         foreach (string path in Directory.EnumerateFiles(folder, $"*{Extension}"))
         {
-            bool isSnapshot = DateOnly.TryParseExact(Path.GetFileNameWithoutExtension(path), DateFormat,
-                CultureInfo.InvariantCulture, DateTimeStyles.None, out DateOnly date);
-            if (isSnapshot && date <= last) files.Add((date, path));
+            if (HistoryFolder.DateOf(path) is { } date && date <= last) files.Add((date, path));
         }
 
         return [.. files.OrderBy(file => file.Date)];
     }
 
-    private string PathOf(DateOnly date) =>
-        Path.Combine(folder, date.ToString(DateFormat, CultureInfo.InvariantCulture) + Extension);
+    private string PathOf(DateOnly date) => HistoryFolder.DatedPath(folder, date, Extension);
 }

@@ -32,6 +32,13 @@ internal sealed partial class HistoryFolder(string folder)
     /// <summary>Whether <see cref="Add"/> found no history files.</summary>
     public bool IsNew { get; private set; }
 
+    /// <summary>The date in a file's name, as in <c>2026-03-01.json</c>; null for any other name.</summary>
+    public static DateOnly? DateOf(string path) => DateOnly.TryParseExact(Path.GetFileNameWithoutExtension(path),
+        DateFormat, CultureInfo.InvariantCulture, DateTimeStyles.None, out DateOnly date) ? date : null;
+
+    public static string DatedPath(string folder, DateOnly date, string extension) =>
+        Path.Combine(folder, date.ToString(DateFormat, CultureInfo.InvariantCulture) + extension);
+
     /// <summary>Adds scenarios to the entry of a date. An unreadable file is never overwritten.</summary>
     /// <returns>All entries, by date.</returns>
     /// <exception cref="IOException">The entry was not written; the previous content remains.</exception>
@@ -44,8 +51,7 @@ internal sealed partial class HistoryFolder(string folder)
         bool mayWrite = true;
         foreach (string path in Directory.GetFiles(folder, "*.json").Order(StringComparer.Ordinal))
         {
-            if (!DateOnly.TryParseExact(Path.GetFileNameWithoutExtension(path), DateFormat,
-                CultureInfo.InvariantCulture, DateTimeStyles.None, out DateOnly date)) continue;
+            if (DateOf(path) is not { } date) continue;
             (HistoryEntry? storedEntry, string? newerFormat) = Read(path, date);
             if (storedEntry is not null)
             {
@@ -78,8 +84,7 @@ internal sealed partial class HistoryFolder(string folder)
         }
 
         if (mayWrite)
-            NewFile.Replace(
-                Path.Combine(folder, checkDate.ToString(DateFormat, CultureInfo.InvariantCulture) + ".json"),
+            NewFile.Replace(DatedPath(folder, checkDate, ".json"),
                 stream => JsonSerializer.Serialize(stream, entriesByDate[checkDate], Json.HistoryEntry));
         return [.. entriesByDate.Values];
     }

@@ -114,8 +114,7 @@ internal sealed class NewSeeds(
                 .Add(new RunNote(planned.Key, $"{planned.Name}: {text}; to reduce it: {batch.ShrinkLine(planned)}"));
     }
 
-    /// <summary>A scenario's cached runs as <c>run</c> would judge them, together with those of the file's seeds.
-    /// </summary>
+    /// <summary>A scenario's cached records, of both the new seeds and the file's seeds, completed as <c>run</c> would judge them.</summary>
     private static Dictionary<RunKey, RunRecord> LoadCompletedRecords(Batch batch, PlannedRun[] chosen,
         RecordStore records)
     {
@@ -134,11 +133,12 @@ internal sealed class NewSeeds(
             return codes.Where(code => !OccursWithAllFileSeeds(planned, code)).Select(RunFailureCode.Text)
                 .FirstOrDefault();
         IReadOnlyList<SharedSymptom> symptoms = Symptoms.GroupByKind(Symptoms.InSet(record.Measurement), ofRuns: 1);
-        // A symptom is new if any of the file's seeds has none, even if that seed misses the same expectation.
+        // This run's symptoms are new if any of the file's seeds has no unexpected symptom, even if that seed misses the same expectation.
         bool isNew =
             symptoms.Count > 0 && FileSeedRunsOf(planned).Any(fileRun => fileRun.UnexpectedSymptoms.Count == 0);
         foreach ((Expectation expectation, RunCheck check) in RunFailureCode.UnmetExpectations(planned, record))
         {
+            // A run that is merely slow, or whose rollout is unfinished, shows no harm.
             if (check.AwaitsRollout || !expectation.Limit.IsFailedBySymptom(record.Measurement)) continue;
             if (!isNew && OccursWithAllFileSeeds(planned, RunFailureCode.CodeOf(expectation))) continue;
             return symptoms.Count > 0 ? SymptomText.Clauses(symptoms).Text : DescribeMiss(expectation, check);

@@ -179,6 +179,7 @@ internal sealed record SafetyChange(RunKey Run, SafetyMeasure Measure, SafetyTal
             foreach (SafetyChange change in changes) yield return change;
             SafetyChange? wholeRun = inRun.Select(SumOverSeeds).OfType<SafetyChange>().FirstOrDefault();
             if (wholeRun is null || !Differs(wholeRun)) continue;
+            // A change in the window's metrics already reports a whole-run change in the same direction.
             if (!changes.Any(change => change.IsRise == wholeRun.IsRise)) yield return wholeRun;
         }
 

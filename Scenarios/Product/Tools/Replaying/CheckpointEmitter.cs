@@ -172,7 +172,7 @@ internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> DigestEntries, 
 /// <summary>A line-based diff of two texts.</summary>
 internal static class LineDifference
 {
-    /// <summary>The lines of both in order: '-' marks those of the older text only, '+' those of the newer.</summary>
+    /// <summary>The lines of both texts in order: '-' marks a line that only the older text has, '+' one that only the newer has.</summary>
     public static IEnumerable<string> Compare(IReadOnlyList<string> older, IReadOnlyList<string> newer)
     {
         int[,] commonLengths = ComputeCommonLengths(older, newer);

@@ -34,7 +34,7 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
         }
     }
 
-    /// <summary>What opens the runbook if the plan itself halted or had other symptoms; otherwise empty.</summary>
+    /// <summary>The warnings that open the runbook if the plan's own runs halted or had other symptoms; otherwise empty.</summary>
     public string Warning
     {
         get
@@ -63,6 +63,7 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
             + "struck or strikes"
         : HaltAnswer.AsPlanned;
 
+    /// <summary>The answer to <see cref="HaltQuestion"/>: an HCU's halt risk, or else what the plan's runs show, with closed-form estimates if their time is compressed.</summary>
     private string SimulatedAnswer
     {
         get
@@ -71,9 +72,8 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
             if (request.CompressionFactor != 1)
                 return new CompressedHaltAnswer(request, PlannedOutcome, preparations).Text;
             bool isSpork = request.Strategy is BySpork;
-            return new HaltAnswer(PlannedOutcome, isSpork,
-                preparations.DkgFailureWarning)
-            { Condition = Condition }.Text;
+            string? dkgFailure = preparations.DkgFailureWarning;
+            return new HaltAnswer(PlannedOutcome, isSpork, dkgFailure) { Condition = Condition }.Text;
         }
     }
 
@@ -86,14 +86,19 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
         if (IsBlocked) return [];
         string stopWarning = StopText.Warning(request), dkgFailure = preparations.DkgFailureWarning ?? "";
         string premise = request.Strategy is ByProtocolVersion ? ByProtocolVersion.DescribeAssumption(request) : "";
-        if (request.Plan.Steps.Count == 0)
+        bool hasNothingToRestart = request.Plan.Steps.Count == 0;
+        if (hasNothingToRestart)
             return [[LateNodes.ActivationQuestion, new LateNodes(request, request.Clusters).Verdict, premise]];
-        if (outcomes.Count == 0) return [[stopWarning], [BriefSheet.DraftNotice, dkgFailure, premise]];
-        if (conflicts.Count > 0)
+        bool isStillSimulating = outcomes.Count == 0;
+        if (isStillSimulating) return [[stopWarning], [BriefSheet.DraftNotice, dkgFailure, premise]];
+        bool runsOmitScheduledEvents = conflicts.Count > 0;
+        if (runsOmitScheduledEvents)
             return [["The simulation leaves out what the snapshot has scheduled.", stopWarning, Warning, dkgFailure,
                 premise]];
-        if (premise is "") return [[stopWarning, Warning], [HaltQuestion, SimulatedAnswer]];
-        return [[stopWarning, Warning],
-            [HaltQuestion, "That depends on the build.", premise, "If it passes that check:", SimulatedAnswer]];
+        bool dependsOnBuild = premise.Length > 0;
+        if (dependsOnBuild)
+            return [[stopWarning, Warning],
+                [HaltQuestion, "That depends on the build.", premise, "If it passes that check:", SimulatedAnswer]];
+        return [[stopWarning, Warning], [HaltQuestion, SimulatedAnswer]];
     }
 }

@@ -29,7 +29,7 @@ internal static class EarlyNodes
     /// state.</summary>
     private static IEnumerable<(RestartBatches, SimDuration)> ExecutorBatches(RunbookRequest request)
     {
-        int batchSize = Math.Max(1, request.RestartRule.CommitteeSize(Role.Execution) - 2);
+        int batchSize = Math.Max(1, request.RestartRule.CommitteeSize(Role.Execution) - RestartRule.ReceiptsPerSeal);
         NodeSpec[][] batches = [.. AlreadyUpgraded(request, Role.Execution).Chunk(batchSize)];
         SimDuration stateLoadTime =
             RollingTimes.CeilingToMinutes(Planning.StudyNetwork.Percentile99(request.Processing.LoadState));

@@ -22,9 +22,6 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
     /// <summary>The tolerated probability that the random cluster assignment stalls a cluster.</summary>
     private const double MaxStallChance = 0.01;
 
-    /// <summary>The number of execution receipts that a seal needs.</summary>
-    private const int ReceiptsPerSeal = 2;
-
     private readonly Inventory inventory = request.Inventory;
     private readonly RestartRule rule = new(request.Inventory, clusters);
 
@@ -88,7 +85,7 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
             Role.Consensus => rule.MaxOfflineNodes(role),
             Role.Collection =>
                 Enumerable.Range(0, total + 1).Last(outdated => ClusterStallChance(outdated, total) <= MaxStallChance),
-            Role.Execution => total - ReceiptsPerSeal,
+            Role.Execution => total - RestartRule.ReceiptsPerSeal,
             Role.Verification =>
                 Enumerable.Range(0, total + 1).Last(outdated => SecondsToHalt(outdated, total) >= SecondsPerDay),
             Role.Access => total - 1,

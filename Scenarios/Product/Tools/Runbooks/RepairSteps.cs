@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using FlowSim.Analysis.Report.Html;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Upgrades;
@@ -24,7 +23,7 @@ internal static class RepairSteps
     public static bool OffersEmergencySealing(RunbookRequest request) =>
         request is { Strategy: ByHeight, EmergencySealing: not true };
 
-    /// <summary>The steps that a runbook offers. Those of the usual repair come first, in their order.</summary>
+    /// <summary>The steps that a runbook offers: first those for an unknown cause, in their order, then the repair in turn and emergency sealing, then all others.</summary>
     public static IEnumerable<SheetStep> OfferedSteps(RunbookRequest request) => Runbook.StepsFor(IncidentCause.Unknown)
         .Union([RunbookStep.RepairInTurn, RunbookStep.EmergencySeal]).Union(Enum.GetValues<RunbookStep>())
         .Where(step => step != RunbookStep.EmergencySeal || OffersEmergencySealing(request))
@@ -48,7 +47,7 @@ internal static class RepairSteps
 
     /// <summary>What follows a failed last check. A verifier may have been right to reject chunks, or have had the
     /// wrong version for them.</summary>
-    public static string AfterLastCheck(RunbookRequest? request) =>
+    public static string AfterLastCheck(RunbookRequest request) =>
         "A verification node that rejected chunks of a diverged "
         + $"node, or of the other version, '{NodeScripts.UnapprovedPhrase}' until it restarts. "
         + "Once those blocks are sealed, "
@@ -56,9 +55,9 @@ internal static class RepairSteps
         + $"{DescribeStopRule(request, Role.Verification)} Those that wait for this restart count as working. "
         + $"With any other node, repeat the check while LAGGING improves, or else go to '{StallSteps.Heading}'";
 
-    /// <summary>When working nodes of some roles may stop, with a leading space; empty without an upgrade.</summary>
-    private static string DescribeStopRule(RunbookRequest? request, params Role[] roles) =>
-        request is null ? "" : string.Concat(roles.Select(role => $" {StopText.Condition(request.RestartRule, role)}"));
+    /// <summary>When working nodes of some roles may stop, with a leading space.</summary>
+    private static string DescribeStopRule(RunbookRequest request, params Role[] roles) =>
+        string.Concat(roles.Select(role => $" {StopText.Condition(request.RestartRule, role)}"));
 
     /// <summary>Null for a step that depends on the versions, which the cause's remedy describes.</summary>
     private static string? NameOf(RunbookStep step) => step switch
@@ -77,14 +76,13 @@ internal static class RepairSteps
 
     /// <summary>Whether this is a rolling or protocol-version upgrade, in which no height says which version a block
     /// needs.</summary>
-    public static bool IsRolling([NotNullWhen(true)] RunbookRequest? request) =>
-        request?.Strategy is NodeByNode and not AfterHeight;
+    public static bool IsRolling(RunbookRequest request) => request.Strategy is NodeByNode and not AfterHeight;
 
-    private static string VersionFor(string block, RunbookRequest? request) => IsRolling(request)
+    private static string VersionFor(string block, RunbookRequest request) => IsRolling(request)
         ? $"{request.VersionAfterRepair}, unless the coordinator names another version"
         : $"the version for {block}, or its fix if the coordinator names one";
 
-    private static SheetStep[] InstructionsFor(RunbookStep step, RunbookRequest? request) => step switch
+    private static SheetStep[] InstructionsFor(RunbookStep step, RunbookRequest request) => step switch
     {
         RunbookStep.RollBack => [.. RollBackSteps(request)],
         RunbookStep.Reverify => [new("Re-verify", Actor.Verification,
@@ -103,7 +101,7 @@ internal static class RepairSteps
         RunbookStep.Reexecute => [new("Re-execute", Actor.Execution,
             "Start the nodes of the rollback, each after any ledger service has logged 'ledger ready'. Use "
                 + $"{VersionFor("its next block", request)}.", NodeScripts.StateCommand,
-            (request?.Strategy is ByHeight ? "HEALTHY, or a node on the old version stops at the height." : "HEALTHY.")
+            (request.Strategy is ByHeight ? "HEALTHY, or a node on the old version stops at the height." : "HEALTHY.")
                 + " Loading the state takes minutes: wait for it before you repeat any step.",
             "After DIVERGED, copy the state of a node that matches the seal.")],
         RunbookStep.FinishUpgrade =>
@@ -134,7 +132,7 @@ internal static class RepairSteps
         _ => [],
     };
 
-    private static IEnumerable<SheetStep> RollBackSteps(RunbookRequest? request)
+    private static IEnumerable<SheetStep> RollBackSteps(RunbookRequest request)
     {
         string nodes = IsRolling(request)
             ? $"Stop each node that diverged. In a stall, also stop all that ran {request.Suspicion.Faulty}, unless "
@@ -164,7 +162,7 @@ internal static class RepairSteps
                 + "EMPTY_DIR", "'successfully trimmed WAL', and an older checkpoint remains.", RestoreBackupAdvice);
     }
 
-    private static string DescribeFinish(RunbookRequest? request) => IsRolling(request)
+    private static string DescribeFinish(RunbookRequest request) => IsRolling(request)
         ? "Check every node that was restarted, and every execution node."
         : "Unless the upgrade is called off, give reverted nodes the new or fixed version. A verification node "
             + "re-verifies with it, on another fresh copy of that backup, once the block before the height is sealed. "

@@ -3,14 +3,16 @@ using FlowSim.HotStuff;
 namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>How many nodes of each role may restart together in the whole network without stalling it.</summary>
-/// <remarks>The limits are those of the findings, whose studies are in Library/Studies: late-operators.yaml for
-/// consensus nodes, cluster-restarts.yaml for collection nodes, and rolling-plan.yaml for execution nodes.</remarks>
+/// <remarks>The limits come from the studies in Library/Studies: late-operators.yaml for consensus nodes, cluster-restarts.yaml for collection nodes, and rolling-plan.yaml for execution nodes.</remarks>
 /// <param name="clusters">The number of collection clusters.</param>
 internal sealed class RestartRule(Inventory inventory, int clusters)
 {
     /// <summary>The weight of the consensus nodes, or of a cluster, that may be offline, in percent. With more,
     /// timeouts back off and the chain stalls for minutes, long before the quorum is lost.</summary>
     public const int MaxOfflinePercent = 15;
+
+    /// <summary>The number of execution receipts that a seal needs.</summary>
+    public const int ReceiptsPerSeal = 2;
 
     /// <summary>The fewest nodes of equal weight of which one may be offline.</summary>
     private const int SmallestCommittee = (100 + MaxOfflinePercent - 1) / MaxOfflinePercent;
@@ -22,7 +24,7 @@ internal sealed class RestartRule(Inventory inventory, int clusters)
     public static int MinNodesToSpareOne(Role role) => role switch
     {
         Role.Consensus or Role.Collection => SmallestCommittee,
-        Role.Execution => 3,
+        Role.Execution => ReceiptsPerSeal + 1,
         Role.Verification => Preparations.VerifiersPerChunk,
         _ => 2,
     };

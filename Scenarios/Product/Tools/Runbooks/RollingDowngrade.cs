@@ -9,8 +9,6 @@ internal static class RollingDowngrade
 {
     public const string RolledBackScenario = "diverged", ReinstalledScenario = "reinstall-only";
 
-    private const int ReceiptsPerSeal = 2;
-
     /// <summary>The block at which a node has diverged before the downgrade begins.</summary>
     private const int DivergenceHeight = 10;
 
@@ -25,7 +23,7 @@ internal static class RollingDowngrade
         SimDuration restart =
             RollingTimes.CeilingToMinutes(new RestartTimes(request).TimeUntilCaughtUp(RestartTimes.DefaultDowntime));
         return new ExecutionTurns(restart,
-            SoakPlan: null) { SingleNodeTurns = Math.Max(0, ReceiptsPerSeal - trustedNodes) };
+            SoakPlan: null) { SingleNodeTurns = Math.Max(0, RestartRule.ReceiptsPerSeal - trustedNodes) };
     }
 
     /// <summary>Three variants: the abandoned version has a random bug; one node has already diverged and is rolled
@@ -52,7 +50,7 @@ internal static class RollingDowngrade
         string condition = $"If {divergedNode.Name} has diverged under {plan.PreviousVersion}, and";
         SimDuration repairTime = RollbackTime + plan.StepWithTurns!.Turns!.RestartTime;
         int otherExecutors = plan.Inventory.NodesOf(Role.Execution).Count(candidate => candidate.Weight > 0) - 1;
-        bool hasSpare = otherExecutors > ReceiptsPerSeal;
+        bool hasSpare = otherExecutors > RestartRule.ReceiptsPerSeal;
         // With a spare node, the other nodes' turns need not wait for the repair.
         if (!hasSpare) repairTime += reloadTime;
         UpgradePlan rolloutOfOthers =

@@ -165,6 +165,7 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
         List<string> sentences = [.. haltingVariants.Select(DescribeHalts)];
         sentences.AddRange(VariantSymptoms());
         if (request.Strategy is NodeByNode && !isCompressed) sentences.AddRange(DescribeOverruns());
+        // A halting variant already has its sentence.
         if (!isCompressed && !haltingVariants.Contains(slowest) && IsLonger(RecoveryOf(slowest), RecoveryOf(Planned)))
             sentences.Add($"{slowest.Scenario.Condition}, " + (RecoveryOf(slowest).IsOver
                 ? $"the network is back to normal after {FormatRecovery(slowest)} instead of {FormatRecovery(Planned)}."

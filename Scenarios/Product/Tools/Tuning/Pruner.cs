@@ -41,6 +41,7 @@ internal sealed class Pruner(Point reference, IReadOnlyList<int> revertOrder, Pr
             {
                 Point reverted =
                     new([.. kept.Levels.Select((level, i) => i == parameter ? reference.Levels[parameter] : level)]);
+                // Skip a revert that changes nothing, or that would turn the set into the reference itself.
                 if (reverted.Equals(kept) || reverted.Equals(reference) || !isAccepted(reverted) || !canAfford())
                     continue;
                 if (!Beats(kept, reverted, noise) && !Beats(set, reverted, noise)) kept = reverted;

@@ -88,6 +88,7 @@ internal sealed class FileReports(
         string[] failingScenarios =
             [.. results.Where(result => result.Problems.Count > 0).Select(result => result.Scenario)];
         bool namesFailing = scenarios.Count > 1 && failingScenarios.Length > 0;
+        // Higher exit codes mean that the command itself failed or was interrupted.
         if (code > ExitCode.ExpectationMissed) warn(errorText);
         else warn(namesFailing ? $"Halts or failed checks in the file: {string.Join(", ", failingScenarios)}." : null);
         return true;

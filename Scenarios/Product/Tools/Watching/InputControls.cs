@@ -13,7 +13,7 @@ namespace FlowSim.Scenarios.Watching;
 /// <remarks>An input is written in a layer: the scenario itself, a set or a condition. A control of the environment
 /// changes all sets, one of a set changes only the candidate (the set being edited), and one of a condition changes
 /// that condition. A study is an <c>upgrade-study</c>.</remarks>
-/// <param name="addsSets">Whether edits add a set; otherwise those of a study change the scenario.</param>
+/// <param name="addsSets">Whether edits add a set; otherwise a study's edits change the scenario itself.</param>
 internal sealed class InputControls(YamlMapping scenarioYaml, Scenario scenario, NamedSet[] sets, bool addsSets)
 {
     private const string Automatic = "auto", ConditionsKey = "conditions";
@@ -64,7 +64,7 @@ internal sealed class InputControls(YamlMapping scenarioYaml, Scenario scenario,
         }
     }
 
-    /// <summary>The scenario's own keys, which follow those of its sets in <c>layers</c>.</summary>
+    /// <summary>The scenario's own keys, which are the last entry of <c>layers</c>, after its sets' keys.</summary>
     private YamlMapping ScenarioLayer => layers[^1];
 
     private EnvironmentControls CommonControls => field ??= new(sets, sweptInputs);

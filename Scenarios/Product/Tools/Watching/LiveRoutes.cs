@@ -35,7 +35,7 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
             ? ReportResponse(state.Scenario!.FileName, screen.Blocks)
             : PageResponse.Refused(HttpStatusCode.Conflict, "the results are not final"),
         "live/state" => await Poll(ParseRevision(query("after")), ParseRevision(query("drawn"))).ConfigureAwait(false),
-        // While the user's file is broken, the draft is that of its last valid version.
+        // While the user's file is broken, this serves the draft of the file's last valid version.
         "live/scenario" => session.State is { ControlError: null, Draft: { } draft }
             ? new PageResponse("application/yaml", draft.Text)
             : PageResponse.Refused(HttpStatusCode.Conflict, "a value is invalid"),

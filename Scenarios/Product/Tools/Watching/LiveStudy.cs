@@ -146,6 +146,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         if (record is null && failure is null) return false;
         if (!ScenarioRuns.ShowsViews(run.Scenario)) record = record?.Compact(keepsTimeline: true);
         bool isNew = finished.TryAdd(KeyOf(run), (record, failure));
+        // A run without a record has failed, which counts as a symptom.
         if (isNew && !run.IsControl && (record is null || HasSymptom(run, record.Measurement)))
             seedsWithSymptoms.Add(run.Spec.Seed);
         return true;
@@ -155,9 +156,10 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     /// </summary>
     private static (RunKey Key, bool IsControl) KeyOf(PlannedRun run) => (run.Key, run.IsControl);
 
-    /// <summary>A condition is meant to disturb the network, so under one only a halt or worse counts.</summary>
+    /// <summary>Whether a run has a symptom. A condition is meant to disturb the network, so under a condition only a fork, an incorrect seal or a halt counts.</summary>
     private static bool HasSymptom(PlannedRun run, Measurement measured) =>
-        Symptoms.Detect([measured]).Any(symptom => run.Scenario.Variant is null || symptom.Kind <= SymptomKind.Halt);
+        Symptoms.Detect([measured]).Any(symptom => run.Scenario.Variant is null
+            || symptom.Kind is SymptomKind.Fork or SymptomKind.IncorrectSeal or SymptomKind.Halt);
 
     /// <summary>Evaluates the leading seeds whose runs have all finished; null if no seed was added.</summary>
     private LiveScreen? Evaluate()
