@@ -2,8 +2,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Arranges a <see cref="ComposedAnswer"/> into the parts that every format prints, and into those of
-/// <c>--details</c>.</summary>
+/// <summary>Arranges a <see cref="ComposedAnswer"/> into the parts that every format prints, and the further parts that <c>--details</c> adds.</summary>
 internal static class Composer
 {
     public static AnswerParts PartsOf(ComposedAnswer answer)

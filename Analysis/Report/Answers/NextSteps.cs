@@ -107,6 +107,7 @@ internal static class NextSteps
     private static bool CanCompare(ScenarioResult result)
     {
         bool isSweptStudy = result.Arms is [{ Factors.Count: > 0 }, ..];
+        // `compare` needs a named primary metric, and plain sets: no sweep, map, grid, search or model variants.
         if (result.HasDefaultMetric || !result.HasOnlyOwnSets || isSweptStudy) return false;
         if (result.Subject is not (AnswerSubject.Metrics or AnswerSubject.Risk or AnswerSubject.Impact)) return false;
         return !(result.Subject.IsUpgrade() && CannotMoreSeedsHelp(result, result.Decision!));
@@ -129,8 +130,7 @@ internal static class NextSteps
             : Invariant($"a verdict would take over {SeedsNeeded.Max}");
     }
 
-    /// <summary>The metric to suggest for <c>decides</c>. Under a temporary disturbance a latency becomes that of its
-    /// worst window: the plain one would rank plans by the time after them, in which they are alike.</summary>
+    /// <summary>The metric to suggest for <c>decides</c>. Under a temporary disturbance, <c>tx-seal-p99</c> becomes <c>tx-seal-p99:worst</c>: without a period, the sets would be ranked by the time after the disturbance, in which they are alike.</summary>
     private static string MetricToSuggest(ScenarioResult result, string metric) =>
         PeriodMetrics.IsLatency(metric) && SamplePeriods.FindAll(result).Any(sample => sample.HasTemporaryDisturbance)
             ? PeriodMetrics.In(metric, Period.Worst).Name

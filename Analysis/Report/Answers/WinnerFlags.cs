@@ -16,8 +16,7 @@ internal sealed record WinnerFlags(string Set, string Lines, bool NeedsRelease)
             .Select(label => answer.Context.FindFlags(labels.SetOf(label)!)).OfType<WinnerFlags>();
     }
 
-    /// <summary>Those of the sets that an Answer favours which have won, and are not merely ahead. Both sides of a
-    /// trade-off count, and so do the flags that a search advises until a release.</summary>
+    /// <summary>The favoured sets that have won, and are not merely ahead. Both sides of a trade-off count as winners, and so do the flags that a search advises until a release.</summary>
     private static IEnumerable<string> ListWinners(ScenarioResult result, IReadOnlyList<string> favoured) =>
         result switch
         {

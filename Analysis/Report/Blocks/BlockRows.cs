@@ -38,7 +38,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
             .Select(entry => entry.Second!)];
         bool isInPercent = !isDetailed && shownChanges is not [] && shownChanges.All(PairedChange.CanShowInPercent);
         rows = [.. rows.Zip(contrasts, (row, change) => WithChangeFromBaseline(row, change, isInPercent))];
-        // A set's own interval says nothing about its verdict, so Results has that of the change instead.
+        // A set's own interval says nothing about its verdict, so Results prints only the paired change's interval.
         if (!isDetailed && printedContrasts is not [] && !ComparesLevels)
             rows = Array.ConvertAll(rows, WithoutInterval);
         return (rows, ComparesLevels ? ""

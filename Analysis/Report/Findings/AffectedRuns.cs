@@ -12,7 +12,7 @@ internal static class AffectedRuns
 {
     private const string Unknown = "not identified";
 
-    /// <summary>Completes an occurrence with its runs. A finding that is not about single runs has none.</summary>
+    /// <summary>Fills in the runs that an occurrence affects. A finding that is not about single runs is returned unchanged.</summary>
     public static Occurrence WithRuns(FindingRule rule, Occurrence occurrence, ScenarioResult result)
     {
         if ((occurrence.AffectsRun ?? rule.AffectsRun) is not { } isAffected) return occurrence;

@@ -66,10 +66,10 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>The overload of the median run, in a finding on that symptom.</summary>
     public Overload? Overload { get; init; }
 
-    /// <summary>Whether only a growing latency suggests an overload, which is no symptom.</summary>
+    /// <summary>Whether the only sign of an overload is a growing latency. Such a trend does not count as a symptom.</summary>
     public bool IsTrendOnly { get; init; }
 
-    /// <summary>What changed no run, in a finding on that.</summary>
+    /// <summary>The input that changed no run; null unless the finding is about such an input.</summary>
     public UnchangedInput? UnchangedInput { get; init; }
 
     /// <summary>An affected run that has no measurement, as it violated an invariant.</summary>

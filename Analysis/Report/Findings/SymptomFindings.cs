@@ -10,8 +10,7 @@ namespace FlowSim.Analysis.Report;
 internal static class SymptomFindings
 {
     /// <summary>A detector for a kind of symptom.</summary>
-    /// <param name="detectInArms">Detects the symptom in the arms of an upgrade, where it can also name strata and the
-    /// window. Its occurrences replace those of the same scopes.</param>
+    /// <param name="detectInArms">Detects the symptom in the arms of an upgrade, where it can also name strata and the window. Where it finds the symptom in a set and condition, the general detector skips that set and condition.</param>
     public static Func<ScenarioResult, IEnumerable<Occurrence>> Detect(
         SymptomKind kind, Func<ScenarioResult, IEnumerable<Occurrence>>? detectInArms = null) => result =>
     {
@@ -63,7 +62,7 @@ internal static class SymptomFindings
     }
 
     private static bool FellBackAfterFailedDkg(Measurement run) => run[Metrics.EpochMetrics.DkgSuccess.Name] < 1
-        && run.ForkedSince is null && !CensoredValues.EndsHalted(run)
+        && !RunDelays.HasForkedOrHalted(run)
         && Symptoms.Detect(run).Any(symptom => symptom.Cause?.Cause is StallCause.EpochFallback);
 
     public static RichText SayCrashLoops(FindingText text) =>

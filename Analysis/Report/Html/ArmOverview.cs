@@ -104,8 +104,7 @@ internal sealed class ArmOverview(ScenarioResult result)
         Contrast? ChangeOf(StudyArm arm) => result.Find(mainMetric, arm.Set)?.VersusBaseline;
     }
 
-    private static string WithFlowGoMark(string name, StudyArm arm) =>
-        name + (arm.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);
+    private static string WithFlowGoMark(string name, StudyArm arm) => ArmLabels.WithFlowGoMark(name, arm.IsInFlowGo);
 
     private double? MainValueOf(StudyArm arm) => result.Find(mainMetric, arm.Set)?.Estimate?.Value;
 

@@ -66,7 +66,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     private KeyNumber? RecoveryCard()
     {
         if (Largest(Recovery.Time) is not { } time) return null;
-        // Unless the scenario asks for the schedule's recovery, Results has that of the whole network.
+        // Unless the scenario asks for the schedule's recovery time, Results shows the whole network's. The card then does too, and moves the schedule's to a note.
         string? scheduleNote = null;
         if (!ReportedMetrics.ForQuestion(result).Contains(time.Metric)
             && result.Find(RunPeriods.RecoveryLength, set, time.Condition) is { Estimate: not null } networkRecovery)
@@ -100,7 +100,7 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     private KeyNumber Card(MetricEstimate estimate, string value, params string?[] notes) => new(
         KeyMetricText.Heading(PeriodMetrics.WithoutPeriod(estimate.Metric))
             + (IsAfterDisturbance(estimate) ? " after recovery" : ""),
-        result.Sets.Count == 1 ? null : set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo), value,
+        result.Sets.Count == 1 ? null : ArmLabels.WithFlowGoMark(result, set), value,
         string.Join('\n', notes.OfType<string>()))
     { Set = set };
 

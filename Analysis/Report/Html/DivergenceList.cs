@@ -49,7 +49,7 @@ internal sealed record DivergenceList(double From, double Until, IReadOnlyList<L
     }
 }
 
-/// <summary>An arm's divergences. If <c>IsCut</c>, only those of the first seeds are listed.</summary>
+/// <summary>An arm's divergences. If <c>IsCut</c>, the list covers only the first seeds.</summary>
 internal sealed record ListedArm(string Name, string Scenario, string Set, bool IsCut, IReadOnlyList<ListedCase> Cases);
 
 /// <summary>A divergence, and whether it counts in the rate for its kind of event.</summary>

@@ -78,7 +78,7 @@ internal sealed record SeedRow(string Label, string Scenario, string Set, string
         string counts =
             Invariant($"{mechanism.OrderingsWith(OrderingOutcome.Diverges).Length} of {mechanism.Orderings.Count} ")
             + (stuck == 0 ? "diverged" : Invariant($"diverged, {stuck} stuck"));
-        string label = mechanism.Name + (mechanism.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");
+        string label = ArmLabels.WithFlowGoMark(mechanism.Name, mechanism.InFlowGo is not FlowGoSupport.No);
         return new SeedRow(label, scenario, mechanism.Name, counts, squares,
             CountOutcomes(squares.OfType<SeedSquare>()));
     }

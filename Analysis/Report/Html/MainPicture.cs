@@ -41,6 +41,7 @@ internal static class MainPicture
         ScenarioResult labelled = new ArmLabels(result).Labelled();
         Outcomes outcomes = new(labelled, FindingCatalogue.DetectAll(labelled, isShort: true));
         OutcomeRank? worstRank = outcomes.Reported.FirstOrDefault()?.Rule.Rank;
+        // Ranks are ordered gravest first. Without an outcome the rank is null, and the comparison is false.
         bool isDivergenceOrWorse = worstRank <= OutcomeRank.Divergence;
         if (isDivergenceOrWorse && result.Divergence is not null)
             return DivergencePicture.Draw(result, runs);

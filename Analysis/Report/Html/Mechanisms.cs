@@ -10,8 +10,7 @@ namespace FlowSim.Analysis.Report.Html;
 internal sealed record Mechanisms(
     string Title, string Heading, IReadOnlyList<string> Columns, IReadOnlyList<MechanismRow> Rows) : Chart
 {
-    /// <summary>The overview of a study of orderings: the table of limitations, and that of all orderings in a
-    /// tab.</summary>
+    /// <summary>The overview of a study of orderings: the table of limitations, and a tab with the table of all orderings.</summary>
     public static Overview OverviewOf(LimitationsResult result)
     {
         string[] columns = [.. result.Mechanisms.Select(mechanism => mechanism.Name)];

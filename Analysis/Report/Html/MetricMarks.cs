@@ -160,8 +160,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
         ? new MetricFormatter(periodMetric.Latency.Name, []).Axis
         : Axis;
 
-    /// <summary>Whether the metric exists under a condition. An undisturbed condition has no recovery, and its single
-    /// latency is shown as that of the period "after".</summary>
+    /// <summary>Whether the metric exists under a condition. An undisturbed condition has no recovery, and its one latency is shown under the period "after".</summary>
     private bool ExistsUnder(string condition)
     {
         if (disturbedSamples is [] || IsDisturbed(condition)) return true;
@@ -215,6 +214,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     private Zone? ExpectedZone(string condition) => ZoneOf("expected",
         from expectation in result.Expectations
         where expectation.Metric == metric && condition == result.Conditions[0]
+        // The zone spans all rows, so an expectation for one of several sets gets none.
         where expectation.IsOnBaseCaseValue && (expectation.Set is null || result.Sets.Count == 1)
         select new Limit(MetricCatalogue.Named(metric), expectation.Min, expectation.Max));
 

@@ -37,7 +37,7 @@ internal sealed record ReplayChart(IReadOnlyList<Choice> Choices, IReadOnlyList<
     /// <summary>Builds the tab, which opens on the first run. Runs under a condition add a selector.</summary>
     /// <param name="factorNames">The names of the selectors that identify a set, such as a sweep's factors.</param>
     /// <param name="factorValuesOf">Gives a set's value in each of those selectors.</param>
-    /// <param name="baseCase">The scenario without a condition; null for that of the first run.</param>
+    /// <param name="baseCase">The name of the scenario without a condition; null for the first run's scenario.</param>
     internal static ReplayChart Of(IReadOnlyList<PlayedRun> shown, IReadOnlyList<string> sets,
         IReadOnlyList<string> factorNames,
         Func<string, IReadOnlyList<string>> factorValuesOf, string? baseCase = null)

@@ -91,7 +91,7 @@ internal sealed class SchedulePicture(ScenarioResult result, Overlay overlay)
 
     private TimeLine LineOf(OverlaidSet set, IEnumerable<double[]> points)
     {
-        string name = SweepLabels.InFull(result, set.Set) + (result.IsInFlowGo(set.Set) ? "" : ArmLabels.NotInFlowGo);
+        string name = ArmLabels.WithFlowGoMark(result, set.Set, SweepLabels.InFull(result, set.Set));
         return new(name, Pen.OfSet(Series.OfSet(result, set.Set, name)), [.. points]);
     }
 

@@ -36,8 +36,7 @@ internal sealed record Series(string Name, int Colour)
 
     /// <summary>A set's name in a chart, marked if it needs a change to flow-go.</summary>
     public static string LabelOf(ScenarioResult result, string set) =>
-        (result.Arms.FirstOrDefault(arm => arm.Set == set)?.Label ?? set)
-        + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
+        ArmLabels.WithFlowGoMark(result, set, result.Arms.FirstOrDefault(arm => arm.Set == set)?.Label);
 
     private static bool HasSeveralSweepLines(ScenarioResult result) => result.Arms.Any(arm => arm.Factors.Count > 0)
         ? result.Arms.Any(arm => arm.Series != result.Arms[0].Series)

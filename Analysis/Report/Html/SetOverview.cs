@@ -20,6 +20,13 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
     /// <summary>Up to this many sets all get a latency curve. Of more, only the leading ones do.</summary>
     private const int MaxSetsWithCurves = 8;
 
+    /// <summary>The transaction metrics that are no latencies.</summary>
+    private static readonly MetricDefinition[] TransactionCounts =
+    [
+        PipelineMetrics.Throughput, PipelineMetrics.Unsealed, PipelineMetrics.Refused, TransactionHarm.Slow,
+        LossMetrics.Expired, LossMetrics.Dropped, LossMetrics.Lost,
+    ];
+
     /// <summary>
     /// The set that the report's conclusion describes. Of two paired sets, this is never the baseline.
     /// </summary>
@@ -137,7 +144,8 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
                     : new MetricFormatter(contrast);
             string label = (contrast is null ? format.Label : format.ComparedLabel)
                 + PeriodText.Over(result, metric, BaseCase) + MetricFormatter.Under(BaseCase, result);
-            string? name = result.Sets.Count == 1 ? null : WithFlowGoMark(set, SweepLabels.Find(result, set)?.Whole);
+            string? name = result.Sets.Count == 1 ? null
+                : ArmLabels.WithFlowGoMark(result, set, SweepLabels.Find(result, set)?.Whole);
             yield return contrast is null
                 ? new KeyNumber(label, name, format.Cell(metricEstimate.Estimate).Text,
                     DescribeUncertainty(metricEstimate, format))
@@ -190,7 +198,8 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         LatencyCurve[] curves = result.Sets.Count == 1
             ? [.. result.Conditions.Select(name => CurveOf(Series.OfCondition(result, name), Baseline, name))]
             : [.. (onlySet is null ? DrawnSets() : [Baseline, onlySet]).Distinct()
-                .Select(set => CurveOf(Series.OfSet(result, set, WithFlowGoMark(set)), set, condition))];
+                .Select(set =>
+                    CurveOf(Series.OfSet(result, set, ArmLabels.WithFlowGoMark(result, set)), set, condition))];
         if (curves.All(curve => curve.Seconds.Count < 2)) return null;
         bool hasSeveralSets = result.Sets.Count > 1;
         string title = "Finality latency"
@@ -246,7 +255,12 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
 
     /// <summary>The latency by stage, if the first metric is a transaction metric.</summary>
     private StageLatencyChart? StageChartIfRelevant() => comparison is not null && Metrics is [var first, ..]
-        && first.StartsWith("tx-", StringComparison.Ordinal) ? StageLatencyChart.Of(comparison.Study) : null;
+        && IsTransactionMetric(first) ? StageLatencyChart.Of(comparison.Study) : null;
+
+    private static bool IsTransactionMetric(string metric) =>
+        PeriodMetrics.KindOf(metric) is LatencyKind.TxSubmission or LatencyKind.TxFinality or LatencyKind.TxExecution
+            or LatencyKind.TxSoftFinality or LatencyKind.TxSeal
+        || TransactionCounts.Any(count => count.Name == PeriodMetrics.WithoutPeriod(metric));
 
     /// <summary>The metric of the conclusion and the primary ones, and further ones if the rows are few.</summary>
     private IEnumerable<string> ChartedMetrics
@@ -261,9 +275,6 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
 
     internal static string ConfidenceSuffixOf(ScenarioResult result) =>
         result.Seeds < Median.MinRuns ? "" : Invariant($", {100 * Median.Confidence:0}% CI");
-
-    private string WithFlowGoMark(string set, string? label = null) =>
-        (label ?? set) + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo);
 
     private SetSample? RunsOf(string set, string condition)
     {

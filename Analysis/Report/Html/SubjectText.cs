@@ -21,7 +21,7 @@ internal sealed record SubjectText(string Headline, IReadOnlyList<string> Drawba
         Contrast[] contrasts = [.. cardContrasts
             .Where(contrast => (contrast.Set, contrast.Reference) == (first.Set, first.Reference))
             .Select(labels.Relabel)];
-        string name = contrasts[0].Set + (result.IsInFlowGo(first.Set) ? "" : ArmLabels.NotInFlowGo)
+        string name = ArmLabels.WithFlowGoMark(result, first.Set, label: contrasts[0].Set)
             + (SetBadge.Of(result, first.Set) is { Problems: not "" } badge ? $" ({badge.Text})" : "");
         Drawback[] drawbacks = [.. Drawback.FindAll(comparison.Variants, first.Set, first.Reference)
             .Where(drawback => DrawbackText.IsReported(drawback)

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Report.Html;
 /// <param name="arms">The points, in the order of the first factor. A set of a plain sweep is made an arm too.</param>
 internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 {
-    /// <summary>With more panels under one condition, a chart keeps the first ones and that of the best cell.</summary>
+    /// <summary>With more panels than this under one condition, a chart keeps the first panels and the best cell's panel.</summary>
     private const int MaxPanels = 24;
 
     /// <summary>The names of the lines.</summary>
@@ -122,7 +122,7 @@ internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
         return facet with { Title = string.Join(", ", names.Where(name => name.Length > 0)), Notes = [.. notes] };
     }
 
-    /// <summary>The remarks on a point that its mark cannot show, such as why it has none.</summary>
+    /// <summary>The remarks on a point that its mark cannot show, such as why the point has no mark.</summary>
     private IEnumerable<string> Remarks(StudyArm arm, ChartRow row)
     {
         if (row.Marks is []) yield return ChartRow.JoinRemarks(row.Caption, row.Problems);

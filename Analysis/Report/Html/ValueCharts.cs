@@ -74,7 +74,7 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
     {
         Facet[] axes = [.. metrics.Select(metric => AxisOf(metric, condition, isRanked))];
 
-        // The title and labels must be those of the condition, which a weighted sum does not have.
+        // The title and labels must name the condition. A weighted sum covers all conditions, so the next metric's facet is used instead.
         Facet facet = axes[metrics[0].IsWeighted ? 1 : 0];
         ChartRow[] points = [.. facet.Rows.Select((row, set) => row with { Text = DescribeCaveats(set), Marks = [] })];
         return [.. axes.Skip(1).Select(verticalAxis => new TradeView(facet.Title, axes[0], verticalAxis, points))];

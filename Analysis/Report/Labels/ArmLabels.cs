@@ -117,7 +117,7 @@ internal sealed class ArmLabels
     };
 
     private string WithMark(string set, string name) =>
-        marksNotInFlowGo && !result.IsInFlowGo(set) ? name + NotInFlowGo : name;
+        marksNotInFlowGo ? WithFlowGoMark(result, set, name) : name;
 
     private string Relabel(string set) => labelsBySet.GetValueOrDefault(set, set);
 
@@ -189,6 +189,13 @@ internal sealed class ArmLabels
     public static StudyArm ArmOf(ScenarioResult result, string set) => result.Arms.First(arm => arm.Set == set);
 
     /// <summary>An arm's name, marked if flow-go lacks its strategy or safeguard.</summary>
-    public static string NameWithFlowGoMark(DivergenceArm arm) =>
-        arm.Name + (arm.Drawback is null ? "" : NotInFlowGo);
+    public static string NameWithFlowGoMark(DivergenceArm arm) => WithFlowGoMark(arm.Name, arm.Drawback is null);
+
+    /// <summary>A set's name, or else the given label, marked if the set needs a change to flow-go.</summary>
+    public static string WithFlowGoMark(ScenarioResult result, string set, string? label = null) =>
+        WithFlowGoMark(label ?? set, result.IsInFlowGo(set));
+
+    public static string WithFlowGoMark(string name, bool isInFlowGo) => isInFlowGo ? name : name + NotInFlowGo;
+
+    public static string Under(DivergenceArm arm, bool namesArm) => namesArm ? $" under {arm.Name}" : "";
 }

@@ -71,7 +71,7 @@ internal sealed record CurveLine(string Name, IReadOnlyList<(string Set, FactorL
     }
 
     private static string MarkIfNotInFlowGo(ScenarioResult result, string set, string name) =>
-        name is "" || result.IsInFlowGo(set) ? name : name + ArmLabels.NotInFlowGo;
+        name is "" ? "" : ArmLabels.WithFlowGoMark(result, set, name);
 
     private static CurveLine[] ListAlong(ScenarioResult result, string axis)
     {

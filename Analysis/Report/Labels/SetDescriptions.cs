@@ -92,7 +92,7 @@ internal sealed class SetDescriptions(ScenarioResult result)
         }
     }
 
-    /// <summary>A set's own name, and those of its arms and series.</summary>
+    /// <summary>A set's own name, and the names of its arms and series.</summary>
     private static IEnumerable<string> ListNames(ScenarioResult result, string set) =>
     [
         set,

@@ -3,6 +3,7 @@ using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.RunDelays;
 
 namespace FlowSim.Analysis.Report;
 
@@ -45,7 +46,7 @@ internal sealed class ClientWaits(ScenarioResult result)
     public FormattedValue? ReadTail(ScopedRuns sample)
     {
         if (!HasLongestWait || latencyName is null) return ReadWorstP99(sample);
-        FormattedValue[] waitsByRun = [.. sample.Runs.Select(RunDelays.ReadLongest).OfType<FormattedValue>()];
+        FormattedValue[] waitsByRun = [.. sample.Runs.Select(ReadLongest).OfType<FormattedValue>()];
         return waitsByRun is [] || sample.Runs.Any(HasForkedOrHalted) ? null : FormattedValue.Largest(waitsByRun);
     }
 
@@ -53,10 +54,10 @@ internal sealed class ClientWaits(ScenarioResult result)
     /// half of that run's longest wait.</summary>
     public Blocker? FindBlocker(ScopedRuns sample)
     {
-        Measurement? worst = sample.Runs.MaxBy(run => RunDelays.ReadLongest(run)?.Value);
+        Measurement? worst = sample.Runs.MaxBy(run => ReadLongest(run)?.Value);
         return worst?.Disruptions?.FirstOrDefault(disruption =>
             disruption.Stage is StalledStage.Clients or StalledStage.Collection
-            && 2 * disruption.Held.TotalSeconds >= RunDelays.ReadLongest(worst)?.Value)?.Obstacle;
+            && 2 * disruption.Held.TotalSeconds >= ReadLongest(worst)?.Value)?.Obstacle;
     }
 
     /// <summary>The most transactions of a run that took over 30 s to seal; null if that was not measured.</summary>
@@ -77,7 +78,7 @@ internal sealed class ClientWaits(ScenarioResult result)
         CensoredValue?[] waitsByRun = [.. sample.Runs.Select(run =>
             metrics.Select(name => CensoredValues.Find(run, name)).MaxBy(wait => wait?.Value))];
         return waitsByRun.Contains(null)
-            ? null : FormattedValue.Largest(waitsByRun.Select(wait => RunDelays.FormatWait(wait!.Value)));
+            ? null : FormattedValue.Largest(waitsByRun.Select(wait => FormatWait(wait!.Value)));
     }
 
     /// <summary>The medians before the first disturbance and after the last; null unless they clearly differ.
@@ -86,13 +87,11 @@ internal sealed class ClientWaits(ScenarioResult result)
     {
         if (Median is not { Name: var latency } || sample.Runs.Any(run => HasForkedOrHalted(run) || !run.IsDisturbed))
             return null;
+        // A median that falls on waits without an end has no value to compare.
         if (Read(Period.Before) is not { Median.EndlessWaits: null } before) return null;
         if (Read(Period.After) is not { Median.EndlessWaits: null } after) return null;
         return after.Exceeds(before) || before.Exceeds(after) ? (before, after) : null;
 
         TypicalTime? Read(Period period) => TypicalTime.Read(sample, PeriodMetrics.In(latency, period).Name);
     }
-
-    public static bool HasForkedOrHalted(Measurement run) =>
-        run.ForkedSince is not null || CensoredValues.EndsHalted(run);
 }

@@ -64,14 +64,13 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>Whether it holds throughout the runs, so that it is reported even beside a stall.</summary>
     public bool IsSteady { get; init; }
 
-    /// <summary>Whether only runs that halted have it.</summary>
+    /// <summary>Whether the fact occurs only in runs that halted.</summary>
     public bool AccompaniesHalt { get; init; }
 
     /// <summary>Whether it is a step of the plan, such as the activation.</summary>
     public bool IsStep { get; init; }
 
-    /// <summary>Whether it is a fork, a halt or a divergence, beside which lesser facts hardly matter. Mere exposure to
-    /// divergence does not count.</summary>
+    /// <summary>Whether the fact is a fork, a halt or a divergence (the gravest ranks, which sort first), beside which lesser facts hardly matter. False without a rank, and for mere exposure to divergence.</summary>
     public bool IsFatal => Rank <= OutcomeRank.Divergence && Finding?.Rule.Concern is not Concern.Exposure;
 
     /// <summary>Whether it is a plain measured value, such as a latency, which the table "What happened" has

@@ -194,7 +194,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     /// <summary>Converts the median of a metric per 1000 views to a share. Null under time compression, which makes
     /// restarts more frequent, and after a halt, which leaves only the time before it.</summary>
     public static FormattedValue? ReadShareOfViews(ScopedRuns sample, string metric) =>
-        !sample.Runs.Any(run => run.Clock is not null || ClientWaits.HasForkedOrHalted(run))
+        sample.Runs.All(RunDelays.HasRealTimes)
         && TypicalTime.Read(sample, metric) is { Median: var perThousand }
             ? new FormattedValue(perThousand.Value / 1000, Notation.WholePercent, perThousand.Censoring)
             : null;

@@ -139,12 +139,14 @@ internal sealed class OutcomeTable(Outcomes outcomes)
     {
         if (result.RareCause is not null) return Places.NameCondition(result, scope).Trim();
         if (IsUntested(scope)) return $"{scope.Condition} ({ContrastText.NotTested})";
+        // A lone column needs no heading.
         if (Scopes.Length == 1 && result.Samples.Count <= 1 && scope.Condition is null) return "";
-        string name = BugTable.Heading(result, scope.Condition ?? result.Conditions[0]);
+        string condition = scope.Condition ?? result.Conditions[0];
 
-        // A combination of model variants may have a name of its own.
-        return result.Sensitivity?.Combined.FirstOrDefault(variant => string.Join(',', variant.Variants) == name)?.Name
-            ?? name.Replace(",", " with ");
+        // Combined model variants have a key such as "a,b". It is printed as "a with b", unless they have their own name.
+        CombinedVariant? combined =
+            result.Sensitivity?.Combined.FirstOrDefault(variant => string.Join(',', variant.Variants) == condition);
+        return combined?.Name ?? BugTable.Heading(result, condition).Replace(",", " with ");
     }
 
     private IEnumerable<string> ListNotes()

@@ -17,7 +17,7 @@ internal sealed class Outcomes
         All = Sort(scoped);
     }
 
-    /// <summary>Merges a set's outcomes with those of its control.</summary>
+    /// <summary>Merges a set's outcomes with its control's outcomes.</summary>
     private Outcomes(Outcomes withFaults, Outcomes control)
     {
         (ScenarioResult setResult, ScenarioResult controlResult) = (withFaults.Result, control.Result);
@@ -87,7 +87,7 @@ internal sealed class Outcomes
     /// <summary>Whether a set and condition is known to have none of some outcomes.</summary>
     public bool IsUnaffected(ScopedRuns sample, IReadOnlyCollection<FindingRule> rules)
     {
-        // A halt or an error ends the observation, and so hides whatever might have followed.
+        // A halt or a graver outcome (a lower rank) ends the observation, and so hides whatever might have followed.
         bool isAffected = All.Where(outcome => rules.Contains(outcome.Rule) || outcome.Rule.Rank <= OutcomeRank.Halt)
             .SelectMany(outcome => outcome.Occurrences)
             .Any(found => Result.ScopeInSamples(found.Scope) == sample.Scope);

@@ -24,7 +24,7 @@ internal sealed class PlanProgress(ScenarioResult result)
 
     /// <summary>How late the epochs ended, where all runs saw one end.</summary>
     public TypicalTime[] EpochEnds =>
-        ReadMedians((_, run) => HasRealTimes(run) && EndsEpoch(run), Metrics.EpochEnds.Error.Name);
+        ReadMedians((_, run) => RunDelays.HasRealTimes(run) && EndsEpoch(run), Metrics.EpochEnds.Error.Name);
 
     /// <summary>How long it took to return to the epoch's schedule; empty unless some set clearly had to, and
     /// did.</summary>
@@ -32,7 +32,7 @@ internal sealed class PlanProgress(ScenarioResult result)
     {
         get
         {
-            TypicalTime[] times = ReadMedians((_, run) => HasRealTimes(run), Recovery.Time.Name);
+            TypicalTime[] times = ReadMedians((_, run) => RunDelays.HasRealTimes(run), Recovery.Time.Name);
             return times.Any(time => time.Median.Censoring is CensoringKind.None
                 && time.Median.Value > MinRecoverySeconds)
                 ? times : [];
@@ -40,7 +40,8 @@ internal sealed class PlanProgress(ScenarioResult result)
     }
 
     /// <summary>How long the backlog of a burst outlasted it.</summary>
-    public TypicalTime[] BurstRecoveries => ReadMedians((_, run) => HasRealTimes(run), LoadObserver.RecoveryTime.Name);
+    public TypicalTime[] BurstRecoveries =>
+        ReadMedians((_, run) => RunDelays.HasRealTimes(run), LoadObserver.RecoveryTime.Name);
 
     /// <summary>Counts a run's epoch switchovers. Those before a rollout are left out: they do not test the new
     /// software.</summary>
@@ -66,9 +67,6 @@ internal sealed class PlanProgress(ScenarioResult result)
     private static bool EndsEpoch(Measurement run) =>
         run[EpochMetrics.Switchovers.Name] > 0
             || run.Find(Metrics.EpochEnds.Error.Name) is { Censoring: CensoringKind.None };
-
-    /// <summary>Whether a run has no time compression, fork or halt.</summary>
-    private static bool HasRealTimes(Measurement run) => run.Clock is null && !ClientWaits.HasForkedOrHalted(run);
 
     private static IEnumerable<Disturbance> ListRollouts(Measurement run) =>
         (run.Periods?.Disturbances ?? []).Where(disturbance => disturbance.Kind is DisturbanceKind.Rollout);

@@ -46,6 +46,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         Fact fact = alike[0];
         RichText what = fact.Say(alike);
         HasReportedStall |= fact.Rank is OutcomeRank.Stall;
+        // The opening has named the stall for all sets, so this clause gives only its length.
         if (openingCoversAll && fact.Rank is OutcomeRank.Stall && fact.Label == openingLabel)
             what = RichText.Say($"for {Fact.SayLargest(alike)}");
         bool openingSaidIt = what.Text == openingLabel && fact.RunsPhrase is not "";
@@ -190,8 +191,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
             DenyHarm(scope) + string.Join('\n', facts[scope].Select(fact => fact.LikenessKey));
     }
 
-    /// <summary>Of too many lines, keeps the most severe, one for each kind of fork or halt, and those of the
-    /// recommended sets.</summary>
+    /// <summary>If there are too many lines, keeps the most severe lines, one line for each kind of fork or halt, and a line for each recommended set.</summary>
     private IEnumerable<List<FindingScope>> ChooseLines(List<FindingScope>[] lines, ILookup<FindingScope, Fact> facts)
     {
         if (lines.Length <= MaxLines + 1) return lines;
@@ -208,6 +208,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         IEnumerable<List<FindingScope>> worstOfEachHarm =
             from line in bySeverity
             from fact in facts[line[0]]
+            // Only halts and graver harms, whose ranks are lower. A fact without a rank fails the comparison.
             where fact.Rank <= OutcomeRank.Halt
             group line by fact.Topic into same
             select same.First();

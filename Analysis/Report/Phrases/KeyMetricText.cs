@@ -48,6 +48,7 @@ internal static class KeyMetricText
             .Select(symptom =>
                 Invariant($"{EarlyOrLate(symptom.Worst.Size?.Value)} in {symptom.ByRun.Count} of {runs.Length}"))
             .FirstOrDefault();
+        // The record could hold a drift, but the run was too short to judge one.
         if (pooledDrift is null && runs.Any(run => ScheduleDrift.IsStored(run) && !ScheduleDrift.IsKnown(run)))
             return offScheduleText ?? TooShort;
         if (median is null) return "-";

@@ -9,6 +9,7 @@ using static FlowSim.Analysis.Report.RichText;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Sentences and cells on whether parameter sets meet the limits.</summary>
+/// <remarks><c>result.Limits</c> omits every limit that a set meets in its estimate and in all runs. So a set without entries meets all limits, and an entry in the state <c>Met</c> means that single runs break the limit. <c>result.Bounds</c> has the met limits too.</remarks>
 internal static class LimitText
 {
     /// <summary>The note that explains when a limit counts as met or broken.</summary>
@@ -78,14 +79,13 @@ internal static class LimitText
     /// <summary>Advice on how to confirm the limits.</summary>
     public static string Advice(ScenarioResult result)
     {
-        // Take each set's first cause, and of those the last in the enum's order. That is a lack of seeds only if some
-        // set lacks nothing else.
+        // UnknownCause lists obstacles such as a halt first, and the causes that more seeds cure last. So MinBy finds each set's hardest obstacle, and MaxBy the set that is easiest to confirm. If A halts and has too few seeds, and B only has too few seeds, the advice is to add seeds.
         BoundResult? open = result.Bounds.Where(bound => bound is { Key: BoundKey.Limits, Cause: not null })
             .GroupBy(bound => bound.Set).Select(set => set.MinBy(bound => bound.Cause)!).MaxBy(bound => bound.Cause);
         return open is null ? "add seeds, or lengthen the runs" : BoundText.Remedy(open);
     }
 
-    /// <summary>A set's limit results, most severe first.</summary>
+    /// <summary>The limits that a set breaks, may break, or breaks only in some runs, in that order.</summary>
     public static IEnumerable<LimitResult> LimitsOf(ScenarioResult result, string set) =>
         result.Limits.Where(limit => limit.Set == set);
 
@@ -123,7 +123,7 @@ internal static class LimitText
 
     /// <summary>Whether a set meets the limits, as cell text.</summary>
     /// <param name="limits">The set's limit results, most severe first.</param>
-    /// <param name="isShort">Whether to name only the first.</param>
+    /// <param name="isShort">Whether to name only the first breach.</param>
     public static string Cell(IReadOnlyList<LimitResult> limits, bool isShort)
     {
         if (limits is not [var first, ..]) return "met";
@@ -156,9 +156,7 @@ internal static class LimitText
 
     public static string Cell(SetStanding set, bool isShort) => Cell([.. LimitResult.FindAll(set)], isShort);
 
-    /// <summary>A predicate such as <c>remains, but no limit applies to it</c>, for a last remaining set that is exempt
-    /// from a limit which rules out a rival. Null if every such limit applies to it, or uses it as the
-    /// reference.</summary>
+    /// <summary>A predicate such as <c>remains, but no limit applies to it</c>, for a last remaining set that is exempt from a limit which rules out a rival. Null if every such limit applies to the set, or uses the set as its reference.</summary>
     public static string? Exemption(ScenarioResult result, Decision decision, string set)
     {
         BoundResult[] limits = [.. result.Bounds.Where(bound => bound.Key is BoundKey.Limits)];

@@ -84,6 +84,7 @@ internal sealed record BudgetPlot(StageChart Chart) : ChartImage
         (double x, double y, double width, double height) = box;
         (Color fill, Color ink) = Styles[(int)kind];
         canvas.Shape([(x, y), (x + width, y), (x + width, y + height), (x, y + height)], fill, Colors.Gray, 1);
+        // The number is written only if it fits into the segment.
         if (number.Length > 0 && PlotCanvas.WidthOf(number) + 4 < width && PlotCanvas.TextSize < height)
             canvas.Write(number, x + width / 2, y + height / 2, Alignment.MiddleCenter, color: ink);
     }

@@ -18,7 +18,7 @@ internal sealed class CoverageGrid(Scale x, Scale y)
 
     public void Add(IEnumerable<(double X, double Y)> newPoints) => points.AddRange(newPoints);
 
-    /// <summary>The number of points in a rectangle, whose edges are rounded to those of cells.</summary>
+    /// <summary>The number of points in a rectangle, after rounding its edges to the grid's cells.</summary>
     public int Count(double left, double top, double right, double bottom)
     {
         int[] table = summedPoints == points.Count ? sums! : BuildTable();

@@ -96,6 +96,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
             bool isName = levels.Stops[i].Value is null;
             string[] lines = isName ? PlotCanvas.Wrap(tick, width / levels.Stops.Length - 8) : [tick];
             double halfLabelWidth = lines.Select(PlotCanvas.WidthOf).DefaultIfEmpty().Max() / 2;
+            // A number that would overlap the previous label is skipped. Names are wrapped instead.
             if (!isName && at - halfLabelWidth < firstFreeX) continue;
             firstFreeX = at + halfLabelWidth + 6;
             end = Math.Max(end, canvas.Write(lines, at, bottom + 10, Alignment.UpperCenter));

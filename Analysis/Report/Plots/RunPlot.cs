@@ -24,6 +24,7 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         {
             (StoryEvent key, IReadOnlyList<StoryEvent> all) = (Played.Story!.KeyEvent, Played.Story.Events);
             SimDuration minGap = (Played.End - SimTime.Zero).Times(1, 30);
+            // Kinds are ordered most important first. Reversing makes the latest event win a tie.
             StoryEvent? before = all.Where(storyEvent => storyEvent.ReportedAt + minGap < key.ReportedAt).Reverse()
                 .MinBy(storyEvent => storyEvent.Kind);
             StoryEvent? after = all.LastOrDefault(storyEvent => storyEvent.ReportedAt > key.ReportedAt + minGap);
@@ -58,8 +59,8 @@ internal sealed record RunPlot(PlayedRun Played) : PlotImage
         double y = WriteParagraph(canvas, headline[..firstSentenceEnd], Edge, 22, Width - 2 * Edge, LargeText, Ink);
         y = WriteParagraph(canvas, headline[firstSentenceEnd..].TrimStart(), Edge, y
             + 2, Width - 2 * Edge, SmallText, Ink);
-        string subtitle = $"{key.Scenario}, {Played.Label ?? key.Set}"
-            + (Played.IsInFlowGo ? "" : ArmLabels.NotInFlowGo) + Invariant($", seed {key.Seed}: one simulated run of ")
+        string subtitle = $"{key.Scenario}, {ArmLabels.WithFlowGoMark(Played.Label ?? key.Set, Played.IsInFlowGo)}"
+            + Invariant($", seed {key.Seed}: one simulated run of ")
             + Strings.Count(Played.Nodes.Count, "node") + $". {Played.Story.TimeNote}";
         y = 26 + WriteParagraph(canvas, subtitle, Edge, y + 2, Width - 2 * Edge, SmallText, SoftInk);
         NodeGlyphs glyphs = new(canvas, Played.Images);

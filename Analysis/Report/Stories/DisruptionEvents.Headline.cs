@@ -148,6 +148,7 @@ internal sealed partial class DisruptionEvents
                 $"{halt.Stage} stalled at {words.Time(first.During.From)} and halted at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { During.Until: null } halt) => $"{clause} at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { } halt) => $"{clause} for {Length(halt)}",
+            // A halt, or a stall of any stage: these kinds are adjacent in the enum.
             ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) when symptom.Cause is null =>
                 $"{clause}: {CauseText.Name(StallCause.NotIdentified)}",
             (SymptomKind.IncorrectSeal, _) when FirstIncorrectSeal is var (_, block) =>

@@ -246,6 +246,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         var wave = WaveNumbers.NumberOf(spec.Upgrade!.Rollouts, run.Divergence?.Waves ?? [], node, image, at);
         if (wave is (Number: 0, _, _)) return step with { Prefix = "Canaries: ", IsWave = true };
         if (byWave && wave is (_, Of: 1, IsApart: false)) return step with { Prefix = "Rollout: ", IsWave = true };
+        // Waves are numbered if they are few. By wave, any number are, unless each role counts its own waves.
         if (wave is var (number, count, isPerRole) && count > 1 && (count <= MaxWaves || (byWave && !isPerRole)))
         {
             string name = isPerRole ? $"{spec.Nodes[node].Role} wave" : "Wave";

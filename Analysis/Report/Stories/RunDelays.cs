@@ -14,11 +14,10 @@ internal static class RunDelays
     /// <summary>The longest wait of a healthy network is below this multiple of its median.</summary>
     public const double TypicalTailFactor = 1.5;
 
-    /// <summary>A run's unusual delays: a long time to seal, slow transactions and lost views. None under time
-    /// compression, which distorts them, or after a fork or halt.</summary>
+    /// <summary>A run's unusual delays: a long time to seal, slow transactions and lost views. Empty unless the run <see cref="HasRealTimes"/>.</summary>
     public static IEnumerable<SizedOutcome> Find(Measurement run)
     {
-        if (run.Clock is not null || run.ForkedSince is not null || CensoredValues.EndsHalted(run)) yield break;
+        if (!HasRealTimes(run)) yield break;
         if (ReadLongest(run) is { } wait
             && (wait.Value >= TransactionTimes.Horizon.TotalSeconds
                 || wait.Value >= TypicalTailFactor * run["tx-seal-p50"]))
@@ -33,8 +32,7 @@ internal static class RunDelays
             yield return new(FinalizedChain.LostViews, lost.Value, $"{lost} of views were lost");
     }
 
-    /// <summary>The longest time to seal; null if the run has none. The stored wait is the chain's, and the p99 is
-    /// longer if an access node learned of the seals late.</summary>
+    /// <summary>The longest time to seal; null if the run stores no waits. The stored wait ends when the chain seals, so the clients' p99 is used if that is longer, as when an access node learned of the seals late.</summary>
     public static FormattedValue? ReadLongest(Measurement run)
     {
         if (run.Health?.LongestWaits is not { } waits) return null;
@@ -46,6 +44,12 @@ internal static class RunDelays
             new CensoredValue(Math.Max(waits.Seconds, p99Seconds), isOpen ? CensoringKind.AtLeast
                 : CensoringKind.None));
     }
+
+    /// <summary>Whether a run's delays can be reported: no time compression distorts them, and no fork or halt ends them.</summary>
+    public static bool HasRealTimes(Measurement run) => run.Clock is null && !HasForkedOrHalted(run);
+
+    public static bool HasForkedOrHalted(Measurement run) =>
+        run.ForkedSince is not null || CensoredValues.EndsHalted(run);
 
     public static FormattedValue FormatWait(CensoredValue seconds) => seconds.Value < 9.95
         ? FormattedValue.Duration(seconds) with { Notation = Notation.FineSeconds }

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
@@ -12,6 +13,16 @@ internal static class RankingLeaders
     public static bool OpensWithDivergedRuns(ScenarioResult result) => result.Subject is AnswerSubject.Risk
         && (result.RankingMetrics is [] || result.RankingMetrics.Any(IsDivergenceMetric));
 
+    private static readonly ClassMetrics ClonedStarts = new(RejoinClass.ClonedDiverged);
+
+    /// <summary>Further metrics of divergence, and of the halts and incorrect seals that it causes.</summary>
+    private static readonly MetricDefinition[] OtherDivergenceMetrics =
+    [
+        DivergenceMetrics.DivergedNodes, PipelineMetrics.DivergedExecutors, WindowMetrics.DivergedVerificationShare,
+        ClonedStarts.Starts, ClonedStarts.ExposedStarts, ClonedStarts.DivergedStarts, ClonedStarts.UndetectedStarts,
+        WindowMetrics.Halted, WindowMetrics.IncorrectSeal, WindowMetrics.HaltOrIncorrectSeal,
+    ];
+
     /// <summary>Whether divergence decides an upgrade's answer, or the halts and incorrect seals that it causes.
     /// </summary>
     public static bool IsAboutDivergence(ScenarioResult result)
@@ -19,8 +30,8 @@ internal static class RankingLeaders
         if (result is not { Divergence: not null, Subject: AnswerSubject.Risk or AnswerSubject.Metrics }) return false;
         return OpensWithDivergedRuns(result)
             || result.RankingMetricsAsWritten.Take(1).Any(metric => IsDivergenceMetric(metric)
-            || metric.Split('-').Contains("diverged")
-            || metric is "halted" or "incorrect-seal" or "halt-or-incorrect-seal");
+                || RateMetrics.RoleOfShare(metric) is not null
+                || OtherDivergenceMetrics.Any(other => other.Name == metric));
     }
 
     /// <summary>Whether the answer begins with how the leaders stand against the baseline, as none wins alone.

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
@@ -40,7 +41,9 @@ internal static class ReportedMetrics
     /// <summary>The metrics that explain a shown finality latency, if the network's speed varies.</summary>
     public static string[] ExplainingFinality(ScenarioResult result, string[] shown)
     {
-        bool hasFinality = shown.Any(metric => metric.Contains("finality-p"));
+        bool hasFinality = shown.Select(PeriodMetrics.KindOf).Any(kind => kind is LatencyKind.ToFinality
+            or LatencyKind.BlockFinality or LatencyKind.FirstFinality or LatencyKind.TxFinality
+            or LatencyKind.TxSoftFinality);
         bool sweepsEnvironment = result is { Curve: not null, IsArmStudy: false };
         if (!hasFinality && !sweepsEnvironment) return [];
         IEnumerable<string> measured = result.LatencyCauses.Where(metricEstimate => metricEstimate.Estimate is not null)
@@ -109,9 +112,19 @@ internal static class ReportedMetrics
 
     /// <summary>The p99 of each median, and the finality on the same clock.</summary>
     private static IEnumerable<string> LatenciesBeside(IReadOnlyList<string> metrics) => metrics
-        .Select(name => name.Replace("-p50", "-p99"))
+        .Select(TailInsteadOfMedian).OfType<string>()
         .Concat(metrics.Any(ClientLatencies.IsClientLatency) ? [ClientLatencies.MedianTxFinality.Name]
             : LatencySubject.BlockFinality);
+
+    /// <summary>A median's p99, or null if no such metric exists. Any other metric is returned unchanged.</summary>
+    private static string? TailInsteadOfMedian(string metric)
+    {
+        if (metric == ViewTimes.P50.Name) return ViewTimes.P99.Name;
+        if (metric == FinalityLag.P50.Name) return null;
+        if (!PeriodMetrics.IsLatency(metric) || MetricCatalogue.Named(metric).Level is not 0.5) return metric;
+        LatencyKind? kind = PeriodMetrics.KindOf(metric);
+        return PeriodMetrics.Quantiles.FirstOrDefault(tail => tail.Kind == kind && tail.Level is 0.99)?.Latency.Name;
+    }
 
     private static IEnumerable<string> EstimatedMetrics(ScenarioResult result) =>
         result.Estimates.Concat(result.ClientFinality).Select(estimate => estimate.Metric);

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// case.</summary>
 internal static class BugTable
 {
-    /// <summary>The conditions under which the release has a bug, if it has none in the base case.</summary>
+    /// <summary>The conditions under which the release has a bug; empty if the base case has a bug too.</summary>
     public static string[] ListBugConditions(ScenarioResult result) => HasBug(result, result.Conditions[0]) ? []
         : [.. result.Conditions.Where(condition => HasBug(result, condition))];
 

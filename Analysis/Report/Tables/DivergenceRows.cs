@@ -86,7 +86,7 @@ internal static class DivergenceRows
 
     private static CaseRow[] ListRows(Role role, IReadOnlyList<DivergenceArm> arms, bool isDetailed, bool isMainRole)
     {
-        // A rate that only repeats that of the upgrades gets a row only for its stuck nodes.
+        // A rate that only refers to the rate of upgraded nodes gets a row only if it has stuck nodes to show.
         CaseRow[] kinds = [.. Enum.GetValues<CaseKind>().Select(kind => new CaseRow(role, [kind], []))
             .Where(row => arms.Any(arm => row.RateIn(arm) is { RepeatsUpgrades: false } or { Stuck: > 0 }))];
         if (isDetailed) return [.. kinds.SelectMany(row => SplitByGroup(row, arms, isDetailed))];

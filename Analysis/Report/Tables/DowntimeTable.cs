@@ -38,7 +38,7 @@ internal static class DowntimeTable
 
         RichText[] RowOf(string set) =>
         [
-            set + (result.IsInFlowGo(set) ? "" : ArmLabels.NotInFlowGo),
+            ArmLabels.WithFlowGoMark(result, set),
             .. columns.Select(column => column.Cell(set)),
         ];
 

@@ -48,7 +48,7 @@ internal sealed class ResultCells(ScenarioResult result)
     public KeyCell? CalculatedRisk(RatePerCase rate, string set, string condition) =>
         CalculatedRisk(rate, PrintedRates.ArmOf(result, set, condition));
 
-    /// <summary>The mean risk that the formula gives an arm's starts; null if it has none.</summary>
+    /// <summary>The mean risk that the formula gives an arm's starts; null if that risk is unknown or 0.</summary>
     public static KeyCell? CalculatedRisk(RatePerCase rate, DivergenceArm? arm)
     {
         if (arm?.CalculatedRisk(rate) is not { Value: > 0 } risk) return null;

@@ -108,7 +108,7 @@ internal sealed class SweepTable(ScenarioResult result)
 
     private static RichText[] PrintRow(StudyArm first, KeyCell?[] row)
     {
-        RichText name = first.Series + (first.IsInFlowGo ? "" : ArmLabels.NotInFlowGo);
+        RichText name = ArmLabels.WithFlowGoMark(first.Series, first.IsInFlowGo);
         if (first.Panel is not "") name += PlainTable.GroupMark + first.Panel;
         return [name, .. row.Select(cell => cell?.Content ?? "-")];
     }
@@ -135,7 +135,7 @@ internal sealed class SweepTable(ScenarioResult result)
         return $"{MetricFormatter.Capitalized(name)} by {result.Arms[0].Factors[0].Factor}{scope} ({level}% CI)";
     }
 
-    /// <summary>A metric's row, and that of its calculated risk.</summary>
+    /// <summary>A metric's row and, for a rate per case, a row with its calculated risk.</summary>
     private IEnumerable<(string Label, KeyCell?[] Cells)> Rows(StudyArm[] line, string metric, string condition)
     {
         yield return (Label(metric), Row(Estimate));

@@ -48,8 +48,7 @@ internal sealed record AnswerContent
     /// <summary>The size of the study; null for the usual wording.</summary>
     public string? Size { get; init; }
 
-    /// <summary>Appends each section of the second to that of the first. For the recommended sets, the key table and
-    /// the size, the first that has any wins.</summary>
+    /// <summary>Concatenates two contents, section by section. The recommended sets, the key table and the size are not concatenated: each comes from the first content that has it.</summary>
     public static AnswerContent operator +(AnswerContent first, AnswerContent? second) => second is null ? first : new()
     {
         Verdict = [.. first.Verdict, .. second.Verdict],

@@ -38,6 +38,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
     {
         get
         {
+            // The counts are incomplete if a line is left out, as it is where a set overrides the condition.
             if (Curves is [] || result.OverriddenConditions.Count > 0 || !Curves.All(curve => curve.HasEveryLine))
                 return null;
             return Rate == CountedRate.DivergedRuns ? "divergence" : Rate?.Code;
@@ -60,8 +61,7 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         return [MetricFormatter.Capitalized(DecisionText.ExplainNotMeasured(result, shownMetric)) + "."];
     }
 
-    /// <summary>Whether a set has a value. A metric of the time during a disturbance has none in undisturbed
-    /// runs.</summary>
+    /// <summary>Whether a set has a value. A metric of the period "during" has no value in runs without a temporary disturbance.</summary>
     private bool HasValue(string set, string condition)
     {
         if (cells.Format(shownMetric, set, condition) is null) return false;

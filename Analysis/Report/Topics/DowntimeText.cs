@@ -80,13 +80,12 @@ internal sealed class DowntimeText(ScenarioResult result)
                 breakEven.Chance > downtime.Chances.First(chance => chance.Condition == breakEven.Condition).Chance;
             (string side, string winner, string loser) =
                 isAbove ? ("above", breakEven.Above, breakEven.Below) : ("below", breakEven.Below, breakEven.Above);
-            string scope = breakEven.IsAmongFlowGo ? " on today's flow-go" : "";
-            string ending = breakEven.IsConfirmed ? "." : " in the means; the intervals do not confirm that.";
-            yield return $"Break-even{scope}: if the chance of '{breakEven.Condition}' is {side} "
-                + $"{Notation.Rate.Text(breakEven.Chance)}, {winner} overtakes {loser}{ending}";
+            RichText when =
+                $"if the chance of '{breakEven.Condition}' is {side} {Notation.Rate.Text(breakEven.Chance)}";
+            yield return DescribeBreakEven(when, winner, loser, breakEven.IsAmongFlowGo, breakEven.IsConfirmed);
         }
 
-        // The first chance is that of the base case.
+        // The first chance is the base case's, which is skipped.
         string[] conditionsWithoutBreakEven = [.. downtime.Chances.Skip(1).Select(chance => chance.Condition)
             .Except(downtime.BreakEvens.Select(breakEven => breakEven.Condition)).Select(name => $"'{name}'")];
         if (conditionsWithoutBreakEven.Length > 0)
@@ -96,6 +95,12 @@ internal sealed class DowntimeText(ScenarioResult result)
                 + Invariant($"{BreakEvenSearch.Margin} s.");
         }
     }
+
+    /// <summary>For instance <c>Break-even: above 1% of chunks, spork overtakes hcu.</c></summary>
+    public static RichText DescribeBreakEven(
+        RichText when, string winner, string loser, bool isAmongFlowGo, bool isConfirmed, string condition = "") =>
+        $"Break-even{(isAmongFlowGo ? " on today's flow-go" : "")}{condition}: {when}, {winner} overtakes {loser}"
+        + $"{(isConfirmed ? "" : " in the means; the intervals do not confirm that")}.";
 
     /// <summary>What the expected downtime and its intervals assume.</summary>
     public IEnumerable<RichText> Notes()

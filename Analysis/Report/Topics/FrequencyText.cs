@@ -20,9 +20,8 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate rate)
     {
         if (result.Arms.All(arm => arm.Set == result.Arms[0].Set))
             return new FrequencyText(result, CountedRate.DivergedRuns).Sentences();
-        return new DivergenceCounts(result, arm => arm.NameWithoutCondition
-            + (arm.Drawback is null ? "" : ArmLabels.NotInFlowGo))
-            .Text();
+        return new DivergenceCounts(result,
+            arm => ArmLabels.WithFlowGoMark(arm.NameWithoutCondition, isInFlowGo: arm.Drawback is null)).Text();
     }
 
     /// <summary>A note such as <c> (execution nodes in 3)</c> for a count of diverged runs, which includes every role;

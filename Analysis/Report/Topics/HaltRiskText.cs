@@ -28,13 +28,11 @@ internal static class HaltRiskText
 
         RichText Text(ShareBreakEven breakEven)
         {
-            string scope = breakEven.IsAmongFlowGo ? " on today's flow-go" : "";
             string condition = ShareBreakEven.ConditionOf(result, arms) is ArmHaltRisk.ByChance
                 ? $", {ArmHaltRisk.ByChance}"
                 : MetricFormatter.Under(result.Conditions[0], result);
-            string ending = breakEven.IsConfirmed ? "." : " in the means; the intervals do not confirm that.";
-            return $"Break-even{scope}{condition}: above {Notation.Risk.Text(breakEven.Share)} of chunks, "
-                + $"{breakEven.Above} overtakes {breakEven.Below}{ending}";
+            return DowntimeText.DescribeBreakEven($"above {Notation.Risk.Text(breakEven.Share)} of chunks",
+                breakEven.Above, breakEven.Below, breakEven.IsAmongFlowGo, breakEven.IsConfirmed, condition);
         }
     }
 
@@ -106,7 +104,7 @@ internal static class HaltRiskText
 
         RichText[] RowOf(ArmHaltRisk arm)
         {
-            RichText label = arm.Set + (result.IsInFlowGo(arm.Set) ? "" : ArmLabels.NotInFlowGo);
+            RichText label = ArmLabels.WithFlowGoMark(result, arm.Set);
             if (result.Conditions.Count > 1)
                 label = MetricFormatter.Heading(arm.Condition) + PlainTable.GroupMark + label;
             return

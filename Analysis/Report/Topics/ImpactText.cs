@@ -106,12 +106,10 @@ internal static class ImpactText
         string? CountRuns(Func<RolloutImpact, int> count)
         {
             string[] counts = [.. arms.Where(arm => count(arm.Impact!) > 0)
-                .Select(arm => Strings.Count(count(arm.Impact!), "run") + Under(arm, namesArms))];
+                .Select(arm => Strings.Count(count(arm.Impact!), "run") + ArmLabels.Under(arm, namesArms))];
             return counts is [] ? null : Strings.Joined(counts, "and");
         }
     }
-
-    private static string Under(DivergenceArm arm, bool namesArms) => namesArms ? $" under {arm.Name}" : "";
 
     public static string Label(MeasureImpact measure) => measure.Name switch
     {

@@ -63,7 +63,7 @@ internal static class LimitationsText
         return $"{string.Join("; ", clauses)}.";
 
         static string NameWithFlowGoMark(MechanismResult mechanism) =>
-            mechanism.Name + (mechanism.InFlowGo is FlowGoSupport.No ? ArmLabels.NotInFlowGo : "");
+            ArmLabels.WithFlowGoMark(mechanism.Name, mechanism.InFlowGo is not FlowGoSupport.No);
 
         string[] LimitationsRemovedBy(
             MechanismResult other) => [.. other.Limitations.Where(criterion => criterion.IsMet is true)

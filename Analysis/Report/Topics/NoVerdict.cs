@@ -46,7 +46,7 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     public bool NeedsSeeds => Reason >= SmallSoFar;
 
     /// <summary>Why a decision is open.</summary>
-    /// <param name="comparisons">Those of one set with its reference; null for those of the leader.</param>
+    /// <param name="comparisons">The comparisons of one set with its reference; null for the leader's comparisons.</param>
     public static NoVerdict Find(ScenarioResult result, Decision decision, IEnumerable<Contrast>? comparisons = null)
     {
         if (FindObstacle(result, decision) is { } obstacle) return obstacle;

@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Reports how many runs had a random outage; the other runs give no evidence about outages.</summary>
 internal static class OutageText
 {
-    /// <summary>Whether the scenario has random outages, and the typical run has none.</summary>
+    /// <summary>Whether the scenario has random outages, but at most half of the seeds draw one.</summary>
     public static bool AreRare(ScenarioResult result) =>
         result.SeedsWithOutage is { } seeds && 2 * seeds <= result.Seeds;
 

@@ -24,7 +24,7 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
     /// conditions: its finding then gives the counts.</summary>
     public RichText? Describe(CountedRate rate)
     {
-        // Rates of divergence have no code, and those of problems have their finding's.
+        // A rate without a finding's code is a rate of divergence. The others count a problem, such as halts.
         if (rate.Code is null) return TextOf(rate with { Event = WindowPrefix(rate) + rate.Event }).Sentences();
         if (!IsZero(rate)) return TextOf(rate).IsComplete ? TextOf(rate).Sentences() : null;
         return $"{MetricFormatter.Capitalized(rate.Event)} in no run"

@@ -56,6 +56,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
         if (result.BestInFlowGo is not { Ranking: [{ Place: var place }, ..] } inFlowGo) return null;
         if ((MayMoreSeedsDecide && !HasVerdict) || place is SetPlace.MissingRuns or SetPlace.LimitUnconfirmed)
             return null;
+        // Places are ordered best first, so this tests for a winner or an unbeaten set.
         return place <= SetPlace.Unbeaten && NameChoiceOfHarms(inFlowGo) is { } choice
             ? $"{DecisionLine.InFlowGoPrefix}{choice}."
             : new DecisionLine(result, inFlowGo, Names) { IsInFlowGo = true }.Text();
@@ -119,7 +120,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
         if (setsBreakingInSomeRuns is not [])
             yield return $"Some runs break a limit with {names.Sets(setsBreakingInSomeRuns)}.";
 
-        // The range of a sweep has already said which of its levels break a limit.
+        // The range of a sweep has already said which of its levels break a limit. The places after BreaksLimit (halts and incorrect seals) are listed anyway.
         string ListReasons(Func<SetPlace, bool> isListed) => string.Join("; ",
             from placed in decision.Ranking
             where isListed(placed.Place) && (placed.Place > SetPlace.BreaksLimit || !range.Mentions(placed.Set))

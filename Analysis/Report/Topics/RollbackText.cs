@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Warns that execution nodes stayed diverged although their image was rolled back.</summary>
 internal static class RollbackText
 {
-    /// <summary>The Answer names the arm with the most such runs, and the details count those of each.</summary>
+    /// <summary>The Answer names the arm with the most runs that stayed diverged, and the details give each arm's count.</summary>
     public static AnswerContent Describe(ScenarioResult result)
     {
         IReadOnlyList<DivergenceArm> arms = result.Divergence?.Arms ?? [];
@@ -23,14 +23,12 @@ internal static class RollbackText
     }
 
     private static string Warning(DivergenceArm arm, bool namesArm) =>
-        $"Going back to the old image did not repair diverged execution nodes{Under(arm, namesArm)}.";
+        $"Going back to the old image did not repair diverged execution nodes{ArmLabels.Under(arm, namesArm)}.";
 
     private static string Counts(Tally tally, bool namesArm) =>
-        $"The old image does not repair a diverged state{Under(tally.Arm, namesArm)}: "
+        $"The old image does not repair a diverged state{ArmLabels.Under(tally.Arm, namesArm)}: "
         + Invariant($"in {tally.Runs} of {Count(tally.Arm.Runs, "run")}, execution nodes went back to it and stayed ")
         + "diverged.";
-
-    private static string Under(DivergenceArm arm, bool namesArm) => namesArm ? $" under {arm.Name}" : "";
 
     /// <summary>An arm with its runs in which a node started the old image after it diverged, and was not
     /// repaired.</summary>

@@ -83,7 +83,7 @@ internal sealed class StageBudget
     /// <summary>Whether a primary metric of the scenario is a latency of transactions.</summary>
     public static bool IsRequested(ScenarioResult result) => FindLastRequestedStage(result) is not null;
 
-    /// <summary>The budget under each condition that has one, first that of the conclusion.</summary>
+    /// <summary>The budget under each condition that has one, beginning with the condition that the conclusion is about.</summary>
     /// <param name="subject">The set to compare with the baseline; null for the conclusion's.</param>
     public static StageBudget[] All(ScenarioResult result, string? subject = null) =>
         All(result, ReportedBudgets(result), subject);
@@ -106,7 +106,7 @@ internal sealed class StageBudget
         };
     }
 
-    /// <summary>A set's total, or why it has none.</summary>
+    /// <summary>A set's total time to seal, or the reason why the total is missing.</summary>
     public static RichText Total(SampleBudget set) => set switch
     {
         { MeanSeconds: { } mean } => new FormattedValue(mean, Seconds).Cell,
@@ -114,7 +114,7 @@ internal sealed class StageBudget
         _ => SymptomText.NotStored,
     };
 
-    public string NameOf(SampleBudget set) => set.Set + (result.IsInFlowGo(set.Set) ? "" : ArmLabels.NotInFlowGo);
+    public string NameOf(SampleBudget set) => ArmLabels.WithFlowGoMark(result, set.Set);
 
     /// <summary>A set's symptoms, or that it is not tested under this condition; empty for neither.</summary>
     public string RemarkOn(SampleBudget set) => SymptomLabel.Remark(result, set.Set, Condition);

@@ -28,6 +28,7 @@ internal static class SymptomTopic
                 .Where(LivenessRow.MayHaveUnseenStall)
                 .OrderByDescending(run => run[WindowMetrics.LateWeight.Name]),
             .. symptoms
+                // The stalls of the four stages, which are adjacent in the enum.
                 .Where(symptom => symptom.Kind is >= SymptomKind.FinalizationStall and <= SymptomKind.CollectionStall)
                 .Select(symptom => symptom.Run).Where(RealLengths.MayHideBackOff),
         ];

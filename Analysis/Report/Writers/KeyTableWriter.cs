@@ -58,7 +58,7 @@ internal sealed class KeyTableWriter(KeyTable table, int width)
             Math.Clamp(RoomForLabels(valueWidths), minLabelWidth, Math.Max(fullLabelWidth, table.Corner.Length));
         int[] widths = [labelColumnWidth, .. valueWidths];
 
-        // The headings of the groups of columns come first, then those of the columns.
+        // The first row has the headings of the column groups, and the second the headings of the columns.
         WriteRow(text, [labelColumnWidth, .. GroupRanges(columns).Select(group => TotalWidth(valueWidths[group]))],
             [[], .. GroupRanges(columns)
                 .Select(group => WrapHeading(columns[group][0].Group, TotalWidth(valueWidths[group])))]);
