@@ -85,7 +85,8 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
 
     private string? ReferenceName => bound.ReferenceOf(check.Set);
 
-    /// <summary>The judged set and its reference. Downtime needs all sets, as its estimate allows for the longest outage that any set had.</summary>
+    /// <summary>The judged set and its reference. Downtime needs all sets, as its estimate allows for the longest
+    /// outage that any set had.</summary>
     private SetSample[] Sets => field ??= Grouped([.. variant.Runs
         .Where(run => metric == WindowMetrics.Downtime || run.Key.Set == check.Set || run.Key.Set == ReferenceName)
         .Select(bound.Limit.WithJudgedValue)]);

@@ -73,7 +73,8 @@ internal sealed record Criteria(IReadOnlyList<string> Decides, IReadOnlyDictiona
     public double? MarginOf(MetricComparison metric) =>
         BaselineOf(metric) is { } baseline ? Get(metric.Metric).Margin.InUnit(baseline.Value) : null;
 
-    /// <summary>The estimate that a relative margin refers to: the first set's. A metric by period uses the first set that has this period, so that later sets have a margin even if the baseline lacks the period.</summary>
+    /// <summary>The estimate that a relative margin refers to: the first set's. A metric by period uses the first set
+    /// that has this period, so that later sets have a margin even if the baseline lacks the period.</summary>
     private static Estimate? BaselineOf(MetricComparison metric) => RunPeriods.IsMetricByPeriod(metric.Metric.Name)
         ? metric.Sets.Select(set => set.Estimate).FirstOrDefault(estimate => estimate is not null)
         : metric.Sets[0].Estimate;

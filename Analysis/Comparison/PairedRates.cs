@@ -4,7 +4,10 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Pairs two sets' runs by seed for the difference in a rate, such as divergences per restart.</summary>
-/// <remarks>Each run is represented by its term of the rate (<see cref="RateTerms"/>). A case is an event that the rate counts, such as a restart. A seed in which neither set has a case says nothing about the rates, and is left out. Like <see cref="ClusteredRate"/>, the interval allows for two runs that the seeds may have missed: an average run at an extreme (<see cref="Min"/>, <see cref="Max"/>), and a large run (<see cref="WidenForUnseenRun"/>).</remarks>
+/// <remarks>Each run is represented by its term of the rate (<see cref="RateTerms"/>). A case is an event that the rate
+/// counts, such as a restart. A seed in which neither set has a case says nothing about the rates, and is left out.
+/// Like <see cref="ClusteredRate"/>, the interval allows for two runs that the seeds may have missed: an average run at
+/// an extreme (<see cref="Min"/>, <see cref="Max"/>), and a large run (<see cref="WidenForUnseenRun"/>).</remarks>
 /// <param name="Pairs">Empty unless both sets have a case.</param>
 /// <param name="SeedsWithoutCase">Common seeds without a case.</param>
 internal sealed record PairedRates(Pair[] Pairs, int SeedsWithoutCase, RateTerms Set, RateTerms Other)

@@ -13,7 +13,8 @@ internal sealed record RealChange(double Share, double SystemShare, double Block
 
 /// <summary>A start at which a node ran the new image on blocks from before the activation, and how far behind it
 /// was.</summary>
-/// <param name="SecondsBehind">The blocks up to the activation height that the node had not yet executed with this image, in real seconds at the target view time.</param>
+/// <param name="SecondsBehind">The blocks up to the activation height that the node had not yet executed with this
+/// image, in real seconds at the target view time.</param>
 internal sealed record ExposedStart(WindowedCase Start, double SecondsBehind)
 {
     public bool HasDiverged => Start.Outcome is CaseOutcome.Diverged;
@@ -31,7 +32,8 @@ internal sealed record ExposedStart(WindowedCase Start, double SecondsBehind)
 internal sealed record RiskSample(RealChange Change, IReadOnlyList<ExposedStart> Starts, long Blocks, long Chunks)
 {
     /// <summary>Collects the starts; null without any, or without a formula for them.</summary>
-    /// <param name="counted">For each of the runs, its cases (occasions to diverge) as classified by the observation window: which of them count, and which diverged.</param>
+    /// <param name="counted">For each of the runs, its cases (occasions to diverge) as classified by the observation
+    /// window: which of them count, and which diverged.</param>
     public static RiskSample? Of(ArmRuns arm, Measurement[] runs, CountedRun[] counted)
     {
         if (arm.Change is not { } change) return null;

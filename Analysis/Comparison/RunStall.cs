@@ -67,7 +67,8 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>The more severe symptom that explains it; null for none.</summary>
     public SymptomKind? ExplainedBy { get; init; }
 
-    /// <summary>Whether the run's <see cref="Health"/> lists the stall. Only that source records how much of a stall was planned.</summary>
+    /// <summary>Whether the run's <see cref="Health"/> lists the stall. Only that source records how much of a stall
+    /// was planned.</summary>
     public bool IsInHealth { get; init; }
 
     public bool IsOpen => Ending is StallEnding.Open;

@@ -151,7 +151,9 @@ internal static class RunStalls
         && stall.Simulated.From + Stall.ShortestReported < other.Simulated.From
         && stall.Cause is { } ownBlocker && ownBlocker.Cause != other.Cause?.Cause;
 
-    /// <summary>The symptom of the earliest upstream stage whose outages explain all but a minute of a stall; null for none. <c>Min</c> finds it, as <see cref="SymptomKind"/> lists finalization, execution and sealing in that order.</summary>
+    /// <summary>The symptom of the earliest upstream stage whose outages explain all but a minute of a stall; null for
+    /// none. <c>Min</c> finds it, as <see cref="SymptomKind"/> lists finalization, execution and sealing in that
+    /// order.</summary>
     private static SymptomKind? FindUpstreamExplanation(RunStall stall, RunStall[] severe) => (
         from other in severe
         where other.IsOutage && stall.Stage.Follows(other.Stage) && other.Overlaps(stall)

@@ -25,7 +25,8 @@ internal static class UpgradeCounts
     }
 
     /// <summary>The mean count with its 95% confidence interval; null without runs.</summary>
-    /// <remarks>For diverged nodes, the interval is derived from the diverged share's interval, so the two never disagree. The upper end takes the worst case of each censored run.</remarks>
+    /// <remarks>For diverged nodes, the interval is derived from the diverged share's interval, so the two never
+    /// disagree. The upper end takes the worst case of each censored run.</remarks>
     /// <param name="nodes">The execution nodes that can diverge in a run.</param>
     public static Estimate? Mean(
         IReadOnlyList<(CensoredValue Value, double Worst)> runs, MetricDefinition metric, int nodes,

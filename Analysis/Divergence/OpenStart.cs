@@ -119,7 +119,8 @@ internal sealed class OpenStart(ProcessStart start)
         RepairedAtSeconds = repairedAt?.TotalSeconds ?? double.NaN,
     };
 
-    /// <summary>The detections since the process started. Without any, the detections of the process whose diverged state it inherited.</summary>
+    /// <summary>The detections since the process started. Without any, the detections of the process whose diverged
+    /// state it inherited.</summary>
     private List<Detection> KnownDetections =>
         detections.Count > 0 || inheritedFrom is null ? detections : inheritedFrom.KnownDetections;
 }

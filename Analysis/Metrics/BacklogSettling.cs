@@ -3,7 +3,10 @@ using FlowSim.Analysis.Measures;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Finds when the backlog of one kind of wait has cleared after a disturbance.</summary>
-/// <remarks>The waits are grouped into slices of time by when they began. The final mean is the mean wait in the last 25 % of the time since the disturbance. The backlog has cleared at the first slice whose mean is close to the final mean, unless the final mean is raised and still falls or rises. A wait is open if it had not ended when the run did.</remarks>
+/// <remarks>The waits are grouped into slices of time by when they began. The final mean is the mean wait in the last
+/// 25 % of the time since the disturbance. The backlog has cleared at the first slice whose mean is close to the final
+/// mean, unless the final mean is raised and still falls or rises. A wait is open if it had not ended when the run
+/// did.</remarks>
 internal static class BacklogSettling
 {
     /// <summary>A mean wait has settled if it exceeds the final one by at most this factor.</summary>

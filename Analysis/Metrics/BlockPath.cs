@@ -180,7 +180,8 @@ internal sealed class BlockPath(Block block, SimTime built, SimTime published)
         return assignment?.Work.Approved == SimTime.Never ? assignment.Work : null;
     }
 
-    /// <summary>The assignment whose approval completed a result; null if no approvals are required, or a chunk has too few.</summary>
+    /// <summary>The assignment whose approval completed a result; null if no approvals are required, or a chunk has too
+    /// few.</summary>
     private Assignment? FindLastApproved(ResultId result, BlockId carrierId, int requiredApprovals)
     {
         if (requiredApprovals == 0 || newestAssignments is null) return null;

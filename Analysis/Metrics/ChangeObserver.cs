@@ -28,7 +28,8 @@ internal sealed class ChangeObserver(RunSpec spec) : IMeter
     /// <summary>When each offline node was stopped by its operator or for its version.</summary>
     private readonly SimTime?[] stoppedAt = new SimTime?[spec.Nodes.Count];
 
-    /// <summary>The nodes that have exited as outdated. Only a node's first such exit counts, not its crash loop.</summary>
+    /// <summary>The nodes that have exited as outdated. Only a node's first such exit counts, not its crash
+    /// loop.</summary>
     private readonly HashSet<int> outdatedNodes = [];
 
     public void On(in TraceEvent entry)

@@ -116,7 +116,8 @@ internal sealed class ChangeSummary(Measurement run, IReadOnlyList<PerformanceBi
         return isStalled && mean is { } known ? known with { Censoring = CensoringKind.AtLeast } : mean;
     }
 
-    /// <summary>The curves that the chart draws. If transactions' time to seal is measured, block finality and sealing lag are left out.</summary>
+    /// <summary>The curves that the chart draws. If transactions' time to seal is measured, block finality and sealing
+    /// lag are left out.</summary>
     private IEnumerable<MeasureCurve> Curves(ChangeMeasure[] measures)
     {
         PeriodSums[] points = [.. Enumerable.Range(0, endSecond / PointSeconds)

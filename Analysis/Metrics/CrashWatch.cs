@@ -4,7 +4,8 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Counts each node's exits on an error, by cause.</summary>
-/// <remarks>Stops that the scenario orders and exits for a newer version do not count. Exits over conflicting seals or a full seal pool do not count in a run that halts or stalls, as answers report the halt or stall instead.</remarks>
+/// <remarks>Stops that the scenario orders and exits for a newer version do not count. Exits over conflicting seals or
+/// a full seal pool do not count in a run that halts or stalls, as answers report the halt or stall instead.</remarks>
 internal sealed class CrashWatch(RunSpec spec)
 {
     /// <summary>The cause to which each node's next exit would be attributed. Null stands for conflicting seals or a

@@ -3,7 +3,8 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Finds when the parameters or rules of a consensus node change: live, with an image, or with a protocol version. The parameters of a node's first start do not count as a change.</summary>
+/// <summary>Finds when the parameters or rules of a consensus node change: live, with an image, or with a protocol
+/// version. The parameters of a node's first start do not count as a change.</summary>
 internal sealed class ParameterChanges(RunSpec spec)
 {
     private readonly Parameters?[] lastStartParameters = new Parameters?[spec.Nodes.Count];

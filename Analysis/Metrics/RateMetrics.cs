@@ -51,8 +51,11 @@ internal sealed record RatePerCase(
         string.Join(", ", kinds.Select(kind => $"`{RateMetrics.NameOf(kind)}`"));
 }
 
-/// <summary>The rates of a divergence result, as metrics. Each is a ratio of sums over runs, not a mean of the runs' ratios. Runs have them only if their scenario names them, so they change no other verdict.</summary>
-/// <remarks>Each list of rates per case contains the one before: <see cref="AlwaysExported"/>, <see cref="OfExecutionNodes"/>, <see cref="ByRoleAndGroup"/>. <see cref="All"/> adds <see cref="ExposedStart"/>, and the shares of nodes and of runs, which are not per case.</remarks>
+/// <summary>The rates of a divergence result, as metrics. Each is a ratio of sums over runs, not a mean of the runs'
+/// ratios. Runs have them only if their scenario names them, so they change no other verdict.</summary>
+/// <remarks>Each list of rates per case contains the one before: <see cref="AlwaysExported"/>,
+/// <see cref="OfExecutionNodes"/>, <see cref="ByRoleAndGroup"/>. <see cref="All"/> adds <see cref="ExposedStart"/>, and
+/// the shares of nodes and of runs, which are not per case.</remarks>
 internal static class RateMetrics
 {
     public static readonly RatePerCase Rejoin = new("rejoin", "rejoins", CaseKinds.Rejoins);
@@ -82,7 +85,8 @@ internal static class RateMetrics
         new("first start", "first-starts", [CaseKind.FirstStart]),
     ];
 
-    /// <summary>Each combination of image and state. The state is null in a run that plans no change of the rules.</summary>
+    /// <summary>Each combination of image and state. The state is null in a run that plans no change of the
+    /// rules.</summary>
     private static readonly CaseGroup[] Groups =
     [
         new(IsImageNew: true, IsStateOld: true), new(IsImageNew: true, IsStateOld: false),
@@ -101,7 +105,8 @@ internal static class RateMetrics
                : new RatePerCase(rate.Noun, rate.Column, rate.Kinds, role, caseGroup),
     ];
 
-    /// <summary>The share of diverged nodes in each role but execution and verification, whose shares are among the <see cref="WindowMetrics"/>.</summary>
+    /// <summary>The share of diverged nodes in each role but execution and verification, whose shares are among the
+    /// <see cref="WindowMetrics"/>.</summary>
     private static readonly (Role Role, MetricDefinition Metric)[] NodeShares =
     [
         .. from role in Enum.GetValues<Role>().Except([Role.Execution, Role.Verification])
@@ -117,7 +122,8 @@ internal static class RateMetrics
     public static readonly MetricDefinition FallbackRun = WindowMetrics.DefineShare("fallback-run",
         "runs in epoch fallback mode", "1 if the network had entered epoch fallback mode, and otherwise 0.");
 
-    /// <summary>The metrics that the manual's reference lists. It omits the rates by role and group, whose names follow a pattern.</summary>
+    /// <summary>The metrics that the manual's reference lists. It omits the rates by role and group, whose names follow
+    /// a pattern.</summary>
     public static readonly IReadOnlyList<MetricDefinition> InReference =
         [.. OfExecutionNodes.Select(rate => rate.Metric), DivergedRun, FallbackRun,
             .. NodeShares.Select(entry => entry.Metric)];
@@ -143,7 +149,8 @@ internal static class RateMetrics
     public static string NameOf(Enum value) =>
         System.Text.Json.JsonNamingPolicy.KebabCaseLower.ConvertName(value.ToString());
 
-    /// <summary>The groups that a rate is split into: null for all cases together and, for a single kind of rejoin, each of the <see cref="Groups"/>.</summary>
+    /// <summary>The groups that a rate is split into: null for all cases together and, for a single kind of rejoin,
+    /// each of the <see cref="Groups"/>.</summary>
     private static IEnumerable<CaseGroup?> ListGroups(RatePerCase rate) =>
         rate.Kinds is [var only] && only.Traits().IsRejoin ? [null, .. Groups] : [null];
 }

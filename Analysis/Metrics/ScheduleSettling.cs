@@ -113,7 +113,9 @@ internal sealed class ScheduleSettling
         return later.Count(row => AbsoluteError(row) > Recovery.BandSeconds) <= MaxShareOffSchedule * later.Length;
     }
 
-    /// <summary>When a weakly damped controller's oscillation within the band has died down: the start of the first cycle whose errors are at most twice the largest error of the run's last views, or at most <see cref="TrendSeconds"/>.</summary>
+    /// <summary>When a weakly damped controller's oscillation within the band has died down: the start of the first
+    /// cycle whose errors are at most twice the largest error of the run's last views, or at most
+    /// <see cref="TrendSeconds"/>.</summary>
     private double StableFrom(double recoveredAt)
     {
         const int CycleViews = Recovery.HoldViews / 2;

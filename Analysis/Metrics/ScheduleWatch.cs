@@ -7,7 +7,8 @@ namespace FlowSim.Analysis.Metrics;
 /// <param name="Share">As a share of the time in which it arose.</param>
 internal readonly record struct ScheduleGap(double Seconds, double Share);
 
-/// <summary>Finds the schedule errors that <see cref="ScheduleDrift"/> misses: in runs that are too short for it, and from wrong clocks, which cruise control does not see.</summary>
+/// <summary>Finds the schedule errors that <see cref="ScheduleDrift"/> misses: in runs that are too short for it, and
+/// from wrong clocks, which cruise control does not see.</summary>
 /// <remarks>The error is the seconds by which the chain is behind schedule. Each finalized block gives a
 /// <see cref="Reading"/> of it. The time between two readings is a <see cref="Step"/>, and the steps since a change of
 /// parameters add up to a <see cref="Stretch"/>. At the end, a persistent error becomes the <see cref="Gap"/>, without

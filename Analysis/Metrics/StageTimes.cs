@@ -5,7 +5,9 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Splits the time to seal of the transactions that <see cref="TransactionTimes"/> counts into stages.
 /// </summary>
-/// <remarks>A transaction's record notes the stages up to its guarantee, and a <see cref="BlockPath"/> notes the stages of its block. <see cref="Count"/> adds both to the sums when the record closes, and <see cref="ComputeBudget"/> averages them. A block is forgotten at its seal, or after <see cref="MaxTimeToSeal"/>.</remarks>
+/// <remarks>A transaction's record notes the stages up to its guarantee, and a <see cref="BlockPath"/> notes the stages
+/// of its block. <see cref="Count"/> adds both to the sums when the record closes, and <see cref="ComputeBudget"/>
+/// averages them. A block is forgotten at its seal, or after <see cref="MaxTimeToSeal"/>.</remarks>
 internal sealed class StageTimes(RunSpec spec, TransactionAccount account) : IStageProbe
 {
     private readonly int maxApprovals = spec.AllRequiredApprovals.DefaultIfEmpty().Max();

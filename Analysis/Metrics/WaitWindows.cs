@@ -14,7 +14,8 @@ internal sealed class WaitWindows
     private readonly List<WaitRange> waits = [];
     private bool hasOpen, hasEndless;
 
-    /// <summary>The second up to which waits were measured. Waits that began in a run's last seconds are left out.</summary>
+    /// <summary>The second up to which waits were measured. Waits that began in a run's last seconds are left
+    /// out.</summary>
     public int UntilSecond { get; private set; }
 
     /// <summary>Adds waits that began in one second, and whose lengths are spread evenly over a range.</summary>

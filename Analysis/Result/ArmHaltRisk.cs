@@ -8,7 +8,8 @@ namespace FlowSim.Analysis.Result;
 /// <summary>One set's halt risk under one condition. It is estimated from each run's count of <em>critical chunks</em>,
 /// which would halt the chain if the release changed their result. So it holds for any <em>share</em> of changed
 /// chunks.</summary>
-/// <param name="Halts">The runs that halted at the scenario's own share. The arm <see cref="ByChance"/> has the base case's halts.</param>
+/// <param name="Halts">The runs that halted at the scenario's own share. The arm <see cref="ByChance"/> has the base
+/// case's halts.</param>
 public sealed record ArmHaltRisk(string Set, string Condition, RateResult Halts)
 {
     /// <summary>The <see cref="Condition"/> of the arm that averages the conditions, each weighted by its

@@ -61,7 +61,8 @@ internal sealed record ChangeLatency(
         double MedianOf(Func<RunPeriod, double> end) => measured.Select(end).Order().ElementAt(measured.Length / 2);
     }
 
-    /// <summary>Takes the periods and values of the phases before and after from the release's impact, so that a result does not have two values for one phase.</summary>
+    /// <summary>Takes the periods and values of the phases before and after from the release's impact, so that a result
+    /// does not have two values for one phase.</summary>
     private ChangeLatency WithPlannedImpact(RolloutImpact impact) => this with
     {
         Phases = Phases with

@@ -5,7 +5,10 @@ using FlowSim.Analysis.Statistics;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>One set compared with another in one metric under one condition, paired by seed.</summary>
-/// <remarks>The public members appear in result.json. The internal members say what may limit the comparison, and grade it. A <em>gain</em> or <em>cost</em> is significant beyond the equivalence margin. A set is <em>ahead</em> or <em>behind</em> if only the direction is significant. A comparison without a verdict is <em>open</em>, and may still be a suspected loss, or likely beyond or within the margin.</remarks>
+/// <remarks>The public members appear in result.json. The internal members say what may limit the comparison, and grade
+/// it. A <em>gain</em> or <em>cost</em> is significant beyond the equivalence margin. A set is <em>ahead</em> or
+/// <em>behind</em> if only the direction is significant. A comparison without a verdict is <em>open</em>, and may still
+/// be a suspected loss, or likely beyond or within the margin.</remarks>
 /// <param name="Condition">The condition; <c>calm</c> is the base case.</param>
 /// <param name="Verdict">The test's verdict on the set, relative to the reference.</param>
 public sealed record Contrast(string Metric, string Unit, string Condition,

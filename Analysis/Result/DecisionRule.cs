@@ -306,7 +306,8 @@ internal sealed partial class DecisionRule
     private static bool AreEqual(Contrast[] contrasts) =>
         contrasts.Length > 0 && contrasts.All(contrast => contrast.IsEqual);
 
-    /// <summary>The pair of unbeaten sets that shows best why there is no winner. In order of preference: a trade-off, a one-sided pair, a pair that is not equal, and a pair with the baseline.</summary>
+    /// <summary>The pair of unbeaten sets that shows best why there is no winner. In order of preference: a trade-off,
+    /// a one-sided pair, a pair that is not equal, and a pair with the baseline.</summary>
     private (string, string) MostInformativePair((string Set, string Other, Contrast[] Contrasts)[] pairs)
     {
         (string set, string other, Contrast[] contrasts) = pairs.OrderByDescending(pair => IsTradeOff(pair.Contrasts))

@@ -114,7 +114,8 @@ public sealed record Drawback(DrawbackKind Kind, Contrast Contrast)
         }
     }
 
-    /// <summary>The kind of drawback that a contrast shows; null for none, or if the metric only restates the sets' inputs, as the number of late nodes does.</summary>
+    /// <summary>The kind of drawback that a contrast shows; null for none, or if the metric only restates the sets'
+    /// inputs, as the number of late nodes does.</summary>
     private static DrawbackKind? KindUnlessRestatesInput(Contrast contrast, SetTiming? ownTiming,
         SetTiming? referenceTiming)
     {

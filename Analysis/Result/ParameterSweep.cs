@@ -55,7 +55,8 @@ internal sealed record ParameterSweep(string Key, IReadOnlyList<string> Sets)
         }
     }
 
-    /// <summary>The set against which a threshold's costs are measured: the baseline, or else an end of the range within the limits. It must be neither ruled out nor the threshold itself; null if no set qualifies.</summary>
+    /// <summary>The set against which a threshold's costs are measured: the baseline, or else an end of the range
+    /// within the limits. It must be neither ruled out nor the threshold itself; null if no set qualifies.</summary>
     public string? ReferenceFor(string threshold, ScenarioResult result) =>
         new[] { result.Sets[0], SetsWithinLimits[0], SetsWithinLimits[^1] }.FirstOrDefault(set =>
             set != threshold && !result.Decision!.PlaceOf(set).IsRuledOut);

@@ -112,7 +112,8 @@ public sealed record RobustnessCase(string Name, string Condition, string? Varia
     internal string? Digests { get; private init; }
 
     /// <summary>Decides between the competing sets in one case.</summary>
-    /// <param name="rankingMetrics">The metrics that rank the sets in any case. The metrics by period among them are estimated too, after the primary metrics.</param>
+    /// <param name="rankingMetrics">The metrics that rank the sets in any case. The metrics by period among them are
+    /// estimated too, after the primary metrics.</param>
     internal static RobustnessCase Of(VariantComparison variant, IReadOnlyList<string> competingSets,
         MetricDefinition[] rankingMetrics)
     {

@@ -185,7 +185,8 @@ public sealed record CaseRate(CaseKind Kind, RateResult Diverged)
     /// <summary>Why this rate must be zero; null unless the runs' configuration rules out divergence.</summary>
     public StructuralZero? ByConstruction { get; init; }
 
-    /// <summary>Whether reports refer to the rate of upgraded nodes instead of this one. That is so for the rate of nodes still on the old version, if no such node used the wrong rules and some were upgraded later.</summary>
+    /// <summary>Whether reports refer to the rate of upgraded nodes instead of this one. That is so for the rate of
+    /// nodes still on the old version, if no such node used the wrong rules and some were upgraded later.</summary>
     public bool RepeatsUpgrades { get; init; }
 
     /// <summary>The rate of restarts, restores, copies or joins, split by whether the node's image and state were old

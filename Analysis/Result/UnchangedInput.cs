@@ -19,7 +19,8 @@ internal enum VariedKind : byte
     Search,
 }
 
-/// <summary>An input that a scenario varies without any effect: in every seed, the run is the same with and without the change.</summary>
+/// <summary>An input that a scenario varies without any effect: in every seed, the run is the same with and without the
+/// change.</summary>
 /// <param name="Reference">The set or level that has the same runs; null for a variant or a search.</param>
 internal sealed record UnchangedInput(VariedKind Kind, string Name, string? Reference, int Seeds)
 {

@@ -243,7 +243,8 @@ internal static class BriefVerb
             + "follow it directly; if the release adds no protocol version, use --strategy rolling");
     }
 
-    /// <summary>Returns the name of a built-in profile with a transaction pipeline; throws for any other name.</summary>
+    /// <summary>Returns the name of a built-in profile with a transaction pipeline; throws for any other
+    /// name.</summary>
     private static string CheckProfile(string name)
     {
         string[] usable = [.. Profile.BuiltIn.Where(profile =>

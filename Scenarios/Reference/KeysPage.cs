@@ -36,7 +36,8 @@ internal sealed partial class KeysPage
     private readonly Dictionary<Field, string> linkByDefinedKey = [];
     private readonly HashSet<YamlShape> writtenSections = [];
 
-    /// <summary>For each key whose default differs in an upgrade study, the remark for its default column: "in a study, X" for an ordinary key, and "outside a study, Y" for the study's matching key.</summary>
+    /// <summary>For each key whose default differs in an upgrade study, the remark for its default column: "in a study,
+    /// X" for an ordinary key, and "outside a study, Y" for the study's matching key.</summary>
     private readonly Dictionary<Field, string> otherDefaults = StudyDefaults.All
         .Select(studyDefault => (studyDefault.Path, Text: $"in a study, {studyDefault.InStudy}"))
         .Concat(StudyDefaults.All.Where(studyDefault => studyDefault.StudyPath is not null)
@@ -157,7 +158,8 @@ internal sealed partial class KeysPage
         }
     }
 
-    /// <summary>A section's keys, each followed by the keys of its inline sections, as <c>spike</c> is by <c>spike.chance</c>.</summary>
+    /// <summary>A section's keys, each followed by the keys of its inline sections, as <c>spike</c> is by
+    /// <c>spike.chance</c>.</summary>
     private IEnumerable<Key> KeysOf(YamlShape section, YamlNode? profileValue, string prefix) =>
         section.Fields.Select(field => new Key(section, field, prefix, ProfileValueOf(profileValue, field)))
             .SelectMany(key => SectionsIn(key.Field.Shape).Where(IsInline)

@@ -153,7 +153,8 @@ internal static partial class MetricFamilies
         ];
     }
 
-    /// <summary>The kinds of case that an execution nodes' rate counts, as its definition lists them; null for any other metric.</summary>
+    /// <summary>The kinds of case that an execution nodes' rate counts, as its definition lists them; null for any
+    /// other metric.</summary>
     private static string? CaseKindsOf(MetricDefinition metric) => RateMetrics.ByRoleAndGroup
         .Where(rate => rate.Role is Role.Execution && rate.Metric.Name == metric.Name)
         .Select(rate => string.Join(", ", rate.Kinds.Select(kind => $"`{RateMetrics.NameOf(kind)}`"))).FirstOrDefault();

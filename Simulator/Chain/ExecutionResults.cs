@@ -105,8 +105,8 @@ public sealed record ResultApproval(BlockId BlockId, ResultId ResultId, int Chun
 /// <param name="IsEmergency">Whether it is an emergency seal, made without the required approvals.</param>
 public sealed record Seal(BlockId BlockId, Height Height, ExecutionResult Result, bool IsEmergency = false)
 {
-    /// <summary>Whether the seal's builder requires no approvals. The seal then carries no approvals, even if some had arrived
-    /// (engine/consensus/approvals/approval_collector.go).</summary>
+    /// <summary>Whether the seal's builder requires no approvals. The seal then carries no approvals, even if some had
+    /// arrived (engine/consensus/approvals/approval_collector.go).</summary>
     internal bool NeedsNoApprovals { get; init; }
 
     /// <summary>The root's seal, trusted from the start.</summary>

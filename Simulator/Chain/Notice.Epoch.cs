@@ -48,7 +48,8 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(36, Epoch, GroupKey, HasShare ? 1UL : 0);
     }
 
-    /// <summary>A node lacks its random beacon key for the current epoch, and exits (flow-go's flag require-beacon-key).
+    /// <summary>A node lacks its random beacon key for the current epoch, and exits (flow-go's flag
+    /// require-beacon-key).
     /// </summary>
     public sealed record BeaconKeyMissing(ulong Epoch) : Notice
     {

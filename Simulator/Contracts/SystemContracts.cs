@@ -48,7 +48,8 @@ internal sealed record SystemContracts(
         SystemContracts next = this;
         foreach (ContractCall call in calls.Items()) next = next.AfterCall(call, height, events);
 
-        // A failed system transaction advances no epoch either, and the next block's tries the same version beacon again.
+        // A failed system transaction advances no epoch either, and the next block's tries the same version beacon
+        // again.
         if (next.Versions.Heartbeat(height) is not var (versions, beacon)) return (next, events);
         if (beacon is not null)
         {

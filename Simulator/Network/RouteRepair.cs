@@ -20,7 +20,8 @@ internal sealed class RouteRepair(GossipSpec spec, ActiveLinkFaults linkFaults, 
     private Route[] routes = [];
     private long[][] latencies = [];
 
-    /// <summary>Whether a repair would be exact: there are no faults or transmission times, and the mesh still lists every change since the old routes were found.</summary>
+    /// <summary>Whether a repair would be exact: there are no faults or transmission times, and the mesh still lists
+    /// every change since the old routes were found.</summary>
     public bool CanRepair(Routes old, in RouteQuery query)
     {
         if (!linkFaults.HasNoFaults || peers.HasPauses || query.FirstHop is not null) return false;

@@ -19,8 +19,8 @@ namespace FlowSim.Oracles;
 /// message delay may exceed the maximum timeout; if uplinks cannot carry the protocol's traffic; if messages are too
 /// large for gossip; or under a user's rule, which may be harmful.</para>
 /// <para>With on-chain epochs, liveness is required only while a quorum knows the epoch of the upcoming views, starting
-/// one maximum view duration later. Only random beacon keys generated in time count. A joining node counts, as lagging, once
-/// it has a snapshot; an ejected node does not count.</para>
+/// one maximum view duration later. Only random beacon keys generated in time count. A joining node counts, as lagging,
+/// once it has a snapshot; an ejected node does not count.</para>
 /// </remarks>
 internal sealed class Stabilization
 {

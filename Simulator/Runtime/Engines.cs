@@ -31,7 +31,8 @@ internal sealed class Engines
     private readonly EpochPlanner? planner;
     private readonly SharedEpochState? epochState;
 
-    /// <summary>The version range of the blocks that no known version beacon covers; null without a maximum version.</summary>
+    /// <summary>The version range of the blocks that no known version beacon covers; null without a maximum
+    /// version.</summary>
     private VersionBoundary? rootRange;
 
     public Engines(RunSpec run, PipelineSpec spec, Roster roster)
@@ -107,8 +108,8 @@ internal sealed class Engines
         plan.BeginEpoch(plan.EpochOf(root), root.State);
         if (rootRange is null) return;
 
-        // The root has no version beacon, but like every snapshot it names the range that is in force. The contract's first
-        // boundary is a placeholder.
+        // The root has no version beacon, but like every snapshot it names the range that is in force. The contract's
+        // first boundary is a placeholder.
         Seal lastSeal = ((Payload.Main)root.Payload!).LastSeal;
         rootRange = ((SystemContracts)lastSeal.Result.Contracts!).Versions.Boundaries.Skip(1)
             .LastOrDefault(boundary => boundary.Height <= lastSeal.Height.Next, rootRange.Value);
@@ -145,7 +146,8 @@ internal sealed class Engines
         ExecutionEngine engine = new(start, execution, MachineOf(node, start), StopOf(node, start.Image))
         {
             Results = results,
-            // The next process takes the database over. A copy per restart would take quadratic time while sealing is halted.
+            // The next process takes the database over. A copy per restart would take quadratic time while sealing is
+            // halted.
             SavesInPlace = true,
         };
         Operations?.Connect(node, engine.AdminPort);
@@ -201,7 +203,8 @@ internal sealed class Engines
         Bugs = start.Image?.Bugs ?? [],
         Host = run.Upgrade?.HasConditionalBugs is true ? new BugHost(node, run.Nodes[node].Role, start) : null,
         DrawsChunksByHeight = run.Upgrade?.DrawsChunksByHeight ?? false,
-        // Time compression raises the share of affected chunks, but verifiers' restarts take their real time, so verifiers must meet the real share.
+        // Time compression raises the share of affected chunks, but verifiers' restarts take their real time, so
+        // verifiers must meet the real share.
         RealTime = run.Nodes[node].Role == Role.Verification ? run.Upgrade?.RealTime : null,
         Process = Mix64.Then(start.Key, start.Disk.Finalized.Id.Value),
     };
@@ -215,7 +218,8 @@ internal sealed class Engines
         ? null
         : Operations!.AdjustStopControl(node, run.Upgrade!.Strategy.StopOf(run.Nodes[node].Role, image, ranks[node]));
 
-    /// <summary>The fixed stop height from a verifier's command-line flag, which only its initial image has; null without the flag. In contrast, <see cref="StopOf"/> learns its heights from version beacons.</summary>
+    /// <summary>The fixed stop height from a verifier's command-line flag, which only its initial image has; null
+    /// without the flag. In contrast, <see cref="StopOf"/> learns its heights from version beacons.</summary>
     private Height? VerifierStopOf(int node, Image? image)
     {
         if (run.Upgrade is not { } upgrade) return null;
@@ -261,7 +265,8 @@ internal static class Genesis
         var contracts = SystemContracts.Root(planner, setup);
         if (protocol.BeginsCommitted && planner.NextSetup(setup, []) is { } next)
         {
-            // The DKG ended before the run, so the next epoch reuses the current random beacon keys, as a recovery epoch can.
+            // The DKG ended before the run, so the next epoch reuses the current random beacon keys, as a recovery
+            // epoch can.
             epochs = epochs with
             {
                 Next = EpochEntry.Of(next, EpochPlanner.Commit(next.Counter, next.Clusters, commit.GroupKey,

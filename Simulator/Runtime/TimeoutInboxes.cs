@@ -186,7 +186,8 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         if (done.Payload is Message.Timeout { View.Value: var timeoutView })
             deferral.HighestQueuedView = Math.Max(deferral.HighestQueuedView, timeoutView);
         if (deferral.HighestQueuedView > view) view = 0;
-        // A fault or an operator (EventClass.Order) may have stopped or paused the node. View 0 means that nothing can be deferred any more.
+        // A fault or an operator (EventClass.Order) may have stopped or paused the node. View 0 means that nothing can
+        // be deferred any more.
         if (done.Class == EventClass.Order || (view == 0 && deferral.View > 0)) RequeueAll(node, done);
         if (view != deferral.View)
         {

@@ -25,7 +25,8 @@ internal sealed record Drain(SimDuration Window, SimDuration Deadline, SimDurati
     /// node stops.</summary>
     public int MissedChanges { get; init; }
 
-    /// <summary>How many execution nodes restart once the version beacon is sealed, and so lose the manual stop.</summary>
+    /// <summary>How many execution nodes restart once the version beacon is sealed, and so lose the manual
+    /// stop.</summary>
     public int LostStops { get; init; }
 
     /// <summary>How many other execution nodes lose the manual stop, and get the release automatically when they

@@ -23,7 +23,8 @@ internal sealed class DrainChanges(
     /// <summary>An offset that keeps the random keys of these reaction times apart from those of incidents.</summary>
     private const int FirstRandomKey = 1 << 20;
 
-    /// <summary>The version beacons that are not sealed yet, with the heights of the blocks that emitted them.</summary>
+    /// <summary>The version beacons that are not sealed yet, with the heights of the blocks that emitted
+    /// them.</summary>
     private readonly List<(ServiceEvent.VersionBeacon Beacon, Height EmittedAt)> unsealedBeacons = [];
 
     private readonly List<PendingReaction> pendingReactions = [];
@@ -124,8 +125,8 @@ internal sealed class DrainChanges(
             && drain.BoundaryHeightIn(port.LoggedBeacon.Beacon) == ActiveHeight;
         if (!hasLoggedChange) return false;
         Height stop = IsCancelled ? Drain.UnreachableHeight : Height;
-        // A version beacon's stop can be replaced only by a lower manual stop, but a manual stop by any other. So if the node
-        // refuses, the operator first sets a stop one block lower.
+        // A version beacon's stop can be replaced only by a lower manual stop, but a manual stop by any other. So if
+        // the node refuses, the operator first sets a stop one block lower.
         bool isAccepted = port.TryStopAt(stop) || (port.TryStopAt(new Height(stop.Value - 1)) && port.TryStopAt(stop));
         if (!isAccepted) return true;
         onStopSet(node);

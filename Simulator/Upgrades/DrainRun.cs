@@ -24,7 +24,8 @@ internal sealed class DrainRun(OperatorContext context, Drain drain, ReleaseSwap
 
     private Phase phase;
 
-    /// <summary>The block that first emitted a version beacon with the boundary; null if the newest beacon lacks it.</summary>
+    /// <summary>The block that first emitted a version beacon with the boundary; null if the newest beacon lacks
+    /// it.</summary>
     private Height? announcedIn;
 
     private ulong newestBeaconSequence;

@@ -31,7 +31,8 @@ internal sealed class IncidentDiagnosis(
     /// <summary>Whether the spork is still available as a last resort: a run has at most one.</summary>
     private bool maySpork = context.Spec.Strategy.Spork is null;
 
-    /// <summary>The nodes whose logs are read and that can be repaired: every node whose operator is not absent.</summary>
+    /// <summary>The nodes whose logs are read and that can be repaired: every node whose operator is not
+    /// absent.</summary>
     private IEnumerable<int> ReachableNodes =>
         Enumerable.Range(0, context.Nodes.Count).Where(node => !context.Late.IsAbsent(node));
 

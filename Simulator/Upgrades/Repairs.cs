@@ -240,7 +240,8 @@ internal sealed partial class Repairs(
     /// or was left down.</summary>
     private void InstallNeededImage(SimTime now, int node)
     {
-        // If the release cannot process old blocks, the right image depends on the next block, which a node without a root does not have yet.
+        // If the release cannot process old blocks, the right image depends on the next block, which a node without a
+        // root does not have yet.
         if (!context.Chain.HasRoot(node) && !plan.ReleaseHasOldRules && !plan.IsWithdrawn) return;
         NodeCommand.Install install = InstallCommand(now, node);
         TakeOverFromRollouts(node);

@@ -47,7 +47,8 @@ internal sealed record Runbook(int Release)
         _ => throw new ArgumentOutOfRangeException(nameof(cause)),
     };
 
-    /// <summary>The steps for a chain that is still sealing, which the steps of <see cref="StepsFor"/> would stop. Only a faulty release and diverged nodes are diagnosed on such a chain.</summary>
+    /// <summary>The steps for a chain that is still sealing, which the steps of <see cref="StepsFor"/> would stop. Only
+    /// a faulty release and diverged nodes are diagnosed on such a chain.</summary>
     internal static IReadOnlyList<RunbookStep> StepsWhileSealing(IncidentCause cause) =>
         cause is IncidentCause.FaultyRelease
             ? [RunbookStep.WithdrawRelease, RunbookStep.RepairInTurn, RunbookStep.FinishUpgrade]

@@ -87,7 +87,8 @@ internal sealed record StopControl(SemanticVersion? NodeVersion, bool ExitsAtBou
             ? StopNow()
             : new StopStep(this, StopEffect.None);
 
-    /// <summary>The stop height for a version beacon's first boundary that requires a newer version; null for none.</summary>
+    /// <summary>The stop height for a version beacon's first boundary that requires a newer version; null for
+    /// none.</summary>
     public Height? StopHeightIn(ServiceEvent.VersionBeacon beacon)
     {
         foreach (VersionBoundary boundary in beacon.Boundaries)

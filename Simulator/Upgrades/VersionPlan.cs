@@ -94,7 +94,8 @@ internal sealed class VersionPlan
                 activationHeight = firstHeightAfterSpork = spork.FirstExecuted;
                 break;
             case Notice.Sporked spork when upgrade.Strategy.Awaits != AwaitedEvent.Nothing:
-                // The new root has no version beacon and no pending version, so an activation ahead must be announced again.
+                // The new root has no version beacon and no pending version, so an activation ahead must be announced
+                // again.
                 IsAnnounced &= IsActive(spork.Root.Height);
                 break;
             case Notice.Finalized { Block: var block } when activationHeight is null && IsAnnounced
@@ -161,7 +162,8 @@ internal sealed class VersionPlan
         return image == runbook.Release && runbook.Fix is { } fix ? fix : image;
     }
 
-    /// <summary>Compares two images' versions. If either image has no version, the first image counts as older.</summary>
+    /// <summary>Compares two images' versions. If either image has no version, the first image counts as
+    /// older.</summary>
     private int CompareVersions(int image, int other) =>
         upgrade.Images[image].Version is { } version && upgrade.Images[other].Version is { } otherVersion
             ? version.CompareTo(otherVersion)

@@ -1,9 +1,10 @@
 namespace FlowSim.Upgrades;
 
-/// <summary>The maximum-version safeguard: which blocks an image may execute or verify. flow-go has no such safeguard.</summary>
+/// <summary>The maximum-version safeguard: which blocks an image may execute or verify. flow-go has no such
+/// safeguard.</summary>
 /// <remarks>The boundary in force for a block gives a minimum and a maximum. Both are checked per block, because a node
-/// that replays old blocks with an old image must stop at every boundary on its way, also at one that the newest version beacon
-/// no longer lists.</remarks>
+/// that replays old blocks with an old image must stop at every boundary on its way, also at one that the newest
+/// version beacon no longer lists.</remarks>
 /// <param name="image">What the process runs.</param>
 /// <param name="initial">The range of the blocks below the first boundary.</param>
 /// <param name="beacons">The node's version beacon index, which keeps growing.</param>

@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Arranges a <see cref="ComposedAnswer"/> into the parts that every format prints, and the further parts that <c>--details</c> adds.</summary>
+/// <summary>Arranges a <see cref="ComposedAnswer"/> into the parts that every format prints, and the further parts that
+/// <c>--details</c> adds.</summary>
 internal static class Composer
 {
     public static AnswerParts PartsOf(ComposedAnswer answer)

@@ -130,7 +130,9 @@ internal static class NextSteps
             : Invariant($"a verdict would take over {SeedsNeeded.Max}");
     }
 
-    /// <summary>The metric to suggest for <c>decides</c>. Under a temporary disturbance, <c>tx-seal-p99</c> becomes <c>tx-seal-p99:worst</c>: without a period, the sets would be ranked by the time after the disturbance, in which they are alike.</summary>
+    /// <summary>The metric to suggest for <c>decides</c>. Under a temporary disturbance, <c>tx-seal-p99</c> becomes
+    /// <c>tx-seal-p99:worst</c>: without a period, the sets would be ranked by the time after the disturbance, in which
+    /// they are alike.</summary>
     private static string MetricToSuggest(ScenarioResult result, string metric) =>
         PeriodMetrics.IsLatency(metric) && SamplePeriods.FindAll(result).Any(sample => sample.HasTemporaryDisturbance)
             ? PeriodMetrics.In(metric, Period.Worst).Name

@@ -16,7 +16,8 @@ internal sealed record WinnerFlags(string Set, string Lines, bool NeedsRelease)
             .Select(label => answer.Context.FindFlags(labels.SetOf(label)!)).OfType<WinnerFlags>();
     }
 
-    /// <summary>The favoured sets that have won, and are not merely ahead. Both sides of a trade-off count as winners, and so do the flags that a search advises until a release.</summary>
+    /// <summary>The favoured sets that have won, and are not merely ahead. Both sides of a trade-off count as winners,
+    /// and so do the flags that a search advises until a release.</summary>
     private static IEnumerable<string> ListWinners(ScenarioResult result, IReadOnlyList<string> favoured) =>
         result switch
         {

@@ -23,7 +23,8 @@ internal sealed class BlockChoice(ScenarioResult result)
 
     private string[] ExplainingMetrics => field ??= ReportedMetrics.ExplainingFinality(result, requestedMetrics);
 
-    /// <summary>The blocks of Results, in order: the metrics that rank the sets, the metrics of the disturbance and its recovery, the missed bounds, and the metrics that explain a latency.</summary>
+    /// <summary>The blocks of Results, in order: the metrics that rank the sets, the metrics of the disturbance and its
+    /// recovery, the missed bounds, and the metrics that explain a latency.</summary>
     public BlockSubject[] ChooseForResults()
     {
         IEnumerable<BlockSubject> subjects =

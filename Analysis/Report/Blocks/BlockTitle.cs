@@ -24,7 +24,8 @@ internal static class BlockTitle
         // Beside a client's time to finality, the short name would be ambiguous.
         if (isFinality && !result.KeyMetrics.Any(ClientLatencies.IsClientLatency))
             return KeyMetricText.Heading(metric) + clockSuffix;
-        // Unless a client latency is a key metric, the clients' finality is shown only to explain the blocks' finality, and its title must tell the two apart.
+        // Unless a client latency is a key metric, the clients' finality is shown only to explain the blocks' finality,
+        // and its title must tell the two apart.
         bool isExplaining = result.LatencyCauses is not [] && !result.KeyMetrics.Any(ClientLatencies.IsClientLatency);
         if (isExplaining && metric == ClientLatencies.MedianTxFinality.Name)
             return "clients' median time to finality" + clockSuffix;

@@ -32,7 +32,8 @@ internal static class ShortTailText
         return neededSeconds.Contains(null) ? null : neededSeconds.Max();
     }
 
-    /// <summary>The quantiles for which the runs are too short, among the quantiles that Results shows or a bound judges.</summary>
+    /// <summary>The quantiles for which the runs are too short, among the quantiles that Results shows or a bound
+    /// judges.</summary>
     public static ShortTail[] FindAll(ScenarioResult result)
     {
         IEnumerable<EstimateKey> ofBounds = result.Bounds.Where(bound => bound.Cause is UnknownCause.ShortTail)

@@ -12,7 +12,8 @@ internal static class AffectedRuns
 {
     private const string Unknown = "not identified";
 
-    /// <summary>Fills in the runs that an occurrence affects. A finding that is not about single runs is returned unchanged.</summary>
+    /// <summary>Fills in the runs that an occurrence affects. A finding that is not about single runs is returned
+    /// unchanged.</summary>
     public static Occurrence WithRuns(FindingRule rule, Occurrence occurrence, ScenarioResult result)
     {
         if ((occurrence.AffectsRun ?? rule.AffectsRun) is not { } isAffected) return occurrence;

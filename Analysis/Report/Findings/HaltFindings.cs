@@ -176,7 +176,8 @@ internal static class HaltFindings
         ArmRecovery? recovery)
     {
         ILookup<bool, RunHalt> byIsLate = halts.ToLookup(halt => !halt.IsInWindow);
-        // The recovery's mean outage covers halts both within and after the window, so a part gets it only if it is the only part.
+        // The recovery's mean outage covers halts both within and after the window, so a part gets it only if it is the
+        // only part.
         ArmRecovery? recoveryOfPart = byIsLate.Count == 1 ? recovery : null;
         return OccurrenceOfHalts(result, template, halts, recovery, byIsLate[true].Count()) with
         {

@@ -66,7 +66,8 @@ internal sealed record Occurrence(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>The overload of the median run, in a finding on that symptom.</summary>
     public Overload? Overload { get; init; }
 
-    /// <summary>Whether the only sign of an overload is a growing latency. Such a trend does not count as a symptom.</summary>
+    /// <summary>Whether the only sign of an overload is a growing latency. Such a trend does not count as a
+    /// symptom.</summary>
     public bool IsTrendOnly { get; init; }
 
     /// <summary>The input that changed no run; null unless the finding is about such an input.</summary>

@@ -18,7 +18,8 @@ internal static class ProblemLabels
         return label + rule.LabelSuffix?.Invoke(occurrences);
     }
 
-    /// <summary>A finding's label without a size such as a stall's length. A halt's clause never has a size, and so is used whole.</summary>
+    /// <summary>A finding's label without a size such as a stall's length. A halt's clause never has a size, and so is
+    /// used whole.</summary>
     public static string NameWithoutSize(FindingGroup finding, Occurrence[] occurrences)
     {
         FindingRule rule = finding.Rule;
@@ -49,7 +50,8 @@ internal static class ProblemLabels
             some.SelectMany(occurrence => occurrence.AffectedKeys).Distinct().Count();
     }
 
-    /// <summary>The largest share, such as <c>up to 35%</c>. "up to" is omitted for a single value: one run's share, or one set's pooled drift, whose evidence names a metric.</summary>
+    /// <summary>The largest share, such as <c>up to 35%</c>. "up to" is omitted for a single value: one run's share, or
+    /// one set's pooled drift, whose evidence names a metric.</summary>
     public static RichText LargestShare(Occurrence[] occurrences) =>
         (occurrences is [{ Evidence: { Runs: 1 } or { Metric: not null } }] ? "" : "up to ")
         + MetricFormatter.Percent(occurrences.Max(occurrence => Math.Abs(occurrence.Evidence.Value!.Value)));

@@ -10,7 +10,9 @@ namespace FlowSim.Analysis.Report;
 internal static class SymptomFindings
 {
     /// <summary>A detector for a kind of symptom.</summary>
-    /// <param name="detectInArms">Detects the symptom in the arms of an upgrade, where it can also name strata and the window. Where it finds the symptom in a set and condition, the general detector skips that set and condition.</param>
+    /// <param name="detectInArms">Detects the symptom in the arms of an upgrade, where it can also name strata and the
+    /// window. Where it finds the symptom in a set and condition, the general detector skips that set and
+    /// condition.</param>
     public static Func<ScenarioResult, IEnumerable<Occurrence>> Detect(
         SymptomKind kind, Func<ScenarioResult, IEnumerable<Occurrence>>? detectInArms = null) => result =>
     {

@@ -111,7 +111,8 @@ internal static class ChangeChart
             yield return new("", UnfinishedAxis, 0, end, unfinishedLines) { Spans = [0], Unit = "%" };
     }
 
-    /// <summary>Bands for the periods in which any run is disturbed. Disturbances without a length may vary with the seed, so they are taken only from each set's first run.</summary>
+    /// <summary>Bands for the periods in which any run is disturbed. Disturbances without a length may vary with the
+    /// seed, so they are taken only from each set's first run.</summary>
     private static IEnumerable<TimeBand> DisturbanceBands(IEnumerable<ScopedRuns> sets) => MergeIntoBands("disturbance",
         from set in sets
         from run in set.Runs.Index()

@@ -66,7 +66,8 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
     private KeyNumber? RecoveryCard()
     {
         if (Largest(Recovery.Time) is not { } time) return null;
-        // Unless the scenario asks for the schedule's recovery time, Results shows the whole network's. The card then does too, and moves the schedule's to a note.
+        // Unless the scenario asks for the schedule's recovery time, Results shows the whole network's. The card then
+        // does too, and moves the schedule's to a note.
         string? scheduleNote = null;
         if (!ReportedMetrics.ForQuestion(result).Contains(time.Metric)
             && result.Find(RunPeriods.RecoveryLength, set, time.Condition) is { Estimate: not null } networkRecovery)

@@ -25,7 +25,8 @@ internal static class HaltRiskOverview
         return new Overview([], curves) { More = [.. overview.Charts, .. overview.More] };
     }
 
-    /// <summary>A chart of the halt risk, and another of the downtime if that is estimated; no charts without estimates from critical chunks.</summary>
+    /// <summary>A chart of the halt risk, and another of the downtime if that is estimated; no charts without estimates
+    /// from critical chunks.</summary>
     public static Curves[] BuildCharts(ScenarioResult result)
     {
         ScenarioResult labelled = new ArmLabels(result, marksNotInFlowGo: true).Labelled();

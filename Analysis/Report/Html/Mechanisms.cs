@@ -10,7 +10,8 @@ namespace FlowSim.Analysis.Report.Html;
 internal sealed record Mechanisms(
     string Title, string Heading, IReadOnlyList<string> Columns, IReadOnlyList<MechanismRow> Rows) : Chart
 {
-    /// <summary>The overview of a study of orderings: the table of limitations, and a tab with the table of all orderings.</summary>
+    /// <summary>The overview of a study of orderings: the table of limitations, and a tab with the table of all
+    /// orderings.</summary>
     public static Overview OverviewOf(LimitationsResult result)
     {
         string[] columns = [.. result.Mechanisms.Select(mechanism => mechanism.Name)];

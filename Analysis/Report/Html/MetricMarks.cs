@@ -160,7 +160,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
         ? new MetricFormatter(periodMetric.Latency.Name, []).Axis
         : Axis;
 
-    /// <summary>Whether the metric exists under a condition. An undisturbed condition has no recovery, and its one latency is shown under the period "after".</summary>
+    /// <summary>Whether the metric exists under a condition. An undisturbed condition has no recovery, and its one
+    /// latency is shown under the period "after".</summary>
     private bool ExistsUnder(string condition)
     {
         if (disturbedSamples is [] || IsDisturbed(condition)) return true;

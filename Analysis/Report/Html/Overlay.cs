@@ -96,7 +96,8 @@ internal sealed record OverlaidSet(
         static double? Rounded(double value) => double.IsFinite(value) ? Math.Round(value, 3) : null;
     }
 
-    /// <summary>A quantity at each step, interpolated linearly between finalized blocks; NaN before the first block and after the last. The interpolation is exact in a stall, where the schedule error grows linearly.</summary>
+    /// <summary>A quantity at each step, interpolated linearly between finalized blocks; NaN before the first block and
+    /// after the last. The interpolation is exact in a stall, where the schedule error grows linearly.</summary>
     private static IEnumerable<double> Interpolate(
         Measurement run, Func<ViewRow, double> quantity, double from, double step)
     {

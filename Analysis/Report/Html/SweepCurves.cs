@@ -8,7 +8,8 @@ namespace FlowSim.Analysis.Report.Html;
 /// <param name="arms">The points, in the order of the first factor. A set of a plain sweep is made an arm too.</param>
 internal sealed class SweepCurves(ScenarioResult result, StudyArm[] arms)
 {
-    /// <summary>With more panels than this under one condition, a chart keeps the first panels and the best cell's panel.</summary>
+    /// <summary>With more panels than this under one condition, a chart keeps the first panels and the best cell's
+    /// panel.</summary>
     private const int MaxPanels = 24;
 
     /// <summary>The names of the lines.</summary>

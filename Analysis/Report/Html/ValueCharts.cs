@@ -74,7 +74,8 @@ internal sealed class ValueCharts(ScenarioResult result, StudyComparison? compar
     {
         Facet[] axes = [.. metrics.Select(metric => AxisOf(metric, condition, isRanked))];
 
-        // The title and labels must name the condition. A weighted sum covers all conditions, so the next metric's facet is used instead.
+        // The title and labels must name the condition. A weighted sum covers all conditions, so the next metric's
+        // facet is used instead.
         Facet facet = axes[metrics[0].IsWeighted ? 1 : 0];
         ChartRow[] points = [.. facet.Rows.Select((row, set) => row with { Text = DescribeCaveats(set), Marks = [] })];
         return [.. axes.Skip(1).Select(verticalAxis => new TradeView(facet.Title, axes[0], verticalAxis, points))];

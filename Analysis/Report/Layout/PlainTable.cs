@@ -79,7 +79,8 @@ internal static class PlainTable
         {
             string[] path = row[0].SplitAt(GroupMark), cells = [.. row.Zip(rateEnds, AlignRate).Skip(1)];
 
-            // In a group, a row whose label path extends the path of the row above is a part of that row: [group, rate, stuck] is a part of [group, rate].
+            // In a group, a row whose label path extends the path of the row above is a part of that row: [group, rate,
+            // stuck] is a part of [group, rate].
             bool isPart =
                 parentPrefix.Length > 1 && path.Length > parentPrefix.Length && path.AsSpan().StartsWith(parentPrefix);
             if (!isPart) parentPrefix = path;

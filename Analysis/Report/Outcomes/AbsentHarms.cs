@@ -95,7 +95,8 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         if (arms.Any(arm => arm.HasOlderBackups))
             return "it is unknown whether nodes diverge, as the backups are older than the runs";
 
-        // A stall that outlasts the observed period cuts the observation short, even if the stall is no halt. A repaired halt does not.
+        // A stall that outlasts the observed period cuts the observation short, even if the stall is no halt. A
+        // repaired halt does not.
         RunHalt[] interruptions =
             [.. arms.SelectMany(arm => arm.Halts).Where(halt => halt.Kind is not HaltKind.Recovered)];
         if (interruptions.Any(cut => cut.Stall is { IsHalt: true })) return "no node diverged before the halt";

@@ -70,7 +70,8 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>Whether it is a step of the plan, such as the activation.</summary>
     public bool IsStep { get; init; }
 
-    /// <summary>Whether the fact is a fork, a halt or a divergence (the gravest ranks, which sort first), beside which lesser facts hardly matter. False without a rank, and for mere exposure to divergence.</summary>
+    /// <summary>Whether the fact is a fork, a halt or a divergence (the gravest ranks, which sort first), beside which
+    /// lesser facts hardly matter. False without a rank, and for mere exposure to divergence.</summary>
     public bool IsFatal => Rank <= OutcomeRank.Divergence && Finding?.Rule.Concern is not Concern.Exposure;
 
     /// <summary>Whether it is a plain measured value, such as a latency, which the table "What happened" has

@@ -7,7 +7,9 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Lists the harms of each sample (the runs of one set and condition) as facts. They come from the findings about the network, the unsealed transactions and the stalls. Facts of similar size get the same grade, so that one clause can tell them for several sets.</summary>
+/// <summary>Lists the harms of each sample (the runs of one set and condition) as facts. They come from the findings
+/// about the network, the unsealed transactions and the stalls. Facts of similar size get the same grade, so that one
+/// clause can tell them for several sets.</summary>
 internal sealed class HarmFacts(Outcomes outcomes)
 {
     private const string StallTopic = "the chain was interrupted";
@@ -29,7 +31,8 @@ internal sealed class HarmFacts(Outcomes outcomes)
         .Concat(Fact.AssignGrades(ListStalls().Select(Describe), HarmFindings.DistinctSizeRatio))
         .OrderBy(fact => fact.Rank);
 
-    /// <summary>Counts the transactions that stayed unsealed, unless a finding does or the Answer gives a verdict. A finding on a halt or an overload explains such transactions, but does not count them.</summary>
+    /// <summary>Counts the transactions that stayed unsealed, unless a finding does or the Answer gives a verdict. A
+    /// finding on a halt or an overload explains such transactions, but does not count them.</summary>
     private IEnumerable<Fact> ListUnsealed() => Fact.AssignGrades(
         from sample in result.Samples
         let runs = sample.Runs.Where(run => run.Health?.LongestWaits?.Overdue > 0).ToArray()
@@ -65,7 +68,8 @@ internal sealed class HarmFacts(Outcomes outcomes)
         bool hasDetail = occurrences is [{ Detail: not null, Label: null, IsTrendOnly: false }]
             && rule.ClauseWithSize?.Invoke(occurrences) is null && rule.Severity is not FindingSeverity.Error;
 
-        // A verdict, or an outcome that stops the plan (FailedPlan or graver), always gets its count of runs as evidence. Elsewhere the count is omitted if all runs are affected.
+        // A verdict, or an outcome that stops the plan (FailedPlan or graver), always gets its count of runs as
+        // evidence. Elsewhere the count is omitted if all runs are affected.
         bool needsCount =
             rule.Rank <= OutcomeRank.FailedPlan || (result.AsksVerdict && finding.Code is not LossFindings.Code);
         Fact fact = new(scope, MarkIfLate(rule.Label!), SayAlike)
@@ -122,8 +126,12 @@ internal sealed class HarmFacts(Outcomes outcomes)
         return ReportedMetrics.OfUpgrade(result).Contains(rejoins.Metric) ? rejoins : null;
     }
 
-    /// <summary>Chooses the stalls to report. Each sample's come from <see cref="ChooseStalls"/>. Where samples are told side by side, a stall that is reported for only one would seem specific to it, so two corrections follow. A sample's longest stall is also reported for every sample that stalled as long in that stage, and a lesser stall of under a minute that all samples have is left to the table.</summary>
-    /// <remarks>Sealing stalls for 40 s in sets A and B, and finalization for 5 min in B alone. On its own, B would report only the 5 min. As the 40 s are A's longest stall, they are reported for B too.</remarks>
+    /// <summary>Chooses the stalls to report. Each sample's come from <see cref="ChooseStalls"/>. Where samples are
+    /// told side by side, a stall that is reported for only one would seem specific to it, so two corrections follow. A
+    /// sample's longest stall is also reported for every sample that stalled as long in that stage, and a lesser stall
+    /// of under a minute that all samples have is left to the table.</summary>
+    /// <remarks>Sealing stalls for 40 s in sets A and B, and finalization for 5 min in B alone. On its own, B would
+    /// report only the 5 min. As the 40 s are A's longest stall, they are reported for B too.</remarks>
     private IEnumerable<StageStalls> ListStalls()
     {
         StageStalls[][] chosenBySample = [.. result.Samples.Select(sample => ChooseStalls(sample).ToArray())];
@@ -142,12 +150,15 @@ internal sealed class HarmFacts(Outcomes outcomes)
             all.Count(other => IsAsLong(stalls, other) && IsAsLong(other, stalls)) == chosenBySample.Length;
     }
 
-    /// <summary>Whether <paramref name="stalls"/> is of the same stage and kind (planned or not) as the other, and not clearly shorter.</summary>
+    /// <summary>Whether <paramref name="stalls"/> is of the same stage and kind (planned or not) as the other, and not
+    /// clearly shorter.</summary>
     private static bool IsAsLong(StageStalls stalls, StageStalls other) =>
         (stalls.Stage, stalls.IsPlanned) == (other.Stage, other.IsPlanned)
         && HarmFindings.DistinctSizeRatio * stalls.Size.Value >= other.Size.Value;
 
-    /// <summary>A sample's stalls to report, the longest first: its longest unplanned stall, its longest planned pause, and each stall of half a minute or more with a further cause. Any stall under half as long as the longest is left out: of 100 s, 60 s and 40 s with three causes, the first two are reported.</summary>
+    /// <summary>A sample's stalls to report, the longest first: its longest unplanned stall, its longest planned pause,
+    /// and each stall of half a minute or more with a further cause. Any stall under half as long as the longest is
+    /// left out: of 100 s, 60 s and 40 s with three causes, the first two are reported.</summary>
     private IEnumerable<StageStalls> ChooseStalls(ScopedRuns sample)
     {
         StageStalls[] all = [.. StageStalls.Find(sample)];
@@ -162,7 +173,9 @@ internal sealed class HarmFacts(Outcomes outcomes)
             stage.IsPlanned ? null : (StallCause?)(stage.Longest.Cause?.Cause ?? default);
     }
 
-    /// <summary>Replaces a stall of execution with the stall of sealing that has the same cause, if any, because clients notice the latter. A run lists such a stall under either stage, depending on whether it lasts a minute.</summary>
+    /// <summary>Replaces a stall of execution with the stall of sealing that has the same cause, if any, because
+    /// clients notice the latter. A run lists such a stall under either stage, depending on whether it lasts a
+    /// minute.</summary>
     private static StageStalls PreferSealing(StageStalls stalls, StageStalls[] all) =>
         stalls.Stage is not StalledStage.Execution ? stalls : all.FirstOrDefault(other =>
             other is { Stage: StalledStage.Sealing, Longest.IsHalt: false } && other.IsPlanned == stalls.IsPlanned

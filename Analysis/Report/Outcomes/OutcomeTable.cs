@@ -143,7 +143,8 @@ internal sealed class OutcomeTable(Outcomes outcomes)
         if (Scopes.Length == 1 && result.Samples.Count <= 1 && scope.Condition is null) return "";
         string condition = scope.Condition ?? result.Conditions[0];
 
-        // Combined model variants have a key such as "a,b". It is printed as "a with b", unless they have their own name.
+        // Combined model variants have a key such as "a,b". It is printed as "a with b", unless they have their own
+        // name.
         CombinedVariant? combined =
             result.Sensitivity?.Combined.FirstOrDefault(variant => string.Join(',', variant.Variants) == condition);
         return combined?.Name ?? BugTable.Heading(result, condition).Replace(",", " with ");

@@ -191,7 +191,8 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
             DenyHarm(scope) + string.Join('\n', facts[scope].Select(fact => fact.LikenessKey));
     }
 
-    /// <summary>If there are too many lines, keeps the most severe lines, one line for each kind of fork or halt, and a line for each recommended set.</summary>
+    /// <summary>If there are too many lines, keeps the most severe lines, one line for each kind of fork or halt, and a
+    /// line for each recommended set.</summary>
     private IEnumerable<List<FindingScope>> ChooseLines(List<FindingScope>[] lines, ILookup<FindingScope, Fact> facts)
     {
         if (lines.Length <= MaxLines + 1) return lines;

@@ -200,7 +200,8 @@ internal static class ContrastText
         _ => "lower",
     };
 
-    /// <summary>The set in which no start occurred of the kind that the metric counts, such as rejoins; null if both sets have such starts.</summary>
+    /// <summary>The set in which no start occurred of the kind that the metric counts, such as rejoins; null if both
+    /// sets have such starts.</summary>
     public static string? SetWithoutCases(Contrast change)
     {
         if (RateMetrics.Find(change.Metric) is null && change.Metric != ExposureMetrics.ExposedStarts.Name) return null;

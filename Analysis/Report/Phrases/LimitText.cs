@@ -9,7 +9,9 @@ using static FlowSim.Analysis.Report.RichText;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Sentences and cells on whether parameter sets meet the limits.</summary>
-/// <remarks><c>result.Limits</c> omits every limit that a set meets in its estimate and in all runs. So a set without entries meets all limits, and an entry in the state <c>Met</c> means that single runs break the limit. <c>result.Bounds</c> has the met limits too.</remarks>
+/// <remarks><c>result.Limits</c> omits every limit that a set meets in its estimate and in all runs. So a set without
+/// entries meets all limits, and an entry in the state <c>Met</c> means that single runs break the limit.
+/// <c>result.Bounds</c> has the met limits too.</remarks>
 internal static class LimitText
 {
     /// <summary>The note that explains when a limit counts as met or broken.</summary>
@@ -79,7 +81,9 @@ internal static class LimitText
     /// <summary>Advice on how to confirm the limits.</summary>
     public static string Advice(ScenarioResult result)
     {
-        // UnknownCause lists obstacles such as a halt first, and the causes that more seeds cure last. So MinBy finds each set's hardest obstacle, and MaxBy the set that is easiest to confirm. If A halts and has too few seeds, and B only has too few seeds, the advice is to add seeds.
+        // UnknownCause lists obstacles such as a halt first, and the causes that more seeds cure last. So MinBy finds
+        // each set's hardest obstacle, and MaxBy the set that is easiest to confirm. If A halts and has too few seeds,
+        // and B only has too few seeds, the advice is to add seeds.
         BoundResult? open = result.Bounds.Where(bound => bound is { Key: BoundKey.Limits, Cause: not null })
             .GroupBy(bound => bound.Set).Select(set => set.MinBy(bound => bound.Cause)!).MaxBy(bound => bound.Cause);
         return open is null ? "add seeds, or lengthen the runs" : BoundText.Remedy(open);
@@ -156,7 +160,9 @@ internal static class LimitText
 
     public static string Cell(SetStanding set, bool isShort) => Cell([.. LimitResult.FindAll(set)], isShort);
 
-    /// <summary>A predicate such as <c>remains, but no limit applies to it</c>, for a last remaining set that is exempt from a limit which rules out a rival. Null if every such limit applies to the set, or uses the set as its reference.</summary>
+    /// <summary>A predicate such as <c>remains, but no limit applies to it</c>, for a last remaining set that is exempt
+    /// from a limit which rules out a rival. Null if every such limit applies to the set, or uses the set as its
+    /// reference.</summary>
     public static string? Exemption(ScenarioResult result, Decision decision, string set)
     {
         BoundResult[] limits = [.. result.Bounds.Where(bound => bound.Key is BoundKey.Limits)];

@@ -165,7 +165,8 @@ internal sealed class MetricFormatter
         // Expected downtime averages over the conditions.
         if (IsWeightedOverConditions(result, metric) && condition is VariantComparison.BaseCase) return "";
 
-        // The downtime under one condition is not the downtime to expect of every upgrade, so even a study's only condition is named.
+        // The downtime under one condition is not the downtime to expect of every upgrade, so even a study's only
+        // condition is named.
         if (metric == WindowMetrics.Downtime.Name && result.Conditions is [var only]
             && only is not VariantComparison.BaseCase && Under(condition, result) is "")
             return $" under condition '{only}'";

@@ -19,7 +19,8 @@ internal static class SymptomLabel
     public static IEnumerable<ScopedSymptom> WithoutConsequences(IEnumerable<ScopedSymptom> symptoms) =>
         symptoms.Where(scopedSymptom => !scopedSymptom.Symptom.IsImplied);
 
-    /// <summary>The symptoms of the runs behind an estimate. A weighted sum has the symptoms of all conditions that it weights.</summary>
+    /// <summary>The symptoms of the runs behind an estimate. A weighted sum has the symptoms of all conditions that it
+    /// weights.</summary>
     public static string FormatForEstimate(ScenarioResult result, string metric, string set, string condition)
     {
         if (condition is not VariantComparison.BaseCase || !MetricFormatter.IsWeightedOverConditions(result, metric))

@@ -132,7 +132,8 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
         else canvas.Shape([(x, y - 16), (x + 16, y), (x, y + 16), (x - 16, y)], InkOf(pen), Colors.White, 2);
     }
 
-    /// <summary>The colour of a pen's labels. The old image's colour is too light for text, so its labels use the new image's.</summary>
+    /// <summary>The colour of a pen's labels. The old image's colour is too light for text, so its labels use the new
+    /// image's.</summary>
     private static Color InkOf(Pen pen)
     {
         if (pen.Colour is { } set) return PlotCanvas.ColorOf(set);

@@ -92,7 +92,8 @@ internal sealed class FateEvents(Measurement run, RecordedTimeline timeline, Sto
     private string DescribeCatchUp(NodeFate[] same) => run.Clock is not null ? ""
         : FateText.DescribeCatchUp([.. same.Select(fate => fate.CatchUp?.TotalSeconds).OfType<double>()]).Text;
 
-    /// <summary>Events on missing beacon keys. A node that lacks the keys of several epochs for one reason gets one event. A timeline entry stores the epoch in <c>Value</c>, and the reason in <c>Block</c>.</summary>
+    /// <summary>Events on missing beacon keys. A node that lacks the keys of several epochs for one reason gets one
+    /// event. A timeline entry stores the epoch in <c>Value</c>, and the reason in <c>Block</c>.</summary>
     private IEnumerable<StoryEvent> DescribeMissingKeys() =>
         from ofNode in timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Keyless)
             .GroupBy(entry => (entry.Node, Why: (KeyLack)entry.Block))

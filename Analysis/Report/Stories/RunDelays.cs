@@ -14,7 +14,8 @@ internal static class RunDelays
     /// <summary>The longest wait of a healthy network is below this multiple of its median.</summary>
     public const double TypicalTailFactor = 1.5;
 
-    /// <summary>A run's unusual delays: a long time to seal, slow transactions and lost views. Empty unless the run <see cref="HasRealTimes"/>.</summary>
+    /// <summary>A run's unusual delays: a long time to seal, slow transactions and lost views. Empty unless the run
+    /// <see cref="HasRealTimes"/>.</summary>
     public static IEnumerable<SizedOutcome> Find(Measurement run)
     {
         if (!HasRealTimes(run)) yield break;
@@ -32,7 +33,8 @@ internal static class RunDelays
             yield return new(FinalizedChain.LostViews, lost.Value, $"{lost} of views were lost");
     }
 
-    /// <summary>The longest time to seal; null if the run stores no waits. The stored wait ends when the chain seals, so the clients' p99 is used if that is longer, as when an access node learned of the seals late.</summary>
+    /// <summary>The longest time to seal; null if the run stores no waits. The stored wait ends when the chain seals,
+    /// so the clients' p99 is used if that is longer, as when an access node learned of the seals late.</summary>
     public static FormattedValue? ReadLongest(Measurement run)
     {
         if (run.Health?.LongestWaits is not { } waits) return null;
@@ -45,7 +47,8 @@ internal static class RunDelays
                 : CensoringKind.None));
     }
 
-    /// <summary>Whether a run's delays can be reported: no time compression distorts them, and no fork or halt ends them.</summary>
+    /// <summary>Whether a run's delays can be reported: no time compression distorts them, and no fork or halt ends
+    /// them.</summary>
     public static bool HasRealTimes(Measurement run) => run.Clock is null && !HasForkedOrHalted(run);
 
     public static bool HasForkedOrHalted(Measurement run) =>

@@ -34,7 +34,8 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
         : Invariant($"Time is compressed {Clock.Factor}x; the story's times are real, and its blocks are simulated.");
 
     /// <summary>The event to show first: the main cause, or else the last of the most important events.</summary>
-    /// <remarks>The run's start and end, which are the first and the last event, are not candidates. The lowest <see cref="StoryEventKind"/> is the most important.</remarks>
+    /// <remarks>The run's start and end, which are the first and the last event, are not candidates. The lowest
+    /// <see cref="StoryEventKind"/> is the most important.</remarks>
     public StoryEvent KeyEvent => Events.FirstOrDefault(storyEvent => storyEvent.IsMainCause)
         ?? Events.SkipLast(1).Skip(1).Reverse().MinBy(storyEvent => storyEvent.Kind) ?? Events[0];
 
@@ -193,7 +194,8 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
         bool IsAtOnce(SimTime from, SimTime at) => Time(from) == Time(at) || (at - from).TotalSeconds < 0.5;
     }
 
-    /// <summary>Adds a full stop to a clause that begins with nodes. Of the possible openings, only the word "all" is capitalized, because a node's name keeps its case.</summary>
+    /// <summary>Adds a full stop to a clause that begins with nodes. Of the possible openings, only the word "all" is
+    /// capitalized, because a node's name keeps its case.</summary>
     public static string Sentence(string text) =>
         (text.StartsWith("all ", StringComparison.Ordinal) ? MetricFormatter.Capitalized(text) : text) + ".";
 

@@ -11,7 +11,8 @@ internal sealed record StoryEvent(SimTime At, StoryEventKind Kind, string Text)
     /// <summary>The height of the block concerned; null for none.</summary>
     public ulong? Block { get; init; }
 
-    /// <summary>The time at which the nodes' states match the text, so that a picture can show the event. For a stall this is later than <see cref="At"/>, which is the time of the last progress.</summary>
+    /// <summary>The time at which the nodes' states match the text, so that a picture can show the event. For a stall
+    /// this is later than <see cref="At"/>, which is the time of the last progress.</summary>
     public SimTime ReportedAt { get; init; } = At;
 
     /// <summary>Whether it tells the cause of the outcome with which the headline begins.</summary>

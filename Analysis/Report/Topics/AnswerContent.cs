@@ -48,7 +48,8 @@ internal sealed record AnswerContent
     /// <summary>The size of the study; null for the usual wording.</summary>
     public string? Size { get; init; }
 
-    /// <summary>Concatenates two contents, section by section. The recommended sets, the key table and the size are not concatenated: each comes from the first content that has it.</summary>
+    /// <summary>Concatenates two contents, section by section. The recommended sets, the key table and the size are not
+    /// concatenated: each comes from the first content that has it.</summary>
     public static AnswerContent operator +(AnswerContent first, AnswerContent? second) => second is null ? first : new()
     {
         Verdict = [.. first.Verdict, .. second.Verdict],

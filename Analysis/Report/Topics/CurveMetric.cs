@@ -61,7 +61,8 @@ internal sealed class CurveMetric(ScenarioResult result, CurveLine[] lines, stri
         return [MetricFormatter.Capitalized(DecisionText.ExplainNotMeasured(result, shownMetric)) + "."];
     }
 
-    /// <summary>Whether a set has a value. A metric of the period "during" has no value in runs without a temporary disturbance.</summary>
+    /// <summary>Whether a set has a value. A metric of the period "during" has no value in runs without a temporary
+    /// disturbance.</summary>
     private bool HasValue(string set, string condition)
     {
         if (cells.Format(shownMetric, set, condition) is null) return false;

@@ -9,7 +9,8 @@ namespace FlowSim.Analysis.Report;
 /// is the sets that differ only in the swept level. One line gets a sentence, and several get a list.</summary>
 internal sealed class CurveValues(ScenarioResult result, CurveLine[] lines, string metric, string condition)
 {
-    /// <summary>With more lines than this, only two lines per strategy are reported: the one that ends lowest, and the one that ends highest.</summary>
+    /// <summary>With more lines than this, only two lines per strategy are reported: the one that ends lowest, and the
+    /// one that ends highest.</summary>
     private const int MaxLines = 6;
 
     /// <summary>With more levels than this, only a line's ends and its extremes are reported.</summary>

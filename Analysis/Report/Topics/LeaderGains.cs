@@ -50,7 +50,8 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
             : values;
     }
 
-    /// <summary>One gain per metric. The first leader's gains are preferred; among them, a gain beyond the margin, and then a gain over the baseline.</summary>
+    /// <summary>One gain per metric. The first leader's gains are preferred; among them, a gain beyond the margin, and
+    /// then a gain over the baseline.</summary>
     private IEnumerable<Contrast> BestGainPerMetric() => leads.SelectMany(GainsIn).Where(IsUnreported)
         .Where(IsOverRealRival)
         .GroupBy(gain => PeriodMetrics.WithoutPeriod(gain.Metric))

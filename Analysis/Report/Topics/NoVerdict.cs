@@ -46,7 +46,8 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     public bool NeedsSeeds => Reason >= SmallSoFar;
 
     /// <summary>Why a decision is open.</summary>
-    /// <param name="comparisons">The comparisons of one set with its reference; null for the leader's comparisons.</param>
+    /// <param name="comparisons">The comparisons of one set with its reference; null for the leader's
+    /// comparisons.</param>
     public static NoVerdict Find(ScenarioResult result, Decision decision, IEnumerable<Contrast>? comparisons = null)
     {
         if (FindObstacle(result, decision) is { } obstacle) return obstacle;

@@ -101,7 +101,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
 
     private bool IsProblem(Fact fact) => fact.Finding switch
     {
-        // A fact without a finding is a stall. If a stall is a symptom in any set, all stalls of over half a minute are reported too.
+        // A fact without a finding is a stall. If a stall is a symptom in any set, all stalls of over half a minute are
+        // reported too.
         null => fact.Size!.Value > RunStall.OutageSeconds / 2
             && outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Stall),
         { Code: LossFindings.Code } => result.RareCause is null && result.Sets.Any(BearsOnVerdict),

@@ -120,7 +120,8 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
         if (setsBreakingInSomeRuns is not [])
             yield return $"Some runs break a limit with {names.Sets(setsBreakingInSomeRuns)}.";
 
-        // The range of a sweep has already said which of its levels break a limit. The places after BreaksLimit (halts and incorrect seals) are listed anyway.
+        // The range of a sweep has already said which of its levels break a limit. The places after BreaksLimit (halts
+        // and incorrect seals) are listed anyway.
         string ListReasons(Func<SetPlace, bool> isListed) => string.Join("; ",
             from placed in decision.Ranking
             where isListed(placed.Place) && (placed.Place > SetPlace.BreaksLimit || !range.Mentions(placed.Set))

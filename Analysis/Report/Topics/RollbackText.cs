@@ -9,7 +9,8 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Warns that execution nodes stayed diverged although their image was rolled back.</summary>
 internal static class RollbackText
 {
-    /// <summary>The Answer names the arm with the most runs that stayed diverged, and the details give each arm's count.</summary>
+    /// <summary>The Answer names the arm with the most runs that stayed diverged, and the details give each arm's
+    /// count.</summary>
     public static AnswerContent Describe(ScenarioResult result)
     {
         IReadOnlyList<DivergenceArm> arms = result.Divergence?.Arms ?? [];

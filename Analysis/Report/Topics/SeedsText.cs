@@ -2,7 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Says how common an outcome can be and still be missed with this number of seeds. The sentence is listed as an assumption if the Answer depends on the absence of an outcome, and otherwise as a note.</summary>
+/// <summary>Says how common an outcome can be and still be missed with this number of seeds. The sentence is listed as
+/// an assumption if the Answer depends on the absence of an outcome, and otherwise as a note.</summary>
 internal static class SeedsText
 {
     public static AnswerContent? Describe(ScenarioResult result)

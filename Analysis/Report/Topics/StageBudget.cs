@@ -83,7 +83,8 @@ internal sealed class StageBudget
     /// <summary>Whether a primary metric of the scenario is a latency of transactions.</summary>
     public static bool IsRequested(ScenarioResult result) => FindLastRequestedStage(result) is not null;
 
-    /// <summary>The budget under each condition that has one, beginning with the condition that the conclusion is about.</summary>
+    /// <summary>The budget under each condition that has one, beginning with the condition that the conclusion is
+    /// about.</summary>
     /// <param name="subject">The set to compare with the baseline; null for the conclusion's.</param>
     public static StageBudget[] All(ScenarioResult result, string? subject = null) =>
         All(result, ReportedBudgets(result), subject);

@@ -165,7 +165,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     private RichText ValueOf(Contrast contrast, string set) =>
         new ResultCells(result).Words(contrast.Metric, set, contrast.Condition);
 
-    /// <summary>Why there is no verdict, with any advice to add seeds, because a search prints such advice nowhere else.</summary>
+    /// <summary>Why there is no verdict, with any advice to add seeds, because a search prints such advice nowhere
+    /// else.</summary>
     private string WhyNoVerdict(TuneChoice choice)
     {
         bool isConfirmed = choice.Decision.PlaceOf(choice.Set ?? tune.Today).Place is not SetPlace.LimitUnconfirmed;

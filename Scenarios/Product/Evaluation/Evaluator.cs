@@ -120,7 +120,8 @@ internal static class Evaluator
         if (runs.Scenario.OrderingArms.Count > 0)
         {
             LimitationsResult limitations = LimitationsEvaluation.Evaluate(runs, grid);
-            // Replay the run of the worst ordering under the study's own mechanism. OrderingOutcome lists the worst last.
+            // Replay the run of the worst ordering under the study's own mechanism. OrderingOutcome lists the worst
+            // last.
             RunExample? example = limitations.Mechanisms.First(mechanism => mechanism.Name == limitations.Subject)
                 .Orderings.MaxBy(ordering => ordering.Outcome)?.Run;
             return common with

@@ -28,7 +28,8 @@ internal static class RunRows
     public static RunRow[] List(ScenarioRuns runs, RareCauseResult? rareCause,
         Func<string, IReadOnlyList<FactorLevel>> factors)
     {
-        // A run takes its divergence counts from the first result that lists the run. The scenario's own result comes first, because it is the printed one and covers the conditions too.
+        // A run takes its divergence counts from the first result that lists the run. The scenario's own result comes
+        // first, because it is the printed one and covers the conditions too.
         IEnumerable<DivergenceResult?> results = runs.Variants.Prepend(runs).Select(variant => variant.Divergence)
             .Concat(rareCause?.Samples.Select(sample => sample.Result) ?? []);
         ILookup<RunKey, CountedRun> divergenceCounts = results.SelectMany(result => result?.Arms ?? [])
@@ -101,7 +102,8 @@ internal static class RunRows
             factor is "sensitivity" ? CreateLevel(factor, part)
                 : new FactorLevel(factor, part, Value: null)).ToArray()));
 
-    /// <summary>A condition's probability, or for the base case 1 minus the sum of all conditions; null if the condition has no <c>chance</c>.</summary>
+    /// <summary>A condition's probability, or for the base case 1 minus the sum of all conditions; null if the
+    /// condition has no <c>chance</c>.</summary>
     private static double? ChanceOf(Chances chances, string condition)
     {
         if (chances.All.Count == 0) return null;

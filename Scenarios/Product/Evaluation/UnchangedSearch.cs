@@ -77,7 +77,8 @@ internal sealed class UnchangedSearch
            select (variant.Sets[set], variant.Sets[reference]),
     ];
 
-    /// <summary>The sets whose runs equal the first set's runs. In a sweep, a set is also compared with each earlier set that differs from it in at most one factor.</summary>
+    /// <summary>The sets whose runs equal the first set's runs. In a sweep, a set is also compared with each earlier
+    /// set that differs from it in at most one factor.</summary>
     private IEnumerable<UnchangedInput> FindUnchangedSets()
     {
         Dictionary<string, SameRuns> baseCase = variantRuns[0].Sets;

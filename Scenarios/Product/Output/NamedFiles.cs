@@ -16,7 +16,8 @@ internal sealed record NamedFiles(string Folder, string[] Data, string[] Figures
             : [.. new DirectoryInfo(folder).EnumerateFiles().Select(file => file.Name).Order(StringComparer.Ordinal)];
         string[] leadingFigures = outcome.Story is null ? MainFigures : ["run.png"];
         IEnumerable<string> figures = leadingFigures.Concat(fileNames.Where(name => Path.GetExtension(name) is ".png"));
-        // Only 'sensitivity' and 'robustness' have variants. They draw nothing, so another command wrote any plots here.
+        // Only 'sensitivity' and 'robustness' have variants. They draw nothing, so another command wrote any plots
+        // here.
         return new NamedFiles(folder, [AllRunsCsv.File, .. Existing([EstimatesCsv.File])],
             outcome.HasVariants ? [] : Existing(figures));
 

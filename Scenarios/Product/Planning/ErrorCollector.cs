@@ -41,7 +41,8 @@ internal sealed class ErrorCollector(SourceFiles files)
             found.Add(first);
         }
 
-        // The scenario file's errors come first (false sorts before true), then the errors of included files, each by position.
+        // The scenario file's errors come first (false sorts before true), then the errors of included files, each by
+        // position.
         string[] lines =
         [
             .. found.OrderBy(error => error.At?.File != files.Root.Name)

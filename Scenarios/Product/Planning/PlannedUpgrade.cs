@@ -7,7 +7,8 @@ namespace FlowSim.Scenarios.Planning;
 
 /// <summary>An upgrade with the context that validation rules need.</summary>
 /// <param name="Written">The upgrade as written.</param>
-/// <param name="Spec">The upgrade with resolved nodes. Its lists have the same order as in <paramref name="Written"/>.</param>
+/// <param name="Spec">The upgrade with resolved nodes. Its lists have the same order as in
+/// <paramref name="Written"/>.</param>
 /// <param name="InitialNodes">The nodes selected by each entry of <c>initial</c>.</param>
 /// <param name="Nodes">The population.</param>
 /// <param name="IsResolvedForSeed">Whether random selectors are resolved for one seed; otherwise they yield all

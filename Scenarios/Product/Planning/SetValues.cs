@@ -6,7 +6,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Finds the values in which a scenario's sets differ, including those that a set only inherits.</summary>
 internal static class SetValues
 {
-    /// <summary>A sweep with more sets than this lists only the sets at its first combination of levels. The other sets' names give their values.</summary>
+    /// <summary>A sweep with more sets than this lists only the sets at its first combination of levels. The other
+    /// sets' names give their values.</summary>
     private const int MaxSets = 50;
 
     /// <summary>Each set's value of each key that is not the same in all; null if there is no such key.</summary>
@@ -20,7 +21,8 @@ internal static class SetValues
         if (scenario is not { Map: null, Grid: null, Tune: null } || scenario.Expanded?.OrderingArms.Count > 0)
             return null;
         YamlMapping source = scenario.Expanded?.Source?.Text.Source ?? scenario.Source ?? Yaml.Mapping();
-        // The profile layers lack 'state' and the study, and hold a study's expanded 'upgrade', so take these three keys as written.
+        // The profile layers lack 'state' and the study, and hold a study's expanded 'upgrade', so take these three
+        // keys as written.
         YamlMapping inherited = ((string[])["upgrade", "state", StudyFormat.Key.Key])
             .Aggregate(layers.Inherited, (keys, key) => keys.With(key, source.Find(key)));
         if (sets.Count > MaxSets)
@@ -63,7 +65,8 @@ internal static class SetValues
     private static bool IsOneValue(string path) => KeyPath.FieldAt(SetFormat.Section, path) is { } field
         && (field.Key is "of" || field.Shape is YamlShape<Quantiles>);
 
-    /// <summary>The value that a set's keys give to a path, as text; null if neither they nor a fixed default do.</summary>
+    /// <summary>The value that a set's keys give to a path, as text; null if neither they nor a fixed default
+    /// do.</summary>
     private static string? ValueAt(YamlMapping keys, string path)
     {
         if (OverrideLayer.EntryField(path) is not null && InputList.FindByName(path) is { Entry: { } key } input)
@@ -75,14 +78,17 @@ internal static class SetValues
         return ValueInSections(keys, steps);
     }
 
-    /// <summary>The value at a path into a list, such as <c>upgrade.rollouts.2.from</c>. It is <c>none</c> if the entry is missing, or if a fault lacks the key, as for <c>faults.crash.share</c>; null if another entry lacks the key.</summary>
+    /// <summary>The value at a path into a list, such as <c>upgrade.rollouts.2.from</c>. It is <c>none</c> if the entry
+    /// is missing, or if a fault lacks the key, as for <c>faults.crash.share</c>; null if another entry lacks the
+    /// key.</summary>
     private static string? ValueInListEntry(YamlMapping keys, InputPath input, EntryKey key)
     {
         if (input.ValueIn(keys) is { } value) return FlowText.FormatWithBraces(value);
         return key.IsFault || key.EntryIn(keys) is null ? Field.None : null;
     }
 
-    /// <summary>The value at a path through sections, such as <c>pipeline.workload.rate</c>, or else its default. If a section on the way is off, as in <c>pipeline: none</c>, the section's word is the value.</summary>
+    /// <summary>The value at a path through sections, such as <c>pipeline.workload.rate</c>, or else its default. If a
+    /// section on the way is off, as in <c>pipeline: none</c>, the section's word is the value.</summary>
     private static string? ValueInSections(YamlMapping keys, string[] steps)
     {
         YamlNode? node = keys;

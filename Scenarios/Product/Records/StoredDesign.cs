@@ -13,7 +13,8 @@ namespace FlowSim.Scenarios.Records;
 /// <param name="Seeds">Null for those in the scenario file.</param>
 /// <param name="Window">The divergence window that the file or its study sets.</param>
 /// <param name="Derived">If <c>Window</c> is null and there is an upgrade, the two
-/// <see cref="Scenario.StoredWindows"/>: this variant's own window, and the window that it shares with its conditions and challenges.</param>
+/// <see cref="Scenario.StoredWindows"/>: this variant's own window, and the window that it shares with its conditions
+/// and challenges.</param>
 /// <param name="Activation">A study's planned activation, in nanoseconds.</param>
 /// <param name="Strata">The stratified seeds of a study of a rare cause; null for other scenarios.</param>
 internal sealed record StoredDesign(ulong[]? Seeds, StoredDesign.Period? Window, StoredDesign.Period[] Derived,

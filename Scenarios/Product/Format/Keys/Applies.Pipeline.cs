@@ -5,9 +5,9 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>The conditions under which the transaction pipeline's keys take effect, by which planning warns about a key
 /// that does nothing. Applies.cs has the conditions of the consensus keys, and the shared helpers.</summary>
-/// <remarks>A condition has three clauses and a test: the requirement that the key reference prints, the reason why the key
-/// has no effect in a run that fails the test, and the remedy. The test gets a <see cref="KeyUse"/>: the written key,
-/// and one planned run that it reaches.</remarks>
+/// <remarks>A condition has three clauses and a test: the requirement that the key reference prints, the reason why the
+/// key has no effect in a run that fails the test, and the remedy. The test gets a <see cref="KeyUse"/>: the written
+/// key, and one planned run that it reaches.</remarks>
 internal static partial class Applies
 {
     private const string AddScripts = "write 'scripts: 0.5' under 'pipeline.workload'";

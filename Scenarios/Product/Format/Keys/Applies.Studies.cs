@@ -2,9 +2,9 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>The conditions under which an upgrade study's keys take effect, by which planning warns about a key that
 /// does nothing. Applies.cs has the conditions of the consensus keys, and the shared helpers.</summary>
-/// <remarks>A condition has three clauses and a test: the requirement that the key reference prints, the reason why the key
-/// has no effect in a run that fails the test, and the remedy. A key that fails may still move the schedule that all
-/// sets share, which planning checks separately.</remarks>
+/// <remarks>A condition has three clauses and a test: the requirement that the key reference prints, the reason why the
+/// key has no effect in a run that fails the test, and the remedy. A key that fails may still move the schedule that
+/// all sets share, which planning checks separately.</remarks>
 internal static partial class Applies
 {
     private const string NoWaves = "no node is upgraded in waves";

@@ -6,9 +6,9 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>The conditions under which the keys of images and operators take effect, by which planning warns about a
 /// key that does nothing. Applies.cs has the conditions of the consensus keys, and the shared helpers.</summary>
-/// <remarks>A condition has three clauses and a test: the requirement that the key reference prints, the reason why the key
-/// has no effect in a run that fails the test, and the remedy. A run's operations <c>AreUnplanned</c> if a runbook or a
-/// user's procedure decides them, so that nothing can be ruled out.</remarks>
+/// <remarks>A condition has three clauses and a test: the requirement that the key reference prints, the reason why the
+/// key has no effect in a run that fails the test, and the remedy. A run's operations <c>AreUnplanned</c> if a runbook
+/// or a user's procedure decides them, so that nothing can be ruled out.</remarks>
 internal static partial class Applies
 {
     public static RunCondition WithSwaps => new("operators replace the image of a node that has stopped",
@@ -85,7 +85,8 @@ internal static partial class Applies
         || use.AnyValue<BeaconKnowledge>(knowledge => knowledge == BeaconKnowledge.ProtocolState)
         || use.Run.Governance.OfType<ContractCall.SetBoundary>().Skip(1).Any() || use.Spec.Upgrade!.Specified.Count > 0;
 
-    /// <summary>Whether some restart may take the general <c>downtime</c>, rather than a downtime set for its role.</summary>
+    /// <summary>Whether some restart may take the general <c>downtime</c>, rather than a downtime set for its
+    /// role.</summary>
     private static bool TakesCommonDowntime(KeyUse use) => use.Run.Operations.MayRunProcedure
         || RolesFormat.All.Any(role =>
         use.Run.CountOf(role) > 0 && use.Run.Operations.MayTakeDowntime(role)

@@ -5,18 +5,20 @@ using FlowSim.Scenarios.Reading;
 namespace FlowSim.Scenarios.Format;
 
 /// <summary>The conditions under which keys take effect, by which planning warns about a key that does nothing. This
-/// file covers the keys of consensus, the network and epochs; the other parts are Applies.Pipeline, Applies.Upgrades and
-/// Applies.Studies.</summary>
-/// <remarks>A condition has three clauses and a test: the requirement that the key reference prints, the reason why the key
-/// has no effect in a run that fails the test, and the remedy. The test gets a <see cref="KeyUse"/>: the written key,
-/// and one planned run that it reaches. It may be false only where the key can change neither a run nor the
+/// file covers the keys of consensus, the network and epochs; the other parts are Applies.Pipeline, Applies.Upgrades
+/// and Applies.Studies.</summary>
+/// <remarks>A condition has three clauses and a test: the requirement that the key reference prints, the reason why the
+/// key has no effect in a run that fails the test, and the remedy. The test gets a <see cref="KeyUse"/>: the written
+/// key, and one planned run that it reaches. It may be false only where the key can change neither a run nor the
 /// answer.</remarks>
 internal static partial class Applies
 {
-    /// <summary>For a key that needs no warning: it may always have an effect, or planning rejects it if it has no effect.</summary>
+    /// <summary>For a key that needs no warning: it may always have an effect, or planning rejects it if it has no
+    /// effect.</summary>
     public static readonly KeyCondition Always = new(onlyIf: null);
 
-    /// <summary>For a timeout parameter, which has no effect if every consensus node's image overrides it. A set's other parameters still have an effect in that case, as metrics read them.</summary>
+    /// <summary>For a timeout parameter, which has no effect if every consensus node's image overrides it. A set's
+    /// other parameters still have an effect in that case, as metrics read them.</summary>
     public static RunCondition OnConsensusNodes => new("consensus nodes get this value",
         "every consensus node runs an image with another value",
         "write it in an image that a rollout gives to consensus nodes", ReachesConsensus);

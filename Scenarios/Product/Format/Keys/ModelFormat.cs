@@ -287,7 +287,8 @@ internal sealed record ModelVariant(
     internal IEnumerable<string> ClearedKeys =>
         Additions.Where(entry => entry.Value.IsEmpty).Select(entry => entry.Key.Text);
 
-    /// <summary>The lower layers' <c>faults</c> or <c>liars</c> plus this variant's; empty if the variant writes <c>[]</c>.</summary>
+    /// <summary>The lower layers' <c>faults</c> or <c>liars</c> plus this variant's; empty if the variant writes
+    /// <c>[]</c>.</summary>
     internal IEnumerable<YamlMapping> ApplyTo(string key, IEnumerable<YamlMapping> lowerLayers)
     {
         if (ClearedKeys.Contains(key)) return [];

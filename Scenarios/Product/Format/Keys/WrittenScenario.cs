@@ -84,7 +84,8 @@ internal sealed record WrittenScenario(
 
     internal IReadOnlyList<string> Tags { get; init; } = [];
 
-    /// <summary>The scenario's <c>set-config</c>, which applies to each set without its own <c>set-config</c>.</summary>
+    /// <summary>The scenario's <c>set-config</c>, which applies to each set without its own
+    /// <c>set-config</c>.</summary>
     internal IReadOnlyList<WrittenLiveChange> LiveChanges { get; init; } = [];
 
     /// <summary>For a scripted upgrade without a <c>duration</c>, the divergence window that sets its length; otherwise

@@ -84,7 +84,8 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
     private IEnumerable<Parameters> AllParameters =>
         spec.ImageParameters.Concat(spec.AgreedParameters).Append(spec.Parameters);
 
-    /// <summary>The consensus parameters that the nodes with an image may use, also through governance or live changes. A null image means all nodes.</summary>
+    /// <summary>The consensus parameters that the nodes with an image may use, also through governance or live changes.
+    /// A null image means all nodes.</summary>
     public IEnumerable<Parameters> ParametersWith(int? image)
     {
         IEnumerable<Parameters> parameters =

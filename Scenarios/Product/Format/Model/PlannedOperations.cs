@@ -111,7 +111,8 @@ internal sealed class PlannedOperations(PlannedFacts facts)
         // Only a node that stops as outdated gets a release.
         SortedSet<int> images = PossibleImages(MayExitAsOutdated(role) ? upgrade : upgrade with { Releases = [] },
             node => facts.Spec.Nodes[node].Role == role);
-        // The planned spec gives a random 'initial' entry's image to all candidates of the entry. Under a real seed, a candidate may have another entry's image, or the first image.
+        // The planned spec gives a random 'initial' entry's image to all candidates of the entry. Under a real seed, a
+        // candidate may have another entry's image, or the first image.
         IReadOnlyList<WrittenInitial> initial = facts.Scenario.Upgrade?.Initial ?? [];
         if (initial.Any(entry => Selectors.DependsOnSeed(entry.Nodes, facts.Scenario)
             || entry.ChancePerMillion is not null))

@@ -116,7 +116,8 @@ public sealed record Scenario
     /// </summary>
     internal WrittenExpansion? ExpandedFrom { get; init; }
 
-    /// <summary>The arms that reports name: the original study's arms if the scenario is an expansion, or else <see cref="Arms"/>.</summary>
+    /// <summary>The arms that reports name: the original study's arms if the scenario is an expansion, or else
+    /// <see cref="Arms"/>.</summary>
     internal IReadOnlyList<Analysis.Result.StudyArm> ReportedArms => ExpandedFrom?.Arms ?? Arms;
 
     /// <summary>Whether only a study's default metrics rank its sets, so that it asks for no verdict.</summary>
@@ -181,7 +182,8 @@ public sealed record Scenario
     /// <summary>Names of the <c>conditions</c>: variants, such as added faults, whose impact is measured.</summary>
     internal IReadOnlyList<string> Conditions { get; init; } = [];
 
-    /// <summary>This variant's overrides that a set's own keys cancel. The base case lists the cancelled overrides of all variants.</summary>
+    /// <summary>This variant's overrides that a set's own keys cancel. The base case lists the cancelled overrides of
+    /// all variants.</summary>
     internal IReadOnlyList<Analysis.Result.CancelledOverride> CancelledOverrides { get; init; } = [];
 
     /// <summary>The conditions' probabilities.</summary>

@@ -48,7 +48,8 @@ internal static class EntryPaths
 
     private static bool HasEntry(EntryStep[] steps) => steps.Any(step => step.Entry is not null);
 
-    /// <summary>The keys that a field accepts when written as a section. The keys of its list entries are left out.</summary>
+    /// <summary>The keys that a field accepts when written as a section. The keys of its list entries are left
+    /// out.</summary>
     private static IEnumerable<Field> SectionKeysOf(Field section) =>
         section.Shape.Forms.Where(form => form != section.Shape.EntryForm).SelectMany(form => form.Fields);
 

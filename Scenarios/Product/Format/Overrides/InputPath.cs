@@ -157,7 +157,8 @@ internal sealed class InputPath(Field[] chain)
     public bool Contains(InputPath other) => other.Path.StartsWith(Path, StringComparison.Ordinal)
         && (other.Path.Length == Path.Length || other.Path[Path.Length] is '.');
 
-    /// <summary>Whether setting one input would overwrite the other, as when one is a section that contains the other. A consensus rule does not overlap its section, because rules are merged.</summary>
+    /// <summary>Whether setting one input would overwrite the other, as when one is a section that contains the other.
+    /// A consensus rule does not overlap its section, because rules are merged.</summary>
     public bool Overlaps(InputPath other)
     {
         if ((Entry, other.Entry) is ({ } ownKey, { } otherKey)) return ownKey.Overlaps(otherKey);

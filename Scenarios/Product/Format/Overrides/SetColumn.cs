@@ -105,7 +105,8 @@ internal sealed record SetColumn(YamlScalar Heading, string Name, YamlShape Shap
         return fitsInCell ? new(heading, input!.Path, input.Field.Shape, unit) : null;
     }
 
-    /// <summary>Rewrites a number with a decimal point, and adds the heading's unit if the cell has no unit. Other text is kept.</summary>
+    /// <summary>Rewrites a number with a decimal point, and adds the heading's unit if the cell has no unit. Other text
+    /// is kept.</summary>
     private string Normalized(string text, DecimalSign decimalSign)
     {
         if (NumberWithUnit.Match(text) is not { Success: true, Groups: var parts }) return text;

@@ -86,7 +86,8 @@ internal sealed class SweepLines
     private IEnumerable<Point> PointsOn(string? line) => points.Where(point => point.Line == line);
 
     /// <summary>
-    /// The lines that a swept set lies on. One joins the sets swept from the same listed set. If the sweep varies both choices and other factors, another joins the sets with the same choices.
+    /// The lines that a swept set lies on. One joins the sets swept from the same listed set. If the sweep varies both
+    /// choices and other factors, another joins the sets with the same choices.
     /// </summary>
     private static IEnumerable<Point> PointsOf(WrittenSet set)
     {

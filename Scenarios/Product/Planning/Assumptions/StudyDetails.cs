@@ -166,7 +166,8 @@ internal static class StudyDetails
         return $"{counts}, as in {network.Profile.Name}; {Words.List(assumed)} {verb}.";
     }
 
-    /// <summary>The roles that have fewer nodes than in the profile, if that limits what the network can show. Empty if only access nodes are fewer, because they are in no quorum.</summary>
+    /// <summary>The roles that have fewer nodes than in the profile, if that limits what the network can show. Empty if
+    /// only access nodes are fewer, because they are in no quorum.</summary>
     public static Role[] ReducedRoles(StudyNetwork network)
     {
         Role[] reduced = Array.FindAll<Role>([Role.Consensus, Role.Collection, Role.Access],

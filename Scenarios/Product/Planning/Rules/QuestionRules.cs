@@ -9,7 +9,8 @@ using static System.StringComparison;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>The runs of a scenario under all its conditions and model variants. The base case's runs come first.</summary>
+/// <summary>The runs of a scenario under all its conditions and model variants. The base case's runs come
+/// first.</summary>
 internal sealed record RunsOfVariants(PlannedRun[] Runs);
 
 /// <summary>Checks that a scenario's runs can measure what the scenario asks for: its primary metrics (<c>decides</c>),

@@ -111,7 +111,8 @@ internal static class RestoreRules
     private static SimDuration Downtime(RunSpec spec) =>
         OperatorRules.MedianOf(spec.Upgrade!.Operators.DowntimeOf(Role.Execution));
 
-    /// <summary>The median time to load a state in real time. This is a rollback's load time, which compression does not shorten.</summary>
+    /// <summary>The median time to load a state in real time. This is a rollback's load time, which compression does
+    /// not shorten.</summary>
     private static SimDuration RealLoadTime(PlannedRun run) =>
         run.Spec.LongestLoadTime(Distributions.MedianDraw, StateReload.RollBack);
 

@@ -3,8 +3,10 @@ using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Checks that each upgrade strategy has the trigger it needs: a fork compiled into an image, a spork's time or a governance action. Also warns of strategies that are unlikely to finish, or that flow-go lacks.</summary>
-/// <remarks>Every rule is called for every upgrade, and returns at once if the strategy is not the rule's own.</remarks>
+/// <summary>Checks that each upgrade strategy has the trigger it needs: a fork compiled into an image, a spork's time
+/// or a governance action. Also warns of strategies that are unlikely to finish, or that flow-go lacks.</summary>
+/// <remarks>Every rule is called for every upgrade, and returns at once if the strategy is not the rule's
+/// own.</remarks>
 internal static class StrategyRules
 {
     private const long Million = 1_000_000;
@@ -39,7 +41,8 @@ internal static class StrategyRules
         }
     }
 
-    /// <summary>Governance must send the event that the strategy waits for, and a <c>stop-height</c> must be within the run.</summary>
+    /// <summary>Governance must send the event that the strategy waits for, and a <c>stop-height</c> must be within the
+    /// run.</summary>
     public static void Awaited(PlannedUpgrade plan)
     {
         WrittenStrategy text = plan.Written.WrittenStrategy;
@@ -104,14 +107,17 @@ internal static class StrategyRules
         return (long)Math.Floor(members - notYetLeaders + 0.5);
     }
 
-    /// <summary>Warns if flow-go does not fully implement the strategy, so real nodes would behave differently.</summary>
+    /// <summary>Warns if flow-go does not fully implement the strategy, so real nodes would behave
+    /// differently.</summary>
     public static IEnumerable<Note> WarnIfNotInFlowGo(PlannedRun run)
     {
         if (FindFeatureNotInFlowGo(run) is not var (key, name, lack)) return [];
         return [new Note($"ahead {key}{name}", $"'{key}{name}' is not implemented in flow-go, {lack}")];
     }
 
-    /// <summary>The run's strategy or safeguard that flow-go lacks; null for none. <c>Lack</c> is a clause on what flow-go does instead. <c>Key</c> is empty unless the name needs its key to be understood, as in <c>verifiers: like-execution</c>.</summary>
+    /// <summary>The run's strategy or safeguard that flow-go lacks; null for none. <c>Lack</c> is a clause on what
+    /// flow-go does instead. <c>Key</c> is empty unless the name needs its key to be understood, as in <c>verifiers:
+    /// like-execution</c>.</summary>
     public static (string Key, string Name, string Lack)? FindFeatureNotInFlowGo(PlannedRun run)
     {
         Strategy? strategy = run.Spec.Upgrade?.Strategy;

@@ -170,6 +170,7 @@ internal static class OrderingStrata
         return stratum;
     }
 
-    /// <summary>A study arm with its predictor of diverged or stuck nodes, or the reason why it has no predictor.</summary>
+    /// <summary>A study arm with its predictor of diverged or stuck nodes, or the reason why it has no
+    /// predictor.</summary>
     private sealed record Candidate(string Name, NoGain? Reason, LostNodes? Prediction);
 }

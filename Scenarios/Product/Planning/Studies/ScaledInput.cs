@@ -6,7 +6,8 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Varies an input for a sensitivity analysis, if the study's sets differ in it. One value for all would erase
 /// their difference, or not reach them, so each set's value is multiplied by the same factor.</summary>
 /// <param name="sets">The study in each set.</param>
-/// <remarks>The input's <see cref="SensitivityRange"/> gives the largest factor. The range's kind sets further limits, such as 100 % for a share.</remarks>
+/// <remarks>The input's <see cref="SensitivityRange"/> gives the largest factor. The range's kind sets further limits,
+/// such as 100 % for a share.</remarks>
 internal sealed class ScaledInput(InputPath input, IReadOnlyList<StudyVariant> sets)
 {
     private readonly SensitivityRange range = input.Field.Range!;

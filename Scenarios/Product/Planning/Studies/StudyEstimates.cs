@@ -45,7 +45,8 @@ internal sealed class StudyEstimates
         [.. All.Select((estimate, i) => i < MaxRanked ? WithInputEffects(estimate) : estimate)];
 
     /// <summary>
-    /// All divergence estimates. Only one includes its sensitivity to the study's inputs: the first estimate that belongs to one of <c>sets</c> and in which a node can diverge.
+    /// All divergence estimates. Only one includes its sensitivity to the study's inputs: the first estimate that
+    /// belongs to one of <c>sets</c> and in which a node can diverge.
     /// </summary>
     public IReadOnlyList<ScheduleEstimate> WithDecidingInput(IEnumerable<string> sets)
     {

@@ -199,7 +199,8 @@ internal sealed class StudyWaves
             .Concat(inWaves.Contains(Role.Execution) ? PlanOrderedRollouts(OneByOne, from) : []);
     }
 
-    /// <summary>Builds two rollouts: execution nodes one by one, and verification nodes before or after them. The later rollout also waits for the earlier one to end, in case it overruns.</summary>
+    /// <summary>Builds two rollouts: execution nodes one by one, and verification nodes before or after them. The later
+    /// rollout also waits for the earlier one to end, in case it overruns.</summary>
     private PlannedRollout[] PlanOrderedRollouts(OneByOneWaves execution, SimDuration from)
     {
         PlannedRollout Executors(SimDuration at) => execution.PlanRollout(SelectorOf(Role.Execution), at);

@@ -94,7 +94,8 @@ internal sealed class FitCommand(IReadOnlyList<string> files, InputFile profile,
             + $"Fitted profile{(check!.IsReproduced ? "" : " (does not reproduce the data)")}: {profilePath}\n");
         return ExitCode.Ok;
 
-        // Sets parameterValues and check from the first attempt that reproduces the data, or else from the closest attempt.
+        // Sets parameterValues and check from the first attempt that reproduces the data, or else from the closest
+        // attempt.
         int CheckProfile()
         {
             foreach (double[] attempt in ListAttempts(fit, parameters))

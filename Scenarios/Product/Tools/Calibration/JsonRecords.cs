@@ -72,7 +72,8 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         (key, label) = (-1, null);
     }
 
-    /// <summary>Takes a string or number: a label's value, a known key's value, a Prometheus warning, or a sample's time or value. Other values are ignored.</summary>
+    /// <summary>Takes a string or number: a label's value, a known key's value, a Prometheus warning, or a sample's
+    /// time or value. Other values are ignored.</summary>
     private void TakeValue(ref Utf8JsonReader reader, SourcePosition at, Frame frame)
     {
         if (label is not null) (frame.Labels ??= new(StringComparer.Ordinal))[label] = ReadText(ref reader);
@@ -112,7 +113,8 @@ internal sealed class JsonRecords(string file, HeaderList headers, MetricSamples
         (series.Samples ??= []).Add(new MetricSample(array.TimeAndValue[0], array.TimeAndValue[1]));
     }
 
-    /// <summary>Takes the object as the first of these that it can be: a series' labels, a series, a header, a header's protobuf timestamp, or a failed response.</summary>
+    /// <summary>Takes the object as the first of these that it can be: a series' labels, a series, a header, a header's
+    /// protobuf timestamp, or a failed response.</summary>
     private void CloseObject(Frame frame)
     {
         Frame? outer = depth > 0 ? frames[depth - 1] : null;

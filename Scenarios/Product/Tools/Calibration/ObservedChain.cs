@@ -3,7 +3,9 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Calibration;
 
 /// <summary>A real network's block headers, merged and sorted by height.</summary>
-/// <remarks>The constructor aligns the files' clocks, corrects the timestamps after long halts, leaves out the timestamps from skewed clocks (misdated blocks), and derives the block intervals and the view rate from the remaining headers.</remarks>
+/// <remarks>The constructor aligns the files' clocks, corrects the timestamps after long halts, leaves out the
+/// timestamps from skewed clocks (misdated blocks), and derives the block intervals and the view rate from the
+/// remaining headers.</remarks>
 internal sealed class ObservedChain
 {
     /// <summary>Two files are from the same chain if their timestamps for equal heights have a constant offset, within

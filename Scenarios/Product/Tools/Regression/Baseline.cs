@@ -23,7 +23,8 @@ internal sealed record Baseline(IReadOnlyList<Acceptance> Acceptances, string Fi
     /// <summary>The path of a scenario file's baseline.</summary>
     public static string PathOf(string scenarioFile) => Path.ChangeExtension(scenarioFile, "baseline");
 
-    /// <summary>Accepts the current results of the selected scenarios, and keeps the other scenarios' accepted runs.</summary>
+    /// <summary>Accepts the current results of the selected scenarios, and keeps the other scenarios' accepted
+    /// runs.</summary>
     /// <param name="isSelected">Whether a scenario is selected.</param>
     public Baseline WithAccepted(Baseline current, Predicate<string> isSelected, Acceptance acceptance)
     {

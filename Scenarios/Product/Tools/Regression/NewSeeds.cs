@@ -114,7 +114,8 @@ internal sealed class NewSeeds(
                 .Add(new RunNote(planned.Key, $"{planned.Name}: {text}; to reduce it: {batch.ShrinkLine(planned)}"));
     }
 
-    /// <summary>A scenario's cached records, of both the new seeds and the file's seeds, completed as <c>run</c> would judge them.</summary>
+    /// <summary>A scenario's cached records, of both the new seeds and the file's seeds, completed as <c>run</c> would
+    /// judge them.</summary>
     private static Dictionary<RunKey, RunRecord> LoadCompletedRecords(Batch batch, PlannedRun[] chosen,
         RecordStore records)
     {
@@ -133,7 +134,8 @@ internal sealed class NewSeeds(
             return codes.Where(code => !OccursWithAllFileSeeds(planned, code)).Select(RunFailureCode.Text)
                 .FirstOrDefault();
         IReadOnlyList<SharedSymptom> symptoms = Symptoms.GroupByKind(Symptoms.InSet(record.Measurement), ofRuns: 1);
-        // This run's symptoms are new if any of the file's seeds has no unexpected symptom, even if that seed misses the same expectation.
+        // This run's symptoms are new if any of the file's seeds has no unexpected symptom, even if that seed misses
+        // the same expectation.
         bool isNew =
             symptoms.Count > 0 && FileSeedRunsOf(planned).Any(fileRun => fileRun.UnexpectedSymptoms.Count == 0);
         foreach ((Expectation expectation, RunCheck check) in RunFailureCode.UnmetExpectations(planned, record))

@@ -172,7 +172,8 @@ internal sealed record ViewStory(IReadOnlyList<DigestCheckpoint> DigestEntries, 
 /// <summary>A line-based diff of two texts.</summary>
 internal static class LineDifference
 {
-    /// <summary>The lines of both texts in order: '-' marks a line that only the older text has, '+' one that only the newer has.</summary>
+    /// <summary>The lines of both texts in order: '-' marks a line that only the older text has, '+' one that only the
+    /// newer has.</summary>
     public static IEnumerable<string> Compare(IReadOnlyList<string> older, IReadOnlyList<string> newer)
     {
         int[,] commonLengths = ComputeCommonLengths(older, newer);

@@ -34,7 +34,8 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
         }
     }
 
-    /// <summary>The warnings that open the runbook if the plan's own runs halted or had other symptoms; otherwise empty.</summary>
+    /// <summary>The warnings that open the runbook if the plan's own runs halted or had other symptoms; otherwise
+    /// empty.</summary>
     public string Warning
     {
         get
@@ -63,7 +64,8 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
             + "struck or strikes"
         : HaltAnswer.AsPlanned;
 
-    /// <summary>The answer to <see cref="HaltQuestion"/>: an HCU's halt risk, or else what the plan's runs show, with closed-form estimates if their time is compressed.</summary>
+    /// <summary>The answer to <see cref="HaltQuestion"/>: an HCU's halt risk, or else what the plan's runs show, with
+    /// closed-form estimates if their time is compressed.</summary>
     private string SimulatedAnswer
     {
         get

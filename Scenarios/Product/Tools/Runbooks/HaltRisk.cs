@@ -44,7 +44,9 @@ internal sealed record HaltRisk(string? Change, Frequency WithAllNodes, Procedur
     };
 
     /// <summary>The risk to report, and its source in words.</summary>
-    /// <remarks>If the runs with all nodes halt significantly more often, the reduced network misses a cause, so the halt rate with all nodes is used. Without an estimate from critical chunks, the risk is the higher of the two networks' halt rates, or on a tie the rate from more runs.</remarks>
+    /// <remarks>If the runs with all nodes halt significantly more often, the reduced network misses a cause, so the
+    /// halt rate with all nodes is used. Without an estimate from critical chunks, the risk is the higher of the two
+    /// networks' halt rates, or on a tie the rate from more runs.</remarks>
     private (Estimate Risk, string Source) Evidence
     {
         get

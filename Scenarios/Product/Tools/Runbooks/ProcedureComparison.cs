@@ -100,7 +100,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
     /// <summary>A procedure's runs under each condition, the healthy network first.</summary>
     public ProcedureRuns[] RunsWith(VerifierTiming timing) => [.. Cells.Where(cell => cell.Timing == timing)];
 
-    /// <summary>Whether the best procedure's runs give its halt risk at a share of changed chunks. They do at the simulated share, and at any smaller share if the simulated risk is zero.</summary>
+    /// <summary>Whether the best procedure's runs give its halt risk at a share of changed chunks. They do at the
+    /// simulated share, and at any smaller share if the simulated risk is zero.</summary>
     public bool Covers(double share) => Share == share
         || (Share > share && RunsWith(Best).All(cell => cell.HaltRiskAt(Share).Value == 0));
 

@@ -23,7 +23,8 @@ internal static class RepairSteps
     public static bool OffersEmergencySealing(RunbookRequest request) =>
         request is { Strategy: ByHeight, EmergencySealing: not true };
 
-    /// <summary>The steps that a runbook offers: first those for an unknown cause, in their order, then the repair in turn and emergency sealing, then all others.</summary>
+    /// <summary>The steps that a runbook offers: first those for an unknown cause, in their order, then the repair in
+    /// turn and emergency sealing, then all others.</summary>
     public static IEnumerable<SheetStep> OfferedSteps(RunbookRequest request) => Runbook.StepsFor(IncidentCause.Unknown)
         .Union([RunbookStep.RepairInTurn, RunbookStep.EmergencySeal]).Union(Enum.GetValues<RunbookStep>())
         .Where(step => step != RunbookStep.EmergencySeal || OffersEmergencySealing(request))

@@ -3,7 +3,8 @@ using FlowSim.HotStuff;
 namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>How many nodes of each role may restart together in the whole network without stalling it.</summary>
-/// <remarks>The limits come from the studies in Library/Studies: late-operators.yaml for consensus nodes, cluster-restarts.yaml for collection nodes, and rolling-plan.yaml for execution nodes.</remarks>
+/// <remarks>The limits come from the studies in Library/Studies: late-operators.yaml for consensus nodes,
+/// cluster-restarts.yaml for collection nodes, and rolling-plan.yaml for execution nodes.</remarks>
 /// <param name="clusters">The number of collection clusters.</param>
 internal sealed class RestartRule(Inventory inventory, int clusters)
 {

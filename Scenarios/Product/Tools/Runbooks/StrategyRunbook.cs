@@ -113,7 +113,8 @@ internal abstract class StrategyRunbook(string name, string moment)
     internal virtual BriefClock? ClockFor(RunbookRequest request) => null;
 
     /// <summary>
-    /// The plan step in which the given nodes restart with the target version at random times, so that each operator can limit only how many of its own nodes are offline. Empty if there are no nodes.
+    /// The plan step in which the given nodes restart with the target version at random times, so that each operator
+    /// can limit only how many of its own nodes are offline. Empty if there are no nodes.
     /// </summary>
     private protected static IEnumerable<PlanStep> RestartsAtRandomTimes(
         RunbookRequest request, IEnumerable<NodeSpec> nodes, SimDuration begin, SimDuration end)

@@ -37,7 +37,8 @@ internal static class EnvironmentEdit
 
     public static string NameOf(YamlMapping listEntry) => FlowText.FormatWithBraces(listEntry.Find("name")!);
 
-    /// <summary>Writes the value into the scenario's list entry, and into the same entry of each set that has its own list, as a sweep does.</summary>
+    /// <summary>Writes the value into the scenario's list entry, and into the same entry of each set that has its own
+    /// list, as a sweep does.</summary>
     private static YamlMapping PutInListEntry(YamlMapping scenario, EntryKey entry, YamlNode value)
     {
         bool isInScenario = entry.EntryIn(scenario) is not null;

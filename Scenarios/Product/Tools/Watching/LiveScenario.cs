@@ -259,7 +259,8 @@ internal sealed class LiveScenario
         bool EditsSet(ControlValue value) => value.Control.ChangesCandidate && (AddsSets || !IsStudy);
     }
 
-    /// <summary>The file's question, followed by the edits that affect the whole scenario and so may contradict it, as in "(Changed: A instead of B.)"; null without such edits.</summary>
+    /// <summary>The file's question, followed by the edits that affect the whole scenario and so may contradict it, as
+    /// in "(Changed: A instead of B.)"; null without such edits.</summary>
     private string? QuestionAfter(LiveEdits edits, NamedSet set)
     {
         ControlSource start = SourceOf(set);

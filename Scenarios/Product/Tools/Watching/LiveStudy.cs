@@ -156,7 +156,8 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
     /// </summary>
     private static (RunKey Key, bool IsControl) KeyOf(PlannedRun run) => (run.Key, run.IsControl);
 
-    /// <summary>Whether a run has a symptom. A condition is meant to disturb the network, so under a condition only a fork, an incorrect seal or a halt counts.</summary>
+    /// <summary>Whether a run has a symptom. A condition is meant to disturb the network, so under a condition only a
+    /// fork, an incorrect seal or a halt counts.</summary>
     private static bool HasSymptom(PlannedRun run, Measurement measured) =>
         Symptoms.Detect([measured]).Any(symptom => run.Scenario.Variant is null
             || symptom.Kind is SymptomKind.Fork or SymptomKind.IncorrectSeal or SymptomKind.Halt);
