@@ -24,7 +24,7 @@ internal static class BoundPeriods
         Measurement[] allRuns = [.. runs, .. references];
         // What time compression hides stays unknown, although the time after the disturbance is measured.
         if (Array.Exists(allRuns, run => run.Biased.Unmeasured.Contains(limit.Metric.Name))) return [];
-        // Records of earlier releases lack the worst period, and keep the verdict on the whole run that they had.
+        // Runs that were stored without the worst period keep their verdict on the whole run.
         if (Array.Exists(allRuns, run => run.Lacks(NotStored.WorstPeriod))) return [];
         return Array.Exists(allRuns, run => run.IsDisturbed) ? PeriodMetrics.PeriodsForBounds : [];
     }

@@ -48,7 +48,7 @@ internal static class MergedStalls
 
     private static bool MayExplain(Disruption disruption, Stall stall)
     {
-        // Of some old records' stalls, only the length is known.
+        // A record may hold only a stall's length.
         if (stall.From is null)
         {
             bool isOpen = disruption.During.Until is null;
@@ -116,7 +116,7 @@ internal static class MergedStalls
     private static bool IsSame(Stall stall, Stall other)
     {
         if (stall.Stage != other.Stage) return false;
-        // Some old records lack a stall's start, and such a stall matches no other.
+        // A record may lack a stall's start, and such a stall matches no other.
         if (stall.IsOpen && other.IsOpen) return stall.From is not null && other.From is not null;
         if (stall.IsOpen != other.IsOpen && stall.Stage is not StalledStage.Collection) return false;
         return CoversMostOf(stall, other) || CoversMostOf(other, stall);

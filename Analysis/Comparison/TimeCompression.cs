@@ -44,7 +44,7 @@ public sealed record TimeCompression(int Factor)
     /// <summary>Whether any wait for operators was simulated shorter than it is.</summary>
     internal bool ShortensWaits => ShortensDowntimes || ShortensLateness;
 
-    /// <summary>Whether biased values are kept, as for runs of earlier releases, whose reports showed them.</summary>
+    /// <summary>Whether biased values are kept, as for stored runs whose original reports showed them.</summary>
     internal bool KeepsBiasedValues { get; init; }
 
     /// <summary>The parts of the result that reports omit, because they say nothing about real time.</summary>

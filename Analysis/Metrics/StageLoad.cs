@@ -1,6 +1,3 @@
-using FlowSim.Analysis.Measures;
-using static FlowSim.Analysis.Measures.Criterion;
-
 namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Estimates a pipeline stage's load as a multiple of its capacity.</summary>

@@ -1,5 +1,3 @@
-using FlowSim.Byzantine;
-using FlowSim.HotStuff;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Evidence.Validation;

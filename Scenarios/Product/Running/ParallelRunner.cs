@@ -1,10 +1,6 @@
 using System.Text;
-using System.Text.Json.Serialization;
 using System.Threading;
-using FlowSim.Analysis.Measures;
-using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Workers;
 

@@ -13,7 +13,7 @@ internal static class DigestTags
         notice.Into(digest);
         var tags = new List<ulong>();
         ulong[] pending = (ulong[])Field("pending").GetValue(digest)!;
-        int used = (int)Field("used").GetValue(digest)!;
+        int used = (int)Field("pendingCount").GetValue(digest)!;
         for (int at = 0; at < used; at += EntryWords) tags.Add(pending[at]);
         return tags;
     }

@@ -1,18 +1,5 @@
-using System.Diagnostics;
-using System.Text;
-using System.Text.RegularExpressions;
-using System.Threading;
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Divergence;
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Evaluation;
-using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
-using FlowSim.Scenarios.Reading;
-using FlowSim.Scenarios.Records;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Shrinking;

@@ -108,7 +108,7 @@ public sealed class StageTimesTests
             RunSpec spec = Planned("", more, seconds).Spec;
             var watch = new Watch(spec, 0) { All = new(spec, keptSeconds) };
             Simulation.Run(spec, [watch]);
-            return PrivateFields.CountEntries(watch.All.Stages, "blocks", "unsealed");
+            return PrivateFields.CountEntries(watch.All.Stages, "pathsByBlockId", "unsealedPaths");
         }
     }
 

@@ -112,7 +112,8 @@ public sealed class FateCaseTests
         RunSpec spec = Planned(Refusing, "duration: 900s")[0].Spec;
         PipelineObserver pipeline = new(spec, 0);
         Simulation.Run(spec, [new Listener(pipeline)]);
-        Assert.That(PrivateFields.CountEntries(pipeline.Account, "open", "unsealedByHeight"), Is.InRange(1, 120));
+        Assert.That(PrivateFields.CountEntries(pipeline.Account, "openRecords", "unsealedByHeight"),
+            Is.InRange(1, 120));
     }
 
     private static IEnumerable<ResultFinding> LossIn(ScenarioResult result) =>

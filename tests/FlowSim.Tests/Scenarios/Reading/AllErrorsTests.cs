@@ -196,7 +196,7 @@ public sealed class AllErrorsTests
     public void The_rules_that_are_skipped_exist()
     {
         var parts = PrivateFields.ReadStatic<(string Path, string[] Rules)[]>(typeof(Draft), "RemovableParts");
-        var skippable = PrivateFields.ReadStatic<(string Rule, string[] Rules)[]>(typeof(Draft), "Skippable");
+        var skippable = PrivateFields.ReadStatic<(string Rule, string[] Rules)[]>(typeof(Draft), "SkippableRules");
         IEnumerable<string> skipped = parts.SelectMany(part => part.Rules)
             .Concat(skippable.SelectMany(entry => entry.Rules.Append(entry.Rule)));
         Assert.That(skipped, Is.Not.Empty);
