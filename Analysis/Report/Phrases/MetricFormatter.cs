@@ -108,6 +108,8 @@ internal sealed class MetricFormatter
             .WithInterval(estimate.Censoring is CensoringKind.None) with
         {
             IsDifference = isSigned,
+            // A difference has no known size if a halt left part of a run unobserved (InPart), or if one side is a wait
+            // that never ends (IsEndless).
             IsUnknown = isSigned && (estimate.Censoring is CensoringKind.InPart || estimate.IsEndless),
             IsMeanPerRun = estimate.Statistic is Statistic.Mean,
         };
@@ -167,9 +169,12 @@ internal sealed class MetricFormatter
 
         // The downtime under one condition is not the downtime to expect of every upgrade, so even a study's only
         // condition is named.
-        if (metric == WindowMetrics.Downtime.Name && result.Conditions is [var only]
-            && only is not VariantComparison.BaseCase && Under(condition, result) is "")
-            return $" under condition '{only}'";
+        if (metric == WindowMetrics.Downtime.Name && result.Conditions is [var only and not VariantComparison.BaseCase])
+        {
+            bool wouldGoUnnamed = Under(condition, result) is "";
+            if (wouldGoUnnamed) return $" under condition '{only}'";
+        }
+
         return PeriodText.Over(result, metric, condition ?? result.Conditions[0]) + Under(condition, result);
     }
 

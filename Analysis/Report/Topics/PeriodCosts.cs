@@ -25,11 +25,16 @@ internal static class PeriodCosts
                select new Drawback(loss.IsCost ? DrawbackKind.Worse : DrawbackKind.NotSignificant, loss);
     }
 
+    /// <summary>Whether a set is worse, by more than the margin, during a temporary disturbance that its rival does not
+    /// share. Such a comparison ranks neither set, so the median difference is tested instead of a verdict.</summary>
     private static bool IsLossDuringChange(ScenarioResult result, Contrast loss) =>
         loss.IsCostOfChange && PeriodMetrics.Find(loss.Metric)?.Period is Period.During or Period.Worst
         && -loss.MedianGain > loss.Margin
         && SamplePeriods.Of(result, loss.Set, loss.Condition) is { HasTemporaryDisturbance: true };
 
+    /// <summary>Whether a disturbed set recovers significantly worse than its rival: for longer (unless the recovery
+    /// time already ranks the sets), or with a higher latency. It is false if a run of either halted, and so never
+    /// recovered.</summary>
     private static bool IsLossInRecovery(ScenarioResult result, Contrast loss)
     {
         if (!loss.IsCost) return false;
@@ -43,6 +48,8 @@ internal static class PeriodCosts
             && IsLongEnough(ownSample) && IsLongEnough(referenceSample);
     }
 
+    /// <summary>Whether a sample's latency in the recovery can be compared: it has no disturbance, or most of its runs
+    /// outlast a recovery that typically takes at least <see cref="MinRecoverySeconds"/>.</summary>
     private static bool IsLongEnough(SamplePeriods sample) =>
         !sample.IsDisturbed
             || (!sample.LacksPeriodAfterRecovery && sample.AfterFrom - sample.DisturbedUntil >= MinRecoverySeconds);

@@ -104,14 +104,22 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
     public bool Matches(ScenarioFile file)
     {
         if (ScenarioTextOf(file.Files.Root, Name) != ScenarioTextOf(SourceFiles.Unpack(Files).Root, Name)) return false;
-        return file.Files.Pack().Included.All(pair => !Files.Included.TryGetValue(pair.Key, out byte[]? stored)
-            || stored.SequenceEqual(pair.Value) || stored.SequenceEqual(file.Files.Excerpt(pair.Key, Name)));
+        return file.Files.Pack().Included.All(pair => IsUnchanged(pair.Key, pair.Value));
+
+        // The plan stores a referenced file either whole, or only the excerpt that was read.
+        bool IsUnchanged(string reference, byte[] wholeFile)
+        {
+            if (!Files.Included.TryGetValue(reference, out byte[]? stored)) return true; // The plan did not use it.
+            return stored.SequenceEqual(wholeFile) || stored.SequenceEqual(file.Files.Excerpt(reference, Name));
+        }
     }
 
-    /// <summary>The scenario with its conditions and challenges, as it was planned.</summary>
+    /// <summary>The scenario as it was planned, with its variants: its conditions, and those that its key
+    /// <c>challenge</c> lists to test the verdict.</summary>
     public ScenarioFile Load()
     {
-        var file = ScenarioFile.ParseUnscreened(SourceFiles.Unpack(Files), [], onlyScenario: Name);
+        // Seeds need no screening for a rare cause, as the stored designs have the chosen ones.
+        var file = ScenarioFile.ParseUnscreened(SourceFiles.Unpack(Files), variantNames: [], onlyScenario: Name);
         return file with
         {
             Scenarios = [.. file.Scenarios.Select(

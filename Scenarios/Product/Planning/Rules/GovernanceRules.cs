@@ -37,7 +37,7 @@ internal static class GovernanceRules
                     RejectDescendingVersions(plan, at, versionsByHeight);
                     break;
                 case ContractCall.DeleteBoundary { Height.Value: var height }:
-                    if (announcedHeights.Add(height))
+                    if (!announcedHeights.Contains(height))
                         throw at.Error("no earlier action sets a boundary at height "
                             + FormattableString.Invariant($"{height}; there is nothing to delete"));
                     versionsByHeight.Remove(height);
@@ -216,9 +216,11 @@ internal static class GovernanceRules
         ParameterSet set)
     {
         if (toleratedOffline == 0) return "";
-        ulong blocks =
-            2 * (PlannedLength.ViewAt(SimTime.Zero + swapDelay, set) + 1) * (ulong)(consensusNodes - 1)
-                / (ulong)toleratedOffline;
+        // At most toleratedOffline nodes may stop within one swap, so consecutive stops must be blocksPerSwap /
+        // toleratedOffline apart.
+        ulong blocksPerSwap = 2 * (PlannedLength.ViewAt(SimTime.Zero + swapDelay, set) + 1);
+        ulong gapsBetweenStops = (ulong)(consensusNodes - 1);
+        ulong blocks = blocksPerSwap * gapsBetweenStops / (ulong)toleratedOffline;
         return FormattableString.Invariant($"; stagger their stops, as in 'consensus: 0..{blocks}'");
     }
 }

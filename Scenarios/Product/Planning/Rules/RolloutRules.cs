@@ -8,8 +8,10 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Validates releases, which offer an image to nodes that exit as outdated, and rollouts, which install one in
 /// waves.</summary>
 /// <remarks>A plan holds each entry twice, at the same index: as written (<c>Text</c>), and with its nodes resolved
-/// (<c>Spec</c>). The rules run once without a seed, and again for each seed if nodes are selected at random. A
-/// selector is settled once its nodes are known.</remarks>
+/// (<c>Spec</c>). The rules run once without a seed, and again for each seed (<c>IsResolvedForSeed</c>) if nodes are
+/// selected at random. <c>AreNodesKnown</c> is false only for a random selector without a seed.
+/// <c>ShouldValidateNow</c> is stricter: it also skips a fixed selector with a seed, which was validated
+/// already.</remarks>
 internal static class RolloutRules
 {
     /// <summary>Rejects releases that are out of order, or that no node can ever need.</summary>
@@ -132,8 +134,8 @@ internal static class RolloutRules
             role.DistinctBy(node => rollout.IsByOperator ? node.Operator : node.Name).Count();
     }
 
-    /// <summary>Two rollouts that begin together must not give one node different images. Otherwise the later one ends
-    /// the earlier.</summary>
+    /// <summary>Rejects two rollouts that begin at the same time and give one node different images. Different start
+    /// times are valid: the later rollout then ends the earlier one on the nodes that they share.</summary>
     public static void RejectOverlaps(PlannedUpgrade plan)
     {
         for (int i = 0; i < plan.Spec.Rollouts.Count; i++)

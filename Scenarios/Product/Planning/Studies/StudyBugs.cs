@@ -31,7 +31,8 @@ internal static class StudyBugs
             throw bug.FromHeight!.Value.At
                 .Error(Invariant($"the study's window ends at height {lastHeight * (ulong)clock.Factor}")
                 + ", so the bug would never strike; write a lower height, or a longer 'divergence-window'");
-        UpgradePlan faulty = plan.WithBug("bug", bug.ChunksAffected / 1e6,
+        double affectedShare = bug.ChunksAffected / 1e6; // ChunksAffected is per million.
+        UpgradePlan faulty = plan.WithBug("bug", affectedShare,
         [
             ("effect", bug.Effect), DifferenceFormat.Entry(bug.Difference), ("from-height", simulatedFromHeight),
             ("below-height", lastHeight + 1),
@@ -76,11 +77,13 @@ internal static class StudyBugs
         return
         [
             hasWaves
-                ? ("the time between two upgrades of execution nodes", variant.Waves.Length.Times(1, executionNodes))
+                ? ("the time between two upgrades of execution nodes",
+                    variant.Waves.Length.Times(1, divisor: executionNodes))
                 : ("the rollout", variant.Waves.Length),
-            ("the time between two restarts of execution nodes", study.RestartsEvery?.Times(1, executionNodes)),
+            ("the time between two restarts of execution nodes",
+                study.RestartsEvery?.Times(1, divisor: executionNodes)),
             ("the time between two restores of execution nodes",
-                study.RestoreRate?.MeanBetween.Times(1, executionNodes)),
+                study.RestoreRate?.MeanBetween.Times(1, divisor: executionNodes)),
             ("the soak time", study.Rollout.Canary?.Soak), ("the soak time", study.Rollout.Soak),
         ];
     }

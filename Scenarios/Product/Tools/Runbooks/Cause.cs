@@ -7,8 +7,9 @@ namespace FlowSim.Scenarios.Runbooks;
 /// A cause of a halt or of a diverged node, with its symptom and remedy. To add one, derive a class and list it in
 /// <see cref="All"/>.
 /// </summary>
-/// <remarks>Causes are read from a run's <see cref="ProcessStart"/>s, one for each start of a node. A start is exposed
-/// if the node had the wrong version for a block, and manifest if it computed an incorrect result.</remarks>
+/// <remarks>Causes are read from a run's <see cref="ProcessStart"/>s, one for each start of a node. A start
+/// <c>IsExposed</c> if the node had the wrong version for a block, and <c>HasDiverged</c> if it misjudged a chunk or
+/// had an incorrect state.</remarks>
 /// <param name="name">Names the scenario in which its remedy is tried.</param>
 internal abstract class Cause(string name)
 {
@@ -20,6 +21,8 @@ internal abstract class Cause(string name)
     public string Name => name;
 
     /// <summary>The first cause that matches a run; null if none matches.</summary>
+    /// <remarks>It is never <see cref="DivergedNode"/>, as <see cref="EarlyExecution"/> matches all its runs first.
+    /// <see cref="FailureCause"/> tests for that cause directly, in runs that did not halt.</remarks>
     public static Cause? Of(Measurement run) => All.FirstOrDefault(cause => cause.FindResponsible(run).Count > 0);
 
     /// <summary>Whether this cause can occur under the given strategy.</summary>
@@ -86,6 +89,9 @@ internal sealed class FaultyVersion() : Cause("faulty-version")
 /// <summary>All verifiers of a correct chunk reject it: their version is wrong for its height, or has a bug.</summary>
 internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
 {
+    /// <summary>True for an HCU (<c>ByHeight</c>), and for a rolling or protocol-version upgrade (<c>NodeByNode</c>).
+    /// The latter's subclass <c>AfterHeight</c> is excluded: it is the end of an HCU, in which only access nodes
+    /// restart.</summary>
     public override bool Threatens(StrategyRunbook strategy) =>
         strategy is ByHeight or (NodeByNode and not AfterHeight);
 

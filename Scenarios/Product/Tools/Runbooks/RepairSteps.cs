@@ -77,6 +77,8 @@ internal static class RepairSteps
 
     /// <summary>Whether this is a rolling or protocol-version upgrade, in which no height says which version a block
     /// needs.</summary>
+    /// <remarks><see cref="AfterHeight"/> derives from <see cref="NodeByNode"/> too, but is the end of an HCU, in which
+    /// only access nodes restart.</remarks>
     public static bool IsRolling(RunbookRequest request) => request.Strategy is NodeByNode and not AfterHeight;
 
     private static string VersionFor(string block, RunbookRequest request) => IsRolling(request)

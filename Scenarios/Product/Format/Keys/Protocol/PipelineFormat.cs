@@ -113,10 +113,14 @@ internal static class WorkloadFormat
 
     private static readonly Settings<Workload> Settings = new(new Workload { CallsPerThousandSeconds = 0 });
 
+    /// <summary>Its condition, <c>WithBursts</c>, does not demand bursts. It only warns if <c>arrivals: bursts</c> has
+    /// no effect, because bursts of one request are Poisson arrivals.</summary>
     private static readonly Setting<Workload> Arrivals = Settings.Optional("arrivals", Applies.WithBursts,
         Choices.Define("an arrival process", Shapes), "The arrival process of client requests.",
         work => work.Shape, (work, shape) => work with { Shape = shape });
 
+    /// <summary>Its condition need not test for <c>arrivals: bursts</c>, as <see cref="Build"/> rejects the key without
+    /// that.</summary>
     private static readonly Setting<Workload> Burst = Settings.Optional("burst", Applies.WithRequests,
         Scalars.WholeNumberIn(1, 100_000),
         "Requests per burst, with 'arrivals: bursts'.",

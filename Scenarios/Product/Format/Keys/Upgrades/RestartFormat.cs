@@ -16,7 +16,8 @@ internal sealed record StudyRestarts(
     /// at the default rate.</summary>
     public bool HasImpliedRate { get; init; }
 
-    /// <summary>Whether operators upgrade a node before it returns after the height.</summary>
+    /// <summary>Whether operators upgrade a node before it returns after the height. It is always false without
+    /// <see cref="For"/>, as <c>returns-with</c> applies only to nodes that stay offline for a set time.</summary>
     public bool ReturnsWithNewImage { get => field && For is not null; init; }
 
     /// <summary>
@@ -33,6 +34,8 @@ internal sealed record WrittenRestarts(SourcePosition At, WrittenSelector? Nodes
 
 /// <summary>The key <c>restarts</c> of a study (<see cref="InStudy"/>), and the key of <c>operators</c> that it expands
 /// to (<see cref="Key"/>). Nodes restart at random, or go offline once and return at the upgrade.</summary>
+/// <remarks>A field's <c>Range</c> says how the command <c>sensitivity</c> varies it. <c>NoEstimateIf</c> selects the
+/// values with which a study's divergence cannot be estimated from its schedule; here, any written value.</remarks>
 internal static class RestartFormat
 {
     /// <summary>The value of <c>every</c> for one outage per node, which ends at the upgrade.</summary>
