@@ -121,7 +121,8 @@ public sealed class ExposureTests
     public void An_outdated_node_rules_the_split_out()
     {
         var answer = Answered.Of(Repository.Text("scenarios.yaml"), "--scenario", "joiner-memory-only", "--seeds", "2");
-        Assert.That(answer.Arm("base").Exposure, Has.Property("HasOutdatedNodes").True.And.Property("IsSplit").False);
+        Assert.That(answer.Arm("base").Exposure,
+            Has.Property("HasOutdatedNodes").True.And.Property("IsExposureTimesRisk").False);
         Assert.That(PeriodOf(answer), Does.Contain("outdated nodes"));
         Assert.That(answer.Text, Does.Not.Contain("risk per"));
     }
