@@ -10,14 +10,14 @@ namespace FlowSim.Scenarios.Planning;
 /// there names the machine and the method.</remarks>
 internal static class CpuEstimate
 {
-    private const double SecondsPerNodeAndView = 4.4e-6;
-    private const double SecondsPerPairInLostView = 0.67e-6;
-    private const double SecondsPerViewWithTransactions = 140e-6;
-    private const double SecondsPerCollectionNodeAndView = 69e-6;
-    private const double SecondsPerRequestAndNode = 0.92e-6;
-    private const double SecondsPerDeliveredReceipt = 0.43e-6;
-    private const double SecondsPerSkippedReceipt = 0.11e-6;
-    private const double SecondsPerRestart = 0.017;
+    private const double SecondsPerNodeAndView = 4.8e-6;
+    private const double SecondsPerPairInLostView = 0.57e-6;
+    private const double SecondsPerViewWithTransactions = 94e-6;
+    private const double SecondsPerCollectionNodeAndView = 82e-6;
+    private const double SecondsPerRequestAndNode = 0.65e-6;
+    private const double SecondsPerDeliveredReceipt = 0.39e-6;
+    private const double SecondsPerSkippedReceipt = 0.051e-6;
+    private const double SecondsPerRestart = 0.011;
 
     public static double Seconds(PlannedRun run) => Seconds(run, extraViews: 0);
 

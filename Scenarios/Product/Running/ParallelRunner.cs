@@ -41,7 +41,7 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
     /// CPU seconds per worker above which the JIT's profile-guided optimization pays off. This is the estimated CPU
     /// time of the shortest study that it measurably sped up, so it must follow a new fit of the estimate.
     /// </summary>
-    private const double ProfilingPaysOffSeconds = 60;
+    private const double ProfilingPaysOffSeconds = 56;
 
     private readonly bool isCrossChecked = engine != QueueKind.Wheel;
 

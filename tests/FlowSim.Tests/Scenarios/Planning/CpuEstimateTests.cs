@@ -17,7 +17,7 @@ public sealed class CpuEstimateTests
         {
             double ratio = LikelyTime.Seconds(runs) / measured[runs.Key];
             TestContext.Out.WriteLine(FormattableString.Invariant($"{runs.Key}: {ratio:F2}"));
-            Assert.That(ratio, Is.InRange(1 / 1.6, 1.6), runs.Key);
+            Assert.That(ratio, Is.InRange(1 / 1.5, 1.5), runs.Key);
         }
     }
 }

@@ -47,7 +47,7 @@ public sealed class ExtraRttTests
     public void A_long_run_takes_minutes()
     {
         string text = Text.Replace("views: 30", "views: 200000", StringComparison.Ordinal);
-        Assert.That(Of(text, 1), Does.StartWith("about 6 min with 1 worker: "));
+        Assert.That(Of(text, 1), Does.StartWith("about 7 min with 1 worker: "));
         Assert.That(Of(text, 8), Does.StartWith("about 2 min with 4 workers: "));
         Assert.That(Of(text.Replace("network: { extra-rtt: { eu-central-1: 150ms } }", "faults: [ { crash: { role: "
             + "consensus, share: 10% }, during: 0s.. } ]", StringComparison.Ordinal), 1),
