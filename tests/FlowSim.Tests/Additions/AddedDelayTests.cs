@@ -35,7 +35,8 @@ public sealed class AddedDelayTests
             """);
         sources.Extend(Format, "[Rtt,", " StackDelay,");
         sources.Extend(Format, "GossipHop { get; init; }", Property);
-        sources.Extend(Format, "", " StackDelay = at.Or(StackDelay, SimDuration.Zero),");
+        sources.Extend(Format, "RolePlacement = ReadRolePlacement(reader),",
+            " StackDelay = reader.Or(StackDelay, SimDuration.Zero),");
         sources.Extend(Format, "Sizes = Sizes,", " StackDelay = StackDelay,");
     }
 

@@ -30,7 +30,7 @@ public sealed record PlantedChange(string Name, string File, string Line, string
         new("who is ten blocks behind asks for them", "Simulator/Sync/ChainSync.cs",
             "return distance <= (ulong)config.Tolerance;",
             "return distance < (ulong)config.Tolerance;"),
-        new("a timeout certificate has the oldest QC of its signers", "Simulator/HotStuff/TimeoutAggregator.cs",
+        new("a timeout certificate has the oldest QC of its signers", "Simulator/HotStuff/TimeoutCollector.cs",
             "if (newestQc is null || timeout.NewestQc.View > newestQc.View) newestQc = timeout.NewestQc;",
             "if (newestQc is null || timeout.NewestQc.View < newestQc.View) newestQc = timeout.NewestQc;"),
         new("a range of blocks lacks its last one", "Simulator/HotStuff/BlockSync.cs",
