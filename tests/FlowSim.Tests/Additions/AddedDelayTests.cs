@@ -36,7 +36,7 @@ public sealed class AddedDelayTests
         sources.Extend(Format, "[Rtt,", " StackDelay,");
         sources.Extend(Format, "GossipHop { get; init; }", Property);
         sources.Extend(Format, "RolePlacement = ReadRolePlacement(reader),",
-            " StackDelay = reader.Or(StackDelay, SimDuration.Zero),");
+            " StackDelay = reader.GetOrDefault(StackDelay, SimDuration.Zero),");
         sources.Extend(Format, "Sizes = Sizes,", " StackDelay = StackDelay,");
     }
 

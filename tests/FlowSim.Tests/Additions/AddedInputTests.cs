@@ -30,7 +30,8 @@ public sealed class AddedInputTests
         const string Format = "Scenarios/Product/Format/Keys/Studies/StudyFormat.cs";
         sources.Add("Scenarios/Product/Format/Keys/SignOff.cs", Repository.Text("tests/additions/Product/SignOff.cs"));
         sources.Extend(Format, ".. ProcedureFormat.Keys", ", SignOff.Key");
-        sources.Extend(Format, "OperatorFormat.Section.Read(operators);", " operators = SignOff.Added(at, operators);");
+        sources.Extend(Format, "OperatorFormat.Section.Read(operators);",
+            " operators = SignOff.Added(section, operators);");
         sources.Add("input.yaml", Study);
     }
 
