@@ -109,9 +109,9 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> f
         blocker = blocker with { Cause = cause, Faults = faults };
         disruptions
             .Add(new Disruption(stage, new Outage(LastProgressAt, until), viewAtLastProgress.Value, blocker, held)
-        {
-            SeenAt = causeSamples[0].At,
-            WasDiagnosed = WasDiagnosed,
-        });
+            {
+                SeenAt = causeSamples[0].At,
+                WasDiagnosed = WasDiagnosed,
+            });
     }
 }

@@ -37,7 +37,8 @@ internal sealed record BoundJudge(bool IsExpectation)
 
         RunCheck JudgeIn(Period period) =>
             JudgeMetricAsNamed(bound.In(period), key, AddStandIns(run),
-                AddStandIns(reference)) with { Period = period };
+                AddStandIns(reference)) with
+            { Period = period };
 
         Measurement? AddStandIns(Measurement? given) => given is null ? null : bound.Limit.AddStandIns(given);
     }
@@ -225,7 +226,8 @@ internal sealed record BoundJudge(bool IsExpectation)
 
         if (EndlessQuantiles.InRun(run, metric.Name) is not null)
             return new(value,
-                UnknownCause.LostTransactions) { Range = EndlessWaitMisses(bound) ? BoundValue.Endless : value };
+                UnknownCause.LostTransactions)
+            { Range = EndlessWaitMisses(bound) ? BoundValue.Endless : value };
         return new BoundValue(value, WhatHides(metric, run) ?? UnknownCause.Censored);
     }
 

@@ -94,9 +94,9 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
             [.. values.Where(value => !Limit.IsMet(value)).OrderByDescending(value => Limit.Excess(value.Value))];
         return beyond.Length == 0 ? null
             : new RareBreach(this, variant.Condition, beyond.Length, values.Length, beyond[0])
-        {
-            Symptoms = Limit.SymptomsIn([.. check.Runs.Select(run => run.Run).OfType<Measurement>()]),
-        };
+            {
+                Symptoms = Limit.SymptomsIn([.. check.Runs.Select(run => run.Run).OfType<Measurement>()]),
+            };
     }
 
     private SetCheck? Check(string set, VariantRuns variant) =>

@@ -89,7 +89,8 @@ public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, 
         IEnumerable<CensoredValue> downtimes =
             set.Runs.SelectMany(run => run.WeightedRuns).Select(term => term.Downtime()!.Value);
         return new(set.Name, means,
-            CensoredValue.CensoringOfSum(downtimes)) { CensoringByCondition = [.. conditions.Select(CensoringUnder)] };
+            CensoredValue.CensoringOfSum(downtimes))
+        { CensoringByCondition = [.. conditions.Select(CensoringUnder)] };
 
         CensoringKind CensoringUnder(int condition) =>
             CensoredValue.CensoringOfSum(set.Runs.Select(run => run.WeightedRuns[condition].Downtime()!.Value));

@@ -124,7 +124,8 @@ internal static class MeasuringVerbs
             using Interruption interruption = new();
             return json.Run(parsed, options, output, (effectiveOptions, writer) =>
                 new SensitivityCommand(effectiveOptions, writer, error,
-                    columns) { OnlyEstimates = parsed.GetValue(estimate) }
+                    columns)
+                { OnlyEstimates = parsed.GetValue(estimate) }
                     .Run(interruption.Token));
         });
         return verb;

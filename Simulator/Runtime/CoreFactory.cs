@@ -34,9 +34,9 @@ internal sealed class CoreFactory
         identities = NodeSpec.Identities(spec.Nodes);
         byzantineFactory =
             new ByzantineFactory(spec.Nodes, identities, spec.Liars, spec.Parameters.Pacemaker.MinTimeout)
-        {
-            HasGossip = spec.Network.Gossip is not null,
-        };
+            {
+                HasGossip = spec.Network.Gossip is not null,
+            };
         timerAgeDraws = random.For("age of the synchronisation timer");
         peers = new SyncPeers(random, keys);
         root = Block.Root(spec.Epochs[0].FirstView);

@@ -82,7 +82,8 @@ internal sealed class DrainChanges(
         {
             Reaction reaction = ReactionOf(rank);
             pendingReactions.Add(new PendingReaction(
-                node) { Reaction = reaction, Due = reaction is Reaction.Miss ? null : DueAt(now, node) });
+                node)
+            { Reaction = reaction, Due = reaction is Reaction.Miss ? null : DueAt(now, node) });
         }
     }
 

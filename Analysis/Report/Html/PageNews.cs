@@ -49,7 +49,8 @@ internal sealed record PageNews(string Answer, bool IsBad)
     /// </summary>
     internal Overview Overview =>
         new(Numbers, HistoryCharts.Length > 0 && Sets.All(set => set.Changed == 0) ? HistoryCharts
-            : DifferenceCharts) { More = HistoryCharts };
+            : DifferenceCharts)
+        { More = HistoryCharts };
 
     private Chart[] HistoryCharts => [.. ((Chart?[])[History, NewSeeds]).OfType<Chart>()];
 

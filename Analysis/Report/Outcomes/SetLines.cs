@@ -209,7 +209,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         IEnumerable<List<FindingScope>> worstOfEachHarm =
             from line in bySeverity
             from fact in facts[line[0]]
-            // Only halts and graver harms, whose ranks are lower. A fact without a rank fails the comparison.
+                // Only halts and graver harms, whose ranks are lower. A fact without a rank fails the comparison.
             where fact.Rank <= OutcomeRank.Halt
             group line by fact.Topic into same
             select same.First();

@@ -39,14 +39,14 @@ internal sealed class CurveText(ScenarioResult result)
     /// <summary>Sets that differ in a node count.</summary>
     public AnswerContent Describe(IReadOnlyList<CommitteeResult> committees) => WithCurveSentences(null)
         + new AnswerContent
-    {
-        Recommended =
+        {
+            Recommended =
             [.. committees.Where(committee => committee.Exclusion is null).Select(committee => committee.Set)],
-        Assumptions = [("limits", SizeAdvice(result, committees))],
-        Details = LimitText.Exclusions(result, [.. committees.Select(committee => committee.AsPlacedSet)]),
-        Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "
+            Assumptions = [("limits", SizeAdvice(result, committees))],
+            Details = LimitText.Exclusions(result, [.. committees.Select(committee => committee.AsPlacedSet)]),
+            Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "
             + "so no size wins."],
-    };
+        };
 
     /// <summary>A sweep of an upgrade's own inputs.</summary>
     public AnswerContent DescribeUpgradeStudy()

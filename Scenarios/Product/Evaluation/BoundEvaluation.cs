@@ -80,7 +80,8 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
                 ? failingInSelection.GetValueOrDefault(KeyOf(overAllRuns)) : overAllRuns;
             if (unmet is null) continue;
             yield return ProblemOf(
-                unmet) with { IsOutsideSelection = !failingInSelection.ContainsKey(KeyOf(overAllRuns)) };
+                unmet) with
+            { IsOutsideSelection = !failingInSelection.ContainsKey(KeyOf(overAllRuns)) };
         }
 
         static (int, string, string) KeyOf(BoundResult bound) => (bound.Entry, bound.Set, bound.Condition);

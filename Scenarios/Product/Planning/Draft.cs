@@ -210,13 +210,13 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Skipped
     /// </summary>
     private static bool Contains(YamlNode node, SourcePosition position, HashSet<object> seen) => node.At == position
         || node switch
-    {
-        YamlScalar scalar =>
-            position with { Column = scalar.At.Column } == scalar.At && position.Column > scalar.At.Column
-            && position.Column <= scalar.At.Column + scalar.Text.Length,
-        YamlList list => seen.Add(list.Items) && list.Items.Any(item => Contains(item, position, seen)),
-        YamlMapping mapping => seen.Add(mapping.Entries)
-            && mapping.Entries.Any(entry => entry.Key.At == position || Contains(entry.Value, position, seen)),
-        _ => false,
-    };
+        {
+            YamlScalar scalar =>
+                position with { Column = scalar.At.Column } == scalar.At && position.Column > scalar.At.Column
+                && position.Column <= scalar.At.Column + scalar.Text.Length,
+            YamlList list => seen.Add(list.Items) && list.Items.Any(item => Contains(item, position, seen)),
+            YamlMapping mapping => seen.Add(mapping.Entries)
+                && mapping.Entries.Any(entry => entry.Key.At == position || Contains(entry.Value, position, seen)),
+            _ => false,
+        };
 }

@@ -43,13 +43,13 @@ internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>?
 
     private CsvParser OpenParserAtOffset() => new(new StringReader(text[offset..]),
         new CsvConfiguration(CultureInfo.InvariantCulture)
-    {
-        Delimiter = separator.ToString(),
-        IgnoreBlankLines = false,
-        TrimOptions = TrimOptions.Trim,
-        WhiteSpaceChars = Padding,
-        BadDataFound = null,
-    });
+        {
+            Delimiter = separator.ToString(),
+            IgnoreBlankLines = false,
+            TrimOptions = TrimOptions.Trim,
+            WhiteSpaceChars = Padding,
+            BadDataFound = null,
+        });
 
     private YamlScalar ReadCell(string value, bool isInComment)
     {

@@ -54,7 +54,8 @@ internal sealed record WorstRun(PlannedRun Run, string ChoiceNote = "")
         }
 
         return Among(runs,
-            run => records[run.Key]) with { ChoiceNote = Invariant($" (the worst of {runs.Count} runs)") };
+            run => records[run.Key]) with
+        { ChoiceNote = Invariant($" (the worst of {runs.Count} runs)") };
 
         bool IsCached(PlannedRun run) => store.Has(run.Id) || store.HasViolation(run.Id);
 

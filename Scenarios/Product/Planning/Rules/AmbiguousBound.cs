@@ -57,7 +57,7 @@ internal sealed class AmbiguousBound(WrittenLimit bound, IReadOnlyList<WrittenLi
     /// <summary>Warns of each ambiguous bound before any run is simulated.</summary>
     public static IEnumerable<Note> Notes(Scenario scenario) =>
         from entry in scenario.Expectations.Select(expected => expected.Written!).Concat(scenario.Limits)
-        // A variant shares its bounds with the base case, which already has the warning.
+            // A variant shares its bounds with the base case, which already has the warning.
         where scenario.Variant is null
         from warning in entry.Warnings.Take(1)
         let subject = FormattableString.Invariant($"the bound in line {entry.At.Line}")

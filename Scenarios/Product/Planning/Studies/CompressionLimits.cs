@@ -144,5 +144,6 @@ internal sealed class CompressionLimits(
     private static CompressionLimit CreateLimit(
         string input, (string, SimDuration) interval, int multiple, (string, SimDuration Length) uncompressed) =>
         CompressionLimit.Of(interval, multiple,
-            uncompressed) with { RequiredLength = (input, uncompressed.Length.Times(multiple)) };
+            uncompressed) with
+        { RequiredLength = (input, uncompressed.Length.Times(multiple)) };
 }

@@ -23,7 +23,8 @@ internal static class RollingDowngrade
         SimDuration restart =
             RollingTimes.CeilingToMinutes(new RestartTimes(request).TimeUntilCaughtUp(RestartTimes.DefaultDowntime));
         return new ExecutionTurns(restart,
-            SoakPlan: null) { SingleNodeTurns = Math.Max(0, RestartRule.ReceiptsPerSeal - trustedNodes) };
+            SoakPlan: null)
+        { SingleNodeTurns = Math.Max(0, RestartRule.ReceiptsPerSeal - trustedNodes) };
     }
 
     /// <summary>Three variants: the abandoned version has a random bug; one node has already diverged and is rolled

@@ -144,7 +144,8 @@ internal abstract class StrategyRunbook(string name, string moment)
         SimDuration end = batches.Select(role => RollingTimes.CeilingToMinutes(role.LengthWith(medianDowntime)))
             .Aggregate(period, SimDuration.Max);
         yield return new(StepKind.Restart, stepNodes, request.Inventory.Target, SimDuration.Zero,
-            end) { Batches = batches };
+            end)
+        { Batches = batches };
     }
 
     /// <summary>The view or height that the chain reaches by a given time at the target view time.</summary>

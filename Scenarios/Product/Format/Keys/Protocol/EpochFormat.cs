@@ -78,7 +78,8 @@ internal static class EpochFormat
                 $"behind-schedule is {behindSeconds}s; it must be less than an epoch, which lasts {targetSeconds}s"),
                     BehindSchedule);
         return new EpochPlan((ulong)views, targetSeconds,
-            behindSeconds) { Leaders = section.GetOrDefault(Leaders, null) };
+            behindSeconds)
+        { Leaders = section.GetOrDefault(Leaders, null) };
     }
 
     /// <summary>The epoch's length, views × view time, which must be whole seconds and at most a year.</summary>

@@ -152,7 +152,8 @@ internal static class LimitFormat
             section.GetOrDefault(In, []))
         {
             Set = section.Has(Set) ? Scalars.WithPosition(Scalars.SetName)
-                .Read(section.Node(Set)!) with { Text = section.Get(Set) } : null,
+                .Read(section.Node(Set)!) with
+            { Text = section.Get(Set) } : null,
             IsRelative = isRelative,
             Source = source,
             Ends = ends,

@@ -180,14 +180,14 @@ internal static class StudyFormat
 
     private static StudyChange ReadChange(SectionReader section) =>
         new(section.GetOrDefault(ChunksAffected, DefaultChunksAffected(section)), section.GetOrDefault(Bug, null))
-    {
-        Rules = ReleaseRules.Read(section),
-        Costs = ReleaseCosts.Of(section),
-        Difference = section.GetOrDefault(DifferenceFormat.Key, default),
-        IsPatch = section.GetOrDefault(IsPatchRelease, false),
-        Log = section.Has(ReplayLog.Key) ? section.GetWithPosition(ReplayLog.Key) : null,
-        ChangesSystemChunk = section.GetOrDefault(ImageFormat.SystemChunk, false),
-    };
+        {
+            Rules = ReleaseRules.Read(section),
+            Costs = ReleaseCosts.Of(section),
+            Difference = section.GetOrDefault(DifferenceFormat.Key, default),
+            IsPatch = section.GetOrDefault(IsPatchRelease, false),
+            Log = section.Has(ReplayLog.Key) ? section.GetWithPosition(ReplayLog.Key) : null,
+            ChangesSystemChunk = section.GetOrDefault(ImageFormat.SystemChunk, false),
+        };
 
     /// <summary>A release with consensus rules, switches or flags changes no chunks by default.</summary>
     private static long DefaultChunksAffected(SectionReader change) =>

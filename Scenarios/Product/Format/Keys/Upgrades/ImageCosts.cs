@@ -32,7 +32,7 @@ internal sealed class ImageCosts
             new ScalarShape<string>("a factor such as 1.5x, or a duration such as 5ms", text => text, ScalarSchema),
             ParseChange),
         list: null, mapping: Replacement)
-    { Advice = node => node is YamlList ? Distributions.OfDurations.Advice?.Invoke(node) : null };
+        { Advice = node => node is YamlList ? Distributions.OfDurations.Advice?.Invoke(node) : null };
 
     private static readonly Field<Func<Quantiles, Quantiles>>[] Fields =
     [
