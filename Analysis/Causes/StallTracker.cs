@@ -107,8 +107,8 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> f
         if (blocker.Timeout > SimDuration.Zero) cause = StallCause.TimeoutBackOff;
         // Each disruption gets its own blocker, by which a symptom's cause leads back to it.
         blocker = blocker with { Cause = cause, Faults = faults };
-        disruptions
-            .Add(new Disruption(stage, new Outage(LastProgressAt, until), viewAtLastProgress.Value, blocker, held)
+        disruptions.Add(
+            new Disruption(stage, new Outage(LastProgressAt, until), viewAtLastProgress.Value, blocker, held)
             {
                 SeenAt = causeSamples[0].At,
                 WasDiagnosed = WasDiagnosed,

@@ -81,9 +81,8 @@ internal sealed class UnsealedWork(NodeConditions nodes)
     public bool ExtendsSealed(ExecutionResult result) => result.PreviousId == lastSeal!.Result.Id;
 
     /// <summary>The first finalized block with a receipt for a result, from one executor or from any.</summary>
-    public Block? FirstBlockWithReceipt(ExecutionResult result, int? executor =
-        null) => unsealed.FirstOrDefault(block =>
-        ((Payload.Main)block.Payload!).Receipts.Any(receipt =>
+    public Block? FirstBlockWithReceipt(ExecutionResult result, int? executor = null) =>
+        unsealed.FirstOrDefault(block => ((Payload.Main)block.Payload!).Receipts.Any(receipt =>
             receipt.Result.Id == result.Id && (executor is null || executor == receipt.Executor.Index)));
 
     /// <summary>The nodes that have ever computed a result.</summary>

@@ -36,9 +36,10 @@ internal sealed record BoundJudge(bool IsExpectation)
         return mostSevere with { Run = run };
 
         RunCheck JudgeIn(Period period) =>
-            JudgeMetricAsNamed(bound.In(period), key, AddStandIns(run),
-                AddStandIns(reference)) with
-            { Period = period };
+            JudgeMetricAsNamed(bound.In(period), key, AddStandIns(run), AddStandIns(reference)) with
+            {
+                Period = period
+            };
 
         Measurement? AddStandIns(Measurement? given) => given is null ? null : bound.Limit.AddStandIns(given);
     }
@@ -225,9 +226,10 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (isExact) return new BoundValue(value.Value);
 
         if (EndlessQuantiles.InRun(run, metric.Name) is not null)
-            return new(value,
-                UnknownCause.LostTransactions)
-            { Range = EndlessWaitMisses(bound) ? BoundValue.Endless : value };
+            return new(value, UnknownCause.LostTransactions)
+            {
+                Range = EndlessWaitMisses(bound) ? BoundValue.Endless : value
+            };
         return new BoundValue(value, WhatHides(metric, run) ?? UnknownCause.Censored);
     }
 

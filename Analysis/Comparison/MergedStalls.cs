@@ -98,8 +98,8 @@ internal static class MergedStalls
         AsStall(run, disruption.Stage, disruption.During, disruption.Held);
 
     /// <param name="fallbackLength">The length of an open period, if the run's end is unknown.</param>
-    private static Stall AsStall(Measurement run, StalledStage stage, Outage during, SimDuration fallbackLength =
-        default)
+    private static Stall AsStall(
+        Measurement run, StalledStage stage, Outage during, SimDuration fallbackLength = default)
     {
         SimTime until = during.Until ?? run.Health?.End ?? run.Upgrade?.End ?? during.From + fallbackLength;
         return new Stall(stage, during.From, until - during.From, IsOpen: during.Until is null);

@@ -92,7 +92,8 @@ internal sealed record SetLimit(Limit Limit, string? Than, IReadOnlyList<string>
         CensoredValue[] values = [.. check.Runs.Select(run => run.Observed.Value).OfType<CensoredValue>()];
         CensoredValue[] beyond =
             [.. values.Where(value => !Limit.IsMet(value)).OrderByDescending(value => Limit.Excess(value.Value))];
-        return beyond.Length == 0 ? null
+        return beyond.Length == 0
+            ? null
             : new RareBreach(this, variant.Condition, beyond.Length, values.Length, beyond[0])
             {
                 Symptoms = Limit.SymptomsIn([.. check.Runs.Select(run => run.Run).OfType<Measurement>()]),

@@ -65,8 +65,8 @@ internal sealed class WaitLog
     /// <summary>Adds one wait.</summary>
     /// <param name="isOpen">Whether the wait has not ended, so that its length is a lower bound.</param>
     /// <param name="endlessCount">For a transaction's wait, a total of 1, and whether it was refused or lost.</param>
-    public void Add(LatencyKind kind, SimTime began, SimDuration took, bool isOpen = false, EndlessWaits? endlessCount =
-        null)
+    public void Add(
+        LatencyKind kind, SimTime began, SimDuration took, bool isOpen = false, EndlessWaits? endlessCount = null)
     {
         CurveOf(kind).Add(began, took, isOpen);
         if (!mayBeDisturbed) return;

@@ -20,8 +20,8 @@ internal sealed class WaitWindows
 
     /// <summary>Adds waits that began in one second, and whose lengths are spread evenly over a range.</summary>
     /// <param name="endlessCount">For a transaction's wait, whether it was refused or lost.</param>
-    public void Add(SimTime began, SimDuration shortest, SimDuration longest, bool isOpen, EndlessWaits endlessCount =
-        default)
+    public void Add(
+        SimTime began, SimDuration shortest, SimDuration longest, bool isOpen, EndlessWaits endlessCount = default)
     {
         int second = SecondRange.SecondOf(began);
         waits.Add(new WaitRange(second, Milliseconds(shortest), Milliseconds(longest), isOpen,

@@ -88,9 +88,10 @@ public sealed record ArmDowntime(string Set, IReadOnlyList<double> MeanSeconds, 
         double[] means = [.. conditions.Select(condition => set.Runs.Average(run => SecondsOf(run, condition)))];
         IEnumerable<CensoredValue> downtimes =
             set.Runs.SelectMany(run => run.WeightedRuns).Select(term => term.Downtime()!.Value);
-        return new(set.Name, means,
-            CensoredValue.CensoringOfSum(downtimes))
-        { CensoringByCondition = [.. conditions.Select(CensoringUnder)] };
+        return new(set.Name, means, CensoredValue.CensoringOfSum(downtimes))
+        {
+            CensoringByCondition = [.. conditions.Select(CensoringUnder)]
+        };
 
         CensoringKind CensoringUnder(int condition) =>
             CensoredValue.CensoringOfSum(set.Runs.Select(run => run.WeightedRuns[condition].Downtime()!.Value));

@@ -54,8 +54,8 @@ internal static class EquivalenceTest
 
     /// <summary>A verdict's name, such as <c>mostly better</c>. Data files and baselines store it, so it must not
     /// change.</summary>
-    internal static string NameOf(VerdictKind verdict, bool holdsForMostRuns =
-        false) => (holdsForMostRuns ? "mostly " : "")
+    internal static string NameOf(VerdictKind verdict, bool holdsForMostRuns = false) =>
+        (holdsForMostRuns ? "mostly " : "")
         + (verdict is VerdictKind.NotMeasured ? "not measured" : verdict.ToString().ToLowerInvariant());
 }
 

@@ -123,10 +123,10 @@ internal static class MeasuringVerbs
             RunOptions options = simulation.Read(parsed, filters);
             using Interruption interruption = new();
             return json.Run(parsed, options, output, (effectiveOptions, writer) =>
-                new SensitivityCommand(effectiveOptions, writer, error,
-                    columns)
-                { OnlyEstimates = parsed.GetValue(estimate) }
-                    .Run(interruption.Token));
+                new SensitivityCommand(effectiveOptions, writer, error, columns)
+                {
+                    OnlyEstimates = parsed.GetValue(estimate)
+                }.Run(interruption.Token));
         });
         return verb;
     }

@@ -324,8 +324,9 @@ internal sealed class TimeoutInboxes : IQueueBypass, ITimeoutBuffer
         ref Deferral deferral = ref deferrals[node];
         if (deferral.NextBroadcast == broadcasts.NextNumber) return;
         Replica? replica = processTable.ReplicaOf(node);
-        for (long number =
-            Math.Max(deferral.NextBroadcast, broadcasts.FirstNumber); number < broadcasts.NextNumber; number++)
+        for (long number = Math.Max(deferral.NextBroadcast, broadcasts.FirstNumber);
+            number < broadcasts.NextNumber;
+            number++)
         {
             Message.Timeout timeout = broadcasts[number];
             bool isRebroadcast = timeout.Tick > 0;

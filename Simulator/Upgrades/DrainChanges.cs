@@ -81,9 +81,11 @@ internal sealed class DrainChanges(
         foreach ((int rank, int node) in nodes.Reverse().Index())
         {
             Reaction reaction = ReactionOf(rank);
-            pendingReactions.Add(new PendingReaction(
-                node)
-            { Reaction = reaction, Due = reaction is Reaction.Miss ? null : DueAt(now, node) });
+            pendingReactions.Add(new PendingReaction(node)
+            {
+                Reaction = reaction,
+                Due = reaction is Reaction.Miss ? null : DueAt(now, node)
+            });
         }
     }
 

@@ -272,8 +272,8 @@ internal sealed partial class Repairs(
     /// <summary>After the operator's response time, stops a node, applies some commands, and restarts it.</summary>
     /// <param name="commandsAt">Returns the commands, given the time of the stop; or null to leave the node
     /// untouched.</param>
-    private void ActAfterResponse(SimTime now, int node, Func<SimTime, NodeCommand[]?> commandsAt, bool staysDown =
-        false) =>
+    private void ActAfterResponse(
+        SimTime now, int node, Func<SimTime, NodeCommand[]?> commandsAt, bool staysDown = false) =>
         ActAt(now + context.Delays.Response(node, stepCount), node, commandsAt, staysDown);
 
     /// <summary>As <see cref="ActAfterResponse"/>, but at a given time.</summary>

@@ -65,8 +65,9 @@ internal sealed class ChunkQueue(int workers)
     /// <summary>A chunk's job; null unless it is in progress.</summary>
     public ChunkJob? Find(ResultId result, int chunk)
     {
-        for (int index = resultIds.IndexOf(result.Value); index >= 0; index =
-            resultIds.IndexOf(result.Value, index + 1))
+        for (int index = resultIds.IndexOf(result.Value);
+            index >= 0;
+            index = resultIds.IndexOf(result.Value, index + 1))
         {
             if (active[index].Chunk == chunk) return active[index];
         }

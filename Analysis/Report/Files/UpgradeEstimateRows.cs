@@ -63,11 +63,11 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
 
         yield return PerUpgrade(ExposureMetrics.DivergedPerUpgrade, "other", ExposureTable.CountOtherNodes(arm));
 
-        EstimateRow PerUpgrade(MetricDefinition metric, string name, int count) => Of(arm.Set, condition, metric)
-            .DerivedRow(name,
-                new((double)count / arm.Runs, Statistic.Mean,
-                    arm.Runs)
-                { Censoring = exposure.DivergedPerUpgrade.Censoring });
+        EstimateRow PerUpgrade(MetricDefinition metric, string name, int count) =>
+            Of(arm.Set, condition, metric).DerivedRow(name, new((double)count / arm.Runs, Statistic.Mean, arm.Runs)
+            {
+                Censoring = exposure.DivergedPerUpgrade.Censoring
+            });
     }
 
     private static EstimateRow[] ImpactRows(string set, string condition, ImpactEstimate measure)
@@ -115,9 +115,10 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
 
         EstimateRow ExtremeRow(MetricDefinition metric, string extremeName, double value,
             CensoringKind censoring = CensoringKind.None) =>
-            RowOf(metric).DerivedRow(extremeName,
-                new(value, default, runs.Length) { Censoring = censoring }) with
-            { ExtremeName = extremeName };
+            RowOf(metric).DerivedRow(extremeName, new(value, default, runs.Length) { Censoring = censoring }) with
+            {
+                ExtremeName = extremeName
+            };
     }
 
     private static IEnumerable<EstimateRow> HaltRiskRows(ArmHaltRisk arm)
@@ -125,9 +126,10 @@ internal sealed class UpgradeEstimateRows(ScenarioResult result)
         EstimateRow chunks = Of(arm.Set, arm.Condition, CriticalChunks.CriticalCount);
         IntervalEstimate mean = new(arm.CriticalChunks!.Value, Statistic.Mean, arm.Halts.Total);
         yield return chunks.DerivedRow("mean", mean);
-        yield return chunks
-            .DerivedRow("cap", mean with { Value = arm.MostCriticalChunks!.Value }) with
-        { ExtremeName = "max" };
+        yield return chunks.DerivedRow("cap", mean with { Value = arm.MostCriticalChunks!.Value }) with
+        {
+            ExtremeName = "max"
+        };
         foreach (ShareRisk shareRisk in arm.ByShare)
         {
             string share = Invariant($"at-{100 * shareRisk.Share:0.##}%");

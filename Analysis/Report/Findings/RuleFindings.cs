@@ -26,9 +26,11 @@ internal static class RuleFindings
             (string End, double Share)[] sharesByLimit =
                 [("minimum", runs.Sum(run => run.Raised) / calls), ("maximum", runs.Sum(run => run.Lowered) / calls)];
             yield return new Occurrence(sample.Scope,
-                new FindingEvidence(affected,
-                    sample.Runs.Count)
-                { Cause = ruleName, Value = sharesByLimit.Sum(end => end.Share) })
+                new FindingEvidence(affected, sample.Runs.Count)
+                {
+                    Cause = ruleName,
+                    Value = sharesByLimit.Sum(end => end.Share)
+                })
             {
                 AffectedKeys = [.. sample.Runs
                     .Where(run => run.Clamps is { } clamps && countOf(clamps).Raised + countOf(clamps).Lowered > 0)

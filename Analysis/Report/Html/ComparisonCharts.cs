@@ -232,10 +232,10 @@ internal sealed record ConditionMetric(string Metric, string Unit, IReadOnlyList
             string set = costs.BaseCase.Set;
             string? limits =
                 shortlist is null ? null : LimitText.Cell(CostTable.StandingOf(shortlist, costs), isShort: true);
-            ConditionPoint baseCase =
-                ConditionPoint.Of(costs.BaseCase, cost: null, metric,
-                    largestCost) with
-                { Range = RangeOf(set, study.ReferenceCondition) };
+            ConditionPoint baseCase = ConditionPoint.Of(costs.BaseCase, cost: null, metric, largestCost) with
+            {
+                Range = RangeOf(set, study.ReferenceCondition)
+            };
             IEnumerable<ConditionPoint> underConditions = costs.ByCondition.Select((impact, i) =>
                 ConditionPoint.Of(impact?.Estimated, impact?.Cost, metric, largestCost) with
                 { Range = RangeOf(set, study.Conditions[i]) });

@@ -48,9 +48,10 @@ internal sealed record PageNews(string Answer, bool IsBad)
     /// difference charts.
     /// </summary>
     internal Overview Overview =>
-        new(Numbers, HistoryCharts.Length > 0 && Sets.All(set => set.Changed == 0) ? HistoryCharts
-            : DifferenceCharts)
-        { More = HistoryCharts };
+        new(Numbers, HistoryCharts.Length > 0 && Sets.All(set => set.Changed == 0) ? HistoryCharts : DifferenceCharts)
+        {
+            More = HistoryCharts
+        };
 
     private Chart[] HistoryCharts => [.. ((Chart?[])[History, NewSeeds]).OfType<Chart>()];
 

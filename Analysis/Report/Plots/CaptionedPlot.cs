@@ -59,8 +59,8 @@ internal sealed class CaptionedPlot : IDisposable
     public byte[] Svg()
     {
         using MemoryStream stream = new();
-        using (SKCanvas canvas =
-            SKSvgCanvas.Create(new SKRect(0, 0, PlotImage.Width, TotalHeight), stream)) Render(canvas);
+        using (SKCanvas canvas = SKSvgCanvas.Create(new SKRect(0, 0, PlotImage.Width, TotalHeight), stream))
+            Render(canvas);
         return Encoding.UTF8.GetBytes(SvgIds.Renumber(Encoding.UTF8.GetString(stream.ToArray())));
     }
 

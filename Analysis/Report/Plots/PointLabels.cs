@@ -67,8 +67,8 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
 
     /// <summary>Labels a point with some rows of text.</summary>
     /// <param name="band">The range of y that the label's centre should be in; null for any.</param>
-    public void Write(IEnumerable<string> rows, double pointX, double pointY, Color color, (double, double)? band =
-        null)
+    public void Write(
+        IEnumerable<string> rows, double pointX, double pointY, Color color, (double, double)? band = null)
     {
         double maxWidth = Math.Min(MaxWidth, 0.6 * (x.To - x.From));
         string[][] layouts = [.. ((double[])[maxWidth, Math.Min(maxWidth, NarrowWidth)])

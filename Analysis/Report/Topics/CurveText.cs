@@ -37,15 +37,15 @@ internal sealed class CurveText(ScenarioResult result)
         };
 
     /// <summary>Sets that differ in a node count.</summary>
-    public AnswerContent Describe(IReadOnlyList<CommitteeResult> committees) => WithCurveSentences(null)
-        + new AnswerContent
+    public AnswerContent Describe(IReadOnlyList<CommitteeResult> committees) =>
+        WithCurveSentences(null) + new AnswerContent
         {
             Recommended =
-            [.. committees.Where(committee => committee.Exclusion is null).Select(committee => committee.Set)],
+                [.. committees.Where(committee => committee.Exclusion is null).Select(committee => committee.Set)],
             Assumptions = [("limits", SizeAdvice(result, committees))],
             Details = LimitText.Exclusions(result, [.. committees.Select(committee => committee.AsPlacedSet)]),
             Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "
-            + "so no size wins."],
+                + "so no size wins."],
         };
 
     /// <summary>A sweep of an upgrade's own inputs.</summary>

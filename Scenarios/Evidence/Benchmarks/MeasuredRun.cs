@@ -111,15 +111,15 @@ internal static class BenchNetwork
     /// <param name="nodes">Consensus nodes.</param>
     /// <param name="offlineShare">Share of permanently offline nodes.</param>
     /// <param name="hasLongTimeout">Whether the timeout is 2.5 s, instead of flow-go's default.</param>
-    public static RunSpec Build(int nodes, long views, ulong seed, double offlineShare = 0, bool hasLongTimeout =
-        false) =>
+    public static RunSpec Build(
+        int nodes, long views, ulong seed, double offlineShare = 0, bool hasLongTimeout = false) =>
         Plan.Of(ScenarioWith(nodes, views, FormattableString.Invariant($"[{seed}]"), offlineShare,
             hasLongTimeout))[0].Spec;
 
     /// <summary>A benchmark scenario of a given committee size and length, with several seeds.</summary>
     /// <param name="seeds">Seeds in scenario syntax.</param>
-    public static ScenarioFile ScenarioWith(int nodes, long views, string seeds, double offlineShare =
-        0, bool hasLongTimeout = false)
+    public static ScenarioFile ScenarioWith(
+        int nodes, long views, string seeds, double offlineShare = 0, bool hasLongTimeout = false)
     {
         string faults = offlineShare == 0
             ? ""

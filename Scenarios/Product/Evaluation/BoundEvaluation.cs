@@ -79,9 +79,10 @@ internal sealed class BoundEvaluation(ScenarioRuns scenarioRuns)
             BoundResult? unmet = overAllRuns.Verdict is BoundVerdict.Met
                 ? failingInSelection.GetValueOrDefault(KeyOf(overAllRuns)) : overAllRuns;
             if (unmet is null) continue;
-            yield return ProblemOf(
-                unmet) with
-            { IsOutsideSelection = !failingInSelection.ContainsKey(KeyOf(overAllRuns)) };
+            yield return ProblemOf(unmet) with
+            {
+                IsOutsideSelection = !failingInSelection.ContainsKey(KeyOf(overAllRuns))
+            };
         }
 
         static (int, string, string) KeyOf(BoundResult bound) => (bound.Entry, bound.Set, bound.Condition);

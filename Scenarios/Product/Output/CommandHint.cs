@@ -37,8 +37,8 @@ internal static class CommandHint
         Options(selection, resultsFolder, Quote.Argument);
 
     /// <summary>The arguments that select one run.</summary>
-    public static string ArgumentsForRun(RunOptions options, RunKey run, bool includesResultsFolder =
-        true) => Quote.Argument(options.File)
+    public static string ArgumentsForRun(RunOptions options, RunKey run, bool includesResultsFolder = true) =>
+        Quote.Argument(options.File)
         + Options(new Selection(run.Scenario, run.Set, run.Seed), ResultsFolder.Default)
         + Option("--out", includesResultsFolder ? options.Out : null, Quote.Argument);
 

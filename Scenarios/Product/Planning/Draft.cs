@@ -208,8 +208,8 @@ internal sealed record Draft(YamlMapping Scenario, IReadOnlyList<string> Skipped
 
     /// <summary>Whether a source position lies in a node. <paramref name="seen"/> skips what YAML aliases share.
     /// </summary>
-    private static bool Contains(YamlNode node, SourcePosition position, HashSet<object> seen) => node.At == position
-        || node switch
+    private static bool Contains(YamlNode node, SourcePosition position, HashSet<object> seen) =>
+        node.At == position || node switch
         {
             YamlScalar scalar =>
                 position with { Column = scalar.At.Column } == scalar.At && position.Column > scalar.At.Column

@@ -20,9 +20,8 @@ internal static class WrittenSize
     /// <param name="memory">Bytes available; null for what this process may use.</param>
     /// <param name="seedCount">The number of seeds that <c>--seeds</c> gave; null for those that are listed.</param>
     /// <exception cref="ScenarioException">The file exceeds a limit.</exception>
-    public static void Validate(YamlNode file, int minSeeds, IReadOnlyList<string> extraVariants, Selection? reported =
-        null,
-        long? memory = null, int? seedCount = null)
+    public static void Validate(YamlNode file, int minSeeds, IReadOnlyList<string> extraVariants,
+        Selection? reported = null, long? memory = null, int? seedCount = null)
     {
         ILookup<string, string?> variants = extraVariants.Select(ScenarioVariants.SplitName)
             .Where(other => other.World is not null).ToLookup(other => other.Scenario, other => other.World);

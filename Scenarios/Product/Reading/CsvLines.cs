@@ -41,8 +41,8 @@ internal sealed class CsvLines(InputFile file, char separator, List<YamlScalar>?
         }
     }
 
-    private CsvParser OpenParserAtOffset() => new(new StringReader(text[offset..]),
-        new CsvConfiguration(CultureInfo.InvariantCulture)
+    private CsvParser OpenParserAtOffset() =>
+        new(new StringReader(text[offset..]), new CsvConfiguration(CultureInfo.InvariantCulture)
         {
             Delimiter = separator.ToString(),
             IgnoreBlankLines = false,

@@ -41,8 +41,9 @@ internal sealed class ScenarioQueue(
     /// </summary>
     public void EvaluateCompleted(Action<Scenario> evaluate)
     {
-        for (Scenario? next = TakeCompleted(isCallerEvaluating: false); next is not null; next =
-            TakeCompleted(isCallerEvaluating: true))
+        for (Scenario? next = TakeCompleted(isCallerEvaluating: false);
+            next is not null;
+            next = TakeCompleted(isCallerEvaluating: true))
             evaluate(next);
     }
 

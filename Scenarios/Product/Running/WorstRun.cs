@@ -53,9 +53,10 @@ internal sealed record WorstRun(PlannedRun Run, string ChoiceNote = "")
             foreach (PlannedRun run in chunk) records[run.Key] = memory.Find(run)?.Compact();
         }
 
-        return Among(runs,
-            run => records[run.Key]) with
-        { ChoiceNote = Invariant($" (the worst of {runs.Count} runs)") };
+        return Among(runs, run => records[run.Key]) with
+        {
+            ChoiceNote = Invariant($" (the worst of {runs.Count} runs)")
+        };
 
         bool IsCached(PlannedRun run) => store.Has(run.Id) || store.HasViolation(run.Id);
 

@@ -151,8 +151,8 @@ internal static class FaultAssumptions
     }
 
     /// <summary>A selector as a subject, with a plural predicate that is made singular for one node.</summary>
-    private static string Clause(Scenario scenario, WrittenSelector selector, string predicate, bool isByzantine =
-        false)
+    private static string Clause(
+        Scenario scenario, WrittenSelector selector, string predicate, bool isByzantine = false)
     {
         string subject = DescribeNodes(scenario, selector, isByzantine);
         bool isSingular = (selector.Count ?? FindCommonShare(scenario, selector, isByzantine)?.Count) == 1;

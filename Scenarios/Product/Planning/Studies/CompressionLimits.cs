@@ -143,7 +143,8 @@ internal sealed class CompressionLimits(
 
     private static CompressionLimit CreateLimit(
         string input, (string, SimDuration) interval, int multiple, (string, SimDuration Length) uncompressed) =>
-        CompressionLimit.Of(interval, multiple,
-            uncompressed) with
-        { RequiredLength = (input, uncompressed.Length.Times(multiple)) };
+        CompressionLimit.Of(interval, multiple, uncompressed) with
+        {
+            RequiredLength = (input, uncompressed.Length.Times(multiple))
+        };
 }

@@ -22,9 +22,10 @@ internal static class RollingDowngrade
         int trustedNodes = request.Inventory.NodesOf(Role.Execution).Except(returning).Count(node => node.Weight > 0);
         SimDuration restart =
             RollingTimes.CeilingToMinutes(new RestartTimes(request).TimeUntilCaughtUp(RestartTimes.DefaultDowntime));
-        return new ExecutionTurns(restart,
-            SoakPlan: null)
-        { SingleNodeTurns = Math.Max(0, RestartRule.ReceiptsPerSeal - trustedNodes) };
+        return new ExecutionTurns(restart, SoakPlan: null)
+        {
+            SingleNodeTurns = Math.Max(0, RestartRule.ReceiptsPerSeal - trustedNodes)
+        };
     }
 
     /// <summary>Three variants: the abandoned version has a random bug; one node has already diverged and is rolled

@@ -61,8 +61,9 @@ internal sealed class RollingTimes
 
     private RollingPlan LongestSoakIn(SimDuration window)
     {
-        for (SimDuration soak =
-            CeilingToMinutes(window.Times(1, executorCount)); soak > RollingPlan.Tested.Soak; soak -= Minute)
+        for (SimDuration soak = CeilingToMinutes(window.Times(1, executorCount));
+            soak > RollingPlan.Tested.Soak;
+            soak -= Minute)
         {
             RollingPlan plan = new(soak);
             if (LengthOf(plan) <= window) return plan;

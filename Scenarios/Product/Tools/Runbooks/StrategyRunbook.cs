@@ -143,9 +143,10 @@ internal abstract class StrategyRunbook(string name, string moment)
         RestartBatches[] batches = RestartBatches.ByRole(stepNodes, request.RestartRule);
         SimDuration end = batches.Select(role => RollingTimes.CeilingToMinutes(role.LengthWith(medianDowntime)))
             .Aggregate(period, SimDuration.Max);
-        yield return new(StepKind.Restart, stepNodes, request.Inventory.Target, SimDuration.Zero,
-            end)
-        { Batches = batches };
+        yield return new(StepKind.Restart, stepNodes, request.Inventory.Target, SimDuration.Zero, end)
+        {
+            Batches = batches
+        };
     }
 
     /// <summary>The view or height that the chain reaches by a given time at the target view time.</summary>

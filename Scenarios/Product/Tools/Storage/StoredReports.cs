@@ -232,8 +232,8 @@ internal sealed class StoredReports(
     private string FolderOf(string scenario, int version) => Path.Combine(
         Folder, FileNames.FolderOf(scenario), version == 1 ? "" : FormattableString.Invariant($"version-{version}"));
 
-    private ReportFolder OpenFolder(string scenario, StoredVersion version, NotStored[] gaps, string file =
-        FileColumnValue)
+    private ReportFolder OpenFolder(
+        string scenario, StoredVersion version, NotStored[] gaps, string file = FileColumnValue)
     {
         string path = FolderOf(scenario, version.Number);
         Directory.CreateDirectory(path);

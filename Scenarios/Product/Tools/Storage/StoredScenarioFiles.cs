@@ -91,8 +91,9 @@ internal sealed class StoredScenarioFiles
     private static IEnumerable<(string Folder, Bundle Bundle)> Bundles(string resultsFolder)
     {
         string fullResultsPath = Path.TrimEndingDirectorySeparator(Path.GetFullPath(resultsFolder));
-        for (string? ancestor = Path.GetDirectoryName(fullResultsPath); ancestor is not null; ancestor =
-            Path.GetDirectoryName(ancestor))
+        for (string? ancestor = Path.GetDirectoryName(fullResultsPath);
+            ancestor is not null;
+            ancestor = Path.GetDirectoryName(ancestor))
         {
             string path = Path.Combine(ancestor, Bundle.ManifestName);
             if (File.Exists(path) && Bundle.Read(File.ReadAllText(path)) is { } bundle

@@ -77,9 +77,10 @@ internal static class EpochFormat
             throw section.Error(FormattableString.Invariant(
                 $"behind-schedule is {behindSeconds}s; it must be less than an epoch, which lasts {targetSeconds}s"),
                     BehindSchedule);
-        return new EpochPlan((ulong)views, targetSeconds,
-            behindSeconds)
-        { Leaders = section.GetOrDefault(Leaders, null) };
+        return new EpochPlan((ulong)views, targetSeconds, behindSeconds)
+        {
+            Leaders = section.GetOrDefault(Leaders, null)
+        };
     }
 
     /// <summary>The epoch's length, views × view time, which must be whole seconds and at most a year.</summary>

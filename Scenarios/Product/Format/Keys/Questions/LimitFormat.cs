@@ -151,9 +151,9 @@ internal static class LimitFormat
         return new WrittenLimit(range with { Metric = metric }, section.At, section.GetOrDefault(Than, null!),
             section.GetOrDefault(In, []))
         {
-            Set = section.Has(Set) ? Scalars.WithPosition(Scalars.SetName)
-                .Read(section.Node(Set)!) with
-            { Text = section.Get(Set) } : null,
+            Set = section.Has(Set)
+                ? Scalars.WithPosition(Scalars.SetName).Read(section.Node(Set)!) with { Text = section.Get(Set) }
+                : null,
             IsRelative = isRelative,
             Source = source,
             Ends = ends,

@@ -233,8 +233,8 @@ internal static class StudyFormat
     }
 
     /// <summary>A section, or the word <c>none</c> for null.</summary>
-    internal static EitherShape<T?> OrNone<T>(string example, Section<T?> section, Func<string, string?>? adviceOnWord =
-        null)
+    internal static EitherShape<T?> OrNone<T>(
+        string example, Section<T?> section, Func<string, string?>? adviceOnWord = null)
     {
         string expected = $"a mapping such as {example}, or 'none'";
         ScalarShape<string> none = Scalars.OneOf("a mapping", ["none"],

@@ -27,12 +27,14 @@ internal sealed class ImageCosts
     /// <summary>An image's cost, read as a function from the scenario's time to the image's.</summary>
     private static readonly YamlShape<Func<Quantiles, Quantiles>> FactorOrReplacement =
         new EitherShape<Func<Quantiles, Quantiles>>(
-        Expected,
-        scalar: new MappedShape<string, Func<Quantiles, Quantiles>>(
-            new ScalarShape<string>("a factor such as 1.5x, or a duration such as 5ms", text => text, ScalarSchema),
-            ParseChange),
-        list: null, mapping: Replacement)
-        { Advice = node => node is YamlList ? Distributions.OfDurations.Advice?.Invoke(node) : null };
+            Expected,
+            scalar: new MappedShape<string, Func<Quantiles, Quantiles>>(
+                new ScalarShape<string>("a factor such as 1.5x, or a duration such as 5ms", text => text, ScalarSchema),
+                ParseChange),
+            list: null, mapping: Replacement)
+        {
+            Advice = node => node is YamlList ? Distributions.OfDurations.Advice?.Invoke(node) : null
+        };
 
     private static readonly Field<Func<Quantiles, Quantiles>>[] Fields =
     [

@@ -41,10 +41,10 @@ internal sealed class RelativeDuration(SimDuration min, SimDuration max) : YamlS
     }
 
     /// <summary>Formats a relative duration in scenario syntax.</summary>
-    public static string TextOf(string baseKey, SimDuration offset, bool isSubtracted =
-        false) => offset < SimDuration.Zero
-        ? TextOf(baseKey, new SimDuration(-offset.Nanoseconds), !isSubtracted)
-        : $"{baseKey} {(isSubtracted ? '-' : '+')} {GoDuration.FormatFlag(offset)}";
+    public static string TextOf(string baseKey, SimDuration offset, bool isSubtracted = false) =>
+        offset < SimDuration.Zero
+            ? TextOf(baseKey, new SimDuration(-offset.Nanoseconds), !isSubtracted)
+            : $"{baseKey} {(isSubtracted ? '-' : '+')} {GoDuration.FormatFlag(offset)}";
 
     /// <summary>A set's value of a duration parameter or of the target view time.</summary>
     public static SimDuration ValueOf(string key, ParameterSet set) => FindFlag(key) is { } setting
