@@ -18,7 +18,7 @@ public sealed class AddedInputTests
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }
             seeds: [1]
-            upgrade-study: { strategies: [hcu], restores: { backup-age: 5m }, sign-off: 3s }
+            upgrade-study: { strategies: [hcu], restores: { backup-age: 2m, every: 30d }, sign-off: 3s }
 
         """;
 
