@@ -51,8 +51,11 @@ internal sealed record MetricDefinition(
     /// </summary>
     public bool HasQuantiles { get; init; }
 
-    /// <summary>The quantile's level, such as 0.99, for a latency that has periods; otherwise null.</summary>
-    public double? Level { get; init; }
+    /// <summary>Which percentile of a duration the metric is; null if it is none.</summary>
+    public Percentile? Percentile { get; init; }
+
+    /// <summary>The level of its <see cref="Percentile"/>, such as 0.99.</summary>
+    public double? Level => Percentile?.Percent / 100.0;
 
     /// <summary>Whether the metric rarely applies, so that tables omit it if no set has a value.</summary>
     public bool IsHiddenIfUnmeasured { get; init; }

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -9,10 +8,8 @@ namespace FlowSim.Scenarios.Reference;
 /// order.</summary>
 /// <remarks>A first pass gives each section a heading, and a second writes the tables. A key that several sections have
 /// is defined in the first, and linked from the others.</remarks>
-internal sealed partial class KeysPage
+internal sealed class KeysPage
 {
-    private const string DefaultMark = "Default ";
-
     /// <summary>A nested section with at most this many keys is listed in its parent's table.</summary>
     private const int MaxInlineKeys = 3;
 
@@ -45,15 +42,13 @@ internal sealed partial class KeysPage
                 studyDefault => (Path: studyDefault.StudyPath!, Text: $"outside a study, {studyDefault.OutsideStudy}")))
         .ToDictionary(entry => KeyPath.FieldAt(ScenarioFormat.Section, entry.Path)!, entry => entry.Text);
 
-    /// <summary>The named types of values. Read this only once all sections are written.</summary>
-    private KeyTypes Types => field ??= new([.. linkByDefinedKey.Keys.Select(key => DescribeValue(key.Shape))]);
-
     public static string Text()
     {
         KeysPage keys = new();
         keys.AssignHeadings(ScenarioFormat.File, path: "");
         keys.page.Heading(KeyTypes.Heading);
-        keys.page.DeferredTable(["type", "value"], () => keys.Types.Rows);
+        keys.page.DeferredTable(["type", "value"],
+            () => KeyTypes.All.Select(string[] (type) => [type.Name, keys.DescribeValue(type.Shape)]));
         keys.WriteSection(ScenarioFormat.File, profileValue: null);
         keys.WriteShortNames();
         keys.WriteUnestimatedKeys();
@@ -184,42 +179,41 @@ internal sealed partial class KeysPage
     private string[] Row(Key key)
     {
         Field field = key.Field;
-        string meaning = field.Description;
-        if (NodesFormat.Roles.Any(role => field.Key == role.Name || field.Key == $"{role.Name}-nodes"))
-            meaning = meaning.Replace($"of {field.Key.Split('-')[0]} nodes", "of this role's nodes");
-        // A description states its default in a sentence of its own, which moves to the default column.
-        string defaultText = "";
-        int defaultStart = meaning.IndexOf(DefaultMark, StringComparison.Ordinal);
-        if (defaultStart >= 0)
+        string meaning = field.Meaning;
+        // Without the role's name, the keys of all roles read alike and share a row.
+        string? role = NodesFormat.Roles.Select(role => role.Name)
+            .FirstOrDefault(name => field.Key == name || field.Key == $"{name}-nodes");
+        if (role is not null) meaning = meaning.Replace($"of {role} nodes", "of this role's nodes");
+        string defaultText = (key.ProfileValue, field.DefaultInWords) switch
         {
-            int end = meaning.IndexOf(". ", defaultStart, StringComparison.Ordinal);
-            if (end < 0) end = meaning.Length - 1;
-            defaultText = meaning[(defaultStart + DefaultMark.Length)..end];
-            if (key.ProfileValue is not null) defaultText = $"*profile*, else {defaultText}";
-            meaning = (meaning[..defaultStart] + meaning[(end + 1)..].TrimStart()).TrimEnd();
-        }
-        else if (key.ProfileValue is not null)
-        {
-            defaultText = "*profile*";
-        }
-
+            (null, var words) => words ?? "",
+            (_, null) => "*profile*",
+            (_, var words) => $"*profile*, else {words}",
+        };
         IEnumerable<KeyNeed> needs = (field.Condition as RunCondition)?.Needs ?? [];
-        string[] conditions = [.. needs.Select(need => need.OnlyIf).Where(text => !GeneralCondition().IsMatch(text))];
+        string[] conditions = [.. needs.Where(need => !need.IsSelfEvident).Select(need => need.OnlyIf)];
         if (conditions.Length > 0) meaning += $" Only if {string.Join(", and ", conditions)}.";
         bool isRequired = field.IsRequired && defaultText.Length == 0;
         if (otherDefaults.TryGetValue(field, out string? otherDefault))
             defaultText = defaultText.Length == 0 ? otherDefault : $"{defaultText}; {otherDefault}";
         string name = isRequired ? $"**`{key.Path}`**" : $"`{key.Path}`";
-        return [name, Types.LinkOrShorten(DescribeValue(field.Shape)), defaultText, meaning];
+        return [name, LinkTypeOrDescribe(field.Shape), defaultText, meaning];
+    }
+
+    /// <summary>A link to the named type that accepts the same values; without one, their description.</summary>
+    private string LinkTypeOrDescribe(YamlShape shape)
+    {
+        string values = DescribeValue(shape);
+        string? name = KeyTypes.All.FirstOrDefault(type => DescribeValue(type.Shape) == values).Name;
+        return name is null ? values : $"[{name}]({Page.Anchor(KeyTypes.Heading)})";
     }
 
     private string DescribeValue(YamlShape shape)
     {
         YamlShape[] inner = [.. SectionsIn(shape)];
-        if (inner.Length == 0) return shape.Expected is "a metric" ? "[a metric](metrics.md)" : shape.Allowed;
+        string allowed = shape.InReference ?? shape.Allowed;
+        if (inner.Length == 0) return allowed;
         bool acceptsOnlySection = inner is [{ } only] && only.Expected == shape.Expected;
-        // The section's own keys make an example of it unnecessary.
-        string allowed = MappingExample().Replace(shape.Allowed, "a mapping");
         if (inner.All(IsInline)) return acceptsOnlySection ? "a mapping" : allowed;
         string links =
             string.Join(", ", inner.Where(section => !IsInline(section)).Select(section => Link(headings[section])));
@@ -238,17 +232,6 @@ internal sealed partial class KeysPage
     private static string Capitalize(string text) => char.ToUpperInvariant(text[0]) + text[1..];
 
     private static string FormatList(IEnumerable<string> names) => string.Join(", ", names.Select(name => $"`{name}`"));
-
-    /// <summary>Matches the conditions of keys that need no mention, as the page's introduction covers them.</summary>
-    [GeneratedRegex("^(there (is|are) .*|.* get this value|a consensus node has it.*|a node may have another value"
-        + "|clients .*|governance .*|operators (may restart|replace) .*|an execution node may restart|a node joins"
-        + "|a node (that executes|with the image|is in) .*|the release reaches .*|the run may reach a DKG"
-        + "|some (node|chunk) is .*|a selected procedure .*|the upgrade has a rollout|broadcasts use gossip"
-        + "|the strategy is .*|execution nodes go one by one)$", RegexOptions.ExplicitCapture)]
-    private static partial Regex GeneralCondition();
-
-    [GeneratedRegex(@"a mapping (such as \{[^}]*\}|with '[^']*'((,| and) '[^']*')*)", RegexOptions.ExplicitCapture)]
-    private static partial Regex MappingExample();
 
     /// <param name="Prefix">The path from the table's section to the key's own.</param>
     private sealed record Key(YamlShape Section, Field Field, string Prefix, YamlNode? ProfileValue)

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
@@ -8,10 +7,11 @@ namespace FlowSim.Scenarios.Reference;
 
 /// <summary>Gives each family of metrics a single row of the reference page. A family is the percentiles of one
 /// quantity, the rates per kind of case, the counts per kind of message, or one metric for each class of process start.
-/// Its members are equal once <see cref="PatternOf"/> has removed what differs.</summary>
-internal static partial class MetricFamilies
+/// The members of the last three are equal once <see cref="PatternOf"/> has removed what differs.</summary>
+internal static class MetricFamilies
 {
-    private const string MessagesPrefix = "messages-";
+    private static readonly Dictionary<MetricDefinition, string> MessageKindByMetric =
+        Enum.GetValues<MessageKind>().ToDictionary(PipelineMetrics.MessagesOf, PipelineMetrics.NameOf);
 
     private static readonly Dictionary<RejoinClass, MetricDefinition> StartsMetricByClass =
         Enum.GetValues<RejoinClass>()
@@ -39,20 +39,19 @@ internal static partial class MetricFamilies
     public static IEnumerable<string[]> Rows(IEnumerable<MetricDefinition> metrics) =>
         metrics.GroupBy(FamilyKeyOf).Select(family => RowOf([.. family]));
 
-    /// <summary>The key that a family shares: the row of its pattern. Percentiles may differ in margins and in all but
-    /// the first clause.</summary>
+    /// <summary>The key that a family shares: the quantity of its percentiles, or else the row of its
+    /// pattern.</summary>
     private static string FamilyKeyOf(MetricDefinition metric)
     {
+        if (metric.Percentile is { } percentile) return percentile.Quantity.Name;
         MetricDefinition pattern = PatternOf(metric);
-        if (!IsPercentile(metric)) return string.Join('|', Row(pattern.Name, pattern));
-        string definition = FirstClause().Match(pattern.Meaning).Value;
-        return string.Join('|', Row(pattern.Name, pattern with { Meaning = definition }, margins: ""));
+        return string.Join('|', Row(pattern.Name, pattern));
     }
 
     private static string[] RowOf(MetricDefinition[] family)
     {
         if (family is [var only]) return Row(FormatName(only), only);
-        if (IsPercentile(family[0])) return PercentileRow(family);
+        if (family[0].Percentile is not null) return PercentileRow(family);
         MetricDefinition pattern = PatternOf(family[0]);
         if (CaseKindsOf(family[0]) is not null)
         {
@@ -61,42 +60,32 @@ internal static partial class MetricFamilies
                 pattern with { Meaning = $"{pattern.Meaning} {cases}" });
         }
 
-        if (!IsPerMessageKind(family[0])) return Row(FormatName(pattern), pattern);
-        string kinds = string.Join(", ", family.Select(metric => $"`{KindOf(metric)}`"));
+        if (!MessageKindByMetric.ContainsKey(family[0])) return Row(FormatName(pattern), pattern);
+        string kinds = string.Join(", ", family.Select(metric => $"`{MessageKindByMetric[metric]}`"));
         return Row(FormatName(pattern), pattern with { Meaning = $"{pattern.Meaning} The kinds are {kinds}." });
     }
 
-    /// <summary>The shortest definition in the family, and then what each percentile adds to it.</summary>
+    /// <summary>The quantity's definition, and then what each percentile adds to it.</summary>
     private static string[] PercentileRow(MetricDefinition[] family)
     {
-        MetricDefinition common = family.Select(PatternOf).MinBy(pattern => pattern.Meaning.Length)!;
         IEnumerable<string> remarks =
             from metric in family
-            let ownMeaning = PatternOf(metric).Meaning
-            where ownMeaning != common.Meaning
-            let added = ownMeaning.Replace(common.Meaning.TrimEnd('.'), "").TrimStart('.', ':', ' ')
-            select $" For {PercentileOf(metric)}: {char.ToLowerInvariant(added[0])}{added[1..]}";
+            let remark = metric.Percentile!.Remark
+            where remark is not null
+            select $" For {metric.Percentile!.Name}: {char.ToLowerInvariant(remark[0])}{remark[1..]}";
+        string meaning = $"Percentiles of the {family[0].Percentile!.Quantity.Definition}{string.Concat(remarks)}";
         string? margins = family.DistinctBy(MarginOf).Count() == 1 ? null
-            : string.Join("; ", family.Select(metric => $"{PercentileOf(metric)} {MarginOf(metric)}"));
-        return Row(string.Join(", ", family.Select(FormatName)),
-            common with { Meaning = common.Meaning + string.Concat(remarks) }, margins);
+            : string.Join("; ", family.Select(metric => $"{metric.Percentile!.Name} {MarginOf(metric)}"));
+        return Row(string.Join(", ", family.Select(FormatName)), family[0] with { Meaning = meaning }, margins);
     }
 
     /// <summary>A definition without what sets it apart in its family.</summary>
     private static MetricDefinition PatternOf(MetricDefinition metric)
     {
-        if (IsPercentile(metric))
-        {
-            return metric with
-            {
-                Name = PercentileName().Replace(metric.Name, ""),
-                Meaning = PercentileWords().Replace(metric.Meaning, "Percentiles of the "),
-            };
-        }
-
         if (CaseKindsOf(metric) is { } kinds)
             return Replaced(metric, metric.Name, placeholder: "", ownWords: $"{kinds} ", commonWords: "");
-        if (IsPerMessageKind(metric)) return Replaced(metric, KindOf(metric), "KIND", KindOf(metric), "KIND");
+        if (MessageKindByMetric.TryGetValue(metric, out string? kind))
+            return Replaced(metric, kind, "KIND", kind, "KIND");
         foreach (RejoinClass startClass in Enum.GetValues<RejoinClass>())
         {
             // The metric must count this class's starts, or a subset of them.
@@ -115,17 +104,8 @@ internal static partial class MetricFamilies
             Meaning = metric.Meaning.Replace(ownWords, commonWords),
         };
 
-    private static bool IsPercentile(MetricDefinition metric) => PercentileName().IsMatch(metric.Name);
-
-    private static bool IsPerMessageKind(MetricDefinition metric) =>
-        metric.Name.StartsWith(MessagesPrefix, StringComparison.Ordinal) && metric != PipelineMetrics.MessagesPerBlock;
-
-    private static string KindOf(MetricDefinition metric) => metric.Name[MessagesPrefix.Length..];
-
     private static string FormatName(MetricDefinition metric) =>
         metric.IsHeadline ? $"**`{metric.Name}`**" : $"`{metric.Name}`";
-
-    private static string PercentileOf(MetricDefinition metric) => PercentileName().Match(metric.Name).Value[1..];
 
     /// <summary>A metric's margin and its reason; empty for the default margin, which the page's introduction
     /// gives.</summary>
@@ -158,13 +138,4 @@ internal static partial class MetricFamilies
     private static string? CaseKindsOf(MetricDefinition metric) => RateMetrics.ByRoleAndGroup
         .Where(rate => rate.Role is Role.Execution && rate.Metric.Name == metric.Name)
         .Select(rate => string.Join(", ", rate.Kinds.Select(kind => $"`{RateMetrics.NameOf(kind)}`"))).FirstOrDefault();
-
-    [GeneratedRegex("^[^.:]*")]
-    private static partial Regex FirstClause();
-
-    [GeneratedRegex("-p[0-9]+$")]
-    private static partial Regex PercentileName();
-
-    [GeneratedRegex("^(?:Median(?: of the)?|[0-9]+(?:st|th) percentile of the) ")]
-    private static partial Regex PercentileWords();
 }

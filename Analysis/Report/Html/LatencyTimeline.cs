@@ -15,8 +15,8 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
     {
         PeriodMetric metric = PeriodMetrics.Find(PeriodMetrics.In(latency, Period.After).Name)!;
         bool isHighQuantile = metric.Level > 0.5;
-        string nameWithoutQuantile = metric.Latency.DisplayName.Split(' ', 2)[1];
-        return new($"{(isHighQuantile ? "peak" : "mean")} {nameWithoutQuantile} (s)", ReadRun);
+        string label = metric.Latency.Percentile!.Quantity.Label;
+        return new($"{(isHighQuantile ? "peak" : "mean")} {label} (s)", ReadRun);
 
         (int Seconds, TimelinePoint[] Points)? ReadRun(Measurement run)
         {

@@ -37,7 +37,7 @@ internal static class SimulatedLevels
         Dictionary<string, string> labels = [];
         foreach (WrittenLevel level in axis.Levels)
         {
-            string written = level.Label.Replace(" %", "%");
+            string written = level.Percent ?? level.Label;
             NodeShare[] shares = [.. scenario.Sets.IntersectBy(cellsOf(level), set => set.Name)
                 .Select(cell => ShareIn(scenario, cell, axis, level)).OfType<NodeShare>().Distinct()];
             if (shares.All(share => share.Percent == written)) continue;
@@ -80,7 +80,7 @@ internal static class SimulatedLevels
     }
 
     private static bool IsLevelOfKey(FactorLevel level, string key) =>
-        level.IsExternal && InputList.FindByName(level.Factor)!.Path.Split('.')[^1] == key;
+        level.IsExternal && InputList.FindByName(level.Factor)!.LastKey == key;
 
     private static FactorLevel AsLength(FactorLevel level)
     {
@@ -90,7 +90,7 @@ internal static class SimulatedLevels
             Text = FormattableString.Invariant($"{seconds:0.#########}s"),
             Value = seconds,
             IsDuration = true,
-            Label = level.Label.Replace("Crash during", "Outage length").Replace("during", "length"),
+            Label = InputList.FindByName(level.Factor)!.Entry!.LengthLabel,
         };
     }
 

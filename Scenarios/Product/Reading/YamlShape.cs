@@ -13,8 +13,11 @@ internal abstract class YamlShape
     /// <summary>The expected value as messages name it, with an article.</summary>
     public abstract string Expected { get; }
 
-    /// <summary>The expected value with its limits, for the reference documentation.</summary>
+    /// <summary>The expected value with its limits.</summary>
     public virtual string Allowed => Expected;
+
+    /// <summary>What the key reference's tables print for <see cref="Allowed"/>; null for the same.</summary>
+    public virtual string? InReference { get; init; }
 
     /// <summary>The allowed keys; empty unless this shape is a section.</summary>
     public virtual IReadOnlyList<Field> Fields => [];

@@ -1,5 +1,6 @@
 using FlowSim.Access;
 using FlowSim.Execution;
+using static FlowSim.Scenarios.Format.RunCondition;
 
 namespace FlowSim.Scenarios.Format;
 
@@ -12,19 +13,19 @@ internal static partial class Applies
 {
     private const string AddScripts = "write 'scripts: 0.5' under 'pipeline.workload'";
 
-    public static RunCondition WithPipeline => new("there is a pipeline", reason: "only consensus is simulated",
+    public static RunCondition WithPipeline => SelfEvident("there is a pipeline", reason: "only consensus is simulated",
         remedy: "add nodes of the other roles, and a 'pipeline'", use => use.Spec.Pipeline is not null);
 
-    public static RunCondition WithRequests => new("clients send requests", reason: "clients send no requests",
+    public static RunCondition WithRequests => SelfEvident("clients send requests", reason: "clients send no requests",
         remedy: "write a 'rate' above 0 under 'pipeline.workload'", use => use.Run.HasRequests);
 
-    public static RunCondition WithClientTransactions => new("clients send transactions",
+    public static RunCondition WithClientTransactions => SelfEvident("clients send transactions",
         reason: "clients send no transactions",
         remedy: "write a 'rate' above 0 and 'scripts' below 1 under 'pipeline.workload'",
         use => use.Run.HasClientTransactions);
 
     /// <summary>With a protocol state, governance and the DKG send transactions too.</summary>
-    public static RunCondition WithTransactions => ForRole(Role.Execution).And(new("there are transactions",
+    public static RunCondition WithTransactions => ForRole(Role.Execution).And(SelfEvident("there are transactions",
         reason: "clients send no transactions",
         remedy: "write a 'rate' above 0 and 'scripts' below 1 under 'pipeline.workload'",
         use => use.Run.HasClientTransactions || use.Spec.Protocol is not null));
@@ -35,12 +36,13 @@ internal static partial class Applies
         use => use.Spec.Pipeline!.Workload is not { Shape: ArrivalShape.Bursts, BurstSize: 1 }
             || use.AnyValue<ArrivalShape>(shape => shape == ArrivalShape.Constant)));
 
-    public static RunCondition WithScripts => new("clients send scripts", reason: "clients send no scripts",
+    public static RunCondition WithScripts => SelfEvident("clients send scripts", reason: "clients send no scripts",
         remedy: AddScripts,
         use => use.Run.HasScripts);
 
     /// <summary>The participants of a DKG read its contract with scripts.</summary>
-    public static RunCondition WithAnyScripts => new("clients or a DKG send scripts", reason: "clients send no scripts",
+    public static RunCondition WithAnyScripts => SelfEvident(
+        "clients or a DKG send scripts", reason: "clients send no scripts",
         remedy: AddScripts, use => use.Run.HasScripts || use.Run.MayHaveDkg);
 
     public static RunCondition WithRemoteScripts => WithAnyScripts.And(new("execution nodes run them",
@@ -68,13 +70,13 @@ internal static partial class Applies
             || use.Run.AnyNode(pipeline => pipeline.Sealing.RequiredApprovals > 0)
             || use.Spec.Upgrade is not null || use.Spec.AllRequiredApprovals.Any(required => required > 0));
 
-    public static RunCondition WithBoundary => new("governance sets a version boundary",
+    public static RunCondition WithBoundary => SelfEvident("governance sets a version boundary",
         reason: "there is no version boundary",
         remedy: "use the strategy hcu, or write a 'version-boundary' under 'protocol.governance'",
         use => use.Run.Governance.Any(call => call is ContractCall.SetBoundary)
             || use.Run.Operations.AreDecidedDuringRun);
 
-    public static RunCondition WithExecutionRestart => WithPipeline.And(new("an execution node may restart",
+    public static RunCondition WithExecutionRestart => WithPipeline.And(SelfEvident("an execution node may restart",
         reason: "no execution node restarts", remedy: "add a 'crash' of execution nodes under 'faults'",
         use => use.Run.MayRestart(Role.Execution)));
 
@@ -102,7 +104,7 @@ internal static partial class Applies
     /// <summary>The condition of a key that concerns one role's work in the pipeline: some node of that role gets the
     /// value.</summary>
     public static RunCondition ForRole(Role role) => WithPipeline
-        .And(new($"{NodesFormat.NameOf(role)} nodes get this value",
+        .And(SelfEvident($"{NodesFormat.NameOf(role)} nodes get this value",
         reason: $"no {NodesFormat.NameOf(role)} node gets this value",
         remedy: $"add {NodesFormat.NameOf(role)} nodes, or roll the image out to them", use => ReachesRole(use, role)));
 }

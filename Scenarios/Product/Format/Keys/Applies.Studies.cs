@@ -11,11 +11,11 @@ internal static partial class Applies
 
     private const string AddWaves = "add a strategy such as rolling, or write 'roles: all' under 'rollout'";
 
-    public static RunCondition UnderHcu => StudyCondition("the strategy is hcu",
+    public static RunCondition UnderHcu => SelfEvidentInStudy("the strategy is hcu",
         "hcu is not among the 'strategies'", "add it",
         (study, _) => study.Strategies.Contains(StrategySetup.Hcu));
 
-    public static RunCondition UnderSpork => StudyCondition("the strategy is spork",
+    public static RunCondition UnderSpork => SelfEvidentInStudy("the strategy is spork",
         "spork is not among the 'strategies'", "add it", (study, _) => study.HasSpork);
 
     public static RunCondition UnderProtocolVersion => StudyCondition("the study has protocol-version or when-ready",
@@ -39,7 +39,7 @@ internal static partial class Applies
         (study, use) => study.SwapsVerifiers
             && (use.Run.Scenario.Compression is not null || !study.IsRealAroundHeight));
 
-    public static RunCondition WithEarlyNodes => StudyCondition("some node is early", "no node is early",
+    public static RunCondition WithEarlyNodes => SelfEvidentInStudy("some node is early", "no node is early",
         "write 'execution: 1' or 'verification: 1' beside it", (study, _) => study.Procedure.Early is not null);
 
     /// <summary>For <c>returns-with</c>. Written without <c>every</c> and <c>for</c>, it makes nodes restart at the
@@ -51,14 +51,15 @@ internal static partial class Applies
             && (use.Run.IncludesRole(nodes, Role.Execution) || use.Run.IncludesRole(nodes, Role.Verification))))
         .Unless(use => use.Run.Study?.Restarts is { HasImpliedRate: true });
 
-    public static RunCondition WithExecutingRoles => StudyCondition("the release reaches nodes that compute results",
+    public static RunCondition WithExecutingRoles => SelfEvidentInStudy(
+        "the release reaches nodes that compute results",
         "the release reaches no node that computes results", "add execution or verification to 'roles'",
         (study, use) => study.Rollout.Roles.Listed.Any(role => role is Role.Execution or Role.Verification
                 || (role is Role.Access && (use.Run.HasLocalScripts || use.Run.MayHaveDkg)))
             || study.Procedure.Outdated is not null
             || study.Change is { ChunksAffected: 0, ChangesSystemChunk: false });
 
-    public static RunCondition WithChangedResults => StudyCondition("some chunk is affected",
+    public static RunCondition WithChangedResults => SelfEvidentInStudy("some chunk is affected",
         "the change affects no chunk", "write a 'chunks-affected' above 0%",
         (study, _) => study.Change.ChunksAffected > 0 || study.Change.ChangesSystemChunk || study.CountsCriticalChunks
             || study.Change.Bug?.Difference is not (null or Difference.State));
@@ -86,7 +87,7 @@ internal static partial class Applies
         .And(StudyCondition("a set with its own value has waves", NoWaves, AddWaves,
             (study, use) => study.HasWaves || study.UserProcedureForWaves is not null || !use.IsCompared));
 
-    public static RunCondition WithOneByOne => StudyCondition("execution nodes go one by one",
+    public static RunCondition WithOneByOne => SelfEvidentInStudy("execution nodes go one by one",
         "no execution nodes go one by one", "write 'waves: one-by-one', under a strategy such as rolling",
         (study, _) => study.UpgradesExecutionOneByOne);
 
@@ -94,9 +95,16 @@ internal static partial class Applies
         "no verification node is upgraded in waves", "add verification to 'roles'",
         (study, _) => study.HasWavesOf(Role.Verification)));
 
-    /// <summary>A condition that is tested only where the key belongs to a study. The same key may also be written in
-    /// an <c>upgrade</c>, where the condition always holds.</summary>
     private static RunCondition StudyCondition(
         string onlyIf, string reason, string remedy, Func<WrittenStudy, KeyUse, bool> holds) =>
-        new(onlyIf, reason, remedy, use => !use.BelongsToStudy || use.Run.Study is not { } study || holds(study, use));
+        new(onlyIf, reason, remedy, OnlyInStudy(holds));
+
+    private static RunCondition SelfEvidentInStudy(
+        string onlyIf, string reason, string remedy, Func<WrittenStudy, KeyUse, bool> holds) =>
+        RunCondition.SelfEvident(onlyIf, reason, remedy, OnlyInStudy(holds));
+
+    /// <summary>A test that applies only where the key belongs to a study. The same key may also be written in an
+    /// <c>upgrade</c>, where the condition always holds.</summary>
+    private static Func<KeyUse, bool> OnlyInStudy(Func<WrittenStudy, KeyUse, bool> holds) =>
+        use => !use.BelongsToStudy || use.Run.Study is not { } study || holds(study, use);
 }

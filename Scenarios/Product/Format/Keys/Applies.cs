@@ -1,6 +1,7 @@
 using FlowSim.Faults;
 using FlowSim.Network;
 using FlowSim.Scenarios.Reading;
+using static FlowSim.Scenarios.Format.RunCondition;
 
 namespace FlowSim.Scenarios.Format;
 
@@ -19,7 +20,7 @@ internal static partial class Applies
 
     /// <summary>For a timeout parameter, which has no effect if every consensus node's image overrides it. A set's
     /// other parameters still have an effect in that case, as metrics read them.</summary>
-    public static RunCondition OnConsensusNodes => new("consensus nodes get this value",
+    public static RunCondition OnConsensusNodes => SelfEvident("consensus nodes get this value",
         "every consensus node runs an image with another value",
         "write it in an image that a rollout gives to consensus nodes", ReachesConsensus);
 
@@ -34,7 +35,7 @@ internal static partial class Applies
         .And(InConsensusImage);
 
     /// <summary>For a parameter or rule that other roles do not follow.</summary>
-    public static RunCondition InConsensusImage => new("a consensus node has it, in its set or its image",
+    public static RunCondition InConsensusImage => SelfEvident("a consensus node has it, in its set or its image",
         "no consensus node gets that image", "roll the image out to consensus nodes",
         use => ReachesRole(use, Role.Consensus));
 
@@ -42,7 +43,7 @@ internal static partial class Applies
         "cruise control is disabled and no epoch ends", "write 'cruise-ctl-enabled: true', or a longer 'duration'",
         use => HasCruiseControl(use) || use.Run.MayEndEpoch || use.Spec.Protocol is not null);
 
-    public static RunCondition WithGossip => new("broadcasts use gossip", "broadcasts are direct",
+    public static RunCondition WithGossip => SelfEvident("broadcasts use gossip", "broadcasts are direct",
         "write 'broadcast: gossip' under 'network'", use => use.Spec.Network.Gossip is not null);
 
     public static RunCondition WithBandwidth => new(
@@ -56,27 +57,26 @@ internal static partial class Applies
         "the node list gives every node a region", "change the regions in the list",
         use => use.Run.Scenario.Inputs!.UsesPlacement);
 
-    public static RunCondition InOccupiedRegion => new("a node is in the region", "no node is in that region",
-        "place nodes there, or name a region that has some", IsOccupied)
-    { IsPerRow = true };
+    public static RunCondition InOccupiedRegion => SelfEvident("a node is in the region", "no node is in that region",
+        "place nodes there, or name a region that has some", IsOccupied, isPerRow: true);
 
     public static RunCondition WithBeaconKeys => new("nodes have keys to lose, which needs a 'protocol' section",
         "nodes have no random beacon keys without a protocol state", "add a 'protocol' section",
         use => use.Spec.Protocol is not null || use.AnyValue<DiskLoss>(lost => lost != DiskLoss.BeaconKeys));
 
-    public static RunCondition WithDkg => new("the run may reach a DKG", "the run ends before any DKG",
+    public static RunCondition WithDkg => SelfEvident("the run may reach a DKG", "the run ends before any DKG",
         "write 'across: epoch-switchover' or 'phase: dkg' under a study's 'rollout', or else fewer 'staking-views'",
         use => use.Run.MayHaveDkg);
 
-    public static RunCondition WithJoiners => new("a node joins", "no node joins during the run",
+    public static RunCondition WithJoiners => SelfEvident("a node joins", "no node joins during the run",
         "write 'joiners' in a study, or else 'joins' under 'protocol.members'", use => use.Run.HasJoiners);
 
-    public static RunCondition WithEjection => new("governance ejects a node", "no node is ejected",
+    public static RunCondition WithEjection => SelfEvident("governance ejects a node", "no node is ejected",
         "write 'eject' under 'protocol.governance'", use => use.Spec.MayEject
             || use.Run.Operations.AreDecidedDuringRun);
 
     /// <summary>For a setting under <c>set-config</c>. A search may give the nodes any value.</summary>
-    public static RunCondition WithNewValue(LiveSetting setting) => new("a node may have another value",
+    public static RunCondition WithNewValue(LiveSetting setting) => SelfEvident("a node may have another value",
         "the nodes already have that value", "write another value",
         use => IsVariedBySearch(use, use.Field.Key) || use.Spec.LiveValues.Any(value =>
             value.Setting == setting && use.Run.DiffersFromFlags(value)));

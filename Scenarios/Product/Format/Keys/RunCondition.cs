@@ -14,6 +14,10 @@ internal sealed record KeyNeed(string OnlyIf, string Reason, string Remedy, Func
     /// <summary>Whether the key draws the warning even with its default value, because writing it shows that the user
     /// expects it to apply.</summary>
     public bool CoversDefault { get; init; }
+
+    /// <summary>Whether the requirement is only that the run has what the key describes. The key reference says that
+    /// once for all keys.</summary>
+    public bool IsSelfEvident { get; init; }
 }
 
 /// <summary>The requirements that must all hold for a key to take effect.</summary>
@@ -29,6 +33,11 @@ internal sealed class RunCondition(IReadOnlyList<KeyNeed> needs)
 
     /// <summary>Whether the key is a table whose rows are judged one by one.</summary>
     public bool IsPerRow { get; init; }
+
+    /// <summary>A condition that the key reference does not repeat; see <see cref="KeyNeed.IsSelfEvident"/>.</summary>
+    public static RunCondition SelfEvident(string onlyIf, string reason, string remedy, Func<KeyUse, bool> holds,
+        bool isPerRow = false) =>
+        new([new KeyNeed(onlyIf, reason, remedy, holds) { IsSelfEvident = true }]) { IsPerRow = isPerRow };
 
     public RunCondition And(RunCondition other) => new([.. needs, .. other.Needs]);
 

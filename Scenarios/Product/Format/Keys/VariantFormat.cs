@@ -28,8 +28,9 @@ internal static class VariantFormat
     };
 
     internal static readonly Field<bool> OverridesSets = new("overrides-sets", Applies.Always, Scalars.Truth,
-        "Whether these values also replace those of a set or sweep. Otherwise a set with its own value keeps it, and "
-            + "gets no verdict here. Default false.");
+        "Whether these values also replace those of a set or sweep. Otherwise a set with its own value keeps it, "
+        + "and gets no verdict here.")
+    { DefaultInWords = "false" };
 
     /// <summary>The inputs that mean something else here than in a set.</summary>
     private static readonly Field[] VariantOnlyKeys =

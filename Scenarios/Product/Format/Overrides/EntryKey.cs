@@ -53,15 +53,10 @@ internal sealed class EntryKey(EntryStep[] steps)
     public YamlShape Shape => IsSelectorSize && Leaf.Key is Count ? Scalars.WholeNumberIn(0, 10_000) : Leaf.Shape;
 
     /// <summary>The key's name on axes and sliders.</summary>
-    public string Label
-    {
-        get
-        {
-            if (steps[0].Entry is not { Kind: { } kind, Text: var number })
-                return MetricFormatter.Capitalized(AdoptionLabel ?? string.Join('.', PathWordsFrom(ListDepth)));
-            return MetricFormatter.Capitalized(LabelForKind(kind) + (number is "" ? "" : $" of entry {number}"));
-        }
-    }
+    public string Label => LabelFrom(PathWordsFrom);
+
+    /// <summary>For a period: its name on an axis that gives only its length.</summary>
+    public string LengthLabel => LabelFrom(depth => PathWordsFrom(depth).SkipLast(1).Append(FaultEntry.Length));
 
     /// <summary>The label if the key says how many nodes take a live change or a rollout; otherwise null.</summary>
     private string? AdoptionLabel
@@ -170,8 +165,15 @@ internal sealed class EntryKey(EntryStep[] steps)
         }
     }
 
-    private string LabelForKind(Field kind) => FaultFormat.EntryFor(kind)?.LabelFor(string.Join(' ', PathWordsFrom(1)))
-        ?? string.Join(' ', PathWordsFrom(1).Prepend(kind.Key));
+    /// <param name="wordsFrom">The words of the path from a depth on.</param>
+    private string LabelFrom(Func<int, IEnumerable<string>> wordsFrom)
+    {
+        if (steps[0].Entry is not { Kind: { } kind, Text: var number })
+            return MetricFormatter.Capitalized(AdoptionLabel ?? string.Join('.', wordsFrom(ListDepth)));
+        string label = FaultFormat.EntryFor(kind)?.LabelFor(string.Join(' ', wordsFrom(1)))
+            ?? string.Join(' ', wordsFrom(1).Prepend(kind.Key));
+        return MetricFormatter.Capitalized(label + (number is "" ? "" : $" of entry {number}"));
+    }
 
     private EntryKey ForEntry(int depth, IReadOnlyList<YamlNode> items, int index) =>
         new([.. steps.Select((step, i) => i == depth

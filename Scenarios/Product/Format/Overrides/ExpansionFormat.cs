@@ -19,7 +19,7 @@ internal static class ExpansionFormat
         new("strategy", Applies.Always, Scalars.Name, "Its strategy in the study.", isRequired: true);
 
     private static readonly Field<string> Series =
-        new("series", Applies.Always, Scalars.Text, "Its line in the study's sweep. Default the set.");
+        new("series", Applies.Always, Scalars.Text, "Its line in the study's sweep.") { DefaultInWords = "the set" };
 
     private static readonly Field<IReadOnlyList<(YamlScalar Key, YamlScalar Value)>> Levels = new("levels",
         Applies.Always,

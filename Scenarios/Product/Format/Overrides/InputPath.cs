@@ -19,6 +19,9 @@ internal sealed class InputPath(Field[] chain)
     /// <summary>Its path in a set.</summary>
     public string Path { get; } = string.Join('.', chain.Select(step => step.Key));
 
+    /// <summary>The last key of its path.</summary>
+    public string LastKey => (Entry?.Leaf ?? Field).Key;
+
     /// <summary>Its path in a scenario or model variant.</summary>
     public string ScenarioPath
     {
@@ -69,7 +72,7 @@ internal sealed class InputPath(Field[] chain)
         || FaultFormat.EntryFor(Entry?.Kind) is { ChangesDelays: true };
 
     /// <summary>Whether a higher value is easier on the network, as more bandwidth is.</summary>
-    public bool IsHigherValueMilder => Path.Split('.')[^1] is "uplink" or "every" or "margin";
+    public bool IsHigherValueMilder => LastKey is "uplink" or "every" or "margin";
 
     public CountKey? NodeCountKey => CountKey.All.FirstOrDefault(key => key.Field == Root);
 

@@ -23,7 +23,8 @@ internal static class OverrideLayer
             scalar: Scalars.OneOf("'none' or 'ordinary'", [Field.None, "ordinary"]),
             list: null,
             mapping: new MappedShape<WrittenOutage, string>(OutageFormat.Section, (outage, _) => outage.Written)
-            { ReplacesLowerLayer = HasAllOutageKeys })),
+            { ReplacesLowerLayer = HasAllOutageKeys })
+        { InReference = "'none', 'ordinary', or a mapping" }),
         "Overrides the scenario's 'outages'; none removes them.");
 
     public static readonly Field<IReadOnlyList<WrittenFault>> Faults = new("faults", Applies.Always,

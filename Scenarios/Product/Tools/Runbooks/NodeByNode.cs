@@ -153,12 +153,13 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
     {
         if (RollingTimesOf(request) is not { } times)
         {
-            return [planned.Variant(BugScenario, $"If {request.Inventory.Target} executes 1 chunk in 500 differently",
+            return [planned.BugVariant(BugScenario,
+                $"If {request.Inventory.Target} executes 1 chunk in 500 differently",
                 planned.Upgrade.WithBug("slip", DefaultBugShare))];
         }
 
         double share = times.Plan.SmallestDetectedShare(times.ChunksPerSecond);
-        RunbookScenario CreateVariant(string name, string what, string? difference) => planned.Variant(name,
+        RunbookScenario CreateVariant(string name, string what, string? difference) => planned.BugVariant(name,
             $"If a bug of {request.Inventory.Target} changes {what} of {RollingText.FormatShare(share)} of chunks",
             planned.Upgrade.WithBug("slip", share, ("difference", difference)));
         return [CreateVariant(BugScenario, "the state", difference: null),

@@ -40,7 +40,7 @@ internal static class RollingDowngrade
         SimDuration reloadTime = RollingTimes.CeilingToMinutes(new RestartTimes(request).ExtraTimeAfterRollback);
         UpgradePlan faulty = WithBug(planned.Upgrade, ("chance", NodeByNode.DefaultBugShare));
         yield return planned
-            .Variant(NodeByNode.BugScenario, $"If {plan.PreviousVersion} executes 1 chunk in 500 differently",
+            .BugVariant(NodeByNode.BugScenario, $"If {plan.PreviousVersion} executes 1 chunk in 500 differently",
             faulty.With(RunbookFormat.Key, recoverySteps), reloadTime);
 
         NodeSpec? divergedNode = plan.StepWithTurns?.Nodes

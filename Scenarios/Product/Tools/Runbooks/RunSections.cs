@@ -20,9 +20,8 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
         : [BuildDisruptionPart(), BuildDivergencePart(), BuildVariantsPart()];
 
     /// <summary>What a rolling plan did under each simulated bug; empty for other strategies.</summary>
-    public string BugSummary => request.Strategy is not NodeByNode ? "" : string.Join(' ', outcomes
-        .Where(result => result.Scenario.Name.EndsWith(NodeByNode.BugScenario, StringComparison.Ordinal))
-        .Select(DescribeBugOutcome));
+    public string BugSummary =>
+        string.Join(' ', outcomes.Where(result => result.Scenario.RehearsesBug).Select(DescribeBugOutcome));
 
     private RunbookResult Planned => outcomes[0];
 

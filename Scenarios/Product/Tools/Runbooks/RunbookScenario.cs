@@ -22,6 +22,9 @@ internal sealed record RunbookScenario(string Name, string Condition)
     /// </summary>
     public string OperatorChoice { get; init; } = "";
 
+    /// <summary>Whether a rolling plan meets a bug in this scenario. The runbook's summary gives the outcome.</summary>
+    internal bool RehearsesBug { get; init; }
+
     internal UpgradePlan Upgrade { get; init; } = new("");
 
     /// <summary>The <c>processing</c> section; null for the profile's.</summary>
@@ -53,7 +56,12 @@ internal sealed record RunbookScenario(string Name, string Condition)
     /// <summary>A copy with another upgrade plan and, optionally, a longer run.</summary>
     internal RunbookScenario Variant(string name, string condition, UpgradePlan upgrade,
         SimDuration extraTime = default) =>
-        this with { Name = name, Condition = condition, Upgrade = upgrade, Length = Length + extraTime };
+        this with
+        { Name = name, Condition = condition, Upgrade = upgrade, Length = Length + extraTime, RehearsesBug = false };
+
+    /// <summary>A variant of a rolling plan whose upgrade has a bug.</summary>
+    internal RunbookScenario BugVariant(string name, string condition, UpgradePlan upgrade,
+        SimDuration extraTime = default) => Variant(name, condition, upgrade, extraTime) with { RehearsesBug = true };
 
     /// <summary>An image's name in scenarios.</summary>
     public static string ImageNameOf(SemanticVersion version) =>

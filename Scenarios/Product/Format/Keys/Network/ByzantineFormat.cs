@@ -17,14 +17,17 @@ internal static class ByzantineFormat
 
     private static readonly Field<SimDuration> Margin = new("margin", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Hour),
-        "For late-leader: the slack that it leaves for its proposal to arrive. Default 100ms.");
+        "For late-leader: the slack that it leaves for its proposal to arrive.")
+    { DefaultInWords = "100ms" };
 
     private static readonly Field<SimDuration> Every = new("every", Applies.Always, Scalars.Duration(MinInterval, Hour),
-        "For timeout-spammer: the interval between its timeout objects. Default 1s.");
+        "For timeout-spammer: the interval between its timeout objects.")
+    { DefaultInWords = "1s" };
 
     private static readonly Field<YamlScalar> TwinRegion = new("twin-region", Applies.Always,
         Scalars.WithPosition(Scalars.Text),
-        "For twins: the region of the second process. Default the region of the first.");
+        "For twins: the region of the second process.")
+    { DefaultInWords = "the region of the first" };
 
     public static readonly IReadOnlyList<Kind<WrittenByzantine>> Kinds =
     [

@@ -10,6 +10,9 @@ namespace FlowSim.Scenarios.Format;
 internal sealed record FaultEntry(
     Kind<WrittenFault> Kind, (string Words, string Text)[] Labels, string? Example, bool ChangesDelays)
 {
+    /// <summary>The word in labels for the length of an entry's period.</summary>
+    public const string Length = "length";
+
     public string Key => Kind.Field.Key;
 
     /// <summary>The label of the key with this path; null if none is listed.</summary>

@@ -45,10 +45,12 @@ internal static class FaultFormat
     private static readonly SimDuration Hour = SimDuration.FromSeconds(3600);
 
     private static readonly Field<long> Factor = new("factor", Applies.Always, Scalars.Millionths(1_000),
-        "Latency multiplier. Default 1.");
+        "Latency multiplier.")
+    { DefaultInWords = "1" };
 
     private static readonly Field<SimDuration> Extra = new("extra", Applies.Always,
-        Scalars.Duration(SimDuration.Zero, Hour), "Added latency. Default 0s.");
+        Scalars.Duration(SimDuration.Zero, Hour), "Added latency.")
+    { DefaultInWords = "0s" };
 
     private static readonly Field<long> Chance = new("chance", Applies.Always, Scalars.Percent,
         "Share of messages that are delivered twice.", isRequired: true);
@@ -118,7 +120,8 @@ internal static class FaultFormat
                 DiskLoss loses = reader.GetOrDefault(Loses, DiskLoss.Nothing);
                 return (during, nodes) => new NodeFault.Crash(during, nodes, loses);
             }, Loses),
-            Labels: [("share", FactorLevel.OfflineShareLabel), ("count", "offline nodes")], Example: null,
+            Labels: [("share", FactorLevel.OfflineShareLabel), ("count", "offline nodes"),
+                (FaultEntry.Length, "outage length")], Example: null,
             ChangesDelays: false),
         new(DefineFaultWithSelector("pause", "These processes are suspended; incoming messages are queued.",
             _ => (during, nodes) => new NodeFault.Pause(during, nodes)),
@@ -227,7 +230,8 @@ internal static class OutageFormat
             scalar: new MappedShape<string, Func<Profile, WrittenOutage>>(
                 Scalars.OneOf("'ordinary'", ["ordinary"]), (_, node) => profile => OrdinaryOutages(profile, node.At)),
             list: null,
-            mapping: new MappedShape<WrittenOutage, Func<Profile, WrittenOutage>>(Section, (outage, _) => _ => outage));
+            mapping: new MappedShape<WrittenOutage, Func<Profile, WrittenOutage>>(Section, (outage, _) => _ => outage))
+        { InReference = "'ordinary', or a mapping" };
 
     private static WrittenOutage OrdinaryOutages(Profile profile, SourcePosition position)
     {

@@ -95,8 +95,8 @@ internal static class NetworkFormat
 
     private static readonly Field<SimDuration> GossipHop = new("gossip-hop", Applies.WithGossip,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(10)),
-        "With gossip, the time that a node takes to check a message's envelope before it reads or forwards it. "
-        + "Default 1ms, an assumption.");
+        "With gossip, the time that a node takes to check a message's envelope before it reads or forwards it.")
+    { DefaultInWords = "1ms, an assumption" };
 
     private static readonly Field<long> Proposal = new("proposal", Applies.WithBandwidth, Scalars.Size,
         "Size of a proposal, including header, certificates and payload.", isRequired: true);

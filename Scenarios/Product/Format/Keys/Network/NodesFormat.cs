@@ -125,7 +125,8 @@ internal static class MembershipFormat
         "The nodes, selected among those that no earlier entry has selected.", isRequired: true);
 
     private static readonly Field<long> Joins = new("joins", Applies.Always, Scalars.WholeNumberIn(0, MaxEpochs),
-        "The first epoch in which they participate; epochs count from 0. Default 0.");
+        "The first epoch in which they participate; epochs count from 0.")
+    { DefaultInWords = "0" };
 
     private static readonly Field<long> Leaves = new("leaves-after", Applies.Always,
         Scalars.WholeNumberIn(0, MaxEpochs),

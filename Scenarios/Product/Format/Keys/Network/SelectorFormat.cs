@@ -11,7 +11,7 @@ internal static class SelectorFormat
     private static readonly Field<IReadOnlyList<YamlScalar>> Names = new("nodes", Applies.Always,
         new ListShape<YamlScalar>("a list of at least one node name", LocatedText, 1, 10_000), "Nodes by name.");
 
-    private static readonly Field<Role> RoleField = new("role", Applies.Always, CreateRoleShape(),
+    internal static readonly Field<Role> RoleField = new("role", Applies.Always, CreateRoleShape(),
         "Only nodes of this role.");
 
     private static readonly Field<YamlScalar> Region = new("region", Applies.Always, LocatedText,

@@ -46,23 +46,27 @@ internal static class GovernanceFormat
 
     internal static readonly Field<bool> AfterRollouts = new("after-rollouts", Applies.WithRollouts, Scalars.Truth,
         "Whether a 'protocol-version' or 'execution-version' also waits until all rollouts have finished, and their "
-        + "gates pass once more. It is never sent if a rollout is stopped, or if a later one rolls its nodes back to "
-        + "an earlier image. The view does not move, so leave room for a slow rollout. Default false.");
+        + "gates pass once more. It is never sent if a rollout is stopped, or if a later one rolls its nodes back "
+        + "to an earlier image. The view does not move, so leave room for a slow rollout.")
+    { DefaultInWords = "false" };
 
     private static readonly Field<WrittenSelector> Eject = new("eject", Applies.Always, SelectorFormat.Section,
         "Ejects nodes. No contract of Flow emits this event.");
 
     private static readonly Field<long> CounterAhead = new("counter-ahead", Applies.Always,
         Scalars.WholeNumberIn(0, 1_000),
-        "Error added to the epoch counter of the recovery. The contract reverts a counter that is neither its current "
-        + "nor its next one. Default 0 (correct).");
+        "Error added to the epoch counter of the recovery. The contract reverts a counter that is neither its "
+        + "current nor its next one.")
+    { DefaultInWords = "0 (correct)" };
 
     private static readonly Field<long> FirstViewAhead = new("first-view-ahead", Applies.Always,
         Scalars.WholeNumberIn(0, MaxViewOrHeight),
-        "Error added to the first view of the recovery. Default 0 (correct).");
+        "Error added to the first view of the recovery.")
+    { DefaultInWords = "0 (correct)" };
 
     private static readonly Field<long> Views = new("views", Applies.Always, Scalars.WholeNumberIn(20, MaxViewOrHeight),
-        "Views in the recovery epoch. Default the length of a regular epoch.");
+        "Views in the recovery epoch.")
+    { DefaultInWords = "the length of a regular epoch" };
 
     private static readonly Field<long> StakingViews = new("staking-views", Applies.Always,
         Scalars.WholeNumberIn(1, MaxViewOrHeight),
@@ -74,7 +78,8 @@ internal static class GovernanceFormat
 
     private static readonly Field<bool> KeepsSchedule = new("keeps-schedule", Applies.Always, Scalars.Truth,
         "Whether later epochs keep the target end times that they had before epoch fallback mode, as on Flow until "
-        + "governance updates the contract's schedule. Default false.");
+        + "governance updates the contract's schedule.")
+    { DefaultInWords = "false" };
 
     private static readonly Field<ContractCall> Recover = new("recover", Applies.Always, new Section<ContractCall>(
         "an incident recovery",

@@ -13,7 +13,7 @@ internal static class ParameterFormat
 
     private static readonly SimDuration Day = SimDuration.FromSeconds(86_400);
     private static readonly ScalarShape<SimDuration> AbsoluteDurationShape = Scalars.Duration(SimDuration.Zero, Day);
-    private static readonly RelativeDuration RelativeDurationShape = new(SimDuration.Zero, Day);
+    internal static readonly RelativeDuration RelativeDurationShape = new(SimDuration.Zero, Day);
 
     private static readonly Settings<Parameters> Settings = new(Parameters.Shipped);
 

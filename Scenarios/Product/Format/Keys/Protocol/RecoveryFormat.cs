@@ -22,8 +22,9 @@ internal static class RecoveryFormat
 
     internal static readonly Field<Quantiles> Diagnosis = new("diagnosis", Applies.Always,
         Distributions.OfLongDurations,
-        "Time from the alert until operators know what to do. Default lognormal, median 30m, sigma 0.8. ASSUMPTION.")
+        "Time from the alert until operators know what to do. ASSUMPTION.")
     {
+        DefaultInWords = "lognormal, median 30m, sigma 0.8",
         Default = "{ lognormal: { median: 30m, sigma: 0.8 } }",
         Label = "Diagnosis time",
         Range = new("diagnosis", "the diagnosis time", Factor: 3, Order: 11),
@@ -49,12 +50,13 @@ internal static class RecoveryFormat
         + "approvals.", isRequired: true);
 
     private static readonly Field<WrittenSelector> StepNodes = new("of", Applies.Always, SelectorFormat.Section,
-        "The nodes to act on. Default all nodes that the action applies to.");
+        "The nodes to act on.")
+    { DefaultInWords = "all nodes that the action applies to" };
 
     private static readonly Field<SimDuration> StepDelay = new("after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Month),
-        "Delay after the diagnosis. The swap-delay and the downtime under 'operators' are added for each node. Default "
-        + "0s.");
+        "Delay after the diagnosis. The swap-delay and the downtime under 'operators' are added for each node.")
+    { DefaultInWords = "0s" };
 
     private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,
         "For install: the image to install.");

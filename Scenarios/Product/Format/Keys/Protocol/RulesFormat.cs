@@ -40,7 +40,8 @@ internal static class RulesFormat
     private static readonly Field<LeaderRule> LeadersKey = new("leaders", Applies.Always,
         new EitherShape<LeaderRule>("a leader rule, or a mapping such as { name: reputation, penalty: 500 }",
             scalar: LeaderNameShape, list: null,
-            mapping: new Section<LeaderRule>("a leader rule", [Name, PenaltyKey, ForgiveKey], ReadLeaderRule)),
+            mapping: new Section<LeaderRule>("a leader rule", [Name, PenaltyKey, ForgiveKey], ReadLeaderRule))
+        { InReference = "a leader rule, or a mapping" },
         "Leader selection: at random by weight, by 'reputation', which skips failed leaders, or by your own rule.",
         defaultText: FlowGo)
     { OnWord = Reputation };

@@ -84,8 +84,8 @@ internal static class StateFormat
 
     private static readonly Field<string> Phase = new("phase", Applies.Always,
         Scalars.OneOf("a phase", ["staking", Committed, InFallback]),
-        "The epoch phase. In epoch fallback mode (EFM), the epoch is extended until governance recovers the network. "
-            + "Default staking.");
+        "The epoch phase. In epoch fallback mode (EFM), the epoch is extended until governance recovers the network.")
+    { DefaultInWords = "staking" };
 
     private static readonly Field<long> StakingEnds = new("staking-ends", Applies.Always,
         Scalars.WholeNumberIn(1, MaxView),

@@ -49,7 +49,7 @@ internal static class AxisFormat
         IEnumerable<WrittenLevel> levels = section.Get(Values)
             .Select(value => new WrittenLevel(value.Text, $"{name}={value.Text}", Set: null, Fault: null,
                 Liar: null)
-            { Value = value });
+            { Value = value, Percent = InputNumber.Of(value) is { Unit: "%" } share ? share.Text : null });
         return new WrittenAxis(name, IsSets: false, [.. levels]) { Input = section.Get(Input) };
     }
 
@@ -75,7 +75,8 @@ internal static class AxisFormat
             string percent = FormattableString.Invariant($"{share / 10_000m:0.####}");
             WrittenFault? fault = section.Has(Fault) ? WithShare(section.Get(Fault), share, writtenShare) : null;
             WrittenByzantine? liar = section.Has(Liar) ? WithShare(section.Get(Liar), share, writtenShare) : null;
-            levels.Add(new WrittenLevel($"{percent} %", $"{name}-{percent}", Set: null, fault, liar));
+            levels.Add(new WrittenLevel($"{percent} %", $"{name}-{percent}", Set: null, fault, liar)
+            { Percent = $"{percent}%" });
         }
 
         return new WrittenAxis($"{name} (share of the nodes)", IsSets: false, levels) { Name = name };

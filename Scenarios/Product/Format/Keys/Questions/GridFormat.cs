@@ -89,10 +89,12 @@ internal static class GridFormat
         Choices.Define("a class of node starts", CountedClasses(),
             // Also accept the names that earlier releases gave the classes.
             [.. CountedClasses().Select(entry => FirstNames.LegacyClassName(entry.Class))]),
-        "Count only node starts of this class. Default all restarts and new nodes.");
+        "Count only node starts of this class.")
+    { DefaultInWords = "all restarts and new nodes" };
 
     private static readonly Field<double> BugChance = new("bug-chance", Applies.Always, Scalars.Real(0, 1),
-        "Overrides the 'chance' of every bug in the images; 0 disables them. Default the values in the images.");
+        "Overrides the 'chance' of every bug in the images; 0 disables them.")
+    { DefaultInWords = "the values in the images" };
 
     private static readonly Field<WrittenSelector> CountedNodes = new("of", Applies.Always, SelectorFormat.Section,
         "Count only starts of these nodes, for example to leave out planned restarts.", defaultText: "all nodes");
@@ -112,14 +114,15 @@ internal static class GridFormat
             new Section<GridLayer>("a grid case",
                 [Name, StartClass, CountedNodes, Upgrade, Protocol, Faults, BugChance], ReadCase),
             1, 100),
-        "The rows: the situations to test. Losses are compared with those of the first case. Default one case, 'all', "
-        + "that adds nothing and counts all restarts and new nodes.");
+        "The rows: the situations to test. Losses are compared with those of the first case.")
+    { DefaultInWords = "one case, 'all', that adds nothing and counts all restarts and new nodes" };
 
     private static readonly Field<IReadOnlyList<double>> Sensitivities = new("sensitivities", Applies.WithBehaviours,
         new ListShape<double>("a list of at least one sensitivity", Scalars.Real(0, 1), 1, 100),
         "Overrides the sensitivity (fraction of chunks affected) of every image behaviour, in descending order: [1, "
-        + "0.01, 0.0001]. Default the sensitivity written in each image.")
+        + "0.01, 0.0001].")
     {
+        DefaultInWords = "the sensitivity written in each image",
         Synonyms = ["chunks-affected"],
     };
 

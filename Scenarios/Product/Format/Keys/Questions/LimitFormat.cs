@@ -102,11 +102,13 @@ internal static class LimitFormat
         + "points; a plain 5% is ambiguous there. A line of a sweep is the reference at each level.");
 
     internal static readonly Field<string> Set = new("set", Applies.Always, Scalars.SetName,
-        "The parameter set to check, or a line of a sweep. Default every set.");
+        "The parameter set to check, or a line of a sweep.")
+    { DefaultInWords = "every set" };
 
     private static readonly Field<IReadOnlyList<YamlScalar>> In = new("in", Applies.Always,
         new ListShape<YamlScalar>("a list of conditions", LocatedName("a condition", Scalars.CanonicalName), 1, 100),
-        "The conditions under which the bound applies, by name, or all; calm is the base case. Default all.");
+        "The conditions under which the bound applies, by name, or all; calm is the base case.")
+    { DefaultInWords = "all" };
 
     public static readonly IReadOnlyList<Field> Fields = [MetricName, Within, Min, Max];
 

@@ -121,6 +121,9 @@ internal sealed record WrittenLevel(string Label, string Name, YamlScalar? Set,
 {
     /// <summary>The value of the axis's input; null on other axes.</summary>
     internal YamlScalar? Value { get; init; }
+
+    /// <summary>The level as a percentage, such as <c>10%</c>; null if it is none.</summary>
+    internal string? Percent { get; init; }
 }
 
 /// <summary>A parsed map factor.</summary>

@@ -36,9 +36,10 @@ internal static class CanaryFormat
 
     private static readonly Field<SimDuration> Soak = new("soak", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(30 * 86_400)),
-        "Soak time: the pause between the canaries' wave and the first other one. It includes the canaries' start-up, "
-        + "unless 'wait-for' is caught-up. Default the rollout's 'soak', or else the time for one wave.")
+        "Soak time: the pause between the canaries' wave and the first other one. It includes the canaries' "
+        + "start-up, unless 'wait-for' is caught-up.")
     {
+        DefaultInWords = "the rollout's 'soak', or else the time for one wave",
         CompressedIntervalName = "the soak time",
         Synonyms = ["soak-time"],
     };

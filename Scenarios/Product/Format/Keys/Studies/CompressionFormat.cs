@@ -22,10 +22,10 @@ internal static class CompressionFormat
         {
             ["anyOf"] = new JsonArray(FactorShape.Schema(isPartial: false), new JsonObject { ["const"] = Auto }),
         }.Also($"{Spellings.Number}[kKM]? *[xX×]+")),
-        "The factor by which operator time is compressed; 1 simulates every second. Default auto: the largest factor "
-            + "that keeps downtime and detection short against the compressed intervals, and 1 unless the rollout, a "
-            + "time offline or a backup's age reaches an hour.")
+        "The factor by which operator time is compressed; 1 simulates every second.")
     {
+        DefaultInWords = "auto: the largest factor that keeps downtime and detection short against the compressed "
+            + "intervals, and 1 unless the rollout, a time offline or a backup's age reaches an hour",
         SharedBecause = "a difference in their rates could then come from the factor",
         Synonyms = ["compression", "compress", "factor", "speedup", "time-scale"],
     };
@@ -34,10 +34,12 @@ internal static class CompressionFormat
         "The factor by which the scenario's operator times have been divided.", isRequired: true);
 
     private static readonly Field<bool> Downtimes = new("downtimes", Applies.Always, Scalars.Truth,
-        "Whether downtimes or swap delays have been shortened too; stalls are then not reported. Default false.");
+        "Whether downtimes or swap delays have been shortened too; stalls are then not reported.")
+    { DefaultInWords = "false" };
 
     private static readonly Field<bool> BeyondRule = new("beyond-rule", Applies.Always, Scalars.Truth,
-        "Whether the factor is larger than the study's rule allows; reports then warn. Default false.");
+        "Whether the factor is larger than the study's rule allows; reports then warn.")
+    { DefaultInWords = "false" };
 
     private static readonly Field<SimDuration> RealDowntime = new("real-downtime", Applies.Always,
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(86_400)),

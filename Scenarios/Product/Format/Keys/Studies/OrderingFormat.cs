@@ -22,8 +22,8 @@ internal static class OrderingFormat
     private static readonly Field<bool> SwapsVerifiers = new(ProcedureFormat.Verifiers.Key, Applies.Always,
         ProcedureFormat.VerifiersShape,
         "Under hcu. like-execution: verification nodes stop at the height. by-operator: as in flow-go they do not "
-            + "stop, and their operators swap them while execution pauses. Default the study's 'verifiers'.")
-    { AppliesToOrderings = true };
+        + "stop, and their operators swap them while execution pauses.")
+    { DefaultInWords = "the study's 'verifiers'", AppliesToOrderings = true };
 
     public static readonly Field<WrittenOrderings> Key = new("orderings", Applies.Always,
         new EitherShape<WrittenOrderings>(Expected,
@@ -32,7 +32,8 @@ internal static class OrderingFormat
                 (_, node) => new WrittenOrderings(node.At, ForgetsBeacons: false, SwapsVerifiers: null)),
             list: null,
             mapping: new Section<WrittenOrderings>("the orderings of a study", [ForgetsBeacons, SwapsVerifiers],
-                Build)),
+                Build))
+        { InReference = "'all', or a mapping" },
         "Instead of sampling, simulates every ordering of one node's upgrade, restart, restore, copy or join on a "
             + "small fixed network, with all chunks affected. Each set and strategy is a column of the limitations "
             + "table.", defaultText: "none")

@@ -72,7 +72,8 @@ internal static class ProcedureFormat
 
     private static readonly Field<SimDuration> RestartsAfter = new("after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Month),
-        "How long after the upgrade height it ends. Default each node's own draw of 'swap-delay'. ASSUMPTION.");
+        "How long after the upgrade height it ends. ASSUMPTION.")
+    { DefaultInWords = "each node's own draw of 'swap-delay'" };
 
     private static readonly Field<(SimDuration, SimDuration?)> Restarts = new("verifier-restarts",
         Applies.WithTimedVerifiers,

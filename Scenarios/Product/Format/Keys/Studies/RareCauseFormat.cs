@@ -72,19 +72,23 @@ internal static class RareCauseFormat
 
     private static readonly Field<string> RoleName = new("role", Applies.Always,
         Scalars.OneOf("a role", [.. NodesFormat.Roles.Select(role => role.Name)]),
-        "The role of the node that has the event. Default execution.");
+        "The role of the node that has the event.")
+    { DefaultInWords = "execution" };
 
     private static readonly Field<long> SeedsWithout = new("seeds-without", Applies.Always,
         Scalars.WholeNumberIn(1, 1_000_000),
-        "The number of additional seeds without the event, which show what diverges anyway. Default 25% of 'seeds'.");
+        "The number of additional seeds without the event, which show what diverges anyway.")
+    { DefaultInWords = "25% of 'seeds'" };
 
     private static readonly Field<string> Allocation = new("allocation", Applies.Always,
         Scalars.OneOf("an allocation", ["equal", ByWeight]),
         $"For {UnsafeOrderings}. equal: 'seeds' in each stratum. {ByWeight}: 'seeds' in all, which bounds the total "
-            + "risk best. Default equal.");
+            + "risk best.")
+    { DefaultInWords = "equal" };
 
     private static readonly Field<long> MinSeeds = new("min-seeds", Applies.Always, Scalars.WholeNumberIn(1, 1_000_000),
-        $"With {ByWeight}, rare strata are filled up to this many seeds. Default 5% of 'seeds'.");
+        $"With {ByWeight}, rare strata are filled up to this many seeds.")
+    { DefaultInWords = "5% of 'seeds'" };
 
     private const string ByWeight = "by-weight";
     private const string UnsafeOrderings = "unsafe-orderings";

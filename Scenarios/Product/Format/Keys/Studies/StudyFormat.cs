@@ -240,7 +240,8 @@ internal static class StudyFormat
         ScalarShape<string> none = Scalars.OneOf("a mapping", ["none"],
             adviseOn: text => adviceOnWord?.Invoke(text) ?? $"write for instance {example}, or 'none'");
         return new EitherShape<T?>(
-            expected, scalar: new MappedShape<string, T?>(none, (_, _) => default), list: null, mapping: section);
+            expected, scalar: new MappedShape<string, T?>(none, (_, _) => default), list: null, mapping: section)
+        { InReference = "a mapping, or 'none'" };
     }
 
     private static List<StrategySetup> DistinctStrategies(IReadOnlyList<YamlScalar> names)

@@ -19,10 +19,10 @@ internal static class StudyRolloutFormat
 
     private static readonly Field<SimDuration> TotalTime = new("over", Applies.WithTimedWaves,
         Scalars.Duration(SimDuration.FromMilliseconds(1), Month),
-        "The time for all waves, without their soak times; each gets an equal part. Default 3m, or as long as the "
-            + "waves need, also for execution nodes to load their state. A wait for nodes to catch up lengthens it, "
-            + "unless 'wait-for' is written.")
+        "The time for all waves, without their soak times; each gets an equal part. A wait for nodes to catch up "
+        + "lengthens it, unless 'wait-for' is written.")
     {
+        DefaultInWords = "3m, or as long as the waves need, also for execution nodes to load their state",
         Alias = "over",
         Label = "Rollout time",
         SliderStops = $"{TimeSliderStops} 48h",
@@ -45,8 +45,9 @@ internal static class StudyRolloutFormat
     private static readonly Field<SimDuration> StagedFor = new("staged", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Month),
         "How long before activation the new image is put on the disk of every node, so that a restart or a restore "
-            + "starts it early. Default 0s: not staged, so a node gets the image only when it is upgraded.")
+        + "starts it early.")
     {
+        DefaultInWords = "0s: not staged, so a node gets the image only when it is upgraded",
         Default = "0s",
         Alias = "staged",
         Label = "Staged for",

@@ -31,7 +31,8 @@ internal static class ActFormat
 
     private static readonly Field<SimDuration> At = new("at", Applies.Always,
         new ScalarShape<SimDuration>(
-            Time.Expected, ParseTime, () => Time.Schema(isPartial: false), Time.Allowed, Time.TextOf),
+            Time.Expected, ParseTime, () => Time.Schema(isPartial: false), Time.Allowed, Time.TextOf)
+        { InReference = Time.InReference },
         "When.", isRequired: true);
 
     private static readonly Field<YamlScalar> Image = new("image", Applies.Always, ImageName.Shape,

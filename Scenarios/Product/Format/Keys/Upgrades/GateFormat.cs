@@ -31,12 +31,13 @@ internal static class GateFormat
     });
 
     public static readonly Field<RolloutGate?> InRollout = new("gate", Applies.Always, Shape,
-        "A check after each wave's soak time; if it fails, no further wave starts. exit: an upgraded node has exited "
-        + "or stayed offline. true: also if it signed a different result than others or reported a chunk fault, or "
-        + "more than 100 finalized blocks are unsealed. This misses a node whose events diverge while it catches up, "
-        + "as no receipt of it then enters a block. shared: as true. own-result: also if an upgraded execution node's "
-        + "own result differs from the seal; the check waits until it has one. A failure of shared, exit or "
-        + "own-result also ends the image's other rollouts with one of these gates. Default false.");
+        "A check after each wave's soak time; if it fails, no further wave starts. exit: an upgraded node has "
+        + "exited or stayed offline. true: also if it signed a different result than others or reported a chunk "
+        + "fault, or more than 100 finalized blocks are unsealed. This misses a node whose events diverge while it "
+        + "catches up, as no receipt of it then enters a block. shared: as true. own-result: also if an upgraded "
+        + "execution node's own result differs from the seal; the check waits until it has one. A failure of "
+        + "shared, exit or own-result also ends the image's other rollouts with one of these gates.")
+    { DefaultInWords = "false" };
 
     public static readonly Field<RolloutGate?> InStudy = new("gate", Applies.WithWaves, Shape,
         "Why operators stop the rollout: a check after each wave's soak time, after whose failure no further wave "

@@ -25,7 +25,7 @@ internal sealed class ImageCosts
             (quantiles, _) => _ => quantiles);
 
     /// <summary>An image's cost, read as a function from the scenario's time to the image's.</summary>
-    private static readonly YamlShape<Func<Quantiles, Quantiles>> FactorOrReplacement =
+    internal static readonly YamlShape<Func<Quantiles, Quantiles>> FactorOrReplacement =
         new EitherShape<Func<Quantiles, Quantiles>>(
             Expected,
             scalar: new MappedShape<string, Func<Quantiles, Quantiles>>(

@@ -61,13 +61,15 @@ internal static class ImageFormat
     private static readonly Field<VersionSupport> Protocol = new("protocol-versions", Applies.Always,
         new MappedShape<IReadOnlyList<long>, VersionSupport>(
             new ListShape<long>("a pair [oldest, newest]", Scalars.Version(LastVersion), 2, 2), SupportedRange),
-        "The protocol state versions that the image supports. Default flow-go's [0, 2], which can also upgrade the "
-        + "state to version 3. A spork starts with the newest version that its image supports.");
+        "The protocol state versions that the image supports. A spork starts with the newest version that its image "
+        + "supports.")
+    { DefaultInWords = "flow-go's [0, 2], which can also upgrade the state to version 3" };
 
     private static readonly Field<VersionSupport> Execution = new("execution-versions", Applies.WithExecutionVersion,
         new MappedShape<IReadOnlyList<long>, VersionSupport>(
             new ListShape<long>("a pair [oldest, newest]", Scalars.Version(LastVersion), 2, 2), SupportedRange),
-        "The execution versions that the image supports, if governance sets one. Default [0, 0].");
+        "The execution versions that the image supports, if governance sets one.")
+    { DefaultInWords = "[0, 0]" };
 
     private static readonly Field<string> BehaviourName = new("name", Applies.Always, Scalars.Name,
         "Behaviours with the same name deviate from the specified behaviour on the same chunks.", isRequired: true);
@@ -100,7 +102,8 @@ internal static class ImageFormat
                 ? throw new FormatException($"'{text}' is a date or a Unix time, but a run has no calendar; write the "
                     + "time since its start, such as 10m")
                 : SinceStart.Parse(text),
-            () => SinceStart.Schema(isPartial: false), SinceStart.Allowed, GoDuration.Format),
+            () => SinceStart.Schema(isPartial: false), SinceStart.Allowed, GoDuration.Format)
+        { InReference = SinceStart.InReference },
         "Applies to blocks with this compiled-in timestamp or a later one, counted from the start of the run.",
         defaultText: "all blocks")
     { Synonyms = ["from-timestamp", "timestamp"] };
@@ -136,7 +139,8 @@ internal static class ImageFormat
         + "flags, roll out an image with the same version.");
 
     private static readonly Field<long> Schema = new("schema", Applies.Always, Scalars.WholeNumberIn(0, LastVersion),
-        "Database schema version. An image does not start on a database with a newer schema. Default 0.");
+        "Database schema version. An image does not start on a database with a newer schema.")
+    { DefaultInWords = "0" };
 
     private static readonly Field<IReadOnlyList<SemanticVersion>> PassesOver = new("passes-over",
         Applies.WithVersionControl,
@@ -146,8 +150,8 @@ internal static class ImageFormat
 
     internal static readonly Field<ImageCosts> Costs = new("processing", Applies.Always, ImageCosts.Section,
         "Processing times of nodes that run this image: a factor such as 1.5x multiplies the scenario's time, and a "
-        + "duration replaces it. Default the scenario's times.")
-    { NoEstimateIf = costs => costs.Written.Entries.Count > 0 };
+        + "duration replaces it.")
+    { DefaultInWords = "the scenario's times", NoEstimateIf = costs => costs.Written.Entries.Count > 0 };
 
     internal static readonly Field<Quantiles> StartUp = new("start-up", Applies.Always, Distributions.OfLongDurations,
         "Time that a node with this image stays offline at every restart, in addition to the operator's downtime. "
@@ -319,14 +323,16 @@ internal static class BugFormat
         Choices.Define("an effect", Effects),
         "The effect on such a chunk. wrong-result: the same incorrect result at all nodes that deviate. "
         + "random-result: a different result at each node. crash: the process crashes, and again after each restart "
-        + "with the image. Default wrong-result.");
+        + "with the image.")
+    { DefaultInWords = "wrong-result" };
 
     private static readonly Field<long> Version = new("protocol-version", Applies.Always, Scalars.Version(1_000_000),
         "Affects only blocks with this protocol state version.", defaultText: "all blocks");
 
     private static readonly Field<long> From = new("from-height", Applies.Always,
         Scalars.WholeNumberIn(1, 1_000_000_000_000),
-        "The first affected height. Default the first block.");
+        "The first affected height.")
+    { DefaultInWords = "the first block" };
 
     private static readonly Field<long> Below = new("below-height", Applies.Always,
         Scalars.WholeNumberIn(1, 1_000_000_000_000),
@@ -373,7 +379,8 @@ internal static class WireFormat
     private static readonly Field<IReadOnlyList<long>> Reads = new("reads", Applies.Always,
         new ListShape<long>("a pair [oldest, newest]", Scalars.WholeNumberIn(MessageFormat.First, MaxFormatVersion), 2,
             2),
-        "The format versions that the image reads; it drops others. Default 1 up to the version that it sends.");
+        "The format versions that the image reads; it drops others.")
+    { DefaultInWords = "1 up to the version that it sends" };
 
     private static readonly Section<MessageFormat> Section = new("a message type", [Kind, Sends, Reads], Build);
 

@@ -64,8 +64,11 @@ internal static class MaxVersionFormat
     public static readonly Field<string> InitialKey = new("initial-max-version", Applies.Always,
         new ScalarShape<string>($"{Expected}, or {Exact}", ParseMaximum, () => Schema("string", "number")),
         "The highest major and minor version that may execute or verify blocks below the first boundary, from the "
-        + "start of the run; exact is the first image's whole version. Not implemented in flow-go. Default the first "
-        + "image's if a boundary has a 'max-version' (exact if the first such boundary is), or else none.");
+        + "start of the run; exact is the first image's whole version. Not implemented in flow-go.")
+    {
+        DefaultInWords = "the first image's if a boundary has a 'max-version' (exact if the first such boundary is), "
+            + "or else none",
+    };
 
     /// <summary>The YAML value of a version boundary's <c>max-version</c>; null if there is no maximum.</summary>
     public static string? ToYaml(VersionCap cap, string version) => cap switch

@@ -25,32 +25,36 @@ internal static class OperatorFormat
 
     private static readonly Field<Quantiles> Downtime = new("downtime", Applies.WithDowntime,
         Distributions.OfLongDurations,
-        "Time from a process's exit to its next start. Default lognormal, median 2m, sigma 0.5. ASSUMPTION.");
+        "Time from a process's exit to its next start. ASSUMPTION.")
+    { DefaultInWords = "lognormal, median 2m, sigma 0.5" };
 
     private static readonly IReadOnlyList<Field<Quantiles>> DowntimeByRole = FieldPerRole<Quantiles>(
-        "downtime", Distributions.OfLongDurations, "Downtime for this role. Default the value of 'downtime'.",
+        "downtime", Distributions.OfLongDurations, "Downtime for this role.", "the value of 'downtime'",
         Applies.WithDowntimeOf);
 
     private static readonly IReadOnlyList<Field<Quantiles>> MigrationByRole = FieldPerRole<Quantiles>(
         "migration", Distributions.OfLongDurations,
-        "Time to migrate this role's database to a newer `schema`, after the downtime. Default 0s.");
+        "Time to migrate this role's database to a newer `schema`, after the downtime.", "0s");
 
     private static readonly Field<Quantiles> SwapDelay = new("swap-delay", Applies.WithSwaps,
         Distributions.OfLongDurations,
         "Response time of an available operator: from the exit of an outdated node to its start with the newest "
-        + "release, or from the publication of a spork's root snapshot to the start. Default lognormal, median 5m, "
-        + "sigma 0.6. ASSUMPTION.");
+        + "release, or from the publication of a spork's root snapshot to the start. ASSUMPTION.")
+    { DefaultInWords = "lognormal, median 5m, sigma 0.6" };
 
     private static readonly Field<long> AsleepChance = new("asleep", Applies.Always, Scalars.Percent,
-        "Probability that the operator is unavailable at that time. Default 0%.");
+        "Probability that the operator is unavailable at that time.")
+    { DefaultInWords = "0%" };
 
     private static readonly Field<Quantiles> AsleepDelay = new("asleep-delay", Applies.Always,
         Distributions.OfLongDurations,
-        "Additional delay if the operator is unavailable. Default lognormal, median 4h, sigma 0.7. ASSUMPTION.");
+        "Additional delay if the operator is unavailable. ASSUMPTION.")
+    { DefaultInWords = "lognormal, median 4h, sigma 0.7" };
 
     private static readonly Field<bool> RestartAfterFailure = new("restart-after-failure", Applies.Always,
         Scalars.Truth,
-        "Whether a node that exits with an error restarts with the image on its disk. Default true.");
+        "Whether a node that exits with an error restarts with the image on its disk.")
+    { DefaultInWords = "true" };
 
     private static readonly YamlShape<SimDuration> Interval =
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(3_660L * 86_400));
@@ -59,11 +63,12 @@ internal static class OperatorFormat
         "Mean time between two random crashes of a node of any role.", defaultText: "never");
 
     private static readonly IReadOnlyList<Field<SimDuration>> CrashEveryByRole = FieldPerRole("crash-every", Interval,
-        "Mean time between two random crashes of a node of this role. Default the value of 'crash-every'.");
+        "Mean time between two random crashes of a node of this role.", "the value of 'crash-every'");
 
     private static readonly Field<bool> QuietDkg = new("quiet-dkg", Applies.Always, Scalars.Truth,
-        "Whether to suppress random crashes and restores of consensus, collection and access nodes around a scheduled "
-        + "DKG. Meant for short epochs, whose DKG phases leave no time for retries. Default false.");
+        "Whether to suppress random crashes and restores of consensus, collection and access nodes around a "
+        + "scheduled DKG. Meant for short epochs, whose DKG phases leave no time for retries.")
+    { DefaultInWords = "false" };
 
     private static readonly Field<WrittenRestores> Restores = new("restores", Applies.Always, RestoreFormat.Section,
         "Restores from backups at random times: a Poisson process per node. The node keeps its image. Nodes that are "
@@ -123,10 +128,11 @@ internal static class OperatorFormat
         };
     }
 
-    private static List<Field<T>> FieldPerRole<T>(
-        string key, YamlShape<T> shape, string description, Func<Role, KeyCondition>? applies = null) =>
+    private static List<Field<T>> FieldPerRole<T>(string key, YamlShape<T> shape, string description,
+        string defaultInWords, Func<Role, KeyCondition>? applies = null) =>
         [.. NodesFormat.Roles.Select(role =>
-            new Field<T>($"{role.Name}-{key}", applies?.Invoke(role.Role) ?? Applies.Always, shape, description))];
+            new Field<T>($"{role.Name}-{key}", applies?.Invoke(role.Role) ?? Applies.Always, shape, description)
+            { DefaultInWords = defaultInWords })];
 }
 
 /// <summary>A parsed <c>recovery</c> entry whose node selectors are not yet resolved.</summary>

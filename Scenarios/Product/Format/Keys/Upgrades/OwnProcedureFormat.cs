@@ -52,7 +52,8 @@ internal static class OwnProcedureFormat
             KeyAdvice = entry => SettingNames.Contains(entry.Key.Text)
                 ? $"write its settings under '{Settings!.Key}'"
                 : null,
-        });
+        })
+    { InReference = "a procedure's name, or a mapping" };
 
     public static readonly Field<WrittenProcedure?> InRollout = new(KeyName, Applies.Always, Shape,
         "A procedure that your own program registers. It decides when each node restarts.", defaultText: Field.None);

@@ -20,8 +20,8 @@ internal static class PaceFormat
     public static readonly IReadOnlyList<PaceKind> Kinds =
     [
         PaceKind.Of("window", Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
-            "Each node of a wave restarts at a random time within this window. Default 0s: all at once.",
-            length => new Pace.Window(length)),
+            "Each node of a wave restarts at a random time within this window.",
+            length => new Pace.Window(length), defaultInWords: "0s: all at once"),
         PaceKind
             .Of("habits", new Section<IReadOnlyList<AdoptionClass>>("habits", [Prompt, Normal, Laggard], ReadHabits),
             "An alternative to 'window': shares of nodes by operator response time. The remaining nodes are never "

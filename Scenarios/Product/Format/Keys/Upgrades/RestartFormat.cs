@@ -77,13 +77,14 @@ internal static class RestartFormat
             () => TimeOffline.Schema(isPartial: false), TimeOffline.Allowed,
             TimeOffline.TextOf)
         {
+            InReference = TimeOffline.InReference,
             Advice = node => node is YamlList { Items.Count: > 1 }
                 ? $"to compare several times, write 'sweep: {{ {OfflineForAlias}: [1m, 1h] }}' beside 'upgrade-study'"
                 : null,
         },
-        "How long a node stays offline. The run lasts until it has returned and caught up. Default none: the "
-            + "'downtime' under 'operators'.")
+        "How long a node stays offline. The run lasts until it has returned and caught up.")
     {
+        DefaultInWords = "none: the 'downtime' under 'operators'",
         Default = Field.None,
         Label = "Time offline",
         SliderStops = "1m 2m 5m 10m 30m 1h 2h 4h 6h 12h 24h",
@@ -122,10 +123,12 @@ internal static class RestartFormat
 
     private static readonly Field<SimDuration> For = new("for", Applies.Always,
         Scalars.Duration(new SimDuration(1), Month),
-        "How long a node stays offline; no rollout or repair starts it earlier. Default the 'downtime'.");
+        "How long a node stays offline; no rollout or repair starts it earlier.")
+    { DefaultInWords = "the 'downtime'" };
 
     private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
-        "When random restarts begin. Default the whole run.");
+        "When random restarts begin.")
+    { DefaultInWords = "the whole run" };
 
     private static readonly Field<long> UpgradeHeight = new("upgrade-height", Applies.Always,
         Scalars.WholeNumberIn(1, 1_000_000_000), "The first height under the new rules.");
@@ -135,8 +138,8 @@ internal static class RestartFormat
         "Instead of 'upgrade-height': when the new rules are planned to take effect.");
 
     private static readonly Field<YamlScalar> Install = new("install", Applies.Always, ImageName.Shape,
-        "The image that an execution or verification node gets before it returns at or after 'upgrade-height'. "
-            + "Default the one on its disk.");
+        "The image that an execution or verification node gets before it returns at or after 'upgrade-height'.")
+    { DefaultInWords = "the one on its disk" };
 
     public static readonly Field<WrittenRestarts> Key = new(Name, Applies.Always,
         new Section<WrittenRestarts>("the restarts of selected nodes",

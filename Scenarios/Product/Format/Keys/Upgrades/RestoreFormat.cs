@@ -45,10 +45,12 @@ internal static class RestoreFormat
         isRequired: true);
 
     private static readonly Field<WrittenSelector> Nodes = new("of", Applies.Always, SelectorFormat.Section,
-        "The nodes that are restored. Default all execution, verification and access nodes.");
+        "The nodes that are restored.")
+    { DefaultInWords = "all execution, verification and access nodes" };
 
     private static readonly Field<Window> During = new("during", Applies.Always, WindowFormat.Shape,
-        "When restores occur. Default the whole run.");
+        "When restores occur.")
+    { DefaultInWords = "the whole run" };
 
     public static readonly Section<WrittenRestores> Section =
         new("random restores", [Every, BackupAge, Nodes, During], Build);

@@ -28,15 +28,18 @@ internal static class RolloutFormat
 
     private static readonly Field<bool> ByOperator = new("by", Applies.Always, Choices.Define("a restart unit",
         [("node", false), ("operator", true)]),
-        "Whether nodes restart individually or all nodes of an operator restart together. Default node.");
+        "Whether nodes restart individually or all nodes of an operator restart together.")
+    { DefaultInWords = "node" };
 
     private static readonly Field<bool> AfterPrevious = new("after-previous", Applies.Always, Scalars.Truth,
-        "Whether the first wave also waits until the previous rollout in the list has finished its last wave and soak "
-        + "time. It never begins if a gate stops that rollout. If both have 'gate: own-result', the check covers that "
-        + "rollout's nodes too. Default false.");
+        "Whether the first wave also waits until the previous rollout in the list has finished its last wave and "
+        + "soak time. It never begins if a gate stops that rollout. If both have 'gate: own-result', the check "
+        + "covers that rollout's nodes too.")
+    { DefaultInWords = "false" };
 
     internal static readonly Field<bool> AddSwapDelay = new("add-swap-delay", Applies.Always, Scalars.Truth,
-        "Whether each node's 'window' is longer by its own draw of 'swap-delay'. Default false.");
+        "Whether each node's 'window' is longer by its own draw of 'swap-delay'.")
+    { DefaultInWords = "false" };
 
     private static readonly Field<RolloutGate?> Gate = GateFormat.InRollout;
 
@@ -50,16 +53,20 @@ internal static class RolloutFormat
         "When a restarted node is back, for 'max-offline', the gate and the start of the soak time. started: its "
         + "process runs. caught-up: it has also loaded its state, and is within 2 blocks of the network's finalized "
         + "and executed heights. A collection node has also caught up with its cluster. With 'max-offline' and no "
-        + "gate, only the limit waits. Default caught-up if 'max-offline' or a gate is written, and otherwise started.")
-    { Alias = "wait-for", Label = "Wait for" };
+        + "gate, only the limit waits.")
+    {
+        DefaultInWords = "caught-up if 'max-offline' or a gate is written, and otherwise started",
+        Alias = "wait-for", Label = "Wait for",
+    };
 
     private static readonly Field<SimDuration> WaveTime = new("wave-time", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Year),
-        "Minimum duration of each wave before its soak time, so that waves start at fixed times. Default 0s: a wave "
-        + "ends when its last node is back online.");
+        "Minimum duration of each wave before its soak time, so that waves start at fixed times.")
+    { DefaultInWords = "0s: a wave ends when its last node is back online" };
 
     private static readonly Field<long> NeverUpgradedChance = new("never", Applies.Always, Scalars.Percent,
-        "Probability that a node is never upgraded. Default 0%.");
+        "Probability that a node is never upgraded.")
+    { DefaultInWords = "0%" };
 
     private static readonly Field<long> WrongShare = new("share", Applies.Always, Scalars.Percent,
         "Probability that a node gets the wrong image.", isRequired: true);
@@ -73,11 +80,13 @@ internal static class RolloutFormat
 
     private static readonly Field<SimDuration> Lead = new("lead", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Year),
-        "How long before its restart a node has the image staged on disk; except in the first wave, never before its "
-        + "wave begins. An unplanned restart then starts the new image. Default 0s.");
+        "How long before its restart a node has the image staged on disk; except in the first wave, never before "
+        + "its wave begins. An unplanned restart then starts the new image.")
+    { DefaultInWords = "0s" };
 
     private static readonly Field<bool> Restart = new("restart", Applies.Always, Scalars.Truth,
-        "Whether nodes restart; if false, the image is only staged on disk. Default true.");
+        "Whether nodes restart; if false, the image is only staged on disk.")
+    { DefaultInWords = "true" };
 
     public static readonly Section<WrittenRollout> Section = SectionOf(PaceFormat.Kinds, WaveFormat.Kinds);
 
@@ -85,7 +94,8 @@ internal static class RolloutFormat
     public static Section<WrittenRollout> SectionOf(IReadOnlyList<PaceKind> paces, IReadOnlyList<WaveKind> waves)
     {
         Field<IReadOnlyList<Wave>> waveField = new("waves", Applies.Always, WaveFormat.ShapeOf(waves),
-            "The waves, in order; nodes in no wave are not upgraded. Default one wave with all nodes.");
+            "The waves, in order; nodes in no wave are not upgraded.")
+        { DefaultInWords = "one wave with all nodes" };
         return new Section<WrittenRollout>(
             "a rollout", [Image, Nodes, From, .. paces.Select(kind => kind.Key), ByOperator,
             waveField, WaveTime, Gate, MaxOffline, NeverUpgradedChance, Wrong, Lead, Restart, NotBefore, WaitFor,
@@ -218,9 +228,10 @@ internal sealed record WaveKind(Field Key, Func<SectionReader, SimDuration, Wave
 /// <param name="Read">Builds the pace from the rollout's values.</param>
 internal sealed record PaceKind(Field Key, Func<SectionReader, Pace> Read)
 {
-    public static PaceKind Of<T>(string key, YamlShape<T> shape, string description, Func<T, Pace> create)
+    public static PaceKind Of<T>(
+        string key, YamlShape<T> shape, string description, Func<T, Pace> create, string? defaultInWords = null)
     {
-        Field<T> field = new(key, Applies.Always, shape, description);
+        Field<T> field = new(key, Applies.Always, shape, description) { DefaultInWords = defaultInWords };
         return new PaceKind(field, section => create(section.Get(field)));
     }
 }

@@ -35,7 +35,8 @@ internal static class RunbookFormat
 
     private static readonly Field<bool> FixOldImage = new("fix-old-image", Applies.Always, Scalars.Truth,
         "Whether a bug that the first image shares with the release is fixed in both, so that the blocks before the "
-            + "activation can be executed again. Default true for a bug with conditions or 'in: both'.");
+        + "activation can be executed again.")
+    { DefaultInWords = "true for a bug with conditions or 'in: both'" };
 
     private static readonly Section<WrittenRunbook?> TimesSection = new("the runbook's times",
         [RecoveryFormat.AlertAfter, RecoveryFormat.Diagnosis, FixAfter, SporkAfter, SealWithoutApprovals, FixOldImage],
@@ -54,9 +55,11 @@ internal static class RunbookFormat
         new EitherShape<WrittenRunbook?>(
             "'runbook', 'none' or the runbook's times", scalar: WordShape, list: null, mapping: TimesSection),
         "runbook: operators diagnose and repair outages and diverged nodes, and finish the upgrade. A run lasts "
-            + "until the network is live again, for up to a day longer. A mapping does the same with other times. "
-            + "Default none: a halt never ends.")
-    { Default = Field.None, OnWord = RunbookWord, NoEstimateIf = runbook => runbook is not null };
+        + "until the network is live again, for up to a day longer. A mapping does the same with other times.")
+    {
+        DefaultInWords = "none: a halt never ends",
+        Default = Field.None, OnWord = RunbookWord, NoEstimateIf = runbook => runbook is not null,
+    };
 
     /// <summary>Accepts the runbook values or a list of scripted recoveries.</summary>
     public static YamlShape<(IReadOnlyList<WrittenRecovery>?, WrittenRunbook?)> RunbookOrScripts(

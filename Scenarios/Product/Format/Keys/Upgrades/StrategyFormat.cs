@@ -52,7 +52,8 @@ internal static class StrategyFormat
         [("memory-only", BeaconKnowledge.MemoryOnly), ("snapshot", BeaconKnowledge.Snapshot),
             ("protocol-state", BeaconKnowledge.ProtocolState)]),
         "Which version beacons a new node knows: none (memory-only), the latest (snapshot, as in flow-go), or all "
-        + "(protocol-state). Default snapshot.");
+        + "(protocol-state).")
+    { DefaultInWords = "snapshot" };
 
     internal static readonly Field<RoleStops> AlsoStop = new("also-stop", Applies.Always, RoleStopsFormat.Section,
         "Other roles that stop, and how many blocks after the boundary. flow-go supports this only for access nodes, "
@@ -61,7 +62,8 @@ internal static class StrategyFormat
     private static readonly Field<string> Verifiers = new("verifiers", Applies.Always,
         Scalars.OneOf("a stop mechanism", ["none", StopByFlag, LikeExecution]),
         "What stops verification nodes: a stop-height flag, or version beacons; like-execution is short for "
-        + "'also-stop: { verification: 0 }'. Default none, or like-execution under a maximum version.");
+        + "'also-stop: { verification: 0 }'.")
+    { DefaultInWords = "none, or like-execution under a maximum version" };
 
     internal static readonly Field<long> StopHeight = new("stop-height", Applies.Always,
         Scalars.WholeNumberIn(1, 1_000_000_000),
@@ -72,16 +74,19 @@ internal static class StrategyFormat
         { BlockConditionKey = ImageFormat.ForProtocol };
 
     private static readonly Field<long> ReadyShare = new("share", Applies.Always, Scalars.Percent,
-        "Share of the consensus weight that must be ready. Default 90%.");
+        "Share of the consensus weight that must be ready.")
+    { DefaultInWords = "90%" };
 
     private static readonly Field<long> ReadyWithinViews = new("within", Applies.Always,
         Scalars.WholeNumberIn(1, 1_000_000),
-        "Number of views for which a block's readiness signal counts. Default 1000.");
+        "Number of views for which a block's readiness signal counts.")
+    { DefaultInWords = "1000" };
 
     private static readonly Field<FlagFlip> Flips = new("flips", Applies.Always, Choices.Define("an activation rule",
         [("when-known", FlagFlip.WhenKnown), ("at-height", FlagFlip.AtHeight)]),
-        "When the new rules apply: when-known, once a node knows that the boundary has passed, as in flow-go's code; "
-        + "at-height, from the boundary on, as its comments describe. Default when-known.");
+        "When the new rules apply: when-known, once a node knows that the boundary has passed, as in flow-go's "
+        + "code; at-height, from the boundary on, as its comments describe.")
+    { DefaultInWords = "when-known" };
 
     public static readonly IReadOnlyList<StrategyKind> Kinds =
     [
@@ -197,7 +202,7 @@ internal static class RoleStopsFormat
 {
     private const ulong MaxBlocks = 1_000_000_000;
 
-    private static readonly ScalarShape<StopRange> Blocks = new("a number of blocks, or a range such as 0..300",
+    internal static readonly ScalarShape<StopRange> Blocks = new("a number of blocks, or a range such as 0..300",
         ParseRange, () => new JsonObject
         {
             ["anyOf"] = new JsonArray(
@@ -256,7 +261,8 @@ internal static class SporkFormat
     private static readonly Field<SimDuration> Preparation = new("preparation", Applies.Always,
         Scalars.Duration(SimDuration.Zero, Year),
         "For a spork: the time from the stop until the new root snapshot is available. The swap-delay under "
-        + "'operators' is added for each node. Default 0s.");
+        + "'operators' is added for each node.")
+    { DefaultInWords = "0s" };
 
     public static readonly Field<SimDuration> InStudy = new("spork-preparation", Applies.UnderSpork,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(30 * 86_400)),

@@ -19,7 +19,8 @@ internal static class UpgradeFormat
         "The nodes that start with it.", isRequired: true);
 
     private static readonly Field<long> InitialChance = new("chance", Applies.Always, Scalars.Percent,
-        "Probability that each of these nodes starts with it, drawn per node and seed. Default 100%.");
+        "Probability that each of these nodes starts with it, drawn per node and seed.")
+    { DefaultInWords = "100%" };
 
     private static readonly Field<IReadOnlyList<WrittenInitial>> Initial = new("initial", Applies.Always,
         new ListShape<WrittenInitial>("a list of images with their nodes", new Section<WrittenInitial>(
@@ -61,19 +62,21 @@ internal static class UpgradeFormat
     private static readonly Field<IReadOnlyList<WrittenSpecified>> Specified = new("specified", Applies.Always,
         SpecifiedFormat.Shape,
         "Which image defines the correct execution result from which height or version on, for counting divergence; "
-        + "before that, the first image does. Default the upgrades that the chain accepts from governance, or else the "
-        + "first image throughout.");
+        + "before that, the first image does.")
+    { DefaultInWords = "the upgrades that the chain accepts from governance, or else the first image throughout" };
 
     private static readonly Field<bool> HasNetworkReference = new("reference", Applies.Always,
         Choices.Define("a reference", [("specified", false), ("network", true)]),
-        "What defines the correct result. specified: the rules under 'specified'. network, under 'rolling' only: the "
-        + "rules of the sealed result, or of the largest group of execution nodes at a height that is never sealed. "
-        + "Default network where it is allowed and an image has 'behaviours', or else specified.");
+        "What defines the correct result. specified: the rules under 'specified'. network, under 'rolling' only: "
+        + "the rules of the sealed result, or of the largest group of execution nodes at a height that is never "
+        + "sealed.")
+    { DefaultInWords = "network where it is allowed and an image has 'behaviours', or else specified" };
 
     private static readonly Field<bool> DrawsChunksByHeight = new("affected-chunks", Applies.Always,
         Choices.Define("a way to draw chunks", [("by-block", false), ("by-height", true)]),
-        "How the chunks that behaviours and bugs affect are drawn. by-block: by the block's ID. by-height: by height "
-        + "and chunk index, so that all sets of a seed meet the same ones. Default by-block.");
+        "How the chunks that behaviours and bugs affect are drawn. by-block: by the block's ID. by-height: by "
+        + "height and chunk index, so that all sets of a seed meet the same ones.")
+    { DefaultInWords = "by-block" };
 
     public static readonly Section<WrittenUpgrade> Section = SectionOf(StrategyFormat.Kinds);
 

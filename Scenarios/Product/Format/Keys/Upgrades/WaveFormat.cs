@@ -10,7 +10,8 @@ internal static class WaveFormat
 
     private static readonly Field<SimDuration> Soak = new("soak", Applies.Always,
         Scalars.Duration(SimDuration.Zero, SimDuration.FromSeconds(366 * 86_400)),
-        "Soak time: the pause after the wave's last restart. Default 0s.");
+        "Soak time: the pause after the wave's last restart.")
+    { DefaultInWords = "0s" };
 
     public static readonly IReadOnlyList<WaveKind> Kinds =
     [

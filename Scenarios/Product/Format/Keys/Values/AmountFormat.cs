@@ -73,7 +73,8 @@ internal static class AmountFormat
 
     public static readonly ScalarShape<string> Metric = new("a metric",
         text => PeriodFormat.Parse(text, WholeRunMetric.Parse), () => WholeRunMetric.Schema(isPartial: false),
-        write: name => name);
+        write: name => name)
+    { InReference = "[a metric](metrics.md)" };
 
     /// <summary>Parses a duration, a number or a percentage.</summary>
     public static readonly ScalarShape<Amount> AmountShape = new("an amount such as 20ms, 0.5 or 1%",
