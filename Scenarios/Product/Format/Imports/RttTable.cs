@@ -275,7 +275,7 @@ internal sealed class RttTable
     /// <summary>Whether a cell is empty, or says that nothing was measured.</summary>
     public static bool IsPlaceholder(YamlScalar cell) => NoValue.IsMatch(cell.Text);
 
-    private static void RejectWider(IReadOnlyList<YamlScalar> row, int width)
+    internal static void RejectWider(IReadOnlyList<YamlScalar> row, int width)
     {
         if (row.Skip(width).Any(IsNumber))
             throw row[0].At.Error(FormattableString.Invariant(

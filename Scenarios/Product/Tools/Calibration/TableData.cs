@@ -1,5 +1,5 @@
 using System.Text;
-using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 
@@ -21,11 +21,6 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
 
     private const int MinGoodRows = 5;
 
-    /// <summary>Larger numbers of milliseconds are timestamps, not round-trip times.</summary>
-    private const double MaxRoundTripMs = 60_000;
-
-    private static readonly string[] RoundTripNames = ["rtt", "rtt ms", "ping", "ping ms", "ms"];
-
     /// <summary>The names of the columns that identify a ping's network path; one column of each group is
     /// used.</summary>
     private static readonly string[][] PathColumnNames =
@@ -34,12 +29,6 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
         ["host", "hostname", "target", "destination", "dest", "dst", "to", "address", "addr", "ip"],
         ["peer", "peer id", "remote", "server", "endpoint", "path", "route", "link"],
     ];
-
-    private static readonly Regex TrailingUnit = new(@" ?ms\z");
-
-    /// <summary>Matches the unit as a word of a heading: <c>latency(ms)</c>, <c>avg_ms</c>, <c>delayMs</c>.</summary>
-    private static readonly Regex InMilliseconds = new(
-        @"(?:(?<![\p{L}0-9])|(?<=\p{Ll})(?=M))(?i:ms|msecs?|millis|millise[ck]\p{L}*)(?!\p{L})");
 
     /// <summary>Reads one row; null until a heading is found.</summary>
     private Action<IReadOnlyList<YamlScalar>>? readRow;
@@ -243,61 +232,44 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     private Action<IReadOnlyList<YamlScalar>>? TryCreatePingReader(
         IReadOnlyList<YamlScalar> names, IEnumerable<IReadOnlyList<YamlScalar>> below)
     {
-        int namedColumn = FindColumn(names, RoundTripNames);
-        int column = namedColumn >= 0 ? namedColumn : FindOnlyColumnInMilliseconds(names, below);
-        if (column < 0) return null;
-        // The unit alone does not prove that these are pings, so the report says which column was taken.
-        string source = namedColumn >= 0 ? file.Name : $"{file.Name}, column {Quoted(names[column])}";
+        if (PingColumn.Find(names, below) is not { } column) return null;
+        string source = column.HasDocumentedName ? file.Name : $"{file.Name}, column {Quoted(column.Name)}";
         int[] pathColumns = FindPathColumns(names);
-        string[] unused = [.. names.Where((name, i) => i != column && !pathColumns.Contains(i) && name.Text.Length > 0)
-            .Select(Quoted)];
+        string[] unused = [.. names.Where((name, i) => !column.Covers(i) && !pathColumns.Contains(i))
+            .Where(name => name.Text.Length > 0).Select(Quoted)];
         if (unused.Length > 0)
             use.Ignore(IgnoredAs.NotNeeded, file.Name, $"{file.Name}: {(unused.Length == 1 ? "column" : "columns")} "
                 + $"{Words.List(unused)}; a column that tells paths apart must be named source, host or peer");
         return row =>
         {
-            if (Cell(row, column) is not { Text.Length: > 0 } cell) return;
-            if (RoundTripIn(cell) is { } time)
+            if (Cell(row, column.Index) is not { Text.Length: > 0 } cell) return;
+            double? time;
+            try
             {
-                pings.Add(source, string.Join(" to ", pathColumns.Select(end => Cell(row, end)?.Text)), time);
-                goodRows++;
+                RttTable.RejectWider(row, names.Count);
+                time = column.Read(cell);
             }
-            else use.Ignore(IgnoredAs.NoReplies, file.Name, $"{cell.At}: {cell.Found} is not a round-trip time");
+            catch (ScenarioException error)
+            {
+                RecordDamage(error);
+                return;
+            }
+
+            if (time is null)
+            {
+                use.Ignore(IgnoredAs.NoReplies, file.Name, $"{cell.At}: {cell.Found} is not a round-trip time");
+                return;
+            }
+
+            pings.Add(source, string.Join(" to ", pathColumns.Select(end => Cell(row, end)?.Text)), time.Value);
+            goodRows++;
         };
     }
 
-    /// <summary>The index of the column that has the unit in its heading and round-trip times below, or -1.</summary>
-    /// <exception cref="ScenarioException">There are several.</exception>
-    private static int FindOnlyColumnInMilliseconds(
-        IReadOnlyList<YamlScalar> names, IEnumerable<IReadOnlyList<YamlScalar>> below)
-    {
-        if (HasHeight(names)) return -1;
-        // The units may have their own row below the names.
-        IReadOnlyList<YamlScalar> units = names;
-        if (below.FirstOrDefault() is { } next && FindColumn(next, ["ms"]) >= 0 && FindPathColumns(next) is [])
-            (units, below) = (next, below.Skip(1));
-        // A title may name the unit too, but another heading separates it from the numbers.
-        var data = below.TakeWhile(row => FindColumn(row, RoundTripNames) < 0 && !HasHeight(row) && !row.Any(HasUnit));
-        int[] columns = [.. Enumerable.Range(0, Math.Min(names.Count, units.Count)).Where(column =>
-            HasUnit(units[column]) && data.Any(row => RoundTripIn(Cell(row, column)) is > 0 and < MaxRoundTripMs))];
-        if (columns.Length < 2) return columns.FirstOrDefault(-1);
-        throw names[columns[0]].At.Error($"columns {Words.List([.. columns.Select(column => Quoted(names[column]))])} "
-            + "are in milliseconds; rename the one with the round-trip time of each ping to 'rtt'");
-
-        static bool HasUnit(YamlScalar cell) => InMilliseconds.IsMatch(cell.Text) && RoundTripIn(cell) is null;
-
-        static bool HasHeight(IReadOnlyList<YamlScalar> row) =>
-            FindColumn(row, HeaderList.FieldNames[(int)HeaderField.Height]) >= 0;
-    }
-
-    private static int[] FindPathColumns(IReadOnlyList<YamlScalar> names) =>
+    internal static int[] FindPathColumns(IReadOnlyList<YamlScalar> names) =>
         [.. PathColumnNames.Select(end => FindColumn(names, end)).Where(end => end >= 0)];
 
-    private static double? RoundTripIn(YamlScalar? cell) =>
-        double.TryParse(TrailingUnit.Replace(cell?.Text ?? "", "").Replace(',', '.'), NumberStyles.Float,
-            CultureInfo.InvariantCulture, out double time) && double.IsFinite(time) && time >= 0 ? time : null;
-
-    private static string Quoted(YamlScalar name) => $"'{DataUse.Excerpt(name.Text)}'";
+    internal static string Quoted(YamlScalar name) => $"'{DataUse.Excerpt(name.Text)}'";
 
     /// <summary>
     /// Whether the last row is shorter than the previous one, and so may be truncated. A truncated number would still
@@ -317,7 +289,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
     }
 
     /// <summary>The index of the column with one of the names, or -1.</summary>
-    private static int FindColumn(IReadOnlyList<YamlScalar> header, string[] names) => names
+    internal static int FindColumn(IReadOnlyList<YamlScalar> header, string[] names) => names
         .Select(name => header.TakeWhile(cell => !Suggestions.IsSame(name, cell.Text)).Count())
         .FirstOrDefault(column => column < header.Count, -1);
 

@@ -74,11 +74,40 @@ public sealed class PingTests
         Assert.That(path.Times, Is.EqualTo(Steady(20, 50)));
     }
 
-    [TestCase("host,min_ms,max (ms)\na,20,30\n", "0:1:6: columns 'min_ms' and 'max (ms)' are in milliseconds; rename")]
+    [TestCase("host,min_ms,max (ms)\na,20,30\n", "0:1:6: columns 'min_ms' and 'max (ms)' could each have the")]
     [TestCase("host,latency\na,20\n", "a table of pings with a heading such as 'rtt (ms)'")]
     [TestCase("height,interval_ms\n1,800\n", "no usable data")]
     public void A_table_without_one_clear_column_of_pings_is_refused(string table, string message) =>
         Assert.That(() => FitRun.Read(table), Throws.TypeOf<ScenarioException>().With.Message.Contains(message));
+
+    /// <summary>In a row, {0} counts, and {1}.{2} is the time in milliseconds.</summary>
+    [TestCase("latency (ms)", "{1}.{2}")]
+    [TestCase("Round trip time in ms", "{1}.{2}")]
+    [TestCase("Latency, ms", "{1}.{2}")]
+    [TestCase("seq latency (ms)", "{0} {1}.{2}")]
+    [TestCase("Nr;Latenz, ms", "{0};{1},{2}")]
+    [TestCase("Nr\tLatenz, ms", "{0}\t{1},{2}")]
+    [TestCase("seq,\tlatency (ms)", "{0},\t{1}.{2}")]
+    [TestCase("№;Задержка (мс)", "{0};{1},{2}")]
+    [TestCase("Nr,Latenz (ms)", "{0},\"{1},{2}\"")]
+    [TestCase("Ping #,Latency (ms)", "{0},{1}.{2}")]
+    [TestCase("ping", "{1}.{2}")]
+    [TestCase("elapsed_ms,latency_ms,timeout_ms", "{0}00,{1}.{2},1000")]
+    public void A_table_as_people_save_it_gives_its_pings(string heading, string row) =>
+        Assert.That(FitRun.Read(Table(heading, row)).PingPaths.Single().Times, Is.EqualTo(ThreeDecimals));
+
+    [TestCase("rtt (s),timeout (ms)", "0.0{1}{2},1000", "column 'rtt (s)' is not marked as milliseconds")]
+    [TestCase("rtt_us,interval_ms", "{1}{2},200", "column 'rtt_us' is not marked as milliseconds")]
+    [TestCase("elapsed_ms,latency", "{0}00,{1}.{2}", "column 'latency' is not marked as milliseconds")]
+    [TestCase("# interval 200 ms\nseq,latency", "{0},{1}.{2}", "column 'latency' is not marked as milliseconds")]
+    [TestCase("Ping times in ms\n\nseq,value", "{0},{1}.{2}", "never fall")]
+    [TestCase("timeout (ms),value", "1000,{1}.{2}", "the values of column 'timeout (ms)' never fall")]
+    [TestCase("latency,jitter (ms)", "{1}.{2},1.{2}", "columns 'latency' and 'jitter (ms)' could each")]
+    [TestCase("Latenz (ms)", "{1},{2}", "this line has 2 cells, but the header has 1; write decimal commas in quotes")]
+    [TestCase("host,rtt", "a,{1},{2}", "this line has 3 cells, but the header has 2")]
+    [TestCase("rtt", "9{1}\n\"1,{2}\"", "'1,100' may be 1100 or 1.1")]
+    public void A_table_that_could_be_misread_is_refused(string heading, string row, string message) => Assert.That(
+        () => FitRun.Read(Table(heading, row)), Throws.TypeOf<ScenarioException>().With.Message.Contains(message));
 
     [TestCase("Reply from 192.0.2.1: bytes=32 time<1ms TTL=55\n", nameof(IgnoredAs.TooCoarse))]
     [TestCase("Respuesta desde 192.0.2.1: bytes=32 tiempo<1m TTL=55\n", nameof(IgnoredAs.TooCoarse))]
@@ -113,6 +142,14 @@ public sealed class PingTests
     }
 
     internal static string Example => Log(Linux, "2001:db8::7", Steady(88, 60));
+
+    private static double[] ThreeDecimals => [.. Enumerable.Range(0, 60).Select(i => Microseconds(i) / 1000.0)];
+
+    private static int Microseconds(int ping) => 40_100 + ping % 3 * 1000 + ping * 37 % 100;
+
+    private static string Table(string heading, string row) => $"{heading}\n" + string.Concat(
+        Enumerable.Range(0, 60).Select(i => string.Format(
+            CultureInfo.InvariantCulture, row + "\n", i + 1, Microseconds(i) / 1000, Microseconds(i) % 1000)));
 
     private static double[] Steady(double median, int count) =>
         [.. Enumerable.Range(0, count).Select(i => Math.Round(median + 0.01 * (i * 37 % 100), 2))];

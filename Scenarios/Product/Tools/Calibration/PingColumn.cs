@@ -1,0 +1,144 @@
+using System.Text.RegularExpressions;
+using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
+using Row = System.Collections.Generic.IReadOnlyList<FlowSim.Scenarios.Reading.YamlScalar>;
+
+namespace FlowSim.Scenarios.Calibration;
+
+/// <summary>The column of a table that has the round-trip times of pings, in milliseconds.</summary>
+/// <param name="Name">Its heading.</param>
+/// <param name="Sign">The decimal separator of its numbers.</param>
+internal sealed record PingColumn(int Index, YamlScalar Name, DecimalSign Sign)
+{
+    /// <summary>Larger numbers of milliseconds are timestamps, not round-trip times.</summary>
+    private const double MaxRoundTripMs = 60_000;
+
+    /// <summary>So many pings are in ascending order by a chance of one in 3.6 million.</summary>
+    private const int MinValuesForTrend = 10;
+
+    private static readonly string[] DocumentedNames = ["rtt", "rtt ms"];
+
+    private static readonly Regex TrailingUnit = new(@" ?ms\z");
+
+    /// <summary>Matches the unit as a word of a heading: <c>latency(ms)</c>, <c>avg_ms</c>, <c>delayMs</c>.</summary>
+    private static readonly Regex InMilliseconds = new(
+        @"(?:(?<![\p{L}0-9])|(?<=\p{Ll})(?=M))(?i:ms|мс|msecs?|millis|millise[ck]\p{L}*)(?!\p{L})");
+
+    /// <summary>Matches a heading that may mean a round-trip time, in whatever unit.</summary>
+    private static readonly Regex RoundTripWord = new(
+        @"(?<!\p{L})(rtt|ping(?!\p{L})|laten|delay|round.?trip|response.?time)", RegexOptions.IgnoreCase);
+
+    /// <summary>Whether its heading is <c>rtt</c>. Any other heading does not prove that these are pings.</summary>
+    public bool HasDocumentedName => DocumentedNames.Any(name => Suggestions.IsSame(name, Name.Text));
+
+    /// <summary>How many cells of the heading row its name has.</summary>
+    private int NameCells { get; init; } = 1;
+
+    private string QuotedName => TableData.Quoted(Name);
+
+    /// <summary>Finds the column named <c>rtt</c>, or else the only one that could have pings.</summary>
+    /// <param name="below">The first rows below the heading.</param>
+    /// <returns>Null if the row is not a heading of pings.</returns>
+    /// <exception cref="ScenarioException">It may be one, but the column or its unit is unclear.</exception>
+    public static PingColumn? Find(Row names, IEnumerable<Row> below)
+    {
+        // The units may have their own row below the names.
+        Row? units = below.FirstOrDefault() is { } next && IsRowOfUnits(next) ? next : null;
+        // A title may name the unit too, but another heading separates it from the numbers.
+        Row[] data = [.. below.Skip(units is null ? 0 : 1).TakeWhile(row => !IsHeading(row))];
+        PingColumn[] columns = ListColumns(names, data);
+        if (Array.Find(columns, column => column.HasDocumentedName) is { } named) return named;
+        if (HasHeight(names)) return null;
+
+        PingColumn[] possible = [.. columns.Where(column =>
+            (IsInMilliseconds(column) || RoundTripWord.IsMatch(column.Name.Text))
+            && column.ValuesIn(data).Any(time => time is > 0 and < MaxRoundTripMs))];
+        return possible.Where(column => !NeverFalls([.. column.ValuesIn(data)])).ToArray() switch
+        {
+            [] when possible is [] => null,
+            [] => throw Unclear(possible[0], $"the values of column {possible[0].QuotedName} never fall, like those "
+                + "of a setting or a counter"),
+            [var only] when IsInMilliseconds(only) => only,
+            [var only] => throw only.Name.At.Error($"column {only.QuotedName} is not marked as milliseconds; fit "
+                + "needs a table of pings with a heading such as 'rtt (ms)'"),
+            var several => throw Unclear(several[0],
+                $"columns {Words.List([.. several.Select(column => column.QuotedName)])} could each have the pings"),
+        };
+
+        bool IsInMilliseconds(PingColumn column) => Suggestions.IsSame("ping", column.Name.Text)
+            || HasUnit(column.Name) || (units?.ElementAtOrDefault(column.Index) is { } unit && HasUnit(unit));
+    }
+
+    /// <summary>Whether a cell of the heading row belongs to its name.</summary>
+    public bool Covers(int cell) => cell >= Index && cell < Index + NameCells;
+
+    /// <summary>A cell's round-trip time; null if it has none, as for a lost ping.</summary>
+    /// <exception cref="ScenarioException">Its separator may mark decimals or thousands.</exception>
+    public double? Read(YamlScalar cell)
+    {
+        try
+        {
+            return Parse(cell, Sign);
+        }
+        catch (FormatException ambiguity)
+        {
+            throw cell.At.Error(ambiguity.Message);
+        }
+    }
+
+    private static ScenarioException Unclear(PingColumn column, string problem) =>
+        column.Name.At.Error($"{problem}; rename the column with each ping's round-trip time in milliseconds to 'rtt'");
+
+    /// <summary>The values that choose the column. An ambiguous separator counts as decimal here.</summary>
+    private IEnumerable<double> ValuesIn(Row[] data) => CellsIn(data, Index)
+        .Select(cell => Parse(cell, Sign is DecimalSign.Unknown ? SignIfDecimal(cell) : Sign)).OfType<double>();
+
+    private static double? Parse(YamlScalar cell, DecimalSign sign) =>
+        double.TryParse(Numeral.Normalize(TrailingUnit.Replace(cell.Text, ""), sign), NumberStyles.Float,
+            CultureInfo.InvariantCulture, out double time) && double.IsFinite(time) && time >= 0 ? time : null;
+
+    /// <summary>The decimal separator of a column. Pings often have three decimals, which look like thousands. They are
+    /// taken for decimals if most values have them.</summary>
+    private static DecimalSign SignOf(YamlScalar[] cells)
+    {
+        if (TableText.DecimalSeparatorIn(cells) is var revealed and not DecimalSign.Unknown) return revealed;
+        YamlScalar[] numbers = [.. cells.Where(IsNumber)];
+        YamlScalar[] separated = [.. numbers.Where(cell => cell.Text.AsSpan().ContainsAny('.', ','))];
+        return separated.Length > 0.9 * numbers.Length ? SignIfDecimal(separated[0]) : DecimalSign.Unknown;
+    }
+
+    private static DecimalSign SignIfDecimal(YamlScalar cell) =>
+        cell.Text.Contains(',') ? DecimalSign.Comma : DecimalSign.Point;
+
+    private static bool IsNumber(YamlScalar cell) => Parse(cell, SignIfDecimal(cell)) is not null;
+
+    private static bool NeverFalls(double[] values) =>
+        values.Length >= MinValuesForTrend && values.SequenceEqual(values.Order());
+
+    private static IEnumerable<YamlScalar> CellsIn(Row[] data, int column) =>
+        data.Where(row => column < row.Count).Select(row => row[column]);
+
+    private static PingColumn[] ListColumns(Row names, Row[] data)
+    {
+        PingColumn[] columns =
+            [.. names.Select((name, index) => new PingColumn(index, name, SignOf([.. CellsIn(data, index)])))];
+        int last = data.Select(row => row.Count).DefaultIfEmpty(names.Count).Max() - 1;
+        if (last >= names.Count - 1 || !Suggestions.IsSame("ms", names[^1].Text)) return columns;
+        // The unit has no numbers below it, so the separator has split a heading such as "Latency, ms".
+        YamlScalar whole = names[last] with { Text = string.Join(' ', names.Skip(last).Select(name => name.Text)) };
+        return [.. columns[..last], columns[last] with { Name = whole, NameCells = names.Count - last }];
+    }
+
+    private static bool IsHeading(Row row) => HasHeight(row)
+        || (!row.Any(IsNumber) && row.Any(cell => HasUnit(cell) || Suggestions.IsSame("rtt", cell.Text)
+            || Suggestions.IsSame("ping", cell.Text) || Suggestions.IsSame("latency", cell.Text)));
+
+    private static bool IsRowOfUnits(Row row) =>
+        row.Any(cell => Suggestions.IsSame("ms", cell.Text)) && TableData.FindPathColumns(row) is [];
+
+    private static bool HasUnit(YamlScalar cell) => InMilliseconds.IsMatch(cell.Text) && !IsNumber(cell);
+
+    /// <summary>Whether a row heads a table of blocks, whose intervals may be in milliseconds too.</summary>
+    private static bool HasHeight(Row row) =>
+        TableData.FindColumn(row, HeaderList.FieldNames[(int)HeaderField.Height]) >= 0;
+}
