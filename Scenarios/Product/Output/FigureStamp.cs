@@ -17,15 +17,21 @@ internal sealed class FigureStamp
     /// <summary>The chunk that ends every PNG file.</summary>
     private static readonly byte[] PngEnd = [0, 0, 0, 0, .. "IEND"u8, 0xAE, 0x42, 0x60, 0x82];
 
+    private const string ScenarioLabel = " scenario ";
+
     private readonly XxHash128 inputs = new();
+
+    /// <summary>Identifies the scenario's text, its files and the build, but not the command or its options.</summary>
+    private readonly string scenarioKey;
 
     public FigureStamp(ScenarioFile file, ScenarioOutcome outcome, byte[] resultJson)
     {
         ScenarioRuns runs = outcome.Source!;
+        scenarioKey = StoredPlan.KeyOf(file, runs.Scenario.NameInFile);
         IEnumerable<ScenarioRuns> variants = runs.Variants.Prepend(runs).Append(runs.Control).OfType<ScenarioRuns>();
         string[] lines =
         [
-            StoredPlan.KeyOf(file, runs.Scenario.NameInFile), $"{outcome.Command}",
+            $"{outcome.Command}",
             // A shard's records lack the views and the timeline.
             .. from variant in variants
                from run in variant.Completed
@@ -41,41 +47,56 @@ internal sealed class FigureStamp
     }
 
     /// <summary>Writes a figure with its stamp.</summary>
-    public void Write(Stream stream, ReadOnlySpan<byte> figure)
+    /// <param name="name">The name of its file.</param>
+    public void Write(Stream stream, string name, ReadOnlySpan<byte> figure)
     {
         bool isPng = figure.EndsWith(PngEnd);
         ReadOnlySpan<byte> content = isPng ? figure[..^PngEnd.Length] : figure;
         stream.Write(content);
-        stream.Write(TrailerFor(content, isPng));
+        stream.Write(TrailerFor(name, content, isPng));
     }
 
-    /// <summary>Whether a file was drawn from these inputs, and has not been altered since.</summary>
+    /// <summary>Whether a file was drawn from these inputs, and has not been altered or renamed since.</summary>
     public bool IsCurrentIn(string path)
     {
-        if (!File.Exists(path)) return false;
+        ReadOnlySpan<byte> figure = ReadIfPossible(path);
+        (string name, bool isPng) = (Path.GetFileName(path), figure.EndsWith(PngEnd));
+        int contentLength = figure.Length - TrailerFor(name, [], isPng).Length;
+        return contentLength > 0 && figure.EndsWith(TrailerFor(name, figure[..contentLength], isPng));
+    }
+
+    /// <summary>Whether a file has the stamp of another scenario or build, whichever command drew it.</summary>
+    public bool IsOutdatedIn(string path)
+    {
+        ReadOnlySpan<byte> figure = ReadIfPossible(path);
+        int trailerLength = TrailerFor("", [], figure.EndsWith(PngEnd)).Length;
+        string trailer = Encoding.ASCII.GetString(figure[Math.Max(0, figure.Length - trailerLength)..]);
+        return trailer.Contains(Build.Executable) && trailer.Contains(ScenarioLabel) && !trailer.Contains(scenarioKey);
+    }
+
+    private static byte[] ReadIfPossible(string path)
+    {
         try
         {
-            ReadOnlySpan<byte> figure = File.ReadAllBytes(path);
-            bool isPng = figure.EndsWith(PngEnd);
-            int contentLength = figure.Length - TrailerFor([], isPng).Length;
-            return contentLength > 0 && figure.EndsWith(TrailerFor(figure[..contentLength], isPng));
+            return File.Exists(path) ? File.ReadAllBytes(path) : [];
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             // The attempt to replace the file reports the reason.
-            return false;
+            return [];
         }
     }
 
     /// <summary>The stamp as a PNG's last chunks, or as a comment in XML.</summary>
-    private byte[] TrailerFor(ReadOnlySpan<byte> content, bool isPng)
+    private byte[] TrailerFor(string name, ReadOnlySpan<byte> content, bool isPng)
     {
         XxHash128 hasher = inputs.Clone();
+        hasher.Append(Encoding.UTF8.GetBytes(name));
         hasher.Append(content);
-        string hash = Convert.ToHexStringLower(hasher.GetCurrentHash());
-        if (!isPng) return Encoding.ASCII.GetBytes($"<!-- {Build.Executable} {hash} -->\n");
+        string stamp = Convert.ToHexStringLower(hasher.GetCurrentHash()) + ScenarioLabel + scenarioKey;
+        if (!isPng) return Encoding.ASCII.GetBytes($"<!-- {Build.Executable} {stamp} -->\n");
         // A PNG chunk is its data's length in four bytes, its type and data, and a CRC of those two.
-        byte[] textChunk = Encoding.ASCII.GetBytes($"tEXt{Build.Executable}\0{hash}"), checksum = new byte[4];
+        byte[] textChunk = Encoding.ASCII.GetBytes($"tEXt{Build.Executable}\0{stamp}"), checksum = new byte[4];
         BinaryPrimitives.WriteUInt32BigEndian(checksum, Crc32.HashToUInt32(textChunk));
         return [0, 0, 0, (byte)(textChunk.Length - "tEXt".Length), .. textChunk, .. checksum, .. PngEnd];
     }

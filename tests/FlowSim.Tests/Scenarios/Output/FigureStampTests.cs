@@ -63,6 +63,27 @@ public sealed class FigureStampTests
         }
     }
 
+    [TestCase("run", "finality", "compare"), TestCase("compare", "compare", "run")]
+    public void Another_commands_figure_stays_only_while_the_scenario_does(string owner, string figure, string other)
+    {
+        using Tiny tiny = new();
+        string[] files = [$"{figure}.png", $"{figure}.svg"];
+        Assert.That(Drawn(tiny, owner, "--figures"), Is.SupersetOf(files));
+        Assert.That(Drawn(tiny, other).Intersect(files), Is.Empty);
+        File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("views: 60", "views: 65"));
+        Assert.That(tiny.Call(other, ["--workers", "1"]).Code, Is.Zero);
+        Assert.That(tiny.DerivedFiles().Keys.Intersect([.. files, .. Both]), Is.EquivalentTo(Both));
+    }
+
+    [Test]
+    public void A_figure_that_was_copied_over_another_is_drawn_again()
+    {
+        using Tiny tiny = new();
+        Drawn(tiny, "run", "--figures");
+        File.Copy(Path.Combine(tiny.Derived, "finality.png"), Path.Combine(tiny.Derived, Both[0]), overwrite: true);
+        Assert.That(Drawn(tiny, "run"), Is.EqualTo(Both));
+    }
+
     [Test]
     public void A_stamped_figure_is_a_valid_file()
     {
