@@ -1,13 +1,12 @@
 using System.CommandLine;
 using System.CommandLine.Completions;
-using System.Text.RegularExpressions;
 using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Commands;
 
 /// <summary>The <c>completion</c> command: prints shell completion scripts.</summary>
 /// <remarks>The scripts query <c>flowsim</c> itself, so they know the installed version's flags.</remarks>
-internal static partial class CompletionVerb
+internal static class CompletionVerb
 {
     /// <summary>The hidden form that the scripts call: <c>flowsim completion ask CURSOR LINE</c>.</summary>
     private const string Ask = "ask";
@@ -85,8 +84,23 @@ internal static partial class CompletionVerb
     public static IEnumerable<CompletionItem> ScenariosIn(ParseResult typed)
     {
         string? file = typed.Tokens.Select(token => token.Value).FirstOrDefault(File.Exists);
-        return file is null ? [] : Names().Matches(File.ReadAllText(file))
-            .Select(name => new CompletionItem(name.Groups[1].Value));
+        if (file is null) return [];
+        try
+        {
+            YamlNode root = YamlText.Parse(InputFile.Read(file, file, message => new ScenarioException(message)));
+            return
+            [
+                .. from scenario in ((root as YamlMapping)?.Find("scenarios") as YamlList)?.Items ?? []
+                   let name = (scenario as YamlMapping)?.Find("name")
+                   where name is not null && Scalars.Name.Accepts(name)
+                   select new CompletionItem(Scalars.Name.Read(name)),
+            ];
+        }
+        catch (ScenarioException)
+        {
+            // The command itself reports what is wrong with the file.
+            return [];
+        }
     }
 
     private static IEnumerable<string> ListCompletions(RootCommand root, string line, int position)
@@ -97,8 +111,4 @@ internal static partial class CompletionVerb
         return root.Parse(line).GetCompletions(position).Select(item => item.Label)
             .Where(word => isOption || word is not ['-' or '/', ..]).Distinct();
     }
-
-    /// <summary>Matches scenario names. Set and condition names are indented further, so they do not match.</summary>
-    [GeneratedRegex(@"^(?:  )?- name: *([\p{Ll}\p{Lo}\p{Nd}.-]+)", RegexOptions.Multiline)]
-    private static partial Regex Names();
 }

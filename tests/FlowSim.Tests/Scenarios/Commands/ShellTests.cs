@@ -17,6 +17,17 @@ public sealed class ShellTests
         else Assert.That(words, Has.Some.EqualTo(expected));
     }
 
+    [TestCase("scenarios:\n    -   question: Why?\n        name: 'first'\n    - { name: second }", "first second")]
+    [TestCase("scenarios:\n- name: first\n  sets:\n  - name: base", "first")]
+    [TestCase("scenarios: [", "")]
+    public void Scenarios_are_completed_however_the_file_is_laid_out(string text, string names)
+    {
+        using Tiny tiny = new(text);
+        string line = $"flowsim run {tiny.Scenario} --scenario ";
+        string[] words = Call("completion", "ask", $"{line.Length}", line).Output.Split('\n');
+        Assert.That(string.Join(' ', words.Intersect(["first", "second", "base"])), Is.EqualTo(names));
+    }
+
     [Test]
     [Platform(Exclude = "Win")]
     [Long]
