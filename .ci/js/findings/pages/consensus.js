@@ -29,7 +29,7 @@ function integralGain(s) {
   s.table(['Controller', 'Time until back on schedule', 'Overshoot'], () => [
     ['shipped', '`KI` 0.6, as in flow-go'], ['lower-gain', '`KI` 0.06'], ['no-integrator', '`KI` 0'],
     ['anti-windup', 'A new controller that caps its integral term (not in flow-go)'],
-  ].map(([set, label]) => [label, `${hundredths(rule.estimate('recovery-time', set, 'outage'))} s`,
+  ].map(([set, label]) => [label, `${whole(rule.estimate('recovery-time', set, 'outage'))} s`,
     `${tenths(rule.estimate('overshoot', set, 'outage'))} s`]));
   s.fill`20 nodes recovers from a one-minute outage, in ${rule.seeds} runs`;
   s.claim('none of the three alternatives to 0.6 raised the median latency',
