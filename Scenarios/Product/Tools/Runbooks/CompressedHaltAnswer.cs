@@ -3,7 +3,8 @@ using FlowSim.Scenarios.Planning;
 namespace FlowSim.Scenarios.Runbooks;
 
 /// <summary>Answers whether the network halts, for an upgrade whose window is so long that the simulation compresses
-/// time. Restarts overlap more often in such runs, so it adds closed-form estimates.</summary>
+/// time. Restarts overlap more often in such runs, so it adds closed-form estimates. An HCU has its
+/// <see cref="HaltRisk"/> instead.</summary>
 /// <param name="planned">The outcome of the planned upgrade in the compressed window.</param>
 internal sealed class CompressedHaltAnswer(RunbookRequest request, RunbookResult planned, Preparations estimates)
 {
@@ -35,19 +36,9 @@ internal sealed class CompressedHaltAnswer(RunbookRequest request, RunbookResult
         : "Possibly, and without recovering: that happened in "
         + FormattableString.Invariant($"{planned.StuckRunCount} of {Words.Count(planned.Runs.Count, "run")}.");
 
-    private string DescribeEstimate()
-    {
-        if (request.Strategy is ByHeight) return DescribeSealingRisk();
-        return estimates.KeepsConsensusQuorum
-            ? $"{UnlikelyOpening}The limit on offline consensus nodes keeps their quorum."
-            : DescribeStallRisk();
-    }
-
-    /// <summary>A sentence on the probability that an HCU halts sealing. The runbook uses <see cref="HaltRisk"/>
-    /// instead.</summary>
-    private string DescribeSealingRisk() => $"The probability that sealing halts in {window} is "
-        + $"{Preparations.Percent(estimates.SealingHaltChance)}, if the new rules "
-        + FormattableString.Invariant($"change 1 chunk in {1 / ByHeight.DefaultChangedShare:N0}.");
+    private string DescribeEstimate() => estimates.KeepsConsensusQuorum
+        ? $"{UnlikelyOpening}The limit on offline consensus nodes keeps their quorum."
+        : DescribeStallRisk();
 
     private string DescribeStallRisk() => estimates.StallChance < NegligibleChance
         ? $"{UnlikelyOpening}The probability that too many consensus nodes restart at the same time is "

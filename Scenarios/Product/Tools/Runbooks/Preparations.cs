@@ -149,27 +149,6 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
         select ("Restart in batches",
             $"{ofOperator.Key} may have at most {limits} offline at a time, or the network may stall.");
 
-    /// <summary>
-    /// The probability that sealing halts if verification nodes restart throughout the upgrade window. It assumes that
-    /// <see cref="ByHeight.DefaultChangedShare"/> of the chunks change. Superseded by <see cref="HaltRisk"/>.
-    /// </summary>
-    public double SealingHaltChance
-    {
-        get
-        {
-            int total = inventory.NodesOf(Role.Verification).Count(),
-                restarting = plan.RestartingNodes(Role.Verification).Count;
-            int half = restarting / 2, early = total - restarting;
-            double offline = restarting * Math.Min(0.5, MeanDowntimeSeconds / request.Window.TotalSeconds);
-            // The share of chunks whose verifiers all have the wrong version or are offline, averaged over the window.
-            double unverified = Enumerable.Range(0, half + 1)
-                .Average(changed => (ChanceAllVerifiersAmong(early + changed + (int)offline, total)
-                    + ChanceAllVerifiersAmong(half - changed, total)) / 2);
-            return 1 - Math
-                .Exp(-chunksPerSecond * request.Window.TotalSeconds * unverified * ByHeight.DefaultChangedShare);
-        }
-    }
-
     /// <summary>An upper bound on the probability that simultaneous restarts of consensus nodes stall finalization.
     /// Each node restarts at a random time.</summary>
     public double StallChance

@@ -43,7 +43,6 @@ public sealed class BriefOfDaysTests
     }
 
     /// <summary>Nothing that minutes show is said of days.</summary>
-    [TestCase("hcu", "The probability that sealing halts in 14 days is 98 %")]
     [TestCase("rolling", "Unlikely, if all goes as planned. The limit on offline consensus nodes keeps their quorum.")]
     [TestCase("protocol-version", "Unlikely, if all goes as planned. The limit on offline consensus nodes")]
     [TestCase("spork", "Yes, as planned: no new blocks for about 14 days.")]
