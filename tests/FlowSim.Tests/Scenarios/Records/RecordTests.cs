@@ -116,6 +116,23 @@ public sealed class RecordTests
     public void A_tail_is_noticed() => Assert.That(IsRefused([.. Bytes, (byte)'\n']), Is.True);
 
     [Test]
+    public void Only_a_runs_own_unaltered_record_counts_as_cached()
+    {
+        RecordStore store = new(folder, damaged.Add);
+        Assert.That(store.HasIntact(Id), Is.False);
+        store.Publish(Record());
+        Assert.That(store.HasIntact(Id), Is.True);
+        Assert.That(RecordText.IsIntact(Bytes, "cd34"), Is.False, "another run's record");
+        byte[] altered = [.. Bytes];
+        altered[altered.Length / 2] ^= 1;
+        foreach (byte[] content in (byte[][])[altered, Bytes[..^10], []])
+        {
+            File.WriteAllBytes(store.PathOf(Id), content);
+            Assert.That(store.HasIntact(Id), Is.False);
+        }
+    }
+
+    [Test]
     public void A_damaged_record_is_set_aside_and_can_be_made_again()
     {
         RecordStore store = new(folder, damaged.Add);
