@@ -17,9 +17,11 @@ internal static class ShortTailText
     }
 
     /// <summary>The note of a plot; null if all runs are long enough.</summary>
-    public static string? Caption(ScenarioResult result)
+    /// <param name="keys">The quantiles that the plot draws; null for those of Results.</param>
+    public static string? Caption(ScenarioResult result, IEnumerable<EstimateKey>? keys = null)
     {
-        string[] sets = [.. KeysInResults(result).Where(key => Find(result, key) is not null).Select(key => key.Set)];
+        keys ??= KeysInResults(result);
+        string[] sets = [.. keys.Where(key => Find(result, key) is not null).Select(key => key.Set)];
         if (sets is []) return null;
         return $"The runs of {Strings.Capped(sets.Distinct(), "and")} are too short for a latency's high quantiles.";
     }

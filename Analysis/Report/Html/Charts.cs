@@ -164,7 +164,11 @@ internal sealed record Distribution(string Title, IReadOnlyList<double> Shares, 
     : Chart;
 
 /// <summary>One latency curve: each quantile's median over runs, up to the first censored quantile.</summary>
-internal sealed record LatencyCurve(Series Series, IReadOnlyList<double> Seconds);
+internal sealed record LatencyCurve(Series Series, IReadOnlyList<double> Seconds)
+{
+    /// <summary>The estimate at which the curve ends; null if it has no runs.</summary>
+    internal EstimateKey? P99 { get; init; }
+}
 
 /// <summary>A cell of a heatmap; its share is null without runs.</summary>
 internal sealed record HeatCell(double? Share, string Text, string Note, string Story);

@@ -93,7 +93,8 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
             double margin = comparison?.Metrics.FirstOrDefault(compared => compared.Metric.Name == metric)?.Margin ?? 0;
             double middle = (min + max) / 2;
             double from = min < 0 ? middle - margin : Math.Max(0, middle - margin);
-            return [Scale * from, Scale * (middle + margin)];
+            double until = Formatter.IsShare && max <= 1 ? Math.Min(1, middle + margin) : middle + margin;
+            return [Scale * from, Scale * until];
         }
     }
 

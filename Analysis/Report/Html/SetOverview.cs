@@ -225,8 +225,9 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         ChartRow row = new ChartRow(series.Name, "", []).WithProblems(SymptomLabel.InLegend(result, set, condition));
         row = SetBadge.WithRank(result, set, row);
         string remark = isTested ? ChartRow.JoinRemarks(row.Badge, row.Problems) : ContrastText.NotTested;
-        return CurveOf(remark is "" ? series : series with { Name = $"{series.Name} ({remark})" },
+        LatencyCurve curve = CurveOf(remark is "" ? series : series with { Name = $"{series.Name} ({remark})" },
             isTested ? RunsOf(set, condition) : null);
+        return isTested ? curve with { P99 = new(ArrivalObserver.FinalP99.Name, set, condition) } : curve;
     }
 
     private static LatencyCurve CurveOf(Series series, SetSample? set)

@@ -48,7 +48,9 @@ internal static class SweepPicture
         string title = isOfStalls ? "Longest stall or pause over 10 s, in the worst run" : Capitalized(first.Topic);
         bool isPercent = first.Size.Notation.Unit is "%";
         string unit = isPercent ? "%" : "s";
-        return SweepCurves.Build(result, title, isOfStalls ? "stall or pause (s)" : unit, MarkOfSample);
+        return SweepCurves.Build(result, title, isOfStalls ? "stall or pause (s)" : unit, MarkOfSample) is { } chart
+            ? chart with { Facets = [.. chart.Facets.Select(facet => facet with { Metric = first.Metric })] }
+            : null;
 
         Mark? MarkOfSample(ScopedRuns sample)
         {

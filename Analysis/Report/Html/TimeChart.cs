@@ -79,7 +79,10 @@ internal sealed record Pen(string Look, int? Colour = null)
     public static readonly Pen Chain = new("chain"), Sealed = new("sealed"), OldImage = new("old-image"),
         NewImage = new("new-image"), Diverged = new("diverged"), Idle = new("idle");
 
-    public static Pen OfSet(Series series) => new("set", series.Colour);
+    /// <summary>Tells apart the pens of sets that have the same colour.</summary>
+    internal string SetName { get; private init; } = "";
+
+    public static Pen OfSet(Series series) => new("set", series.Colour) { SetName = series.Name };
 }
 
 /// <summary>One line of a <see cref="TimeChart"/>.</summary>

@@ -76,7 +76,7 @@ internal sealed class MetricFormatter
 
     private string MeanOrRate => RateMetrics.Find(metric.Name) is null ? "mean" : "rate";
 
-    private bool IsShare => metric.Unit is "share";
+    internal bool IsShare => metric.Unit is "share";
 
     private bool IsUnitInName => DisplayName.Split(' ').Contains(metric.Unit);
 

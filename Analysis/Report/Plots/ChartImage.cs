@@ -32,19 +32,14 @@ internal abstract record ChartImage : PlotImage
     /// <summary>Draws the named series side by side, and returns where they end.</summary>
     private protected double DrawLegend(PlotCanvas canvas, IEnumerable<Series> all, double y, bool hasLines = false)
     {
-        double symbolWidth = hasLines ? 110 : 34, x = PageMargin, bottom = y;
+        Legend legend = new(canvas, PageMargin, y, ContentWidth);
         foreach (Series series in all.Where(series => series.Name.Length > 0))
-        {
-            string name = WithDescription(series.Name);
-            double width = symbolWidth + PlotCanvas.WidthOf(name);
-            if (x + width > PageMargin + ContentWidth) (x, y) = (PageMargin, bottom);
-            if (hasLines)
-                canvas.Curve([(x + 12, y + LineHeight / 2), (x + symbolWidth - 8, y + LineHeight / 2)], series.Colour);
-            canvas.Mark(x + 12, y + LineHeight / 2, series.Colour);
-            bottom = canvas.Paragraph(name, x + symbolWidth, y, ContentWidth - symbolWidth);
-            x += width + Gap;
-        }
-
-        return bottom + 12;
+            legend.AddSeries(WithDescription(series.Name), series.Colour, hasLines);
+        return legend.Bottom + 12;
     }
+
+    /// <summary>The labels of the series' lines, in the order in which those were drawn.</summary>
+    private protected IEnumerable<LineLabel> LineLabelsOf(IEnumerable<Series> all) =>
+        all.Select((series, line) => new LineLabel(
+            line, series.Name is "" ? [] : [WithDescription(series.Name)], PlotCanvas.ColorOf(series.Colour)));
 }

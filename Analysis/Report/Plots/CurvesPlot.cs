@@ -16,7 +16,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
     internal override IEnumerable<string> Footnotes => ListLegendNotes(Facets)
         .Concat(KeyLegend.Describe(string.Concat(Facets.SelectMany(facet => facet.Marks).Select(mark => mark.Sign))));
 
-    /// <summary>A single panel has room to label its lines directly. Several share a legend.</summary>
+    /// <summary>A single panel may have room to label its lines directly. Several share a legend.</summary>
     private bool HasOnePanel => Facets.Count() == 1;
 
     private int ColumnCount => Charts.Max(chart => chart.Facets.Count) switch
@@ -46,8 +46,11 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
         }
 
         if (problems is []) return y;
-        string key = string.Join("  ", problems.Select((text, i) => $"[{FootnoteLetters(i)}] {text}."));
-        return canvas.Paragraph($"Runs with problems:  {key}", PageMargin, y, ContentWidth, NodeGlyphs.BadColor) + 8;
+        Legend key = new(canvas, PageMargin, y, ContentWidth);
+        foreach (string entry in problems.Select((text, i) => $"[{FootnoteLetters(i)}] {text}.")
+            .Prepend("Runs with problems:"))
+            key.AddText(entry, NodeGlyphs.BadColor);
+        return key.Bottom + 8;
 
         static Facet WithChartTitle(Curves chart) =>
             chart.Facets[0] with { Title = $"{chart.Title}, {chart.Facets[0].Title}".TrimEnd(',', ' ') };
@@ -77,8 +80,10 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
         y.DrawVertical(canvas, facet.Axis, left, right);
         if (facet.Band is { } band && y.Between(band.Low, band.High) is var (from, to))
             canvas.Box(left, right, to, from, BandColor);
-        DrawMarks(canvas, chart, facet, levels, x, y);
+        PointLabels labels = DrawMarks(canvas, chart, facet, levels, x, y);
         double end = DrawLevels(canvas, levels, x, y.From);
+        if (HasOnePanel && !labels.TryWrite(LineLabelsOf(chart.Series)))
+            end = DrawLegend(canvas, chart.Series, end + 8);
         return facet.Notes
             .Aggregate(end, (at, note) => canvas.Paragraph(note, panelLeft, at, width, NodeGlyphs.SoftInk));
     }
@@ -105,7 +110,8 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
         return canvas.Write(PlotCanvas.Wrap(levels.Title, width), x.From + width / 2, end + 4, Alignment.UpperCenter);
     }
 
-    private void DrawMarks(PlotCanvas canvas, Curves chart, Facet facet, LevelAxis levels, Scale x, Scale y)
+    /// <summary>Draws the intervals, lines and marks, and returns the room that they leave for labels.</summary>
+    private PointLabels DrawMarks(PlotCanvas canvas, Curves chart, Facet facet, LevelAxis levels, Scale x, Scale y)
     {
         // At a named level, the series stand side by side. At a number they do not, as they would seem to have other
         // values.
@@ -116,18 +122,23 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
                       from mark in row.Marks
                       let at = x.At(levels.Positions[level]) + spacing * (mark.Series - (chart.Series.Count - 1) / 2.0)
                       select (Mark: mark, Level: level, X: at, Y: y.At(mark.Value))).ToArray();
+        PointLabels labels = new(canvas, x, y, [.. points.Select(point => (point.X, point.Y))]);
         foreach (var point in points)
         {
             Color color = PlotCanvas.ColorOf(chart.Series[point.Mark.Series].Colour);
-            if (y.IntervalOf(point.Mark) is var (low, high)) canvas.Whisker(point.X, low, point.X, high, color);
-            // Nothing lies between two names, so no line joins them.
-            if (levels.Stops[point.Level].Value is null) continue;
-            var earlier = points.Where(entry => entry.Mark.Series == point.Mark.Series && entry.Level < point.Level);
-            foreach (var before in earlier.TakeLast(1))
-                canvas.Curve([(before.X, before.Y), (point.X, point.Y)], chart.Series[point.Mark.Series].Colour);
+            if (y.IntervalOf(point.Mark) is var (low, high)) labels.DrawWhisker(point.X, low, point.X, high, color);
         }
 
-        PointLabels labels = new(canvas, x, y, [.. points.Select(point => (point.X, point.Y))]);
+        foreach ((int i, Series series) in chart.Series.Index())
+        {
+            // Nothing lies between two names, so no line joins them.
+            (double X, double Y)[] corners = [.. points
+                .Where(point => point.Mark.Series == i && levels.Stops[point.Level].Value is not null)
+                .Select(point => (point.X, point.Y))];
+            foreach (var (from, to) in corners.Zip(corners.Skip(1))) canvas.Curve([from, to], series.Colour);
+            labels.Avoid(corners);
+        }
+
         foreach ((Mark mark, _, double markX, double markY) in points)
         {
             // A mark grows with those that cover it, so that equal values stay visible.
@@ -139,10 +150,6 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
             labels.Write(mark.Sign + footnote, markX, markY, footnote is "" ? Colors.Black : NodeGlyphs.BadColor);
         }
 
-        if (!HasOnePanel) return;
-        for (int series = 0; series < chart.Series.Count; series++)
-            labels.Avoid([.. points.Where(point => point.Mark.Series == series).Select(point => (point.X, point.Y))]);
-        labels.WriteOnLines([.. chart.Series.Select(series =>
-            ((string[])[WithDescription(series.Name)], PlotCanvas.ColorOf(series.Colour)))]);
+        return labels;
     }
 }

@@ -21,26 +21,25 @@ internal sealed record DistributionPlot(Distribution Chart) : ChartImage
     private protected override double Paint(PlotCanvas canvas)
     {
         double top = canvas.Paragraph(Chart.Title, PageMargin, 8, ContentWidth) + 8;
-
-        // The lines are labelled directly, so the legend has only the sets without a line.
-        top = DrawLegend(canvas, Chart.Curves.Where(curve => curve.Seconds is []).Select(curve => curve.Series), top);
         Scale y = new([0, 100], top + 520, top, room: 0.03);
         Scale x = new(Chart.Curves.SelectMany(curve => curve.Seconds), 130, Width - 50);
         y.DrawVertical(canvas, "percentile", x.From, x.To);
         double end = x.DrawHorizontal(canvas, "finality latency (s)", top, y.From, ContentWidth);
-        PointLabels labels = new(canvas, x, y, []);
-        foreach ((Series series, IReadOnlyList<double> seconds) in Chart.Curves)
+        (double X, double Y)[][] lines = [.. Chart.Curves.Select(curve =>
+            curve.Seconds.Zip(Chart.Shares, (time, share) => (x.At(time), y.At(100 * share))).ToArray())];
+        int[] styles = PlotCanvas.DistinctStyles([.. Chart.Curves.Select(curve => curve.Series.Colour)]);
+        PointLabels labels = new(canvas, x, y, lines.SelectMany(MarkedPoints));
+        foreach (((double X, double Y)[] line, int style) in lines.Zip(styles))
         {
-            (double X, double Y)[] points =
-                [.. seconds.Zip(Chart.Shares, (time, share) => (x.At(time), y.At(100 * share)))];
-            canvas.Curve(points, series.Colour);
-            labels.Avoid(points);
-            foreach (var point in points.Where((_, i) => MarkedPerMille.Contains(Math.Round(1000 * Chart.Shares[i]))))
-                canvas.Mark(point.X, point.Y, series.Colour);
+            canvas.Curve(line, style);
+            labels.Avoid(line);
+            foreach (var point in MarkedPoints(line)) canvas.Mark(point.X, point.Y, style);
         }
 
-        labels.WriteOnLines([.. Chart.Curves.Select(curve =>
-            ((string[])[WithDescription(curve.Series.Name)], PlotCanvas.ColorOf(curve.Series.Colour)))]);
-        return end + 8;
+        Series[] series = [.. Chart.Curves.Zip(styles, (curve, style) => curve.Series with { Colour = style })];
+        return labels.TryWrite(LineLabelsOf(series)) ? end + 8 : DrawLegend(canvas, series, end + 8, hasLines: true);
     }
+
+    private IEnumerable<(double X, double Y)> MarkedPoints((double X, double Y)[] line) =>
+        line.Where((_, i) => MarkedPerMille.Contains(Math.Round(1000 * Chart.Shares[i])));
 }

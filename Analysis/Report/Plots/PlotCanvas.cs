@@ -27,6 +27,11 @@ internal sealed class PlotCanvas(Plot plot)
 
     public static Color ColorOf(int series) => SetStyle.Of(StyleOf(series)).Color;
 
+    /// <summary>The styles for the series of one panel. Colours repeat among many sets, so if two would share one, all
+    /// are numbered by their place instead. Grey then goes to the baseline, or else is used last.</summary>
+    public static int[] DistinctStyles(int[] series) => series.DistinctBy(ColorOf).Count() == series.Length ? series
+        : [.. series.Select((_, i) => (StyleOf(series[0]) == 0 ? i : i + 1) % Math.Max(SetStyle.Count, series.Length))];
+
     /// <summary>The index of a series' style. Sets count from 0 upwards, and other series from -1 downwards. No figure
     /// has both, so they share their styles.</summary>
     private static int StyleOf(int series) => series < 0 ? -series - 1 : series;

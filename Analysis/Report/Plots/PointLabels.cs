@@ -2,9 +2,9 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Puts each label of a panel in the nearest free place, with a leader line to its point. Lines and intervals
-/// are sampled into points, and the places on a grid are ranked by their distance and by the samples that they cover.
-/// All lengths are in pixels, and y grows downwards.</summary>
+/// <summary>Puts each label of a panel in the nearest free place: beside its line, or with a leader line to its point.
+/// Lines and intervals are sampled into points, and the places on a grid are ranked by their distance and by the
+/// samples that they cover. All lengths are in pixels, and y grows downwards.</summary>
 internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerable<(double X, double Y)> points)
 {
     private const double PointMargin = 14, MaxWidth = 420, NarrowWidth = 200;
@@ -15,8 +15,14 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
     /// <summary>How much further a label goes to uncover one sample of a line.</summary>
     private const double CostPerCoveredSample = 50;
 
-    /// <summary>From this distance on, a point cannot be taken for one of another line.</summary>
-    private const double SafeDistance = 3 * PointMargin;
+    /// <summary>The distances of a label from its line, and by how much any other line must be further.</summary>
+    private const double MinLineDistance = 9, MaxLineDistance = 24, MinLead = 8;
+
+    /// <summary>From this lead on, a label cannot be taken for that of another line.</summary>
+    private const double SafeLead = 40;
+
+    /// <summary>The eye loses a longer leader line among the curves.</summary>
+    private const double MaxLeaderLength = 240;
 
     private readonly List<Place> pointAreas =
         [.. points.Select(point =>
@@ -27,7 +33,7 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
     /// <summary>The samples of the intervals and lines that labels keep clear of if they can.</summary>
     private readonly CoverageGrid drawnSamples = new(x, y);
 
-    /// <summary>The samples of each avoided line, from left to right.</summary>
+    /// <summary>The samples of each avoided line.</summary>
     private readonly List<(double X, double Y)[]> lines = [];
 
     /// <summary>Draws a confidence interval, which later labels keep clear of if they can.</summary>
@@ -40,53 +46,42 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
     /// <summary>Notes a line that later labels keep clear of if they can.</summary>
     public void Avoid((double X, double Y)[] corners)
     {
-        lines.Add([.. Sample(corners).OrderBy(point => point.X)]);
+        lines.Add([.. Sample(corners)]);
         drawnSamples.Add(lines[^1]);
     }
 
-    /// <summary>Labels the lines. From top to bottom, the labels have the order of the lines' mean heights.</summary>
-    /// <param name="names">One for each avoided line; without rows, it gets no label.</param>
-    public void WriteOnLines(IReadOnlyList<(IReadOnlyList<string> Rows, Color Color)> names)
+    /// <summary>Labels the lines if every label has a place that covers nothing and leaves no doubt about its line.
+    /// Otherwise it writes none, and the panel needs a legend.</summary>
+    public bool TryWrite(IEnumerable<LineLabel> labels)
     {
-        int[] linesFromTop = [.. Enumerable.Range(0, names.Count)
-            .Where(line => names[line].Rows.Any(row => row is not "") && lines[line] is not [])
-            .OrderBy(line => Sample([(x.From, 0), (x.To, 0)]).Sum(column => HeightAt(line, column.X)))];
-        double step = Math.Min(PlotCanvas.LineHeight, (y.From - y.To) / (linesFromTop.Length + 1)), highest = y.To;
-        foreach ((int rank, int line) in linesFromTop.Index())
+        List<(LineLabel Label, string[] Rows, Place Place)> placed = [];
+        // A label of a point has fewer places to choose from.
+        foreach (LineLabel label in labels.Where(label => label.Rows is not []).OrderBy(label => label.Point is null))
         {
-            // Each label leaves room for those below it.
-            double heightBelow = linesFromTop[rank..].Sum(other => PlotCanvas.LineHeight * names[other].Rows.Count);
-            (double, double) band = (highest, Math.Max(highest + step, y.From - heightBelow + step / 2));
-            (double pointX, double pointY) = ClearestPoint(line, linesFromTop, band);
-            Write(names[line].Rows, pointX, pointY, names[line].Color, band);
-            highest = labelAreas[^1].Middle + step;
+            if ((label.Point is { } point ? CleanPlaceAt(point, label.Rows) : PlaceBeside(label.Line, label.Rows))
+                is not var (rows, place))
+            {
+                labelAreas.RemoveRange(labelAreas.Count - placed.Count, placed.Count);
+                return false;
+            }
+
+            Occupy(place, label.Point);
+            placed.Add((label, rows, place));
         }
+
+        foreach ((LineLabel label, string[] rows, Place place) in placed) Draw(rows, place, label.Point, label.Color);
+        return true;
     }
 
     public void Write(string text, double pointX, double pointY, Color color) => Write([text], pointX, pointY, color);
 
-    /// <summary>Labels a point with some rows of text.</summary>
-    /// <param name="band">The range of y that the label's centre should be in; null for any.</param>
-    public void Write(
-        IEnumerable<string> rows, double pointX, double pointY, Color color, (double, double)? band = null)
+    /// <summary>Labels a point with some rows of text, even if no place is free.</summary>
+    public void Write(IReadOnlyList<string> rows, double pointX, double pointY, Color color)
     {
-        double maxWidth = Math.Min(MaxWidth, 0.6 * (x.To - x.From));
-        string[][] layouts = [.. ((double[])[maxWidth, Math.Min(maxWidth, NarrowWidth)])
-            .Select(width => rows.SelectMany(row => PlotCanvas.Wrap(row, width)).ToArray())
-            .Where(layout => layout is not []).DistinctBy(layout => layout.Length)];
-        if (layouts is []) return;
-
-        // A wrapped label may fit nearer to its point, but is a little harder to read.
-        var best = layouts
-            .Select(layout => (Rows: layout, Found: ChoosePlace(pointX, pointY, layout, band ?? (y.To, y.From))))
-            .MinBy(entry => entry.Found.Cost + CostPerCoveredSample * entry.Rows.Length);
-        (string[] wrapped, Place place) = (best.Rows, best.Found.Place);
-        (double toX, double toY) = place.NearestTo(pointX, pointY);
-        // The gap keeps two labels from reading as one.
-        labelAreas.Add(place with { Left = place.Left - PointMargin, Width = place.Width + 2 * PointMargin });
-        canvas.Line(pointX, pointY, toX, toY, Colors.Gray, 1);
-        drawnSamples.Add(Sample([(pointX, pointY), (toX, toY)]));
-        canvas.Write(wrapped, place.Left, place.Top, Alignment.UpperLeft, color);
+        if (rows.All(row => row is "")) return;
+        (string[] wrapped, Place place) = PlaceAt((pointX, pointY), rows);
+        Occupy(place, (pointX, pointY));
+        Draw(wrapped, place, (pointX, pointY), color);
     }
 
     /// <summary>Writes a text at a given height, in the leftmost place that covers least.</summary>
@@ -104,62 +99,79 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
     private int CountCovered(Place place) =>
         drawnSamples.Count(place.Left - 6, place.Top - 3, place.Left + place.Width + 6, place.Top + place.Height + 3);
 
-    /// <summary>The index of a line's first sample that is not to the left of a position.</summary>
-    private static int IndexAt((double X, double Y)[] line, double pointX)
+    private void Occupy(Place place, (double X, double Y)? point)
     {
-        (int low, int high) = (0, line.Length);
-        while (low < high)
-        {
-            int middle = (low + high) / 2;
-            (low, high) = line[middle].X < pointX ? (middle + 1, high) : (low, middle);
-        }
-
-        return low;
+        // The gap keeps two labels from reading as one.
+        labelAreas.Add(place with { Left = place.Left - PointMargin, Width = place.Width + 2 * PointMargin });
+        if (point is { } from) drawnSamples.Add(Sample([from, place.NearestTo(from.X, from.Y)]));
     }
 
-    /// <summary>The height of a line's sample that is horizontally nearest.</summary>
-    private double HeightAt(int line, double pointX)
+    private void Draw(string[] rows, Place place, (double X, double Y)? point, Color color)
     {
-        (double X, double Y)[] samples = lines[line];
-        int next = Math.Min(IndexAt(samples, pointX), samples.Length - 1), before = Math.Max(0, next - 1);
-        return samples[pointX - samples[before].X <= samples[next].X - pointX ? before : next].Y;
+        if (point is { } from && place.NearestTo(from.X, from.Y) is var (toX, toY))
+            canvas.Line(from.X, from.Y, toX, toY, Colors.Gray, 1);
+        canvas.Write(rows, place.Left, place.Top, Alignment.UpperLeft, color);
     }
 
-    /// <summary>The distance from a line's point to the nearest sample of another, up to
-    /// <see cref="SafeDistance"/>.</summary>
-    private double Clearance(int line, (double X, double Y) point)
+    private string[] Wrap(IEnumerable<string> rows, double width) =>
+        [.. rows.SelectMany(row => PlotCanvas.Wrap(row, Math.Min(width, 0.6 * (x.To - x.From))))];
+
+    /// <summary>All places of the panel for some rows of text.</summary>
+    private Place[] PlacesFor(string[] rows)
     {
-        double min = SafeDistance;
-        foreach ((double X, double Y)[] other in lines.Where((_, i) => i != line))
+        (double width, double height) = (rows.Max(PlotCanvas.WidthOf), rows.Length * PlotCanvas.LineHeight);
+        int columns = Math.Max(1, 1 + (int)((x.To - x.From - 4 - width) / Step));
+        var places = new Place[columns * Math.Max(1, 1 + (int)((y.From - y.To + 8 - height) / Step))];
+        for (int i = 0; i < places.Length; i++)
+            places[i] = new(x.From + 4 + i % columns * Step, y.To - 8 + Step * (i / columns), width, height);
+        return places;
+    }
+
+    private bool IsClean(Place place) =>
+        CountCovered(place) == 0 && !place.OverlapsAny(labelAreas) && !place.OverlapsAny(pointAreas);
+
+    /// <summary>The clean place that is most clearly nearest to a line, preferring the panel's middle; null if there
+    /// is none.</summary>
+    private (string[] Rows, Place Place)? PlaceBeside(int line, IEnumerable<string> text)
+    {
+        const double Reach = MaxLineDistance;
+        string[] rows = Wrap(text, MaxWidth);
+        (double X, double Y)[] others = [.. lines.Where((_, i) => i != line).SelectMany(samples => samples)];
+        (Place? best, double maxMerit) = (null, double.NegativeInfinity);
+        foreach (Place place in PlacesFor(rows))
         {
-            for (int i = IndexAt(other, point.X - min); i < other.Length && other[i].X < point.X + min; i++)
-                min = Math.Min(min, Length(other[i].X - point.X, other[i].Y - point.Y));
+            // The grid rules out most places far faster than the distances do.
+            if (drawnSamples.Count(place.Left - Reach, place.Top - Reach, place.Left + place.Width + Reach,
+                place.Top + place.Height + Reach) == 0 || !IsClean(place)) continue;
+            double distance = place.GapTo(lines[line]);
+            if (distance is < MinLineDistance or > MaxLineDistance) continue;
+            double lead = Math.Min(SafeLead, place.GapTo(others) - distance);
+            double merit = lead - distance - Math.Abs(place.Left + place.Width / 2 - (x.From + x.To) / 2) / 50;
+            if (lead >= MinLead && merit > maxMerit) (best, maxMerit) = (place, merit);
         }
 
-        return min;
+        return best is { } found ? (rows, found) : null;
+    }
+
+    /// <summary>The best place for a point's label; null if it is not clean or too far, or another point is so near
+    /// that the leader line could mean either.</summary>
+    private (string[] Rows, Place Place)? CleanPlaceAt((double X, double Y) point, IEnumerable<string> text)
+    {
+        if (pointAreas.Count(area => area.GapTo([point]) == 0) > 1) return null;
+        (string[] rows, Place place) = PlaceAt(point, text);
+        return IsClean(place) && place.GapTo([point]) <= MaxLeaderLength ? (rows, place) : null;
+    }
+
+    private (string[] Rows, Place Place) PlaceAt((double X, double Y) point, IEnumerable<string> text)
+    {
+        // A wrapped label may fit nearer to its point, but is a little harder to read.
+        var best = ((string[][])[Wrap(text, MaxWidth), Wrap(text, NarrowWidth)]).DistinctBy(rows => rows.Length)
+            .Select(rows => (Rows: rows, Found: ChoosePlace(point.X, point.Y, rows)))
+            .MinBy(entry => entry.Found.Cost + CostPerCoveredSample * entry.Rows.Length);
+        return (best.Rows, best.Found.Place);
     }
 
     private static double Length(double pointX, double pointY) => Math.Sqrt(pointX * pointX + pointY * pointY);
-
-    /// <summary>The sample of a line to label: far from other lines, near the band, and where the lines are in their
-    /// usual order, as after a crossing the label would seem to be another line's. Of equally good ones, it is the
-    /// nearest to the middle.</summary>
-    private (double X, double Y) ClearestPoint(int line, int[] linesFromTop, (double Highest, double Lowest) band)
-    {
-        int rank = Array.IndexOf(linesFromTop, line);
-        return lines[line].Index()
-            .MaxBy(sample => (Merit(sample.Item), -Math.Abs(sample.Index - lines[line].Length / 2))).Item;
-
-        double Merit((double X, double Y) point)
-        {
-            int crossed =
-                linesFromTop.Where((other, i) => (i - rank) * (HeightAt(other, point.X) - point.Y) < 0).Count();
-            return Clearance(line, point) - DistanceOutside(point.Y, band) / 4 - SafeDistance * crossed;
-        }
-    }
-
-    private static double DistanceOutside(double height, (double Highest, double Lowest) band) =>
-        Math.Max(0, Math.Max(band.Highest - height, height - band.Lowest));
 
     /// <summary>Points along a polyline, one <see cref="Step"/> apart.</summary>
     private static IEnumerable<(double X, double Y)> Sample((double X, double Y)[] corners)
@@ -181,26 +193,20 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
 
     /// <summary>The free place that costs least: in distance, in covered lines, and in what its leader line
     /// crosses. If none is free, it is the one that costs least without its leader line.</summary>
-    private (Place Place, double Cost) ChoosePlace(double pointX, double pointY, string[] rows, (double, double) band)
+    private (Place Place, double Cost) ChoosePlace(double pointX, double pointY, string[] rows)
     {
-        (double width, double height) = (rows.Max(PlotCanvas.WidthOf), rows.Length * PlotCanvas.LineHeight);
-        int columns = Math.Max(1, 1 + (int)((x.To - x.From - 4 - width) / Step));
-        var costs = new (int Index, double Cost)[columns * Math.Max(1, 1 + (int)((y.From - y.To + 8 - height) / Step))];
-        for (int i = 0; i < costs.Length; i++)
-        {
-            Place place = PlaceAt(i);
-            costs[i] = (i,
-                place.DistanceTo(pointX, pointY)
-                    + CostPerCoveredSample * (CountCovered(place) + 10 * DistanceOutside(place.Middle, band)));
-        }
+        Place[] all = PlacesFor(rows);
+        var costs = new (int Index, double Cost)[all.Length];
+        for (int i = 0; i < all.Length; i++)
+            costs[i] = (i, all[i].DistanceTo(pointX, pointY) + CostPerCoveredSample * CountCovered(all[i]));
 
         // A leader line only adds to a place's cost, so few of them need to be followed.
         PriorityQueue<int, double> places = new(costs);
         Place point = new(pointX - 8, pointY - 8, 16, 16);
-        (Place best, double minCost) = (PlaceAt(places.Peek()), double.PositiveInfinity);
+        (Place best, double minCost) = (all[places.Peek()], double.PositiveInfinity);
         while (places.TryDequeue(out int index, out double cost) && cost < minCost)
         {
-            Place place = PlaceAt(index);
+            Place place = all[index];
             if (place.Overlaps(point) || place.OverlapsAny(labelAreas) || place.OverlapsAny(pointAreas)) continue;
             foreach ((double atX, double atY) in Sample([(pointX, pointY), place.NearestTo(pointX, pointY)]).Skip(1))
             {
@@ -214,15 +220,10 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         }
 
         return (best, minCost);
-
-        Place PlaceAt(int index) =>
-            new(x.From + 4 + index % columns * Step, y.To - 8 + Step * (index / columns), width, height);
     }
 
     private readonly record struct Place(double Left, double Top, double Width, double Height)
     {
-        public double Middle => Top + Height / 2;
-
         public bool Overlaps(Place other) => Left < other.Left + other.Width + 3 && other.Left < Left + Width + 3
             && Top < other.Top + other.Height && other.Top < Top + Height;
 
@@ -234,6 +235,20 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
             }
 
             return false;
+        }
+
+        /// <summary>The distance from its edge to the nearest of some points; infinite without any.</summary>
+        public double GapTo(ReadOnlySpan<(double X, double Y)> points)
+        {
+            double minSquare = double.PositiveInfinity;
+            foreach ((double atX, double atY) in points)
+            {
+                double across = atX - Math.Clamp(atX, Left, Left + Width);
+                double down = atY - Math.Clamp(atY, Top, Top + Height);
+                if (across * across + down * down < minSquare) minSquare = across * across + down * down;
+            }
+
+            return Math.Sqrt(minSquare);
         }
 
         public (double, double) NearestTo(double pointX, double pointY) =>
@@ -249,3 +264,9 @@ internal sealed class PointLabels(PlotCanvas canvas, Scale x, Scale y, IEnumerab
         }
     }
 }
+
+/// <summary>A text that names a line of a panel.</summary>
+/// <param name="Line">The line's index among those that <see cref="PointLabels"/> avoids.</param>
+/// <param name="Rows">Empty for no label.</param>
+/// <param name="Point">The point that it is about; null for the whole line.</param>
+internal sealed record LineLabel(int Line, IReadOnlyList<string> Rows, Color Color, (double X, double Y)? Point = null);

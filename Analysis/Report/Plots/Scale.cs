@@ -12,6 +12,10 @@ internal sealed class Scale
     private readonly double low, high;
     private readonly bool isLog;
 
+    /// <summary>No tick of a linear axis passes the power of ten that bounds the values, as a share ends there.
+    /// </summary>
+    private readonly double maxTick;
+
     /// <param name="from">The pixel of the low end.</param>
     /// <param name="room">The share of the values' range that is added at each end.</param>
     public Scale(IEnumerable<double> values, double from, double to, double room = 0.05, bool isLog = false)
@@ -25,6 +29,7 @@ internal sealed class Scale
             (min, max) = (Math.Min(0, min), max == 0 ? 1 : Math.Max(0, max));
         (low, high) = (min - room * (max - min), max + room * (max - min));
         IsSigned = min < 0;
+        maxTick = max > 0 ? Math.Pow(10, Math.Ceiling(Math.Log10(max) - 1e-9)) * (1 + 1e-9) : high;
     }
 
     /// <summary>The pixel of the low end. For a vertical axis that is the bottom, which has the larger y.</summary>
@@ -54,7 +59,8 @@ internal sealed class Scale
         for (double count = Math.Abs(To - From) / minSpacing; ; count++)
         {
             if (isLog) return LogTicks(count);
-            double[] ticks = [.. ValueAxis.RoundTicks(IsSigned ? low : Math.Max(0, low), high, count)];
+            double[] ticks =
+                [.. ValueAxis.RoundTicks(IsSigned ? low : Math.Max(0, low), high, count).Where(at => at <= maxTick)];
             if (ticks.Length > 1) return ticks;
         }
     }

@@ -3,8 +3,8 @@ using ScottPlot;
 
 namespace FlowSim.Analysis.Report.Plots;
 
-/// <summary>Draws charts of lines over time, with the labels beside the lines. A band is a shaded period, a zone is a
-/// shaded range of values, and a strip is a row of periods below the lines.</summary>
+/// <summary>Draws charts of lines over time, with labels beside the lines or a legend below. A band is a shaded period,
+/// a zone is a shaded range of values, and a strip is a row of periods below the lines.</summary>
 /// <param name="Charts">They stand one below the other.</param>
 internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Charts) : ChartImage
 {
@@ -17,7 +17,7 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
 
     internal override IEnumerable<string> Footnotes => Charts.SelectMany(chart => chart.Notes);
 
-    /// <summary>Draws a chart's lines into a box, above its strips, and returns where its time axis ends.</summary>
+    /// <summary>Draws a chart's lines into a box, above its strips, and returns where the pane ends.</summary>
     /// <param name="margin">The least room for the labels on the left.</param>
     public static double DrawPane(
         PlotCanvas canvas, TimeChart chart, (double Left, double Top, double Width, double Height) box,
@@ -49,10 +49,13 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
         {
             (double pointX, double pointY) = (x.At(callout.At), y.At(callout.Value));
             if (callout.IsMarked) DrawMark(canvas, pointX, pointY, callout.Pen);
-            labels.Write(callout.Rows, pointX, pointY, InkOf(callout.Pen));
+            if (callout.Pen.Colour is null) labels.Write(callout.Rows, pointX, pointY, InkOf(callout.Pen));
         }
 
-        labels.WriteOnLines([.. chart.Lines.Select(line => (line.Label, InkOf(line.Pen)))]);
+        // A legend could not tell the chain's thin line from those of a node's pauses.
+        if (chart.Lines.Any(line => line.Pen == Pen.Chain)) LabelEachLine(chart, labels, x, y);
+        else if (!labels.TryWrite(LineLabelsOf(chart, x, y)))
+            end = DrawLegend(canvas, chart, new Legend(canvas, box.Left, end + 4, box.Width)) + 12;
         foreach (TimeBand band in chart.Bands) labels.Avoid([(x.At(band.From), y.To), (x.At(band.From), y.From)]);
         foreach (TimeBand band in chart.Bands.DistinctBy(timeBand => timeBand.Label))
             labels.Write(band.Label, x.At((band.From + band.Until) / 2), y.To + 8, NodeGlyphs.WarnColor);
@@ -66,8 +69,8 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
         {
             y = canvas.Paragraph(chart.Name is "" ? Title : $"{Title}: {chart.Name}", PageMargin, y, ContentWidth) + 12;
             // The first pane names the bands.
-            TimeChart[] panes = [chart, .. chart.Below.Select(pane =>
-                pane with { Bands = [.. pane.Bands.Select(band => band with { Label = "" })] })];
+            TimeChart[] panes = WithDistinctStyles([chart, .. chart.Below.Select(pane =>
+                pane with { Bands = [.. pane.Bands.Select(band => band with { Label = "" })] })]);
             double height = Math.Max(300, 620 / (panes.Length * Charts.Count));
             double margin = panes.Max(pane => ValueScale(pane, height, 0).MarginFor(pane.Axis));
             foreach (TimeChart pane in panes)
@@ -75,6 +78,65 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
         }
 
         return y;
+    }
+
+    private static TimeChart[] WithDistinctStyles(TimeChart[] panes)
+    {
+        Pen[] pens = [.. panes.SelectMany(pane => pane.Lines, (_, line) => line.Pen)
+            .Where(pen => pen.Colour is not null).Distinct()];
+        int[] styles = PlotCanvas.DistinctStyles([.. pens.Select(pen => pen.Colour!.Value)]);
+        return [.. panes.Select(pane => pane with
+        {
+            Lines = [.. pane.Lines.Select(line => line with { Pen = Restyled(line.Pen) })],
+            Callouts = [.. pane.Callouts.Select(callout => callout with { Pen = Restyled(callout.Pen) })],
+        })];
+
+        Pen Restyled(Pen pen) => Array.IndexOf(pens, pen) is >= 0 and var i ? pen with { Colour = styles[i] } : pen;
+    }
+
+    /// <summary>The callouts with text on a set's line.</summary>
+    private static Callout[] CalloutsOn(TimeLine line, TimeChart chart) => line.Pen.Colour is null ? []
+        : [.. chart.Callouts.Where(callout => callout.Pen == line.Pen && callout.Rows is not [])];
+
+    /// <summary>All that a chart says of a line, beginning with its name.</summary>
+    private static string[] RowsOf(TimeLine line, TimeChart chart) =>
+        [.. line.Label.Union(CalloutsOn(line, chart).SelectMany(callout => callout.Rows))];
+
+    private static IEnumerable<LineLabel> LineLabelsOf(TimeChart chart, Scale x, Scale y)
+    {
+        foreach ((int i, TimeLine line) in chart.Lines.Index())
+        {
+            // Where lines run together, only a mark shows which of them a leader line means.
+            Callout[] callouts = CalloutsOn(line, chart);
+            bool isMarked = callouts.Any(callout => callout.IsMarked);
+            yield return new LineLabel(i, isMarked ? line.Label : RowsOf(line, chart), InkOf(line.Pen));
+            foreach (Callout callout in isMarked ? callouts : [])
+                yield return new LineLabel(i, callout.Rows, InkOf(line.Pen), (x.At(callout.At), y.At(callout.Value)));
+        }
+    }
+
+    /// <summary>Labels each line beside it, or else with a leader line to its middle.</summary>
+    private static void LabelEachLine(TimeChart chart, PointLabels labels, Scale x, Scale y)
+    {
+        foreach ((int i, TimeLine line) in chart.Lines.Index())
+        {
+            if (line.Points is [] || labels.TryWrite([new LineLabel(i, line.Label, InkOf(line.Pen))])) continue;
+            double middle = (line.Points[0][0] + line.Points[^1][0]) / 2;
+            labels.Write(line.Label, x.At(middle), y.At(line.ValueAt(middle)), InkOf(line.Pen));
+        }
+    }
+
+    private static double DrawLegend(PlotCanvas canvas, TimeChart chart, Legend legend)
+    {
+        foreach (TimeLine line in chart.Lines)
+        {
+            if (RowsOf(line, chart) is not [var name, .. var remarks]) continue;
+            string text = remarks is [] ? name : $"{name}: {string.Join("; ", remarks)}";
+            if (line.Pen.Colour is { } set) legend.AddSeries(text, set, hasLine: true);
+            else DrawLine(canvas, legend.AddLine(text), line.Pen);
+        }
+
+        return legend.Bottom;
     }
 
     private static double ClippedValue(TimeChart chart, double[] point) =>

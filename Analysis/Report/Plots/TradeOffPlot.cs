@@ -42,9 +42,10 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
         }
 
         if (!IsNumbered) return y;
-        IEnumerable<string> names =
-            Views[0].Points.Select((point, set) => $"{NameOf(point, set)} {WithDescription(point.Label)}");
-        return canvas.Paragraph(string.Join("   ", names), PageMargin, y, ContentWidth) + 8;
+        Legend key = new(canvas, PageMargin, y, ContentWidth);
+        foreach ((int set, ChartRow point) in Views[0].Points.Index())
+            key.AddText($"{NameOf(point, set)} {WithDescription(point.Label)}");
+        return key.Bottom + 8;
 
         double Left(int column) => PageMargin + column * (width + Gap);
     }

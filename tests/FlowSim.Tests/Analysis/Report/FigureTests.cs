@@ -37,6 +37,42 @@ public sealed class FigureTests
         Assert.That((lines[0], string.Join(' ', lines[1..])), Is.EqualTo((first, next)));
     }
 
+    [TestCase(1), TestCase(0)]
+    public void Crowded_lines_get_a_legend_with_their_remarks_and_colours_of_their_own(int step)
+    {
+        TimeLine[] lines = [.. Enumerable.Range(0, 8).Select(i =>
+            new TimeLine($"set-{i}", Pen.OfSet(new Series($"set-{i}", 8 + step * i)), [[0, i], [9, i]]))];
+        TimeChart chart = new("", "error", 0, 10, lines)
+        {
+            Spans = [-100, 100],
+            Callouts = [.. lines.Select(line => new Callout(10, line.ValueAt(10), [line.Name, "is late"], line.Pen))],
+        };
+        var figure = ExportedFigure.Of(new TimePlot("Errors", chart));
+
+        Assert.That(figure.Lines, Is.SupersetOf(lines.Select(line => $"{line.Name}: is late")));
+        Assert.That(figure.MarkColours, Has.Length.EqualTo(8).And.Unique);
+    }
+
+    [Test]
+    public void Lines_that_look_alike_get_no_legend()
+    {
+        TimeLine chain = new("", Pen.Chain, [[0, 0], [10, 1]]) { Label = ["chain"] };
+        TimeChart chart = new("", "height", 0, 10, [chain, chain with { Pen = Pen.Idle, Label = ["offline"] }]);
+        var figure = ExportedFigure.Of(new TimePlot("Heights", chart));
+        Assert.That(((string[])["chain", "offline"]).Select(figure.HeightOf),
+            Has.All.LessThan(figure.HeightOf(chart.TimeAxis)));
+    }
+
+    [TestCase(2, 0), TestCase(3, 3)]
+    public void Distributions_get_a_legend_if_one_lies_between_others(int count, int legendMarks)
+    {
+        LatencyCurve[] curves = [.. Enumerable.Range(0, count).Select(i =>
+            new LatencyCurve(new Series($"set-{i}", i), [1 + 0.2 * i, 5 + 0.2 * i]))];
+        var figure = ExportedFigure.Of(new DistributionPlot(new Distribution("Latency", [0, 1], curves)));
+        Assert.That(figure.Marks, Has.Length.EqualTo(legendMarks));
+        Assert.That(figure.Lines, Is.SupersetOf(curves.Select(curve => curve.Series.Name)));
+    }
+
     private static byte[] PngOf(PlotImage image)
     {
         using CaptionedPlot plot = image.LayOut();

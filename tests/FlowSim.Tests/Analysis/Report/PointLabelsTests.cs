@@ -24,21 +24,28 @@ public sealed class PointLabelsTests
         }
     }
 
-    [TestCase(3, 120), TestCase(8, 4), TestCase(16, 12)]
-    public void Labels_keep_the_order_of_their_lines_and_do_not_overlap(int count, int apart)
+    [TestCase(3, 120, true), TestCase(2, 12, true), TestCase(3, 12, false), TestCase(2, 2, false)]
+    public void Lines_get_labels_only_if_each_is_nearest_to_its_own(int count, int apart, bool areLabelled)
     {
         using ScottPlot.Plot plot = PlotFrame.Empty();
         PointLabels labels = new(new PlotCanvas(plot), X, Y, []);
-        int[] ranks = [.. Enumerable.Range(0, count).Select(line => (5 * line + 1) % count)];
-        foreach (int rank in ranks) labels.Avoid([(X.From, 200 + apart * rank), (X.To, 260 + apart * rank)]);
-        labels.WriteOnLines([.. ranks.Select(rank => ((string[])[NameOf(rank)], ScottPlot.Colors.Black))]);
+        int[] lines = [.. Enumerable.Range(0, count)];
+        foreach (int line in lines) labels.Avoid([(X.From, 200 + apart * line), (X.To, 200 + apart * line)]);
 
-        Text[] texts = [.. plot.GetPlottables<Text>().OrderByDescending(text => text.Location.Y)];
-        Assert.That(texts.Select(text => text.LabelText), Is.EqualTo(ranks.Order().Select(NameOf)));
-        Assert.That(texts.SelectMany((text, i) => texts[..i].Where(other =>
-            other.Location.Y - text.Location.Y < PlotCanvas.LineHeight
-            && Math.Abs(other.Location.X - text.Location.X) < PlotCanvas.WidthOf(text.LabelText))), Is.Empty);
+        Assert.That(labels.TryWrite(lines.Select(line => new LineLabel(line, ["set"], ScottPlot.Colors.Black))),
+            Is.EqualTo(areLabelled));
+        double[] middles = [.. plot.GetPlottables<Text>().Select(text => PlotCanvas.LineHeight / 2 - text.Location.Y)];
+        Assert.That(middles.Select(middle => lines.MinBy(line => Math.Abs(200 + apart * line - middle))),
+            Is.EqualTo(areLabelled ? lines : []));
+    }
 
-        static string NameOf(int rank) => $"set-{(char)('a' + rank)}";
+    [TestCase(300, true), TestCase(5, false)]
+    public void Points_get_labels_only_if_they_are_apart(int apart, bool areLabelled)
+    {
+        using ScottPlot.Plot plot = PlotFrame.Empty();
+        (double X, double Y)[] points = [(500, 300), (500 + apart, 300)];
+        PointLabels labels = new(new PlotCanvas(plot), X, Y, points);
+        Assert.That(labels.TryWrite(points.Select(point => new LineLabel(0, ["set"], ScottPlot.Colors.Black, point))),
+            Is.EqualTo(areLabelled));
     }
 }

@@ -35,6 +35,10 @@ public sealed class SweepPlotTests
         Assert.That(axis.Ticks(50).Select(Scale.TextOf).ToArray(), Is.Unique.And.Length.InRange(3, 8));
     }
 
+    [TestCase(0), TestCase(99)]
+    public void No_tick_of_a_share_passes_100(double low) =>
+        Assert.That(new Scale([low, 100], 1400, 0, room: 0.1).Ticks(50)[^1], Is.EqualTo(100).Within(1e-6));
+
     [Test]
     public void Plots_have_the_colours_of_the_report() => Assert.That(
         Enumerable.Range(0, 8).Select(set => SetStyle.Of(set).Color.ToHex()),

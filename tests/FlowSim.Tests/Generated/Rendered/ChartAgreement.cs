@@ -125,11 +125,12 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, JsonEl
 
     private IEnumerable<string> MisplacedMarks()
     {
-        // A single panel of curves has its labels on its lines.
-        int legend = Name is not ("sweep" or "halt-risk") || Panels().Count() == 1 ? 0
+        int legend = Name is not ("sweep" or "halt-risk") ? 0
             : Read<Series>(Charts[0], "series").Count(series => series.Name.Length > 0);
-        var drawn = Figure.Marks[legend..];
         int count = Panels().Sum(panel => Math.Max(panel.Across.Length, panel.Up.Length));
+        // A single panel of curves has its labels on its lines, or else its legend below it.
+        var drawn = Panels().Count() > 1 ? Figure.Marks[legend..]
+            : Figure.Marks.Length == count + legend ? Figure.Marks[..count] : Figure.Marks;
         if (drawn.Length != count) return [$"has {drawn.Length} marks, not {count}"];
 
         List<string> faults = [];

@@ -15,7 +15,12 @@ internal sealed class ExportedFigure(string svg)
     public string Text =>
         field ??= Regex.Replace(string.Join(' ', Texts.Select(element => element.Value)), @"\s+", " ").Trim();
 
-    /// <summary>The centres of the estimates, and of the legend's symbols before them.</summary>
+    /// <summary>Each line of text on its own.</summary>
+    public string[] Lines => [.. Texts.Select(element => element.Value.Trim())];
+
+    public string[] MarkColours => [.. Stroked(PlotCanvas.MarkOutline).Select(mark => mark.Attribute("stroke")!.Value)];
+
+    /// <summary>The centres of the estimates, and of the legend's symbols.</summary>
     public (double X, double Y, bool IsHollow)[] Marks =>
     [
         .. from outline in Stroked(PlotCanvas.MarkOutline)
@@ -42,8 +47,12 @@ internal sealed class ExportedFigure(string svg)
     public bool Has(string text) => Packed(Text).Contains(Packed(text));
 
     /// <summary>The horizontal centre of a tick's label.</summary>
-    public double TickAt(string label) => PointsIn(
-        Texts.First(element => element.Value.Trim() == label).Attribute("transform")!.Value)[0].X;
+    public double TickAt(string label) => PlaceOf(label).X;
+
+    public double HeightOf(string label) => PlaceOf(label).Y;
+
+    private (double X, double Y) PlaceOf(string label) =>
+        PointsIn(Texts.First(element => element.Value.Trim() == label).Attribute("transform")!.Value)[0];
 
     private static string Packed(string text) => text.Replace(" ", "");
 

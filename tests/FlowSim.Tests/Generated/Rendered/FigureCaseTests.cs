@@ -90,6 +90,48 @@ public sealed class FigureCaseTests
         }
     }
 
+    [Test]
+    public void The_key_of_numbered_sets_wraps_only_between_entries()
+    {
+        string[] names = [.. Enumerable.Range(15, 9).Select(tenths => $"timeout-{tenths}00ms-for-operators")];
+        string sets =
+            string.Join(", ", names.Select(name => $"{{ name: {name}, hotstuff-min-timeout: {name[8..14]} }}"));
+        ExportedFigure figure = DrawOnly(["trade-off"], "duration: 40s", "seeds: [1]", Latencies, $"sets: [{sets}]")[0];
+
+        Assert.That(names.Select((name, i) => $"[{i + 1}] {name}"),
+            Has.All.Matches<string>(entry => figure.Lines.Any(line => line.Contains(entry))));
+    }
+
+    [Test]
+    public void A_distribution_says_that_its_runs_are_too_short_for_p99() => Assert.That(
+        DrawOnly(["finality"], "duration: 2m", "seeds: 1..2", "decides: [wait-to-finality-p50]",
+            "faults: [{ crash: { role: consensus, count: 1 }, during: 0s.. }]")[0].Text,
+        Does.Contain("too short for a latency's high quantiles"));
+
+    [Test]
+    public void A_latency_that_falls_on_slower_links_is_called_no_gain() => Assert.That(
+        DrawOnly(["answer", "sweep", "finality"], "duration: 2m", "seeds: 1..6",
+            "faults: [{ slow-link: { extra: 1ms }, during: 0s.. }]", "sweep: { faults.slow-link.extra: [0ms, 200ms] }")
+            .Select(figure => figure.Text),
+        Has.All.Contain(NetworkText.SlowerIsNoGain));
+
+    [Test]
+    public void The_axis_of_a_share_ends_at_100_percent() => Assert.That(
+        DrawOnly(["decides"], "duration: 90s", "seeds: 1..2", "decides: [unrecovered]",
+            "faults: [{ crash: { role: consensus, count: 2 }, during: 20s..70s }]")[0].Lines,
+        Does.Contain("100").And.No.Member("101"));
+
+    /// <summary>Draws some figures of a study of consensus. A command redraws the figures that exist.</summary>
+    private static ExportedFigure[] DrawOnly(string[] names, params string[] keys)
+    {
+        using Tiny tiny = new(AnyStudy.FileOf([Consensus, Epoch, "warmup-views: 5", .. keys]));
+        Directory.CreateDirectory(tiny.Derived);
+        foreach (string name in names) File.WriteAllText(Path.Combine(tiny.Derived, $"{name}.svg"), "");
+        (int code, _, string error) = tiny.AsTyped("run");
+        Assert.That(code, Is.Zero, error);
+        return [.. names.Select(name => ExportedFigure.Of(tiny, name))];
+    }
+
     private static Dictionary<string, ChartAgreement> Draw(string command, params string[] keys)
     {
         using Tiny tiny = new(AnyStudy.FileOf(keys));
