@@ -34,7 +34,10 @@ internal sealed partial class DisruptionEvents
         }
     }
 
-    private bool LeadsWithDivergence => diverged.Length > 0 && (Main is null || !IsSevere(Main));
+    private bool LeadsWithAccessLag =>
+        accessLag is not null && symptoms is [{ Cause.Cause: StallCause.ExpiredTransactions }, ..];
+
+    private bool LeadsWithDivergence => diverged.Length > 0 && !LeadsWithAccessLag && (Main is null || !IsSevere(Main));
 
     /// <summary>When the first incorrect result was sealed, and its block; null for none.</summary>
     private (SimTime At, ulong Block)? FirstIncorrectSeal

@@ -20,8 +20,10 @@ internal sealed partial class DisruptionEvents(
     private readonly DivergenceCase[] diverged = [.. (run.Divergence?.Cases ?? [])
         .Where(nodeCase => nodeCase.Divergence is not null).OrderBy(nodeCase => nodeCase.Divergence!.At)];
 
+    private readonly StoryEvent? accessLag = AccessLag.Describe(spec, run, timeline, words);
+
     /// <summary>The view in which the main problem began; null without one.</summary>
-    public ulong? View => Main?.View
+    public ulong? View => (LeadsWithAccessLag ? (ulong)timeline.Views.NextValueAfter(accessLag!.At) : Main?.View)
         ?? diverged.Min(nodeCase => (ulong?)timeline.Views.NextValueAfter(nodeCase.Divergence!.At))
         ?? run.Health?.Overloads.Min(overload => (ulong?)timeline.Views.NextValueAfter(overload.During.From));
 
@@ -60,6 +62,7 @@ internal sealed partial class DisruptionEvents(
     public IEnumerable<StoryEvent> All() =>
     [
         .. Divergences(), .. Exposures(), .. StuckNodes(), .. LoadEvents.Describe(spec, run), .. UnreportedStalls(),
+        .. accessLag is null ? [] : new[] { accessLag with { IsMainCause = LeadsWithAccessLag } },
         .. Disruptions.Except(ForkStalls.Skip(1)).Where(disruption => !IsReportedAsOverload(disruption))
             .SelectMany(Describe,
                 (disruption, storyEvent) => storyEvent with { Series = SeriesOf(disruption), Episode = disruption }),
@@ -204,7 +207,7 @@ internal sealed partial class DisruptionEvents(
             HighlightedNodes = InvolvedNodes(disruption),
             IsPlanned = IsPlanned(disruption),
             ReportedAt = disruption.SeenAt,
-            IsMainCause = isMain && !LeadsWithDivergence,
+            IsMainCause = isMain && !LeadsWithDivergence && !LeadsWithAccessLag,
             Outcome = isSeenLater ? null : outcome,
         };
         if (disruption.During.Until is not { } until || !tellsEnd) yield break;

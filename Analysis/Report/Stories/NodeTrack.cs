@@ -34,6 +34,14 @@ internal sealed record NodeTrack(string Name, Role Role, IReadOnlyList<NodeMomen
 
     public NodeMoment At(SimTime at) => States.Last(moment => moment.At <= StepSeries.ToMilliseconds(at));
 
+    /// <summary>The periods in which a flag holds.</summary>
+    public IReadOnlyList<Outage> PeriodsWith(NodeFlags flag)
+    {
+        SimTime[] times = [.. States.Select(moment => StepSeries.FromMilliseconds(moment.At))];
+        return Outage.Union(Enumerable.Range(0, times.Length).Where(i => States[i].Flags.HasFlag(flag))
+            .Select(i => new Outage(times[i], i + 1 < times.Length ? times[i + 1] : null)));
+    }
+
     private static List<NodeMoment> ApplyChanges(IEnumerable<Change> changes)
     {
         (NodeFlags flags, int image) = (NodeFlags.Offline, 0);

@@ -95,6 +95,20 @@ public sealed class StoryCaseTests
         Assert.That(told.Text, Does.Match("Some clients are not served.*access-002 is offline"));
     }
 
+    [TestCase(1)]
+    [TestCase(2)]
+    public void Refusals_for_an_old_reference_block_name_the_restored_access_node(int accessNodes)
+    {
+        Told told = new($"4 1 2 3 {accessNodes}", Epoch + "; duration: 260s; "
+            + "pipeline: { clusters: 1, workload: { rate: 4 } }; parameters: { flags: --ingest-expiry-buffer=450 }; "
+            + "upgrade: { images: [{ name: old, version: 0.42.0 }], operators: { downtime: 5s }, "
+            + "mistakes: [{ act: restore-backup, of: { nodes: [access-001] }, at: 200s, backup: 5s }] }");
+
+        Assert.That(told.Story.Headline, Does.Contain("the reference block was too old"));
+        Assert.That(told.Story.KeyEvent.Text,
+            Does.Match(@"^access-001 trails the chain until 2\d\d s, after a restore from a backup"));
+    }
+
     [TestCase("ingest-max-gas-limit")]
     [TestCase("ingest-max-tx-byte-size")]
     public void Refused_transactions_have_their_reason(string flag)
