@@ -75,6 +75,9 @@ internal sealed record SamplePeriods(string Set, string Condition)
         .Select(sample => Of(result, sample))
         .FirstOrDefault(sample => sample.Condition == condition);
 
+    public static SamplePeriods Of(ScenarioResult result, ScopedRuns sample) =>
+        new(sample.Scope.Set!, sample.Scope.Condition ?? result.Conditions[0]) { Measurements = sample.Runs };
+
     /// <summary>A latency's median over the runs that have a period; null if none has.</summary>
     internal IntervalEstimate? MedianIn(string latency, Period period)
     {
@@ -99,9 +102,6 @@ internal sealed record SamplePeriods(string Set, string Condition)
             select inPeriod.Value.Minus(before.Value);
         return IntervalEstimate.Of(Differences.TypicalOf(metric, [.. changes]), metric);
     }
-
-    private static SamplePeriods Of(ScenarioResult result, ScopedRuns sample) =>
-        new(sample.Scope.Set!, sample.Scope.Condition ?? result.Conditions[0]) { Measurements = sample.Runs };
 
     private double? MedianSeconds(Func<RunPeriods, SimTime?> time) =>
         Median.Compute([.. DisturbedRuns.Select(run => time(run)?.TotalSeconds).OfType<double>()], "s")?.Value;

@@ -14,11 +14,12 @@ internal static class NextSteps
     {
         AnswerContext context = answer.Context;
 
-        // Without a verdict, runs only need to cover the plan. A verdict also needs the period that it judges.
+        // Without a verdict, runs only need to cover what happens. A verdict needs the period that it judges.
         bool hasVerdicts = result.AsksVerdict;
-        bool areRunsTooShort =
-            hasVerdicts ? NeededDuration.IsNeededBeforeMoreSeeds(result) : NeededDuration.CutsPlanShort(result);
-        string? duration = areRunsTooShort ? NeededDuration.FormatKey(result) : null;
+        SamplePeriods[] unrecovered = hasVerdicts ? [] : new PlanProgress(result).UnfinishedRecoveries;
+        bool areRunsTooShort = hasVerdicts ? NeededDuration.IsNeededBeforeMoreSeeds(result)
+            : NeededDuration.CutsPlanShort(result) || unrecovered is not [];
+        string? duration = areRunsTooShort ? NeededDuration.FormatKey(result, unrecovered) : null;
         if (duration is null && hasVerdicts && NeededDuration.AdviceOnTails(result) is { } advice)
             yield return new LabelledLine("lengthen", advice);
         if (duration is not null)
@@ -33,7 +34,7 @@ internal static class NextSteps
                 yield return new("compare", "move the fault into a condition, to see the runs without it");
             string? differing = new OutcomeComparison(outcomes).DifferingMetric;
             if ((differing ?? result.DifferingMetrics().FirstOrDefault()) is { } metric)
-                yield return new("verdict", $"write 'decides: [{MetricToSuggest(result, metric)}]' in the scenario");
+                yield return StepToJudge(result, metric);
         }
         else if (LargestForecast(result) is { } forecast)
         {
@@ -130,11 +131,27 @@ internal static class NextSteps
             : Invariant($"a verdict would take over {SeedsNeeded.Max}");
     }
 
-    /// <summary>The metric to suggest for <c>decides</c>. Under a temporary disturbance, <c>tx-seal-p99</c> becomes
-    /// <c>tx-seal-p99:worst</c>: without a period, the sets would be ranked by the time after the disturbance, in which
-    /// they are alike.</summary>
-    private static string MetricToSuggest(ScenarioResult result, string metric) =>
-        PeriodMetrics.IsLatency(metric) && SamplePeriods.FindAll(result).Any(sample => sample.HasTemporaryDisturbance)
-            ? PeriodMetrics.In(metric, Period.Worst).Name
-            : metric;
+    /// <summary>Suggests <c>decides</c>, under the name of what it would add. Levels of the environment and networks of
+    /// different sizes are never ranked, so they only get confidence intervals.</summary>
+    private static LabelledLine StepToJudge(ScenarioResult result, string metric)
+    {
+        bool ranksSets = result.Curve is { } curve ? curve.Levels is not [] : !result.VariesNodeCounts;
+        return new(ranksSets ? "verdict" : "intervals",
+            $"write 'decides: [{MetricToSuggest(result, metric)}]' in the scenario");
+    }
+
+    /// <summary>The metric that can tell the sets apart where another differs.</summary>
+    private static string MetricToSuggest(ScenarioResult result, string metric)
+    {
+        // A latency that falls on a slower network ranks only the sets within one level of the environment.
+        if (result.LoweredBySlowness.Contains(PeriodMetrics.WithoutPeriod(metric))
+            && result.Curve?.Levels is null or [])
+            return PublicationDelays.ProtocolRuntime.Name;
+
+        // Without a period, the sets would be ranked by the time after a disturbance, in which they are alike.
+        return PeriodMetrics.IsLatency(metric)
+            && SamplePeriods.FindAll(result).Any(sample => sample.HasTemporaryDisturbance)
+                ? PeriodMetrics.In(metric, Period.Worst).Name
+                : metric;
+    }
 }

@@ -7,16 +7,17 @@ namespace FlowSim.Analysis.Report;
 internal static class NeededDuration
 {
     /// <summary>The key <c>duration</c> with the value to write, in quotes; null if the runs are long enough.</summary>
-    public static string? FormatKey(ScenarioResult result) =>
-        ComputeSeconds(result) is { } seconds ? PeriodText.DurationKey(seconds) : null;
+    public static string? FormatKey(ScenarioResult result, params SamplePeriods[] unrecovered) =>
+        ComputeSeconds(result, unrecovered) is { } seconds ? PeriodText.DurationKey(seconds) : null;
 
     /// <summary>The needed duration; null if the runs are long enough. It is in the scenario file's time, which is real
     /// in an upgrade study and simulated otherwise.</summary>
-    public static double? ComputeSeconds(ScenarioResult result)
+    /// <param name="unrecovered">Further samples whose runs should last until they have recovered.</param>
+    public static double? ComputeSeconds(ScenarioResult result, params SamplePeriods[] unrecovered)
     {
         double? windowEndSeconds = UnreachedWindowEnd(result);
         // A run can only guess how long its rollout would have taken, whereas the plan knows.
-        double? secondsForPeriods = ShortRuns.FindAll(result).Concat(UnfinishedRollouts(result))
+        double? secondsForPeriods = ShortRuns.FindAll(result).Concat(UnfinishedRollouts(result)).Concat(unrecovered)
             .Where(sample => windowEndSeconds is null || !sample.HasUnfinishedRollout)
             .Select(sample => sample.NeededSeconds)
             .Append(ShortTailText.NeededSeconds(result)).Max();

@@ -61,8 +61,8 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>Whether it is a healthy value, which is reported after everything else.</summary>
     public bool IsTypical { get; init; }
 
-    /// <summary>Whether it holds throughout the runs, so that it is reported even beside a stall.</summary>
-    public bool IsSteady { get; init; }
+    /// <summary>Whether it holds until the runs end, so that it is reported even beside a stall.</summary>
+    public bool IsLasting { get; init; }
 
     /// <summary>Whether the fact occurs only in runs that halted.</summary>
     public bool AccompaniesHalt { get; init; }

@@ -50,21 +50,28 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         return [.. activations, .. rollouts.Select(fact => fact with { IsMinor = isMinor }), .. ListSwitchovers()];
     }
 
-    /// <summary>The times to return to the epoch's schedule. They are minor if client latencies were
-    /// measured.</summary>
+    /// <summary>The times to return to the epoch's schedule. One that ended is minor if it was short, or if client
+    /// latencies were measured.</summary>
     private IEnumerable<Fact> ListScheduleRecoveries() => TypicalTime.ToFacts(progress.ScheduleRecoveries,
             "the return to schedule", " took longest", time => Say($"the return to schedule took {time}"))
-        .Select(MarkIfUnfinished).Select(fact => fact with { IsMinor = waits.Finality is not null });
+        .Select(fact => fact.Size!.Censoring is not Statistics.CensoringKind.None ? MarkAsUnfinished(fact) : fact with
+        {
+            Grade = fact.Grade + 1,
+            IsMinor = fact.Size.Value <= PlanProgress.MinRecoverySeconds || waits.Finality is not null,
+        });
 
-    /// <summary>Gives the sets in which no run returned to schedule one clause and the worst grade. Their times only
-    /// say how soon the runs ended.</summary>
-    private Fact MarkIfUnfinished(Fact recovery)
+    /// <summary>Gives the sets that did not return to schedule one clause and the worst grade. Their times only say how
+    /// soon the runs ended.</summary>
+    private Fact MarkAsUnfinished(Fact recovery)
     {
-        bool isUnfinished = result.Samples.First(sample => sample.Scope == recovery.Scope).Runs
-            .All(run => run.Find(Recovery.Time.Name) is { Censoring: Statistics.CensoringKind.AtLeast });
-        return isUnfinished
-            ? recovery with { Grade = 0, Say = _ => "the return to schedule outlasted the run" }
-            : recovery with { Grade = recovery.Grade + 1 };
+        IReadOnlyList<Measurement> runs = result.Samples.First(sample => sample.Scope == recovery.Scope).Runs;
+        return recovery with
+        {
+            Grade = 0,
+            IsLasting = true,
+            Say = _ => "the epoch's schedule had not recovered by the end",
+            RunsPhrase = runs.All(run => run[Recovery.Unrecovered.Name] > 0) ? "" : " in some runs",
+        };
     }
 
     /// <summary>Chooses the facts on client latency from the medians, the tails (the longest waits) and any lasting
@@ -84,7 +91,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         lastingChanges = Array.FindAll(lastingChanges, change => result.Samples.Count == 1 || !HasStall(change.Scope));
         if (lastingChanges is not []) return [.. lastingChanges, .. tails];
         if (DifferInSize(medians) && !result.IsDisturbed)
-            return [.. medians.Select(fact => fact with { IsSteady = true }), .. finality];
+            return [.. medians.Select(fact => fact with { IsLasting = true }), .. finality];
 
         // How far a temporary fault moves the median depends on the run's length, so only the tails are reported.
         if (result.Control is not null && DifferInSize(tails)) return tails;

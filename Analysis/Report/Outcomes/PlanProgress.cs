@@ -11,7 +11,7 @@ namespace FlowSim.Analysis.Report;
 internal sealed class PlanProgress(ScenarioResult result)
 {
     /// <summary>A shorter recovery does not differ from none.</summary>
-    private static readonly double MinRecoverySeconds = Recovery.Time.Criterion.Margin.Width;
+    public static readonly double MinRecoverySeconds = Recovery.Time.Criterion.Margin.Width;
 
     /// <summary>When the upgrade activated, where it did in all runs.</summary>
     public TypicalTime[] Activations => ReadMedians(Activates, metric: "", run =>
@@ -26,18 +26,23 @@ internal sealed class PlanProgress(ScenarioResult result)
     public TypicalTime[] EpochEnds =>
         ReadMedians((_, run) => RunDelays.HasRealTimes(run) && EndsEpoch(run), Metrics.EpochEnds.Error.Name);
 
-    /// <summary>How long it took to return to the epoch's schedule; empty unless some set clearly had to, and
-    /// did.</summary>
+    /// <summary>How long it took to return to the epoch's schedule; empty unless some set clearly had to. A time is a
+    /// lower bound if the runs ended first.</summary>
     public TypicalTime[] ScheduleRecoveries
     {
         get
         {
             TypicalTime[] times = ReadMedians((_, run) => RunDelays.HasRealTimes(run), Recovery.Time.Name);
-            return times.Any(time => time.Median.Censoring is CensoringKind.None
-                && time.Median.Value > MinRecoverySeconds)
-                ? times : [];
+            return times.Any(time => time.Median.Value > MinRecoverySeconds) ? times : [];
         }
     }
+
+    /// <summary>The samples that had not returned to schedule by the end, and that longer runs would help.</summary>
+    public SamplePeriods[] UnfinishedRecoveries =>
+    [
+        .. ScheduleRecoveries.Where(time => time.Median.Censoring is not CensoringKind.None)
+            .Select(time => SamplePeriods.Of(result, time.Sample)).Where(sample => sample.NeededSeconds is not null),
+    ];
 
     /// <summary>How long the backlog of a burst outlasted it.</summary>
     public TypicalTime[] BurstRecoveries =>

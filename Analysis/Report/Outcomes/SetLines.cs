@@ -101,7 +101,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         bool areMeasuresImplied = facts.Any(fact => fact is { Rank: OutcomeRank.Stall, Count.Share: 1 });
         int measureCount = areMeasuresImplied ? 0 : MaxDetails - facts.Count(fact => fact.Rank >= OutcomeRank.Stall);
         Fact[] measures =
-            [.. facts.Where(fact => fact.IsMeasure).Where((fact, i) => i < measureCount || fact.IsSteady)];
+            [.. facts.Where(fact => fact.IsMeasure).Where((fact, i) => i < measureCount || fact.IsLasting)];
         Fact? stallWithCause = facts.FirstOrDefault(fact => fact is { Rank: OutcomeRank.Stall, Cause: not "" });
         var kept = facts.Where(fact => fact.IsMeasure ? measures.Contains(fact) : !(fact.IsStep && isOutweighed));
 
@@ -111,7 +111,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     }
 
     /// <summary>Whether a measure beside a stall would seem the worst, only because a larger one is left out.</summary>
-    private bool SeemsWorst(Fact fact, Fact[] selectedFacts) => fact is { IsMeasure: true, IsSteady: false }
+    private bool SeemsWorst(Fact fact, Fact[] selectedFacts) => fact is { IsMeasure: true, IsLasting: false }
         && selectedFacts.Any(other => other.Scope == fact.Scope && other.Rank is OutcomeRank.Stall)
         && comparison.Differing.Except(selectedFacts)
             .Any(other => other.Topic == fact.Topic && other.Size?.Value > fact.Size?.Value);

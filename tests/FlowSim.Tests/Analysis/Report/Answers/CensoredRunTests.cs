@@ -33,6 +33,28 @@ public sealed class CensoredRunTests
         Assert.That(output, Does.Contain("1 of 20 seeds did not confirm").And.Not.Contain("compare means"));
     }
 
+    [Test]
+    public void An_unfinished_recovery_is_told_and_ends_within_the_suggested_duration()
+    {
+        const string Unrecovered = "epoch's schedule had not recovered by the end";
+        const string Outage = """
+            format: 2
+            scenarios:
+              - name: tiny
+                question: What happens if consensus loses its quorum?
+                profile: mainnet-2026
+                nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }
+                faults: [{ crash: { role: consensus, count: 2 }, during: 20s..60s }]
+                seeds: [1]
+            """;
+        using Tiny tooShort = new($"{Outage}\n    duration: 2m");
+        string output = tooShort.Run().Output;
+        Assert.That(output, Does.Contain(Unrecovered).And.Contain("lengthen  write 'duration"));
+
+        using Tiny longer = new($"{Outage}\n    {output.Split("lengthen  write '")[1].Split('\'')[0]}");
+        Assert.That(longer.Run().Output, Does.Not.Contain(Unrecovered).And.Not.Contain("lengthen"));
+    }
+
     /// <summary>The crash leaves transactions unsealed. With one of the seeds, it also halts sealing.</summary>
     [TestCase(1, "lengthen  write 'duration")]
     [TestCase(2, "halted or ended first; remove the cause")]

@@ -80,6 +80,16 @@ public sealed class SlowerNetworkTests
         Assert.That(Shown(result), Is.EqualTo([P50, Runtime]));
     }
 
+    [TestCase($"sets: [{Disks}]", "verdict", "fast is best")]
+    [TestCase("sweep: { processing.persist: [2ms, 80ms] }", "intervals", "without publication delay is")]
+    public void The_suggested_metric_gives_what_its_label_promises(string sets, string label, string answer)
+    {
+        using Tiny tiny = new(Text("seeds: 1..8", sets));
+
+        Assert.That(tiny.Run().Output, Does.Contain($"{label}  write 'decides: [{Runtime}]'"));
+        Assert.That(Run($"seeds: 1..8, decides: [{Runtime}]", sets).Answer, Does.Contain(answer));
+    }
+
     [Test, Long]
     public void Clients_wait_longer_on_four_continents()
     {

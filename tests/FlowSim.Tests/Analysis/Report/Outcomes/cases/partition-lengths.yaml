@@ -1,6 +1,6 @@
 # opens: Finalization stalled
-# says: 90s: for up to 9\d s
-# never: return to schedule
+# says: 90s: for up to 9\d s; the epoch's schedule had not recovered by the end
+# never: return to schedule took at least
 format: 2
 scenarios:
   - name: partition-lengths
