@@ -40,8 +40,9 @@ internal static class RestoreFormat
     private static readonly Field<(SimDuration Youngest, SimDuration Oldest)> BackupAge = new("backup-age",
         Applies.Always,
         Ages,
-        "Age of the backup, uniformly distributed over the range. A backup older than the node's data is its earliest "
-            + "state. If the run cannot hold an age of over 10m, its divergence rates are lower bounds.",
+        "Age of the backup, uniformly distributed over the range. It has the node's state of that time, even if that "
+        + "trailed the chain. A backup older than the node's data is its earliest state. "
+        + "If the run cannot hold an age of over 10m, its divergence rates are lower bounds.",
         isRequired: true);
 
     private static readonly Field<WrittenSelector> Nodes = new("of", Applies.Always, SelectorFormat.Section,

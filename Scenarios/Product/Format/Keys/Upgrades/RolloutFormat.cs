@@ -56,7 +56,8 @@ internal static class RolloutFormat
         + "gate, only the limit waits.")
     {
         DefaultInWords = "caught-up if 'max-offline' or a gate is written, and otherwise started",
-        Alias = "wait-for", Label = "Wait for",
+        Alias = "wait-for",
+        Label = "Wait for",
     };
 
     private static readonly Field<SimDuration> WaveTime = new("wave-time", Applies.Always,

@@ -58,7 +58,9 @@ internal static class RunbookFormat
         + "until the network is live again, for up to a day longer. A mapping does the same with other times.")
     {
         DefaultInWords = "none: a halt never ends",
-        Default = Field.None, OnWord = RunbookWord, NoEstimateIf = runbook => runbook is not null,
+        Default = Field.None,
+        OnWord = RunbookWord,
+        NoEstimateIf = runbook => runbook is not null,
     };
 
     /// <summary>Accepts the runbook values or a list of scripted recoveries.</summary>
