@@ -143,15 +143,14 @@ internal static class NextSteps
     /// <summary>The metric that can tell the sets apart where another differs.</summary>
     private static string MetricToSuggest(ScenarioResult result, string metric)
     {
-        // A latency that falls on a slower network ranks only the sets within one level of the environment.
-        if (result.LoweredBySlowness.Contains(PeriodMetrics.WithoutPeriod(metric))
-            && result.Curve?.Levels is null or [])
-            return PublicationDelays.ProtocolRuntime.Name;
-
         // Without a period, the sets would be ranked by the time after a disturbance, in which they are alike.
-        return PeriodMetrics.IsLatency(metric)
-            && SamplePeriods.FindAll(result).Any(sample => sample.HasTemporaryDisturbance)
-                ? PeriodMetrics.In(metric, Period.Worst).Name
-                : metric;
+        if (PeriodMetrics.IsLatency(metric)
+            && SamplePeriods.FindAll(result).Any(sample => sample.HasTemporaryDisturbance))
+            return PeriodMetrics.In(metric, Period.Worst).Name;
+
+        // A latency that falls on a slower network ranks only the sets within one level of the environment.
+        bool cannotRank = result.LoweredBySlowness.Contains(PeriodMetrics.WithoutPeriod(metric))
+            && result.Curve?.Levels is null or [];
+        return cannotRank ? PublicationDelays.ProtocolRuntime.Name : metric;
     }
 }

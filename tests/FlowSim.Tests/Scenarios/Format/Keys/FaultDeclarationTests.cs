@@ -67,8 +67,9 @@ public sealed class FaultDeclarationTests
     {
         foreach (FaultEntry entry in FaultFormat.Entries)
         {
-            IEnumerable<string> shown =
-                EntryPaths.FaultAndLiarKeys.Where(key => key.Kind?.Key == entry.Key).Select(key => key.Label);
+            IEnumerable<string> shown = EntryPaths.FaultAndLiarKeys.Where(key => key.Kind?.Key == entry.Key)
+                .SelectMany(IEnumerable<string> (key) =>
+                    key.Leaf == FaultFormat.During ? [key.Label, key.LengthLabel] : [key.Label]);
             Assert.That(shown, Is.SupersetOf(entry.Labels.Select(label => MetricFormatter.Capitalized(label.Text))));
         }
     }
