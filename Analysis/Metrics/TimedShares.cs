@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Metrics;
@@ -25,9 +26,10 @@ internal readonly record struct SecondRange(int From, int Until)
 
 /// <summary>Keeps a share's numerator (part) and denominator (whole) for each second of a run, such as the lost and all
 /// transactions, to give the share in any range of seconds.</summary>
-internal sealed class TimedShares
+/// <param name="seconds">How many seconds are known to be needed.</param>
+internal sealed class TimedShares(int seconds = 0)
 {
-    private readonly List<(double Whole, double Part)> bySecond = [];
+    private readonly List<(double Whole, double Part)> bySecond = [.. new (double, double)[seconds]];
 
     /// <summary>The sums before each second; null after an addition.</summary>
     private (double Whole, double Part)[]? cumulative;
@@ -37,7 +39,9 @@ internal sealed class TimedShares
     public void Add(int second, double whole, double part)
     {
         while (bySecond.Count <= second) bySecond.Add(default);
-        bySecond[second] = (bySecond[second].Whole + whole, bySecond[second].Part + part);
+        ref (double Whole, double Part) sums = ref CollectionsMarshal.AsSpan(bySecond)[second];
+        sums.Whole += whole;
+        sums.Part += part;
         cumulative = null;
     }
 

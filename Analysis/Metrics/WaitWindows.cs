@@ -64,7 +64,7 @@ internal sealed class WaitWindows
     /// <summary>For each second, the share of its waits that are longer than a limit.</summary>
     public TimedShares SharesLongerThan(double seconds, bool countsOpenAsLonger = false)
     {
-        TimedShares shares = new();
+        TimedShares shares = new(UntilSecond);
         double limitMilliseconds = seconds * MillisecondsPerSecond;
         foreach (ref readonly WaitRange range in CollectionsMarshal.AsSpan(waits))
         {
@@ -81,7 +81,7 @@ internal sealed class WaitWindows
     public EndlessWaits CountEndless(SecondRange[] windows)
     {
         if (!hasEndless) return default;
-        TimedShares shares = new();
+        TimedShares shares = new(UntilSecond);
         foreach (WaitRange wait in waits) shares.Add(wait.Second, 1, wait.IsRefused || wait.IsLost ? 1 : 0);
         if (shares.FindHighest(windows) is not var (window, _)) return default;
         List<WaitRange> inside = waits.FindAll(wait => wait.IsIn(window));
