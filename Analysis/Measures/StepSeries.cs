@@ -9,6 +9,10 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
     /// <summary>A longer gap between two steps is a stall.</summary>
     public const long StallMilliseconds = 10_000;
 
+    /// <summary>Finds no two steps equal, so that a search ends after the last step of a millisecond.</summary>
+    private static readonly Comparer<Step> UpToOrAfter =
+        Comparer<Step>.Create((step, sought) => step.At <= sought.At ? -1 : 1);
+
     private readonly List<Step> steps = [];
 
     public IReadOnlyList<Step> Steps => steps;
@@ -38,14 +42,14 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
         foreach (Step step in previousSteps) Append(step);
     }
 
-    public long At(SimTime at) => steps.FindLast(step => step.At <= ToMilliseconds(at)).Value;
+    public long At(SimTime at) => CountUpTo(at) is > 0 and var count ? steps[count - 1].Value : 0;
 
     /// <summary>For a series that counts up, the first value that it reaches after a time. It is interpolated if the
     /// series is downsampled.</summary>
     public long NextValueAfter(SimTime at)
     {
-        int next = steps.FindIndex(step => step.At > ToMilliseconds(at));
-        if (next <= 0) return At(at) + 1;
+        int next = CountUpTo(at);
+        if (next == 0 || next == steps.Count) return At(at) + 1;
         (Step from, Step to) = (steps[next - 1], steps[next]);
         return from.Value + 1 + (to.Value - from.Value) * (ToMilliseconds(at) - from.At) / (to.At - from.At);
     }
@@ -90,6 +94,8 @@ internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacit
             steps.Add(last);
         }
     }
+
+    private int CountUpTo(SimTime at) => ~steps.BinarySearch(new Step(ToMilliseconds(at), 0, false), UpToOrAfter);
 
     private void Append(Step step)
     {

@@ -21,6 +21,17 @@ public sealed class StepSeriesTests
         Assert.That(exact.Select(thin.At), Is.EqualTo(exact.Select(whole.At)));
     }
 
+    [TestCase(999, 0, 1), TestCase(1_000, 5, 6), TestCase(19_999, 5, 6), TestCase(20_000, 7, 8), TestCase(99_000, 7, 8)]
+    public void A_time_has_the_value_of_the_last_step_up_to_it(long milliseconds, long value, long next)
+    {
+        StepSeries series = new();
+        // The second step ends a stall, so the third does not replace it.
+        foreach ((int second, int height) in new[] { (1, 5), (20, 6), (20, 7) })
+            series.Add(SimTime.FromSeconds(second), height);
+        SimTime at = StepSeries.FromMilliseconds(milliseconds);
+        Assert.That((series.At(at), series.NextValueAfter(at)), Is.EqualTo((value, next)));
+    }
+
     [Test]
     public void A_course_unpacks_as_it_was()
     {
