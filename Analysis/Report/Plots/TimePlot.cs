@@ -44,6 +44,7 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
             DrawLine(canvas, corners, line.Pen);
         }
 
+        foreach (TimeBand band in chart.Bands) labels.Avoid([(x.At(band.From), y.To), (x.At(band.From), y.From)]);
         if (chart.Zone is { } zone) LabelZone(zone, y, labels);
         foreach (Callout callout in chart.Callouts)
         {
@@ -56,7 +57,6 @@ internal sealed record TimePlot(string Title, params IReadOnlyList<TimeChart> Ch
         if (chart.Lines.Any(line => line.Pen == Pen.Chain)) LabelEachLine(chart, labels, x, y);
         else if (!labels.TryWrite(LineLabelsOf(chart, x, y)))
             end = DrawLegend(canvas, chart, new Legend(canvas, box.Left, end + 4, box.Width)) + 12;
-        foreach (TimeBand band in chart.Bands) labels.Avoid([(x.At(band.From), y.To), (x.At(band.From), y.From)]);
         foreach (TimeBand band in chart.Bands.DistinctBy(timeBand => timeBand.Label))
             labels.Write(band.Label, x.At((band.From + band.Until) / 2), y.To + 8, NodeGlyphs.WarnColor);
         return end;

@@ -99,7 +99,7 @@ public sealed class FigureCaseTests
         ExportedFigure figure = DrawOnly(["trade-off"], "duration: 40s", "seeds: [1]", Latencies, $"sets: [{sets}]")[0];
 
         Assert.That(names.Select((name, i) => $"[{i + 1}] {name}"),
-            Has.All.Matches<string>(entry => figure.Lines.Any(line => line.Contains(entry))));
+            Has.All.Matches<string>(entry => figure.Lines.Any(line => line.Contains(entry!))));
     }
 
     [Test]
