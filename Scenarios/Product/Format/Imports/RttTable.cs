@@ -275,9 +275,11 @@ internal sealed class RttTable
     /// <summary>Whether a cell is empty, or says that nothing was measured.</summary>
     public static bool IsPlaceholder(YamlScalar cell) => NoValue.IsMatch(cell.Text);
 
-    internal static void RejectWider(IReadOnlyList<YamlScalar> row, int width)
+    /// <summary>Refuses a row that unquoted decimal commas may have widened.</summary>
+    /// <param name="firstSuspect">The first cell that could hold such decimals; null for the first extra one.</param>
+    internal static void RejectWider(IReadOnlyList<YamlScalar> row, int width, int? firstSuspect = null)
     {
-        if (row.Skip(width).Any(IsNumber))
+        if (row.Count > width && row.Skip(firstSuspect ?? width).Any(IsNumber))
             throw row[0].At.Error(FormattableString.Invariant(
                 $"this line has {row.Count} cells, but the header has {width}; write decimal commas in quotes"));
     }

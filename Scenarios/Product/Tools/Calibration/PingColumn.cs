@@ -122,8 +122,9 @@ internal sealed record PingColumn(int Index, YamlScalar Name, DecimalSign Sign)
     {
         PingColumn[] columns =
             [.. names.Select((name, index) => new PingColumn(index, name, SignOf([.. CellsIn(data, index)])))];
-        int last = data.Select(row => row.Count).DefaultIfEmpty(names.Count).Max() - 1;
-        if (last >= names.Count - 1 || !Suggestions.IsSame("ms", names[^1].Text)) return columns;
+        // A stray word before a number shifts that row's cells, so a few numbers do not make a column.
+        int last = Array.FindLastIndex(columns, column => column.ValuesIn(data).Count() > data.Length / 20);
+        if (last < 0 || last == names.Count - 1 || !Suggestions.IsSame("ms", names[^1].Text)) return columns;
         // The unit has no numbers below it, so the separator has split a heading such as "Latency, ms".
         YamlScalar whole = names[last] with { Text = string.Join(' ', names.Skip(last).Select(name => name.Text)) };
         return [.. columns[..last], columns[last] with { Name = whole, NameCells = names.Count - last }];

@@ -246,7 +246,7 @@ internal sealed class TableData(DataFile file, HeaderList headers, MetricSamples
             double? time;
             try
             {
-                RttTable.RejectWider(row, names.Count);
+                RttTable.RejectWider(row, names.Count, firstSuspect: column.Index + 1);
                 time = column.Read(cell);
             }
             catch (ScenarioException error)

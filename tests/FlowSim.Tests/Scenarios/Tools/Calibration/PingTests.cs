@@ -82,6 +82,8 @@ public sealed class PingTests
 
     /// <summary>In a row, {0} counts, and {1}.{2} is the time in milliseconds.</summary>
     [TestCase("latency (ms)", "{1}.{2}")]
+    [TestCase("latency (ms)", "{1}.{2} ms")]
+    [TestCase("latency (ms)\nabout 40", "{1}.{2}")]
     [TestCase("Round trip time in ms", "{1}.{2}")]
     [TestCase("Latency, ms", "{1}.{2}")]
     [TestCase("seq latency (ms)", "{0} {1}.{2}")]
@@ -104,6 +106,7 @@ public sealed class PingTests
     [TestCase("timeout (ms),value", "1000,{1}.{2}", "the values of column 'timeout (ms)' never fall")]
     [TestCase("latency,jitter (ms)", "{1}.{2},1.{2}", "columns 'latency' and 'jitter (ms)' could each")]
     [TestCase("Latenz (ms)", "{1},{2}", "this line has 2 cells, but the header has 1; write decimal commas in quotes")]
+    [TestCase("rtt,host", "{1},{2},a", "this line has 3 cells, but the header has 2")]
     [TestCase("host,rtt", "a,{1},{2}", "this line has 3 cells, but the header has 2")]
     [TestCase("rtt", "9{1}\n\"1,{2}\"", "'1,100' may be 1100 or 1.1")]
     public void A_table_that_could_be_misread_is_refused(string heading, string row, string message) => Assert.That(
