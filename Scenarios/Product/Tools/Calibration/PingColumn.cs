@@ -53,7 +53,7 @@ internal sealed record PingColumn(int Index, YamlScalar Name, DecimalSign Sign)
         PingColumn[] possible = [.. columns.Where(column =>
             (IsInMilliseconds(column) || RoundTripWord.IsMatch(column.Name.Text))
             && column.ValuesIn(data).Any(time => time is > 0 and < MaxRoundTripMs))];
-        return possible.Where(column => !NeverFalls([.. column.ValuesIn(data)])).ToArray() switch
+        return possible.Where(column => !column.IsSettingOrCounter([.. column.ValuesIn(data)])).ToArray() switch
         {
             [] when possible is [] => null,
             [] => throw Unclear(possible[0], $"the values of column {possible[0].QuotedName} never fall, like those "
@@ -112,8 +112,14 @@ internal sealed record PingColumn(int Index, YamlScalar Name, DecimalSign Sign)
 
     private static bool IsNumber(YamlScalar cell) => Parse(cell, SignIfDecimal(cell)) is not null;
 
-    private static bool NeverFalls(double[] values) =>
-        values.Length >= MinValuesForTrend && values.SequenceEqual(values.Order());
+    /// <summary>Whether the values never fall. Under a heading such as "latency" they may be sorted pings, so there
+    /// they must also rise in equal steps.</summary>
+    private bool IsSettingOrCounter(double[] values)
+    {
+        if (values.Length < MinValuesForTrend) return false;
+        double[] steps = [.. values.Zip(values.Skip(1), (value, next) => next - value).Distinct()];
+        return steps.All(step => step >= 0) && (steps is [_] || !RoundTripWord.IsMatch(Name.Text));
+    }
 
     private static IEnumerable<YamlScalar> CellsIn(Row[] data, int column) =>
         data.Where(row => column < row.Count).Select(row => row[column]);

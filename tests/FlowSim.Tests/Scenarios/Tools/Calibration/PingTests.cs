@@ -105,6 +105,7 @@ public sealed class PingTests
     [TestCase("Ping times in ms\n\nseq,value", "{0},{1}.{2}", "never fall")]
     [TestCase("timeout (ms),value", "1000,{1}.{2}", "the values of column 'timeout (ms)' never fall")]
     [TestCase("latency,jitter (ms)", "{1}.{2},1.{2}", "columns 'latency' and 'jitter (ms)' could each")]
+    [TestCase("latency (ms),jitter (ms)", "{0}.{2},1.{2}", "columns 'latency (ms)' and 'jitter (ms)' could each")]
     [TestCase("Latenz (ms)", "{1},{2}", "this line has 2 cells, but the header has 1; write decimal commas in quotes")]
     [TestCase("rtt,host", "{1},{2},a", "this line has 3 cells, but the header has 2")]
     [TestCase("host,rtt", "a,{1},{2}", "this line has 3 cells, but the header has 2")]
