@@ -9,13 +9,13 @@ internal static class StoredReading
     /// <summary>The release of this build, which new plans, baselines and histories name.</summary>
     public static readonly Version Current = new(Build.Version);
 
-    /// <summary>The releases that named themselves in no stored file, by a prefix of their <see cref="Build.Hash"/>.
-    /// Three were called 0.1.0.</summary>
+    /// <summary>The releases by a prefix of their <see cref="Build.Hash"/>, as a record does not name its release and
+    /// its plan may be missing. Three were called 0.1.0.</summary>
     private static readonly (string Hash, string Release)[] ReleaseByBuildHash =
     [
         ("4840ea", "0.1.0.1"), ("ffec01", "0.1.0.2"), ("f2f027", "0.1.0.3"), ("ec39e3", "0.2.0"), ("ea8233", "0.3.0"),
         ("264b45", "0.4.0"), ("82e6f5", "0.5.0"), ("a29d74", "0.6.0"), ("47a798", "0.7.0"), ("a7dae4", "0.8.0"),
-        ("92149e", "0.9.0"), ("182990", "0.10.0"), ("8f4364", "0.11.0"), ("82f3c1", "0.12.0"),
+        ("92149e", "0.9.0"), ("182990", "0.10.0"), ("8f4364", "0.11.0"), ("82f3c1", "0.12.0"), ("431ea9", "0.13.0"),
     ];
 
     private static readonly AsyncLocal<Version?> ReleaseBeingRead = new();
