@@ -41,7 +41,6 @@ scenarios:
       strategies: [hcu]
       change: { chunks-affected: 0.5% }
       rollout: { over: 2m }
-      drain: { window: 10s }                  # under hcu, execution waits while verification nodes upgrade
       observe: 90s
     sets:
       - name: hcu
@@ -79,7 +78,6 @@ scenarios:
         max-offline: 8%                       # a cluster keeps its quorum even if all 8 nodes are its own
         wait-for: started                     # keeps the waves within 150 s
         across: epoch-switchover
-      drain: { window: 10s }
       observe: 90s
     expect:
       - { metric: upgrades-passed, min: 1 }

@@ -96,7 +96,8 @@ internal sealed class TimelineRecorder
             timeline.Sealed.Add(at, (long)main.LastSeal.Height.Value);
             hasEmergencySeal =
                 hasEmergencySeal || TryAddFirstSeal(main, seal => seal.IsEmergency, Kind.EmergencySeal, at);
-            if (!hasUnapprovedSeal && main.LastSeal.NeedsNoApprovals)
+            // A network's usual unverified seals are no event of its story.
+            if (!hasUnapprovedSeal && main.LastSeal.NeedsNoApprovals && spec.Pipeline!.UsualShareWithoutApprovals == 0)
                 hasUnapprovedSeal = TryAddFirstSeal(main, seal => seal.NeedsNoApprovals, Kind.UnapprovedSeal, at);
             if (spec.Pipeline?.Deviations.Count > 0 && !hasIncorrectSeal)
                 hasIncorrectSeal = TryAddFirstSeal(main, OriginalRules.IsIncorrect, Kind.IncorrectSeal, at);

@@ -17,7 +17,8 @@ internal sealed record Health
     /// <summary>The blocks with an incorrect seal; null if they were not counted.</summary>
     public int? IncorrectSeals { get; init; }
 
-    /// <summary>The blocks that were sealed without approvals.</summary>
+    /// <summary>The blocks that were sealed without approvals, apart from those of the nodes that usually require none.
+    /// </summary>
     public int UnverifiedSeals { get; init; }
 
     /// <summary>Each stage's longest stalls that last a minute or more, or might in real time.</summary>

@@ -129,6 +129,9 @@ internal sealed class HealthObserver : IMeter
             Health = indicators with
             {
                 End = end,
+                UnverifiedSeals = spec.Pipeline is { UsualShareWithoutApprovals: > 0 }
+                    ? (int)(run[PipelineMetrics.EmergencySeals.Name] ?? 0)
+                    : indicators.UnverifiedSeals,
                 Stalls = storedStalls,
                 // The longest planned one, and the longest unplanned one.
                 ShortStalls = [.. allStalls.Except(storedStalls).Where(IsShortStallOfExecution)

@@ -1,10 +1,12 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 
 namespace FlowSim.Analysis.Result;
 
 /// <summary>A kind of symptom in the runs of one set under one condition.</summary>
-internal sealed record ScopedSymptom(FindingScope Scope, SharedSymptom Symptom);
+/// <param name="OnlyRival">The one set with which it is compared; null for all.</param>
+internal sealed record ScopedSymptom(FindingScope Scope, SharedSymptom Symptom, string? OnlyRival = null);
 
 /// <summary>Compares the symptoms of a result's sets, such as halts, stalls and lost transactions, to say whether a set
 /// may be called best. A symptom counts against a set only if a rival avoids it.</summary>
@@ -28,6 +30,7 @@ internal static class SetSymptoms
             from rival in result.Samples
             where rival.Scope with { Set = null } == symptom.Scope with { Set = null }
             where IsRival(result, rival.Scope.Set, symptom.Scope.Set)
+            where symptom.OnlyRival is null || rival.Scope.Set == symptom.OnlyRival
             where !rival.Symptoms.Any(theirs => IsAsBad(theirs, symptom.Symptom) || MayHide(theirs, symptom.Symptom))
             where !StallsAlmostAsLong(rival, symptom.Symptom)
             select rival.Scope.Set!;
@@ -35,7 +38,7 @@ internal static class SetSymptoms
         /// <summary>A set's symptoms that a rival lacks. With any, the set may lead, but is never called best.
         /// </summary>
         public IEnumerable<ScopedSymptom> AvoidableSymptomsOf(string set) =>
-            result.SymptomsOf(set)
+            result.SymptomsOf(set).Concat(SealsUnverifiedUnlikeBaseline(result, set))
                 .Where(scopedSymptom => !scopedSymptom.Symptom.IsImplied && !result.AllSetsHave(scopedSymptom));
 
         /// <summary>Whether a set that ranks first may be called best, or better than another.</summary>
@@ -53,6 +56,21 @@ internal static class SetSymptoms
         public bool MayLoseMore(string set) => result.SamplesOf(set)
             .Any(sample => ExcessLosses(result, sample).Any(excess => excess.IsOverTwice));
     }
+
+    /// <summary>A set's usual unverified seals, where fewer of its baseline's nodes skip approvals. They are no symptom
+    /// of its runs, but the time that they save must not make it best.</summary>
+    private static IEnumerable<ScopedSymptom> SealsUnverifiedUnlikeBaseline(ScenarioResult result, string set) =>
+        from sample in result.SamplesOf(set)
+        where UsualShareIn(sample) > 0
+        from baseline in result.SamplesOf(result.Sets[0])
+        where baseline.Scope with { Set = set } == sample.Scope && UsualShareIn(baseline) < UsualShareIn(sample)
+        let seals = sample.Runs.Select(run =>
+            new RunSymptom(SymptomKind.UnverifiedSeals, run, run[PipelineMetrics.UnverifiedSeals.Name]))
+        from symptom in Symptoms.GroupByKind(seals.Where(found => found.Size?.Value > 0), sample.Runs.Count)
+        select new ScopedSymptom(sample.Scope, symptom, OnlyRival: baseline.Scope.Set);
+
+    private static long UsualShareIn(ScopedRuns sample) =>
+        sample.Runs.Select(run => run.UsualShareWithoutApprovals).DefaultIfEmpty().Max();
 
     /// <summary>Whether a set's symptoms are compared with another's. A set that is ruled out is no rival of one that
     /// is not, except for the current set of a search, which the network runs until a proposal replaces it.</summary>

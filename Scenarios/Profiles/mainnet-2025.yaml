@@ -232,9 +232,5 @@ assumed:
     because: Flow's agendas suggest that mainnet turned required approvals off around sporks (onflow/flow, 2025-10-31
       and 2026-01-06), and the seals of 2025 were as fast as if some nodes required none
     instead:
-      # The share has no source. It is fitted on the probe's times to seal; see 'transactions' in 'flowsim validate'.
-      # For the evidence on both sides, see docs/model.md in FlowSim's source code.
-      - name: none-on-some-nodes
-        pipeline:
-          node-switches:
-            - { of: { role: consensus, share: 30% }, switches: { required-construction-seal-approvals: 0 } }
+      # [carried] The share of December 2026; see mainnet-2026.
+      - { name: none-on-some-nodes, pipeline: { without-approvals: 11% } }

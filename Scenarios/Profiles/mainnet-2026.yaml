@@ -82,6 +82,9 @@ calibration:
 
 pipeline:
   clusters: 1           # [source] onflow/service-account, transactions/update-cluster-count, 2026-03-31
+  # [source] On 2026-12-08, all ten of the Flow Foundation's consensus nodes required no approvals, on purpose (the plan
+  # for an HCU in flow-go's unmerged pull request 8724). [assumption] The other 84 have flow-go's default.
+  without-approvals: 11%
   switches:
     # [source] Upgrades have paused execution for 8 s since 2026-02-24 (onflow/flow agendas, 2026-09-11). That also
     # takes an automatic restart, which a scenario states as 'upgrade: { operators: { swap-delay: 0s } }'.
@@ -236,12 +239,6 @@ assumed:
       - { name: grows-with-load, processing: { deduplicate-transaction: 9us } }
       - { name: 700ms, processing: { build-collection: 700ms } }
   - name: approvals
-    because: Flow's agendas suggest that mainnet turned required approvals off around sporks (onflow/flow, 2025-10-31
-      and 2026-01-06), and the seals of 2025 were as fast as if some nodes required none
+    because: its only source is one unmerged plan, which says nothing about other operators, and flow-go's default is 1
     instead:
-      # The share has no source. It is fitted on the probe's times to seal; see 'transactions' in 'flowsim validate'.
-      # For the evidence on both sides, see docs/model.md in FlowSim's source code.
-      - name: none-on-some-nodes
-        pipeline:
-          node-switches:
-            - { of: { role: consensus, share: 30% }, switches: { required-construction-seal-approvals: 0 } }
+      - { name: all-require, pipeline: { without-approvals: 0% } }

@@ -34,6 +34,11 @@ internal sealed record PipelineSpec
     /// <summary>The nodes whose settings differ from these run-wide ones; the first matching entry applies.</summary>
     internal IReadOnlyList<NodeSwitches> OfNodes { get; init; } = [];
 
+    /// <summary>The share of the consensus nodes, in millionths, that usually require no approvals in this network. It
+    /// is 0 unless some nodes of the run require none, and no more than that. Only observers read it: such a run's
+    /// unverified seals are no symptom.</summary>
+    internal long UsualShareWithoutApprovals { get; init; }
+
     /// <summary>Whether any consensus node with these settings has emergency sealing.</summary>
     internal bool HasEmergencySealing => Sealing.EmergencySealing || EmergencySealers is not null;
 

@@ -132,7 +132,7 @@ internal static class SymptomFindings
         const string ByEmergency = ", by emergency sealing";
         const string NoneRequired = "as leaders required no approvals";
         double emergency = runs.Sum(run => run[Metrics.PipelineMetrics.EmergencySeals.Name] ?? 0);
-        double unverified = runs.Sum(run => run[Metrics.PipelineMetrics.UnverifiedSeals.Name] ?? 0);
+        double unverified = runs.Sum(run => Metrics.HealthIndicators.HealthOf(run).UnverifiedSeals);
         if (unverified <= emergency) return ByEmergency;
         return emergency > 0 ? $"{ByEmergency} or {NoneRequired}" : $", {NoneRequired}";
     }

@@ -15,7 +15,6 @@ scenarios:
       strategies: [hcu]
       change: { chunks-affected: 0.5% }
       rollout: { over: 3m, max-offline: 8%, wait-for: started }
-      drain: { window: 10s }
       observe: 90s
     sets:
       - name: hcu

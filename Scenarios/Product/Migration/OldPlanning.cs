@@ -78,8 +78,14 @@ internal static class OldPlanning
     /// <summary>A study had its own load and ledger, which only a user's profile overrode.</summary>
     public static bool OverridesPipeline => IsBefore0_13;
 
-    /// <summary>Whether a release had defaults that this one has changed.</summary>
-    public static bool HadOtherDefaults(Version release) => release < new Version(0, 13, 0);
+    /// <summary>All consensus nodes of the built-in profiles required approvals, but 30% of them none in a variant.
+    /// </summary>
+    public static bool RequiresApprovalsEverywhere => IsBefore0_14;
 
-    private static bool IsBefore0_13 => HadOtherDefaults(Release);
+    /// <summary>Whether a release had defaults that this one has changed.</summary>
+    public static bool HadOtherDefaults(Version release) => release < new Version(0, 14, 0);
+
+    private static bool IsBefore0_13 => Release < new Version(0, 13, 0);
+
+    private static bool IsBefore0_14 => HadOtherDefaults(Release);
 }

@@ -24,7 +24,8 @@ internal static class CopiedFlags
             where text is not null && (text != InBaseline(flag) || text != flag.FormatFromProfile(scenario))
             from role in flag.Roles
             select (role, text);
-        ILookup<Role, string> flags = consensusFlags.Concat(roleFlags).ToLookup(flag => flag.Role, flag => flag.Text);
+        ILookup<Role, string> flags = consensusFlags.Concat(roleFlags).Union(RestoreApprovals(scenario, set))
+            .ToLookup(flag => flag.Role, flag => flag.Text);
         string[] flagsToRemove =
             [.. RoleFlag.All.Where(flag => flag.FormatIfChanged(scenario.WithSet(set), set) is null)
             .Select(InBaseline).OfType<string>()];
@@ -40,6 +41,16 @@ internal static class CopiedFlags
             .Select(line => $"{line}\n"));
 
         string? InBaseline(RoleFlag flag) => flag.FormatIfChanged(scenario.WithSet(baseline), baseline);
+    }
+
+    /// <summary>The flag with which nodes that usually require no approvals get a set's. They need it even if it has
+    /// flow-go's default.</summary>
+    private static IEnumerable<(Role Role, string Text)> RestoreApprovals(Scenario scenario, ParameterSet set)
+    {
+        if (scenario.WithSet(set).Pipeline is not { ShareWithoutApprovals: 0 } own) yield break;
+        if (scenario.WithSet(scenario.Sets[0]).Pipeline is not { ShareWithoutApprovals: > 0 }) yield break;
+        int required = own.Spec.Sealing.RequiredApprovals;
+        yield return (Role.Consensus, Invariant($"--{ApprovalsFormat.RequiredKey}={required}"));
     }
 
     /// <summary>The comments on a set's changes that need a flow-go release.</summary>

@@ -55,7 +55,8 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
         bool setsPlacement =
             higherLayers.Any(keys => NetworkOf(keys)?.Find(NetworkFormat.Placement.Key) is { IsEmpty: false });
         IEnumerable<ModelVariant> below = variants.Where(RanksBelowScenario)
-            .Select(variant => setsPlacement ? WithoutRolePlacement(variant) : variant);
+            .Select(variant => setsPlacement ? WithoutRolePlacement(variant) : variant)
+            .Select(variant => higherLayers.Any(NamesNodesWithoutApprovals) ? WithoutUsualShare(variant) : variant);
         return ([.. below.Select(variant => WithoutNodeSwitchesSetIn(higherLayers, variant))], above);
     }
 
@@ -69,6 +70,19 @@ internal sealed class ScenarioVariants(WrittenScenario scenario, Profile profile
         YamlNode[] remaining = [.. groups.Items.Where(group => SwitchesIn(group).Except(overriddenSwitches).Any())];
         YamlMapping rest = pipeline.With(key, remaining.Length > 0 ? groups with { Items = remaining } : null);
         return variant with { Model = variant.Model.With(section, rest) };
+    }
+
+    private static bool NamesNodesWithoutApprovals(YamlMapping keys) =>
+        KeyPath.Values(keys, $"{ModelFormat.Pipeline.Key}.{OwnSwitchesFormat.Key.Key}.switches")
+            .Any(switches => ApprovalsFormat.RequiredBy(switches) == 0);
+
+    /// <summary>Nodes that a scenario sets to no approvals replace a profile's share, and so also its alternative.
+    /// </summary>
+    private static ModelVariant WithoutUsualShare(ModelVariant variant)
+    {
+        if (variant.Model.Find(ModelFormat.Pipeline.Key) is not YamlMapping pipeline) return variant;
+        YamlMapping rest = pipeline.With(ApprovalsFormat.UsualShare.Key, null);
+        return variant with { Model = variant.Model.With(ModelFormat.Pipeline.Key, rest) };
     }
 
     private static IEnumerable<string> SwitchesIn(YamlNode? keys) =>

@@ -70,6 +70,11 @@ internal static partial class Applies
             || use.Run.AnyNode(pipeline => pipeline.Sealing.RequiredApprovals > 0)
             || use.Spec.Upgrade is not null || use.Spec.AllRequiredApprovals.Any(required => required > 0));
 
+    public static RunCondition WithUnwrittenApprovals => new("'switches' does not set the required approvals",
+        reason: "'switches' sets the required approvals of all nodes",
+        remedy: "remove 'required-construction-seal-approvals' there",
+        use => !use.Run.Scenario.Pipeline!.StatesApprovals);
+
     public static RunCondition WithBoundary => SelfEvident("governance sets a version boundary",
         reason: "there is no version boundary",
         remedy: "use the strategy hcu, or write a 'version-boundary' under 'protocol.governance'",

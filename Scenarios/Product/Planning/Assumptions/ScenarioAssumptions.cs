@@ -16,8 +16,8 @@ internal static class ScenarioAssumptions
     /// <summary>The topics, in the order of their rows.</summary>
     private static readonly string[] TopicLabels =
     [
-        "release", "bug", "nodes", "operators", "hcu", "spork", "recovery", "faults", "changes", "load", "schedule",
-        "period", "network",
+        "release", "bug", "nodes", "operators", "hcu", "spork", "recovery", "faults", "changes", "sealing", "load",
+        "schedule", "period", "network",
     ];
 
     /// <summary>The keys whose values some sentence already states, each with that sentence's topic.</summary>
@@ -27,7 +27,7 @@ internal static class ScenarioAssumptions
         ("restarts.for", "nodes"), ("restarts.of", "nodes"), ("restores.every", "nodes"),
         ("operators.downtime", "operators"), ("operators.swap-delay", "operators"), ("early.execution", "hcu"),
         ("early.verification", "hcu"), (RatePath, "load"), ("pipeline.workload.steps", "load"),
-        ("epoch.behind-schedule", "schedule"),
+        ("epoch.behind-schedule", "schedule"), ("pipeline.without-approvals", "sealing"),
     ];
 
     /// <param name="conditions">The scenario under each condition that the answer covers.</param>
@@ -115,6 +115,7 @@ internal static class ScenarioAssumptions
         [
             .. FaultAssumptions.DescribeProposalSize(scenario, sets).WithLabel("faults"),
             .. FaultAssumptions.DescribeOutagesAndByzantine(scenario).WithLabel("faults", keys: ""),
+            .. ApprovalAssumptions.Describe(scenario, sets).WithLabel("sealing"),
             .. DescribeLoad(scenario, sets).WithLabel("load"),
             .. LiveChangeAssumptions.Describe(scenario, sets).WithLabel("changes", keys: ""),
             .. DescribeSchedule(sets).WithLabel("schedule", keys: ""),
@@ -123,7 +124,7 @@ internal static class ScenarioAssumptions
         ];
     }
 
-    private static PerSet<ParameterSet> SetsOf(Scenario scenario) =>
+    internal static PerSet<ParameterSet> SetsOf(Scenario scenario) =>
         new(scenario.Sets, set => set.SweptLevels.Count > 0 ? set.Written!.Series ?? "" : set.Name);
 
     /// <summary>The sentences on what a condition changes: its faults, the sentences that differ from the base case,

@@ -92,12 +92,12 @@ internal static class MemberRules
         }
     }
 
-    /// <summary>Warns if any consensus node requires no approvals for a seal, from the start or after a live
-    /// change.</summary>
+    /// <summary>Warns if more consensus nodes than usual require no approvals for a seal, from the start or after a
+    /// live change.</summary>
     internal static IEnumerable<Note> WarnOfNoApprovals(PlannedRun run)
     {
         int[] required = [.. run.Spec.AllRequiredApprovals];
-        if (!required.Contains(0)) return [];
+        if (!required.Contains(0) || run.Spec.Pipeline is { UsualShareWithoutApprovals: > 0 }) return [];
         string seals = required.Max() == 0 ? "seals" : "the seals of some consensus nodes";
         if (run.Spec.SwitchesOf(Role.Consensus).All(pipeline => pipeline.Sealing.RequiredApprovals > 0))
             seals = "after the live change to 0, the seals of new results";

@@ -15,6 +15,13 @@ internal sealed record WrittenPipeline(PipelineSpec Spec, IReadOnlyList<WrittenB
 
     /// <summary>The nodes with switches of their own.</summary>
     internal IReadOnlyList<WrittenNodeSwitches> NodeSwitches { get; init; } = [];
+
+    /// <summary>Whether <c>switches</c> gives all consensus nodes their required approvals.</summary>
+    internal bool StatesApprovals { get; init; }
+
+    /// <summary>The consensus nodes that usually require no approvals, in millionths; 0 if
+    /// <see cref="StatesApprovals"/>.</summary>
+    internal long ShareWithoutApprovals { get; init; }
 }
 
 /// <summary>Nodes whose execution or verification deviates from the specification.</summary>
@@ -67,7 +74,7 @@ internal static class PipelineFormat
         "Protocol variants: rules that changed in flow-go, that operators configure, or that the model infers.");
 
     public static readonly Section<WrittenPipeline> Section = new("pipeline",
-        [Clusters, WorkloadKey, Behaviours, Switches, OwnSwitchesFormat.Key], Build);
+        [Clusters, WorkloadKey, Behaviours, Switches, OwnSwitchesFormat.Key, ApprovalsFormat.UsualShare], Build);
 
     private static WrittenBehaviour ReadBehaviour(SectionReader section) =>
         new(section.Get(BehaviourName), section.Get(BehaviourNodes),
@@ -85,10 +92,14 @@ internal static class PipelineFormat
             Workload = section.Get(WorkloadKey),
             Clusters = switches.Spec.Clusters with { Count = (int)section.Get(Clusters) },
         };
+        bool statesApprovals = ApprovalsFormat.RequiredBy(section.Node(Switches)) is not null;
+        long share = section.GetOrDefault(ApprovalsFormat.UsualShare, 0);
         return new WrittenPipeline(spec, section.GetOrDefault(Behaviours, []), section.At)
         {
             EmergencySealers = switches.EmergencySealers,
             NodeSwitches = section.GetOrDefault(OwnSwitchesFormat.Key, []),
+            StatesApprovals = statesApprovals,
+            ShareWithoutApprovals = statesApprovals ? 0 : share,
         };
     }
 }

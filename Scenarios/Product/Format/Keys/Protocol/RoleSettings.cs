@@ -32,8 +32,9 @@ internal static class RoleSettings
         VerifierSetting("chunk-alpha", Applies.Always, Scalars.WholeNumberIn(1, 1_000),
             "Verifiers assigned to each chunk.",
             spec => spec.PerChunk, (spec, value) => spec with { PerChunk = (int)value }),
-        SealingSetting("required-construction-seal-approvals", Applies.Always, Scalars.WholeNumberIn(0, 1_000),
-            "Approvals that each chunk needs for a seal; at most chunk-alpha.",
+        SealingSetting(ApprovalsFormat.RequiredKey, Applies.Always, Scalars.WholeNumberIn(0, 1_000),
+            "Approvals that each chunk needs for a seal; at most chunk-alpha. Any written value, even 1, overrides "
+            + "'without-approvals'.",
             spec => spec.RequiredApprovals, (spec, value) => spec with { RequiredApprovals = (int)value }),
         SealingSetting("max-seal-per-block", Applies.Always, Count, "Most seals in a block.",
             spec => spec.MaxSeals, (spec, value) => spec with { MaxSeals = (int)value }),
@@ -165,7 +166,7 @@ internal static class RoleSettings
         if (spec.Clusters.Throttle.MinSize > spec.Clusters.MaxCollectionSize)
             throw ExceedsError($"{ThrottlePrefix}min-collection-size", "builder-max-collection-size");
         if (spec.Sealing.RequiredApprovals > spec.Verification.PerChunk)
-            throw ExceedsError("required-construction-seal-approvals", "chunk-alpha");
+            throw ExceedsError(ApprovalsFormat.RequiredKey, "chunk-alpha");
         if (spec.Verification.RequestRetry > spec.Verification.LongestRequestRetry)
             throw ExceedsError("backoff-min-interval", "backoff-max-interval");
         return spec;

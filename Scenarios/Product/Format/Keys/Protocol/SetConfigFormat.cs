@@ -158,7 +158,7 @@ internal static class SetConfigFormat
     private static string AdviceOnUnknownKey(string key)
     {
         string name = key.TrimStart('-');
-        if (name is "required-construction-seal-approvals")
+        if (name is ApprovalsFormat.RequiredKey)
             return $"set-config calls it '{LiveText.NameOf(LiveSetting.RequiredApprovals)}'";
         string? meant = Array.Find(SettingKeys,
             text => Suggestions.IsSame(text, name) || text.EndsWith($"-{name}", StringComparison.Ordinal));

@@ -1,0 +1,55 @@
+using FlowSim.Faults;
+using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
+
+namespace FlowSim.Scenarios.Planning;
+
+/// <summary>Applies a pipeline's <c>without-approvals</c>: the share of the consensus nodes that usually require no
+/// approvals, as on mainnet.</summary>
+/// <param name="nodes">The run's nodes, with their first and last epochs.</param>
+internal sealed class UsualApprovals(WrittenPipeline written, IReadOnlyList<NodeSpec> nodes)
+{
+    private const long Million = 1_000_000;
+
+    private int[] Committee => [.. Enumerable.Range(0, nodes.Count).Where(node => nodes[node].IsParticipant)];
+
+    /// <summary>The share in nodes: rounded to the nearest, and at least one, so that a scaled-down network still seals
+    /// without its verifiers.</summary>
+    public int Count => written.ShareWithoutApprovals == 0 ? 0
+        : int.Max(1, (int)((Committee.Length * written.ShareWithoutApprovals + Million / 2) / Million));
+
+    /// <summary>The entry of <c>node-switches</c> that the share stands for; null if it does not apply.</summary>
+    /// <param name="entries">The written entries. The nodes whose approvals they set are not drawn, so that every seed
+    /// has the same number.</param>
+    /// <param name="areNodesKnown">False if random entries cover all their candidates.</param>
+    public (NodeSet Nodes, YamlMapping Switches)? Draw(NodeSelection selection,
+        IReadOnlyList<(NodeSet Nodes, YamlMapping Switches)> entries, bool areNodesKnown)
+    {
+        if (Count == 0 || entries.Any(entry => ApprovalsFormat.RequiredBy(entry.Switches) == 0)) return null;
+        NodeSet[] named = [.. entries.Where(entry => areNodesKnown && ApprovalsFormat.RequiredBy(entry.Switches) > 0)
+            .Select(entry => entry.Nodes)];
+        int[] free = [.. Committee.Where(node => !named.Any(set => set.Contains(node)))];
+        // A lone node that joins or leaves would take the setting out of some epochs, in some seeds only.
+        NodeSet drawn = selection.DrawAmong(free, Count, "choice of nodes: without approvals",
+            isPreferred: node => node is { FirstEpoch: 0, LastEpoch: int.MaxValue });
+        return (drawn, ApprovalsFormat.RequiringNone(written.At));
+    }
+
+    /// <summary>Marks a pipeline whose unverified seals are the network's usual ones: some nodes require no approvals,
+    /// but at no time more than the share.</summary>
+    public PipelineSpec Mark(PipelineSpec pipeline, IReadOnlyList<LiveChange> changes)
+    {
+        if (Count == 0) return pipeline;
+        NodeSet[] withoutApprovals =
+        [
+            .. pipeline.OfNodes.Where(own => own.Spec.Sealing.RequiredApprovals == 0).Select(own => own.Nodes),
+            .. changes.Where(change => change.Values.Contains(new LiveValue(LiveSetting.RequiredApprovals, 0)))
+                .Select(change => change.Nodes),
+        ];
+        int count = Committee.Count(node => withoutApprovals.Any(set => set.Contains(node)));
+        return count > 0 && count <= Count
+            ? pipeline with { UsualShareWithoutApprovals = written.ShareWithoutApprovals }
+            : pipeline;
+    }
+}
