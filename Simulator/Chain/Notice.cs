@@ -155,7 +155,7 @@ public abstract partial record Notice
         public override void Into(TraceDigest digest) => digest.Add(16, Message.Key, 0, 0);
     }
 
-    /// <summary>The network refused to publish a message of the node, as it exceeds gossip's size limit.</summary>
+    /// <summary>The network refused a message of the node, as it exceeds the limit of gossip or unicast.</summary>
     public sealed record Oversized(MessageKind Kind, long Bytes) : Notice
     {
         public override void Into(TraceDigest digest) => digest.Add(171, (ulong)Kind, (ulong)Bytes, 0);

@@ -32,7 +32,7 @@ internal readonly record struct Broadcast(Message.Timeout Message, Links.Sending
 /// Those copies occupy the sender's uplink but are not delivered, which changes nothing observable.</remarks>
 internal sealed class Transport(
     EventScheduler scheduler, Links links, OutboundQueues queues, ActiveLinkFaults linkFaults, Audiences audiences,
-    BroadcastOrder order,
+    BroadcastOrder order, Action<int, Notice> report,
     StaleMessageFilter isStale, DeliverySchedule? schedule, DeliveryListener? listener = null, Gossip? gossip = null)
 {
     /// <summary>Whether nothing changes or observes single copies.</summary>
@@ -64,6 +64,7 @@ internal sealed class Transport(
 
         if (!queues.TryPush(from, message, at, links.FreeFrom(from, at))) return false;
         Links.Sending sending = links.Begin(from, message);
+        if (IsTooLarge(from, message, sending.Bytes)) return true;
         int[] addresses = audiences.AddressesOf(to);
         bool isPublished = TryPublish(at, from, addresses, message, sending, out Published published);
         foreach (int address in addresses)
@@ -93,6 +94,7 @@ internal sealed class Transport(
     {
         if (audience.Length == 0) return;
         Links.Sending sending = links.Begin(from, message);
+        if (IsTooLarge(from, message, sending.Bytes)) return;
         int next = order.FirstIndex(from, audience, message);
         bool isPublished = TryPublish(at, from, audience, message, sending, out Published published);
 
@@ -147,6 +149,17 @@ internal sealed class Transport(
         if (message is not Message.Pipeline.Receipt receipt) return null;
         if (audience == audiences.Get(Audience.Of(Role.Consensus))) return null;
         return RedundantReceipts?.Begin(receipt, from, audience.Length);
+    }
+
+    /// <summary>Whether a message exceeds the limit of unicast, which it reports. flow-go's sender logs the error and
+    /// continues, and a requester later asks for the same blocks again.</summary>
+    private bool IsTooLarge(int from, Message message, long bytes)
+    {
+        // The uplink counts every requested block as a proposal of the main chain, but the limit needs the collections.
+        if (message is Message.OfCluster { Inner: Message.BlockResponse blocks }) bytes = links.ClusterBytesOf(blocks);
+        if (bytes <= Unicast.MaxMessageBytes || !Unicast.IsLimited(message.Kind)) return false;
+        report(from, new Notice.Oversized(message.Kind, bytes));
+        return true;
     }
 
     private bool TryPublish(

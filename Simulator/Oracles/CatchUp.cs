@@ -14,9 +14,9 @@ namespace FlowSim.Oracles;
 /// lost, a scan and a round trip per unfinalized block, which only requests by id fetch.</para>
 /// <para>The chain grows by at most one height per shortest view. Unfinalized blocks have no two consecutive certified
 /// views, so each such height costs a failed view of at least one timeout.</para>
-/// <para>There is no bound if validation takes as long as the shortest view, or if responses fill the uplinks for half
-/// a scan. Nor is there one if the quorum was lost, voters crashed permanently and the faults outlast the retries of a
-/// request by id: no node then requests the awaited block again, and flow-go stalls.</para>
+/// <para>There is no bound if validation takes as long as the shortest view, or if responses are too large to send, or
+/// fill the uplinks for half a scan. Nor is there one if the quorum was lost, voters crashed permanently and the faults
+/// outlast the retries of a request by id: no node then requests the awaited block again, and flow-go stalls.</para>
 /// </remarks>
 /// <param name="Fixed">The time that is independent of the gap.</param>
 /// <param name="PerHeight">The time per missed height.</param>
@@ -35,7 +35,7 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
     public static CatchUp? Of(
         RunSpec spec, SimTime stableFrom, SimDuration longestView, SimDuration longestDelay, bool keepsQuorum)
     {
-        if (spec.Sync is not { } sync) return null;
+        if (spec.Sync is not { } sync || Unicast.RefusesRange(sync, spec.Network.Sizes.Proposal)) return null;
 
         // All times are in nanoseconds. A request's retry interval doubles with each attempt.
         Int128 shortestView = ShortestView(spec.Parameters.CruiseControl);

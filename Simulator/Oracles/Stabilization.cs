@@ -17,7 +17,7 @@ namespace FlowSim.Oracles;
 /// sync. Liveness is required once the healthy nodes are a quorum of the newest view's committee.</para>
 /// <para>Liveness is never required with a selective sender, which leaves gaps at honest nodes without any fault; if a
 /// message delay may exceed the maximum timeout; if uplinks cannot carry the protocol's traffic; if messages are too
-/// large for gossip; or under a user's rule, which may be harmful.</para>
+/// large to send; or under a user's rule, which may be harmful.</para>
 /// <para>With on-chain epochs, liveness is required only while a quorum knows the epoch of the upcoming views, starting
 /// one maximum view duration later. Only random beacon keys generated in time count. A joining node counts, as lagging,
 /// once it has a snapshot; an ejected node does not count.</para>
@@ -59,6 +59,7 @@ internal sealed class Stabilization
 
         if (checkedNodes.Spec.Network is { Gossip: not null, Sizes: var sizes }
             && long.Max(sizes.Proposal, sizes.Timeout) > GossipSpec.MaxMessageBytes) StableFrom = SimTime.Never;
+        if (checkedNodes.Spec.Network.Sizes.Vote > Unicast.MaxMessageBytes) StableFrom = SimTime.Never;
         // After the last fault, gossip still needs time to repair its meshes.
         if (checkedNodes.Spec.Network.Gossip is { } gossip && StableFrom > SimTime.Zero && StableFrom != SimTime.Never)
             StableFrom += gossip.Settling;

@@ -71,14 +71,14 @@ internal sealed partial class EventLoop
         var linkFaults = new ActiveLinkFaults(spec.LinkFaults, keys, random);
         coreFactory.Endpoints = new Endpoints(processTable, linkFaults, () => now);
         bool takesShortcuts = hooks.UsesDefaultNodes && scheduler.SortsInsertions;
+        Action<int, Notice> report = (node, notice) => observers.Report(new TraceEvent(now, new NodeId(node), notice));
         if (spec.Network.Gossip is { } pubsub)
             gossip = new Gossip(pubsub, spec.Nodes, spec.NodeFaults,
                 ByzantineBehaviour.SelectiveSender.FirstHops(spec.Liars, spec.Nodes.Count), audiences, links,
-                linkFaults, keys, random,
-                (node, notice) => observers.Report(new TraceEvent(now, new NodeId(node), notice)), takesShortcuts)
+                linkFaults, keys, random, report, takesShortcuts)
             { Traffic = new RelayTraffic(spec.Nodes.Count, spec.TrafficChanges) };
         transport = new Transport(scheduler, links, new OutboundQueues(spec.Nodes.Count), linkFaults, audiences,
-            new BroadcastOrder(keys, random), processTable.IsObsolete, hooks.Schedule, networkListener, gossip);
+            new BroadcastOrder(keys, random), report, processTable.IsObsolete, hooks.Schedule, networkListener, gossip);
         processing = new Processing(spec.AllProcessing, spec.NodeFaults, spec.Nodes, keys, random);
         work = new WorkScheduler(scheduler, processing, Classify, spec.Nodes.Count);
         timers = new TimerScheduler(scheduler, spec.Nodes.Count);

@@ -344,7 +344,7 @@ internal sealed partial class DisruptionEvents(
                 $"The gossip mesh of {mesh.Topic} stays split.");
         if (run.Oversized is { } message)
             yield return new StoryEvent(message.Since, StoryEventKind.Trouble,
-                $"A node cannot publish {GossipText.DescribeOversized(message.Kind, message.Bytes)}.");
+                $"A node {OversizedText.Describe(message.Kind, message.Bytes)}.");
         ChainHeights? heights = run.Divergence?.Heights;
         if (FirstIncorrectSeal is var (at, wrong))
             yield return SealEvent(at, wrong, "with an incorrect result");

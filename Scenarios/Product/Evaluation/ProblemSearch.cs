@@ -167,8 +167,7 @@ internal static class ProblemSearch
         return
         [
             .. FindAll(ProblemKind.MessageTooLarge, run => run.Oversized?.Since,
-                run =>
-                    $"nodes cannot publish {GossipText.DescribeOversized(run.Oversized!.Kind, run.Oversized.Bytes)}"),
+                run => $"nodes {OversizedText.Describe(run.Oversized!.Kind, run.Oversized.Bytes)}"),
             .. FindAll(ProblemKind.MeshSplit, run => run.SplitMesh?.Since, run =>
                 $"the mesh of {run.SplitMesh!.Topic} formed while nodes were cut off from each other. GossipSub does "
                 + "not rejoin it, so messages cross only by announcements at heartbeats, and latencies stay higher"),

@@ -47,11 +47,12 @@ internal static partial class Applies
         "write 'broadcast: gossip' under 'network'", use => use.Spec.Network.Gossip is not null);
 
     public static RunCondition WithBandwidth => new(
-        "the uplink is limited, packets are lost, or the size exceeds gossip's limit",
+        "the uplink is limited, packets are lost, or a message may exceed its size limit",
         "the uplink is unlimited", "write a rate under 'network.uplink'",
         use => use.Spec.Network.UplinkBitsPerSecond > 0
             || use.Spec.LinkFaults.Any(fault => fault is LinkFault.PacketLoss)
-            || use.AnyValue<long>(bytes => bytes > GossipSpec.MaxMessageBytes));
+            || use.AnyValue<long>(bytes => bytes > GossipSpec.MaxMessageBytes
+                || (use.Spec.Sync is { } sync && Unicast.RefusesRange(sync, bytes))));
 
     public static RunCondition WithUnplacedNodes => new("some node has no region in a node list",
         "the node list gives every node a region", "change the regions in the list",

@@ -34,7 +34,7 @@ internal static class NetworkRules
             (MessageKind.Timeout, "timeout", network.Sizes.Timeout),
         ];
         return published.Where(entry => entry.Bytes > GossipSpec.MaxMessageBytes).Select(entry => new Note(
-            $"oversized {entry.Key}", $"nodes cannot publish {GossipText.DescribeOversized(entry.Kind, entry.Bytes)}; "
+            $"oversized {entry.Key}", $"nodes {OversizedText.Describe(entry.Kind, entry.Bytes)}; "
             + (network.Gossip is null ? "direct delivery ignores this, so write 'broadcast: gossip' or " : "write ")
             + $"a smaller 'sizes.{entry.Key}'"));
     }
