@@ -46,6 +46,9 @@ internal static class OldPlanning
     /// <summary><c>broadcast</c> was <c>direct</c>, except in upgrade studies and in <c>mainnet-2026</c>.</summary>
     public static bool BroadcastsDirectly => IsBefore0_13;
 
+    /// <summary>A study's <c>beacon-flag</c> switched the rules at the height.</summary>
+    public static bool FlipsAtHeight => Release < new Version(0, 14, 0);
+
     /// <summary>A study's verification nodes stopped at the height.</summary>
     public static bool StopsVerifiers => IsBefore0_13;
 

@@ -15,6 +15,9 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     /// rules.</summary>
     public bool StopsLate { get; init; }
 
+    /// <summary>Under <c>beacon-flag</c>, when the new rules apply.</summary>
+    public Upgrades.FlagFlip Flips { get; init; }
+
     /// <summary>What differs in an affected chunk: state, events or registers.</summary>
     public Difference Difference { get; init; }
 
@@ -53,6 +56,7 @@ internal sealed record OrderingArm(StrategySetup Strategy)
         IsPatch = study.Change.IsPatch,
         ForgetsBeacons = strategy == StrategySetup.Hcu && study.Orderings is { ForgetsBeacons: true },
         SwapsVerifiers = strategy == StrategySetup.Hcu && study.SwapsVerifiers,
+        Flips = study.Flips,
         StopsLate = study.OldImageStopsLate,
         Difference = study.Change.Difference,
     };

@@ -1,4 +1,5 @@
 using FlowSim.Scenarios.Reading;
+using FlowSim.Upgrades;
 using static FlowSim.Scenarios.Reading.Yaml;
 
 namespace FlowSim.Scenarios.Format;
@@ -42,6 +43,13 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
         (plan, change) => ProtocolVersion.FillPlan(plan, change) with { Governance = [], ActivatesItself = true })
     { ActivatesAt = ActivationPoint.None, Needs = ProtocolVersion.Needs };
 
+    public static readonly StrategySetup BeaconFlag = new("beacon-flag", (plan, change) => plan with
+    {
+        StrategyOptions = Mapping((StrategyFormat.Flips.Key, change.Flips == FlagFlip.AtHeight ? "at-height" : null)),
+        Governance = BoundaryGovernance(change),
+        NewImageKeys = change.BehavioursKey(("from-version", change.Version)),
+    });
+
     public static readonly StrategySetup Rolling = new("rolling", (plan,
         change) => plan with { NewImageKeys = change.BehavioursKey() })
     { HasActivationPoint = false, ActivatesAt = ActivationPoint.None, Needs = ([], "") };
@@ -74,12 +82,7 @@ internal sealed record StrategySetup(string Name, Func<UpgradePlan, PlannedChang
                 Mapping(("execution-versions", List(0, 1))).With(change.BehavioursKey(("execution-version", 1))),
         })
         { ActivatesAt = ActivationPoint.View },
-        new("beacon-flag", (plan, change) => plan with
-        {
-            StrategyOptions = Mapping(("flips", "at-height")),
-            Governance = BoundaryGovernance(change),
-            NewImageKeys = change.BehavioursKey(("from-version", change.Version)),
-        }),
+        BeaconFlag,
         new("compiled-height", (plan,
             change) => plan with { NewImageKeys = change.BehavioursKey(("from-height", change.Activation)) }),
         new("compiled-time",
@@ -141,6 +144,9 @@ internal sealed record PlannedChange(
 
     /// <summary>Under <c>hcu</c>, whether verification nodes keep running until operators restart them.</summary>
     public bool SwapsVerifiers { get; init; }
+
+    /// <summary>Under <c>beacon-flag</c>, when the new rules apply.</summary>
+    public FlagFlip Flips { get; init; }
 
     /// <summary>Under <c>spork</c>, the time from the stop until the root is available.</summary>
     public SimDuration Preparation { get; init; }

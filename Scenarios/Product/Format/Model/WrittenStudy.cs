@@ -37,6 +37,9 @@ internal sealed record WrittenStudy(
     /// </summary>
     public bool OldImageStopsLate { get; init; }
 
+    /// <summary>Under <c>beacon-flag</c>, when the new rules apply.</summary>
+    public Upgrades.FlagFlip Flips { get; init; }
+
     /// <summary>Whether time may be compressed everywhere but around the verifiers' restarts.</summary>
     public bool IsRealAroundHeight { get => field && SwapsVerifiers; init; }
 

@@ -11,7 +11,7 @@ namespace FlowSim.Scenarios.Planning;
 internal static class OrderingExpansion
 {
     private static readonly string[] AllowedScenarioKeys =
-        ["name", "question", "tags", "profile", "seeds", "sets", "upgrade-study"];
+        ["name", "question", "tags", "profile", "seeds", "sets", "upgrade-study", "upgrade"];
 
     /// <summary>
     /// The grid rows simulated for every strategy: the orders of upgrade events, <c>as-planned</c> and
@@ -58,7 +58,7 @@ internal static class OrderingExpansion
         keys = keys.With("grid", ((YamlMapping)keys.Find("grid")!).With("scoreboard", PlanCriteria.Scoreboard));
         if (OldPlanning.RestoresWithoutLoading)
             keys = keys.With("processing", ((YamlMapping)keys.Find("processing")!).With("load-state", null));
-        YamlMapping expanded = written.With(StudyFormat.Key.Key, null).With("sets", null)
+        YamlMapping expanded = written.With(StudyFormat.Key.Key, null).With("sets", null).With("upgrade", null)
             .With((YamlMapping)At(scenario.Study!.Orderings!.At, keys)!);
         return ScenarioFormat.Section.Read(expanded) with
         {
@@ -88,7 +88,7 @@ internal static class OrderingExpansion
     {
         YamlNode merged = Overrides.MergedStudy(scenario, set);
         RejectOtherKeys(merged, StudyFormat.Key);
-        WrittenStudy study = StudyFormat.Key.Read(merged);
+        WrittenStudy study = StudyOverlay.Apply(scenario, StudyFormat.Key.Read(merged));
         StudySporks.ValidateOrderings(study, scenario.Study!.Orderings!.At);
         if (study.Orderings?.SwapsVerifiers is null) StudyConflicts.RejectByOperatorWithMaxVersion(study);
         if (study is { HasMaxVersion: true, Orderings: { SwapsVerifiers: true } or { ForgetsBeacons: true } })

@@ -73,6 +73,7 @@ internal static class OrderingGrid
             new PlannedChange(version, ActivationHeight, ChunksAffected: 1, Seconds(ActivationSeconds), arm.Difference)
             {
                 Cap = arm.Cap,
+                Flips = arm.Flips,
                 SwapsVerifiers = arm.SwapsVerifiers,
             });
         (Role Role, YamlMapping Of, int At)[] timedRollouts = RolloutsDuringRun(arm, plan);

@@ -116,6 +116,7 @@ internal static class StudyConflicts
     /// <exception cref="ScenarioException">A key conflicts with the study.</exception>
     public static void Validate(YamlMapping scenario)
     {
+        if (StudyOverlay.Accepts(scenario.Find("upgrade"))) scenario = scenario.With("upgrade", null);
         RejectKeys(scenario, DerivedKeys.Contains, key => $"'upgrade-study' derives '{key}'; {RemoveOrExpandAdvice}");
         RejectKeys(scenario, UnsupportedKeys.Contains, key => "'upgrade-study' compares strategies by how often nodes "
             + $"diverge, and does not support '{key}'; remove it, or move it to a separate scenario");

@@ -224,6 +224,7 @@ internal static class StudyFormat
             Runbook = section.GetOrDefault(RunbookFormat.InStudy, null),
             CountsCriticalChunks = HaltRiskFormat.UsesCriticalChunks(section),
             IsRealAroundHeight = section.GetOrDefault(RealTimeFormat.InStudy, !OldPlanning.HasRealTimeThroughout),
+            Flips = OldPlanning.FlipsAtHeight ? Upgrades.FlagFlip.AtHeight : Upgrades.FlagFlip.WhenKnown,
             OldImageStopsLate = section.GetOrDefault(OldImageStops, false),
             MaxVersionCap = section.GetOrDefault(MaxVersionFormat.InStudy, VersionCap.None),
             Compression = section.GetOrDefault(CompressionFormat.InStudy, null) is { } factor

@@ -82,7 +82,7 @@ internal static class StrategyFormat
         "Number of views for which a block's readiness signal counts.")
     { DefaultInWords = "1000" };
 
-    private static readonly Field<FlagFlip> Flips = new("flips", Applies.Always, Choices.Define("an activation rule",
+    internal static readonly Field<FlagFlip> Flips = new("flips", Applies.Always, Choices.Define("an activation rule",
         [("when-known", FlagFlip.WhenKnown), ("at-height", FlagFlip.AtHeight)]),
         "When the new rules apply: when-known, once a node knows that the boundary has passed, as in flow-go's "
         + "code; at-height, from the boundary on, as its comments describe.")

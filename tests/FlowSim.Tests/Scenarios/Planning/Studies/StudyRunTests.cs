@@ -9,7 +9,7 @@ public sealed class StudyRunTests
 
     [Test]
     public void A_correct_plan_neither_diverges_nor_halts(
-        [Values("hcu", "protocol-version", "component-versions", "beacon-flag", "compiled-height", "compiled-time")]
+        [Values("hcu", "protocol-version", "component-versions", "compiled-height", "compiled-time")]
         string strategy)
     {
         PlannedRun run = Runs($"strategies: {strategy}, change: {{ chunks-affected: 100% }}, {Across}, "
