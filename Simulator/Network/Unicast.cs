@@ -14,7 +14,6 @@ internal static class Unicast
         or MessageKind.CollectionRequest or MessageKind.CollectionResponse or MessageKind.ReceiptRequest
         or MessageKind.ReceiptResponse or MessageKind.DkgShare;
 
-    /// <summary>Whether the response to a full range request is too large, so that a node never catches up.</summary>
-    public static bool RefusesRange(Sync.SyncConfig sync, long proposalBytes) =>
-        sync.MaxSize * proposalBytes > MaxMessageBytes;
+    /// <summary>Whether the response to a range request is too large, so that the requester never catches up.</summary>
+    public static bool RefusesRange(int blocks, long proposalBytes) => blocks * proposalBytes > MaxMessageBytes;
 }

@@ -35,7 +35,7 @@ internal sealed record CatchUp(SimDuration Fixed, SimDuration PerHeight, ulong M
     public static CatchUp? Of(
         RunSpec spec, SimTime stableFrom, SimDuration longestView, SimDuration longestDelay, bool keepsQuorum)
     {
-        if (spec.Sync is not { } sync || Unicast.RefusesRange(sync, spec.Network.Sizes.Proposal)) return null;
+        if (spec.Sync is not { } sync || Unicast.RefusesRange(sync.MaxSize, spec.Network.Sizes.Proposal)) return null;
 
         // All times are in nanoseconds. A request's retry interval doubles with each attempt.
         Int128 shortestView = ShortestView(spec.Parameters.CruiseControl);

@@ -44,6 +44,7 @@ internal sealed record OneLink(long Bytes, long RoundTripMs)
             linkFaults, keys, random, (_, _) => { }, takesShortcuts: true);
         foreach (int node in Both.Members) gossip.SetOnline(SimTime.Zero, node, isOnline: true);
         return new Transport(new EventScheduler(new TimingWheel()), links, new OutboundQueues(2), linkFaults, audiences,
-            new BroadcastOrder(keys, random), (_, _) => { }, (_, _) => false, null, listener, HasGossip ? gossip : null);
+            new BroadcastOrder(keys, random), (_, _) => { }, (_, _) => false, null, listener,
+            HasGossip ? gossip : null);
     }
 }

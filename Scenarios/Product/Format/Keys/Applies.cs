@@ -52,7 +52,7 @@ internal static partial class Applies
         use => use.Spec.Network.UplinkBitsPerSecond > 0
             || use.Spec.LinkFaults.Any(fault => fault is LinkFault.PacketLoss)
             || use.AnyValue<long>(bytes => bytes > GossipSpec.MaxMessageBytes
-                || (use.Spec.Sync is { } sync && Unicast.RefusesRange(sync, bytes))));
+                || Unicast.RefusesRange(use.Spec.Sync?.MaxSize ?? 0, bytes)));
 
     public static RunCondition WithUnplacedNodes => new("some node has no region in a node list",
         "the node list gives every node a region", "change the regions in the list",

@@ -50,7 +50,7 @@ internal static class ConditionCases
             + $"(250ms|1s)> }} }} ]; {Consensus}",
         $"epoch: {{ <behind-schedule: 1h> }}; parameters: {{ cruise-ctl-enabled: (false|true) }}; {Consensus}",
         $"network: {{ broadcast: (direct|gossip), <gossip-hop: 100ms> }}; {Consensus}",
-        $"network: {{ uplink: (unlimited|100Mbps), sizes: {{ <proposal: 4MB> }} }}; {Consensus}",
+        $"network: {{ uplink: (unlimited|100Mbps), sizes: {{ <proposal: 150kB> }} }}; {Consensus}",
         $"network: {{ <placement: {{ sa-east-1: 1 }}> }}; nodes: (nodes.csv|{Four}); {Consensus}",
         $"network: {{ <extra-rtt: {{ (ap-south-1|eu-west-1): 300ms }}> }}; nodes: nodes.csv; {Consensus}",
         "faults: [ { crash: { nodes: [consensus-002] }, during: 5s..8s, <loses: keys> } ]; "
