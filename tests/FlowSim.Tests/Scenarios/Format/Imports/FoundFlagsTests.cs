@@ -28,8 +28,37 @@ public sealed class FoundFlagsTests
         Assert.That(Flags.Notes(set).Single(), Does.EndWith("are ignored: --nodeid, --loglevel"));
     }
 
+    [TestCase("[--ingress-addr=0.0.0.0:9000, --block-rate-delay=800ms]", "--hotstuff-proposal-duration for collection")]
+    [TestCase("--block-rate-delay 800ms --tx-limit=50000", "--hotstuff-proposal-duration for collection")]
+    [TestCase("--block-rate-delay=250ms", "--cruise-ctl-fallback-proposal-duration for consensus nodes, and")]
+    public void The_block_rate_delay_is_ignored_with_the_successor_for_its_role(string flags, string successor)
+    {
+        YamlNode set = Parsed($"{{ flags: {flags} }}");
+        Assert.That(Flags.Expand((YamlMapping)set).Entries, Is.Empty);
+        Assert.That(Flags.Warnings(set), Is.Empty);
+        Assert.That(Flags.Notes(set).Single(note => note.Contains("--block-rate-delay")),
+            Does.Contain($"is ignored, as in flow-go since v0.30; its successor is {successor}"));
+    }
+
+    /// <summary>The flags that flow-go accepts and does not use, or that only limit its API.</summary>
+    [TestCase("--scheduled-callbacks-enabled=false --rest-addr=:8070")]
+    [TestCase("--retry-enabled=true --execution-data-db=badger --rpc-max-message-size=1000")]
+    [TestCase("--result-limit=10 --approval-limit=10")]
+    [TestCase("--enable-new-ingestion-engine=false --extensive-logging")]
+    public void What_a_role_ignores_is_listed_without_a_warning(string flags)
+    {
+        YamlNode set = Parsed($"{{ flags: '{flags}' }}");
+        Assert.That(Flags.Warnings(set), Is.Empty);
+        Assert.That(Flags.Notes(set).Single().Split("are ignored: ")[1].Split(", "),
+            Is.EquivalentTo(flags.Split(' ').Select(flag => flag.Split('=')[0])));
+    }
+
+    [Test]
+    public void Other_roles_apply_the_flag_that_access_nodes_ignore() => Assert.That(
+        Flags.Warnings(Parsed("{ flags: --triedir=trie --scheduled-callbacks-enabled=false }")).Single(),
+        Does.Contain("change the protocol"));
+
     [TestCase("--hotstuff-min-timout=2s", "did you mean 'hotstuff-min-timeout'?")]
-    [TestCase("--block-rate-delay=250ms", "successor --cruise-ctl-fallback-proposal-duration")]
     [TestCase("--hotstuff-timeout=2s", "successor --hotstuff-min-timeout")]
     [TestCase("hotstuff-min-timeout=2s", "flags begin with --")]
     [TestCase("2s", "no flag")]
