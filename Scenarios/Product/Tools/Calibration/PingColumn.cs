@@ -10,15 +10,25 @@ namespace FlowSim.Scenarios.Calibration;
 /// <param name="Sign">The decimal separator of its numbers.</param>
 internal sealed record PingColumn(int Index, YamlScalar Name, DecimalSign Sign)
 {
-    /// <summary>Larger numbers of milliseconds are timestamps, not round-trip times.</summary>
+    /// <summary>Larger numbers of milliseconds are timestamps or marks of a lost ping, such as 65535.</summary>
     private const double MaxRoundTripMs = 60_000;
+
+    /// <summary>No path is usually this slow, even by satellite, so such a column has a smaller unit.</summary>
+    private const double MaxMedianMs = 5_000;
+
+    /// <summary>A mark of a lost ping that is below <see cref="MaxRoundTripMs"/>.</summary>
+    private const double LostMark = 9_999;
 
     /// <summary>So many pings are in ascending order by a chance of one in 3.6 million.</summary>
     private const int MinValuesForTrend = 10;
 
     private static readonly string[] DocumentedNames = ["rtt", "rtt ms"];
 
-    private static readonly Regex TrailingUnit = new(@" ?ms\z");
+    /// <summary>Matches the unit of a cell. Go's durations change theirs with the value: 850µs, 72ms, 1.2s.</summary>
+    private static readonly Regex TrailingUnit = new(@" ?(?<unit>[mnuµμ]?s)(ecs?)?\z");
+
+    /// <summary>Matches a cell that is only a unit of time other than milliseconds, such as <c>[µs]</c>.</summary>
+    private static readonly Regex OtherUnit = new(@"\A\W*([nuµμ]|micro|nano)?s(ec(ond)?s?)?\W*\z");
 
     /// <summary>Matches the unit as a word of a heading: <c>latency(ms)</c>, <c>avg_ms</c>, <c>delayMs</c>.</summary>
     private static readonly Regex InMilliseconds = new(
@@ -47,7 +57,7 @@ internal sealed record PingColumn(int Index, YamlScalar Name, DecimalSign Sign)
         // A title may name the unit too, but another heading separates it from the numbers.
         Row[] data = [.. below.Skip(units is null ? 0 : 1).TakeWhile(row => !IsHeading(row))];
         PingColumn[] columns = ListColumns(names, data);
-        if (Array.Find(columns, column => column.HasDocumentedName) is { } named) return named;
+        if (Array.Find(columns, column => column.HasDocumentedName) is { } named) return named.WithUnitChecked(data);
         if (HasHeight(names)) return null;
 
         PingColumn[] possible = [.. columns.Where(column =>
@@ -58,7 +68,7 @@ internal sealed record PingColumn(int Index, YamlScalar Name, DecimalSign Sign)
             [] when possible is [] => null,
             [] => throw Unclear(possible[0], $"the values of column {possible[0].QuotedName} never fall, like those "
                 + "of a setting or a counter"),
-            [var only] when IsInMilliseconds(only) => only,
+            [var only] when IsInMilliseconds(only) => only.WithUnitChecked(data),
             [var only] => throw only.Name.At.Error($"column {only.QuotedName} is not marked as milliseconds; fit "
                 + "needs a table of pings with a heading such as 'rtt (ms)'"),
             var several => throw Unclear(several[0],
@@ -78,7 +88,7 @@ internal sealed record PingColumn(int Index, YamlScalar Name, DecimalSign Sign)
     {
         try
         {
-            return Parse(cell, Sign);
+            return Parse(cell, Sign) is { } time && !IsLost(time) ? time : null;
         }
         catch (FormatException ambiguity)
         {
@@ -86,23 +96,51 @@ internal sealed record PingColumn(int Index, YamlScalar Name, DecimalSign Sign)
         }
     }
 
+    /// <summary>Tools write 0, a negative number or a very large one for a lost ping.</summary>
+    private static bool IsLost(double time) => time is <= 0 or LostMark or >= MaxRoundTripMs;
+
     private static ScenarioException Unclear(PingColumn column, string problem) =>
         column.Name.At.Error($"{problem}; rename the column with each ping's round-trip time in milliseconds to 'rtt'");
+
+    /// <summary>This column, unless the row below its name or the size of its values shows another unit.</summary>
+    private PingColumn WithUnitChecked(Row[] data)
+    {
+        const string Advice = "convert its times to milliseconds";
+        if (CellsIn(data, Index).FirstOrDefault() is { } unit && OtherUnit.IsMatch(unit.Text))
+            throw unit.At.Error($"column {QuotedName} has the unit {unit.Found}; {Advice}");
+        // A large mark of lost pings counts only once, as it may fill most rows.
+        double[] times = [.. ValuesIn(data).Where(time => time > 0).Distinct().Order()];
+        if (times.Length < 2 || times[(times.Length - 1) / 2] is not (> MaxMedianMs and var median)) return this;
+        throw Name.At.Error(FormattableString.Invariant($"column {QuotedName} has values around {median:N0}, ")
+            + $"too large for pings in milliseconds; if they are in microseconds or nanoseconds, {Advice}");
+    }
 
     /// <summary>The values that choose the column. An ambiguous separator counts as decimal here.</summary>
     private IEnumerable<double> ValuesIn(Row[] data) => CellsIn(data, Index)
         .Select(cell => Parse(cell, Sign is DecimalSign.Unknown ? SignIfDecimal(cell) : Sign)).OfType<double>();
 
-    private static double? Parse(YamlScalar cell, DecimalSign sign) =>
-        double.TryParse(Numeral.Normalize(TrailingUnit.Replace(cell.Text, ""), sign), NumberStyles.Float,
-            CultureInfo.InvariantCulture, out double time) && double.IsFinite(time) && time >= 0 ? time : null;
+    /// <summary>A cell's number, converted to milliseconds if it has a unit.</summary>
+    private static double? Parse(YamlScalar cell, DecimalSign sign)
+    {
+        Match unit = TrailingUnit.Match(cell.Text);
+        if (!double.TryParse(Numeral.Normalize(cell.Text[..^unit.Length], sign), NumberStyles.Float,
+            CultureInfo.InvariantCulture, out double time) || !double.IsFinite(time) || time < 0) return null;
+        return unit.Groups["unit"].Value switch
+        {
+            "" or "ms" => time,
+            "s" => time * 1e3,
+            "ns" => time / 1e6,
+            _ => time / 1e3,
+        };
+    }
 
     /// <summary>The decimal separator of a column. Pings often have three decimals, which look like thousands. They are
     /// taken for decimals if most values have them.</summary>
     private static DecimalSign SignOf(YamlScalar[] cells)
     {
         if (TableText.DecimalSeparatorIn(cells) is var revealed and not DecimalSign.Unknown) return revealed;
-        YamlScalar[] numbers = [.. cells.Where(IsNumber)];
+        // The marks of lost pings usually have no decimals.
+        YamlScalar[] numbers = [.. cells.Where(cell => Parse(cell, SignIfDecimal(cell)) is { } time && !IsLost(time))];
         YamlScalar[] separated = [.. numbers.Where(cell => cell.Text.AsSpan().ContainsAny('.', ','))];
         return separated.Length > 0.9 * numbers.Length ? SignIfDecimal(separated[0]) : DecimalSign.Unknown;
     }

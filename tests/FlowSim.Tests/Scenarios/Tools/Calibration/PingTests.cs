@@ -94,12 +94,30 @@ public sealed class PingTests
     [TestCase("Nr,Latenz (ms)", "{0},\"{1},{2}\"")]
     [TestCase("Ping #,Latency (ms)", "{0},{1}.{2}")]
     [TestCase("ping", "{1}.{2}")]
+    [TestCase("seq,rtt", "{0},{1}{2}µs")]
+    [TestCase("seq,rtt", "{0},{1}{2} usec")]
+    [TestCase("seq,rtt", "{0},{1}{2}000ns")]
+    [TestCase("seq,rtt", "{0},0.0{1}{2} s")]
     [TestCase("elapsed_ms,latency_ms,timeout_ms", "{0}00,{1}.{2},1000")]
     public void A_table_as_people_save_it_gives_its_pings(string heading, string row) =>
-        Assert.That(FitRun.Read(Table(heading, row)).PingPaths.Single().Times, Is.EqualTo(ThreeDecimals));
+        Assert.That(FitRun.Read(Table(heading, row)).PingPaths.Single().Times,
+            Is.EqualTo(ThreeDecimals).Within(1e-9));
+
+    /// <summary>Two of three pings are lost.</summary>
+    [Test]
+    public void A_lost_ping_is_no_reply([Values("rtt", "latency (ms)")] string heading,
+        [Values("0", "0.0", "0 ms", "-1", "", "NaN", "timeout", "*", "9999", "65535", "4294967295")] string lost) =>
+        Assert.That(FitRun.Read(Table($"host,{heading}", $"a,{lost}\na,{lost}\na,{{1}}.{{2}}"))
+            .PingPaths.Single().Times, Is.EqualTo(ThreeDecimals));
 
     [TestCase("rtt (s),timeout (ms)", "0.0{1}{2},1000", "column 'rtt (s)' is not marked as milliseconds")]
     [TestCase("rtt_us,interval_ms", "{1}{2},200", "column 'rtt_us' is not marked as milliseconds")]
+    [TestCase("seq,rtt", "{0},7{2}1\n{0},0.0", "column 'rtt' has values around 71,")]
+    [TestCase("seq,rtt", "{0},{1}{2}", "too large for pings in milliseconds")]
+    [TestCase("seq,rtt", "{0},{1}{2}000", "too large for pings in milliseconds")]
+    [TestCase("seq,latency (ms)", "{0},{1}{2}", "too large for pings in milliseconds")]
+    [TestCase("seq,rtt\nnumber,[s]", "{0},0.0{1}{2}", "column 'rtt' has the unit '[s]'")]
+    [TestCase("seq,rtt\nnumber,µs", "{0},1{2}", "column 'rtt' has the unit 'µs'")]
     [TestCase("elapsed_ms,latency", "{0}00,{1}.{2}", "column 'latency' is not marked as milliseconds")]
     [TestCase("# interval 200 ms\nseq,latency", "{0},{1}.{2}", "column 'latency' is not marked as milliseconds")]
     [TestCase("Ping times in ms\n\nseq,value", "{0},{1}.{2}", "never fall")]
