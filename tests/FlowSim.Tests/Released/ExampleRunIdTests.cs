@@ -9,7 +9,7 @@ public sealed class ExampleRunIdTests
     private static readonly string[] Archives =
     [
         "0ba6110b-studies", "9239569f-studies", "b8afbf61-studies", "6b98e738-studies", "7333f496-studies",
-        "43dab50f-studies", "d2d7f817-studies",
+        "43dab50f-studies", "d2d7f817-studies", "adcffc05-studies",
     ];
 
     private Release[] releases = [];
@@ -25,20 +25,21 @@ public sealed class ExampleRunIdTests
 
     [Test]
     public void Every_example_is_found() => Assert.That(
-        Archives.Select(archive => ExamplesIn(archive).Length), Is.EqualTo([69, 81, 82, 82, 82, 82, 82]));
+        Archives.Select(archive => ExamplesIn(archive).Length), Is.EqualTo([69, 81, 82, 82, 82, 82, 82, 82]));
 
-    /// <remarks>Planning can be slow, so releases that have the same text share one plan.</remarks>
+    /// <remarks>Planning can be slow, so releases that have the same text and defaults share one plan.</remarks>
     [TestCaseSource(nameof(Examples))]
     public void An_example_keeps_its_run_ids(string name)
     {
-        Dictionary<string, string[]> plans = [];
+        Dictionary<(string Text, Version Defaults), string[]> plans = [];
         foreach ((string archive, Release release) in Archives.Zip(releases))
         {
             string file = release.PathOf(name);
             if (!File.Exists(file)) continue;
             string text = string.Join('\n', File.ReadLines(file).Where(line => !line.TrimStart().StartsWith('#')));
-            if (!plans.TryGetValue(text, out string[]? planned))
-                plans[text] = planned = StoredReading.ReadAs("", () => LinesOf(file), new Version(0, 12, 0));
+            Version defaults = new(archive is "adcffc05-studies" ? "0.13.0" : "0.12.0");
+            if (!plans.TryGetValue((text, defaults), out string[]? planned))
+                plans[(text, defaults)] = planned = StoredReading.ReadAs("", () => LinesOf(file), defaults);
             string[] released = File.ReadAllLines(PlannedIds.PathOf(file));
             Assert.That(planned, Is.EqualTo(Sizes.AreFull ? released : PlannedIds.Sampled(released)),
                 $"the file in {archive} has no new key, so the planner must give it the same runs");

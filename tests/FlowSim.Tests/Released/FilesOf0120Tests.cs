@@ -102,10 +102,10 @@ public sealed class FilesOf0120Tests
                 Column(then.PathOf($"results/{scenario}"), "runs.csv", "scenario", "digest"))).And.Not.Empty);
     }
 
-    private static IEnumerable<string> ScenariosOf(Release then, string file) =>
+    internal static IEnumerable<string> ScenariosOf(Release then, string file) =>
         Directory.GetDirectories(then.PathOf($"results/{file}")).Select(path => $"{file}/{Path.GetFileName(path)}");
 
-    private static void DeleteInputs(Release then, string folder)
+    internal static void DeleteInputs(Release then, string folder)
     {
         foreach (string file in Directory.GetFiles(then.PathOf(folder))) File.Delete(file);
     }

@@ -32,7 +32,8 @@ public sealed class FilesOf060Tests
         Assert.That(Changes("arms.csv").Concat(Changes("divergence-rates.csv")), Is.Empty);
 
         IEnumerable<string> Changes(string table) => Kept.CsvChanges(File.ReadAllText(Path.Combine(released, table)),
-            File.ReadAllText(Path.Combine(now, table)), "file", "program");
+            CorrectionsIn0130.WithoutMarks(File.ReadAllText(Path.Combine(now, table))),
+            "file", "program", "in-flow-go");
     }
 
     [Test, Long]

@@ -131,11 +131,6 @@ internal static class Kept
         List<Row> rows = [];
         while (csv.Read()) rows.Add(columns.Zip(csv.Record!).ToDictionary());
 
-        // Verifiers that stop got these marks in 0.13.0. FilesOf0120Tests checks them.
-        foreach (Row row in rows.Where(row => row.ContainsKey("in-flow-go"))) row["in-flow-go"] = "";
-        foreach (string column in columns.Intersect(["qualifiers", "difference-qualifiers"]))
-            rows.ForEach(row => row[column] = string.Join(' ', row[column].Split(' ').Except(["not-in-flow-go"])));
-
         // Only all-runs.csv has both. In other tables, 'censored' is a count.
         if (!columns.Contains("censored") || !columns.Contains("digest")) return (columns, [.. rows]);
         foreach (Row row in rows) row["censored"] = CensoredMetrics(row);

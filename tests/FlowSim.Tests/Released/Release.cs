@@ -44,11 +44,14 @@ public sealed class Release : IDisposable
     /// <summary>Version 0.12.0.</summary>
     public static readonly string Fourteenth = "d2d7f817";
 
+    /// <summary>Version 0.13.0.</summary>
+    public static readonly string Fifteenth = "adcffc05";
+
     /// <summary>Every release, the oldest first.</summary>
     public static readonly IReadOnlyList<string> All =
     [
         First, Second, Third, Fourth, Fifth, Sixth, Seventh, Eighth, Ninth, Tenth, Eleventh, Twelfth, Thirteenth,
-        Fourteenth,
+        Fourteenth, Fifteenth,
     ];
 
     private readonly Written folder = new();

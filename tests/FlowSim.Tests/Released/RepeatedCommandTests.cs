@@ -4,7 +4,7 @@ using System.Xml.Linq;
 
 namespace FlowSim.Tests.Released;
 
-/// <summary>A program that follows the manual of 0.12.0 keeps working: the commands of its archive give the same exit
+/// <summary>A program that follows the manual of 0.13.0 keeps working: the commands of its archive give the same exit
 /// codes, files, columns, fields and values, apart from the <see cref="AnnouncedChanges"/>.</summary>
 [Long]
 public sealed class RepeatedCommandTests
@@ -12,8 +12,8 @@ public sealed class RepeatedCommandTests
     /// <summary>The start of the names of the runbook's files. Only the full size writes it, as that is slow.</summary>
     private const string Runbook = "nodes";
 
-    /// <summary>Members of a scenario that are prose, or hashes of the build and the inputs.</summary>
-    private static readonly string[] Free = ["].answer: ", "].simulator: ", "].inputs: "];
+    /// <summary>Members of a scenario that are prose, name the build, or hash the inputs.</summary>
+    private static readonly string[] Free = ["].answer: ", "].simulator: ", "].inputs: ", "].release: "];
 
     private readonly List<(string[] Words, int Code, string Error)> calls = [];
     private Release then = null!;
@@ -21,7 +21,7 @@ public sealed class RepeatedCommandTests
     [OneTimeSetUp]
     public void RepeatCommands()
     {
-        then = new Release(Release.Fourteenth);
+        then = new Release(Release.Fifteenth);
         foreach (string[] words in File.ReadLines(then.PathOf("commands.txt")).Select(line => line.Split(' ')))
         {
             if (IsLeftOut(words[2])) continue;
@@ -79,7 +79,7 @@ public sealed class RepeatedCommandTests
         AssertKept(files.SelectMany(changesIn, (name, change) => $"{name}: {change}"));
     }
 
-    private static IEnumerable<string> Files(string ending) => Release.Offered(Release.Fourteenth, "file")
+    private static IEnumerable<string> Files(string ending) => Release.Offered(Release.Fifteenth, "file")
         .Where(name => name.EndsWith(ending, StringComparison.Ordinal) && !IsLeftOut(name));
 
     private static bool IsLeftOut(string name) => !Sizes.AreFull && name.StartsWith(Runbook, StringComparison.Ordinal);
@@ -88,7 +88,7 @@ public sealed class RepeatedCommandTests
 
     private IEnumerable<string> Favoured(string file) =>
         from claim in Json(file)["scenarios"]![0]!["claims"]!.AsArray()
-        where (string?)claim!["rank"] is null or "conclusion"
+        where (string?)claim!["section"] is "verdict"
         from set in claim["sets"]!.AsArray()
         select (string)set!;
 

@@ -9,8 +9,6 @@ namespace FlowSim.Tests.Released;
 /// <summary>What this build stores names its layout or its release, so that no later reader has to guess.</summary>
 public sealed class StoredLayoutTests
 {
-    private const string Archive = "d2d7f817";
-
     private const string Advice = "the layout changed: give records and shards a new number, migrate the old one in "
         + $"{nameof(RecordMigration)}, and only then update this test";
 
@@ -39,7 +37,8 @@ public sealed class StoredLayoutTests
     }
 
     /// <summary>A new cell in a row shows as a difference from the stored rows, until the migration adds it.</summary>
-    [TestCase(Archive)]
+    [TestCase("adcffc05")]
+    [TestCase("d2d7f817")]
     [TestCase("43dab50f")]
     public void The_rows_of_a_record_change_only_with_a_migration(string commit)
     {
@@ -86,7 +85,8 @@ public sealed class StoredLayoutTests
     [TestCase("16ade3ae", "0.5.0")]
     [TestCase("0ba6110b", "0.6.0")]
     [TestCase("b8afbf61", "0.8.0")]
-    [TestCase(Archive, "0.12.0")]
+    [TestCase("d2d7f817", "0.12.0")]
+    [TestCase("adcffc05", "0.13.0")]
     public void The_runs_of_an_older_baseline_keep_their_release_when_others_are_accepted(string commit, string release)
     {
         using Release then = new(commit);

@@ -30,7 +30,8 @@ public sealed class StoredRunsTests
     [Test]
     public void Records_open_whole(
         [Values("19dbc6b9", "59b6fc07", "a25a2a3a", "d061462e", "16ade3ae", "0ba6110b", "9239569f", "b8afbf61",
-            "6b98e738", "7333f496", "43dab50f", "d2d7f817", "d2d7f817-studies")] string commit)
+            "6b98e738", "7333f496", "43dab50f", "d2d7f817", "d2d7f817-studies", "adcffc05", "adcffc05-studies")]
+        string commit)
     {
         using Release then = new(commit);
         string[] files = Directory.GetFiles(then.PathOf("results/records"), "*.json", SearchOption.AllDirectories);
@@ -101,6 +102,7 @@ public sealed class StoredRunsTests
     [TestCase("7333f496", 1, 2)]
     [TestCase("43dab50f", 1, 2)]
     [TestCase("d2d7f817", 1, 2)]
+    [TestCase("adcffc05", 1, 2)]
     public void A_history_opens_whole_and_stays_as_it_is(string commit, int nightCount, int newSeedCount)
     {
         using Release then = new(commit);
@@ -108,7 +110,7 @@ public sealed class StoredRunsTests
         string[] nights = [.. Directory.GetFiles(folder, "*.json").Order(StringComparer.Ordinal)];
         string[] stored = [.. nights.Select(File.ReadAllText)];
         HistoryFolder history = new(folder);
-        HistoryEntry[] entries = [.. history.Add(new DateOnly(2027, 1, 6), []).SkipLast(1)];
+        HistoryEntry[] entries = [.. history.Add(new DateOnly(2027, 1, 9), []).SkipLast(1)];
         Assert.That(history.Notes, Is.Empty);
         Assert.That(nights.Select(File.ReadAllText), Is.EqualTo(stored).And.Exactly(nightCount).Items);
         foreach ((HistoryEntry entry, string text) in entries.Zip(stored))

@@ -318,7 +318,7 @@ public sealed class StoredStudyTests
         string[] reworded = scenario is "studies/late" ? ["answer", "claims"] : ["answer"];
         Assert.That(Kept.JsonChanges(Scenario(released), Scenario(now), reworded).Where(change =>
             !Kept.IsRewording(change) && !Kept.IsNarrowed(scenario, change)
-            && !AnnouncedChanges.Has($"{scenario}/result.json: {change}")
+            && !IsAnnounced(scenario, change)
             && !corrected.Any(name => change.Contains($".{name}: "))).Take(5),
             Is.Empty, scenario);
         Assert.That(GapsIn(now, "").Except(["transaction-fates", "unfinished-waits"]),
@@ -331,21 +331,26 @@ public sealed class StoredStudyTests
         JsonNode released = Scenario(then.PathOf($"results/{scenario}"));
         JsonNode today = Scenario(Path.Combine(folder, Path.GetFileName(scenario)));
         Assert.That(Kept.JsonChanges(released, today, "answer").Where(change =>
-            !Kept.IsRewording(change) && !AnnouncedChanges.Has($"{scenario}/result.json: {change}")), Is.Empty);
+            !Kept.IsRewording(change) && !IsAnnounced(scenario, change)), Is.Empty);
     }
+
+    private static bool IsAnnounced(string scenario, string change) =>
+        $"{scenario}/result.json: {change}" is var named
+        && (CorrectionsIn0130.Has(named) || AnnouncedChanges.Has(named));
 
     /// <summary>Compares the released columns of a table, except those that name the file and the build.</summary>
     private static void AssertSame(string released, string now, string table, params string[] except)
     {
         string[] columns = [.. Kept.Columns(File.ReadAllText(Path.Combine(released, table)))
-            .Except([.. Origin, .. AnnouncedChanges.AdjustedColumns, .. except]).Where(IsKept)];
+            .Except([.. Origin, .. CorrectionsIn0130.Columns, .. except]).Where(IsKept)];
         // A table with a row per metric gains rows with each new metric.
         string[] added = !columns.Contains("metric") ? []
             : [.. Column(now, table, "metric").Except(Column(released, table, "metric"))];
-        Assert.That(Column(now, table, columns)
+        Assert.That(Column(now, table, columns).Select(CorrectionsIn0130.WithoutMarks)
                 .Where(row => !added.Any(metric => row.Contains($",{metric},")))
                 .Where(IsKept).Order(StringComparer.Ordinal),
-            Is.EqualTo(Column(released, table, columns).Where(IsKept).Order(StringComparer.Ordinal)),
+            Is.EqualTo(Column(released, table, columns).Select(CorrectionsIn0130.WithoutMarks).Where(IsKept)
+                .Order(StringComparer.Ordinal)),
             Path.Combine(now, table));
 
         bool IsKept(string headingOrRow) => !Kept.HasUnjudgedSchedule(released)

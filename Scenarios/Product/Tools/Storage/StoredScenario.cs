@@ -78,7 +78,7 @@ internal sealed class StoredScenario
     public ScenarioRuns Runs => field ??= ScenarioRuns
         .LoadWithVariants(BaseCase, variants.Where(IsListed), plan, run => records.GetValueOrDefault(run.Key),
             violations, requested: null)
-        .WithControl(control => build.RecordOf(build.IdsOf(control)));
+        .WithControl(control => FindRecord(control.Key, build.IdsOf(control)));
 
     /// <summary>How many of the scenario's runs violated an invariant, and so have no record.</summary>
     public int ViolationCount => violations.Count;
@@ -139,6 +139,12 @@ internal sealed class StoredScenario
         return record.Measurement with { Key = key };
     }
 
-    private bool TryAddRecord(RunKey key, IEnumerable<UInt128> ids) => build.RecordOf(ids) is { } record
-        && records.TryAdd(key, record with { Measurement = record.Measurement with { Key = key } });
+    private bool TryAddRecord(RunKey key, IEnumerable<UInt128> ids) =>
+        FindRecord(key, ids) is { } record && records.TryAdd(key, record);
+
+    /// <summary>The record with one of the ids, labelled with the key, which it does not store; null for none.
+    /// </summary>
+    private RunRecord? FindRecord(RunKey key, IEnumerable<UInt128> ids) => build.RecordOf(ids) is { } record
+        ? record with { Measurement = record.Measurement with { Key = key } }
+        : null;
 }
