@@ -56,7 +56,7 @@ public sealed record Ordering(Role Role, OrderingEvent Event, UpgradePeriod Time
 
     /// <summary>Every distinct ordering in canonical form, sorted by role, event, time and state. A study's sets have
     /// the same order.</summary>
-    internal static IReadOnlyList<Ordering> All { get; } =
+    public static IReadOnlyList<Ordering> All { get; } =
     [
         .. from role in Roles
            from orderingEvent in Enum.GetValues<OrderingEvent>()

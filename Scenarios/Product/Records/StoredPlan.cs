@@ -110,8 +110,11 @@ internal sealed partial record StoredPlan(string Key, string Name, PackedFiles F
         bool IsUnchanged(string reference, byte[] wholeFile)
         {
             if (!Files.Included.TryGetValue(reference, out byte[]? stored)) return true; // The plan did not use it.
-            return stored.SequenceEqual(wholeFile) || stored.SequenceEqual(file.Files.Excerpt(reference, Name));
+            return TextOf(stored) == TextOf(wholeFile) || TextOf(stored) == TextOf(file.Files.Excerpt(reference, Name));
         }
+
+        // Git may have converted the line ends. Latin-1 keeps all other bytes.
+        static string TextOf(byte[] bytes) => Encoding.Latin1.GetString(bytes).Replace("\r\n", "\n");
     }
 
     /// <summary>The scenario as it was planned, with its variants: its conditions, and those that its key

@@ -1,3 +1,5 @@
+using System.Reflection;
+using System.Text.RegularExpressions;
 using FlowSim.Tests.Architecture;
 
 namespace FlowSim.Tests.Released;
@@ -27,6 +29,24 @@ public sealed class PublicApiTests
             Make a new type internal, unless the manual's C# needs it. Then update {List}:
             dotnet test -e {Wording.UpdateVariable}=1 --filter {nameof(PublicApiTests)}
             """);
+    }
+
+    /// <summary>The manual's programs are compiled, but its sentences also name members, as in `Type.Member`.</summary>
+    [Test]
+    public void The_members_that_the_manual_names_are_public()
+    {
+        (string Name, bool IsPublic)[] named =
+        [
+            .. from page in Repository.Files(".md")
+               where page is "README.md" || page.StartsWith("docs/", StringComparison.Ordinal)
+               from name in Regex.Matches(Repository.Text(page), @"`([A-Z]\w+)\.([A-Z]\w+)")
+               from type in Exported
+               where type.Name == name.Groups[1].Value
+               select ($"{type.Name}.{name.Groups[2]}", type.GetMember(name.Groups[2].Value,
+                   BindingFlags.Public | BindingFlags.Static | BindingFlags.Instance) is not []),
+        ];
+        Assert.That(named.Select(member => member.Name), Does.Contain("Ordering.All"));
+        Assert.That(named.Where(member => !member.IsPublic), Is.Empty);
     }
 
     /// <summary>Updating the list does not satisfy this test.</summary>

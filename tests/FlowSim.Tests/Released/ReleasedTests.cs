@@ -5,13 +5,13 @@ using System.Text.Json.Nodes;
 
 namespace FlowSim.Tests.Released;
 
-/// <summary>The commands of 0.12.0 remain, and what any release stored opens.</summary>
+/// <summary>The commands of 0.13.0 remain, and what any release stored opens.</summary>
 public sealed class ReleasedTests
 {
     [Test]
-    public void Every_command_flag_and_exit_code_of_0120_is_there()
+    public void Every_command_flag_and_exit_code_of_0130_is_there()
     {
-        string commit = Release.Fourteenth;
+        string commit = Release.Fifteenth;
         RootCommand verbs = CommandLine.Verbs;
         Assert.That(Release.Offered(commit, "command"), Is.SubsetOf(verbs.Subcommands.Select(verb =>
             string.Join(' ', [verb.Name, .. verb.Arguments.Select(argument => argument.Name)]))).And.Not.Empty);
@@ -35,7 +35,7 @@ public sealed class ReleasedTests
     [Test]
     public void Every_stored_name_remains(
         [Values("f6adba19", "59b6fc07", "a25a2a3a", "d061462e", "16ade3ae", "0ba6110b", "9239569f", "b8afbf61",
-            "6b98e738", "7333f496", "43dab50f", "d2d7f817")] string commit,
+            "6b98e738", "7333f496", "43dab50f", "d2d7f817", "adcffc05")] string commit,
         [Values("metric", "word")] string kind)
     {
         string[] released = [.. Release.Offered(commit, kind).Select(line => $"{kind} {line}")];
@@ -113,6 +113,23 @@ public sealed class ReleasedTests
             int at = Array.IndexOf(lines[0].Split(','), column);
             return [.. lines.Skip(1).Select(line => line.Split(',')[at])];
         }
+    }
+
+    /// <summary>The archive also has a violation, which stays readable.</summary>
+    [TestCase("damaged", "no run of build ffec01a75119 can be opened")]
+    [TestCase("deleted", "has no cached runs")]
+    public void Opening_a_build_fails_without_a_readable_run(string fate, string message)
+    {
+        using Release then = new(Release.Second);
+        foreach (string file in Directory.GetFiles(then.PathOf("results/records"), "*", SearchOption.AllDirectories))
+        {
+            if (fate is "deleted") File.Delete(file);
+            else StoredStudyTests.Edit(file, "\"check\":\"", "\"check\":\"0");
+        }
+
+        (int code, _, string error) = then.Call("records", "--out", then.PathOf("results"), "--program", "ffec");
+        Assert.That(code, Is.EqualTo(ExitCode.BadInput));
+        Assert.That(error, Does.Contain(message));
     }
 
     [Test]

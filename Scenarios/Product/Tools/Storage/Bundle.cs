@@ -65,6 +65,8 @@ internal sealed partial record Bundle(string Scenario, int Runs, int Planned, st
     /// <returns>Null if the text is not a manifest.</returns>
     public static Bundle? Read(string text)
     {
+        // Git may have converted the line ends of an unpacked bundle.
+        text = text.ReplaceLineEndings("\n");
         Match header = Facts().Match(text);
         if (!header.Success) return null;
         SortedDictionary<string, string> checksums = new(StringComparer.Ordinal);

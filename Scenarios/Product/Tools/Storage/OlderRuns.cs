@@ -49,9 +49,14 @@ internal sealed class OlderRuns(string resultsFolder, TextWriter output, TextWri
 
     /// <summary>Loads a build's runs and passes them to a function, during which scenario files are planned by the
     /// rules of that build's release.</summary>
+    /// <exception cref="ScenarioException">None of its runs can be opened.</exception>
     private T WithBuild<T>(string buildHash, IReadOnlyList<StoredFile> files, Func<StoredBuild, T> use)
     {
         StoredBuild stored = new(resultsFolder, buildHash, files, error);
+        // A build may have stored only violations, but one of them is no substitute for runs that cannot be read.
+        bool hasOnlyViolations = stored.Violations.Any() && files.All(file => file.Kind is not CacheFileKind.Run);
+        if (stored.Records.Count == 0 && !hasOnlyViolations)
+            throw new ScenarioException($"{resultsFolder}: no run of build {Build.ShortOf(buildHash)} can be opened");
         return StoredReading.ReadAs(buildHash, () => use(stored), stored.Plans.Max(plan => plan.Release));
     }
 }

@@ -24,9 +24,7 @@ internal sealed class RecordsCommand(
     /// <exception cref="ScenarioException">There is no such build.</exception>
     public IReadOnlyList<Measurement> RunsOf(string program)
     {
-        BuildRecords[] builds = ListBuilds();
-        if (builds.Length == 0) throw new ScenarioException($"{resultsFolder} has no cached runs");
-        BuildRecords entry = FindByName(program, builds);
+        BuildRecords entry = FindByName(program, ListBuilds());
         return OlderRuns.NamedRuns(entry.Build, entry.Files);
     }
 
@@ -38,7 +36,7 @@ internal sealed class RecordsCommand(
     {
         if (ScenarioPath is not null && shownBuild is null) throw new ScenarioException("--file requires --program");
         BuildRecords[] builds = ListBuilds();
-        if (builds.Length == 0)
+        if (builds.Length == 0 && shownBuild is null)
         {
             output.Write($"{resultsFolder} has no cached runs\n");
             return ExitCode.Ok;
@@ -81,8 +79,9 @@ internal sealed class RecordsCommand(
             .ThenBy(group => group.Build, StringComparer.Ordinal),
     ];
 
-    private static BuildRecords FindByName(string name, BuildRecords[] builds)
+    private BuildRecords FindByName(string name, BuildRecords[] builds)
     {
+        if (builds.Length == 0) throw new ScenarioException($"{resultsFolder} has no cached runs");
         RejectUnknown("--program", name, builds);
         return builds.First(build => build.IsNamed(name));
     }

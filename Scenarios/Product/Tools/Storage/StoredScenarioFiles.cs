@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
@@ -60,9 +61,12 @@ internal sealed class StoredScenarioFiles
     /// </summary>
     public bool IsUnedited(ScenarioFile file, string scenario)
     {
-        string checksum = Convert.ToHexStringLower(SHA256.HashData(file.Files.Root.Bytes));
+        // Git may have converted the line ends, in either direction. Latin-1 keeps all other bytes.
+        string text = Encoding.Latin1.GetString(file.Files.Root.Bytes), withLf = text.Replace("\r\n", "\n");
+        string[] checksums = [.. ((string[])[text, withLf, withLf.Replace("\n", "\r\n")])
+            .Select(form => Convert.ToHexStringLower(SHA256.HashData(Encoding.Latin1.GetBytes(form))))];
         if (Bundles(resultsFolder)
-            .Any(entry => entry.Bundle.Checksums.GetValueOrDefault(entry.Bundle.Scenario) == checksum))
+            .Any(entry => checksums.Contains(entry.Bundle.Checksums.GetValueOrDefault(entry.Bundle.Scenario))))
             return true;
         string namesPath = new NameFiles(resultsFolder).PathOf(buildHash, scenario);
         if (File.GetLastWriteTimeUtc(file.Name) > File.GetLastWriteTimeUtc(namesPath)) return false;
