@@ -56,7 +56,7 @@ internal static class SchemaVerb
         {
             string lineEnding = text.Contains("\r\n") ? "\r\n" : "\n";
             int textStart = bytes.AsSpan().StartsWith(ByteOrderMark) ? ByteOrderMark.Length : 0;
-            NewFile.Overwrite(scenario, stream => stream.Write(
+            NewFile.Update(scenario, stream => stream.Write(
                 [.. bytes[..textStart], .. Encoding.UTF8.GetBytes($"{ModelinePrefix}{SchemaFileName}{lineEnding}"),
                     .. bytes[textStart..]]));
         }

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Evaluation;
+using FlowSim.Scenarios.Records;
 
 namespace FlowSim.Scenarios.Output;
 
@@ -15,7 +16,8 @@ internal sealed record NamedFiles(string Folder, string[] Data, string[] Figures
         string[] fileNames = !Directory.Exists(folder) ? []
             : [.. new DirectoryInfo(folder).EnumerateFiles().Select(file => file.Name).Order(StringComparer.Ordinal)];
         string[] leadingFigures = outcome.Story is null ? MainFigures : ["run.png"];
-        IEnumerable<string> figures = leadingFigures.Concat(fileNames.Where(name => Path.GetExtension(name) is ".png"));
+        IEnumerable<string> figures = leadingFigures.Concat(
+            fileNames.Where(name => Path.GetExtension(name) is ".png" && !KeptFiles.IsKept(name)));
         // Only 'sensitivity' and 'robustness' have variants. They draw nothing, so another command wrote any plots
         // here.
         return new NamedFiles(folder, [AllRunsCsv.File, .. Existing([EstimatesCsv.File])],

@@ -69,6 +69,17 @@ internal sealed class SourceFiles
             Path.Combine(folder, reference.Text), displayName, reference.At.Error, file => reduce(file, displayName));
     }
 
+    /// <summary>The file that a text names, whether or not it was loaded; null if there is none.</summary>
+    internal Stream? OpenIfNamed(string text)
+    {
+        if (loadedFiles.TryGetValue(text, out byte[]? loaded)) return new MemoryStream(loaded);
+        string path = Path.Combine(folder, text);
+        // A pipe has length 0, and reading it would block.
+        return Path.HasExtension(text) && File.Exists(path) && new FileInfo(path).Length > 0
+            ? File.OpenRead(path)
+            : null;
+    }
+
     /// <summary>Whether the packed files have this name. A stored plan also packs its built-in profile.</summary>
     internal bool IsPacked(string name) => packedFiles.ContainsKey(name);
 

@@ -2,7 +2,7 @@ using System.Threading;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Replaces a file that another process may have open.</summary>
+/// <summary>Replaces or locks a file that another process may have open.</summary>
 /// <remarks>Windows refuses the move while the file has a reader. A virus scanner or the <c>watch</c> server closes it
 /// quickly; a spreadsheet does not, and the write then fails.</remarks>
 internal static class BusyFile
@@ -19,6 +19,24 @@ internal static class BusyFile
         else Move();
 
         void Move() => File.Move(from, to, overwrite: true);
+    }
+
+    /// <summary>Opens a file, and waits up to a minute while another process has locked it. The lock is released if the
+    /// process exits.</summary>
+    public static FileStream Lock(string path, FileMode mode, FileAccess access, FileShare share)
+    {
+        const int MaxLockTries = 6000;
+        for (int tries = 1; ; tries++)
+        {
+            try
+            {
+                return new FileStream(path, mode, access, share, bufferSize: 0);
+            }
+            catch (IOException e) when (e is not FileNotFoundException && tries < MaxLockTries && File.Exists(path))
+            {
+                Thread.Sleep(10);
+            }
+        }
     }
 
     /// <summary>Retries the move while it fails because the file is open.</summary>

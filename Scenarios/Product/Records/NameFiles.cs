@@ -38,7 +38,7 @@ internal sealed class NameFiles(string resultsFolder)
         foreach ((UInt128 id, RunKey key) in planned) idsByKey[key] = id;
         Directory.CreateDirectory(folder);
         NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
-        NewFile.Replace(path, stream =>
+        NewFile.Update(path, stream =>
         {
             using StreamWriter text = new(stream, Encoding.ASCII, leaveOpen: true);
             text.Write($"{Format} {Uri.EscapeDataString(scenario)}\n");

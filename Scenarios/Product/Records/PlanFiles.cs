@@ -32,7 +32,7 @@ internal sealed class PlanFiles(string resultsFolder, string build)
             {
                 Directory.CreateDirectory(folder);
                 NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
-                NewFile.Replace(path, stream => stream.Write((stored ?? plan).Serialize()));
+                NewFile.Update(path, stream => stream.Write((stored ?? plan).Serialize()));
             }
 
             RecordStore.MarkUsed(path);

@@ -3,10 +3,11 @@ using System.Text.RegularExpressions;
 
 namespace FlowSim.Scenarios.Records;
 
-/// <summary>Recognizes the files that any release of FlowSim wrote, by their first and last bytes, so that FlowSim
-/// overwrites or deletes no file of the user's.</summary>
-/// <remarks>It keeps no list of written files, so neither a killed nor a concurrent process can leave one unrecognized.
-/// A mere mention of FlowSim is no signature, as users cite the build in their own notes.</remarks>
+/// <summary>Recognizes FlowSim's files that have no recorded hash, by their first and last bytes. They are from a
+/// release before 0.14.0, or were copied without the hashes.</summary>
+/// <remarks>A signature cannot show an edit. It only decides that a file is kept aside instead of refused, so it
+/// tolerates notes and columns that a user added. A mere mention of FlowSim is no signature, as users cite the build in
+/// their own notes.</remarks>
 internal static class Signatures
 {
     /// <summary>The bytes that are read at each end: more than the header of the widest table.</summary>
@@ -24,18 +25,13 @@ internal static class Signatures
     private const string EvidenceReport =
         @"\A(# FlowSim \S+ .* published and closed-form |\{\s*""machine"": \{[^}]*""flowsim \d)";
 
-    /// <summary>The last line of a Markdown report.</summary>
-    private const string Footer = @"\nScenario \S+ of .*, by flowsim .*\n";
-
     /// <summary>By extension, the patterns of which a file's bytes, read as Latin-1, must match one.</summary>
     private static readonly Dictionary<string, string[]> Patterns = new(StringComparer.OrdinalIgnoreCase)
     {
         [".csv"] =
         [
-            // Result tables have a column 'program', which may be followed only by FlowSim's own columns; a user's
-            // would come last. Up to 0.12.0, any newer column of ours could follow.
-            @"\A(scenario|set),.*,file,program(,time-compression)?(,not-stored)?\n((?s:.*),flowsim |.*\z)",
-            @"\A(scenario|set),.*,file,program,.*\n((?s:.*),flowsim (build |0\.([1-9]|1[0-2])\.)|\z)",
+            // Result tables have the columns 'file' and 'program'. A spreadsheet may add quotes or other separators.
+            @"^""?(scenario|set)\W.*\Wfile\W+program\b((?s:.*)\Wflowsim (\d|build )|.*\n?\z)",
             // A copy that was cut off within its header.
             @"\Ascenario,(set,seed,digest|condition,set,seed,state),[^\r\n]*\z",
             // The description of the columns.
@@ -49,30 +45,30 @@ internal static class Signatures
         [".json"] =
         [
             // In order: result.json, any file that names a FlowSim format, the schema, and exported block headers.
-            @"\A\{\s*""version"": \d+,\s*""status"": ""[\w-]+"",\s*""exitCode""", @"\A\{\s*""format"": ""flowsim-",
+            @"""version"": \d+,\s*""status"": ""[\w-]+"",\s*""exitCode""", @"""format"": ""flowsim-",
             @"\A\{\n.*\n\s*""title"": ""FlowSim scenarios""",
             @"\A\[\n(\{""header"":\{""height"":""1"",""timestamp"":""(2026-01-01T00|2025-12-31T23):|\]\n\z)",
         ],
         [".md"] =
         [
-            // Reports and summaries, by their footer or their first lines; then runbooks and the generated reference.
-            Footer + @"\z", @"\A\S+: .*\n\n((.+\n\n)*## Answer\n|Error: |[\d,]+ nodes, \d)",
-            @"\A.* \(\d+ seeds?\b.*\)\n\n\| (set|metric) ", @"\A### .+(\.ya?ml: |: .*\.baseline\b)",
+            // Reports and summaries, by their footer or their first lines; then runbooks.
+            @"\nScenario \S+ of .*, by flowsim ", @"\A\S+: .*\n\n((.+\n\n)*## Answer\n|Error: |[\d,]+ nodes, \d)",
+            @"\A.* \(\d+ seeds?\b.*\)\n\n\| (set|metric) ", @"^### .+(\.ya?ml: |: .*\.baseline\b)",
             @"\n- ((Written by|Simulated with) flowsim \d|If the simulation was interrupted, repeat the command)",
-            @"\A# .*\n\n\*\*This runbook is a draft: .* FlowSim's runbooks ", @"\A<!-- Written by `flowsim docs`",
+            @"^# .*\n\n\*\*This runbook is a draft: .* FlowSim's runbooks ",
             // The first release's reports have no footer.
             @"\A\S+: (scoreboard|divergence by class of start|.*\n\n\|.*\| probability \[95 %\] )",
         ],
         // The content security policy of FlowSim's pages.
-        [".html"] = [@"\A<!doctype html>\n(.*\n){4}<meta .*""default-src 'none'; \w+-src 'sha256-.*form-action 'none'"],
+        [".html"] = [@"^<meta .*""default-src 'none'; \w+-src 'sha256-.*form-action 'none'"],
         [".yaml"] =
         [
-            @"\A(# WARNING: .*\n)?# (Written by:? '?flowsim |'flowsim fit' overwrites |What 'flowsim run |The proposed "
+            @"^# (Written by:? '?flowsim |'flowsim fit' overwrites |What 'flowsim run |The proposed "
                 + "sets, as a scenario file)",
         ],
-        [".txt"] = [@"\Aflowsim-search/", @"\A(\.\./.*\n?\z|.*\n[\d-]{10} [\d:]{8} UTC, flowsim )"],
-        [".xml"] = [@"\A.*\n<testsuites name="".*"" tests=""\d+"" failures=""\d+"" errors=""\d+"" time=""0"""],
-        [".sh"] = [@"\A#!/bin/sh\n# (Tells the state of one|Compares a|Watches a) flow-go "],
+        [".txt"] = [@"\Aflowsim-search/", @"\A((\.\./.*|.*\.ya?ml)\n?\z|.*\n[\d-]{10} [\d:]{8} UTC, flowsim )"],
+        [".xml"] = [@"\n<testsuites name="".*"" tests=""\d+"" failures=""\d+"" errors=""\d+"" time=""0"""],
+        [".sh"] = [@"^# (Tells the state of one|Compares a|Watches a) flow-go "],
         [".zip"] = [@"bundle\.txtPK\x05\x06"],
         [".openmetrics"] = [@"\A(# .*\n)+\w+\{job=""flowsim"",", @"\A# EOF\n\z"],
         // A Perfetto trace whose first track is named after a node and its role.
@@ -80,7 +76,7 @@ internal static class Signatures
             [@"(?s)\A\n.{1,2}\xe2\x03.{1,2}\x08.{1,2}\x12.+?, (consensus|collection|execution|verification|access)"],
         // Plots and Parquet tables bear only the marks of their libraries, and a plot's width of 1,600 pixels.
         [".png"] = [@"(?s)\A\x89PNG.{3,8}IHDR\x00\x00\x06\x40.{16,17}sBIT"],
-        [".svg"] = [@"\A<\?xml [^>]* \?>\n<svg xmlns=""[^""]*"" xmlns:xlink=""[^""]*"" width=""1600"" height=""\d+"">"],
+        [".svg"] = [@"^<svg xmlns=""[^""]*"" xmlns:xlink=""[^""]*"" width=""1600"" height=""\d+"">"],
         [".parquet"] = [@"Parquet\.Net version "],
     };
 
@@ -104,13 +100,11 @@ internal static class Signatures
 
     private static bool IsOwn(FileInfo file)
     {
-        if (file.LinkTarget is not null) return false;
         if (!file.Exists || file.Length == 0 || IsDataFile(file.FullName)) return true;
         string headAndTail = ReadHeadAndTail(file);
-        // Text below a report's footer is the user's.
-        if (file.Extension is ".md" && Regex.IsMatch(headAndTail, Footer + @"\s*\S")) return false;
         return Patterns.GetValueOrDefault(file.Extension, []).Append(EvidenceReport)
-            .Any(pattern => Regex.IsMatch(headAndTail, pattern)) || IsRecognizedByNeighbour(file, headAndTail);
+            .Any(pattern => Regex.IsMatch(headAndTail, pattern, RegexOptions.Multiline))
+            || IsRecognizedByNeighbour(file, headAndTail);
     }
 
     /// <summary>Whether a file without a signature has the content and the neighbour that FlowSim gives it.</summary>
@@ -144,7 +138,7 @@ internal static class Signatures
         stream.ReadExactly(headAndTail.AsSpan(0, head));
         stream.Seek(head - headAndTail.Length, SeekOrigin.End);
         stream.ReadExactly(headAndTail.AsSpan(head));
-        // Git may have converted the line endings of committed results.
-        return Encoding.Latin1.GetString(headAndTail).Replace("\r\n", "\n");
+        // Git may have converted the line endings, and an editor may have added a byte-order mark.
+        return Encoding.Latin1.GetString(headAndTail).Replace("\r\n", "\n").Replace("\xEF\xBB\xBF", "");
     }
 }

@@ -27,6 +27,8 @@ internal sealed record SavedSearch(
 {
     private const string Format = "flowsim-search/1";
 
+    private const string ProposalsEnding = "-proposals.yaml", SearchEnding = "-search.txt";
+
     /// <summary>
     /// The run ids used by the current <c>tune</c> search. None is missed, as all its stages use
     /// <see cref="ParallelRunner"/>.
@@ -37,9 +39,13 @@ internal sealed record SavedSearch(
     public IReadOnlyList<PlannedRun> Runs => field ??= Plan.Of(Proposals);
 
     /// <summary>The name of the scenario file with a search's proposals.</summary>
-    public static string ProposalsFileName(Scenario scenario) => $"{scenario.Name}-proposals.yaml";
+    public static string ProposalsFileName(Scenario scenario) => scenario.Name + ProposalsEnding;
 
-    private static string SearchFileName(Scenario scenario) => $"{scenario.Name}-search.txt";
+    private static string SearchFileName(Scenario scenario) => scenario.Name + SearchEnding;
+
+    /// <summary>Whether a path has the name of a saved search or of its proposals.</summary>
+    public static bool IsFileOfSearch(string path) => path.EndsWith(ProposalsEnding, StringComparison.Ordinal)
+        || path.EndsWith(SearchEnding, StringComparison.Ordinal);
 
     /// <summary>Checks, before searching, that FlowSim may write the search's files and the reports on its
     /// proposals.</summary>

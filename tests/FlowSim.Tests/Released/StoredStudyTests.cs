@@ -133,6 +133,7 @@ public sealed class StoredStudyTests
         string folder = Opened(then, "un/results", Build030), now = Path.Combine(folder, "compressed");
         Assert.That(Directory.GetFiles(now).Select(Path.GetFileName), Is.EquivalentTo((string[])
         [
+            FolderHashes.FileName,
             "all-runs.csv", "compare.csv", "divergence.csv", "divergence.md", "result.json", "runs.csv", "summary.md",
             "views.csv",
         ]));
@@ -242,7 +243,8 @@ public sealed class StoredStudyTests
         Directory.Delete(folder, recursive: true);
         File.Delete(then.PathOf("un/rare.yaml"));
         Opened(then, "un/results", Build030);
-        Assert.That(Directory.GetFiles(now).Select(Path.GetFileName), Is.EquivalentTo(["all-runs.csv", "runs.csv"]));
+        Assert.That(Directory.GetFiles(now).Select(Path.GetFileName),
+            Is.EquivalentTo([FolderHashes.FileName, "all-runs.csv", "runs.csv"]));
     }
 
     [Test]

@@ -71,8 +71,13 @@ public sealed class Tiny : IDisposable
     /// <summary>The bytes of all records as text, by path below the results folder.</summary>
     public SortedDictionary<string, string> Records() => Files(Path.Combine(Results, "records"));
 
-    /// <summary>The bytes of all derived files as text.</summary>
-    public SortedDictionary<string, string> DerivedFiles() => Files(Derived);
+    /// <summary>The bytes of all derived files as text, without the file of their hashes.</summary>
+    public SortedDictionary<string, string> DerivedFiles()
+    {
+        SortedDictionary<string, string> derived = Files(Derived);
+        derived.Remove(FolderHashes.FileName);
+        return derived;
+    }
 
     /// <summary>Files that should not outlive a call, successful or not.</summary>
     public IReadOnlyList<string> Leftovers() => !Directory.Exists(Results)

@@ -210,7 +210,7 @@ internal sealed class CheckCommand(
     private Baseline Accept(string path, CurrentResults current, Check check, string why)
     {
         Baseline accepted = current.ScopeIn(check.Baseline).WithAccepted(current.AsBaseline, new(options.Date, why));
-        NewFile.Overwrite(path, stream =>
+        NewFile.Update(path, stream =>
         {
             using StreamWriter text = new(stream, new UTF8Encoding(false), leaveOpen: true);
             BaselineText.Write(text, accepted);

@@ -1,6 +1,5 @@
 using System.Text.Encodings.Web;
 using System.Text.Json.Serialization;
-using System.Threading;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 
@@ -45,7 +44,8 @@ internal sealed partial class HistoryFolder(string folder)
     public IReadOnlyList<HistoryEntry> Add(DateOnly checkDate, IReadOnlyList<HistoryEntry.Checked> scenarios)
     {
         Directory.CreateDirectory(folder);
-        using FileStream folderLock = Lock();
+        using FileStream folderLock =
+            BusyFile.Lock(Path.Combine(folder, ".lock"), FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
         NewFile.RemoveLeftovers(folder, SearchOption.TopDirectoryOnly);
         SortedDictionary<DateOnly, HistoryEntry> entriesByDate = [];
         bool mayWrite = true;
@@ -168,24 +168,6 @@ internal sealed partial class HistoryFolder(string folder)
         while (Path.Exists(newPath)) newPath += "~";
         File.Move(path, newPath);
         return Path.GetFileName(newPath);
-    }
-
-    /// <summary>Waits for exclusive access to the folder. The lock is released if the process exits.</summary>
-    private FileStream Lock()
-    {
-        const int MaxTries = 600;
-        string path = Path.Combine(folder, ".lock");
-        for (int tries = 1; ; tries++)
-        {
-            try
-            {
-                return new FileStream(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
-            }
-            catch (IOException) when (tries < MaxTries && File.Exists(path))
-            {
-                Thread.Sleep(100);
-            }
-        }
     }
 
     [JsonSerializable(typeof(HistoryEntry))]

@@ -6,6 +6,7 @@ using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
+using FlowSim.Scenarios.Running;
 
 namespace FlowSim.Scenarios.Storage;
 
@@ -83,6 +84,8 @@ internal sealed class UnpackCommand(string zipPath, TextWriter output)
         string path = Path.Combine(folder, entry.FullName);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         File.WriteAllBytes(path, bytes);
+        // The next search replaces these files, and must know whether they were edited since.
+        if (SavedSearch.IsFileOfSearch(path)) OwnFiles.Record(path);
     }
 
     private static string TextOf(ZipArchiveEntry entry) => System.Text.Encoding.UTF8.GetString(BytesOf(entry));

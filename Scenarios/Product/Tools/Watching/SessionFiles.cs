@@ -69,7 +69,7 @@ internal sealed class SessionFiles(string resultsFolder, string watchedPath)
         // If somebody edited or moved the last file, leave it alone and create another.
         if (!File.Exists(CurrentPath) || !File.ReadAllBytes(CurrentPath).SequenceEqual(lastSavedBytes))
             CurrentPath = Create(bytes);
-        else if (!bytes.SequenceEqual(lastSavedBytes)) NewFile.Replace(CurrentPath, stream => stream.Write(bytes));
+        else if (!bytes.SequenceEqual(lastSavedBytes)) NewFile.Update(CurrentPath, stream => stream.Write(bytes));
         lastSavedBytes = bytes;
     }
 

@@ -38,18 +38,6 @@ public sealed class OwnFilesTests
         Assert.That((tiny.Run().Code, File.ReadAllText(path)), Is.EqualTo((ExitCode.BadInput, text)));
     }
 
-    [TestCase("all-runs.csv", "\n", ",my-notes\n")]
-    [TestCase("summary.md", @"\z", "\nKeep this set.\n")]
-    public void A_report_that_a_user_has_extended_is_kept(string name, string end, string addition)
-    {
-        using Tiny tiny = new();
-        tiny.Run();
-        string path = Path.Combine(tiny.Derived, name);
-        string text = System.Text.RegularExpressions.Regex.Replace(File.ReadAllText(path), end, addition);
-        File.WriteAllText(path, text);
-        Assert.That((tiny.Run().Code, File.ReadAllText(path)), Is.EqualTo((ExitCode.BadInput, text)));
-    }
-
     [Test]
     public void A_numbered_copy_of_the_reports_is_left_alone()
     {
@@ -120,10 +108,11 @@ public sealed class OwnFilesTests
         CommandLine.Run(["pack", files.PathOf("s.yaml"), "--out", files.PathOf("results"), "--to", zip],
             output, output);
         Assert.That(output.ToString(), Does.Contain("\nInputs, as whole files: s.yaml, n.csv\n"));
+        Assert.That(File.ReadAllText(files.PathOf("s.kept-1.zip")), Is.EqualTo(Mine));
         Assert.That(NewFile.ReserveDefault(zip), Is.EqualTo(zip));
         using (ZipArchive archive =
             ZipFile.Open(zip, ZipArchiveMode.Update)) archive.GetEntry(Bundle.ManifestName)!.Delete();
-        Assert.That(Signatures.IsOwn(zip), Is.False);
+        Assert.That((OwnFiles.IsEdited(zip), Signatures.IsOwn(zip)), Is.EqualTo((true, false)));
     }
 
     [TestCase(0)]
@@ -140,7 +129,7 @@ public sealed class OwnFilesTests
         }
 
         Assert.That(tiny.Run().Code, Is.Zero);
-        Assert.That(tiny.DerivedFiles(), Is.EqualTo(whole));
+        Assert.That(tiny.DerivedFiles().Where(file => !KeptFiles.IsKept(file.Key)), Is.EqualTo(whole));
     }
 
     [Test, Long]
@@ -157,7 +146,7 @@ public sealed class OwnFilesTests
                 let name = Path.GetRelativePath(folder.Root, path).Replace('\\', '/')
                 // Records, baselines and the list of names are recognized by their readers.
                 where !name.Contains("records/") && Path.GetExtension(name) is not ".baseline"
-                    && Path.GetFileName(name) is not RunNames.ArchiveName
+                    && Path.GetFileName(name) is not (RunNames.ArchiveName or FolderHashes.FileName)
                 let isOutput = name.Contains("results/") || name.EndsWith(".zip", StringComparison.Ordinal)
                 where (isOutput || !name.Contains('/')) && Signatures.IsOwn(path) != isOutput
                 select $"{Path.GetFileName(zip)}: {name}");

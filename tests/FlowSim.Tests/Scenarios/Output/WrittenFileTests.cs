@@ -49,7 +49,8 @@ public sealed class WrittenFileTests
         File.WriteAllText(Path.Combine(to, "notes.tmp.2000000000"), "the user's");
         export.WriteParquet(default);
         Assert.That(Directory.GetFiles(to).Select(Path.GetFileName),
-            Is.EquivalentTo(["runs.parquet", "views.parquet", "dictionary.csv", "notes.tmp.2000000000"]));
+            Is.EquivalentTo(["runs.parquet", "views.parquet", "dictionary.csv", "notes.tmp.2000000000",
+                FolderHashes.FileName]));
     }
 
     [Test]

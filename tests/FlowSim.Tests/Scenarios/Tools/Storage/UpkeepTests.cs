@@ -214,6 +214,7 @@ public sealed class UpkeepTests
 
     private string Packed(string name)
     {
+        File.Delete(tiny.PathOf(name));
         string zip = tiny.PathOf(name);
         (int code, _, string error) = Call(["pack", tiny.Scenario, "--out", tiny.Results, "--to", zip]);
         Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));

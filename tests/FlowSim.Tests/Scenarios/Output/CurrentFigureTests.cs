@@ -5,7 +5,7 @@ namespace FlowSim.Tests.Scenarios;
 
 /// <summary>A figure is drawn again if, and only if, it could differ.</summary>
 [Long]
-public sealed class FigureStampTests
+public sealed class CurrentFigureTests
 {
     private static readonly DateTime LongAgo = new(2001, 1, 1, 0, 0, 0, DateTimeKind.Utc);
 
@@ -85,7 +85,7 @@ public sealed class FigureStampTests
     }
 
     [Test]
-    public void A_stamped_figure_is_a_valid_file()
+    public void A_figure_is_a_valid_file()
     {
         using Tiny tiny = WithFigure(Tiny.Text, "run");
         using SKBitmap png = SKBitmap.Decode(Path.Combine(tiny.Derived, "decides.png"));
@@ -113,6 +113,7 @@ public sealed class FigureStampTests
         Assert.That(Figures(), Is.SupersetOf(before));
         return [.. Figures().Where(name => File.GetLastWriteTimeUtc(Path.Combine(tiny.Derived, name)) != LongAgo)];
 
-        string[] Figures() => [.. tiny.DerivedFiles().Keys.Where(name => Path.GetExtension(name) is ".png" or ".svg")];
+        string[] Figures() =>
+            [.. tiny.DerivedFiles().Keys.Where(name => name[^4..] is ".png" or ".svg" && !KeptFiles.IsKept(name))];
     }
 }
