@@ -85,7 +85,7 @@ export const studies = [
   ...of(`${STUDIES}/rules.yaml`, ['ordinary-outages'], { flags, files }),
   ...of(`${STUDIES}/rules.yaml`, ['ship-reputation'], { flags, metrics: ['leader-disputes'] }),
   ...of(`${STUDIES}/latency-budget.yaml`, ['budget'], { files: [...files, 'stages.csv'] }),
-  ...of(`${STUDIES}/latency-budget.yaml`, ['verify-early', 'early-without-approvals'], { files }),
+  ...of(`${STUDIES}/latency-budget.yaml`, ['verify-early', 'early-with-approvals'], { files }),
   ...of(`${STUDIES}/burst.yaml`, ['burst'], { flags, metrics: ['tx-finality-p50:during'], facts: ['capacity'] }),
   ...of(`${STUDIES}/burst.yaml`, ['long-overload'], { flags }),
 

@@ -35,15 +35,11 @@ scenarios:
       - { name: flag-and-early, flags: *flag, pipeline: *early }
 
   - <<: *budget
-    name: early-without-approvals
-    question: What does verifying earlier save if consensus nodes require no approvals?
+    name: early-with-approvals
+    question: What does verifying earlier save if all consensus nodes require approvals?
     decides: [tx-seal-p50]
     seeds: 9201..9204
-    pipeline:
-      node-switches:
-        - { of: { role: consensus, share: 30% }, switches: &none { required-construction-seal-approvals: 0 } }
-    conditions:
-      - { name: all-nodes, pipeline: { switches: *none } }
+    pipeline: { switches: { required-construction-seal-approvals: 1 } }
     sets:
       - name: shipped
       - { name: early, pipeline: *early }

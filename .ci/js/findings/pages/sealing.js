@@ -9,6 +9,7 @@ import { FINAL, SEALED, isInconclusive } from './flags.js';
 
 const TAIL = 'tx-seal-p99';
 const budget = study('latency-budget/budget'), early = study('latency-budget/verify-early');
+const strict = study('latency-budget/early-with-approvals');
 /** Each stage's name in the data, its kind, and its label. */
 const STAGES = [
   ['to-collection-node', 'work', 'To a collection node'],
@@ -23,6 +24,7 @@ const STAGES = [
   ['wait-for-request-tick', 'waiting', "Wait for the verifier's request tick"],
   ['chunk-data', 'work', 'Chunk data'],
   ['verification', 'work', 'Verification'],
+  ['wait-for-earlier-blocks', 'waiting', 'Wait for earlier blocks or a second receipt'],
   ['seal-into-block', 'waiting', 'Seal into a block'],
   ['seal-finalized', 'consensus', 'Seal finalized'],
   ['total', '', '**Total of all stages**'],
@@ -53,6 +55,9 @@ function stages(s) {
   const tick = timeOf('wait-for-request-tick').value - timeOf('wait-for-request-tick', 'proposed').value;
   s.fill`removes ${hundredths(tick)} s from its stage, but on its own lowers the median time to seal by only
     ${hundredths(early.estimate(SEALED, 'shipped').value - early.estimate(SEALED, 'flag').value)} s`;
+  s.fill`the median time to seal is ${tenths(strict.estimate(SEALED, 'shipped'))} s instead of
+    ${tenths(early.estimate(SEALED, 'shipped'))} s`;
+  s.given('11% of');
 }
 
 /** @param {Section} s */
@@ -76,11 +81,9 @@ function verifyingEarlier(s) {
   s.fill`it lowered p99 in ${calm.lower} runs, typically by ${hundredths(-calm.value)} s`;
   s.fill`lowered it in ${offline.lower} of them with offline nodes, and in ${forks.lower} with forks`;
   s.claim('The gains at p99 are inconclusive', tails.every(isInconclusive));
-  const unverified = study('latency-budget/early-without-approvals');
-  const saved = ['calm', 'all-nodes'].map(nodes => -unverified.change(SEALED, 'early', nodes).value);
-  s.fill`In ${unverified.seeds} runs, it saved ${tenths(saved[0])} s if 30% of them require none, and
-    ${tenths(saved[1])} s if all do`;
-  s.claim('The switch saves less', most(saved) < -early.change(SEALED, 'early').value);
+  s.fill`If all consensus nodes require approvals, it saves ${tenths(-strict.change(SEALED, 'early').value)} s, in
+    ${strict.seeds} runs`;
+  s.given('11% of');
 }
 
 const FINALIZED = 'finalized-references', HALVES = 'halve-from-30';
