@@ -33,19 +33,15 @@ scenarios:
           strategies: [rolling]
           rollout: &careful { waves: 7, over: 4m, canary: { soak: 5m }, wait-for: started }
 
-  # Run this with '--set guide'. The other sets only give it the schedule of 'plans', which follows from that
-  # scenario's drain, its longest plan and its bugs' longest memory.
+  # The guide's share of halts varies widely in small samples, so this scenario has more seeds.
   - <<: *plans
-    name: fresh-seeds
-    question: How often does Flow's guide halt under the unintended change, on other seeds?
+    name: all-require
+    question: Does an HCU seal the unintended change if all consensus nodes require approvals?
+    pipeline: { workload: { rate: 0 }, switches: &approvals { required-construction-seal-approvals: 1 } }
     seeds: 7001..7080
     upgrade-study: { <<: *study, change: { chunks-affected: 0%, bug: { chunks-affected: 1% } } }
     conditions: []
-    sets:
-      - *guide
-      - *drain
-      - name: combined-stale-cache
-        upgrade-study: { strategies: [rolling], rollout: *careful, change: { bug: { when: warm, memory: 100 } } }
+    sets: [*guide, *drain]
 
   # A scenario's runs all last as long as its longest plan, so this one stands alone. rolling-plan.yaml varies it.
   - <<: *plans
@@ -69,7 +65,7 @@ scenarios:
       - { name: cache-10, upgrade-study: { change: { bug: { chunks-affected: 10%, when: warm, memory: 100 } } } }
       - { name: cache-short, upgrade-study: { change: { bug: { chunks-affected: 1%, when: warm, memory: 10 } } } }
       - { name: chance-10, upgrade-study: { change: { bug: { chunks-affected: 10%, share: 50% } } } }
-    sets: &three [*guide, *drain, *combined]
+    sets: &two [*guide, *combined]
 
   - <<: *plans
     name: long-memory
@@ -78,7 +74,7 @@ scenarios:
     conditions:
       - { name: start-long, upgrade-study: { change: { bug: { chunks-affected: 2%, when: cold, memory: 200 } } } }
       - { name: cache-long, upgrade-study: { change: { bug: { chunks-affected: 1%, when: warm, memory: 1000 } } } }
-    sets: *three
+    sets: *two
 
   # A rare bug may strike long after the rollout, so a short run would flatter every plan.
   - <<: *plans
@@ -91,7 +87,7 @@ scenarios:
       - { name: start-0.2, upgrade-study: { change: { bug: { chunks-affected: 0.2%, when: cold, memory: 20 } } } }
       - { name: cache-0.1, upgrade-study: { change: { bug: { chunks-affected: 0.1%, when: warm, memory: 100 } } } }
       - { name: chance-0.1, upgrade-study: { change: { bug: { chunks-affected: 0.1%, share: 50% } } } }
-    sets: *three
+    sets: *two
 
   - <<: *plans
     name: every-node-sizes
@@ -115,7 +111,7 @@ scenarios:
     upgrade-study: { <<: *study, change: { chunks-affected: 1% } }
     sets:
       - *guide
-      - *drain
+      - { <<: *drain, name: drain-all-require, pipeline: { switches: *approvals } }
       - { name: combined-protocol-version, upgrade-study: { strategies: [protocol-version], rollout: *careful } }
       - { name: combined-when-ready, upgrade-study: { strategies: [when-ready], rollout: *careful } }
 
@@ -126,7 +122,7 @@ scenarios:
     seeds: 1..8
     decides: [halt-or-incorrect-seal]
     upgrade-study: { <<: *study, change: { chunks-affected: 0%, bug: { chunks-affected: 1% } } }
-    sets: [*drain, *combined]
+    sets: [*guide, *combined]
 
   - name: full-start
     question: Does a drain trade halts for incorrect seals with the profile's 260 nodes?

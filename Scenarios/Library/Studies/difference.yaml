@@ -3,9 +3,10 @@
 # A release is rolled out during the first minute. Its bug affects 2% of the first 100 blocks, and the rest of the run
 # shows what follows. Expected:
 #  - state: with two or more execution nodes on each side, consensus nodes exit on the execution fork. If nearly all
-#    have the bug, its result is sealed only if a verifier has the bug too; otherwise sealing stalls.
-#  - events: no execution fork. Sealing follows a side that has two execution nodes and a verifier's approval.
-#  - register: the execution fork remains, and verifiers approve the incorrect result even without the release.
+#    have the bug, its result is sealed.
+#  - events: no execution fork. Sealing follows a side that has two execution nodes.
+#  - register: as for the state, and verifiers approve the incorrect result even without the release.
+# If all consensus nodes require approvals, a result that the verifiers reject stalls sealing instead.
 format: 2
 scenarios:
   - &difference
@@ -50,22 +51,8 @@ scenarios:
               - { image: new, of: { role: verification }, from: 2s, window: 1m }
         - &old-verifiers { name: executors-only, upgrade: { rollouts: [ *executors ] } }
 
-  # An emergency seal comes 100 blocks after its result, so these runs are longer.
-  - &longer
-    <<: *difference
-    name: emergency
-    question: Do old verifiers prevent an incorrect seal if one consensus node has emergency sealing?
-    pipeline:
-      workload: { rate: 0 }
-      switches: { ledger: service, emergency-sealing: { role: consensus, count: 1 } }
-    duration: { time: 240s }
-    divergence-window: 0s..240s
+  - <<: *difference
+    name: all-require
+    question: Do old verifiers prevent an incorrect seal if all consensus nodes require approvals?
+    pipeline: { workload: { rate: 0 }, switches: { ledger: service, required-construction-seal-approvals: 1 } }
     grid: { strategies: *kinds, cases: [ *old-verifiers ] }
-
-  - <<: *longer
-    name: no-approvals
-    question: Do old verifiers prevent an incorrect seal if one consensus node requires no approvals?
-    pipeline:
-      workload: { rate: 0 }
-      switches: { ledger: service }
-      node-switches: [ { of: { role: consensus, count: 1 }, switches: { required-construction-seal-approvals: 0 } } ]

@@ -30,6 +30,10 @@ scenarios:
       - &rush { name: rush-compare, upgrade-study: { rollout: { <<: *plan, soak: 0s } } }
       - { name: rush-exit, upgrade-study: { rollout: { <<: *plan, soak: 0s, gate: exit } } }
       - { name: rush-never, upgrade-study: { rollout: { <<: *plan, soak: 0s, gate: none } } }
+      - &verified
+        <<: *one-by-one
+        name: all-require
+        pipeline: &all-require { switches: { required-construction-seal-approvals: 1 } }
 
   - <<: *study
     name: fresh-seeds
@@ -39,18 +43,12 @@ scenarios:
 
   - <<: *study
     name: together
-    question: What if two nodes upgrade together, also if one consensus node can seal without approvals?
+    question: What if two nodes upgrade together?
     conditions: [*state, *events]
     sets:
       - *one-by-one
       - { name: two-together, upgrade-study: &two { rollout: { <<: *plan, together: 2 } } }
-      - name: two-together-emergency
-        upgrade-study: *two
-        pipeline: &emergency { switches: { emergency-sealing: &one { role: consensus, count: 1 } } }
-      - name: two-together-no-approvals
-        upgrade-study: *two
-        pipeline: &no-approvals
-          node-switches: [ { of: *one, switches: { required-construction-seal-approvals: 0 } } ]
+      - { name: two-together-all-require, upgrade-study: *two, pipeline: *all-require }
 
   - <<: *study
     name: loading-2m
@@ -86,8 +84,7 @@ scenarios:
       - &rare-events
         name: rare-events
         upgrade-study: { change: { bug: { chunks-affected: 0.1%, difference: events } } }
-      - { <<: *rare-events, name: rare-events-emergency, pipeline: *emergency }
-      - { <<: *rare-events, name: rare-events-no-approvals, pipeline: *no-approvals }
+      - { <<: *rare-events, name: rare-events-all-require, pipeline: *all-require }
     sets:
       - name: verifiers-last
         upgrade-study: { rollout: { <<: *plan, roles: [execution, verification], order: verifiers-last } }
@@ -99,7 +96,7 @@ scenarios:
     question: Is a wait of 5 min enough for a bug in 0.1% of chunks?
     seeds: 1001..1020
     conditions: [*rare-state, *rare-events]
-    sets: [*one-by-one]
+    sets: [*one-by-one, *verified]
 
   # This rollout takes 4.5 h. It stands alone, because a set with a short wait would rule out time compression.
   - <<: *study

@@ -1,5 +1,5 @@
 // The findings on the recommended rolling upgrade.
-import { inTotal, mean, minutes, most, outOf, percent, sum, tenths, unseenRisk, whole } from '../figures.js';
+import { common, inTotal, mean, minutes, most, outOf, percent, sum, tenths, unseenRisk, whole } from '../figures.js';
 import { study } from '../studies.js';
 import { HARM, HARMS } from './upgrades.js';
 
@@ -24,6 +24,12 @@ export function pooled(one, metric, conditions, set) {
   return { ...counts[0], value: sum(counts), total: sum(counts.map(count => count.total)) };
 }
 
+/** The runs that halted, and the runs that sealed an incorrect result, as one cell.
+ * @param {Study} one
+ * @param {string} [set]
+ * @param {string} [condition] */
+export const bothHarms = (one, set, condition) => HARMS.map(harm => whole(one.count(harm, set, condition))).join(', ');
+
 /** The chance that a wait finds a bug in a random share of chunks.
  * @param {number} share
  * @param {number} chunks */
@@ -39,33 +45,25 @@ function recommendedPlan(s) {
     ['rush-compare', 'none', 'if a result differs or a node exits'],
     ['rush-exit', 'none', 'if a node exits'],
     ['rush-never', 'none', 'never'],
-  ].map(([set, ...labels]) => [...labels, ...['calm', ...BUGS].map(bug => whole(plan.count('halted', set, bug)))]));
-  s.fill`out of ${plan.seeds}, that halted`;
-  s.claim('No run sealed an incorrect result', plan.never('incorrect-seal'));
-  otherRuns(s);
-  s.claim('only to stop the events-only bug',
-    BUGS.every(condition => plan.never('halted', { set: 'wait-exit', condition }) === (condition in STATE_BUGS)));
-  const diverged = BUGS.flatMap(condition => plan.values('execution-nodes-diverged', { set: 'one-by-one', condition }));
-  s.fill`exactly one node diverged in ${diverged.filter(nodes => nodes === 1).length} of the ${diverged.length} runs in
-    the table's top row. Several nodes diverged in ${diverged.filter(nodes => nodes > 1).length} runs`;
+    ['all-require', '5 min; all nodes require approvals', 'if a result differs or a node exits'],
+  ].map(([set, ...labels]) => [...labels, ...['calm', ...BUGS].map(bug => bothHarms(plan, set, bug))]));
+  s.fill`out of ${plan.seeds} runs`;
+  s.claim('and get its result sealed', !plan.never('incorrect-seal', { set: 'rush-compare' }));
+  const needComparison = BUGS.filter(bug => bothHarms(plan, 'wait-exit', bug) !== bothHarms(plan, 'one-by-one', bug));
+  s.claim('only to stop the events-only bug', needComparison.join() === 'events-only');
+  const [halts, freshHalts] = [plan, study('rolling-plan/fresh-seeds')]
+    .map(one => inTotal(pooled(one, 'halted', BUGS, 'one-by-one')));
+  s.fill`it halted in ${halts} runs with a bug, and on other seeds in ${freshHalts}`;
+  const diverged = pooled(plan, 'execution-nodes-diverged', BUGS, 'one-by-one');
+  s.claim('diverged in every run of the top row', diverged.value === diverged.total);
   s.fill`0 in ${plan.seeds} runs means that the true risk could still be up to ${percent(unseenRisk(plan.seeds))}%`;
   s.fill`in about ${percent(1 - chanceToFind(0.01, 375))}% of upgrades with the unintended change,
     ${percent(1 - chanceToFind(0.01, 375 - 100))}% with the stale cache, and
     ${percent(1 - chanceToFind(0.01 / 2, 375))}% with non-determinism`;
-  s.claim('halted one run',
-    study('rolling-plan/verifiers').count('halted', undefined, 'unintended-change').value === 1);
   s.fill`Runs last up to ${minutes(most(plan.values('run-length')))} min`;
   s.given('5 min, or 375 chunks', '1% of chunks', 'over 100 finalized', '2% of chunks', 'first 20 blocks',
-    'least 100 blocks', '50% chance', '5 execution nodes', 'February 2026, with 4 verifiers, 4 consensus nodes');
-}
-
-/** @param {Section} s */
-function otherRuns(s) {
-  const fresh = study('rolling-plan/fresh-seeds');
-  s.claim('The plan also holds with', study('unverified-sealing/one-by-one').never(HARM));
-  s.fill`it halted in ${outOf(pooled(fresh, 'halted', BUGS, 'one-by-one'))} runs`;
-  const halting = BUGS.filter(condition => !fresh.never('halted', { set: 'one-by-one', condition }));
-  s.claim('under non-determinism', halting.join() === 'non-determinism');
+    'least 100 blocks', '50% chance', '5 execution nodes', 'February 2026, with 4 verifiers, 4 consensus nodes',
+    "25% and not mainnet's 11%");
 }
 
 /** @param {Study} one
@@ -90,8 +88,7 @@ function departures(s) {
     [label, ...['calm', 'unintended-change', 'events-only'].map(bug => harmsInBold(one, set, bug))];
   s.table(['Change', 'No bug', 'Unintended change', 'Events only'], () => [
     row('The first two nodes upgrade together', together, 'two-together'),
-    row('The same, with emergency sealing', together, 'two-together-emergency'),
-    row('The same, with no approvals', together, 'two-together-no-approvals'),
+    row('The same, but all nodes require approvals', together, 'two-together-all-require'),
     row('Nodes load their state for 2 min', short, 'one-by-one'),
     row('The same, but operators compare only the results in blocks', short, 'compare-in-blocks'),
     row('Nodes load their state for 20 min', long, 'one-by-one'),
@@ -99,7 +96,7 @@ function departures(s) {
   ]);
   s.claim('loading caused no halt', [short, long].every(one => one.never('halted', { set: 'one-by-one' })));
   s.fill`only ${long.seeds} or ${short.seeds} runs per bug`;
-  s.claim('get incorrect events sealed', !together.never('incorrect-seal', { set: 'two-together-no-approvals' }));
+  s.claim('can get these sealed', together.count('incorrect-seal', 'two-together', 'events-only').value > 0);
   s.claim('too few nodes were left', long.fact('outageCause') === 'too-few-execution-nodes');
   s.given('20 min of loading, the schedule reserves 30 min');
   s.fill`downtime was ${minutes(mean(long.values('sealing-lost', { set: 'by-the-clock', condition: 'calm' })))} min`;
@@ -109,21 +106,19 @@ function departures(s) {
 function rareBugs(s) {
   const short = study('rolling-plan/rare'), long = study('rolling-plan/rare-long-wait');
   const waits = [
-    { label: '375 chunks (5 min)', chunks: 375, usual: short, unverified: study('unverified-sealing/rare') },
-    { label: '4,000 chunks (53 min)', chunks: 4000, usual: long,
-      unverified: study('unverified-sealing/rare-long-wait') },
+    { label: '375 chunks (5 min)', chunks: 375, one: short, set: 'one-by-one' },
+    { label: '4,000 chunks (53 min)', chunks: 4000, one: long, set: 'long-wait' },
+    { label: '375 chunks; all nodes require approvals', chunks: 375, one: short, set: 'all-require' },
   ];
   s.table(['Wait after catching up', 'Chance to find a bug in 0.1% of chunks', 'Unintended change in 0.1% of chunks',
-    'Events-only bug in 0.1% of chunks'], () => waits.map(({ label, chunks, usual }) => [
-    label, `${percent(chanceToFind(0.001, chunks))}%`,
-    ...RARE_BUGS.map(bug => outOf(usual.count('halted', undefined, bug))),
-  ]));
-  const [early, late] = waits.map(wait => inTotal(pooled(wait.unverified, 'incorrect-seal', ['calm', 'events-only'])));
-  s.fill`happened in ${early} runs with the short wait, and in ${late} with`;
-  s.claim('a missed bug can be sealed', !waits[0].unverified.never('incorrect-seal'));
+    'Events-only bug in 0.1% of chunks'], () => waits.map(({ label, chunks, one, set }) =>
+    [label, `${percent(chanceToFind(0.001, chunks))}%`, ...RARE_BUGS.map(bug => bothHarms(one, set, bug))]));
+  s.fill`out of ${common([short.seeds, long.seeds])} runs`;
+  s.claim('A missed bug can be sealed', !short.never('incorrect-seal', { set: 'one-by-one' }));
+  s.claim('halt sealing instead',
+    short.never('incorrect-seal', { set: 'all-require' }) && !short.never('halted', { set: 'all-require' }));
   s.fill`probability of ${percent(chanceToFind(0.001, 4000))}%`;
-  s.claim('No run sealed an incorrect result, and no run without a bug halted',
-    [short, long].every(one => one.never('incorrect-seal') && one.never('halted', { condition: 'calm' })));
+  s.claim('Without a bug, neither happened', [short, long].every(one => one.never(HARM, { condition: 'calm' })));
   s.fill`runs last ${minutes(most(short.values('run-length')))} min`;
   s.fill`long wait last ${tenths(long.fact('window').untilSeconds / 3600)} h`;
   s.fill`1.25 chunks per second. A bug in 0.01% of chunks would need a wait of ${tenths(4 / 0.0001 / 1.25 / 3600)} h`;
@@ -139,17 +134,18 @@ function verifierOrder(s) {
     ['unintended-change', 'Unintended change in 1% of chunks'],
     ['rare-change', 'Unintended change in 0.1% of chunks'],
     ['rare-events', 'Events-only bug in 0.1% of chunks'],
-    ['rare-events-emergency', 'The same, with emergency sealing'],
-    ['rare-events-no-approvals', 'The same, with no approvals'],
+    ['rare-events-all-require', 'The same, but all nodes require approvals'],
   ].map(([bug, label]) => [label, ...['verifiers-last', 'verifiers-first']
     .flatMap(set => HARMS.map(harm => whole(order.count(harm, set, bug))))]));
   s.fill`out of ${order.seeds}`;
-  s.claim(`as in all ${order.seeds} runs with a bug in 1% of chunks`,
+  s.claim(`before any execution node diverged, in all ${order.seeds} runs`,
     order.never('execution-nodes-diverged', { set: 'verifiers-first', condition: 'unintended-change' }));
+  s.claim('an execution node diverged in every run',
+    order.count('execution-nodes-diverged', 'verifiers-last', 'unintended-change').value === order.seeds);
   s.claim('In either order, a bug', ['verifiers-last', 'verifiers-first']
     .every(set => pooled(order, 'incorrect-seal', RARE_BUGS, set).value > 0));
   s.claim('too few to show', order.fact('outcome') === 'inconclusive');
-  s.given('4 verifiers', 'wait of 5 min');
+  s.given('bug in 1% of chunks', '4 verifiers', 'wait of 5 min');
 }
 
 export const bugs = {

@@ -1,25 +1,15 @@
 // The findings on plans that we do not recommend.
-import { common, inTotal, mean, minutes, most, outOf, percent, unseenRisk, whole } from '../figures.js';
+import { common, inTotal, minutes, most, outOf, percent, unseenRisk, whole } from '../figures.js';
 import { study } from '../studies.js';
-import { STATE_BUGS, pooled } from './bugs.js';
-import { HARM, HARMS, UNVERIFIED } from './upgrades.js';
+import { STATE_BUGS, bothHarms, pooled } from './bugs.js';
+import { HARM, HARMS } from './upgrades.js';
 
 /** @import { Section } from '../section.js' */
 /** @import { Study } from '../study.js' */
 
-const compared = study('bug-plans/plans'), fresh = study('bug-plans/fresh-seeds');
+const compared = study('bug-plans/plans');
 const BUGS = Object.keys(STATE_BUGS);
-const HARM_NAMES = ['Runs that halted', 'Runs with an incorrect seal'];
-
-/** Both harms of a plan under a bug, from the largest sample.
- * @param {string} set
- * @param {string} bug */
-function countsOf(set, bug) {
-  if (set === 'guide' && bug === 'unintended-change') {
-    return HARMS.map(harm => outOf(fresh.count(harm, set))).join(', ');
-  }
-  return HARMS.map(harm => whole(compared.count(harm, set, bug))).join(', ');
-}
+const KINDS = ['state', 'events', 'register'];
 
 /** @param {Section} s */
 function comparison(s) {
@@ -31,42 +21,39 @@ function comparison(s) {
     ['short-canary', 'Canaries, then a wait of 10 s'],
     ['long-canary', 'Canaries, then a wait of 5 min'],
     ['combined', 'Combined: canaries, a wait of 5 min, then 7 waves'],
-  ].map(([set, label]) => [label, ...BUGS.map(bug => countsOf(set, bug))]));
+  ].map(([set, label]) => [label, ...BUGS.map(bug => bothHarms(compared, set, bug))]));
   s.fill`out of ${compared.seeds} runs`;
   s.fill`With only ${compared.seeds} runs, a count of 0 means that the true risk could still be up to
     ${percent(unseenRisk(compared.seeds))}%`;
-  s.claim('Without a bug, no plan halted', compared.never(HARM, { condition: 'calm' }));
-  s.fill`unintended change in ${outOf(compared.count('incorrect-seal', 'drain', 'unintended-change'))} runs`;
-  moreSeeds(s);
-  unverifiedSealing(s);
+  s.claim('Without a bug, no plan did either harm', compared.never(HARM, { condition: 'calm' }));
+  /** @param {string} harm
+   * @param {string[]} bugs */
+  const hcusAlways = (harm, bugs) =>
+    ['guide', 'drain'].map(set => pooled(compared, harm, bugs, set)).every(runs => runs.value === runs.total);
+  s.claim('the stale cache in every run', hcusAlways('incorrect-seal', ['unintended-change', 'stale-cache']));
+  s.claim('halt the network instead', hcusAlways('halted', ['non-determinism', 'platform-bug']));
+  requiredApprovals(s);
   fullSize(s);
-  s.given('only 4 min', "mainnet's 260 nodes", '7 execution nodes', '6 verifiers');
+  s.given('only 4 min', "mainnet's 260 nodes", '7 execution nodes', '6 verifiers', 'share of 11%');
 }
 
 /** @param {Section} s */
-function moreSeeds(s) {
-  s.fill`plans' seeds, ${outOf(compared.count('halted', 'guide', 'unintended-change'))} runs halted`;
-  const risk = mean(fresh.values('halted'));
-  s.claim('halts about half of the runs', Math.abs(risk - 0.5) <= 0.1);
-}
-
-/** @param {Section} s */
-function unverifiedSealing(s) {
-  const hcus = study('unverified-sealing/hcu-with-bug'), canaries = study('unverified-sealing/canaries');
-  const sealed = ['guide', 'drain'].map(set => pooled(hcus, 'incorrect-seal', UNVERIFIED, set));
-  s.claim('sealed the unintended change in every run', sealed.every(runs => runs.value === runs.total));
-  s.fill`wait of 5 min halted ${inTotal(pooled(canaries, 'halted', UNVERIFIED))} runs`;
-  s.claim('HCUs and canaries also fail', [hcus, canaries].every(one => pooled(one, HARM, UNVERIFIED).value > 0));
+function requiredApprovals(s) {
+  const verified = study('bug-plans/all-require');
+  const [guide, drain] = ['guide', 'drain'].map(set => whole(verified.count('incorrect-seal', set)));
+  s.fill`guide halted ${outOf(verified.count('halted', 'guide'))} runs and sealed the bug in ${guide}`;
+  s.fill`sealed it in ${drain}`;
+  s.claim('still does harm in every run', verified.values(HARM).every(harm => harm > 0));
 }
 
 /** @param {Section} s */
 function fullSize(s) {
   const start = study('bug-plans/full-start'), change = study('bug-plans/full-change');
   const [guide, drain] = ['guide', 'drain'].map(set => outOf(start.count('incorrect-seal', set)));
-  s.fill`guide sealed in ${guide} runs, and a drain in ${drain}`;
-  s.claim('two of four cases are worse',
+  s.fill`guide in ${guide} runs, and by a drain in ${drain}`;
+  s.claim('sealed more often',
     ['drain', 'guide'].every(set => start.count(HARM, set).value > compared.count(HARM, set, 'start-up-bug').value));
-  s.claim('both networks gave the same outcomes', ['drain', 'combined'].every(set => {
+  s.claim('same outcomes in both networks', ['guide', 'combined'].every(set => {
     const reducedRisk = compared.count(HARM, set, 'unintended-change').value / compared.seeds;
     return change.count(HARM, set).value / change.seeds === reducedRisk;
   }));
@@ -75,18 +62,18 @@ function fullSize(s) {
 /** @param {Section} s */
 function breakingRelease(s) {
   const breaking = study('bug-plans/breaking');
-  s.table(['Plan', 'No bug: halted', 'With a bug: halted', 'With a bug: halted or sealed an incorrect result'], () => [
+  s.table(['Plan', 'Halted', 'Sealed an incorrect result', 'Either'], () => [
     ['guide', "HCU by Flow's guide"],
-    ['drain', 'HCU with a drain'],
     ['combined-protocol-version', 'Combined, but the new rules begin despite a failed canary (not in flow-go)'],
     ['combined-when-ready', 'Combined, and a failed canary stops the new rules (not in flow-go)'],
-  ].map(([set, label]) => [label, outOf(breaking.count('halted', set)),
-    ...['halted', HARM].map(harm => inTotal(pooled(breaking, harm, BUGS, set)))]));
-  s.claim('Expect the bug to halt the network or to be sealed',
-    ['guide', 'drain'].map(set => pooled(breaking, HARM, BUGS, set)).every(harmed => harmed.value > harmed.total / 2));
+    ['drain-all-require', 'HCU with a drain; all nodes require approvals'],
+  ].map(([set, label]) => [label, ...[...HARMS, HARM].map(harm => inTotal(pooled(breaking, harm, BUGS, set)))]));
+  s.claim('Expect the bug to halt the network or to be sealed', ['guide', 'drain-all-require']
+    .map(set => pooled(breaking, HARM, BUGS, set)).every(harmed => harmed.value > harmed.total / 2));
+  s.claim('no plan did either harm', breaking.never(HARM, { condition: 'calm' }));
   s.given('1% of chunks');
-  s.fill`still halted in ${outOf(pooled(breaking, 'halted', BUGS, 'combined-when-ready'))} runs with a bug,
-    ${whole(breaking.count('halted', 'combined-when-ready', 'platform-bug'))} of them`;
+  const halting = BUGS.filter(condition => !breaking.never('halted', { set: 'combined-when-ready', condition }));
+  s.claim('all under the platform bug', halting.join() === 'platform-bug');
 }
 
 /** @param {Section} s */
@@ -99,10 +86,10 @@ function otherSizes(s) {
     ['Stale cache after 1,000 blocks', 'long-memory', 'cache-long'],
     ['Start-up bug in 20% of chunks', 'other-sizes', 'start-20'],
   ];
-  s.table(['Bug', "HCU by Flow's guide", 'HCU with a drain', 'Combined', 'One by one, with a wait of 5 min'],
+  s.table(['Bug', "HCU by Flow's guide", 'Combined', 'One by one, with a wait of 5 min'],
     () => rows.map(([label, scenario, condition]) => [
       label,
-      ...['guide', 'drain', 'combined'].map(set => whole(study(`bug-plans/${scenario}`).count(HARM, set, condition))),
+      ...['guide', 'combined'].map(set => whole(study(`bug-plans/${scenario}`).count(HARM, set, condition))),
       whole(oneByOne.count(HARM, 'one-by-one', condition)),
     ]));
   s.fill`out of ${common([oneByOne.seeds, ...rows.map(row => study(`bug-plans/${row[1]}`).seeds)])}, that halted`;
@@ -115,22 +102,23 @@ function otherSizes(s) {
 
 /** @param {Section} s */
 function oldVerifiers(s) {
-  const kinds = [
-    ['state', 'The state'], ['events', 'Only the emitted events'], ['register', 'The registers that are read'],
-  ];
-  const cases = [
-    ['difference', 'together', 'upgraded too'],
-    ['difference', 'executors-only', 'old'],
-    ['emergency', 'executors-only', 'old, with emergency sealing'],
-    ['no-approvals', 'executors-only', 'old, with no approvals'],
-  ];
-  const header = ['[The bug changes](../reference/scenario-keys.md#pipelinebehaviours)', 'Verifiers', ...HARM_NAMES];
-  s.table(header, () => kinds.flatMap(([kind, changes]) => cases.map(([scenario, plan, verifiers]) => {
-    const one = study(`difference/${scenario}`);
-    const harms = HARMS.map(harm => outOf(one.count(harm, `${kind}+${plan}+0`)));
-    return [changes, verifiers, ...harms];
-  })));
-  s.given('7 execution nodes', 'chance of 2%', 'first 100 blocks', '4 verifiers', '240 s instead of 140 s');
+  const usual = study('difference/difference'), verified = study('difference/all-require');
+  /** @param {string} label
+   * @param {Study} one
+   * @param {string} plan */
+  const row = (label, one, plan) => [label, ...KINDS.map(kind => bothHarms(one, `${kind}+${plan}+0`))];
+  s.table(['Verifiers', 'The bug changes the state', 'Only the emitted events', 'The registers that are read'], () => [
+    row('Upgraded too', usual, 'together'),
+    row('Old', usual, 'executors-only'),
+    row('Old; all nodes require approvals', verified, 'executors-only'),
+  ]);
+  s.fill`out of ${common([usual.seeds, verified.seeds])} runs`;
+  /** @param {Study} one */
+  const sealedKinds = one =>
+    KINDS.filter(kind => !one.never('incorrect-seal', { set: `${kind}+executors-only+0` })).join();
+  s.claim('seals it anyway', sealedKinds(usual) === KINDS.join());
+  s.claim('sealed even if all nodes require', sealedKinds(verified) === 'register');
+  s.given('7 execution nodes', 'chance of 2%', 'first 100 blocks', '4 verifiers');
 }
 
 export const plans = {

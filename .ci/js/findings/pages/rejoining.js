@@ -38,9 +38,9 @@ function exposedStarts(s) {
   s.fill`about ${chunkRate()} chunks per second`;
   s.fill`in ${starts.seeds} runs per row`;
   s.fill`md) ${starts.fact('compression')} times`;
-  const [diverged, exposed] = ['events', 'total'].map(column => common(study('unverified-sealing/restores')
+  const [diverged, exposed] = ['events', 'total'].map(column => common(study('risk-per-start/approvals')
     .rows('estimates.csv', { metric: 'diverged-per-exposed-start' }).map(row => row[column])));
-  s.fill`with or without it, ${diverged} of ${exposed} exposed starts`;
+  s.fill`with either setting, ${diverged} of ${exposed} exposed starts`;
   s.claim('no execution node diverged in any other situation',
     starts.fact('exposure').every(arm => arm.otherDiverged === 0));
   s.given('1.6 transactions');
