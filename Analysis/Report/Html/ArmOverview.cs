@@ -31,6 +31,12 @@ internal sealed class ArmOverview(ScenarioResult result)
     public static bool AppliesTo(ScenarioResult result) =>
         result.IsArmStudy && (result.Decision is not null || result.Curve is not null);
 
+    /// <summary>The arms of one of the file's sets; none if the study has only one, whose name they do not carry.
+    /// </summary>
+    public static IEnumerable<StudyArm> ArmsOf(ScenarioResult result, string set) => result.Sets
+        .Select(name => ArmLabels.ArmOf(result, name))
+        .Where(arm => arm.Series == set || arm.Series == $"{set}+{arm.Strategy}");
+
     /// <summary>The overview of a study's risks. If no node can diverge, it shows the upgrade's costs
     /// instead.</summary>
     public Overview Build(FigureCharts figures)
@@ -74,13 +80,12 @@ internal sealed class ArmOverview(ScenarioResult result)
         }
     }
 
-    /// <summary>The cards of a set's arms, with changes from the same baseline as in Results. A lone arm gets its main
+    /// <summary>The cards of a set's arms, with the changes that the result's estimates have. A lone arm gets its main
     /// metric, halts and a cost. A sweep gets its largest change and highest value, and otherwise each arm gets its
     /// main metric.</summary>
     public IEnumerable<KeyNumber> Cards(string set)
     {
-        StudyArm[] arms = [.. Arms.Where(arm => arm.Series == set || arm.Series == $"{set}+{arm.Strategy}")];
-        // The arms of a study's only set do not carry its name.
+        StudyArm[] arms = [.. ArmsOf(result, set)];
         if (arms.Length == 0) arms = Arms;
         if (arms is [{ Factors: [] } only])
         {

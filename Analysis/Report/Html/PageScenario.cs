@@ -26,6 +26,9 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
     [JsonIgnore]
     public string? Subject { get; init; }
 
+    /// <summary>The set that <see cref="Subject"/> is an edited copy of; null if it is one of the file's.</summary>
+    internal string? Unedited { get; init; }
+
     /// <summary>The seeds of a confirmation in <c>watch</c>; null for other results.</summary>
     internal string? FreshSeeds { get; init; }
 
@@ -93,9 +96,14 @@ internal sealed record PageScenario(string Name, string Question, IReadOnlyList<
         string? setToCompare = isBaseline ? null : Subject;
         Overview charts = Overview.Of(result, comparison, Pictures);
         Overview overview = Budget.AddTo(charts, result, setToCompare);
-        if (Subject is not null && comparison is not null) overview = overview.WithCardsOf(Subject, result, comparison);
-        SubjectText? subjectText = Subject is null || comparison is null ? null
-            : SubjectText.Of(result, comparison, overview, recommended.FirstOrDefault());
+        SubjectText? subjectText = null;
+        if (Subject is not null && comparison is not null)
+        {
+            EditComparison? edit = Unedited is null ? null : new(result, comparison, Subject, Unedited);
+            overview = overview.WithCardsOf(Subject, edit?.Result ?? result, comparison);
+            subjectText = SubjectText.Of(result, comparison, overview, recommended.FirstOrDefault(), edit);
+        }
+
         (AnswerParts parts, AnswerDetails details) = (answer.Parts, answer.DetailParts);
         IEnumerable<SummaryTable> byRole = result.Divergence is { } rates ? DivergenceTable.Details(rates) : [];
         return this with

@@ -206,11 +206,15 @@ const answerTab = scenario => {
     // In `watch`, the cards and the picture follow the Answer, at full width.
     const isLive = overview && overview.numbers.length > 0;
     const own = ofSubject ? [ofSubject.headline, ...ofSubject.drawbacks] : [];
+    const subject = paragraphs(own, { id: 'subject' }), ofAll = paragraphs(answer, { id: 'answer' });
+    // What an edit did comes before the Answer about all sets.
+    const leads = ofSubject?.leads === true;
     const words = element('div', { class: 'said-first' }, paragraphs(errors, { id: 'errors', class: 'bad' }),
-      paragraphs(answer, { id: 'answer' }), ...isLive ? [statsOf(overview)] : []);
+      leads ? subject : ofAll, ...isLive ? [statsOf(overview)] : [],
+      ...leads ? [element('h2', {}, 'All sets'), ofAll] : []);
     const picture = element('div', { class: 'charts main' }), isBeside = pictures.length > 0 && !frameElement;
     const lead = element('div', { class: isBeside ? 'lead' : 'lead above' }, words, picture);
-    host.append(lead, ...isLive ? [paragraphs(own, { id: 'subject' })] : [], ...listPart('Sets', sets),
+    host.append(lead, ...isLive && !leads ? [subject] : [], ...listPart('Sets', sets),
       element('div', { class: 'tables' },
         ...tablePart('Results', results, scenario), ...tablePart('Problems', problems, scenario)),
       ...listPart('Bounds', bounds), ...listPart('Assumptions', assumptions), ...listPart('Next', next));
@@ -219,7 +223,8 @@ const answerTab = scenario => {
       return picture.getBoundingClientRect().bottom;
     };
     // A long Answer would push them off the first screen, so only its first line precedes them.
-    if (isLive && frameElement) lead.classList.toggle('split', byId('answer').offsetHeight > 0.4 * innerHeight);
+    const textHeight = ofAll.offsetHeight + (leads ? subject.offsetHeight : 0);
+    if (isLive && frameElement) lead.classList.toggle('split', textHeight > (leads ? 0.25 : 0.4) * innerHeight);
     if (isBeside && !isNarrow()) arrangeLead(host, lead, words, drawPicture);
     else drawPicture();
     layOutTables(host);

@@ -12,6 +12,7 @@
  * @property {string[]} choices Check boxes instead of a field, if there are any.
  * @property {boolean} isSwitch One check box instead of a field.
  * @property {boolean} [isMenu] A menu of the stops instead of a field.
+ * @property {boolean} [isHeld] Whether it has an effect even at its value in the file.
  * @property {boolean} isDisabled
  * @property {string | null} hint
  * @property {string | null} error
@@ -163,7 +164,7 @@ const buildControl = (control, set) => {
   /** @param {Control} now */
   const update = now => {
     show(now);
-    box.classList.toggle('changed', now.value !== now.start);
+    box.classList.toggle('changed', now.value !== now.start || now.isHeld === true);
     write(error, now.error ?? '');
     write(hint, now.hint ?? '');
   };

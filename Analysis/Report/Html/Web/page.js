@@ -11,8 +11,8 @@
  * @typedef {object} Scenario `PageScenario` in C#, plus the reader's selections.
  * @property {string} name
  * @property {string} question
- * @property {{ headline: string, drawbacks: string[] }} [ofSubject] About the set on the cards, if
- *   the answer is about another.
+ * @property {{ headline: string, drawbacks: string[], leads: boolean }} [ofSubject] About the set on the cards, if
+ *   the answer makes another comparison.
  * @property {AnswerParts} parts
  * @property {string | null} [markdown] The text of "Copy answer".
  * @property {string[]} codes Those of all problems.
