@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using System.Threading.Tasks;
 using FlowSim.Tests.Scenarios;
 using PuppeteerSharp;
+using PuppeteerSharp.Input;
 
 namespace FlowSim.Tests.Browser;
 
@@ -112,13 +113,56 @@ public sealed class WatchSessionInBrowserTests
         IFrame report = meeting.Page.MainFrame.ChildFrames.Single();
         Assert.That(await report.EvaluateExpressionAsync<string[]>(
             "[...document.querySelectorAll('.stat-note')].map(note => note.textContent)"),
-            Has.Length.EqualTo(2).And.All.Contain("vs base+hcu"));
+            Has.Length.EqualTo(2).And.One.Contain("vs base+hcu").And.One.Contain("vs base+rolling"));
+        Assert.That(await report.EvaluateExpressionAsync<string>("document.querySelector('.said-first').innerText"),
+            Does.Match("^[^.]*edited vs unedited"), "the headline is about the edit");
         Assert.That(await report.EvaluateExpressionAsync<bool>("[...document.querySelectorAll('.stat, .main')]"
             + ".every(box => box.getBoundingClientRect().top < innerHeight - 200)"));
         await report.EvaluateExpressionAsync("chooseTab('Details')");
         Assert.That(await report.EvaluateExpressionAsync<string[]>(
             "[...document.querySelectorAll('h3')].map(heading => heading.textContent)"),
             Has.One.EndsWith("vs base+hcu"));
+
+        await meeting.Click("#more-title");
+        await meeting.Type("over", "2m");
+        await meeting.Click("#pin");
+        Assert.That(await meeting.Page.EvaluateExpressionAsync<bool[]>("""
+            ['#pins li', '#notes li', '#confirm'].map(selector => document.querySelector(selector)).map(one => {
+              const { x, y, height } = one.getBoundingClientRect();
+              return one.contains(document.elementFromPoint(x + 10, y + height / 2));
+            })
+            """), Is.All.True, "pins, notes and actions are in sight");
+    }
+
+    [Test]
+    public async Task A_double_click_counts_once_and_every_start_offers_to_resume()
+    {
+        await using Meeting meeting = await Meeting.Start(Tiny.Text);
+        await meeting.Type("KD", "2");
+        await meeting.Page.HoverAsync("#confirm");
+        // The result arrives between the two clicks, as it can for a small scenario.
+        foreach (int count in (int[])[1, 2])
+        {
+            await meeting.Page.Mouse.DownAsync(new ClickOptions { Count = count });
+            await meeting.Page.Mouse.UpAsync(new ClickOptions { Count = count });
+            await meeting.Settle();
+            await meeting.Page.HoverAsync("#confirm");
+        }
+
+        Assert.That(await meeting.Text("#status"), Does.Contain("confirmation 1,"));
+
+        await meeting.Restart();
+        await meeting.Until("!byId('offer').hidden");
+        await meeting.Page.ClickAsync("#decline");
+        await meeting.Until("byId('offer').hidden");
+        meeting.Save("format: 2");
+        await meeting.Restart();
+        await meeting.Until("!byId('offer').hidden && !byId('error').hidden");
+        await meeting.Page.ClickAsync("#resume");
+        await meeting.Until("byId('not-resumed').textContent.includes('has an error')");
+        meeting.Save(Tiny.Text.Replace("3s", "4s"));
+        await meeting.Click("#resume");
+        Assert.That(await meeting.Text("#notices"), Does.Contain("has changed since"));
     }
 
     [Test]
@@ -160,14 +204,19 @@ public sealed class WatchSessionInBrowserTests
 
         public async Task Open()
         {
-            ProcessStartInfo start = TestedProgram.StartInfo("watch", "s.yaml", "--workers", "1");
-            (start.WorkingDirectory, start.RedirectStandardOutput) = (Path.GetDirectoryName(files.Scenario), true);
-            watch = Process.Start(start)!;
+            string address = await Serve();
             await page.SetViewportAsync(new ViewPortOptions { Width = 1280, Height = 800 });
             await page.Client.SendAsync("Page.setDownloadBehavior",
                 new { behavior = "allow", downloadPath = Path.GetDirectoryName(downloads.Scenario) });
-            await page.GoToAsync(Regex.Match(await watch.StandardOutput.ReadLineAsync() ?? "", @"http\S+").Value);
+            await page.GoToAsync(address);
             await Settle();
+        }
+
+        /// <summary>Starts the program again at the same address, while the page stays open.</summary>
+        public async Task Restart()
+        {
+            await Kill();
+            await Serve("--port", new Uri(page.Url).Port.ToString(CultureInfo.InvariantCulture));
         }
 
         public Task Until(string condition) => page.WaitForFunctionAsync($"() => {condition}", Patient);
@@ -223,6 +272,15 @@ public sealed class WatchSessionInBrowserTests
             await browser.DisposeAsync();
             files.Dispose();
             downloads.Dispose();
+        }
+
+        /// <summary>Starts the program, and returns its address.</summary>
+        private async Task<string> Serve(params string[] options)
+        {
+            ProcessStartInfo start = TestedProgram.StartInfo(["watch", "s.yaml", "--workers", "1", .. options]);
+            (start.WorkingDirectory, start.RedirectStandardOutput) = (Path.GetDirectoryName(files.Scenario), true);
+            watch = Process.Start(start)!;
+            return Regex.Match(await watch.StandardOutput.ReadLineAsync() ?? "", @"http\S+").Value;
         }
     }
 }

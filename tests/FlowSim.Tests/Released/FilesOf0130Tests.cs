@@ -78,14 +78,12 @@ public sealed class FilesOf0130Tests
         session.Load(() => ScenarioFile.Load(then.PathOf("watched.yaml")), new Selection(null, null, null));
         session.Resume(Saved);
 
-        // Two sets, a pin and a candidate, all on a slower network.
+        // Two sets, a pin and a candidate, all on a slower network and the two seeds of the confirmation.
         Assert.That(Runs(session.State.SavedAs!),
-            Is.EquivalentTo(Runs(then.PathOf($"results/{Saved}"))).And.Length.EqualTo(4));
+            Is.EquivalentTo(Runs(then.PathOf($"results/{Saved}"))).And.Length.EqualTo(8));
         Assert.That(session.State.Edits.Confirmations.Single().SeedRange, Is.EqualTo("1001..1002"));
 
-        // A confirmation holds only for the build that made it, so the seeds differ.
-        static string[] Runs(string file) =>
-            [.. Plan.OnePerSet(ScenarioFile.Load(file).Scenarios[0] with { Seeds = [1] }).Select(run => run.Id)];
+        static string[] Runs(string file) => [.. Plan.Of(ScenarioFile.Load(file)).Select(run => run.Id)];
     }
 
     [Test, Long]

@@ -62,7 +62,7 @@ internal sealed class EditAdoption(LiveScenario scenario, List<string> notices)
         if (baseSet is null)
         {
             notices.Add($"{name} is gone or invalid, so the controls show the first set.");
-            return edits.WithUndoPoint(edits.CandidateText).WithBase(set: null);
+            return edits.StartedAt(set: null);
         }
 
         if (!baseSet.HasName(name)) notices.Add($"The candidate's base {name} is now called {baseSet.Name}.");

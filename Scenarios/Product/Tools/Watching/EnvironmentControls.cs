@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
@@ -8,24 +9,37 @@ namespace FlowSim.Scenarios.Watching;
 
 /// <summary>The live page's controls that every scenario has, whatever its file contains: the number of seeds, nodes
 /// that are always offline, and latency that is always added. The last two edit the scenario's faults.</summary>
+/// <param name="scenarioYaml">The scenario's keys, as the file has them.</param>
 /// <param name="sweptInputs">The inputs that a sweep or a map varies.</param>
-internal sealed class EnvironmentControls(NamedSet[] sets, InputPath[] sweptInputs)
+internal sealed class EnvironmentControls(YamlMapping scenarioYaml, Scenario scenario, InputPath[] sweptInputs)
 {
-    public const string SeedsId = "seeds";
+    public const string SeedsId = "seeds", OfflineId = "offline";
 
-    private const int MaxSeeds = 1_000;
+    private const int MaxSeeds = 1_000, Million = 1_000_000;
+
+    /// <summary>Each set's number of consensus nodes.</summary>
+    private readonly int[] sizes = [.. scenario.Sets.Select(scenario.WithSet).Select(CountConsensusNodes)];
+
+    /// <summary>Whether the file gives the offline nodes as a share: in the scenario, or else in a set.</summary>
+    private readonly bool isOfflineShare = Entries(scenarioYaml.Find("sets")).OfType<YamlMapping>()
+        .Prepend(scenarioYaml).Select(OfflineIn).FirstOrDefault(nodes => nodes is not null)?.SharePerMillion > 0;
 
     public static LiveControl Seeds { get; } = new(SeedsId, "Seeds",
         Read: source => Invariant($"{SeedsFormat.Count(source.Yaml.Find(SeedsId))}"),
         Write: (keys,
             value) => SeedChoice.WithSeedsWritten((int)Scalars.WholeNumberIn(1, MaxSeeds).Read(Yaml.Word(value)), keys))
-    { Stops = _ => ["1", "2", "5", "10", "20", "40", "100", "200"] };
+    {
+        Stops = _ => ["1", "2", "5", "10", "20", "40", "100", "200"],
+        Meaning = "The number of runs of each set. More seeds can show smaller differences.",
+    };
 
     public LiveControl Offline => CreateFaultControl(LastingFault.Offline,
-        new("offline", "Nodes always offline", Read: source => Invariant($"{CountOffline(source)}"), Write: PutOffline)
+        new(OfflineId, "Nodes always offline", ReadOffline, PutOffline)
         {
-            Stops = source => EvenStops(0, CountConsensusNodes(source) / 2, step: 1),
-            Hint = source => Invariant($"Of {CountConsensusNodes(source)} consensus nodes")
+            Stops = OfflineStops,
+            Meaning = "Random consensus nodes that are offline for the whole run, as a number or a share. A share is "
+                + "rounded down to whole nodes in each set.",
+            Hint = source => $"Of {string.Join(" or ", sizes.Distinct().Order())} consensus nodes"
                 + (HasOtherOutages(source) ? ", in addition to the file's other outages." : "."),
         });
 
@@ -34,25 +48,26 @@ internal sealed class EnvironmentControls(NamedSet[] sets, InputPath[] sweptInpu
         {
             Stops = _ => [.. EvenStops(0, 90, step: 10, "ms"), .. EvenStops(100, 500, step: 50, "ms")],
             Maximum = "1m",
+            Meaning = "Latency that is added to every link for the whole run.",
         });
 
-    /// <summary>A hint that names the sets whose own value a control replaces; null for none.</summary>
-    public string? OverrideHint(Func<YamlMapping, bool> overrides)
-    {
-        string[] names = [.. sets.Where(set => overrides(set.Keys)).Select(set => set.Name)];
-        return names.Length == 0 ? null : $"A change also replaces the value of {string.Join(", ", names)}.";
-    }
+    /// <summary>What marks a count where a bare number would become a share.</summary>
+    private string CountUnit => isOfflineShare ? " nodes" : "";
+
+    /// <summary>How many of the first set's nodes the scenario's own faults keep offline.</summary>
+    public static long CountOffline(ControlSource source) => OfflineIn(source.FinalYaml) is not { } nodes ? 0
+        : nodes.Count ?? CountConsensusNodes(source.Scenario) * nodes.SharePerMillion!.Value / Million;
+
+    private static int CountConsensusNodes(Scenario of) => of.Nodes.Count(node => node.Role == Role.Consensus);
 
     private LiveControl CreateFaultControl(LastingFault lastingFault, LiveControl control) => control with
     {
         IsEnvironment = true,
         AddsFault = true,
-        WhyDisabled = source => WhyDisabled(lastingFault, source.Scenario),
-        Hint = source =>
-            $"{control.Hint(source)} {OverrideHint(set => lastingFault.IsOverriddenBy(set, source.Yaml))}".Trim(),
+        WhyDisabled = _ => WhyDisabled(lastingFault),
     };
 
-    private string? WhyDisabled(LastingFault fault, Scenario scenario)
+    private string? WhyDisabled(LastingFault fault)
     {
         if (scenario.OrderingArms.Count > 0) return "'orderings' has a fixed network.";
         if (scenario.Map?.Map.Faults().Any(axis => axis.Kind == fault.Kind) is true)
@@ -60,42 +75,62 @@ internal sealed class EnvironmentControls(NamedSet[] sets, InputPath[] sweptInpu
         return sweptInputs.Any(factor => factor.Entry?.Kind?.Key == fault.Kind) ? "The sweep varies this." : null;
     }
 
-    private static int CountConsensusNodes(ControlSource source) =>
-        source.Scenario.Nodes.Count(node => node.Role == Role.Consensus);
+    /// <summary>The nodes that a layer's own faults keep offline; null for none.</summary>
+    private static WrittenSelector? OfflineIn(YamlMapping layer) => LastingFault.Offline.EntryIn(layer) is { } entry
+        ? ((WrittenFault.AtNodes)FaultFormat.Shape.Read(entry)).Selector
+        : null;
 
-    private static long CountOffline(ControlSource source)
+    private string ReadOffline(ControlSource source) => OfflineIn(source.FinalYaml) switch
     {
-        if (LastingFault.Offline.EntryIn(source.FinalYaml) is not { } entry
-            || FaultFormat.Shape.Read(entry) is not WrittenFault.AtNodes { Selector: var selector }) return 0;
-        return selector.Count ?? CountConsensusNodes(source) * selector.SharePerMillion!.Value / 1_000_000;
+        { Count: { } count } => Invariant($"{count}{CountUnit}"),
+        { SharePerMillion: { } share } => Scalars.Percent.TextOf(share),
+        _ => isOfflineShare ? "0%" : "0",
+    };
+
+    /// <summary>Up to half of the nodes, in the unit of the value. A share must reach a node in every set.</summary>
+    private IEnumerable<string> OfflineStops(ControlSource source) => !ReadOffline(source).EndsWith('%')
+        ? EvenStops(0, sizes.Min() / 2, step: 1, CountUnit)
+        : Enumerable.Range(0, sizes[0] / 2 + 1).Select(ShareOf)
+            .Where(share => share == 0 || share * sizes.Min() >= Million).Select(Scalars.Percent.TextOf);
+
+    /// <summary>The smallest share with few digits that is this many of the first set's nodes, in millionths.</summary>
+    private long ShareOf(int nodes)
+    {
+        long step = Million / 100;
+        while (step * sizes[0] > Million) step /= 10;
+        return (long)Math.Ceiling((decimal)nodes * Million / (sizes[0] * step)) * step;
     }
 
     private static string ReadDelay(ControlSource source) =>
         LastingFault.Delay.EntryIn(source.FinalYaml)?.Find(LastingFault.Delay.Kind) is YamlMapping link
         && InputNumber.Of(link.Find("extra")) is { Amount: > 0 } extra ? extra.Text : "0ms";
 
-    private static YamlMapping PutDelay(YamlMapping scenario, string value)
+    private static YamlMapping PutDelay(YamlMapping keys, string value)
     {
         bool isZero = InputNumber.Of(Yaml.Word(value)) is { Amount: 0 };
-        return LastingFault.Delay.Put(scenario, isZero ? null : Yaml.Mapping(("extra", value)));
+        return LastingFault.Delay.Put(keys, isZero ? null : Yaml.Mapping(("extra", value)));
     }
 
     private static bool HasOtherOutages(ControlSource source)
     {
         if (source.Scenario.Outages is not null || Mentions(source.Yaml.Find("conditions"), "crash")) return true;
         int crashes = Entries(source.Yaml.Find("faults")).Count(fault => Mentions(fault, "crash"));
-        int ownCrashes = CountOffline(source) > 0 ? 1 : 0;
+        int ownCrashes = OfflineIn(source.FinalYaml) is null ? 0 : 1;
         return crashes > ownCrashes;
     }
 
-    private static YamlMapping PutOffline(YamlMapping scenario, string value)
+    private YamlMapping PutOffline(YamlMapping keys, string value)
     {
         LastingFault fault = LastingFault.Offline;
-        if (value.TrimEnd('%', ' ') is "0") return fault.Put(scenario, null);
+        // A share stays a share, since one count would mean something else in sets of other sizes.
+        if (isOfflineShare && int.TryParse(value, NumberStyles.None, CultureInfo.InvariantCulture, out int nodes)
+            && nodes <= sizes[0]) value = Scalars.Percent.TextOf(ShareOf(nodes));
+        value = Regex.Replace(value, @" *nodes?\z", "");
+        if (NumberOf(value.Replace(" ", "")) is 0) return fault.Put(keys, null);
         // If the sets would draw different nodes for this fault, name a group, which has the same nodes in every set.
-        YamlNode? group = (fault.EntryIn(scenario)?.Find(fault.Kind) as YamlMapping)?.Find("group")
-            ?? (fault.IsDrawnDifferently(scenario) ? Yaml.Word("offline") : null);
-        return fault.Put(scenario,
+        YamlNode? group = (fault.EntryIn(keys)?.Find(fault.Kind) as YamlMapping)?.Find("group")
+            ?? (fault.IsDrawnDifferently(keys) ? Yaml.Word("offline") : null);
+        return fault.Put(keys,
             Yaml.Mapping(("group", group), ("role", "consensus"), (value.EndsWith('%') ? "share" : "count", value)));
     }
 }

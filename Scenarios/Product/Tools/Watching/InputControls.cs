@@ -67,7 +67,7 @@ internal sealed class InputControls(YamlMapping scenarioYaml, Scenario scenario,
     /// <summary>The scenario's own keys, which are the last entry of <c>layers</c>, after its sets' keys.</summary>
     private YamlMapping ScenarioLayer => layers[^1];
 
-    private EnvironmentControls CommonControls => field ??= new(sets, sweptInputs);
+    private EnvironmentControls CommonControls => field ??= new(scenarioYaml, scenario, sweptInputs);
 
     /// <summary>All inputs, with the rows of tables and the numbered entries that the file has.</summary>
     private InputPath[] Inputs => field ??=
@@ -130,7 +130,6 @@ internal sealed class InputControls(YamlMapping scenarioYaml, Scenario scenario,
             Anchor = AnchorOf(input, scenarioYaml),
             Write = (keys, value) => EnvironmentEdit.Put(keys, input, ToYaml(value)),
             WhyDisabled = _ => isOfOneSet ? $"Only set '{writingSet!.Name}' has this; change it in the file." : null,
-            Hint = _ => CommonControls.OverrideHint(set => input.WrittenIn(set) is not null),
         });
 
         YamlMapping SharedKeys(ControlSource source) => input.Entry is not { } entry
@@ -245,6 +244,8 @@ internal sealed class InputControls(YamlMapping scenarioYaml, Scenario scenario,
             source => Normalize(input, input.ValueIn(effective(source))),
             (keys, value) => input.Put(keys, ToYaml(value)))
         {
+            Meaning = (input.Entry?.Leaf ?? input.Field).Meaning,
+            IsFolded = values is [] && input.BelongsToStudy,
             IsSwitch = stops is ["false", "true"],
             Stops = _ => stops is ["false", "true"] or [_] ? [] : stops,
             Maximum = input.Field.Range?.Kind is RangeKind.Rate ? null : "168h",
@@ -316,6 +317,7 @@ internal sealed class InputControls(YamlMapping scenarioYaml, Scenario scenario,
             (keys, value) => input.Put(keys, Yaml.List(value.Trim('[', ']')
                 .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))))
         {
+            Meaning = input.Field.Meaning,
             // A spork starts all nodes at once, so it has no orderings.
             Choices =
             [

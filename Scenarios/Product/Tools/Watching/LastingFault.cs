@@ -37,11 +37,6 @@ internal sealed record LastingFault(string Kind, Func<WrittenFault, YamlMapping,
     public bool IsAddressedBy(EntryKey key, YamlMapping layer) =>
         EntryIn(layer) is { } entry && ReferenceEquals(entry, key.EntryIn(layer));
 
-    /// <summary>Whether a set changes this fault, by its own list or by a path.</summary>
-    public bool IsOverriddenBy(YamlMapping set, YamlMapping scenario) => HasOwnFaults(set)
-        ? FlowText.FormatWithBraces(Yaml.List(EntryIn(set))) != FlowText.FormatWithBraces(Yaml.List(EntryIn(scenario)))
-        : ListEdits.EditsIn(set).Any(edit => IsAddressedBy(edit.Key, scenario));
-
     /// <summary>Whether this fault has different positions among the faults of its kind in different sets. The position
     /// seeds the choice of nodes, so the sets would get different ones.</summary>
     public bool IsDrawnDifferently(YamlMapping scenario) => LiveControl.Entries(scenario.Find("sets"))

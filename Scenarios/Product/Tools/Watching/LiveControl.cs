@@ -35,6 +35,16 @@ internal sealed record LiveControl(
     /// <summary>Whether it changes the environment of every set.</summary>
     public bool IsEnvironment { get; init; }
 
+    /// <summary>For a control of the environment, the file's sets that have a value of their own until it is moved.
+    /// </summary>
+    public IReadOnlyList<string> SetsWithOwnValue { get; init; } = [];
+
+    /// <summary>What the control's input means.</summary>
+    public string Meaning { get; init; } = "";
+
+    /// <summary>Whether the page folds it away, as a key of an upgrade study that the file does not write.</summary>
+    public bool IsFolded { get; init; }
+
     /// <summary>Whether it may add or remove an entry of <c>faults</c>.</summary>
     public bool AddsFault { get; init; }
 

@@ -6,6 +6,9 @@ using FlowSim.Scenarios.Reading;
 
 namespace FlowSim.Scenarios.Watching;
 
+/// <summary>The file's set from which a pin or candidate descends, as it was then.</summary>
+internal sealed record SetOrigin(string Name, string KeysText);
+
 /// <summary>A parameter set's keys without its name, with <c>flags</c> written as keys.</summary>
 internal sealed record NamedSet(string Name, YamlMapping Keys)
 {
@@ -15,18 +18,28 @@ internal sealed record NamedSet(string Name, YamlMapping Keys)
     public string KeysText => FlowText.FormatWithBraces(Keys);
 
     /// <summary>Each value with its input's label, as in <c>KP 1, KD 2</c>.</summary>
-    public string ValuesText =>
-        string.Join(", ", Keys.Entries.SelectMany(entry => DescribeValues(entry.Key.Text, entry.Value)));
+    public string ValuesText => string.Join(", ",
+        Values.Select(value => $"{InputList.FindByName(value.Path)?.Label ?? value.Path} {value.Text}"));
+
+    /// <summary>Null for a set of the file, or if it is unknown.</summary>
+    public SetOrigin? Origin { get; init; }
 
     /// <summary>For a pin (a set that the user keeps for comparison), why it is invalid in the present file; null if it
     /// is valid.</summary>
     public string? Problem { get; init; }
 
+    private IEnumerable<(string Path, string Text)> Values =>
+        Keys.Entries.SelectMany(entry => ValuesIn(entry.Key.Text, entry.Value));
+
     public bool HasName(string? name) => Name == name;
 
-    private static IEnumerable<string> DescribeValues(string path, YamlNode value) => value is YamlMapping section
-        ? section.Entries.SelectMany(entry => DescribeValues($"{path}.{entry.Key.Text}", entry.Value))
-        : [$"{InputList.FindByName(path)?.Label ?? path} {FlowText.FormatWithBraces(value)}"];
+    /// <summary>The number of inputs that two sets write differently.</summary>
+    public int CountDifferences(NamedSet other) =>
+        Values.Except(other.Values).Concat(other.Values.Except(Values)).DistinctBy(value => value.Path).Count();
+
+    private static IEnumerable<(string, string)> ValuesIn(string path, YamlNode value) => value is YamlMapping section
+        ? section.Entries.SelectMany(entry => ValuesIn($"{path}.{entry.Key.Text}", entry.Value))
+        : [(path, FlowText.FormatWithBraces(value))];
 }
 
 /// <summary>A draft: the scenario as edited on the live page. Its YAML is parsed and planned like any file.</summary>
@@ -58,10 +71,13 @@ internal sealed record LiveDraft(
     public SeedConfirmation? Confirmation { get; init; }
 
     /// <summary>A hash of what decides the verdict: the runs, whatever their sets are called, and the criteria.
-    /// </summary>
-    public string InputsHash => Hash(
+    /// It is the same in every build, as sessions store it.</summary>
+    public string InputsHash => HashInputs(run => run.InputHash);
+
+    /// <summary>Like <see cref="InputsHash"/>, with another hash of each run.</summary>
+    public string HashInputs(Func<PlannedRun, string> hashRun) => Hash(
     [
-        .. Plan.Select(run => run.Id).Distinct().Order(StringComparer.Ordinal), .. Scenario.Criteria.Decides,
+        .. Plan.Select(hashRun).Distinct().Order(StringComparer.Ordinal), .. Scenario.Criteria.Decides,
         .. Scenario.Limits.Select(limit => limit.AsSetLimit.Text),
         .. Scenario.Criteria.Margins.Select(margin => FormattableString.Invariant($"{margin.Key} {margin.Value}")),
     ]);

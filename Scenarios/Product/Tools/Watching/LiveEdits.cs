@@ -3,6 +3,10 @@ namespace FlowSim.Scenarios.Watching;
 /// <summary>The value that a user entered in a control, not yet validated.</summary>
 internal sealed record ControlValue(LiveControl Control, string Text)
 {
+    /// <summary>Whether both values are of one control, even if they were entered for two versions of the file.
+    /// </summary>
+    public bool HasControlOf(ControlValue other) => Control.Anchor == other.Control.Anchor;
+
     public override string ToString() => $"{Control.Label} {Text}";
 }
 
@@ -15,9 +19,6 @@ internal sealed record SeedConfirmation(ulong FirstSeed, int Count, string Input
     public string SeedRange => FormattableString.Invariant($"{FirstSeed}..{LastSeed}");
 }
 
-/// <summary>An undo point: the edits before an action that discarded some, and what it discarded, in words.</summary>
-internal sealed record DiscardedEdits(string Description, LiveEdits Edits);
-
 /// <summary>All edits made to one scenario on the live page. The controls turn one parameter set, the base, into a new
 /// one, the candidate. Pinning a candidate keeps it in the comparison.</summary>
 internal sealed record LiveEdits
@@ -28,7 +29,11 @@ internal sealed record LiveEdits
     /// (<see cref="ScenarioRenaming.ContentHashes"/>).</summary>
     public string? ScenarioHash { get; init; }
 
-    /// <summary>The changed controls, most recent last.</summary>
+    /// <summary>The <see cref="LiveScenario.RunsHash"/> when the scenario was last on the page; null if unknown.
+    /// </summary>
+    public string? RunsHash { get; init; }
+
+    /// <summary>The moved controls, most recent last.</summary>
     public IReadOnlyList<ControlValue> Values { get; init; } = [];
 
     /// <summary>The name of the candidate's base; null for the first set.</summary>
@@ -55,10 +60,16 @@ internal sealed record LiveEdits
     /// <summary>What can be undone, most recent last.</summary>
     public IReadOnlyList<DiscardedEdits> UndoStack { get; init; } = [];
 
-    public bool HasEdits => Values.Count + Pins.Count + Confirmations.Count > 0;
+    public bool HasEdits => Values.Count + Pins.Count + Confirmations.Count + UndoStack.Count > 0;
 
-    /// <summary>The values that make the candidate, as text; empty for none.</summary>
-    public string CandidateText => string.Join(", ", Values.Where(value => value.Control.ChangesCandidate));
+    /// <summary>The values that make the candidate.</summary>
+    public IEnumerable<ControlValue> CandidateValues => Values.Where(value => value.Control.ChangesCandidate);
+
+    /// <summary>Whether any value was entered for the candidate, even an invalid one.</summary>
+    public bool HasCandidate => CandidateValues.Any();
+
+    /// <summary>Whether the user has neither chosen a base nor edited it.</summary>
+    public bool ShowsFirstSet => BaseName is null && !HasCandidate;
 
     /// <summary>A copy with one control set; empty text resets the control.</summary>
     public LiveEdits With(LiveControl control, string text) => this with
@@ -83,27 +94,43 @@ internal sealed record LiveEdits
     public LiveEdits WithCandidatePinned(string name) =>
         WithBase(name) with { Pins = [.. Pins, Candidate! with { Name = name }] };
 
-    /// <summary>A copy that can return to the present edits.</summary>
-    /// <param name="description">What is about to be discarded; empty for nothing.</param>
-    public LiveEdits WithUndoPoint(string description) => description is "" ? this
-        : this with
-        {
-            UndoStack = [.. UndoStack.TakeLast(MaxUndos - 1), new(description, this with { UndoStack = [] })],
-        };
+    /// <summary>A copy whose candidate starts from the same set as that of other edits.</summary>
+    public LiveEdits WithBaseOf(LiveEdits other) =>
+        this with { BaseName = other.BaseName, BaseKeys = other.BaseKeys, Candidate = other.Candidate };
 
-    /// <summary>Returns to earlier edits. Newer pins and confirmations stay, and newer values can be restored.
-    /// </summary>
-    public LiveEdits RestoredTo(LiveEdits earlier)
+    /// <summary>Like <see cref="WithBase"/>, but the candidate can be restored.</summary>
+    public LiveEdits StartedAt(string? set) => WithUndoPoint(DiscardedEdits.Of(this, CandidateValues)).WithBase(set);
+
+    /// <summary>A copy with all controls reset, whose values can be restored.</summary>
+    public LiveEdits WithoutValues() =>
+        WithUndoPoint(DiscardedEdits.Of(this, Values)).WithBase(null) with { Values = [] };
+
+    /// <summary>A copy without a pin and any candidate that is based on it. Both can be restored.</summary>
+    public LiveEdits WithoutPin(string name)
     {
-        string newerValues = string.Join(", ", Values.Select(value => $"{value}")
-            .Except(earlier.Values.Select(value => $"{value}")));
-        return earlier with
+        (int index, NamedSet pin) = Pins.Index().First(entry => entry.Item.HasName(name));
+        bool isBase = BaseName == name;
+        LiveEdits discarded = isBase ? DiscardedEdits.Of(this, CandidateValues).Edits : new();
+        return (isBase ? WithBase(null) : this).WithUndoPoint(new(discarded with { Pins = [pin] }, index)) with
         {
-            ScenarioHash = ScenarioHash ?? earlier.ScenarioHash,
-            Pins = [.. earlier.Pins, .. Pins.ExceptBy(earlier.Pins.Select(pin => pin.KeysText), pin => pin.KeysText)],
-            Confirmations = [.. earlier.Confirmations.Union(Confirmations)],
-            TriedHashes = [.. earlier.TriedHashes.Union(TriedHashes)],
-            UndoStack = newerValues is "" ? UndoStack : [new(newerValues, this with { UndoStack = [] }), .. UndoStack],
+            Pins = [.. Pins.Where(other => !other.HasName(name))],
         };
     }
+
+    /// <summary>A copy with the last undo point restored.</summary>
+    public LiveEdits Undone() => UndoStack[^1].RestoreIn(this with { UndoStack = [.. UndoStack.SkipLast(1)] });
+
+    /// <summary>Continues a saved session's edits. The present pins and confirmations stay, and the present values can
+    /// be restored.</summary>
+    public LiveEdits ResumedFrom(LiveEdits saved) => (saved with
+    {
+        ScenarioHash = ScenarioHash ?? saved.ScenarioHash,
+        Pins = [.. saved.Pins, .. Pins.ExceptBy(saved.Pins.Select(pin => pin.KeysText), pin => pin.KeysText)],
+        Confirmations = [.. saved.Confirmations.Union(Confirmations)],
+        TriedHashes = [.. saved.TriedHashes.Union(TriedHashes)],
+        UndoStack = [.. saved.UndoStack, .. UndoStack],
+    }).WithUndoPoint(DiscardedEdits.Of(this, Values));
+
+    private LiveEdits WithUndoPoint(DiscardedEdits point) =>
+        point.IsEmpty ? this : this with { UndoStack = [.. UndoStack.TakeLast(MaxUndos - 1), point] };
 }

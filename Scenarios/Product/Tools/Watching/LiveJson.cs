@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using FlowSim.Analysis.Report;
 using FlowSim.Analysis.Result;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Output;
 using FlowSim.Scenarios.Planning;
 
@@ -13,6 +14,7 @@ internal static class LiveJson
     /// <param name="browserRevision">The result revision that the browser already has, which is not resent.</param>
     public static string Serialize(LiveState state, long browserRevision) => new JsonObject
     {
+        ["session"] = state.SessionId.ToString(),
         ["revision"] = state.Revision,
         ["generation"] = state.Generation,
         ["isPlanning"] = state.IsPlanning,
@@ -46,9 +48,11 @@ internal static class LiveJson
         ["from"] = scenario.BaseOf(state.Edits).Name,
         ["pins"] = new JsonArray([.. state.Edits.Pins.Select(pin =>
             NamedText(pin.Name, pin.ValuesText + (pin.Problem is null ? "" : " (invalid)")))]),
-        ["undo"] = state.Edits.UndoStack is [.., var last] ? last.Description : null,
+        ["undo"] = state.Edits.UndoStack is [.., var last] ? last.DescribeIn(state.Edits) : null,
         ["canDownload"] = state.ControlError is null,
         ["canPin"] = state.IsValid && draft.Candidate is not null,
+        // A confirmation counts, so the next must wait for its result.
+        ["canConfirm"] = draft.Confirmation is null ? state.IsValid : state.HasFinalResult,
         ["canReset"] = state.Edits is not { Values: [], BaseName: null },
         ["controls"] = new JsonArray([.. scenario.Controls.Select(control => Control(state, draft, control))]),
         ["notes"] = ToJsonArray([.. draft.Notes, .. scenario.Remark is { } remark ? [remark] : (string[])[]]),
@@ -59,12 +63,18 @@ internal static class LiveJson
         ["confirmation"] = state.Edits.Confirmations.ToList().FindIndex(other => other == draft.Confirmation) + 1,
         ["freshSeeds"] = draft.Confirmation?.SeedRange,
         ["flags"] = FlagWarning(state, draft.CurrentValues.Set.Name)
-            + CopiedFlags.Format(draft.Scenario, draft.CurrentValues.Set),
+            + CopiedFlags.Format(WithBaselineFirst(draft.Scenario), draft.CurrentValues.Set),
         ["flagsOf"] = draft.CurrentValues.ShownSet.Name,
         ["fileName"] = scenario.FileName,
         ["command"] = RunCommandFor(scenario, draft),
         ["needs"] = ToJsonArray(draft.ReferencedFiles),
     };
+
+    private static Scenario WithBaselineFirst(Scenario scenario)
+    {
+        string baseline = SweepRules.BaselineOf(scenario);
+        return scenario with { Sets = [.. scenario.Sets.OrderByDescending(set => set.Name == baseline)] };
+    }
 
     /// <summary>The command that simulates the downloaded draft.</summary>
     private static string RunCommandFor(LiveScenario scenario, LiveDraft draft)
@@ -96,9 +106,13 @@ internal static class LiveJson
 
     private static JsonObject Control(LiveState state, LiveDraft draft, LiveControl control)
     {
-        IReadOnlyList<string> stops = control.StopsFrom(draft.InitialValues);
         string? typed = state.Edits.Values.FirstOrDefault(value => ReferenceEquals(value.Control, control))?.Text;
         string effective = control.Read(draft.CurrentValues);
+        // Offline nodes can be typed as a count or a share, and the slider follows.
+        bool hasOtherUnit = control.Id is EnvironmentControls.OfflineId
+            && effective.EndsWith('%') != control.Read(draft.InitialValues).EndsWith('%');
+        IReadOnlyList<string> stops = control.StopsFrom(hasOtherUnit ? draft.CurrentValues : draft.InitialValues);
+        bool replacesOwnValues = typed is not null && control.SetsWithOwnValue.Count > 0;
         // While an edit is invalid, the last valid draft is stale, so show the typed text.
         string value = state.ControlError is null ? effective : typed ?? effective;
         return new JsonObject
@@ -106,6 +120,9 @@ internal static class LiveJson
             ["id"] = control.Id,
             ["label"] = control.Label,
             ["isOfSet"] = control.ChangesCandidate,
+            ["isFolded"] = control.IsFolded,
+            ["isHeld"] = replacesOwnValues,
+            ["meaning"] = control.Meaning,
             ["value"] = value,
             ["start"] = control.Read(draft.InitialValues),
             ["stops"] = ToJsonArray(stops),
@@ -114,9 +131,18 @@ internal static class LiveJson
             ["isSwitch"] = control.IsSwitch,
             ["isMenu"] = stops.Count > 0 && !stops.Any(stop => stop.Any(char.IsAsciiDigit)),
             ["isDisabled"] = typed is null && control.WhyDisabled(draft.InitialValues) is not null,
-            ["hint"] = control.WhyDisabled(draft.InitialValues) ?? control.Hint(draft.InitialValues),
+            ["hint"] = control.WhyDisabled(draft.InitialValues)
+                ?? $"{control.Hint(draft.InitialValues)} {OwnValuesHint(control, replacesOwnValues)}".Trim(),
             ["error"] = ReferenceEquals(state.ControlError?.Control, control) ? state.ControlError!.Message : null,
         };
+    }
+
+    private static string? OwnValuesHint(LiveControl control, bool isMoved)
+    {
+        if (control.SetsWithOwnValue.Count == 0) return null;
+        string sets = string.Join(", ", control.SetsWithOwnValue);
+        return isMoved ? $"Also replaces the value of {sets}, until Reset."
+            : $"Applies to {sets} only once you move it.";
     }
 
     private static JsonArray ToJsonArray(IEnumerable<string> texts) => new([.. texts.Select(text => (JsonNode)text)]);

@@ -30,8 +30,7 @@ internal sealed class LiveRoutes(LiveSession session, string fileName)
         "live/live.css" =>
             new PageResponse("text/css", ResultPage.Theme + ResultPage.Controls.Style + Resource("live.css")),
         "live/frame" => ReportResponse(fileName, []),
-        "live/report" =>
-            session.State is { HasCurrentResult: true, Screen: { } screen } state && screen.Seeds == screen.TotalSeeds
+        "live/report" => session.State is { HasFinalResult: true, Screen: { } screen } state
             ? ReportResponse(state.Scenario!.FileName, screen.Blocks)
             : PageResponse.Refused(HttpStatusCode.Conflict, "the results are not final"),
         "live/state" => await Poll(ParseRevision(query("after")), ParseRevision(query("drawn"))).ConfigureAwait(false),

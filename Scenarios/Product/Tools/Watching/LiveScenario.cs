@@ -15,14 +15,14 @@ internal sealed class LiveScenario
     public const string BaselineMovedNote = "This changes the schedule or window that all sets share. They are all "
         + "simulated again, so their numbers may differ from the saved file's.";
 
-    private const string SetsKey = "sets";
+    private const int MaxPinNameLength = 60;
 
     private readonly ScenarioFile file;
     private readonly Scenario scenario;
     private readonly YamlMapping scenarioYaml;
     private readonly IReadOnlyList<PlannedRun> plan;
     private readonly ILookup<ulong, PlannedRun> planBySeed;
-    private readonly NamedSet[] sets;
+    private readonly LiveSets sets;
     private readonly Lazy<LiveControl[]> controls;
 
     public LiveScenario(ScenarioFile file, Scenario scenario, IReadOnlyList<PlannedRun> filePlan)
@@ -33,15 +33,13 @@ internal sealed class LiveScenario
         plan = RunsOf(scenario, filePlan);
         planBySeed = plan.ToLookup(run => run.Spec.Seed);
         YamlMapping keys = (scenario.WithFlagKeys ?? scenarioYaml).With("seeds", scenarioYaml.Find("seeds"));
-        // If the sweep applies to every set, do not offer the swept values as starting sets.
-        WrittenScenario text =
-            ScenarioFormat.Section.Read(IsSweepCrossed ? keys.With(SweepFormat.Sweep.Key, null) : keys);
+        WrittenScenario text = ScenarioFormat.Section.Read(keys);
         WrittenSeeds = text.Seeds;
+        sets = new LiveSets(scenario, keys);
         AddsSets = text.Study is { } study ? study.RareCause is null
-            : scenario.Grid is null && (scenario.Map is null || AxisOfSets is not null);
-        sets = [.. text.Sets.Select(set =>
-            new NamedSet(set.Name, set.Parameters.With(set.Sections).With("flags", null)))];
-        controls = new(() => [.. new InputControls(keys, scenario, sets, AddsSets).All]);
+            : scenario.Grid is null && (scenario.Map is null || sets.MapAxis is not null);
+        controls = new(() => [.. new InputControls(keys, scenario, sets.OfFile, AddsSets).All
+            .Select(control => control with { SetsWithOwnValue = FindSetsWithOwnValue(control) })]);
     }
 
     public string Name => scenario.Name;
@@ -52,6 +50,10 @@ internal sealed class LiveScenario
     /// The seeds listed in the file. A <c>rare-cause</c> study simulates other seeds, derived from these.
     /// </summary>
     public IReadOnlyList<ulong> WrittenSeeds { get; }
+
+    /// <summary>A hash of the runs that the file plans for its first seed.</summary>
+    public string RunsHash => field ??=
+        LiveDraft.Hash(planBySeed[plan[0].Spec.Seed].Select(run => run.InputHash).Order(StringComparer.Ordinal));
 
     /// <summary>The name of the download.</summary>
     public string FileName => $"{Path.GetFileNameWithoutExtension(file.Name)}-live.yaml";
@@ -81,20 +83,9 @@ internal sealed class LiveScenario
         }
     }
 
-    /// <summary>Whether the sweep applies to every set, instead of adding sets.</summary>
-    private bool IsSweepCrossed => SweepFactors.AreCrossed(scenarioYaml);
-
-    /// <summary>The axis of the scenario's map that lists parameter sets; null for none.</summary>
-    private string? AxisOfSets => scenario.Map?.Map switch
-    {
-        { X.IsSets: true } => "x",
-        { Y.IsSets: true } => "y",
-        _ => null,
-    };
-
     /// <summary>The parameter sets from which the user can start editing.</summary>
     public IEnumerable<NamedSet> SetsOf(LiveEdits edits) =>
-        sets.Where(set => Find(scenario, set.Name) is not null).Concat(edits.ValidPins);
+        sets.OfFile.Where(set => sets.Find(scenario, set.Name) is not null).Concat(edits.ValidPins);
 
     /// <summary>The parameter set from which the user started editing.</summary>
     public NamedSet BaseOf(LiveEdits edits) =>
@@ -104,30 +95,50 @@ internal sealed class LiveScenario
     public string ShownSetName(LiveDraft draft) =>
         IsStudy ? draft.CurrentValues.ShownSet.Name : draft.CurrentValues.Set.Name;
 
+    /// <summary>The name of the file's set that the shown one is an edited copy of; null if it is no such copy.
+    /// </summary>
+    public string? UneditedSetName(LiveDraft draft)
+    {
+        NamedSet shown = draft.CurrentValues.ShownSet, origin = sets.OriginOf(shown);
+        if (!AddsSets || origin == shown) return null;
+        return IsStudy ? origin.Name : sets.Find(draft.Scenario, origin.Name)?.Name;
+    }
+
     /// <summary>Whether the user's file plans a run with the same id.</summary>
     public bool IsPlannedByFile(PlannedRun run) => planBySeed[run.Spec.Seed].Any(planned => planned.Id == run.Id);
 
     /// <summary>An unused set name.</summary>
     public string UnusedSetName(string wanted, LiveEdits edits) => Enumerable.Range(1, int.MaxValue)
         .Select(i => i == 1 ? wanted : FormattableString.Invariant($"{wanted}-{i}"))
-        .First(name => !sets.Concat(edits.Pins).Any(set => set.HasName(name)));
+        .First(name => !sets.OfFile.Concat(edits.Pins).Any(set => set.HasName(name)));
 
-    /// <summary>A name for a new pin: its changes, such as "KI=0.06", if they make a short and valid name; otherwise
-    /// "pin-1" and so on.</summary>
+    /// <summary>A name for a new pin: how it differs from the file's set that it descends from, such as "KI=0.06". If
+    /// that makes no short and valid name, it is "pin-1" and so on.</summary>
     public string NameCandidate(LiveEdits edits, LiveDraft draft)
     {
-        IEnumerable<string> changes =
-            from control in Controls.Intersect(edits.Values.Select(value => value.Control))
-            where control.ChangesCandidate && draft.IsChanged(control)
-            let key = control.Id.Split('.')[^1]
-            let value = control.Read(draft.CurrentValues)
-            select control.IsSwitch && value is "true" ? key
-                : $"{(IsStudy ? key : control.Label.Replace(' ', '-'))}={value}";
-        string baseSet = BaseOf(edits).Name;
-        string name = string.Join('+', baseSet == SetsOf(edits).First().Name ? changes : changes.Prepend(baseSet));
-        bool isUsable = name.Length <= 36 && Scalars.SetName.Accepts(Yaml.Word(name));
+        NamedSet candidate = draft.Candidate!, origin = sets.OriginOf(candidate);
+        string[] changes =
+        [
+            .. from control in Controls
+               where control.ChangesCandidate && IsEntered(control)
+               let value = control.Read(draft.CurrentValues)
+               where value != control.Read(SourceOf(origin))
+               let key = control.Id.Split('.')[^1]
+               select control.IsSwitch && value is "true" ? key
+                   : $"{(IsStudy ? key : control.Label.Replace(' ', '-'))}={value.Replace(", ", "-")}",
+        ];
+        bool namesOrigin = changes is [] || origin.Name != SetsOf(edits).First().Name;
+        string name = string.Join('+', namesOrigin ? changes.Prepend(origin.Name) : changes);
+        bool isUsable = name.Length <= MaxPinNameLength && Scalars.SetName.Accepts(Yaml.Word(name));
         string numbered = FormattableString.Invariant($"pin-{edits.Pins.Count + 1}");
         return UnusedSetName(isUsable ? Scalars.CanonicalSetName(name) : numbered, edits);
+
+        // A value that merely follows another, as a relative duration does, is left out.
+        bool IsEntered(LiveControl control) => edits.Values.Any(value => value.Control == control)
+            || WrittenIn(candidate, control) != WrittenIn(origin, control);
+
+        static string WrittenIn(NamedSet set, LiveControl control) =>
+            FlowText.FormatWithBraces(Yaml.List(InputList.FindByName(control.Id)?.FixedIn(set.Keys)));
     }
 
     /// <summary>Why edits are invalid; null if they are valid.</summary>
@@ -152,8 +163,8 @@ internal sealed class LiveScenario
     public LiveDraft Draft(LiveEdits edits)
     {
         LiveDraft draft = Draft(edits, seeds: null);
-        string? inputs = edits.Confirmations is [] ? null : draft.InputsHash;
-        return edits.Confirmations.LastOrDefault(confirmation => confirmation.InputsHash == inputs) is { } last
+        string[] inputs = edits.Confirmations is [] ? [] : SessionMigration.InputsHashesOf(draft);
+        return edits.Confirmations.LastOrDefault(confirmation => inputs.Contains(confirmation.InputsHash)) is { } last
             ? Draft(edits, last.SeedRange) with { Confirmation = last }
             : draft;
     }
@@ -192,10 +203,11 @@ internal sealed class LiveScenario
                 throw new ScenarioException($"this control accepts at most {maximum}; write larger values in the file");
         }
 
-        // If a control of the environment is back at its initial value, drop the edit, so that the sets' overrides
-        // return.
-        if (edits.Values.FirstOrDefault(value => value.Control.IsEnvironment && !draft.IsChanged(value.Control))
-            is { } revertedValue) return Draft(edits.With(revertedValue.Control, ""), seeds);
+        // A control of the environment that is back at its initial value still replaces the values of other sets. Only
+        // if no set has one does the edit change nothing.
+        if (edits.Values.FirstOrDefault(value => value.Control.IsEnvironment && !draft.IsChanged(value.Control)
+                && !FindSetsChangedBy(value, WithSets(edits, draft.Candidate)).Any()) is { } idleValue)
+            return Draft(edits.With(idleValue.Control, ""), seeds);
 
         // Drop the edited parameter set if none of its values has changed.
         return draft.Candidate is not null
@@ -206,27 +218,51 @@ internal sealed class LiveScenario
 
     /// <summary>The file's values, with a set's. The first set stands in for the planned values of a pin.</summary>
     private ControlSource SourceOf(NamedSet set) =>
-        new(scenarioYaml, scenario, Find(scenario, set.Name) ?? scenario.Sets[0], set);
+        new(scenarioYaml, scenario, sets.Find(scenario, set.Name) ?? scenario.Sets[0], set);
+
+    /// <summary>The file's sets in which a control of the environment has another value than it shows.</summary>
+    private string[] FindSetsWithOwnValue(LiveControl control)
+    {
+        ControlSource start = SourceOf(sets.OfFile[0]);
+        if (!control.IsEnvironment || control.WhyDisabled(start) is not null) return [];
+        try
+        {
+            return [.. FindSetsChangedBy(new ControlValue(control, control.Read(start)), scenarioYaml)];
+        }
+        catch (ScenarioException)
+        {
+            // A set cannot follow, which the error says once the control is moved.
+            return [];
+        }
+    }
+
+    private static IEnumerable<string> FindSetsChangedBy(ControlValue value, YamlMapping keys) =>
+        LiveSets.ChangedBetween(keys, ApplyValues(keys, [value]));
+
+    /// <summary>The scenario with the pins and the candidate, but without edits that apply to all sets.</summary>
+    private YamlMapping WithSets(LiveEdits edits, NamedSet? candidate)
+    {
+        YamlMapping keys = scenarioYaml.With(TuneFormat.Tune.Key, null);
+        if (AddsSets) return sets.Append(keys, candidate is null ? edits.ValidPins : [.. edits.ValidPins, candidate]);
+        return candidate is null ? keys : LiveSets.Replace(keys, candidate);
+    }
 
     private LiveDraft BuildDraft(LiveEdits edits, string? seeds)
     {
-        NamedSet baseSet = BaseOf(edits);
+        NamedSet baseSet = BaseOf(edits), origin = sets.OriginOf(baseSet);
         ControlValue[] setValues = [.. edits.Values.Where(EditsSet)];
         ControlValue[] scenarioValues = [.. edits.Values.Where(value => !EditsSet(value))];
         NamedSet? candidate = setValues.Length == 0 ? null
-            : new NamedSet(AddsSets ? UnusedSetName("candidate", edits)
-                : baseSet.Name, ApplyValues(baseSet.Keys, setValues));
-        YamlMapping edited = scenarioYaml.With(TuneFormat.Tune.Key, null);
-        if (AddsSets)
-            edited = AppendSets(edited, candidate is null ? edits.ValidPins : [.. edits.ValidPins, candidate]);
-        else if (candidate is not null)
-            edited = edited.With(SweepFormat.Sweep.Key, null).With(SetsKey, SetsYaml([candidate]));
+            : new NamedSet(AddsSets ? UnusedSetName("candidate", edits) : baseSet.Name,
+                ApplyValues(baseSet.Keys, setValues))
+            { Origin = new(origin.Name, origin.KeysText) };
         // Edit the environment after adding the sets, so that it applies to all. Add and remove faults last and in the
         // order of the controls, so that the other controls find their faults where the file has them.
-        edited = ApplyValues(edited, scenarioValues.Where(value => !value.Control.AddsFault));
+        YamlMapping edited =
+            ApplyValues(WithSets(edits, candidate), scenarioValues.Where(value => !value.Control.AddsFault));
         YamlMapping keys = ApplyValues(edited, Controls.Where(control => control.AddsFault)
             .SelectMany(control => scenarioValues.Where(value => value.Control == control)));
-        if (QuestionAfter(edits, baseSet) is { } question) keys = keys.With("question", Yaml.Quoted(question));
+        if (QuestionAfter(edits, baseSet, keys) is { } question) keys = keys.With("question", Yaml.Quoted(question));
         if (seeds is not null) keys = keys.With("seeds", seeds);
 
         string text = BlockText.Format(Yaml.Mapping(("format", scenario.Format), ("scenarios", Yaml.List(keys))));
@@ -236,12 +272,12 @@ internal sealed class LiveScenario
             extraVariants: file.ExtraVariants);
         Scenario current = parsed.Scenarios.First(other => other.Name == Name);
         IReadOnlyList<PlannedRun> runs = RunsOf(current, Plan.Of(parsed, plan[0].ChecksInvariants));
-        ParameterSet start = Find(scenario, baseSet.Name) ?? Find(current, baseSet.Name)!;
+        ParameterSet start = sets.Find(scenario, baseSet.Name) ?? sets.Find(current, baseSet.Name)!;
         HashSet<string> fileNotes =
             [.. PlanNotes.Describe(plan.Where(run => run.Scenario == scenario)).Select(WithoutPositions)];
         string[] includes = ListIncludes(parsed);
         ParameterSet subject =
-            candidate is null ? Find(current, baseSet.Name) ?? start : Find(current, candidate.Name)!;
+            candidate is null ? sets.Find(current, baseSet.Name) ?? start : sets.Find(current, candidate.Name)!;
         return new LiveDraft(text
             + IncludesComment(includes), parsed, runs, new ControlSource(scenarioYaml, scenario, start, baseSet),
             new ControlSource(edited, current, subject, candidate ?? baseSet) { FinalYaml = keys })
@@ -261,16 +297,18 @@ internal sealed class LiveScenario
 
     /// <summary>The file's question, followed by the edits that affect the whole scenario and so may contradict it, as
     /// in "(Changed: A instead of B.)"; null without such edits.</summary>
-    private string? QuestionAfter(LiveEdits edits, NamedSet set)
+    private string? QuestionAfter(LiveEdits edits, NamedSet set, YamlMapping edited)
     {
         ControlSource start = SourceOf(set);
         string[] changes =
         [
             .. from value in edits.Values
-               where (!value.Control.ChangesCandidate || !AddsSets) && value.Control != EnvironmentControls.Seeds
+               where (!value.Control.ChangesCandidate || !AddsSets) && value.Control.Id != EnvironmentControls.SeedsId
                let initial = value.Control.Read(start)
-               where initial != value.Text
-               select $"{value} instead of {initial}",
+               // A number of offline nodes may have become a share.
+               let text = value.Control.AddsFault ? value.Control.Read(start with { FinalYaml = edited }) : value.Text
+               where initial != text || value.Control.IsEnvironment
+               select $"{value.Control.Label} {text} {(initial == text ? "in all sets" : $"instead of {initial}")}",
         ];
         return changes.Length == 0 ? null : $"{scenario.Question} (Changed: {string.Join("; ", changes)}.)";
     }
@@ -288,74 +326,8 @@ internal sealed class LiveScenario
             plan[0].ChecksInvariants)(scenario.Seeds[0]));
     }
 
-    /// <summary>Appends sets to the scenario. The baseline stays first.</summary>
-    private YamlMapping AppendSets(YamlMapping keys, IReadOnlyList<NamedSet> added)
-    {
-        if (added.Count == 0) return keys;
-        if (AxisOfSets is { } axis)
-        {
-            YamlNode? levels = ((YamlMapping)((YamlMapping)keys.Find("map")!).Find(axis)!).Find(SetsKey);
-            keys = keys.Put(
-                Yaml.List([.. LiveControl.Entries(levels), .. added.Select(set => Yaml.Word(set.Name))]),
-                "map", axis, SetsKey);
-        }
-
-        if (LiveControl.Entries(keys.Find(SetsKey)) is { Count: > 0 } listed)
-            return keys.With(SetsKey, Yaml.List([.. listed, .. added.Select(set => set.YamlWithName)]));
-        // Unless they are crossed, sets from `sweep` come after those under `sets`. So list the swept sets under
-        // `sets`, to keep them ahead of the added ones.
-        return (IsSweepCrossed ? keys.MapScalars(QualifyWithFirstSet) : keys.With(SweepFormat.Sweep.Key, null))
-            .With(SetsKey, SetsYaml([.. sets, .. added]));
-    }
-
-    /// <summary>
-    /// Prefixes the first parameter set's name to the name of a study arm (compared alternative) under <c>expect</c> or
-    /// <c>limits</c>. An upgrade study requires this form once it has <c>sets</c>.
-    /// </summary>
-    private string QualifyWithFirstSet(string path, string word)
-    {
-        if (path.Split('/') is not [_, "expect" or "expect[]" or "limits" or "limits[]", "set" or "than"]) return word;
-        if (!IsStudy) return scenario.SweptInputs.Any() ? $"{sets[0].Name}+{word}" : word;
-        string set = StudyArms.FindSet(word, scenario.Arms);
-        if (scenario.Arms is [{ Factors: [] }]) return sets[0].Name;
-        if (scenario.Arms.FirstOrDefault(arm => arm.Set == set) is { } named)
-            return $"{sets[0].Name}+{named.Label}";
-
-        // The word names a line of the sweep, which has its strategy only if there are several.
-        return SweepLines.Of(scenario.Arms).Names.Skip(1).Any() ? $"{sets[0].Name}+{word}" : sets[0].Name;
-    }
-
-    /// <summary>The sets as a <c>sets</c> list. Swept sets whose names are invalid there are renamed.</summary>
-    private static YamlList SetsYaml(IReadOnlyList<NamedSet> filePlan) => Yaml.List([.. filePlan.Select((set, i) =>
-        (Scalars.SetName.Accepts(Yaml.Word(set.Name)) ? set
-            : set with { Name = FormattableString.Invariant($"swept-{i + 1}") }).YamlWithName)]);
-
     private static YamlMapping ApplyValues(YamlMapping keys, IEnumerable<ControlValue> values) =>
         values.Aggregate(keys, (before, value) => value.Control.Write(before, value.Text));
-
-    /// <summary>
-    /// Finds a set by name. With <c>map</c> or <c>grid</c>, returns its first cell (combination of factors); in an
-    /// upgrade study, the first arm (compared alternative).
-    /// </summary>
-    private static ParameterSet? Find(Scenario scenario, string set)
-    {
-        if (scenario.Grid is not null || scenario.IsArmStudy) return scenario.Sets[0];
-        if (scenario.Map?.Map is { } map)
-        {
-            if (LevelOf(map.X) is not { } x || LevelOf(map.Y) is not { } y) return null;
-            set = ScenarioMap.CellName(x, y);
-        }
-        else if (scenario.SweptInputs.Any() && SweepFactors.AreCrossed(scenario.Inputs!.Text.Source!))
-        {
-            return scenario.Sets.FirstOrDefault(
-                parameterSet => set == (parameterSet.Written!.Series ?? SetFormat.DefaultName));
-        }
-
-        return scenario.Sets.FirstOrDefault(parameterSet => parameterSet.Name == set);
-
-        WrittenLevel? LevelOf(WrittenAxis axis) =>
-            axis.Levels.FirstOrDefault(level => level.Set?.Text.Equals(set) ?? true);
-    }
 
     private static PlannedRun[] RunsOf(Scenario scenario, IReadOnlyList<PlannedRun> filePlan)
     {

@@ -77,13 +77,11 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
         now => ControlOf(now, control) is null ? "there is no such control" : null);
 
     /// <summary>Sets the controls to a parameter set's values.</summary>
-    public void StartAt(string set) => Edit(now => now.Edits.WithUndoPoint(now.Edits.CandidateText).WithBase(set),
+    public void StartAt(string set) => Edit(now => now.Edits.StartedAt(set),
         now => now.Scenario!.SetsOf(now.Edits).Any(other => other.HasName(set)) ? null : "there is no such set");
 
     /// <summary>Resets all controls. Pinned sets stay.</summary>
-    public void Reset() => Edit(
-        now => now.Edits.WithUndoPoint(string.Join(", ", now.Edits.Values)).WithBase(null) with { Values = [] },
-        _ => null);
+    public void Reset() => Edit(now => now.Edits.WithoutValues(), _ => null);
 
     /// <summary>Keeps the candidate in the comparison. The controls keep their values.</summary>
     public void Pin() => Edit(now => now.Edits.WithCandidatePinned(now.Scenario!.NameCandidate(now.Edits, now.Draft!)),
@@ -94,18 +92,13 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     });
 
     /// <summary>Removes a pin, and a candidate that is based on it.</summary>
-    public void Unpin(string set) => Edit(now =>
-    {
-        LiveEdits edits = now.Edits.WithUndoPoint($"the pin {set}");
-        if (edits.BaseName == set) edits = edits.WithBase(null);
-        return edits with { Pins = [.. edits.Pins.Where(pin => !pin.HasName(set))] };
-    }, now => now.Edits.Pins.Any(pin => pin.HasName(set)) ? null : "there is no such pinned set");
+    public void Unpin(string set) => Edit(now => now.Edits.WithoutPin(set),
+        now => now.Edits.Pins.Any(pin => pin.HasName(set)) ? null : "there is no such pinned set");
 
     /// <summary>Restores what was last discarded.</summary>
     public void Undo() => Change(before =>
     {
-        LiveEdits withoutUndoPoint = before.Edits with { UndoStack = [.. before.Edits.UndoStack.SkipLast(1)] };
-        editsByScenario[before.Scenario!.Name] = withoutUndoPoint.RestoredTo(before.Edits.UndoStack[^1].Edits);
+        editsByScenario[before.Scenario!.Name] = before.Edits.Undone();
         return WithScenario(before with { Notices = [] }, before.Scenario.Name);
     }, now => now.Edits.UndoStack is [] ? "there is nothing to undo" : null);
 
@@ -113,14 +106,26 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
     /// </summary>
     public void Resume(string name) => Change(before =>
     {
-        SavedSession saved = before.ResumableSessions.First(offer => offer.Name == name);
         List<string> notices = [];
-        string? shownScenario = renaming!.FollowRenames(saved.Edits, saved.ShownScenario, notices);
+        SavedSession saved = files!.ReadAgain(before.ResumableSessions.First(offer => offer.Name == name), notices);
+        string[] rewritten = [.. renaming!.FindRewritten(saved.Edits)];
+        string? shownScenario = renaming.FollowRenames(saved.Edits, saved.ShownScenario, notices);
         foreach ((string scenario, LiveEdits edits) in saved.Edits.Where(pair => pair.Value.HasEdits))
-            editsByScenario[scenario] = editsByScenario.GetValueOrDefault(scenario, new()).RestoredTo(edits);
+        {
+            LiveScenario? present = before.Scenarios.FirstOrDefault(other => other.Name == scenario);
+            editsByScenario[scenario] = editsByScenario.GetValueOrDefault(scenario, new())
+                .ResumedFrom(SessionMigration.Migrate(edits, saved.Format, present));
+            // The runs also change with a table or profile that the scenario refers to.
+            bool hasOtherRuns = edits.RunsHash is not null && present is not null && present.RunsHash != edits.RunsHash;
+            if (!hasOtherRuns && !rewritten.Contains(scenario)) continue;
+            notices.Add($"The scenario {scenario} has changed since the session was saved, so its results may differ. "
+                + "The pins and values now apply to the present version.");
+        }
+
         return WithScenario(before with { ResumableSessions = [], Notices = notices }, shownScenario);
     }, now =>
     {
+        if (now.FileError is not null) return "the scenario file has an error; fix it, and resume then";
         if (now.Scenario is null) return NotLoaded;
         return now.ResumableSessions.Any(offer => offer.Name == name) ? null : "there is no such session";
     });
@@ -247,8 +252,9 @@ internal sealed class LiveSession(SessionFiles? files = null) : IDisposable
 
     private LiveState WithDraft(LiveState next)
     {
-        (LiveScenario scenario, LiveEdits edits) = (next.Scenario!, next.Edits);
-        if (edits.BaseName is not null || edits.CandidateText is not "")
+        LiveScenario scenario = next.Scenario!;
+        LiveEdits edits = next.Edits with { RunsHash = scenario.RunsHash };
+        if (!edits.ShowsFirstSet)
             edits = edits with { BaseName = scenario.BaseOf(edits).Name, BaseKeys = scenario.BaseOf(edits).KeysText };
         try
         {

@@ -10,6 +10,9 @@ internal sealed record ControlError(LiveControl? Control, string Message);
 /// <summary>An immutable snapshot of the live page's state.</summary>
 internal sealed record LiveState
 {
+    /// <summary>Differs in every process, so that an open page notices a restart.</summary>
+    public Guid SessionId { get; init; } = Guid.NewGuid();
+
     /// <summary>Incremented on every update.</summary>
     public long Revision { get; init; }
 
@@ -74,6 +77,9 @@ internal sealed record LiveState
 
     public bool HasCurrentResult => IsValid && Screen is not null && ScreenGeneration == Generation;
 
+    /// <summary>Whether the current result has all its seeds.</summary>
+    public bool HasFinalResult => HasCurrentResult && Screen!.Seeds == Screen.TotalSeeds;
+
     /// <summary>A hash of each candidate set whose results the user has seen, including the present one.</summary>
     public IReadOnlyList<string> TriedHashes
     {
@@ -81,7 +87,7 @@ internal sealed record LiveState
         {
             if (!HasCurrentResult) return Edits.TriedHashes;
             LiveControl[] candidateControls = [.. Scenario!.Controls.Where(control => control.ChangesCandidate
-                || (Scenario.IsStudy && !control.IsEnvironment && control != EnvironmentControls.Seeds))];
+                || (Scenario.IsStudy && !control.IsEnvironment && control.Id != EnvironmentControls.SeedsId))];
             if (!candidateControls.Any(Draft!.IsChanged)) return Edits.TriedHashes;
             return [.. Edits.TriedHashes
                 .Union([LiveDraft.Hash(candidateControls.Select(control => control.Read(Draft.CurrentValues)))])];

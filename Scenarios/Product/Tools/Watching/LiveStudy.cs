@@ -184,6 +184,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
         {
             // Show the edited set's numbers, even if another set is better.
             Subject = scenario.ShownSetName(draft),
+            Unedited = scenario.UneditedSetName(draft),
             FreshSeeds = draft.Confirmation?.SeedRange,
         };
         ScenarioOutcome outcome = Evaluator.Evaluate(loaded);

@@ -24,6 +24,7 @@ internal static class ParameterControls
         {
             ChangesCandidate = true,
             Maximum = MaxDuration,
+            Meaning = EpochFormat.TargetViewTime.Meaning,
             // Choose the slider's step so that the epoch's target duration is whole seconds, as required.
             Stops = source => MillisecondStops(source.Set.Epoch.TargetView, StopsOf(EpochFormat.TargetViewTime),
                 multipleOf: 1_000 / (long)BigInteger.GreatestCommonDivisor(source.Set.Epoch.Views, 100)),
@@ -52,8 +53,18 @@ internal static class ParameterControls
             WhyDisabled = source => setting.Field.IsCruiseControl && !EverHasCruiseControl(source.Set)
                 ? "Cruise control is disabled in this set."
                 : null,
-            Hint = source => OverrideHint(source, setting.Field.Key),
+            Meaning = setting.Field.Meaning,
+            Hint = source => $"{DescribeGain(setting.Field.Key)} {OverrideHint(source, setting.Field.Key)}".Trim(),
         };
+
+    /// <summary>What a gain does, as its name says nothing; null for another key.</summary>
+    private static string? DescribeGain(string key) => key switch
+    {
+        "KP" => "Cruise control's gain on the present schedule error.",
+        "KI" => "Its gain on the error accumulated over recent views.",
+        "KD" => "Its gain on the error's rate of change.",
+        _ => null,
+    };
 
     /// <summary>Whether cruise control is enabled from the start, or by <c>set-config</c> during the run.</summary>
     private static bool EverHasCruiseControl(ParameterSet set) =>

@@ -17,6 +17,13 @@ internal sealed class ScenarioRenaming(ScenarioFile file)
             scenario.Variant ?? "",
         ]));
 
+    /// <summary>The scenarios that the file still has by name, but with other content than their edits were made for.
+    /// </summary>
+    public IEnumerable<string> FindRewritten(OrderedDictionary<string, LiveEdits> editsByScenario) =>
+        from pair in editsByScenario
+        where !IsDisplaced(pair.Key, editsByScenario) && ContentHashes[pair.Key] != pair.Value.ScenarioHash
+        select pair.Key;
+
     /// <summary>Moves edits to their scenarios' new names. Edits without a unique match are kept, in case their
     /// scenario returns.</summary>
     /// <param name="knownMissing">The names that were missing before, and need no new notice.</param>

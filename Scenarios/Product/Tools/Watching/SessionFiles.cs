@@ -11,14 +11,15 @@ namespace FlowSim.Scenarios.Watching;
 /// <param name="ShownScenario">The scenario that was on the page.</param>
 /// <param name="Edits">By scenario.</param>
 internal sealed record SavedSession(
-    string Path, DateTime Time, string ShownScenario, OrderedDictionary<string, LiveEdits> Edits)
+    string Path, string Format, DateTime Time, string ShownScenario, OrderedDictionary<string, LiveEdits> Edits)
 {
     public string Name => System.IO.Path.GetFileName(Path);
 
     public string Summary => Invariant($"{Time:yyyy-MM-dd HH:mm}: ") + string.Join(", ",
         Edits.Values.SelectMany(edits => edits.Pins.Select(pin => $"pin {pin.Name}")
             .Concat(edits.Values.Select(value => value.ToString()))
-            .Concat(edits.Confirmations.Select(confirmation => $"confirmed on {confirmation.SeedRange}"))));
+            .Concat(edits.Confirmations.Select(confirmation => $"confirmed on {confirmation.SeedRange}"))
+            .Concat(edits.UndoStack.TakeLast(1).Select(point => $"Undo restores {point.Description}"))));
 }
 
 /// <summary>Saves a session as a scenario file, with its edits under a key that other commands ignore.</summary>
@@ -26,10 +27,12 @@ internal sealed record SavedSession(
 /// one. It replaces only what it last wrote itself.</remarks>
 internal sealed class SessionFiles(string resultsFolder, string watchedPath)
 {
-    public const string Format = "flowsim-session/1";
+    public const string Format = "flowsim-session/2";
 
     private const string SessionKey = YamlText.SharedPrefix + "session", ChecksumPrefix =
         $"# Checksum of {SessionKey}: ";
+
+    private const string OriginKey = YamlText.SharedPrefix + "origin";
 
     private readonly string prefix = $"{Path.GetFileNameWithoutExtension(watchedPath)}-session-";
     private byte[] lastSavedBytes = [];
@@ -50,6 +53,19 @@ internal sealed class SessionFiles(string resultsFolder, string watchedPath)
             .OrderByDescending(session => session.Time),
     ];
 
+    /// <summary>An offered session as its file has it now, since another process may have continued it. If the file
+    /// was damaged or removed meanwhile, the offered state is all that is left.</summary>
+    /// <param name="notices">Receives a sentence if the file has changed.</param>
+    public SavedSession ReadAgain(SavedSession offer, List<string> notices)
+    {
+        SavedSession? saved = Read(offer.Path, problems: []);
+        if (saved is null)
+            notices.Add($"{offer.Path} is now damaged or gone. Its session was resumed as it was when watch started.");
+        else if (saved.Time != offer.Time)
+            notices.Add($"{offer.Path} has changed since watch started. Its latest state was resumed.");
+        return saved ?? offer;
+    }
+
     /// <summary>Saves the shown draft and all scenarios' edits. No file is created until there are edits.</summary>
     /// <exception cref="IOException">The disk failed or is full; the last saved state is kept.</exception>
     public void Save(LiveDraft draft, OrderedDictionary<string, LiveEdits> editsByScenario)
@@ -60,7 +76,7 @@ internal sealed class SessionFiles(string resultsFolder, string watchedPath)
                 Path.Combine(resultsFolder, prefix));
         YamlMapping session = Yaml.Mapping(("format", Format), ("file", Yaml.Quoted(WatchedRelativePath)),
             ("shown", draft.Scenario.Name),
-            ("edits", editsByScenario.Select(pair => EditsToYaml(pair.Key, pair.Value))));
+            ("edits", editsByScenario.Select(pair => Yaml.Mapping(("scenario", pair.Key)).With(ToYaml(pair.Value)))));
         string text =
             $"# Written by flowsim watch, which can resume this session ({Format}). 'flowsim run' repeats it.\n"
             + BlockText.Format(Yaml.Mapping(
@@ -81,16 +97,21 @@ internal sealed class SessionFiles(string resultsFolder, string watchedPath)
             .First(path => !Path.Exists(path) && NewFile.TryCreate(path, bytes));
     }
 
-    private static YamlMapping EditsToYaml(string scenario, LiveEdits edits) => Yaml.Mapping(("scenario", scenario),
-        ("content", edits.ScenarioHash),
+    private static YamlMapping ToYaml(LiveEdits edits) => Yaml.Mapping(
+        ("content", edits.ScenarioHash), ("runs", edits.RunsHash),
         ("values", edits.Values.Select(value => Yaml.Mapping(("control", value.Control.Id),
             ("anchor", value.Control.Anchor), ("label", value.Control.Label),
             ("of-set", value.Control.ChangesCandidate), ("value", Yaml.Quoted(value.Text))))),
-        ("from", edits.BaseName), ("from-keys", edits.BaseKeys), ("candidate", edits.Candidate?.YamlWithName),
-        ("pins", edits.Pins.Select(pin => pin.YamlWithName)),
+        ("from", edits.BaseName), ("from-keys", edits.BaseKeys), ("candidate", ToYaml(edits.Candidate)),
+        ("pins", edits.Pins.Select(ToYaml)),
         ("confirmations", edits.Confirmations.Select(confirmation =>
             Yaml.Mapping(("seeds", confirmation.SeedRange), ("inputs", confirmation.InputsHash)))),
-        ("tried", edits.TriedHashes));
+        ("tried", edits.TriedHashes),
+        ("undo", edits.UndoStack.Select(point => ToYaml(point.Edits).With("pin-index", point.PinIndex))));
+
+    private static YamlMapping? ToYaml(NamedSet? set) => set?.YamlWithName.With(OriginKey, set.Origin is { } origin
+        ? Yaml.Mapping(("name", Yaml.Quoted(origin.Name)), ("keys", Yaml.Quoted(origin.KeysText)))
+        : null);
 
     /// <summary>The checksum of the session's key, without blank lines and comments. It is needed because a truncated
     /// session may still be valid YAML.</summary>
@@ -108,14 +129,16 @@ internal sealed class SessionFiles(string resultsFolder, string watchedPath)
             string checksum = lines.LastOrDefault(line => line.StartsWith(ChecksumPrefix, StringComparison.Ordinal))
                 ?? throw new ScenarioException("it is cut short, as the checksum at its end is missing");
             YamlNode session = Require(YamlText.ParseWhole(file), SessionKey);
-            if (TextOf(session, "format") != Format) throw new ScenarioException($"its format is not {Format}");
+            string format = TextOf(session, "format");
+            if (!SessionMigration.CanRead(format)) throw new ScenarioException($"its format is not {Format}");
             OrderedDictionary<string, LiveEdits> editsByScenario = [];
             foreach (YamlNode edits in Require(session, "edits").ItemsOrSelf)
                 editsByScenario[TextOf(edits, "scenario")] = ReadEdits(edits);
             if (checksum != ChecksumPrefix + Hash(lines))
                 throw new ScenarioException($"'{SessionKey}' does not match its checksum");
             if (!FileNames.Comparer.Equals(TextOf(session, "file"), WatchedRelativePath)) return null;
-            return new SavedSession(path, File.GetLastWriteTime(path), TextOf(session, "shown"), editsByScenario);
+            return new SavedSession(
+                path, format, File.GetLastWriteTime(path), TextOf(session, "shown"), editsByScenario);
         }
         catch (Exception failed) when (failed is ScenarioException or IOException or UnauthorizedAccessException)
         {
@@ -128,6 +151,7 @@ internal sealed class SessionFiles(string resultsFolder, string watchedPath)
     private static LiveEdits ReadEdits(YamlNode keys) => new()
     {
         ScenarioHash = (Find(keys, "content") as YamlScalar)?.Text,
+        RunsHash = (Find(keys, "runs") as YamlScalar)?.Text,
         Values = [.. LiveControl.Entries(Find(keys, "values")).Select(ReadValue)],
         BaseName = (Find(keys, "from") as YamlScalar)?.Text,
         BaseKeys = (Find(keys, "from-keys") as YamlScalar)?.Text,
@@ -140,6 +164,8 @@ internal sealed class SessionFiles(string resultsFolder, string watchedPath)
                select new SeedConfirmation(seeds[0], seeds.Count, TextOf(confirmation, "inputs")),
         ],
         TriedHashes = [.. LiveControl.Entries(Find(keys, "tried")).Select(FlowText.FormatWithBraces)],
+        UndoStack = [.. LiveControl.Entries(Find(keys, "undo")).Select(point => new DiscardedEdits(ReadEdits(point),
+            (int)Scalars.WholeNumberIn(0, int.MaxValue).Read(Require(point, "pin-index"))))],
     };
 
     /// <summary>Reads a value with a placeholder control, which <see cref="EditAdoption"/> replaces with the real
@@ -151,7 +177,11 @@ internal sealed class SessionFiles(string resultsFolder, string watchedPath)
             ChangesCandidate = Find(value, "of-set") is not null,
         }, TextOf(value, "value"));
 
-    private static NamedSet ReadSet(YamlNode set) => new(TextOf(set, "name"), ((YamlMapping)set).With("name", null));
+    private static NamedSet ReadSet(YamlNode set) =>
+        new(TextOf(set, "name"), ((YamlMapping)set).With("name", null).With(OriginKey, null))
+        {
+            Origin = Find(set, OriginKey) is { } origin ? new(TextOf(origin, "name"), TextOf(origin, "keys")) : null,
+        };
 
     private static YamlNode? Find(YamlNode keys, string key) => (keys as YamlMapping)?.Find(key);
 

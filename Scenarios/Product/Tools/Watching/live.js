@@ -4,6 +4,7 @@
 // shows the state that comes back, and hands each result to the report in the frame.
 
 /** @typedef {{ name: string, text: string }} Named */
+/** @typedef {Control & { isOfSet: boolean, isFolded: boolean, meaning: string }} LiveControl */
 
 /**
  * @typedef {object} Panel
@@ -14,11 +15,12 @@
  * @property {string[]} sets
  * @property {string} from
  * @property {Named[]} pins With their values.
- * @property {string | null} undo What was last discarded.
+ * @property {string | null} undo What Undo would restore.
  * @property {boolean} canDownload
  * @property {boolean} canPin
+ * @property {boolean} canConfirm
  * @property {boolean} canReset
- * @property {(Control & { isOfSet: boolean })[]} controls
+ * @property {LiveControl[]} controls
  * @property {string[]} notes
  * @property {string[]} estimates From the schedule, so they need no run.
  * @property {number} tried
@@ -33,6 +35,7 @@
 
 /**
  * @typedef {object} State
+ * @property {string} session Differs at every start of the server.
  * @property {number} revision Grows with every update.
  * @property {number} generation Grows with every change.
  * @property {boolean} isPlanning
@@ -62,7 +65,9 @@ let state = null;
 const unsent = [];
 /** The generation of the last acknowledged change. */
 let awaited = 0;
-let isConnected = true, isOfferDeclined = false;
+let isConnected = true;
+/** The session whose offer to resume was declined. */
+let declinedSession = '';
 /** The scenario and the kinds of the controls that were built. */
 let layout = '';
 /** @type {Map<string, (control: Control) => void>} */
@@ -73,6 +78,9 @@ const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));
 
 /** What a button says while an error keeps it from working. */
 const fixFirst = 'Fix the error first.';
+
+/** What a disabled button says without an error. @type {Record<string, string>} */
+const whyDisabled = { pin: 'Change a parameter first.', confirm: 'Wait for the result of this confirmation.' };
 
 /** @param {number} number @param {string} noun */
 const count = (number, noun) => `${number} ${noun}${number === 1 ? '' : 's'}`;
@@ -88,29 +96,36 @@ const send = async change => {
   const last = unsent.at(-1);
   if (unsent.length > 1 && change.action === 'set' && last?.action === 'set' && last.name === change.name) unsent.pop();
   unsent.push(change);
-  write(byId('said'), '');
+  for (const id of ['said', 'not-resumed']) write(byId(id), '');
   showStatus();
   if (unsent.length > 1) return;
   while (unsent.length > 0) {
+    // Resume has a message of its own, as there is no panel while the file is broken.
+    const said = byId(unsent[0].action === 'resume' ? 'not-resumed' : 'said');
     try {
       const response = await fetch('live/change',
         { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(unsent[0]) });
       if (response.ok) awaited = await response.json();
-      else write(byId('said'), `Not applied: ${await response.text()}.`);
+      else write(said, `Not applied: ${await response.text()}.`);
     } catch {
-      write(byId('said'), 'Not applied: flowsim watch does not answer.');
+      write(said, 'Not applied: flowsim watch does not answer.');
     }
     unsent.shift();
   }
   render();
 };
 
-/** @param {Control} control */
+/** @param {LiveControl} control */
 const addControl = control => {
   const { box, update } = buildControl(control, value => send({ action: 'set', name: control.id, value }));
   updaters.set(control.id, update);
+  box.title = control.meaning;
+  box.append(element('p', { class: 'hint meaning' }, control.meaning));
   return box;
 };
+
+/** Whether a click repeats the one before it, as in a double click. @param {MouseEvent} event */
+const isRepeated = event => event.detail > 1;
 
 /**
  * Rebuilds a list only if its items changed, so that the focus stays.
@@ -137,7 +152,8 @@ const showSelect = (id, options, chosen) => {
 /** @param {Named} pin */
 const buildPin = ({ name, text }) => {
   const remove = element('button', { type: 'button', 'aria-label': `Unpin ${name}` }, 'Unpin');
-  remove.addEventListener('click', () => {
+  remove.addEventListener('click', event => {
+    if (isRepeated(event)) return;
     send({ action: 'unpin', name });
     byId('pin').focus();
   });
@@ -151,16 +167,30 @@ const triedText = panel => {
   return panel.tried > 1 ? `${tried} The best of many can be luck: confirm it.` : tried;
 };
 
-/** @param {Panel} panel @param {State} now */
-const showPanel = (panel, now) => {
-  const wanted = JSON.stringify([panel.scenario, panel.controls.map(control =>
-    [control.id, control.label, control.isSwitch, control.choices, control.isMenu, control.stops.length > 0])]);
+/** Builds the controls again only if their kinds changed, and updates their values. @param {Panel} panel */
+const showControls = ({ scenario, controls }) => {
+  const wanted = JSON.stringify([scenario, controls.map(control => [control.id, control.label, control.isSwitch,
+    control.choices, control.isMenu, control.isFolded, control.stops.length > 0])]);
+  const more = /** @type {HTMLDetailsElement} */ (byId('more'));
+  const ofSet = controls.filter(control => control.isOfSet), folded = ofSet.filter(control => control.isFolded);
   if (wanted !== layout) {
-    byId('controls').replaceChildren(...panel.controls.filter(control => control.isOfSet).map(addControl));
-    byId('shared').replaceChildren(...panel.controls.filter(control => !control.isOfSet).map(addControl));
+    byId('controls').replaceChildren(...ofSet.filter(control => !control.isFolded).map(addControl));
+    byId('folded').replaceChildren(...folded.map(addControl));
+    byId('shared').replaceChildren(...controls.filter(control => !control.isOfSet).map(addControl));
+    more.hidden = folded.length === 0;
+    more.open = folded.length === ofSet.length;
   }
   layout = wanted;
-  for (const control of panel.controls) updaters.get(control.id)?.(control);
+  for (const control of controls) updaters.get(control.id)?.(control);
+  const changed = folded.filter(control => control.value !== control.start).length;
+  write(byId('more-title'),
+    `${count(folded.length, 'setting')} not in the file${changed > 0 ? `, ${changed} changed` : ''}`);
+  if (folded.some(control => control.error !== null)) more.open = true;
+};
+
+/** @param {Panel} panel @param {State} now */
+const showPanel = (panel, now) => {
+  showControls(panel);
   write(byId('heading'), panel.addsSets ? 'Candidate' : panel.isStudy ? 'Upgrade study' : 'Parameters');
   showSelect('scenario', panel.scenarios, panel.scenario);
   showSelect('from', panel.sets, panel.from);
@@ -173,11 +203,12 @@ const showPanel = (panel, now) => {
   byId('undo').hidden = panel.undo === null;
   write(byId('undo'), `Undo: restore ${panel.undo}`);
   write(byId('saved'), now.savedAs ? `Saved in ${now.savedAs}` : '');
-  const enabled = { pin: panel.canPin, flags: now.isValid, download: panel.canDownload, confirm: now.isValid,
+  const enabled = { pin: panel.canPin, flags: now.isValid, download: panel.canDownload, confirm: panel.canConfirm,
     'save-report': now.isValid, reset: panel.canReset };
   // Not `disabled`, which would drop the keyboard focus.
   for (const [id, isOn] of Object.entries(enabled)) byId(id).setAttribute('aria-disabled', String(!isOn));
   write(byId('tried'), triedText(panel));
+  if (panel.canConfirm && byId('said').textContent === whyDisabled.confirm) write(byId('said'), '');
   byId('panel').hidden = false;
 };
 
@@ -224,7 +255,7 @@ const render = () => {
   if (state.isValid && byId('said').textContent === fixFirst) write(byId('said'), '');
   showList(byId('notices'), state.notices, notice => element('li', {}, notice));
   showList(byId('sessions'), state.offers, ({ name, text }) => element('option', { value: name }, `${text} (${name})`));
-  byId('offer').hidden = isOfferDeclined || state.offers.length === 0;
+  byId('offer').hidden = declinedSession === state.session || state.offers.length === 0;
   if (state.panel) showPanel(state.panel, state);
 };
 
@@ -257,6 +288,7 @@ const follow = async () => {
       showStatus();
       await draw(next.data);
     }
+    if (next.error !== state?.error) write(byId('not-resumed'), '');
     state = next;
     isConnected = true;
     render();
@@ -269,10 +301,11 @@ const follow = async () => {
  * @param {string} id
  * @param {(panel: Panel) => unknown} act
  */
-const onClick = (id, act) => byId(id).addEventListener('click', async () => {
+const onClick = (id, act) => byId(id).addEventListener('click', async event => {
+  if (isRepeated(event)) return;
   while (isConnected && !isSettled()) await pause(15);
   if (state?.panel && byId(id).getAttribute('aria-disabled') !== 'true') act(state.panel);
-  else if (id !== 'reset') write(byId('said'), state?.isValid ? 'Change a parameter first.' : fixFirst);
+  else if (id !== 'reset') write(byId('said'), state?.isValid ? whyDisabled[id] : fixFirst);
 });
 
 /**
@@ -314,9 +347,11 @@ const copyForPrint = () => {
 
 addEventListener('beforeprint', copyForPrint);
 for (const action of ['pin', 'reset', 'confirm', 'undo']) onClick(action, () => send({ action }));
-onClick('resume', () => send({ action: 'resume', name: /** @type {HTMLSelectElement} */ (byId('sessions')).value }));
-onClick('decline', () => {
-  isOfferDeclined = true;
+byId('resume').addEventListener('click', event => {
+  if (!isRepeated(event)) send({ action: 'resume', name: /** @type {HTMLSelectElement} */ (byId('sessions')).value });
+});
+byId('decline').addEventListener('click', () => {
+  declinedSession = state?.session ?? '';
   render();
 });
 onClick('download', panel => download('live/scenario', panel.fileName, `To reproduce: ${panel.command}`));

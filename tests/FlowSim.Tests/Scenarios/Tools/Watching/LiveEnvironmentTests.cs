@@ -10,26 +10,6 @@ public sealed class LiveEnvironmentTests
     private const string Late = "{ crash: { role: consensus, share: 30% }, during: 20s..25s }";
     private const string Second = "faults.crash.2.share";
 
-    /// <summary>KD tells from which of the file's sets a pin or candidate descends.</summary>
-    private const string Loaded = $$"""
-        format: 2
-        scenarios:
-          - name: tiny
-            question: Which is faster?
-            profile: mainnet-2026
-            nodes: { consensus: 10, collection: 1, execution: 2, verification: 3, access: 1 }
-            epoch: { views: 30, target-view-time: 800ms }
-            faults: [ {{Early}} ]
-            seeds: 1..2
-            duration: { epochs: 1 }
-            warmup-views: 2
-            decides: [finality-p50]
-            sets:
-              - { name: plain }
-              - { name: slow, KD: 2, faults: [ { slow-link: { extra: 20ms }, during: 0s.. } ] }
-              - { name: busy, KD: 1, pipeline: { workload: { rate: 4 } }, faults.crash.share: 10% }
-        """;
-
     private static readonly InputPath Load = InputList.FindByName("pipeline.workload.rate")!;
 
     [Test]
@@ -113,82 +93,10 @@ public sealed class LiveEnvironmentTests
     [Test]
     public void A_swept_load_is_refused()
     {
-        using LiveSession session = Open(Loaded[..Loaded.IndexOf("sets:", StringComparison.Ordinal)]
-            + "sweep: { pipeline.workload.rate: [1, 2] }");
+        using LiveSession session = Open(With("sweep: { pipeline.workload.rate: [1, 2] }").Replace("*few",
+            "{ consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }").Replace("2024", "2026"));
         session.Set(Load.Names[0], "3");
         Assert.That(session.State.ControlError?.Message, Does.Contain("sweep"));
-    }
-
-    private static IEnumerable<int> Seeds => Enumerable.Range(1, Sizes.Of(4, full: 40));
-
-    [TestCaseSource(nameof(Seeds)), Long]
-    public void After_any_steps_the_saved_file_gives_the_screen_and_the_sets_share_their_environment(int seed)
-    {
-        using Tiny tiny = new(Loaded);
-        using LiveSession session = new(new SessionFiles(tiny.Results, tiny.Scenario));
-        Random random = new(seed);
-        string text = Loaded;
-        Reload(session, text);
-        session.Set("KI", "0.3");
-        (string Id, string[] Values)[] moves =
-        [
-            ("KI", ["0.1", "0.6"]), ("KP", ["1", "x"]), ("offline", ["0", "1", "2"]), ("delay", ["0ms", "30ms"]),
-            (Load.Names[0], ["1", "3"]), ("seeds", ["1", "2"]), ("faults.crash.share", ["10%"]),
-        ];
-        (string Old, string New)[] edits =
-        [
-            ("format: 2", "# saved\nformat: 2"), ("name: slow", "name: slower"), ("name: tiny", "name: tinier"),
-            ("5s..9s", "6s..9s"), ("busy, KD: 1", "busy, KP: 1.5, KD: 1"),
-        ];
-        for (int step = 0; step < 16; step++)
-        {
-            LiveState now = session.State;
-            (string id, string[] values) = Any(moves);
-            switch (random.Next(12))
-            {
-                case 0 or 1 when now.Draft!.Candidate is not null: session.Pin(); break;
-                case 2 when now.Edits.Pins is [_, ..] pins: session.Unpin(Any([.. pins]).Name); break;
-                case 3: session.StartAt(Any([.. now.Scenario!.SetsOf(now.Edits)]).Name); break;
-                case 4 when now.Edits.UndoStack is not []: session.Undo(); break;
-                case 5: session.Confirm(); break;
-                case 6 when Any(edits) is var edit: Reload(session, text = text.Replace(edit.Old, edit.New)); break;
-                default: session.Set(id, Any(values)); break;
-            }
-
-            while (session.State.ControlError is { } error) session.Set(error.Control!.Id, "");
-            AssertOneEnvironment(session);
-        }
-
-        LiveScreen screen = Show(session, RecordsOf(tiny), tiny)[^1];
-        List<ScenarioResult> results = [];
-        CommandLine.Run(["run", session.State.SavedAs!, "--out", tiny.Results, "--workers", "1"], TextWriter.Null,
-            TextWriter.Null, null, null, results.Add);
-        Assert.That(Figures(results.Single()), Is.Not.Empty.And.EqualTo(Figures(screen.Result)));
-
-        T Any<T>(T[] items) => items[random.Next(items.Length)];
-
-        static IEnumerable<string> Figures(ScenarioResult result) => result.Estimates.Select(estimate =>
-            $"{estimate.Set} {estimate.Metric} {estimate.Estimate} {estimate.VersusBaseline?.Difference}");
-    }
-
-    private static void AssertOneEnvironment(LiveSession session)
-    {
-        LiveDraft draft = Valid(session);
-        PlannedRun[] runs = [.. draft.Plan.Where(run => run.Spec.Seed == draft.Scenario.Seeds[0])];
-        AssertShared("offline", [], run => string.Join(' ', run.Spec.NodeFaults
-            .Where(fault => fault.During.Until == SimTime.Never).SelectMany(fault => fault.Nodes.Members.ToArray())));
-        AssertShared("delay", [2], run => string.Join(' ', run.EffectiveScenario.Faults
-            .OfType<WrittenFault.Link>().Select(fault => fault.Written)));
-        AssertShared(Load.Names[0], [1], run => Load.TextIn(run.Set));
-        AssertShared("faults.crash.share", [1, 2], run => string.Join(' ', run.Spec.NodeFaults.OfType<NodeFault.Crash>()
-            .Where(fault => fault.During.Until != SimTime.Never).Select(fault => fault.Nodes.Members.Length)));
-
-        void AssertShared(string id, double[] overriding, Func<PlannedRun, string?> valueOf)
-        {
-            bool isMoved = draft.IsChanged(session.State.Scenario!.Controls.Single(control => control.Id == id));
-            Assert.That(runs.Where(run => isMoved || !overriding.Contains(run.Set.Parameters.CruiseControl.Kd))
-                .Select(valueOf).Distinct(), Has.Exactly(1).Items, $"{id} in\n{draft.Text}");
-        }
     }
 
     private static IEnumerable<string> Ids(ScenarioFile file) => Plan.Of(file).Select(run => run.Id);

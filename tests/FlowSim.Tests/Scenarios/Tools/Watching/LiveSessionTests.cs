@@ -102,14 +102,14 @@ public sealed class LiveSessionTests
             + "|faults: [ { crash: { role: consensus, share: 30% }, during: 0s.. } ]"
             + "|sets: [ { name: a }, { <<: *slow, name: slow } ]"));
         session.StartAt("slow");
-        Assert.That(Values(session), Does.StartWith("1.5|0.6|3|800ms|125ms|910ms|3000ms|2|"));
+        Assert.That(Values(session), Does.StartWith("1.5|0.6|3|800ms|125ms|910ms|3000ms|30%|"));
         session.Set("target-view-time", "0.6 s");
         session.Set("offline", "1");
-        Assert.That(Values(session), Does.StartWith("1.5|0.6|3|600ms|125ms|710ms|3000ms|1|"));
+        Assert.That(Values(session), Does.StartWith("1.5|0.6|3|600ms|125ms|710ms|3000ms|15%|"));
         Assert.That(Valid(session).Scenario.Faults, Has.Count.EqualTo(1));
         Assert.That(Valid(session).Scenario.Question,
-            Is.EqualTo("Does it run: yes # or no? (Changed: Nodes always offline 1 instead of 2.)"));
-        session.Set("offline", "2");
+            Is.EqualTo("Does it run: yes # or no? (Changed: Nodes always offline 15% instead of 30%.)"));
+        session.Set("offline", "30%");
         Assert.That(Valid(session).Scenario.Question, Is.EqualTo("Does it run: yes # or no?"));
         session.Set("offline", "0");
         Assert.That(Valid(session).Scenario.Faults, Is.Empty);

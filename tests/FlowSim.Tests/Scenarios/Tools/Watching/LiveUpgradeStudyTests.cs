@@ -81,7 +81,7 @@ public sealed class LiveUpgradeStudyTests
         Assert.That(KeyNumbers(screen).Where(key => (string?)key!["change"] is not "").Select(key =>
             (((string)key!["label"]!).Split(' ', ':')[0], ((string)key["note"]!).Split("vs ")[1].Split(' ')[0])),
             Is.EquivalentTo(((string, string)[])
-            [("max-version+hcu", "base+hcu"), ("max-version+protocol-version", "base+hcu")]));
+            [("max-version+hcu", "base+hcu"), ("max-version+protocol-version", "base+protocol-version")]));
         FileResult expected = Simulate.Yaml(Valid(session).Text);
         Assert.That(ResultJson.Of(expected with { Scenarios = [screen.Result] }), Is.EqualTo(ResultJson.Of(expected)));
     }

@@ -180,7 +180,7 @@ public sealed class SavedSessionTests
         using LiveSession session = Start(tiny);
         session.Set("KP", "3");
         string path = session.State.SavedAs!;
-        string newer = File.ReadAllText(path).Replace(SessionFiles.Format, "flowsim-session/2");
+        string newer = File.ReadAllText(path).Replace(SessionFiles.Format, "flowsim-session/99");
         File.WriteAllText(path, newer);
         session.Set("KP", "4");
         Assert.That(File.ReadAllText(path), Is.EqualTo(newer));
@@ -210,6 +210,77 @@ public sealed class SavedSessionTests
         Assert.That((session.State.IsValid, Notices(session).Contains("not saved")), Is.EqualTo((true, true)));
     }
 
+    [Test]
+    public void A_session_of_format_1_is_resumed_whole()
+    {
+        using Tiny tiny = new("""
+            format: 2
+            scenarios:
+              - name: tiny
+                question: Which is faster?
+                profile: mainnet-2024
+                nodes: { consensus: 10, collection: 0, execution: 0, verification: 0, access: 0 }
+                epoch: { views: 30, target-view-time: 800ms }
+                faults: [ { crash: { role: consensus, share: 10% }, during: 0s.. } ]
+                seeds: 1..2
+                duration: { epochs: 1 }
+                warmup-views: 2
+                sets: [ { name: a }, { name: b, KP: 1 } ]
+            """);
+        string path = Path.Combine(Directory.CreateDirectory(tiny.Results).FullName, "s-session-1.yaml");
+        File.WriteAllText(path, LiveComparisonTests.Case("session-of-format-1"));
+        using LiveSession session = Start(tiny);
+        session.Resume(Path.GetFileName(path));
+        Assert.That(Valid(session).Plan.Select(run => (run.Set.Name, run.Id)),
+            Is.EqualTo(Plan.Of(ScenarioFile.Load(path)).Select(run => (run.Set.Name, run.Id))));
+        Assert.That((Notices(session), session.State.Scenario!.UneditedSetName(Valid(session))), Is.EqualTo(("", "b")));
+    }
+
+    [TestCase("offline", "2"), TestCase("offline", "12%"), TestCase("delay", "0 ms")]
+    public void A_value_of_format_1_that_equals_the_file_s_stays_without_effect(string control, string value)
+    {
+        using LiveSession session = Open(LiveComparisonTests.Case("environment"));
+        LiveScenario scenario = session.State.Scenarios.Single(other => other.Name is "compare");
+        LiveEdits edits = new LiveEdits().With(scenario.Controls.Single(other => other.Id == control), value);
+        Assert.That(SessionMigration.Migrate(edits, "flowsim-session/1", scenario).Values, Is.Empty);
+        Assert.That(SessionMigration.Migrate(edits, SessionFiles.Format, scenario).Values, Is.Not.Empty);
+    }
+
+    [TestCase("s.yaml", "format: 2", "# a comment\nformat: 2", "")]
+    [TestCase("s.yaml", "KP: 1 }", "KP: 1 }, { name: c }", "tiny has changed since")]
+    [TestCase("nodes.csv", "a,consensus,100", "a,consensus,90", "tiny has changed since")]
+    [TestCase("results/s-session-1.yaml", "pins:", "pns:", "damaged or gone")]
+    public void Resume_says_what_has_changed(string file, string old, string now, string notice)
+    {
+        using Tiny tiny = new(Text.Replace("*few", "nodes.csv"));
+        File.WriteAllText(tiny.PathOf("nodes.csv"), "id,role,weight,region\n"
+            + string.Concat("abcd".Select(name => $"{name},consensus,100,us-east-1\n")));
+        using LiveSession first = Start(tiny);
+        Work(first);
+        using LiveSession second = Start(tiny);
+        File.WriteAllText(tiny.PathOf(file), File.ReadAllText(tiny.PathOf(file)).Replace(old, now));
+        second.Load(() => ScenarioFile.Load(tiny.Scenario), new Selection(null, null, null));
+        second.Resume("s-session-1.yaml");
+        Assert.That(Notices(second), notice is "" ? Is.Empty : Does.Contain(notice));
+        Assert.That(second.State.Edits.Pins, Has.Count.EqualTo(1));
+    }
+
+    [Test]
+    public void Resume_takes_the_latest_state_and_waits_for_a_valid_file()
+    {
+        using Tiny tiny = new(Text);
+        using LiveSession first = Start(tiny);
+        first.Set("KP", "3");
+        using LiveSession second = Start(tiny);
+        Work(first);
+        Reload(second, "format: 2");
+        Assert.That(() => second.Resume("s-session-1.yaml"),
+            Throws.TypeOf<ScenarioException>().With.Message.Contain("has an error"));
+        Reload(second, Text);
+        second.Resume("s-session-1.yaml");
+        Assert.That(Runs(second), Is.EqualTo(Runs(first)));
+    }
+
     /// <summary>Leaves a pin, a candidate that is based on the second set, and a confirmation.</summary>
     private static void Work(LiveSession session)
     {
@@ -221,14 +292,14 @@ public sealed class SavedSessionTests
         session.Confirm();
     }
 
-    private static LiveSession Start(Tiny tiny)
+    internal static LiveSession Start(Tiny tiny)
     {
         LiveSession session = new(new SessionFiles(tiny.Results, tiny.Scenario));
         session.Load(() => ScenarioFile.Load(tiny.Scenario), new Selection(null, null, null));
         return session;
     }
 
-    private static string[] Runs(LiveSession session) => [.. Valid(session).Plan.Select(run => run.Id)];
+    internal static string[] Runs(LiveSession session) => [.. Valid(session).Plan.Select(run => run.Id)];
 
     private static string Notices(LiveSession session) =>
         string.Join('\n', JsonNode.Parse(LiveJson.Serialize(session.State, 0))!["notices"]!.AsArray());
