@@ -19,7 +19,7 @@ scenarios:
     seeds: 1
     duration: { time: 30m }           # shortened: { time: 10m }
     may-halt: true
-    pipeline: *load
+    pipeline: &verified { <<: *load, switches: { required-construction-seal-approvals: 1 } }
     faults: &verifiers-offline [ { crash: { role: verification }, during: 60s.. } ]
 
   - name: stall-5h
@@ -30,7 +30,7 @@ scenarios:
     seeds: 1
     duration: { time: 5h }            # shortened: { time: 100m }
     may-halt: true
-    pipeline: *load
+    pipeline: *verified
     faults: *verifiers-offline
 
   - name: offline

@@ -51,9 +51,9 @@ internal sealed class SealingRecordings : IRunRecordings
     {
         ulong seed = (ulong)row.RequiredNumber("seed");
         comparison.SetStep((int)seed);
-        RunSpec spec = (Array.Find(planned, run => run.Key.Seed == seed) ?? planned.FirstOrDefault())?.Spec
+        PlannedRun run = Array.Find(planned, candidate => candidate.Key.Seed == seed) ?? planned.FirstOrDefault()
             ?? throw new RecordingException($"{ScenariosName} has no scenario of this name");
-        spec = WithDifference(spec with { Seed = seed }, row.Text("difference"));
+        RunSpec spec = WithDifference(WithWrittenApprovals(run) with { Seed = seed }, row.Text("difference"));
         var log = new SealLog(spec);
         _ = Simulation.Run(spec, [log]);
 
@@ -85,6 +85,15 @@ internal sealed class SealingRecordings : IRunRecordings
             if (count == 0) return "none";
             return count < consensusNodes ? "only leaders" : "all";
         }
+    }
+
+    /// <summary>A run without its profile's nodes that require no approvals. A recorded node has flow-go's default,
+    /// unless the scenario writes its approvals.</summary>
+    private static RunSpec WithWrittenApprovals(PlannedRun run)
+    {
+        if (run.EffectiveScenario is not { Pipeline: { } pipeline } scenario) return run.Spec;
+        scenario = scenario with { Pipeline = pipeline with { ShareWithoutApprovals = 0 } };
+        return Plan.CreateSpec(scenario, run.Set, run.Spec.Seed, ResolvedScenario.ForSeed(scenario, run.Spec.Seed));
     }
 
     /// <summary>A copy of the run in which all bugs and behaviour changes cause the named kind of divergence.</summary>

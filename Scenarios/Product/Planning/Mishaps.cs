@@ -19,13 +19,11 @@ internal static class Mishaps
         new(Mishap.Outages, spec => spec.Outages is not null, spec => spec with { Outages = null }),
         new(Mishap.ByzantineNodes, spec => spec.Liars is not [], spec => spec with { Liars = [] }),
         new(Mishap.DeviatingNodes, spec => spec.Pipeline?.Deviations is [_, ..],
-            spec => spec with { Pipeline = spec.Pipeline! with { Deviations = [] } }),
+            spec => WithPipeline(spec, pipeline => pipeline with { Deviations = [] })),
         // Without a base rate, the steps are the whole load.
         new(Mishap.LoadSteps, spec => spec.Pipeline?.Workload is { Steps: [_, ..], CallsPerThousandSeconds: > 0 },
-            spec => spec with
-            {
-                Pipeline = spec.Pipeline! with { Workload = spec.Pipeline.Workload with { Steps = [] } },
-            }),
+            spec => WithPipeline(spec,
+                pipeline => pipeline with { Workload = pipeline.Workload with { Steps = [] } })),
         UpgradeRule(Mishap.LateOperators, upgrade => upgrade.Late is not null, upgrade => upgrade with { Late = null }),
         // Staging an image is no mistake: a spork's plan does it by such an action.
         UpgradeRule(Mishap.Mistakes, upgrade => upgrade.Acts.Any(act => act is not OperatorAct.Stage),
@@ -58,6 +56,15 @@ internal static class Mishaps
 
     public static RunSpec Remove(RunSpec spec) =>
         Rules.Aggregate(spec, (remaining, rule) => rule.IsIn(remaining) ? rule.Remove(remaining) : remaining);
+
+    /// <summary>Changes the run-wide pipeline, and the copy that each node with switches of its own has.</summary>
+    private static RunSpec WithPipeline(RunSpec spec, Func<PipelineSpec, PipelineSpec> change) => spec with
+    {
+        Pipeline = change(spec.Pipeline!) with
+        {
+            OfNodes = [.. spec.Pipeline!.OfNodes.Select(own => own with { Spec = change(own.Spec) })],
+        },
+    };
 
     private static Rule UpgradeRule(Mishap kind, Predicate<UpgradeSpec> isIn, Func<UpgradeSpec, UpgradeSpec> remove) =>
         new(kind, spec => spec.Upgrade is { } upgrade && isIn(upgrade),

@@ -5,6 +5,11 @@ namespace FlowSim.Tests.Scenarios;
 /// <summary>Scenario files that a test writes into a folder of its own.</summary>
 public sealed class Written : IDisposable
 {
+    /// <summary>The switch for tests that are about verifiers: every consensus node then waits for them.</summary>
+    public const string ApprovalRequired = "required-construction-seal-approvals: 1";
+
+    public const string AllRequireApprovals = $"pipeline: {{ switches: {{ {ApprovalRequired} }} }}";
+
     /// <summary>A correct file that uses most of the format.</summary>
     public const string Good = """
         format: 2

@@ -3,8 +3,11 @@ namespace FlowSim.Tests.Timeline;
 /// <summary>Simulates a small network for the causes of its stalls. It prints the scenario and the story.</summary>
 internal static class StalledRun
 {
+    /// <summary>Where the keys concern verifiers or their approvals, all consensus nodes wait for those.</summary>
     public static Measurement Simulate(string keys, int seconds, int executors = 3, int collectors = 1, int seed = 1)
     {
+        bool isAboutVerifiers = ((string[])["verif", "approval", "chunk"]).Any(keys.Contains);
+        string approvals = isAboutVerifiers ? Scenarios.Written.ApprovalRequired : "";
         string yaml = FormattableString.Invariant($$"""
             format: 2
             scenarios:
@@ -13,7 +16,7 @@ internal static class StalledRun
                 profile: mainnet-2026
                 nodes: { consensus: 4, collection: {{collectors}}, execution: {{executors}},
                          verification: 3, access: 1 }
-                pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }
+                pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { {{approvals}} } }
                 seeds: [{{seed}}]
                 may-halt: true
                 warmup-views: 5

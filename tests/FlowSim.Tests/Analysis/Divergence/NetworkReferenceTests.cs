@@ -140,7 +140,7 @@ public sealed class NetworkReferenceTests
                 question: Who diverges?
                 profile: mainnet-2026
                 nodes: { consensus: 4, collection: 1, execution: {{executors.Length}}, verification: 3, access: 1 }
-                pipeline: { workload: { rate: 0.5 } }
+                pipeline: { workload: { rate: 0.5 }, switches: { {{Written.ApprovalRequired}} } }
                 epoch: { views: 1000, target-view-time: 800ms }
                 seeds: [1]
                 duration: { time: 40s }

@@ -140,7 +140,7 @@ public sealed class StageTimesTests
             question: Where does the time go?
             profile: mainnet-2026
             nodes: { consensus: 7, collection: 4, execution: 3, verification: 4, access: 1 }
-            pipeline: { clusters: 1, workload: { rate: 1 }, switches: { ledger: service, {{switches}} } }
+            pipeline: { clusters: 1, workload: { rate: 1 }, without-approvals: 0%, switches: { {{switches}} } }
             duration: { time: {{seconds.ToString(CultureInfo.InvariantCulture)}}s }
             warmup-views: 5
             may-halt: true

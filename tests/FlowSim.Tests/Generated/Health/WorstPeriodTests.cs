@@ -159,6 +159,7 @@ public sealed class WorstPeriodTests
     public void A_longer_harm_has_more_slow_transactions()
     {
         double[] slow = [.. ((int[])[10, 60, 100]).Select(seconds => Measured(Quick, "duration: 6m",
+            Load("rate: 1", Scenarios.Written.ApprovalRequired),
             Invariant($"faults: [ {{ crash: {{ role: verification }}, during: 60s..{60 + seconds}s }} ]"))["tx-slow"]!
             .Value)];
         Assert.That(slow[0], Is.Zero);

@@ -47,7 +47,7 @@ public sealed class AccessLimitTests
     [TestCase("flags: --execution-client-timeout=5s", "0b390867fe3a", false)]
     public void Released_run_ids_are_recognized(string keys, string released, bool isCurrent)
     {
-        PlannedRun run = Planned(keys);
+        PlannedRun run = StoredReading.ReadAs("", () => Planned(keys), new Version(0, 13, 0));
 
         Assert.That(run.InputHashesOfAllReleases.Select(Build.ShortOf), Does.Contain(released));
         Assert.That(Build.ShortOf(run.InputHash) == released, Is.EqualTo(isCurrent));

@@ -37,7 +37,9 @@ internal sealed class SwitchWorld : IProbe
 
     public static PlannedRun Planned(string keys) => Plan.Of(ScenarioFile.Of("s.yaml", Text(keys)))[0];
 
-    public static string Piped(string keys) => $"pipeline: {{ clusters: 1, workload: {{ rate: 2 }}, {keys} }}";
+    /// <summary>All nodes start with the same switches, so that each difference is the test's own.</summary>
+    public static string Piped(string keys) =>
+        $"pipeline: {{ clusters: 1, workload: {{ rate: 2 }}, without-approvals: 0%, {keys} }}";
 
     public static string On(string nodes, string switches) =>
         $"node-switches: [ {{ of: {{ {nodes} }}, switches: {{ {switches} }} }} ]";

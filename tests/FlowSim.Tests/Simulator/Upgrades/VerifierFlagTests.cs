@@ -49,6 +49,7 @@ public sealed class VerifierFlagTests
 
     private static RunSpec Spec(string faults) => RunbookWorld.Script(
         faults, "duration: 75s", "nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }",
+        $"pipeline: {{ workload: {{ rate: 0.5 }}, switches: {{ {Scenarios.Written.ApprovalRequired} }} }}",
         "protocol: { governance: [ { at: 0s, freeze-period: 5 }, "
             + "{ at: 3s, version-boundary: { height: 30, version: 0.43.0 } } ] }",
         "upgrade: { strategy: { name: hcu, verifiers: flag, stop-height: 30 }, releases: [ { at: 5s, image: new } ], "

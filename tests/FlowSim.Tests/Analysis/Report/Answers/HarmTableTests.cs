@@ -168,6 +168,7 @@ public sealed class HarmTableTests
             Health = RecordMigration.Complete(run with { Health = null }, run.Health!.End!.Value).Health! with
             {
                 UnsealedShare = null,
+                UnverifiedSeals = run.Health.UnverifiedSeals,
             },
         };
 

@@ -14,7 +14,7 @@ public sealed class LatencyBudgetTests
             question: What does a slow request tick cost?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }
-            pipeline: { clusters: 1, workload: { rate: 1 } }
+            pipeline: { clusters: 1, workload: { rate: 1 }, switches: { required-construction-seal-approvals: 1 } }
             duration: { time: 90s }
             warmup-views: 5
             seeds: 1..2

@@ -11,7 +11,7 @@ public sealed class ControlAnswerTests
 
     /// <summary>Stalls sealing for about a minute.</summary>
     private const string Rollout = $"duration: 4m, upgrade: {{ {Images}, operators: {{ downtime: 50s }}, "
-        + "rollouts: [{ image: new, of: { role: verification }, from: 30s }] }";
+        + $"rollouts: [{{ image: new, of: {{ role: verification }}, from: 30s }}] }}, {Written.AllRequireApprovals}";
 
     private const string Harmless = "faults: [{ slow-link: { extra: 1ms }, during: 20s..25s }]";
 
@@ -26,7 +26,8 @@ public sealed class ControlAnswerTests
 
     [Test]
     public void An_effect_has_the_controls_value_beside_it() => Assert.That(
-        AnswerTo(Roles, "duration: 3m", "faults: [{ crash: { role: verification }, during: 30s..90s }]"),
+        AnswerTo(Roles, Written.AllRequireApprovals, "duration: 3m",
+            "faults: [{ crash: { role: verification }, during: 30s..90s }]"),
         Does.Match(@"^Sealing stalled for \d+ s, because.* reached \d+ s \(1\d s without faults\)\.")
             .And.Not.Contain("Either way"));
 

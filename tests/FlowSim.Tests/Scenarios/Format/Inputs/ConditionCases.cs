@@ -86,6 +86,7 @@ internal static class ConditionCases
         "nodes: { consensus: 4, collection: (1|3), execution: 3, verification: 3, access: 1 }; "
             + Switches("<ingest-tx-propagation-redundancy: 0>"),
         Switches("descendant-approval: (true|false), <own-approval-suffices: false>"),
+        $"pipeline: {{ <without-approvals: 50%>, switches: {{ ({Written.ApprovalRequired}|) }} }}; {Pipeline}",
         "faults: [ { crash: { role: verification }, during: 2s.. } ]; duration: 130s; may-halt: true; "
             + Workload("rate: 0", "required-construction-seal-approvals: (0|1), <emergency-sealing: true>"),
         $"protocol: {{ {Staking}, governance: [ (|{Announce}) ] }}; upgrade: {{ {Images}}} ], "

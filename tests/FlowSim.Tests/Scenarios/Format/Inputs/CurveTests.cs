@@ -100,7 +100,7 @@ public sealed class CurveTests
             contrast => result.LevelsOf(contrast.Set).Except(result.LevelsOf(contrast.Reference))),
             Is.Not.Empty.And.All.Empty);
         Assert.That(result.Claims.Select(claim => claim.Sentence),
-            Has.Some.Contains("halted at every level of added link latency with rolling"));
+            Has.Some.Match("^Nodes diverged .* at every level of added link latency with rolling"));
         Assert.That(new FigureCharts(result, null).Sweep[0].Levels.Select(level => level.Value).Distinct(),
             Is.EqualTo((double?[])[0, 0.05]));
     }

@@ -24,7 +24,8 @@ public sealed class AssumptionRowTests
         IReadOnlyList<AssumptionRow> rows = ScenarioAssumptions.List(all[0], [all[^1]], release: []);
 
         Assert.That(rows.Select(row => row.Label).Distinct(),
-            Is.EqualTo((string[])["release", "operators", "hcu", "recovery", "load", "period", "odd", "network"]));
+            Is.EqualTo((string[])
+                ["release", "operators", "hcu", "recovery", "sealing", "load", "period", "odd", "network"]));
         Assert.That(rows.Single(row => row.Label is "odd").Text, Is.EqualTo(meaning));
     }
 

@@ -61,13 +61,12 @@ public sealed class FlowGoDefaultTests
         Assert.That(Hcu(study).Id, Is.EqualTo(Hcu(same).Id));
     }
 
-    [Test]
-    public void A_release_that_changes_every_chunk_halts_sealing()
+    [TestCase("pipeline: {}", 0), TestCase(Written.AllRequireApprovals, 1)]
+    public void A_release_that_changes_every_chunk_halts_sealing_if_approvals_are_required(string keys, int halts)
     {
-        ScenarioResult result =
-            Simulate.Yaml(Text("mainnet-2026", Tiny, Study("strategies: hcu, change: { chunks-affected: 100% }")))
-                .Scenarios[0];
-        Assert.That(result.Divergence!.Arms[0].RunsHalted.Events, Is.EqualTo(1));
+        ScenarioResult result = Simulate.Yaml(
+            Text("mainnet-2026", Tiny, keys, Study("strategies: hcu, change: { chunks-affected: 100% }"))).Scenarios[0];
+        Assert.That(result.Divergence!.Arms[0].RunsHalted.Events, Is.EqualTo(halts));
     }
 
     [Test]
