@@ -1,7 +1,7 @@
 # A scripted HCU; see docs/script-an-upgrade.md. The offline node diverges in all four runs: it stops at height 100,
 # gets v3, and applies its rules to the blocks of v2. It diverges in none if its operator stages v2 after it has started
-# on v1, and before it stops at height 100. To try that, add 'group: away' to the fault's selector, and write under
-# 'upgrade': mistakes: [ { act: stage, image: v2, of: { group: away }, at: 301s } ]
+# on v1, and before it stops at height 100. To try that, add 'duration: 10m', and 'group: away' to the fault's selector.
+# Then write under 'upgrade': mistakes: [ { act: stage, image: v2, of: { group: away }, at: 301s } ]
 format: 2
 scenarios:
   - name: two-upgrades
@@ -16,10 +16,14 @@ scenarios:
         - { at: 5s, version-boundary: { height: 100, version: 0.43.0 } }
         - { at: 130s, version-boundary: { height: 280, version: 0.44.0 } }
     upgrade:
-      strategy: { name: hcu, verifiers: like-execution }
+      strategy: { name: hcu }
       images:
         - { name: v1, version: 0.42.0 }
         - { name: v2, version: 0.43.0, behaviours: [ { name: fees, sensitivity: 10% } ] }
         - { name: v3, version: 0.44.0, behaviours: [ { name: storage, sensitivity: 10% } ] }
-      operators: { downtime: 10s, swap-delay: 5s }
+      operators: { downtime: 10s, swap-delay: 30s }
       releases: [ { at: 10s, image: v2 }, { at: 3m, image: v3 } ]
+      # flow-go's verifiers do not stop. Their operators restart them during the pause, after the last old block.
+      rollouts:
+        - { image: v2, of: { role: verification }, from: 10s, not-before-height: 122 }
+        - { image: v3, of: { role: verification }, from: 3m, not-before-height: 302 }

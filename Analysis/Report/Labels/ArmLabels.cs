@@ -48,7 +48,7 @@ internal sealed class ArmLabels
     {
         Sets = Relabel(result.Sets),
         Levels = [.. result.Levels.Select(entry => (Relabel(entry.Set), entry.Level))],
-        SetsWithCustomRules = Relabel(result.SetsWithCustomRules),
+        SetsNotInFlowGo = Relabel(result.SetsNotInFlowGo),
         SetsWithLeaderOnlyFinality = Relabel(result.SetsWithLeaderOnlyFinality),
         RuleRollouts = result.RuleRollouts?.Select(rollout => rollout with { Set = Relabel(rollout.Set) }).ToArray(),
         Arms = [.. result.Arms.Select(arm =>

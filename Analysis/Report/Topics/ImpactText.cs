@@ -42,14 +42,9 @@ internal static class ImpactText
             latencies.SelectMany(latency => PeriodTopic.DescribeByPeriod(entry.Sample, latency, entry.Where));
     }
 
-    /// <summary>The arms with an impact, each marked if flow-go lacks its rules.</summary>
+    /// <summary>The arms with an impact.</summary>
     public static DivergenceArm[] ArmsOf(ScenarioResult scenario) =>
-    [
-        .. scenario.Divergence!.Arms.Where(arm => arm.Impact is not null).Select(arm =>
-            arm.Drawback is null && !scenario.IsInFlowGo(arm.Set)
-                ? arm with { Name = arm.Name + ArmLabels.NotInFlowGo }
-                : arm),
-    ];
+        [.. scenario.Divergence!.Arms.Where(arm => arm.Impact is not null)];
 
     /// <summary>Chooses what gets a sentence: the sets with the lowest and the highest latency after the rollout, and
     /// then the set with the highest during it.</summary>

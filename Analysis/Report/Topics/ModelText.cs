@@ -34,6 +34,9 @@ internal static class ModelText
             Reasons =
             [
                 needsRelease ? $"This assumes a change to the software{ArmLabels.NotInFlowGo}." : null,
+                result.VariantsNotInFlowGo is [] ? null
+                    : $"With {OverrideText.JoinAtMostFour(result.VariantsNotInFlowGo)}, this assumes a change to the "
+                        + $"software{ArmLabels.NotInFlowGo}.",
                 MayCompressionBias(result) ? "Compression may bias this." : null,
                 ReportedMetrics.AreLoweredBySlowness(result) ? NetworkText.SlowerIsNoGain : null,
             ],

@@ -2,6 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Planning;
+using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Evaluation;
@@ -136,8 +137,9 @@ internal static class DivergenceEvaluation
             .OrderDescending().Select(share => FormattableString.Invariant($"{share / 1e7:0.#######}%")));
     }
 
-    private static string? DescribeIfNotInFlowGo(PlannedRun run) => StrategyRules.FindFeatureNotInFlowGo(run) is var (_,
-        name, missingFeature)
-        ? $"Drawback of {name}: it is not implemented in flow-go, {missingFeature}."
-        : null;
+    private static string? DescribeIfNotInFlowGo(PlannedRun run)
+    {
+        FlowGoGap[] gaps = FlowGoGaps.UsedBy(run.EffectiveScenario, run.Spec);
+        return gaps is [] ? null : string.Join(' ', gaps.Select(gap => $"{gap.Text}."));
+    }
 }

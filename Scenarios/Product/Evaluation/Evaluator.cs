@@ -58,12 +58,12 @@ internal static class Evaluator
         };
         if (runs.Scenario.ReportedArms is not [])
         {
-            result = SetEvaluation.WithArms(result, comparison,
-                [.. runs.Scenario.ReportedArms.Select(arm => arm with { IsInFlowGo = IsInFlowGo(arm.Set) })]);
+            result = SetEvaluation.WithArms(result, comparison, [.. runs.Scenario.ReportedArms
+                .Select(arm => arm with { IsInFlowGo = common.Result.IsInFlowGo(arm.Set) })]);
         }
         else if (result.Subject.IsUpgrade())
         {
-            string[] setsInFlowGo = [.. result.Sets.Where(IsInFlowGo)];
+            string[] setsInFlowGo = [.. result.Sets.Where(result.IsInFlowGo)];
             result = result with { BestInFlowGo = SetEvaluation.BestAmong(setsInFlowGo, result.Decision, comparison) };
         }
         result = result with
@@ -81,10 +81,6 @@ internal static class Evaluator
             Costs = runs.Costs,
             FailureMessages = [.. common.FailureMessages, .. reversals.Select(problem => problem.Detail!)],
         };
-
-        // Flow-go implements a set unless it has experimental rules, or a strategy that flow-go lacks.
-        bool IsInFlowGo(string set) => !common.Result.SetsWithCustomRules.Contains(set)
-            && runs.Divergence?.Arms.FirstOrDefault(arm => arm.Set == set)?.Drawback is null;
     }
 
     /// <summary>Evaluates stored runs whose plan is unavailable: per-set metrics and halts only.</summary>
@@ -195,7 +191,8 @@ internal static class Evaluator
                 .Select(variant => variant.Completed.Select(run => run.Run))),
             IneffectiveKeys = scenario.IdleKeys?.Value ?? [],
             IgnoredFlags = ListIgnoredFlags(runs),
-            SetsWithCustomRules = RuleEvaluation.FindSetsWithRules(runs),
+            SetsNotInFlowGo = GapSearch.FindSets(runs),
+            VariantsNotInFlowGo = GapSearch.FindVariants(runs),
             SetsWithLeaderOnlyFinality = RuleEvaluation.FindSetsWithLeaderOnlyFinality(scenario),
             RuleRollouts = RuleEvaluation.FindRollouts(runs),
             Expectations = [.. bounds.Tallies],

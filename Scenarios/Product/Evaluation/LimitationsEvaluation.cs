@@ -29,14 +29,21 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string mechanismName
 
     public static LimitationsResult Evaluate(ScenarioRuns runs, GridStudy grid) => new(
         [.. grid.Strategies.Zip(runs.Scenario.OrderingArms,
-            (mechanismName, arm) => new LimitationsEvaluation(grid, mechanismName).Evaluate(arm))],
+            (name, arm) => new LimitationsEvaluation(grid, name).Evaluate(arm, AssumptionsOf(runs.Scenario, name)))],
         runs.Scenario.StudyAssumptions)
     {
         MechanismBySet = runs.Scenario.Sets.ToDictionary(set => set.Name, set => set.Cell[0]),
         AssumptionsInAnswer = runs.Scenario.StudySummary,
     };
 
-    private MechanismResult Evaluate(OrderingArm arm)
+    /// <summary>What a mechanism assumes beyond flow-go, which is the same in all its orderings.</summary>
+    private static string[] AssumptionsOf(Scenario scenario, string mechanism) =>
+    [
+        .. FlowGoRules.FindGaps(scenario, scenario.Sets.First(set => set.Cell[0] == mechanism))
+            .SelectMany(gap => gap.Assumes),
+    ];
+
+    private MechanismResult Evaluate(OrderingArm arm, string[] assumes)
     {
         OrderingResult[] orderings = [.. Ordering.All.Select(ResultOf).OfType<OrderingResult>()];
         bool isComplete = Ordering.All.All(ordering => RunsOf(ordering.Name).Count == grid.Seeds);
@@ -53,7 +60,6 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string mechanismName
         CriterionResult refusesTooNew = JudgeByOrderings(RefusesTooNew, OldBackup);
         CriterionResult[] limitations = [allRoles, noStandby, reachesJoiners, refusesTooNew];
         Measurement? longestPauseAsPlanned = RunsOf(OrderingGrid.AsPlanned).MaxBy(ExecutionPauseSeconds);
-        string[] assumes = [.. arm.AssumptionsBeyondFlowGo];
         return new MechanismResult
         {
             Name = mechanismName,

@@ -38,15 +38,6 @@ internal static class RuleEvaluation
             .Select(set => set.Name),
     ];
 
-    /// <summary>The sets whose consensus or verification rules differ from flow-go's.</summary>
-    public static string[] FindSetsWithRules(ScenarioRuns runs) =>
-    [
-        .. runs.Completed.Select(completed => completed.Run).DistinctBy(run => run.Set.Name)
-            .Where(run => run.Spec.AllRules.Any(rules => rules != ConsensusRules.FlowGo)
-                || run.Spec.SwitchesOf(Role.Verification).Any(pipeline => pipeline.Verification.StartsWhenCertified))
-            .Select(run => run.Set.Name),
-    ];
-
     /// <summary>The sets whose software images differ in their consensus rules; null for none.</summary>
     /// <remarks>Seeds screened for a rare cause are not a random sample, so their runs are excluded. A spork changes
     /// all nodes at once, so it is not a rollout.</remarks>

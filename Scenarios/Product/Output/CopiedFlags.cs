@@ -1,5 +1,6 @@
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
+using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using static System.FormattableString;
 
@@ -62,8 +63,9 @@ internal static class CopiedFlags
             yield return $"# Constants that need a flow-go release: {string.Join(", ", constants)}";
         if (set.Parameters.Rules is not null)
             yield return $"# Rules that flow-go lacks: {RulesFormat.TextOf(set.Parameters)}";
-        if (scenario.WithSet(set).Pipeline is { Spec.Verification.StartsWhenCertified: true })
-            yield return $"# A switch that flow-go lacks: {PipelineSwitches.VerifyWhenCertifiedKey}";
+        if (scenario.WithSet(set).Pipeline is null) yield break;
+        foreach (FlowGoGap gap in FlowGoRules.FindGaps(scenario, set).Intersect(PipelineSwitches.Gaps))
+            yield return $"# A switch that flow-go lacks: {gap.Name}";
     }
 
     /// <summary>The settings whose value in a set differs from the baseline's, or from flow-go's default.</summary>

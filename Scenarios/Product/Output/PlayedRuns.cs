@@ -121,12 +121,10 @@ internal sealed class PlayedRuns
                     ?? scenarioRuns.FindRecord?.Invoke(plan)?.Measurement.PackedTimeline,
             };
         var arm = result.Divergence?.Arms.FirstOrDefault(divergenceArm => divergenceArm.Set == key.Set);
-        bool isMechanismMissing = result.Limitations is { } limitations && limitations.Mechanisms.Any(mechanism =>
-            mechanism.InFlowGo is FlowGoSupport.No && mechanism.Name == limitations.MechanismBySet[key.Set]);
         return new PlayedRun(run, hasTimeline ? plan.Spec : null)
         {
             Label = arm?.Name,
-            IsInFlowGo = result.IsInFlowGo(key.Set) && !isMechanismMissing,
+            IsInFlowGo = result.IsInFlowGo(key.Set),
         };
     }
 }

@@ -32,23 +32,6 @@ internal sealed record OrderingArm(StrategySetup Strategy)
     /// </summary>
     public bool SwapsVerifiers { get; init; }
 
-    /// <summary>What this strategy assumes beyond flow-go, as clauses for reports.</summary>
-    public IEnumerable<string> AssumptionsBeyondFlowGo
-    {
-        get
-        {
-            if (ForgetsBeacons) yield return "snapshots lack the version beacon, which is hypothetical";
-            if (Cap == VersionCap.Minor) yield return "boundaries give a maximum version";
-            if (Cap == VersionCap.Exact) yield return "every release has a boundary with an exact maximum version";
-            if (Strategy == StrategySetup.Hcu && !SwapsVerifiers) yield return "verification nodes stop by themselves";
-            if (Strategy == StrategySetup.WhenReady) yield return "blocks signal readiness";
-            StrategyKind kind = StrategyFormat.Kinds.First(candidate => candidate.Name == Strategy.Name);
-            bool isInFlowGo = kind.NotInFlowGoClause is null;
-            if (!isInFlowGo && kind.BlockConditionKey is { } condition)
-                yield return $"each block's rules follow from '{condition.Key}'";
-        }
-    }
-
     /// <summary>One strategy of a study, with the study's safeguards and options.</summary>
     public static OrderingArm Of(WrittenStudy study, StrategySetup strategy) => new(strategy)
     {

@@ -87,7 +87,7 @@ internal static class StudyDetails
                 + "and with it the rate of halts; they do not stop, as in flow-go.";
         if (hcu.Text(DrainHazards) is { } hazards) yield return $"In the drain, {hazards}.";
         if (uncompressed.StudiesOfAllSets.Any(study => study.HasMaxVersion))
-            yield return "With max-version, which is not in flow-go, a node that is too new for a block stops; its "
+            yield return "With max-version, a node that is too new for a block stops; its "
                 + "operator runs the old image up to the height and then swaps back.";
         if (uncompressed.StudiesOfAllSets
             .Any(study => study is { HasMaxVersion: true, MaxVersionCap: VersionCap.Minor }))

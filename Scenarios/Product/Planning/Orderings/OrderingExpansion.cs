@@ -113,6 +113,8 @@ internal static class OrderingExpansion
             + "It is unsafe if the node diverges. Counts are not probabilities.";
         if (arms.Any(arm => arm is { Cap: VersionCap.Minor, IsPatch: false }))
             yield return "'max-version: true' excludes this release only because it raises the minor version.";
+        if (arms.Any(arm => arm.Cap == VersionCap.Exact))
+            yield return $"With 'max-version: exact', {MaxVersionFormat.CostOfExact}.";
         if (arms.Any(arm => arm.SwapsVerifiers))
             yield return "A verification node that does not stop by itself is swapped while execution pauses.";
         if (arms.Any(arm => !arm.Strategy.HasActivationPoint))

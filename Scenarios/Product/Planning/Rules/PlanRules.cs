@@ -121,7 +121,7 @@ internal static class PlanRules
         new WarningRule<PlannedRun>(ActivationRules.WarnOfStrandedNodes),
         new WarningRule<PlannedRun>(GovernanceRules.WarnOfConsensusStops),
         new WarningRule<PlannedRun>(StrategyRules.WarnOfTooFewLeaders),
-        new WarningRule<PlannedRun>(StrategyRules.WarnIfNotInFlowGo),
+        new WarningRule<PlannedRun>(FlowGoRules.WarnIfNotInFlowGo),
     ];
 
     /// <summary>Applies the error rules for this type of subject, except those that a <see cref="Draft"/>

@@ -4,7 +4,7 @@ using FlowSim.Upgrades;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Checks that each upgrade strategy has the trigger it needs: a fork compiled into an image, a spork's time
-/// or a governance action. Also warns of strategies that are unlikely to finish, or that flow-go lacks.</summary>
+/// or a governance action. Also warns of strategies that are unlikely to finish.</summary>
 /// <remarks>Every rule is called for every upgrade, and returns at once if the strategy is not the rule's
 /// own.</remarks>
 internal static class StrategyRules
@@ -105,34 +105,5 @@ internal static class StrategyRules
         // Stop once further views cannot change the rounded result.
         for (ulong view = 0; view < views && notYetLeaders > 0.1; view++) notYetLeaders *= 1 - (1d / members);
         return (long)Math.Floor(members - notYetLeaders + 0.5);
-    }
-
-    /// <summary>Warns if flow-go does not fully implement the strategy, so real nodes would behave
-    /// differently.</summary>
-    public static IEnumerable<Note> WarnIfNotInFlowGo(PlannedRun run)
-    {
-        if (FindFeatureNotInFlowGo(run) is not var (key, name, lack)) return [];
-        return [new Note($"ahead {key}{name}", $"'{key}{name}' is not implemented in flow-go, {lack}")];
-    }
-
-    /// <summary>The run's strategy or safeguard that flow-go lacks; null for none. <c>Lack</c> is a clause on what
-    /// flow-go does instead. <c>Key</c> is empty unless the name needs its key to be understood, as in <c>verifiers:
-    /// like-execution</c>.</summary>
-    public static (string Key, string Name, string Lack)? FindFeatureNotInFlowGo(PlannedRun run)
-    {
-        Strategy? strategy = run.Spec.Upgrade?.Strategy;
-        // Only a strategy with a maximum version has an initial range.
-        if (strategy?.InitialRange is not null)
-            return ("", MaxVersionFormat.BoundaryKey.Key, MaxVersionFormat.NotInFlowGoClause);
-        // Without a behaviour in any image, the strategy has no change of execution rules to activate.
-        if (run.EffectiveScenario.Upgrade
-            is { WrittenStrategy.Kind: { NotInFlowGoClause: { } flowGoBehaviour, Name: var name } } upgrade
-            && upgrade.Images.Any(image => image.Behaviours.Count > 0)) return ("", name, flowGoBehaviour);
-        bool stopsVerifiers = strategy is HeightCoordinatedUpgrade { Others.Verification: not null };
-        // Stopping verifiers are reported only for an 'upgrade-study' without 'orderings'.
-        bool isSampledStudy = run.Scenario is { OrderingArms: [], IsStudy: true };
-        return stopsVerifiers && isSampledStudy
-            ? ("verifiers: ", "like-execution", "whose verification nodes do not stop at a version boundary")
-            : null;
     }
 }

@@ -90,7 +90,7 @@ internal sealed class InputSensitivity
         PlannedRuns = 0,
         Sets = [.. scenario.Sets.Select(set => set.Name)],
         Arms = [.. scenario.Arms.Select((arm, i) =>
-            arm with { IsInFlowGo = StrategyRules.FindFeatureNotInFlowGo(FirstRun(scenario, i)) is null })],
+            arm with { IsInFlowGo = FlowGoRules.FindGaps(scenario, scenario.Sets[i]) is [] })],
         ScheduleEstimates = StudyEstimates.Of(scenario).WithInputEffects(),
         Joiners = scenario.Joiners.Count > 0 ? scenario.Joiners : null,
         Sensitivity = new SensitivityResult([]) { Inputs = Result, NotVaried = UnusedInputs },

@@ -114,7 +114,8 @@ internal sealed class StoredReports(
             (NotStored.Search, names.IsSearch(name)), (NotStored.Seeds, hasOtherSeeds),
             (NotStored.Runs, outcome.Result.Runs + scenario.ViolationCount < outcome.Result.PlannedRuns),
             (NotStored.ViolationCause, scenario.ViolationCount > 0),
-            (NotStored.BlockShares, outcome.Result is { SetsWithCustomRules.Count: > 0, Divergence: null }
+            (NotStored.BlockShares, outcome.Result.Divergence is null
+                && outcome.Source?.Scenario.Sets.Any(set => set.Parameters.Rules is not null) is true
                 && runs.All(run => run.Lacks(NotStored.BlockShares))),
             (NotStored.TransactionFates, runs.Any(run => run.Lacks(NotStored.TransactionFates))),
             (NotStored.UnfinishedWaits, runs.Any(run => run.IsDisturbed && run.Lacks(NotStored.UnfinishedWaits))),

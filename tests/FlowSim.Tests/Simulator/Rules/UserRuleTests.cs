@@ -79,7 +79,8 @@ public sealed class UserRuleTests
     {
         (int code, _, string error) = Run(register, $"{key}: mine");
         Assert.That(code, Is.EqualTo(ExitCode.BadInput));
-        Assert.That(error, Does.Match(@"^tiny, set new, seed 1: the \w+ rule 'mine' failed at consensus-00\d in view "
+        Assert.That(error, Does.Match($@"^tiny: note: 'rules.{key}' is not implemented in flow-go\n"
+            + @"tiny, set new, seed 1: the \w+ rule 'mine' failed at consensus-00\d in view "
             + @"\d+: [^\n]+\n$").And.Contain(said));
     }
 

@@ -60,7 +60,10 @@ internal static class EpochFormat
     private static readonly Field<WrittenLeaders?> Leaders = new("leaders", Applies.Always, LeaderFormat.Shape,
         "Leader selection: 'weighted-random' as in Flow; 'round-robin' over the whole committee, in an order drawn "
         + "from the seed; or a list of node names that lead one view each in turn.")
-    { DefaultInWords = "weighted-random" };
+    {
+        DefaultInWords = "weighted-random",
+        Gaps = [new("epoch.leaders", "whose leaders are always drawn by weight", run => run.LeadersInTurn is not null)],
+    };
 
     public static readonly Section<EpochPlan> Section = new(
         "epoch", [Views, TargetViewTime, TargetDuration, BehindSchedule, Leaders], Build,

@@ -106,7 +106,8 @@ internal static class GovernanceFormat
     private static readonly Field<ContractCall> ExecutionVersion = new("execution-version", Applies.Always,
         new Section<ContractCall>("an execution version", [Version, View], section => CallThatEmits(
             new ServiceEvent.ExecutionVersionUpgrade((ulong)section.Get(Version), new View((ulong)section.Get(View))))),
-        "Schedules an upgrade of the execution version alone at a view. The chain starts at execution version 0.");
+        "Schedules an upgrade of the execution version alone at a view. The chain starts at execution version 0.")
+    { Gaps = ImageFormat.ForExecution.Gaps };
 
     private static readonly Field<long> Height = new("height", Applies.Always,
         Scalars.WholeNumberIn(0, MaxViewOrHeight),
@@ -134,7 +135,8 @@ internal static class GovernanceFormat
         new Section<(ulong, Func<Parameters, Parameters>)>("a parameter change",
             [View, .. ParameterFormat.LiveSettings.Fields()], ReadParameters),
         "Changes parameters on all consensus nodes from a view on, overriding their flags. Parameters that no action "
-        + "has changed keep the set's values. flow-go has no such transaction.");
+        + "has changed keep the set's values.")
+    { Gaps = [new("governance.parameters", "which has no such transaction", run => run.AgreedParameters.Count > 0)] };
 
     private static readonly IReadOnlyList<Field> ActionKeys =
         [Eject, Recover, ExtensionViews, ProtocolVersion, ExecutionVersion, Parameters, Boundary, DeleteBoundary,

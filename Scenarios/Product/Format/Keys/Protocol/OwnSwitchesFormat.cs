@@ -105,11 +105,8 @@ internal static class OwnSwitchesFormat
     }
 
     /// <summary>Switches in one line, for plans.</summary>
-    public static string TextOf(YamlMapping switches) => string.Join(", ", switches.Entries.Select(entry =>
-        $"{entry.Key.Text}: {FlowText.Format(entry.Value)}" + (IsAheadOfFlowGo(entry) ? " (not in flow-go)" : "")));
-
-    private static bool IsAheadOfFlowGo(YamlEntry entry) =>
-        entry.Key.Text is PipelineSwitches.VerifyWhenCertifiedKey && Scalars.Truth.Read(entry.Value);
+    public static string TextOf(YamlMapping switches) =>
+        string.Join(", ", switches.Entries.Select(entry => $"{entry.Key.Text}: {FlowText.Format(entry.Value)}"));
 
     /// <summary>The role that reads a setting. The pipeline has an immutable record per role, and copying a setting
     /// onto itself recreates only the record that holds it.</summary>

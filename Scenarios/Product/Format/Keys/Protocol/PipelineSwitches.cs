@@ -40,7 +40,9 @@ internal static class PipelineSwitches
                 [("exits-again", AfterFork.ExitsAgain), ("refuses-seals", AfterFork.RefusesSeals)]),
             "What a consensus node does when it starts with stored evidence of an execution fork.",
             spec => spec.Sealing.AfterFork,
-            (spec, reaction) => spec with { Sealing = spec.Sealing with { AfterFork = reaction } }),
+            (spec, reaction) => spec with { Sealing = spec.Sealing with { AfterFork = reaction } },
+            gap: SwitchGap("after-fork: refuses-seals", "whose consensus nodes exit again", Role.Consensus,
+                spec => spec.Sealing.AfterFork is AfterFork.RefusesSeals)),
     ];
 
     internal static readonly IReadOnlyList<Setting<PipelineSpec>> OtherSwitches =
@@ -51,7 +53,9 @@ internal static class PipelineSwitches
             {
                 Sealing = spec.Sealing with { DescendantApproval = isOn },
                 Verification = spec.Verification with { DescendantApproval = isOn },
-            }),
+            },
+            gap: SwitchGap("descendant-approval: false", "whose verifiers check each result on its own",
+                Role.Verification, spec => !spec.Sealing.DescendantApproval)),
         Settings.Optional("repeat-all-approval-requests", Applies.Always, Scalars.Truth,
             "Whether every unanswered approval request is repeated, as in flow-go. Slow in a long sealing stall.",
             spec => spec.Sealing.RepeatsAllRequests,
@@ -61,9 +65,11 @@ internal static class PipelineSwitches
             spec => spec.Verification.OwnApprovalSuffices,
             (spec, isOn) => spec with { Verification = spec.Verification with { OwnApprovalSuffices = isOn } }),
         Settings.Optional(VerifyWhenCertifiedKey, Applies.Always, Scalars.Truth,
-            "Not in flow-go: verifiers start on a result once the block that includes it is certified, not finalized.",
+            "Whether verifiers start on a result once the block that includes it is certified, not finalized.",
             spec => spec.Verification.StartsWhenCertified,
-            (spec, isOn) => spec with { Verification = spec.Verification with { StartsWhenCertified = isOn } }),
+            (spec, isOn) => spec with { Verification = spec.Verification with { StartsWhenCertified = isOn } },
+            gap: SwitchGap(VerifyWhenCertifiedKey, "whose verifiers wait for finality", Role.Verification,
+                spec => spec.Verification.StartsWhenCertified)),
         Settings.Optional("ledger", Applies.WithExecutionRestart, Choices.Define("a ledger location",
                 [("in-process", LedgerPlace.InProcess), ("service", LedgerPlace.Service)]),
             "Where an execution node keeps its state; this determines how long a restart takes.",
@@ -135,4 +141,11 @@ internal static class PipelineSwitches
         return new WrittenSwitches(
             spec with { Sealing = spec.Sealing with { EmergencySealing = isOnForAll } }, selector);
     }
+
+    /// <summary>The switches' values that flow-go lacks.</summary>
+    public static IEnumerable<FlowGoGap> Gaps => ForkSwitches.Concat(OtherSwitches).SelectMany(key => key.Field.Gaps);
+
+    /// <summary>The gap of a switch, which any node of the role that reads it may have, with any image.</summary>
+    private static FlowGoGap SwitchGap(string name, string clause, Role reader, Func<PipelineSpec, bool> isOn) =>
+        new(name, clause, run => run.SwitchesOf(reader).Any(isOn));
 }

@@ -37,8 +37,10 @@ internal static class ProtocolFormat
     private static readonly Setting<ProtocolSpec> AccessFailover = Settings.Optional("access-failover", Applies.WithDkg,
         Choices.Define("a failover rule", [("in-order", false), ("alternate", true)]),
         "Which access node a DKG or root QC call takes after two failures: alternate, only the one that worked last "
-        + "and its successor, as in flow-go; or in-order, each in turn, which is hypothetical.",
-        spec => spec.Dkg.Posting.Alternates, WithFailover);
+        + "and its successor, as in flow-go; or in-order, each in turn.",
+        spec => spec.Dkg.Posting.Alternates, WithFailover,
+        gap: new("access-failover: in-order", Clause: null,
+            run => run.Protocol is { Dkg.Posting.Alternates: false } && !OldPlanning.FailsOverInOrder));
 
     internal static readonly IReadOnlyList<Setting<ProtocolSpec>> ScalarSettings =
     [
@@ -57,7 +59,8 @@ internal static class ProtocolFormat
             "When nodes start to drop all messages from an ejected node: at-next-phase, at the next epoch phase, as in "
             + "flow-go; at-seal, once the ejection is finalized; or at-switchover, as before the dynamic protocol "
             + "state.",
-            spec => spec.Ejection, (spec, rule) => spec with { Ejection = rule }),
+            spec => spec.Ejection, (spec, rule) => spec with { Ejection = rule },
+            gap: new("ejection: at-seal", Clause: null, run => run.Protocol?.Ejection is EjectionRule.AtSeal)),
         Settings.Optional("join-phase", Applies.WithJoiners, Choices.Define("an epoch phase",
                 [("at-once", JoinPhase.AtOnce), ("setup", JoinPhase.Setup), ("committed", JoinPhase.Committed)]),
             "The earliest phase of the preceding epoch from which a joining node accepts a snapshot. Epoch fallback "

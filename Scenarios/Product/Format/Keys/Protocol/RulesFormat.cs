@@ -44,7 +44,7 @@ internal static class RulesFormat
         { InReference = "a leader rule, or a mapping" },
         "Leader selection: at random by weight, by 'reputation', which skips failed leaders, or by your own rule.",
         defaultText: FlowGo)
-    { OnWord = Reputation };
+    { OnWord = Reputation, Gaps = [new("rules.leaders", Clause: null, run => run.ChoosesLeaders)] };
 
     private static readonly Setting<Parameters> Leaders = new Setting<Parameters, LeaderRule>(LeadersKey,
         get: parameters => new LeaderRule(
@@ -85,7 +85,7 @@ internal static class RulesFormat
     public static readonly Field<Func<Parameters, Parameters>> Key = new("rules", Applies.Always,
         new Section<Func<Parameters, Parameters>>("consensus rules", TopLevel.Fields(),
             section => parameters => TopLevel.Read(section, parameters)),
-        "Consensus rules that are not in flow-go.");
+        "Experimental consensus rules.");
 
     public static readonly Field<long> FromProtocolVersion = new("from-protocol-version", Applies.Always,
         Scalars.WholeNumberIn(1, 1_000),
@@ -94,7 +94,7 @@ internal static class RulesFormat
     public static readonly Field<Func<Parameters, Parameters>> ImageKey = new(Key.Key, Applies.Always,
         new Section<Func<Parameters, Parameters>>(Key.Shape.Expected, [.. TopLevel.Fields(), FromProtocolVersion],
             section => parameters => ApplyImageRules(section, parameters)),
-        "Consensus rules that are not in flow-go, for the nodes of every role that run this image.");
+        "Experimental consensus rules, for the nodes of every role that run this image.");
 
     /// <summary>
     /// Writes a rule setting into a parameter set's YAML. Reputation's keys are ignored under another leader rule.
@@ -149,7 +149,9 @@ internal static class RulesFormat
     private static Setting<Parameters, T> RuleSetting<T>(string key, KeyCondition applies, YamlShape<T> shape,
         string description, Func<ConsensusRules, T> get, Func<ConsensusRules, T, ConsensusRules> set) =>
         Settings.Optional(key, applies, shape, description, parameters => get(RulesOf(parameters)),
-            (parameters, value) => WithRules(parameters, set(RulesOf(parameters), value)));
+            (parameters, value) => WithRules(parameters, set(RulesOf(parameters), value)),
+            gap: new($"rules.{key}", Clause: null,
+                run => run.AllRules.Any(rules => !Equals(get(rules), get(ConsensusRules.FlowGo)))));
 
     private static LeaderRule ReadLeaderRule(SectionReader section)
     {

@@ -16,14 +16,14 @@ internal static class OrderingFormat
     private static readonly Field<bool> ForgetsBeacons = new("knowledge", Applies.Always,
         Choices.Define("a source of version beacons", [("snapshot", false), ("memory-only", true)]),
         "Under hcu, which version beacons a joining node knows: the latest (snapshot, as in flow-go), or none "
-            + "(memory-only, which is hypothetical).", defaultText: "snapshot")
-    { AppliesToOrderings = true };
+            + "(memory-only).", defaultText: "snapshot")
+    { AppliesToOrderings = true, Gaps = [StrategyFormat.MemoryOnlyGap] };
 
     private static readonly Field<bool> SwapsVerifiers = new(ProcedureFormat.Verifiers.Key, Applies.Always,
         ProcedureFormat.VerifiersShape,
         "Under hcu. like-execution: verification nodes stop at the height. by-operator: as in flow-go they do not "
         + "stop, and their operators swap them while execution pauses.")
-    { DefaultInWords = "the study's 'verifiers'", AppliesToOrderings = true };
+    { DefaultInWords = "the study's 'verifiers'", AppliesToOrderings = true, Gaps = StrategyFormat.Verifiers.Gaps };
 
     public static readonly Field<WrittenOrderings> Key = new("orderings", Applies.Always,
         new EitherShape<WrittenOrderings>(Expected,

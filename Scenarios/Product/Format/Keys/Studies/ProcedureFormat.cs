@@ -59,9 +59,9 @@ internal static class ProcedureFormat
 
     public static readonly Field<bool> Verifiers = new("verifiers", Applies.UnderHcu, VerifiersShape,
         "Under hcu. by-operator: as in flow-go, verification nodes do not stop, and their operators restart them "
-            + "around the height. like-execution: they stop at the height, which needs a change to flow-go. "
-            + "That is the default only with 'max-version', which needs one too.", defaultText: "by-operator")
-    { AppliesToOrderings = true };
+            + "around the height. like-execution: they stop at the height. That is the default only with "
+            + "'max-version'.", defaultText: "by-operator")
+    { AppliesToOrderings = true, Gaps = StrategyFormat.Verifiers.Gaps };
 
     private static readonly SimDuration DefaultEarlyBy = SimDuration.FromSeconds(300);
     private static readonly SimDuration Month = SimDuration.FromSeconds(30 * 86_400);

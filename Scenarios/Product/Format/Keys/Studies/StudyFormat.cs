@@ -26,6 +26,7 @@ internal static class StudyFormat
         "The strategies to compare; each gets its own governance, images and rollout. A spork stops all nodes "
             + "at the time when the others are planned to activate.", defaultText: "[hcu, protocol-version, rolling]")
     {
+        Gaps = [.. StrategyFormat.Kinds.SelectMany(kind => kind.Gaps)],
         Alias = "strategies",
         AppliesToOrderings = true,
         SweepRefusalAdvice = "list them under 'strategies' in 'upgrade-study'",

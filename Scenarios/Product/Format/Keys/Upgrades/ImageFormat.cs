@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using FlowSim.HotStuff;
 using FlowSim.ProtocolState;
 using FlowSim.Scenarios.Reading;
+using FlowSim.Specs;
 using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Format;
@@ -85,14 +86,31 @@ internal static class ImageFormat
 
     internal static readonly Field<long> ForProtocol = new("protocol-version", Applies.Always,
         Scalars.Version(LastVersion), "Applies only to blocks with this protocol state version.",
-        defaultText: "all blocks");
+        defaultText: "all blocks")
+    {
+        // The gap of 'when-ready' includes this one.
+        Gaps = [ConditionGap("protocol-version", "protocol-version",
+            "whose execution does not depend on the protocol version yet",
+            run => run.Upgrade?.Strategy is not WhenReadyUpgrade
+                && HasBehaviour(run, entry => entry.ProtocolVersion is not null))],
+    };
 
     internal static readonly Field<long> ForExecution = new("execution-version", Applies.Always,
-        Scalars.Version(LastVersion), "Applies only to blocks with this execution version.", defaultText: "all blocks");
+        Scalars.Version(LastVersion), "Applies only to blocks with this execution version.", defaultText: "all blocks")
+    {
+        Gaps = [ConditionGap("component-versions", "execution-version",
+            "whose protocol state has a field for that version that nothing reads yet",
+            run => run.Protocol?.Governance
+                .Any(act => act.Call is ContractCall.Emit { Event: ServiceEvent.ExecutionVersionUpgrade }) is true)],
+    };
 
     internal static readonly Field<long> FromHeight = new("from-height", Applies.Always,
         Scalars.WholeNumberIn(1, 1_000_000_000_000), "Applies from this compiled-in height on.",
-        defaultText: "all blocks");
+        defaultText: "all blocks")
+    {
+        Gaps = [ConditionGap("compiled-height", "from-height", "where only access nodes have compiled-in heights",
+            run => HasBehaviour(run, entry => entry.FromHeight is not null))],
+    };
 
     private static readonly ScalarShape<SimDuration> SinceStart =
         Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400));
@@ -110,7 +128,11 @@ internal static class ImageFormat
 
     internal static readonly Field<SemanticVersion> FromVersion = new("from-version", Applies.Always, SoftwareVersion,
         "Applies to blocks for which the version beacon requires this software version or a newer one.",
-        defaultText: "all blocks");
+        defaultText: "all blocks")
+    {
+        Gaps = [ConditionGap("beacon-flag", "from-version", "where no execution rule depends on the beacon yet",
+            run => HasBehaviour(run, entry => entry.FromVersion is not null))],
+    };
 
     /// <summary>The keys that restrict a behaviour to some blocks; each upgrade strategy reads at most one.</summary>
     private static readonly Field[] Conditions = [ForProtocol, ForExecution, FromHeight, FromTime, FromVersion];
@@ -259,6 +281,13 @@ internal static class ImageFormat
         return new WrittenImageBehaviour(behaviour, at.GetWithPosition(BehaviourName), condition,
             at.Node(condition ?? BehaviourName)!.At);
     }
+
+    /// <summary>The gap of a key that restricts a behaviour to some blocks, named after its strategy.</summary>
+    private static FlowGoGap ConditionGap(string strategy, string key, string clause, Func<RunSpec, bool> isUsedBy) =>
+        new(strategy, clause, isUsedBy) { Assumes = [$"each block's rules follow from '{key}'"] };
+
+    private static bool HasBehaviour(RunSpec run, Func<ImageBehaviour, bool> test) =>
+        run.Upgrade?.Images.Any(image => image.Behaviours.Any(test)) is true;
 }
 
 /// <summary>A reference to an image by name.</summary>

@@ -22,9 +22,6 @@ internal enum VersionCap : byte
 /// <c>initial-max-version</c> of the strategy <c>hcu</c>.</summary>
 internal static class MaxVersionFormat
 {
-    /// <summary>Ends a message that begins "Not implemented in flow-go,".</summary>
-    public const string NotInFlowGoClause = "whose version boundaries give only a minimum version";
-
     /// <summary>The keyword that makes the boundary's (or first image's) full version the maximum.</summary>
     public const string Exact = "exact";
 
@@ -42,7 +39,16 @@ internal static class MaxVersionFormat
         "For 'hcu': the highest major and minor version that may execute or verify blocks from this height on, such as "
         + "0.42; true is that of 'version'. Neither excludes patch releases. exact is the whole 'version' without a "
         + $"build suffix such as -arm, so {CostOfExact}. It also caps the blocks below the first boundary, at the "
-        + $"strategy's 'initial-max-version'. Not implemented in flow-go, {NotInFlowGoClause}.", defaultText: "none");
+        + "strategy's 'initial-max-version'.", defaultText: "none")
+    {
+        // Only a strategy with a maximum version has an initial range.
+        Gaps =
+        [
+            new("max-version", "whose version boundaries give only a minimum version",
+                run => run.Upgrade?.Strategy.InitialRange is not null)
+            { Assumes = ["boundaries give a maximum version"] },
+        ],
+    };
 
     public static readonly Field<VersionCap> InStudy = new(BoundaryKey.Key, Applies.UnderHcu,
         new ScalarShape<VersionCap>($"true, false or {Exact}", ParseCap, () => new JsonObject
@@ -51,9 +57,10 @@ internal static class MaxVersionFormat
         }),
         "Under hcu, version boundaries also give a maximum version. A node that is too new for a block stops, and its "
         + "operator runs the old image up to the boundary. true compares the major and minor number; exact also "
-        + $"covers patch releases, but {CostOfExact}. Other strategies ignore it. Not implemented in flow-go.",
+        + $"covers patch releases, but {CostOfExact}. Other strategies ignore it.",
         defaultText: "false")
     {
+        Gaps = BoundaryKey.Gaps,
         Alias = "max-version",
         Label = "Maximum version (not in flow-go)",
         SliderStops = "false true",
@@ -64,8 +71,9 @@ internal static class MaxVersionFormat
     public static readonly Field<string> InitialKey = new("initial-max-version", Applies.Always,
         new ScalarShape<string>($"{Expected}, or {Exact}", ParseMaximum, () => Schema("string", "number")),
         "The highest major and minor version that may execute or verify blocks below the first boundary, from the "
-        + "start of the run; exact is the first image's whole version. Not implemented in flow-go.")
+        + "start of the run; exact is the first image's whole version.")
     {
+        Gaps = BoundaryKey.Gaps,
         DefaultInWords = "the first image's if a boundary has a 'max-version' (exact if the first such boundary is), "
             + "or else none",
     };

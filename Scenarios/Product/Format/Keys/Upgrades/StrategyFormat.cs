@@ -25,10 +25,9 @@ internal sealed record StrategyKind(
     /// </summary>
     public Field? BlockConditionKey { get; init; }
 
-    /// <summary>
-    /// Ends a message that begins "not implemented in flow-go,"; null if flow-go implements the strategy.
-    /// </summary>
-    public string? NotInFlowGoClause { get; init; }
+    /// <summary>What flow-go lacks for the strategy. That is usually the use of its
+    /// <see cref="BlockConditionKey"/>.</summary>
+    public IReadOnlyList<FlowGoGap> Gaps { get => field ?? BlockConditionKey?.Gaps ?? []; init; }
 }
 
 /// <summary>A parsed strategy whose image names are not yet resolved.</summary>
@@ -47,23 +46,53 @@ internal static class StrategyFormat
     private const string StopByFlag = "flag";
     private const string LikeExecution = "like-execution";
 
+    private static readonly RoleStops StopsOfLikeExecution = new(Verification: default(StopRange));
+
+    internal static readonly FlowGoGap MemoryOnlyGap = new("knowledge: memory-only",
+        "whose snapshots carry the latest version beacon",
+        run => run.Upgrade?.Strategy is HeightCoordinatedUpgrade { Learning: BeaconKnowledge.MemoryOnly })
+    { Assumes = ["snapshots lack the version beacon, which is hypothetical"] };
+
     internal static readonly Field<BeaconKnowledge> Knowledge = new("knowledge", Applies.WithSnapshots, Choices.Define(
         "a source of version beacons",
         [("memory-only", BeaconKnowledge.MemoryOnly), ("snapshot", BeaconKnowledge.Snapshot),
             ("protocol-state", BeaconKnowledge.ProtocolState)]),
         "Which version beacons a new node knows: none (memory-only), the latest (snapshot, as in flow-go), or all "
         + "(protocol-state).")
-    { DefaultInWords = "snapshot" };
+    {
+        DefaultInWords = "snapshot",
+        Gaps =
+        [
+            MemoryOnlyGap, new("knowledge: protocol-state", "whose snapshots carry no earlier version beacons",
+                run => run.Upgrade?.Strategy is HeightCoordinatedUpgrade { Learning: BeaconKnowledge.ProtocolState }),
+        ],
+    };
 
     internal static readonly Field<RoleStops> AlsoStop = new("also-stop", Applies.Always, RoleStopsFormat.Section,
-        "Other roles that stop, and how many blocks after the boundary. flow-go supports this only for access nodes, "
-        + "with the switch 'stop-control-enabled'.");
+        "Other roles that stop, and how many blocks after the boundary.")
+    {
+        Gaps =
+        [
+            new("also-stop", "where only execution nodes stop at a boundary, and access nodes with the switch "
+                + "'stop-control-enabled'",
+                run => run.Upgrade?.Strategy is HeightCoordinatedUpgrade { Others: { } stops }
+                    && stops != new RoleStops() && stops != StopsOfLikeExecution),
+        ],
+    };
 
-    private static readonly Field<string> Verifiers = new("verifiers", Applies.Always,
+    internal static readonly Field<string> Verifiers = new("verifiers", Applies.Always,
         Scalars.OneOf("a stop mechanism", ["none", StopByFlag, LikeExecution]),
         "What stops verification nodes: a stop-height flag, or version beacons; like-execution is short for "
         + "'also-stop: { verification: 0 }'.")
-    { DefaultInWords = "none, or like-execution under a maximum version" };
+    {
+        DefaultInWords = "none, or like-execution under a maximum version",
+        Gaps =
+        [
+            new($"verifiers: {LikeExecution}", "whose verification nodes do not stop at a version boundary",
+                run => run.Upgrade?.Strategy is HeightCoordinatedUpgrade hcu && hcu.Others == StopsOfLikeExecution)
+            { Assumes = ["verification nodes stop by themselves"] },
+        ],
+    };
 
     internal static readonly Field<long> StopHeight = new("stop-height", Applies.Always,
         Scalars.WholeNumberIn(1, 1_000_000_000),
@@ -71,7 +100,7 @@ internal static class StrategyFormat
 
     private static readonly StrategyKind Rolling =
         new("rolling", "nodes upgrade without coordination; used if no strategy is given", new RollingUpgrade())
-        { BlockConditionKey = ImageFormat.ForProtocol };
+        { BlockConditionKey = ImageFormat.ForProtocol, Gaps = [] };
 
     private static readonly Field<long> ReadyShare = new("share", Applies.Always, Scalars.Percent,
         "Share of the consensus weight that must be ready.")
@@ -86,7 +115,15 @@ internal static class StrategyFormat
         [("when-known", FlagFlip.WhenKnown), ("at-height", FlagFlip.AtHeight)]),
         "When the new rules apply: when-known, once a node knows that the boundary has passed, as in flow-go's "
         + "code; at-height, from the boundary on, as its comments describe.")
-    { DefaultInWords = "when-known" };
+    {
+        DefaultInWords = "when-known",
+        Gaps =
+        [
+            new("flips: at-height", "which reads only the first entry of the latest beacon",
+                run => run.Upgrade?.Strategy is BeaconFlagUpgrade { Flip: FlagFlip.AtHeight })
+            { Assumes = ["the rules switch at the boundary's height"] },
+        ],
+    };
 
     public static readonly IReadOnlyList<StrategyKind> Kinds =
     [
@@ -95,36 +132,27 @@ internal static class StrategyFormat
             ReadHcu) { Keys = [Knowledge, AlsoStop, Verifiers, StopHeight, MaxVersionFormat.InitialKey] },
         new("protocol-version", "images choose their execution rules by the block's protocol state version",
             new ProtocolVersionUpgrade())
-        {
-            BlockConditionKey = ImageFormat.ForProtocol, NotInFlowGoClause =
-                "whose execution does not depend on the protocol version yet",
-        },
+        { BlockConditionKey = ImageFormat.ForProtocol },
         new("component-versions", "execution has its own version, and only execution and verification nodes stop if "
             + "they do not support it", new ComponentVersionUpgrade())
-        {
-            BlockConditionKey = ImageFormat.ForExecution,
-            NotInFlowGoClause = "whose protocol state has a field for that version that nothing reads yet",
-        },
+        { BlockConditionKey = ImageFormat.ForExecution },
         new("when-ready", "the next protocol version activates when enough consensus nodes signal support for it in "
             + "their blocks", ReadWhenReady)
         {
             Keys = [ReadyShare, ReadyWithinViews], BlockConditionKey = ImageFormat.ForProtocol,
-            NotInFlowGoClause =
-                "whose blocks carry no readiness signal, and whose execution does not depend on the protocol "
-                + "version yet",
+            Gaps =
+            [
+                new("when-ready", "whose blocks carry no readiness signal, and whose execution does not depend on the "
+                    + "protocol version yet", run => run.Upgrade?.Strategy is WhenReadyUpgrade)
+                { Assumes = ["blocks signal readiness", .. ImageFormat.ForProtocol.Gaps[0].Assumes] },
+            ],
         },
         new("beacon-flag", "images contain both old and new rules, and version beacons select between them",
             ReadBeaconFlag)
-        {
-            Keys = [Flips], BlockConditionKey = ImageFormat.FromVersion,
-            NotInFlowGoClause = "where no execution rule depends on the beacon yet",
-        },
+        { Keys = [Flips], BlockConditionKey = ImageFormat.FromVersion },
         new("compiled-height", "the activation height is compiled into the image and is not on the chain",
             new CompiledHeightUpgrade())
-        {
-            BlockConditionKey = ImageFormat.FromHeight, NotInFlowGoClause =
-                "where only access nodes have compiled-in heights",
-        },
+        { BlockConditionKey = ImageFormat.FromHeight },
         new("compiled-time", "the activation time is compiled into the image and compared with each block's "
             + "timestamp, as for EVM forks", new CompiledTimeUpgrade())
         {
@@ -143,8 +171,8 @@ internal static class StrategyFormat
     {
         Field<StrategyKind> name = new("name", Applies.Always,
             Choices.Define("a strategy", [.. kinds.Select(kind => (kind.Name, kind))]),
-            string.Join(' ', kinds.Select(kind => $"{kind.Name}: {kind.Description}"
-                + (kind.NotInFlowGoClause is { } clause ? $" (not implemented in flow-go, {clause})." : "."))), true);
+            string.Join(' ', kinds.Select(kind => $"{kind.Name}: {kind.Description}.")), isRequired: true)
+        { Gaps = [.. kinds.SelectMany(kind => kind.Gaps)] };
         IEnumerable<Field> keys = kinds.SelectMany(kind => kind.Keys).DistinctBy(key => key.Key);
         return new Section<WrittenStrategy>("a strategy", [name, .. keys], section =>
         {

@@ -122,7 +122,7 @@ public sealed class ReadoutTests
         ScenarioResult result =
             SetEvaluation.Evaluate(Judged([P50, P99], [.. TradeOff[..2].Select(runs => runs[..seeds])]));
 
-        string answer = ResultText.Of(result with { SetsWithCustomRules = ["a"] }).Conclusion;
+        string answer = ResultText.Of(result with { SetsNotInFlowGo = ["a"] }).Conclusion;
 
         Assert.That(answer.Split("a (not in flow-go)"), Has.Length.EqualTo(2));
     }

@@ -63,10 +63,7 @@ public sealed class PlanNoteTests
         "  note: within 9 views only about 5 of 7 consensus nodes propose a block, but 6 must signal readiness, so the "
         + "version will rarely activate; write for instance 'within: 18'\n")]
     public void When_enough_are_ready(string within, string notes) => AssertNoted(WithRelease,
-        "strategy: { name: protocol-version }", $"strategy: {{ name: when-ready, share: 80%, {within} }}",
-        notes + "  note: 'when-ready' is not implemented in flow-go, "
-        + "whose blocks carry no readiness signal, and whose execution "
-            + "does not depend on the protocol version yet\n");
+        "strategy: { name: protocol-version }", $"strategy: {{ name: when-ready, share: 80%, {within} }}", notes);
 
     [TestCase("view: 120", "view: 74", "")]
     [TestCase("view: 120", "view: 73", "  note: line 15: the transaction sent at 20s is sealed near view 43, so nodes "
@@ -77,10 +74,7 @@ public sealed class PlanNoteTests
     [TestCase("          protocol-versions: [0, 3]", "          protocol-versions: [0, 3]\n          schema: 1",
         "  note: at 50s execution-001 gets image 'old', which cannot start once 'new' has migrated the database, so "
         + "the node stays offline; to downgrade, use the action 'restore-backup'\n")]
-    public void By_version(string from, string to, string notes) => AssertNoted(WithRelease, from, to,
-        notes + "  note: 'protocol-version' is not implemented in flow-go, "
-        + "whose execution does not depend on the protocol "
-            + "version yet\n");
+    public void By_version(string from, string to, string notes) => AssertNoted(WithRelease, from, to, notes);
 
     /// <summary>Whoever runs it need not have planned it; what is read by machines has nothing of it.</summary>
     [TestCase("run")]
@@ -167,6 +161,8 @@ public sealed class PlanNoteTests
         {
             // These plans are deliberately short. ScriptLengthTests covers that note.
             if (line.StartsWith("  note: the runs end at", StringComparison.Ordinal)) continue;
+            // FlowGoGapTests covers what flow-go lacks.
+            if (line.Contains("is not implemented in flow-go", StringComparison.Ordinal)) continue;
             if (line.StartsWith("  note: ", StringComparison.Ordinal)) noted.Write(line + "\n");
         }
 

@@ -94,7 +94,7 @@ public sealed class FlowGoDefaultTests
     [Test]
     public void Verifiers_that_stop_are_not_in_flow_go() => Assert.That(
         ((string[])["", "verifiers: like-execution"])
-            .Select(study => StrategyRules.FindFeatureNotInFlowGo(Hcu(study)) is null),
+            .Select(study => !FlowGoRules.WarnIfNotInFlowGo(Hcu(study)).Any()),
         Is.EqualTo([true, false]));
 
     [Test]
