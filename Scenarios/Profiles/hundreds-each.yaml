@@ -1,6 +1,6 @@
 # A hypothetical network for scale tests: at least 100 nodes in every role, otherwise like mainnet-2025.
 # Every value is tagged with its origin:
-#   [code]       a default in flow-go at dd885b28462c
+#   [code]       a default in flow-go v0.52.0
 #   [source]     published, with its source
 #   [assumption] not published; plausible, but vary it before drawing conclusions
 # Fitted constants are listed under 'calibration'.

@@ -1,6 +1,6 @@
 # Kept for scenarios that name it. For Flow mainnet in April and May 2023, use mainnet-2023-april.
 # Every value is tagged with its origin:
-#   [code]       a default in flow-go at dd885b28462c, or at the date given
+#   [code]       a default in flow-go v0.52.0, or at the date given
 #   [source]     published, with its source
 #   [assumption] not published; plausible, but vary it before drawing conclusions
 # One constant is fitted; see 'calibration'.

@@ -1,5 +1,5 @@
 # Flow mainnet since the Crescendo upgrade of 2024-09-04. Every value is tagged with its origin:
-#   [code]       a default in flow-go at dd885b28462c
+#   [code]       a default in flow-go v0.52.0
 #   [source]     published, with its source
 #   [assumption] not published; plausible, but vary it before drawing conclusions
 # One constant is fitted; see 'calibration'.

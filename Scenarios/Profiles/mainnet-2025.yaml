@@ -1,5 +1,5 @@
 # Flow mainnet in mid 2025, with transactions from submission to seal. Every value is tagged with its origin:
-#   [code]       a default in flow-go at dd885b28462c
+#   [code]       a default in flow-go v0.52.0
 #   [source]     published, with its source
 #   [assumption] not published; plausible, but vary it before drawing conclusions
 # Fitted constants are listed under 'calibration'.

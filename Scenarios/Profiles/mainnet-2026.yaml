@@ -1,5 +1,5 @@
 # Flow mainnet in mid 2026: gossip, one collection cluster and a ledger service. Every value is tagged with its origin:
-#   [code]       a default in flow-go at dd885b28462c
+#   [code]       a default in flow-go v0.52.0
 #   [source]     published, with its source
 #   [carried]    published for an earlier date, and assumed not to have changed
 #   [assumption] not published; plausible, but vary it before drawing conclusions

@@ -1,5 +1,5 @@
 # Flow testnet in 2026, with transactions and contract-driven epochs. Every value is tagged with its origin:
-#   [code]       a default in flow-go at dd885b28462c
+#   [code]       a default in flow-go v0.52.0
 #   [source]     published, with its source
 #   [assumption] not published; plausible, but vary it before drawing conclusions
 # Fitted constants are listed under 'calibration'.

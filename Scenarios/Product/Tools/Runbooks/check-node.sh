@@ -1,6 +1,6 @@
 #!/bin/sh
 # Tells the state of one flow-go node, from that node alone. It changes nothing. Needs curl and awk.
-# It follows flow-go's source (commit dd885b28), and was tested against mocks. No real node has run it.
+# It follows flow-go's source (v0.52.0), and was tested against mocks. No real node has run it.
 #
 #   sh check-node.sh state ADMIN METRICS [chain-only]
 #     Watches the node for up to a minute. The first word and the exit code are one of:

@@ -168,7 +168,7 @@ internal static class ImageFormat
         Applies.WithVersionControl,
         new ListShape<SemanticVersion>("a list of versions", SoftwareVersion, 1, 100),
         "Versions whose boundaries access nodes with this image ignore when they execute scripts. flow-go has such a "
-        + "compatibility list built in; v0.48.0, v0.50.0 and v0.51.0 were released with their own version on it.");
+        + "compatibility list built in; v0.48.0 and v0.50.0 to v0.52.0 were released with their own version on it.");
 
     internal static readonly Field<ImageCosts> Costs = new("processing", Applies.Always, ImageCosts.Section,
         "Processing times of nodes that run this image: a factor such as 1.5x multiplies the scenario's time, and a "
