@@ -7,7 +7,11 @@ namespace FlowSim.Tests.Released;
 internal static class AnnouncedChanges
 {
     /// <summary>Each matches a file or command, a colon and the change, as a failing test prints them.</summary>
-    private static readonly string[] Patterns = [];
+    private static readonly string[] Patterns =
+    [
+        // An arm's drawback names every mechanism that flow-go lacks, also in scripts.
+        @"\.json: \S*\.drawback: ""\S+[^""]* is not implemented in flow-go",
+    ];
 
     public static bool Has(string change) =>
         Patterns.Any(pattern => Regex.IsMatch(change, pattern, RegexOptions.NonBacktracking));

@@ -27,7 +27,6 @@ internal static class CorrectionsIn0130
 
         // Verifiers that stop are marked as not in flow-go, which replaces the warning verifiers-stop.
         @"result\.json: \S*\.(isInFlowGo|inFlowGo): false instead of true",
-        @"result\.json: \S*\.drawback: ""Drawback of like-execution",
         @"result\.json: \S*\.findings\[\d+\], [\w,+.%-]*verifiers-stop #\d+, is missing",
 
         // The caveats no-reference and loading-counts-as-back are gone.

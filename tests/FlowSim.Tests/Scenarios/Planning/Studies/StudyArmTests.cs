@@ -195,7 +195,7 @@ public sealed class StudyArmTests
         IReadOnlyList<PlannedRun> runs = Runs(Base, Sets("restarts: none", "max-version: true"),
             "sweep: { chunks-affected: [0.02%, 0.01%] }");
         Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.Contains("times of set 's0+chunks-affected=0.01%'")
-            .And.One.Contains("not in flow-go"));
+            .And.One.Contains("With max-version"));
         using StringWriter plan = new();
         PlanText.Write(plan, runs);
         Assert.That(plan.ToString().Split("Values in which the sets differ")[1],
