@@ -1,4 +1,5 @@
 # Does the halt risk from critical chunks agree with direct runs? Eight settings, on separate seeds.
+# Verifiers cause these halts, so all consensus nodes require approvals.
 format: 2
 scenarios:
   - &direct
@@ -6,7 +7,7 @@ scenarios:
     question: How often does sealing halt in direct runs?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 3, access: 1 }
-    pipeline: { workload: { rate: 1.6 } }
+    pipeline: { workload: { rate: 1.6 }, switches: { required-construction-seal-approvals: 1 } }
     seeds: 101..200
     decides: [halted]
     upgrade-study: &study

@@ -9,7 +9,9 @@ scenarios:
     question: How often do nodes diverge in a network of 38 nodes?
     profile: mainnet-2026
     nodes: { consensus: 8, collection: 2, access: 2 }
-    pipeline: &light { workload: { rate: 0.5 } }   # makes 260 nodes affordable
+    pipeline: &light
+      workload: { rate: 0.5 }                      # makes 260 nodes affordable
+      switches: { required-construction-seal-approvals: 1 }   # the study counts diverged verifiers and their halts
     processing: &quick { load-state: 8s }          # with restores this frequent, 10 min would leave few nodes to seal
     seeds: 1..30
     upgrade-study: &study
