@@ -8,6 +8,7 @@ import { Study } from './study.js';
 const LIBRARY = 'Scenarios/Library', STUDIES = `${LIBRARY}/Studies`, EXAMPLES = 'docs/examples';
 const flags = ['--no-oracles'], files = ['changes.csv'];
 const EXPOSURE = ['diverged-per-upgrade', 'exposed-starts', 'diverged-per-exposed-start'];
+const DECEMBER = ['execution-paused', 'sealing-normal-after', 'tx-expired', 'execution-nodes-diverged'];
 
 /** @param {string[]} latencies */
 const byPeriod = (...latencies) =>
@@ -23,11 +24,17 @@ const of = (file, scenarios, options = {}) => scenarios.map(scenario => new Stud
 export const studies = [
   ...of(`${STUDIES}/hundreds.yaml`, ['at-520'], { metrics: ['diverged-run'], facts: ['window'] }),
   ...of('scenarios.yaml', ['upgrade-strategies'], { metrics: ['diverged-run'], facts: ['window'] }),
-  ...of(`${STUDIES}/procedures.yaml`, ['no-emergency'],
-    { metrics: ['execution-paused'], files: ['halt-risk.csv'], facts: ['breakEvens'] }),
-  ...of(`${STUDIES}/procedures.yaml`, ['backlog'], { metrics: ['execution-paused'], files: ['halt-risk.csv'] }),
-  ...of(`${STUDIES}/procedures.yaml`, ['emergency', 'no-approvals', 'early', 'hazards', 'absent', 'windows'],
+  ...of(`${STUDIES}/procedures.yaml`, ['mainnet'], { metrics: ['execution-paused'] }),
+  ...of(`${STUDIES}/procedures.yaml`, ['all-require'], { files: ['halt-risk.csv'], facts: ['breakEvens'] }),
+  ...of(`${STUDIES}/procedures.yaml`, ['backlog'], { files: ['halt-risk.csv'] }),
+  ...of(`${STUDIES}/procedures.yaml`, ['hazards', 'absent', 'windows', 'early', 'early-nodes'],
     { metrics: ['emergency-seals'] }),
+  ...of(`${STUDIES}/procedures.yaml`, ['orderings'], { facts: ['mechanisms'] }),
+  ...of(`${LIBRARY}/december-2026.yaml`, ['december-2026'], { metrics: DECEMBER }),
+  ...of(`${STUDIES}/december-mishaps.yaml`, ['rollback', 'cancel', 'staged', 'expiry', 'others'],
+    { metrics: DECEMBER }),
+  ...of(`${STUDIES}/rule-switches.yaml`, ['flag-when-known', 'executors-not-asked']),
+  ...of(`${STUDIES}/rule-switches.yaml`, ['height-moved'], { repeats: 'all' }),
   ...of('scenarios.yaml', ['limitations'], { facts: ['mechanisms'] }),
   ...of('scenarios.yaml', ['partition']),
   ...of(`${STUDIES}/late-stop.yaml`, ['late-stop-orderings'], { facts: ['mechanisms'] }),
@@ -50,15 +57,12 @@ export const studies = [
   ...of(`${STUDIES}/bug-plans.yaml`, ['long-memory', 'rare', 'every-node-sizes', 'full-change', 'full-start'],
     { metrics: ['execution-nodes-diverged'], repeats: 'none' }),
   ...of(`${STUDIES}/difference.yaml`, ['difference', 'all-require']),
-  ...of(`${STUDIES}/unverified-sealing.yaml`, ['early-nodes', 'flag-when-known', 'executors-not-asked']),
-  ...of(`${STUDIES}/unverified-sealing.yaml`, ['height-moved'], { repeats: 'all' }),
-  ...of(`${STUDIES}/live-approvals.yaml`, ['live-approvals', 'verifiers-lag'], { metrics: ['unverified-seals'] }),
+  ...of(`${STUDIES}/live-approvals.yaml`, ['live-approvals', 'verifiers-lag', 'for-an-hcu'],
+    { metrics: ['unverified-seals'] }),
   ...of(`${STUDIES}/migration.yaml`, ['migration'], { metrics: ['execution-lost'] }),
   ...of(`${LIBRARY}/later-processing.yaml`, ['history-at-height'], { metrics: ['history-wrong'] }),
   ...of(`${LIBRARY}/scripts.yaml`, ['before-the-beacon', 'own-version-passed-over'], { metrics: ['scripts-wrong'] }),
-  ...of('Scenarios/Evidence/Validation/hcu-record.yaml',
-    ['default', 'default-service', 'spread', 'service', 'guide', 'guide-service', 'emergency', 'no-approvals'],
-    { metrics: ['execution-paused'] }),
+  ...of('Scenarios/Evidence/Validation/hcu-record.yaml', ['spread'], { metrics: ['execution-paused'] }),
 
   ...of(`${STUDIES}/no-new-software.yaml`, ['stress', 'flags-alone'], { flags, files }),
   ...of(`${STUDIES}/no-new-software.yaml`, ['consensus-offline', 'collectors-offline'],

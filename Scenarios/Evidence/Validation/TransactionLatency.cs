@@ -34,12 +34,12 @@ internal sealed class TransactionLatency : IPublishedFigures
         "the simulated tail is too long. It grows with the load (see below), so the load or the model may be wrong";
 
     private const string WhyLateSeals = "FlowSim lacks mainnet's fastest seals, for an unknown reason. Seals without "
-        + "approvals may explain them, and node placement the median (see below). Execution and verification times "
+        + "approvals may explain a part, and node placement another (see below). Execution and verification times "
         + "are assumed constants";
 
-    private const string ShareFit = $"in the variant `{NoApprovalsVariant}`, 30 % of the consensus nodes require no "
-        + "approvals. That share has no source: it was chosen from 20, 30, 50 and 100 % on these same probes "
-        + "(onflow/flow-latency-test, April to August 2025). So these rows do not show that mainnet sealed that way";
+    private const string CarriedShare = $"in the variant `{NoApprovalsVariant}`, 11 % of the consensus nodes require "
+        + "no approvals. That share is not fitted: it was reported for December 2026, and is carried to 2025, for "
+        + "which no source gives one. The variant was first tried after the miss was known";
 
     private const string WhyTimeoutsDiffer =
         "the simulated requests never hang, so a match here would be chance. The rows "
@@ -120,7 +120,7 @@ internal sealed class TransactionLatency : IPublishedFigures
     {
         ProbeSample sample = ProbesWithoutTimeouts with { IdPrefix = "no-approvals-" };
         ProbedLatency latency = Sealed with { Name = $"{Sealed.Name} if some nodes require no approvals" };
-        return sample.Compare(latency, runs).Select(finding => finding.AsFit(ShareFit));
+        return sample.Compare(latency, runs, CarriedShare);
     }
 
     private static ValidationResult SealAfterExecution(RunFigures[] runs) => ValidationResult.Of(

@@ -4,40 +4,48 @@
 # several are tried. Each set is named after its share.
 #
 # Scale: mainnet's five execution nodes of February 2026, 12 verification nodes, and just enough other nodes.
-# All scenarios have 0.5 transactions per second.
+# All scenarios have 0.5 transactions per second. As in the profile, one of the four consensus nodes requires no
+# approvals. The scenarios that compare the verifiers' restart times require them on all nodes.
 format: 2
 scenarios:
   # Until 2026-02-13, execution paused for about 8 min. The swap delay stands for that whole pause. All verifiers are
   # back before it ends, so the divergence window can close soon after execution resumes.
-  - &planned
+  - &mainnet
     name: spread
     question: How often does an HCU halt if verifiers restart within 5 min of the height?
     profile: mainnet-2026
     nodes: &nodes { consensus: 4, collection: 1, execution: 5, verification: 12, access: 1 }
-    pipeline: &load { workload: &light { rate: 0.5 } }
+    pipeline: { workload: &light { rate: 0.5 } }
     seeds: 1..36
     divergence-window: 20s..900s
     upgrade-study: &long-pause
       strategies: [hcu]
       verifier-restarts: &spread { before: 5m, after: 5m }
       operators: { swap-delay: 8m }
+    sets: [ &usual { name: 1%, upgrade-study: { change: { chunks-affected: 1% } } } ]
+
+  - &planned
+    <<: *mainnet
+    name: all-require
+    question: How often if all consensus nodes require approvals?
+    pipeline: &approvals { workload: *light, switches: { required-construction-seal-approvals: 1 } }
     sets: &shares
       - &rare { name: 0.01%, upgrade-study: { change: { chunks-affected: 0.01% } } }
       - &some { name: 0.1%, upgrade-study: { change: { chunks-affected: 0.1% } } }
-      - &usual { name: 1%, upgrade-study: { change: { chunks-affected: 1% } } }
+      - *usual
   - <<: *planned
     name: together
-    question: How often if they restart in the last 10 s before it?
+    question: And if verifiers restart in the last 10 s before the height?
     seeds: 1..20
     upgrade-study: { <<: *long-pause, verifier-restarts: { before: 10s, after: 0s } }
     sets: [ *rare, *some, *usual, { name: 10%, upgrade-study: { change: { chunks-affected: 10% } } } ]
 
-  # Since 2026-02-24, a ledger service holds the state and the swap is automatic.
+  # From 2026-02-24 to August 2026, a ledger service held the state and the swap was automatic.
   - name: service
     question: How often if verifiers restart within 5 min of the height, and execution pauses for seconds?
     profile: mainnet-2026
     nodes: *nodes
-    pipeline: *load
+    pipeline: *approvals
     seeds: 1..20
     upgrade-study: { strategies: [hcu], verifier-restarts: *spread, operators: { swap-delay: 0s } }
     sets: [ *usual ]
@@ -52,7 +60,7 @@ scenarios:
     question: And with a study's default swap delay of 20 s?
     profile: mainnet-2026
     nodes: *nodes
-    pipeline: *load
+    pipeline: *approvals
     seeds: 1..36
     upgrade-study: { strategies: [hcu] }
     sets: [ *usual ]
@@ -63,7 +71,7 @@ scenarios:
     question: How often if verifiers restart within 5 min after the height?
     profile: mainnet-2026
     nodes: *nodes
-    pipeline: *load
+    pipeline: *approvals
     seeds: 1..20
     upgrade-study: &by-guide
       <<: *long-pause
@@ -95,28 +103,4 @@ scenarios:
     question: How long does that outage last if operators follow the runbook?
     upgrade-study: { <<: *early, recovery: runbook }
     seeds: 1..32
-    sets: [ *usual ]
-
-  # Mainnet may seal without approvals in two ways (docs/model.md). In either, one consensus node is enough.
-  - <<: *planned
-    name: emergency
-    question: How often does an HCU halt if one consensus node has emergency sealing?
-    pipeline: { workload: *light, switches: { emergency-sealing: &one { role: consensus, count: 1 } } }
-    sets: [ *usual ]
-  - <<: *february
-    name: emergency-early
-    question: And if one execution node is early and one verification node is outdated?
-    pipeline: { workload: *light, switches: { fork-rule: pre-fix, emergency-sealing: *one } }
-    sets: [ *usual ]
-  - <<: *planned
-    name: no-approvals
-    question: How often does an HCU halt if one of four consensus nodes requires no approvals?
-    pipeline:
-      workload: *light
-      node-switches: &no-approvals [ { of: *one, switches: { required-construction-seal-approvals: 0 } } ]
-    sets: [ *usual ]
-  - <<: *february
-    name: no-approvals-early
-    question: And if one execution node is early and one verification node is outdated?
-    pipeline: { workload: *light, switches: { fork-rule: pre-fix }, node-switches: *no-approvals }
     sets: [ *usual ]

@@ -4,6 +4,7 @@ import { generated, written } from '../page.js';
 import { study } from '../studies.js';
 import { bugs } from './bugs.js';
 import { consensus } from './consensus.js';
+import { december } from './december.js';
 import { flags } from './flags.js';
 import { model } from './model.js';
 import { offline } from './offline.js';
@@ -25,7 +26,7 @@ const runbook = generated('docs/examples/next-upgrade-rolling.md', () => {
 /** What fills each page of docs/findings. */
 const topics = {
   hcu: upgrades, rejoining, 'rolling-plan': bugs, 'other-plans': plans, flags, 'new-software': software, sealing,
-  'offline-nodes': offline, consensus,
+  'offline-nodes': offline, consensus, 'december-2026': december,
 };
 
 export const pages = [

@@ -2,7 +2,6 @@
 import { common, minutes, most, outOf, percent, tenths } from '../figures.js';
 import { read } from '../files.js';
 import { study } from '../studies.js';
-import { riskOfGuide } from './upgrades.js';
 
 /** @import { Section } from '../section.js' */
 
@@ -20,36 +19,36 @@ export function validation(pattern) {
 /** @param {string} scenario */
 export const haltsOf = scenario => outOf(study(`hcu-record/${scenario}`).count('halted', '1%'));
 
-/** The simulated and the recorded halts. The validation report must have the same runs.
- * @param {string} scenario
- * @param {string} pause */
-function againstMainnet(scenario, pause) {
-  const halts = haltsOf(scenario);
-  return [pause, halts, ...validation(new RegExp(String.raw`\| ${pause} \| 1% \| ${halts} \(.*?\) \| (\d+ of \d+)`))];
+/** The simulated and the recorded halts in a row of the validation report.
+ * @param {string} id */
+function againstMainnet(id) {
+  const [recorded, share, runs] = validation(new RegExp(
+    String.raw`\| ${id} .*? mainnet, (\d+ of \d+) \| \S+ \| (\S+) \(.*?n=(\d+)\)`));
+  return [`${Math.round(Number(share) * Number(runs))} of ${runs}`, recorded];
 }
 
 /** @param {Section} s */
 function haltRisks(s) {
+  const spread = ['1%', 'Up to 5 min before or after the height', '8 min'];
+  const guide = study('procedures/mainnet'), twoDays = study('two-days-by-operator/two-days-by-operator');
+  const december = study('december-2026/december-2026');
+  const [validated, recorded] = againstMainnet('halts-planned');
   s.table(['Study', 'Changed chunks', 'Verifiers restart', 'Execution pause', 'Runs that halted',
     "Mainnet's halts"], () => [
-    ['The default HCU, with the former pause', '1%', 'Within the swap delay after the height',
-      ...againstMainnet('default', '8 min')],
-    ['The default HCU', '1%', 'The same', ...againstMainnet('default-service', '30 s')],
-    ['Spread restarts', '1%', 'Up to 5 min before or after the height', ...againstMainnet('spread', '8 min')],
-    ["The same, with today's pause", '1%', 'The same', ...againstMainnet('service', '10 s')],
-    ["Flow's guide, with the former pause", '1%', 'Up to 5 min after the height', ...againstMainnet('guide', '8 min')],
-    ["Flow's guide, with today's pause", '1%', 'The same', ...againstMainnet('guide-service', '10 s')],
-    ['[The same, with a higher load](findings/hcu.md#which-upgrade-procedure-loses-the-least-time)', '1%', 'The same',
-      '10 s', `${percent(riskOfGuide())}%, estimated`, 'Not compared'],
+    ['Spread restarts', ...spread, common([haltsOf('spread'), validated]), recorded],
+    ["[Flow's guide](findings/hcu.md#which-upgrade-procedure-loses-the-least-time)", '1%',
+      'Up to 5 min after the height', '10 s', outOf(guide.count('halted', 'guide+chunks-affected=1%')), 'Not compared'],
+    ['[The plan of December 2026](findings/december-2026.md)', '0.01%', '1 or 15 min after the height', '8 min',
+      outOf(december.count('halted')), 'Not published'],
     ['[A two-day upgrade](findings/rejoining.md#how-many-nodes-diverge-in-one-upgrade)', '0.001%',
-      'Up to 10 s after the height', '10 s', outOf(study('two-days-by-operator/two-days-by-operator').count('halted')),
-      'Not compared'],
+      'Up to 10 s after the height', '10 s', outOf(twoDays.count('halted')), 'Not compared'],
+    ['Spread restarts, if all nodes require approvals', ...spread, ...againstMainnet('halts-all-require')],
   ]);
-  s.fill`With such a node, ${common(['emergency', 'no-approvals'].map(haltsOf))} runs halted`;
+  s.claim('no height-coordinated upgrade (HCU) halted',
+    [study('hcu-record/spread'), guide, december, twoDays].every(one => one.never('halted')));
   const [real, simulated] = validation(/\| outage-length .*? \| (\d+) \| (\d+) ±/);
   s.fill`for ${real} min, vs a simulated ${simulated}`;
-  s.given('19 verifiers and 1.6 transactions per second, vs 12 and 0.5', 'with 0.1% of chunks', 'with 1% if',
-    'only 3 comparable');
+  s.given('with 1% of chunks', "mainnet's 11%", 'December 2026', 'allows 0.1%', 'August 2026', 'about 8 min');
 }
 
 /** @param {Section} s */

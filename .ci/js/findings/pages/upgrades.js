@@ -1,32 +1,27 @@
 // The findings on releases that change results.
-import { common, decimals, mean, minutes, outOf, percent, significant, tenths, whole } from '../figures.js';
+import { common, decimals, mean, minutes, outOf, percent, significant, whole } from '../figures.js';
 import { study } from '../studies.js';
 
 /** @import { Section } from '../section.js' */
-/** @import { Study } from '../study.js' */
 
-/** The names of the two kinds of unverified sealing, as scenarios, sets or conditions. */
-export const UNVERIFIED = ['emergency', 'no-approvals'];
 export const HARM = 'halt-or-incorrect-seal', HARMS = ['halted', 'incorrect-seal'];
 const PROCEDURE_NAMES = ["Flow's guide (`guide`)", 'Fast restarts (`at-height`)', 'Drain (`drain`)'];
 const PROCEDURES = ['guide', 'at-height', 'drain'];
-const SHARES = [['0.01%', '0.0001'], ['1%', '0.01'], ['100%', '1']];
+const SHARES = ['0.01%', '1%', '100%'];
 
-const required = study('procedures/no-emergency'), emergency = study('procedures/emergency');
-const noApprovals = study('procedures/no-approvals'), windows = study('procedures/windows');
+const mainnet = study('procedures/mainnet'), required = study('procedures/all-require');
 
 /** @param {string} set
  * @param {string} share */
 const expectedDowntime = (set, share, one = required) =>
   one.figure('halt-risk.csv', { set, metric: 'expected-downtime', 'chunks-affected': share });
 
-export const riskOfGuide = () =>
+const riskOfGuide = () =>
   required.figure('halt-risk.csv', { set: 'guide', metric: 'halt-risk', 'chunks-affected': '0.01' });
 
-/** @param {Study} one
- * @param {string} procedure
+/** @param {string} procedure
  * @param {string} share */
-const downtime = (one, procedure, share) => one.estimate('sealing-lost', `${procedure}+chunks-affected=${share}`);
+const downtime = (procedure, share) => mainnet.estimate('sealing-lost', `${procedure}+chunks-affected=${share}`);
 
 /** The share of changed chunks from which a drain loses less time than fast restarts. */
 export const drainThreshold = () =>
@@ -37,60 +32,34 @@ export const drainThreshold = () =>
 function breakEven() {
   const [low, high] = [0.0001, 0.001];
   const [atLow, atHigh] = [low, high].map(share => expectedDowntime('at-height', String(share)).value);
-  const drain = mean(windows.values('sealing-lost', { set: 'within-10s' }));
+  const drain = mean(study('procedures/windows').values('sealing-lost', { set: 'within-10s' }));
   return low + (high - low) * (drain - atLow) / (atHigh - atLow);
 }
 
-/** @param {Section} s */
-function downtimeTable(s) {
-  const backlog = study('procedures/backlog');
-  /** @param {string} set
-   * @param {string} share */
-  function cell(set, share, one = required) {
-    const lost = expectedDowntime(set, share, one);
-    return `${decimals(lost.value < 600 ? 1 : 0, 1 / 60)(lost)} min`;
-  }
-  s.table(['Changed chunks', ...PROCEDURE_NAMES], () => [
-    ...SHARES.map(([label, share]) => [label, ...PROCEDURES.map(set => cell(set, share))]),
-    ['1%, and execution is 40 s behind at the height', 'not simulated', cell('at-height', '0.01', backlog),
-      cell('drain', '0.01', backlog)],
-  ]);
-  s.fill`from ${required.seeds} runs per procedure, or ${backlog.seeds} in the last row`;
+/** @param {string} set */
+function expectedMinutes(set, one = required) {
+  const lost = expectedDowntime(set, '0.01', one);
+  return decimals(lost.value < 600 ? 1 : 0, 1 / 60)(lost);
 }
 
 /** @param {Section} s */
 function procedures(s) {
-  downtimeTable(s);
-  /** @param {Study} one */
-  const savings = one => SHARES.flatMap(([share]) => ['guide', 'at-height']
-    .map(other => downtime(one, other, share).value - downtime(one, 'drain', share).value));
-  s.claim('stops sealing for about a minute', SHARES.every(([, at]) => minutes(expectedDowntime('drain', at)) === '1'));
-  s.claim('a drain saves little time at best', savings(emergency).every(saved => saved < 60));
-  s.claim('a drain is the slowest procedure', savings(noApprovals).every(saved => saved < 0));
-  s.fill`Execution pauses for ${whole(required.estimate('execution-paused', 'drain'))} s`;
-  s.claim('never paused for over 10 s',
-    ['guide', 'at-height'].every(set => required.never('execution-paused', { set })));
-  s.fill`CI reaches ${tenths(expectedDowntime('drain', '1').high / 60)} min`;
-  s.claim(`none of ${common([emergency.seeds, noApprovals.seeds])} runs per case halted or sealed`,
-    emergency.never(HARM) && noApprovals.never(HARM));
-  const [guide, fast, drain] = PROCEDURES
-    .map(set => whole(mean(emergency.values('emergency-seals', { set: `${set}+chunks-affected=100%` }))));
-  s.fill`left ${guide} seals unverified on average. Fast restarts left ${fast} seals unverified, and a drain left
-    ${drain}`;
-  const [guideStalls, fastStalls] = ['guide', 'at-height']
-    .map(set => outOf(emergency.symptom('sealing-stall', downtime(emergency, set, '100%').set)));
-  s.fill`sealing stalled in ${guideStalls} runs with Flow's guide, and in ${fastStalls} with fast restarts`;
-  s.claim('every run had unverified seals', noApprovals.rows('runs.csv')
-    .every(run => noApprovals.symptom('unverified-seals', run.set).value === noApprovals.seeds));
+  s.table(['Changed chunks', ...PROCEDURE_NAMES], () => [
+    ...SHARES.map(share => [share, ...PROCEDURES.map(set => `${whole(downtime(set, share))} s`)]),
+    ['1%, if all nodes require approvals', ...PROCEDURES.map(set => `${expectedMinutes(set)} min`)],
+  ]);
+  s.claim('do not drain', SHARES.every(share => downtime('guide', share).value < downtime('drain', share).value));
+  s.claim('stops sealing for about a minute', SHARES.every(share => minutes(downtime('drain', share)) === '1'));
+  s.claim(`none of ${mainnet.seeds} runs per case halted or sealed`, mainnet.never(HARM));
+  s.fill`from ${required.seeds} runs. For Flow's guide, that risk is ${percent(riskOfGuide())}%`;
   s.fill`over about ${significant(1, 100)(drainThreshold())}% of chunks`;
-  s.fill`more than about ${significant(1, 100)(drainThreshold())}% of chunks`;
-  s.claim('is faster if the release changes very few', drainThreshold() > 0.0001);
-  s.fill`1% of chunks, the estimated risk of a halt is ${percent(riskOfGuide())}%`;
   s.fill`from about ${significant(1, 100)(breakEven())}%`;
+  const [fast, drain] = ['at-height', 'drain'].map(set => expectedMinutes(set, study('procedures/backlog')));
+  s.fill`they lose ${fast} min at 1% of chunks, and a drain ${drain} min`;
   const outage = common(required.rows('halt-risk.csv').map(row => Number(row['outage [s]'])));
   s.fill`need ${minutes(outage)} min to repair`;
-  s.given('within 5 min', 'within 10 s', 'within 1 min', '5 execution nodes and 19 verifiers', 'takes 10 s',
-    'needs 8 s', '1.6 transactions', "mainnet's 94");
+  s.given('within 5 min', 'within 10 s', 'within 1 min', '40 s behind', '11% on mainnet', 'takes 10 s', 'needs 8 s',
+    '5 execution nodes and 19 verifiers', 'December 2026', 'about 8 min', '1.6 transactions');
 }
 
 /** @param {Section} s */
@@ -105,14 +74,11 @@ function mistakes(s) {
 /** @param {Section} s */
 function earlyNodes(s) {
   const early = study('procedures/early');
-  s.table(['Early execution nodes, of 5', 'Sealing', 'Drains that halted', 'Drains with an incorrect seal'], () => [
-    ['calm', '2', 'Approvals required'], ['four', '4', 'Approvals required'],
-    ['four-emergency', '4', 'Emergency sealing'], ['four-no-approvals', '4', 'No approvals'],
+  s.table(['Early execution nodes, of 5', 'Approvals', 'Drains that halted', 'Drains with an incorrect seal'], () => [
+    ['calm', '2', 'As on mainnet'], ['four', '4', 'As on mainnet'], ['four-all-require', '4', 'Required by all nodes'],
   ].map(([condition, ...labels]) => [...labels, ...HARMS.map(harm => outOf(early.count(harm, 'drain', condition)))]));
-  s.claim('which unverified sealing does not prevent',
-    UNVERIFIED.every(condition => !study('unverified-sealing/early-nodes').never('halted', { condition })));
-  s.claim('turns the halt into an incorrect seal', early.count('halted', 'drain', 'four').value === early.seeds
-    && UNVERIFIED.every(sealing => early.count('incorrect-seal', 'drain', `four-${sealing}`).value === early.seeds));
+  s.claim('Two early nodes can halt', early.count('halted', 'drain').value > 0);
+  s.claim('mainnet seals their incorrect', early.count('incorrect-seal', 'drain', 'four').value === early.seeds);
   s.claim('Fast restarts do not protect', !early.never('halted', { set: 'at-height' }));
   s.given('1% of chunks');
 }
@@ -140,7 +106,9 @@ function mechanismRows() {
 function mechanisms(s) {
   s.table(['', "Today's HCU", 'HCU in which verifiers also stop', 'The same, with a maximum version',
     '`protocol-version`'], mechanismRows);
-  const early = study('unverified-sealing/early-nodes');
+  const verifier = common(study('procedures/orderings').fact('mechanisms')).verification;
+  s.fill`${verifier.unsafe} of a verifier's ${verifier.total} orderings`;
+  const early = study('procedures/early-nodes');
   s.fill`nodes, ${outOf(early.count(HARM, 'hcu'))} runs of today's HCU`;
   s.claim('also protects against nodes', early.never(HARM, { set: 'max-version' }));
   const { unsafe, total } = common(study('late-stop/late-stop-orderings').fact('mechanisms')).execution;
@@ -165,25 +133,21 @@ function liveApprovals(s) {
   s.claim('Taking turns is not enough', lagging.symptom('halt', 'all-in-turn').value > 0);
   s.claim('keep at least one unchanged',
     ['no-change', 'all-but-one'].every(set => lagging.symptom('halt', set).value === 0));
-  s.claim('To prevent a halt from missing', live.symptom('halt', 'all-but-one', 'stall-after').value === 0);
+  const [unchanged, dropped] = ['no-change', 'one-node']
+    .map(set => outOf(study('live-approvals/for-an-hcu').symptom('halt', set)));
+  s.fill`upgrade late, sealing halted in ${unchanged} runs`;
+  s.fill`nodes, it halted in ${dropped}`;
   s.claim('Sealing then resumed in every run', lagging.symptom('halt', 'restored').value === 0);
   s.fill`a stall of up to ${whole(lagging.symptom('sealing-stall', 'restored').size)} s`;
-  s.given('after 1 min');
+  s.given('after 1 min', 'December 2026', 'at least 11%', '5% of chunks');
 }
 
 /** @param {string} scenario */
-function harmsOf(scenario) {
-  const one = study(`unverified-sealing/${scenario}`);
-  const settings = ['calm', ...UNVERIFIED];
-  const halts = settings.map(sealing => outOf(one.count('halted', 'base', sealing)));
-  const sealed = common(settings.map(sealing => one.count('incorrect-seal', 'base', sealing).value));
-  return [...halts, `${sealed} of ${one.seeds}`];
-}
+const harmsOf = scenario => HARMS.map(harm => outOf(study(`rule-switches/${scenario}`).count(harm, 'base')));
 
 /** @param {Section} s */
 function otherFailures(s) {
-  s.table(['If', 'Then', 'Runs that halted with approvals required', 'With emergency sealing', 'With no approvals',
-    'Runs with an incorrect seal, under each setting'], () => [
+  s.table(['If', 'Then', 'Runs that halted', 'Runs with an incorrect seal'], () => [
     ['Nodes do not stop at the height, but each switches its rules once the chain tells it that the height has passed',
       'Execution nodes and verifiers switch at different blocks', ...harmsOf('flag-when-known')],
     ['The height is compiled into the release, and a second release postpones it',
@@ -191,6 +155,8 @@ function otherFailures(s) {
     ['The new rules begin as soon as enough consensus nodes have upgraded',
       'Sealing halts if most execution nodes have not upgraded by then', ...harmsOf('executors-not-asked')],
   ]);
+  s.claim('every run of all three halts', ['flag-when-known', 'height-moved', 'executors-not-asked'].every(name =>
+    study(`rule-switches/${name}`).values('halted', { condition: 'all-require' }).every(halted => halted > 0)));
   const migrations = study('migration/migration');
   const [atHeight, beforehand] = ['hcu', 'rolling'].map(strategy => {
     const [usual, migrating] = ['without', 'with']

@@ -52,7 +52,7 @@ internal sealed class ProbeValidationTests
 
     [TestCase("no-timeouts-told-sealed-p10", "differs")]
     [TestCase("no-timeouts-told-executed-p90", "differs")]
-    [TestCase("no-approvals-told-sealed-p10", "fit")]
+    [TestCase("no-approvals-told-sealed-p10", "differs")]
     [TestCase("told-sealed-p90", "unlike")]
     [TestCase("testnet-calm-told-executed-p90", "differs")]
     [TestCase("testnet-told-sealed-p90", "differs")]
@@ -62,8 +62,8 @@ internal sealed class ProbeValidationTests
     [TestCase("interval-short", "undecided")]
     [TestCase("JOLTEON-20", "unlike")]
     [TestCase("JOLTEON-PAPER-20", "unlike")]
-    [TestCase("halts-planned", "differs")]
-    [TestCase("outage-length", "differs")]
+    [TestCase("halts-all-require", "differs")]
+    [TestCase("outage-length", "undecided")]
     public void The_committed_report_keeps_its_misses_with_their_reasons(string id, string verdict)
     {
         string[] lines = Lines("Evidence", "Validation", "VALIDATION.md");

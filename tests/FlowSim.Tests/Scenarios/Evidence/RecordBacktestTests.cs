@@ -26,10 +26,9 @@ internal sealed class RecordBacktestTests
         Assert.That(SmallSamples.PredictionInterval([1]), Is.Null);
     }
 
-    [TestCase(5, 200, FigureVerdict.Undecided, "at 1% of chunks")]
-    [TestCase(6, 50, FigureVerdict.Differs, "at 0.1% of chunks")]
-    public void The_record_can_reject_a_study_but_not_confirm_it(
-        int halts, double outageMinutes, FigureVerdict verdict, string share)
+    [TestCase(5, 200, FigureVerdict.Undecided)]
+    [TestCase(6, 50, FigureVerdict.Differs)]
+    public void The_record_can_reject_a_study_but_not_confirm_it(int halts, double outageMinutes, FigureVerdict verdict)
     {
         // Even seeds have a fork. The others' outages are of another kind, and must not count.
         RunFigures Of(PlannedRun run) => new(new Dictionary<string, double>()
@@ -45,31 +44,28 @@ internal sealed class RecordBacktestTests
         Assert.That((rows["halts-planned"].Verdict, rows["outage-length"].Verdict), Is.EqualTo((verdict, verdict)));
         Assert.That(rows["outage-length"].Simulated.Value, Is.EqualTo(outageMinutes + 42.5).Within(1e-9));
         Assert.That(rows.Values.Select(row => row.Target.Source), Is.EquivalentTo((string[])[
-            "mainnet, 0 of 32", "mainnet, 1 of 37", "agendas of onflow/flow, mean of 22",
+            "mainnet, 0 of 32", "mainnet, 1 of 37", "mainnet, 0 of 32", "agendas of onflow/flow, mean of 22",
             "agendas of onflow/flow, mean of 5", "mainnet, 2026-02-23"]));
-        Assert.That(rows["halts-all"].Target.Description, Does.EndWith(share));
+        Assert.That(rows["halts-all"].Simulated.Value, Is.EqualTo(halts / 36.0 * 35 / 37).Within(1e-9));
         foreach (string id in (string[])["halts-all", "pause-study-in-process", "pause-study-service"])
             Assert.That(rows[id].Verdict, Is.EqualTo(FigureVerdict.Fit), id);
     }
 
     [Test]
-    public void Each_way_of_sealing_has_its_own_row()
+    public void Halts_that_need_approvals_on_all_nodes_have_their_own_verdict()
     {
         static RunFigures Of(PlannedRun run) => new(new Dictionary<string, double>()
         {
-            ["halted"] = run.Key.Scenario is "spread" ? 1 : 0,
+            ["halted"] = run.Key.Scenario is "all-require" ? 1 : 0,
             ["execution-pause"] = 10,
-            ["execution-forks"] = run.Key.Scenario is "no-approvals-early" ? 2 : 0,
-            [run.Key.Scenario is "emergency" ? "emergency-seals" : "unverified-seals"] =
-                run.Key.Scenario switch { "emergency" => 1, "no-approvals" => 100, _ => 0 },
+            ["execution-forks"] = 0,
         });
-        FamilyResult result = RecordBacktest.Compare([.. Planned.GroupBy(run => (run.Key.Scenario, run.Key.Set), Of)
-            .Select(runs => new BacktestArm(runs.Key.Scenario, runs.Key.Set, [.. runs]))]);
-        Assert.That(result.Notes, Is.SupersetOf((string[])[
-            "| none | flow-go's defaults | 36 of 36 (90 to 100 %) | 0 | 0 | 0 | rejects |",
-            "| none | one node has emergency sealing | 0 of 36 (0 to 10 %) | 0 | 36 | 0 | allows |",
-            "| none | one node requires no approvals | 0 of 36 (0 to 10 %) | 0 | 3,600 | 0 | allows |",
-            "| as above | one node requires no approvals | 0 of 16 (0 to 21 %) | 16 | 0 | 0 | cannot test |"]));
+        var rows = RecordBacktest.Compare([.. Planned.GroupBy(run => (run.Key.Scenario, run.Key.Set), Of)
+                .Select(runs => new BacktestArm(runs.Key.Scenario, runs.Key.Set, [.. runs]))])
+            .Findings.ToDictionary(finding => finding.Target.Id);
+        (ValidationResult reported, ValidationResult required) = (rows["halts-planned"], rows["halts-all-require"]);
+        Assert.That((reported.Verdict, required.Verdict), Is.EqualTo((FigureVerdict.Undecided, FigureVerdict.Differs)));
+        Assert.That(required.Quantity, Is.Not.EqualTo(reported.Quantity));
     }
 
     [Test]
