@@ -3,6 +3,7 @@ import { inTotal, mean, minutes, outOf, whole } from '../figures.js';
 import { study } from '../studies.js';
 import { HARM } from './upgrades.js';
 
+/** @import { Fillers } from '../page.js' */
 /** @import { Section } from '../section.js' */
 /** @import { Study } from '../study.js' */
 
@@ -61,6 +62,7 @@ function flaws(s) {
     '1.6 transactions');
 }
 
+/** @type {Fillers} */
 export const december = {
   "Flow's plan for December 2026": s => s.given('December 2026', '10 December'),
   'Where does the plan of December 2026 fail?': flaws,
