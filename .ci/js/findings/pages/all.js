@@ -32,7 +32,10 @@ const topics = {
 export const pages = [
   written('README.md', readme),
   written('docs/findings.md', {
-    'Releases that change results': s => s.fill`about ${significant(1, 100)(drainThreshold())}% of chunks`,
+    'Releases that change results': s => {
+      s.fill`about ${significant(1, 100)(drainThreshold())}% of chunks`;
+      s.given('December 2026');
+    },
     'Lower latency with new software': s => s.given('While 25%'),
     'Late and offline consensus nodes': s => s.given('at most 15%', 'or 10%'),
     'How to read a finding': s => s.given('95% confidence', '99th'),

@@ -37,7 +37,7 @@ function divergence(s) {
 function findings(s) {
   s.fill`become final ${percent(gainOf(study('no-new-software/flags-alone'), 'three-flags'))}% sooner`;
   s.fill`raise that to ${percent(gainOf(study('no-new-software/stress'), 'three-flags', 'calm'))}%`;
-  s.given('Waiting 5 min', 'assumed 10 ms');
+  s.given('December 2026', 'Waiting 5 min', 'assumed 10 ms');
 }
 
 /** @param {Section} s */

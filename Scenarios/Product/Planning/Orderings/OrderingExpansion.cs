@@ -11,7 +11,9 @@ namespace FlowSim.Scenarios.Planning;
 internal static class OrderingExpansion
 {
     private static readonly string[] AllowedScenarioKeys =
-        ["name", "question", "tags", "profile", "seeds", "sets", "upgrade-study", "upgrade"];
+        ["name", "question", "tags", "profile", "seeds", "sets", "upgrade-study", "upgrade", "pipeline"];
+
+    private static readonly string[] ApprovalsPath = ["pipeline", "switches", ApprovalsFormat.RequiredKey];
 
     /// <summary>
     /// The grid rows simulated for every strategy: the orders of upgrade events, <c>as-planned</c> and
@@ -46,6 +48,9 @@ internal static class OrderingExpansion
     {
         YamlMapping written = scenario.Source!;
         RejectOtherKeys(written, AllowedScenarioKeys);
+        // Of the fixed network, only the approvals can be chosen, as they decide which chunks a verifier still checks.
+        for (int depth = 1; depth < ApprovalsPath.Length; depth++)
+            RejectOtherKeys(ValueAt(written, ApprovalsPath[..depth]), [ApprovalsPath[depth]]);
         foreach (YamlNode set in written.Find("sets")?.ItemsOrSelf ?? [])
             RejectOtherKeys(set, ["name", SetFormat.Description.Key, StudyFormat.InSet.Key]);
         (string Name, OrderingArm Arm, WrittenSet Set)[] arms =
@@ -56,6 +61,7 @@ internal static class OrderingExpansion
         YamlMapping keys =
             OrderingGrid.ScenarioKeys(arms.Select(arm => OrderingGrid.Strategy(arm.Name, arm.Arm)), Cases);
         keys = keys.With("grid", ((YamlMapping)keys.Find("grid")!).With("scoreboard", PlanCriteria.Scoreboard));
+        if (ValueAt(written, ApprovalsPath) is { } approvals) keys = keys.Put(approvals, ApprovalsPath);
         if (OldPlanning.RestoresWithoutLoading)
             keys = keys.With("processing", ((YamlMapping)keys.Find("processing")!).With("load-state", null));
         YamlMapping expanded = written.With(StudyFormat.Key.Key, null).With("sets", null).With("upgrade", null)
@@ -83,6 +89,9 @@ internal static class OrderingExpansion
             .Select(number => Scalars.GeneratedName(number == 1 ? name : Invariant($"{name} ({number})")))
             .First(usedNames.Add);
     }
+
+    private static YamlNode? ValueAt(YamlMapping keys, string[] path) =>
+        KeyPath.Values(keys, string.Join('.', path)).FirstOrDefault();
 
     private static IEnumerable<(string, OrderingArm, WrittenSet)> ArmsOf(WrittenScenario scenario, WrittenSet set)
     {

@@ -57,6 +57,23 @@ public sealed class UsualApprovalsTests
             Is.All.Zero);
     }
 
+    [TestCase("", 1), TestCase(AllRequire, 0)]
+    public void Orderings_take_the_approvals_but_no_other_switch(string keys, int expected)
+    {
+        const string Study = """
+            format: 2
+            scenarios:
+              - name: orderings
+                question: Which are unsafe?
+                profile: mainnet-2026
+                seeds: [1]
+                upgrade-study: { strategies: [hcu], orderings: all }
+            """;
+        Assert.That(Approvals(Plan.Of(Written.Load($"{Study}\n    {keys}"))[0]).Count(0), Is.EqualTo(expected));
+        Assert.That(() => Written.Load($"{Study}\n    pipeline: {{ switches: {{ chunk-workers: 1 }} }}"),
+            Throws.InstanceOf<ScenarioException>().With.Message.Contain("'chunk-workers' does not apply"));
+    }
+
     [TestCase("mainnet-2025", "approvals=none-on-some-nodes", 0, 1)]
     [TestCase("mainnet-2026", "approvals=all-require", 1, 0)]
     public void The_variant_has_the_other_setting(string profile, string variant, int asAssumed, int varied)
