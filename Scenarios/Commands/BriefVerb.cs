@@ -109,7 +109,8 @@ internal static class BriefVerb
         };
         Option<string> profile = new("--profile")
         {
-            Description = "The built-in network profile.",
+            Description = "The built-in network profile. It also says whether all consensus nodes require approvals; "
+                + "in mainnet-2026 some do not.",
             DefaultValueFactory = _ => "mainnet-2025",
         };
         Option<string?> seeds = new("--seeds")
@@ -121,7 +122,7 @@ internal static class BriefVerb
         Command verb = new("brief", """
             Write an upgrade runbook for node operators, from your node list.
             Simulates the upgrade, and reports its impact and what to check beforehand. With hcu, it compares
-            procedures and prescribes the best. Cached runs are reused.
+            procedures if seals need approvals, and prescribes the best. Cached runs are reused.
             """)
         {
             nodes, to, from, strategy, window, at, height, protocol, announced, contact, epochEnds, snapshot, profile,

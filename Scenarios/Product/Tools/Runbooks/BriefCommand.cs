@@ -56,7 +56,7 @@ internal sealed class BriefCommand(
             return ExitCode.Ok;
         }
 
-        bool comparesProcedures = upgrade is { Strategy: ByHeight, ChosenTiming: null };
+        bool comparesProcedures = upgrade is { Strategy: ByHeight, FixedTiming: null };
         string draftPageName = HasFinishedPage(folder, file) ? DraftPage : RunbookPage;
         Sheet draft = new BriefSheet(upgrade with { IsTimingUndecided = comparesProcedures }, outcomes: []).Make();
         progress.Write($"Draft, until the simulation has finished: {folder.Write(file, draft, draftPageName)}\n");

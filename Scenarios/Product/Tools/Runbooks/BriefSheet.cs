@@ -83,7 +83,7 @@ internal sealed class BriefSheet(RunbookRequest request, IReadOnlyList<RunbookRe
                 Headlines.DescribeDowntime(request, outcomes, verdict.Risk?.Chance ?? 0));
         if (new RunSections(request, outcomes).BugSummary is { Length: > 0 } bugs) yield return ("With a bug", bugs);
         foreach ((string, string) line in StopText.DescribeRepairCost(request)) yield return line;
-        if (request.Drains) yield return (Headlines.IncorrectSealLabel, Headlines.DrainTradeOff);
+        foreach ((string, string) line in Headlines.DescribeSealing(request)) yield return line;
         if ((preparations.RepairInDkgWarning ?? preparations.RestartsInDkgWarning) is { } warning)
             yield return ("Timing", warning);
         foreach ((string, string) line in Headlines.DescribeUpgradedNodes(plan)) yield return line;

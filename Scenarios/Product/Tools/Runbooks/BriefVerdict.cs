@@ -40,7 +40,8 @@ internal sealed class BriefVerdict(RunbookRequest request, IReadOnlyList<Runbook
     {
         get
         {
-            string advice = request.Strategy is ByHeight && !request.Timing.Drains ? "; try --procedure drain" : "";
+            string advice = request is { Strategy: ByHeight, Drains: false, RequiresApprovals: true }
+                ? "; try --procedure drain" : "";
             string halts = PlannedOutcome.StuckRunCount == 0 ? ""
                 : $"Warning: this plan halted in {HaltRisk.FormatRuns(PlannedOutcome.StuckRate)}{advice}. ";
             if (request.Strategy is NodeByNode && PlannedOutcome.StoppedRolloutCount > 0)

@@ -46,8 +46,7 @@ internal sealed partial class ByHeight() : StrategyRunbook("hcu", "the height")
     [
         "Assumed: a script restarts a stopped execution node with the new version, and a ledger service keeps its "
             + "state. Mainnet's four HCUs since February 2026 worked this way, and paused execution for 8 s each.",
-        "Assumed: a verification or access node is offline for 10 s when it restarts. In a drain, reports and the "
-            + "coordinator's signal take no time; each delay adds to the pause.",
+        "Assumed: a verification or access node is offline for 10 s when it restarts.",
         "Assumed: a rollback reaches any height. The times of recoveries exclude restoring a backup.",
     ];
 
@@ -191,7 +190,7 @@ internal sealed partial class ByHeight() : StrategyRunbook("hcu", "the height")
         };
         if (request.Timing.Drains) upgrade = WithDrain();
         // Spread restarts have begun before this backlog forms, so it is too late for a drain.
-        bool switchesToDrain = request.Timing is { IsScripted: true, Drains: false };
+        bool switchesToDrain = request is { RequiresApprovals: true, Timing: { IsScripted: true, Drains: false } };
         var planned = RunbookScenario.AsPlanned(upgrade,
             heightTime + SimDuration.Max(HalfWindow(request), plan.End) + plan.TimeAfterWindow + TimeAfterLastChange);
         IGrouping<string, NodeSpec> largestOperator = request.Inventory.NodesOf(Role.Execution)
@@ -222,7 +221,7 @@ internal sealed partial class ByHeight() : StrategyRunbook("hcu", "the height")
             planned.Variant("too-early",
                 $"If {largestOperator.Key} upgrades its execution nodes {Words.Time(HalfWindow(request))} too early",
                 WithEarlyNodes(request, upgrade, largestOperator)),
-            .. request.Timing.Drains ? [SharedBug()] : (RunbookScenario[])[],
+            .. request.Timing.Drains || !request.RequiresApprovals ? [SharedBug()] : (RunbookScenario[])[],
             // Keep the run short: unsealed blocks make each further minute slower to simulate.
             (planned with { Length = heightTime + TimeAfterLastChange }).Variant("bug",
                 $"If {request.Inventory.Target} has a bug, and executes 1 chunk in 500 non-deterministically",

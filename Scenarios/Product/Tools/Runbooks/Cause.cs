@@ -28,6 +28,9 @@ internal abstract class Cause(string name)
     /// <summary>Whether this cause can occur under the given strategy.</summary>
     public virtual bool Threatens(StrategyRunbook strategy) => true;
 
+    /// <summary>Whether the runbook lists this cause even if no run showed it.</summary>
+    public virtual bool IsListedIn(RunbookRequest request) => Threatens(request.Strategy);
+
     /// <summary>
     /// The node processes that are responsible for this cause in a run; empty if the cause did not occur.
     /// </summary>
@@ -95,13 +98,18 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     public override bool Threatens(StrategyRunbook strategy) =>
         strategy is ByHeight or (NodeByNode and not AfterHeight);
 
+    /// <summary>Where sealing does not wait for verifiers, their faults near an HCU's height need no repair. In a
+    /// rollout they still reveal a bug.</summary>
+    public override bool IsListedIn(RunbookRequest request) =>
+        request.RequiresApprovals ? Threatens(request.Strategy) : RepairSteps.IsRolling(request);
+
     /// <summary>
     /// The verifiers to blame: those that rejected the lowest block that has enough rejections to halt sealing. Without
-    /// such a block, all verifiers with an incorrect result.
+    /// such a block, all verifiers with an incorrect result. None if the run's seals did not wait for them.
     /// </summary>
     public override IReadOnlyList<ProcessStart> FindResponsible(Measurement run)
     {
-        if (run[MissingApproval.Kind.Name] is not > 0) return [];
+        if (run.UsualShareWithoutApprovals > 0 || run[MissingApproval.Kind.Name] is not > 0) return [];
         ProcessStart[] diverged =
             [.. run.Starts.Where(start => start is { HasDiverged: true, Role: Role.Verification })];
         ProcessStart[][] rejectersByBlock =
@@ -129,9 +137,10 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     private string RemedyInRollout(RunbookRequest request) =>
         $"Stop the rollout. If only nodes on {request.Suspicion.Faulty} reject chunks, it has a bug: give the "
             + $"verification nodes {request.VersionAfterRepair}. While sealing is live: "
-            + $"{RepairSteps.ListStepNamesWhileSealing(Diagnosis)}. After a stall: "
-            + $"{RepairSteps.ListStepNames(Diagnosis)}. If other "
-            + "verification nodes reject chunks too, suspect the execution nodes, and repair as after DIVERGED.";
+            + $"{RepairSteps.ListStepNamesWhileSealing(Diagnosis)}. "
+            + (request.RequiresApprovals ? $"After a stall: {RepairSteps.ListStepNames(Diagnosis)}. " : "")
+            + "If other verification nodes reject chunks too, suspect the execution nodes, and repair as after "
+            + "DIVERGED.";
 
     private string RemedyInHcu(RunbookRequest request) => "Do not roll back the upgrade. A block needs "
         + $"{request.Inventory.Target} from the height on, and {request.Plan.PreviousVersion} before it."
@@ -161,8 +170,8 @@ internal sealed class OutdatedNodes() : Cause("outdated-nodes")
         { Drains: true } => $"{HeightSteps.LostStopAdvice(request.Plan)} After the signal, start it with "
             + $"{request.Inventory.Target}, without that flag. "
             + $"Start access nodes with {request.Inventory.Target} at once.",
-        { Strategy: ByHeight } => $"Start them with {request.Inventory.Target}, and also any that stop later. If the "
-            + "coordinator has ordered a drain, execution nodes get it only with the signal.",
+        { Strategy: ByHeight, MayDrain: true } => $"Start them with {request.Inventory.Target}, and also any that stop "
+            + "later. If the coordinator has ordered a drain, execution nodes get it only with the signal.",
         _ => $"Start them with {request.Inventory.Target}, and also any that stop later.",
     }) + RepairSteps.StepsSentence(Diagnosis);
 }

@@ -28,8 +28,9 @@ internal static class ChangeSteps
             Command: null, Expected: "All of that is sealed. For a move, the coordinator sends a new runbook.",
             Otherwise: "Keep to the plan.");
         yield return new("Call off the restarts", "all operators, verification first",
-            $"End {NodeScripts.WatchScript} and any other restart script: a restart at the old height can halt "
-                + $"sealing. If you have already upgraded a node, return it to {plan.PreviousVersion}."
+            $"End {NodeScripts.WatchScript} and any other restart script"
+                + (request.RequiresApprovals ? ": a restart at the old height can halt sealing" : "")
+                + $". If you have already upgraded a node, return it to {plan.PreviousVersion}."
                 + (alreadyUpgradedVerifiers.Length > 0
                     ? " If it is cancelled, also return "
                         + $"{Words.List(alreadyUpgradedVerifiers, alreadyUpgradedVerifiers.Length)}." : "")

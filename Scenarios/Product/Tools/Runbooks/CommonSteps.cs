@@ -107,7 +107,7 @@ internal static class CommonSteps
             "SAVED.", "A node that runs without --admin-addr has none. For any other node, call.");
         if (BacksUp(request))
         {
-            yield return CallBackup(request.RestartRule);
+            yield return CallBackup(request);
             yield return Backup;
         }
 
@@ -128,16 +128,19 @@ internal static class CommonSteps
             $"your node's version and for {request.Inventory.Target}",
             "Do not begin: a repair would have to wait for it.");
 
-    private static SheetStep CallBackup(RestartRule rule) => new("Call each backup", Actor.Coordinator,
-        $"{StopText.Condition(rule, Role.Execution)} {StopText.Condition(rule, Role.Verification)} So first have the "
+    private static SheetStep CallBackup(RunbookRequest request) => new("Call each backup", Actor.Coordinator,
+        $"{StopText.Condition(request.RestartRule, Role.Execution)} "
+            + $"{StopText.Condition(request.RestartRule, Role.Verification)} So first have the "
             + "role's other nodes checked. A node without --admin-addr counts if its metric "
             + "execution_runtime_last_executed_block_height or verification_verifier_result_approvals_total rises. "
             + "That does not show whether it has diverged or rejects chunks, so back up such nodes first.",
         null, "Enough other nodes work.",
-        "The node does not stop, as sealing could stall for the whole copy. If another execution node cannot return, "
-            + "write the runbook again without it: the verdict then states any cost. A verification node that cannot "
-            + "return is still assigned chunks, so each other one's backup can stall sealing for the whole copy. "
-            + "Announce those stalls, or postpone the upgrade.");
+        $"{(request.RequiresApprovals ? "The" : "An execution")} node does not stop, as sealing could stall for the "
+            + "whole copy. If another execution node cannot return, write the runbook again without it: the verdict "
+            + "then states any cost. " + (request.RequiresApprovals
+                ? "A verification node that cannot return is still assigned chunks, so each other one's backup can "
+                    + "stall sealing for the whole copy. Announce those stalls, or postpone the upgrade."
+                : "A verification node may stop all the same, but some chunks then go unchecked."));
 
     private static SheetStep FindBackup(FleetSchedule plan) => new("Find your backup",
         "execution and verification operators",

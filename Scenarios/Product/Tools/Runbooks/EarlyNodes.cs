@@ -39,10 +39,10 @@ internal static class EarlyNodes
     }
 
     /// <summary>The verification nodes' batches with their total length; none if too few nodes are early to be all of a
-    /// chunk's verifiers.</summary>
+    /// chunk's verifiers, or if sealing does not wait for them.</summary>
     private static IEnumerable<(RestartBatches, SimDuration)> VerifierBatches(RunbookRequest request) =>
         from batches in RestartBatches.ByRole(AlreadyUpgraded(request, Role.Verification), request.RestartRule)
-        where batches.Nodes.Count >= Preparations.VerifiersPerChunk
+        where request.RequiresApprovals && batches.Nodes.Count >= Preparations.VerifiersPerChunk
         select (batches, RollingTimes.CeilingToMinutes(batches.LengthWith(RestartTimes.DefaultDowntime)));
 
     private static IEnumerable<NodeSpec> AlreadyUpgraded(RunbookRequest request, Role role) =>

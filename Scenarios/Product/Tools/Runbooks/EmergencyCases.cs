@@ -26,17 +26,11 @@ internal static class EmergencyCases
         (AllEarlyCase, "If it changes every chunk, and all execution nodes start it too early"),
     ];
 
-    /// <summary>A note on whether the runs have emergency sealing, and on how to see whether the real network
-    /// has.</summary>
-    public static string DescribeAssumption(RunbookRequest request) =>
-        $"Assumed: {(request.EmergencySealing is true ? "one" : "no")} consensus node runs with "
-            + $"--emergency-sealing-active, and all require approvals. If {NodeScripts.CheckScript} shows 'seals "
-            + "without approvals' rising, verifiers can neither halt sealing nor prevent an incorrect seal.";
-
-    /// <summary>The scenarios beside the plan's own. None if emergency sealing is known to be off.</summary>
+    /// <summary>The scenarios beside the plan's own. None if emergency sealing is known to be off, or if some nodes
+    /// seal without approvals anyway.</summary>
     public static IEnumerable<RunbookScenario> Rehearsals(RunbookRequest request)
     {
-        if (request is not { Strategy: ByHeight, EmergencySealing: not false }) return [];
+        if (request is not { Strategy: ByHeight, EmergencySealing: not false, RequiresApprovals: true }) return [];
         RunbookScenario everyChunk =
             request.Strategy.Rehearsals(request with { ChunksAffected = StudyFormat.OneInMillionths })[0];
         RunbookScenario asPlanned = request.Strategy.Rehearsals(request)[0];
@@ -63,6 +57,7 @@ internal static class EmergencyCases
     public static IEnumerable<SheetPart> Section(RunbookRequest request,
         IReadOnlyDictionary<string, RunbookResult> outcomes)
     {
+        if (!request.RequiresApprovals) yield break;
         bool isOn = request.EmergencySealing is true;
         if (outcomes.GetValueOrDefault(isOn ? AsPlannedCase : AsPlannedCase + EmergencySuffix) is not { } planned
             || outcomes.GetValueOrDefault(isOn ? AllEarlyCase : AllEarlyCase

@@ -18,7 +18,7 @@ internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<Runboo
         List<SheetPart> sections = [.. new RunSections(request, outcomes).All];
         if (request.HasNodeSteps) sections.Add(RepairSection());
         sections.AddRange(EmergencyCases.Section(request, outcomesByName));
-        if (request is { Comparison: { } compared, ChosenTiming: null }) sections.Add(compared.Section);
+        if (request is { Comparison: { } compared, FixedTiming: null }) sections.Add(compared.Section);
         return new Sheet($"{BriefSheet.TitleOf(request)}: the evidence", verdict, sections, [.. Assumptions()]);
     }
 
@@ -51,18 +51,29 @@ internal sealed class EvidenceSheet(RunbookRequest request, IReadOnlyList<Runboo
         foreach (string assumption in request.Strategy.Assumed) yield return assumption;
         if (request.Strategy is ByHeight)
         {
+            if (request.MayDrain)
+                yield return "Assumed: in a drain, reports and the coordinator's signal take no time; each delay adds "
+                    + "to the pause.";
             yield return DescribeChangedShare(request);
-            yield return $"Assumed: {request.TransactionRate} transactions per second. A higher load makes more "
-                + "chunks, and so more halts.";
+            yield return $"Assumed: {request.TransactionRate} transactions per second."
+                + (request.RequiresApprovals ? " A higher load makes more chunks, and so more halts." : "");
         }
 
-        yield return EmergencyCases.DescribeAssumption(request);
+        yield return DescribeSealing();
         yield return "Backups are not simulated. In a simulated repair, all consensus nodes clear the fork together; "
             + "restarting them in batches takes longer.";
         if (request is { Strategy: ByHeight, ChosenTiming.Name: var chosen })
             yield return $"The procedure '{chosen}' was set with --procedure, and not compared with others.";
+        else if (request is { Strategy: ByHeight, RequiresApprovals: false })
+            yield return "No procedures were compared, because sealing does not wait for the verification nodes.";
         if (request.Comparison is { } compared) yield return compared.Assumptions;
     }
+
+    private string DescribeSealing() => $"Assumed, as in the profile {request.Profile}: "
+        + (request.RequiresApprovals ? "all consensus nodes require approvals."
+            : $"{ProcedureComparison.FormatMillionths(request.ShareWithoutApprovals)} of the consensus nodes, and at "
+                + "least one, require no approvals.")
+        + $" {(request.EmergencySealing is true ? "One" : "No")} consensus node runs with --emergency-sealing-active.";
 
     public static string DescribeChangedShare(RunbookRequest request) =>
         request.ReplaySummary is { } measured ? $"{measured} Simulated: {request.ChangeText}."

@@ -28,7 +28,7 @@ internal sealed record FailureCause(Cause Cause, IReadOnlyList<(RunbookScenario 
             .ToLookup(entry => CauseOf(entry.Run, request));
         return
         [
-            .. Cause.All.Reverse().Where(cause => cause.Threatens(request.Strategy) || byCause.Contains(cause))
+            .. Cause.All.Reverse().Where(cause => cause.IsListedIn(request) || byCause.Contains(cause))
                 .Select(cause => new FailureCause(cause, [.. byCause[cause]])),
         ];
     }

@@ -9,11 +9,31 @@ internal static class Headlines
     public const string DowntimeLabel = "Expected downtime", IncorrectSealLabel = "Risk of incorrect seals";
 
     /// <summary>What a drain (execution nodes wait at the height while verifiers upgrade) costs if the release has a
-    /// bug (Library/Studies/bug-plans.yaml). Every page that prescribes a drain includes this text.</summary>
+    /// bug (Library/Studies/bug-plans.yaml), where all consensus nodes require approvals.</summary>
     public const string DrainTradeOff =
         "If the release has a bug that verifiers share, incorrect results are sealed for "
         + "good, without an alarm, because a drain leaves no old verifier to reject them. Flow's guide halts in some "
         + "of these cases instead. So first replay sealed blocks with the release, and explain every mismatch.";
+
+    /// <summary>What protects a network in which some consensus nodes require no approvals.</summary>
+    public const string UnverifiedSealing =
+        "Some consensus nodes require no approvals, so verifiers can neither halt sealing nor stop an incorrect seal. "
+        + "An incorrect result that all execution nodes, or all but one, share is sealed for good. So first replay "
+        + "sealed blocks with the release, and explain every mismatch.";
+
+    /// <summary>Why an HCU can seal an incorrect result, and whether its drain is of use; empty if old verifiers may
+    /// stop such a seal.</summary>
+    public static IEnumerable<(string Name, string Text)> DescribeSealing(RunbookRequest request) => request switch
+    {
+        { Drains: true, RequiresApprovals: true } => [(IncorrectSealLabel, DrainTradeOff)],
+        { Drains: true } =>
+        [
+            (IncorrectSealLabel, UnverifiedSealing),
+            ("Needless drain", "It prevents no halt on this network, and lengthens the pause. Leave out --procedure."),
+        ],
+        { Strategy: ByHeight, RequiresApprovals: false } => [(IncorrectSealLabel, UnverifiedSealing)],
+        _ => [],
+    };
 
     /// <summary>How long sealing is delayed as planned, and in each variant that stands for a choice of the operators,
     /// such as restarting by script.</summary>

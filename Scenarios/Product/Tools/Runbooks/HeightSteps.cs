@@ -38,8 +38,7 @@ internal sealed class HeightSteps(RunbookRequest request)
     /// <summary>The sections for contingencies: delays, changes of the plan, restores and joining nodes.</summary>
     public SheetPart[] Contingencies =>
     [
-        new("What if the plan slips?", "Take these steps only if another step sends you here.")
-        { Steps = drains ? [BypassOldVerifiers] : [LateDrain, GiveSignal, BypassOldVerifiers] },
+        .. request.MayDrain ? [DrainSection] : (SheetPart[])[],
         ChangeSteps.Section(request, plan),
         new("How to restore or add a node?", "") { Steps = [.. Restores()] },
     ];
@@ -48,6 +47,13 @@ internal sealed class HeightSteps(RunbookRequest request)
     public static string LostStopAdvice(
         FleetSchedule plan) => "Before the coordinator's signal, start an execution node "
         + $"that exits at the height only with {plan.PreviousVersion} and --pause-execution.";
+
+    private SheetPart DrainSection =>
+        new("What if the plan slips?", "Take these steps only if another step sends you here.")
+        { Steps = drains ? [BypassOldVerifiers] : [LateDrain, GiveSignal, BypassOldVerifiers] };
+
+    /// <summary>What seals the blocks that old verifiers reject, if operators need not see to it.</summary>
+    private string Bypass => request.RequiresApprovals ? "Emergency sealing" : "A leader that requires no approvals";
 
     private SheetStep GiveSignal => new(GiveSignalStep, Actor.Coordinator,
         Action: "Once the verification operators have reported the following, tell the execution operators to upgrade."
@@ -66,7 +72,7 @@ internal sealed class HeightSteps(RunbookRequest request)
         Action: "Give the signal. " + (RepairSteps.OffersEmergencySealing(request)
             ? $"Wait until the last old block is sealed, and two execution nodes on {target} have executed the height. "
             + $"Then have the consensus operator who stands by {RepairSteps.EmergencySealStep} (see the repairs)."
-            : "Emergency sealing then seals the blocks that old verifiers reject, unverified."),
+            : $"{Bypass} then seals the blocks that old verifiers reject, unverified."),
         Command: NodeScripts.StateCommand,
         Expected: "Sealing resumes: LAGGING, and HEALTHY once the verifiers are upgraded.",
         Otherwise: StallSteps.GoToStallSection);
@@ -126,7 +132,9 @@ internal sealed class HeightSteps(RunbookRequest request)
             Otherwise:
             "Call for missing reports. Have governance cancel or move the upgrade if sealing is live with a larger "
                 + "lag, or if fewer than two execution nodes are ready."
-                + (drains ? " If the lag rises after the deadline, keep to the plan." : ""));
+                + (drains || !request.MayDrain ? " If the lag rises after the deadline, keep to the plan." : ""));
+        // Without a drain to order, a backlog after the deadline leaves nothing to decide.
+        if (!request.MayDrain) yield break;
         yield return drains
             ? new("Check the stop", Actor.Execution,
                 Action: "A restart erases the stop. Unless this height was moved or "
@@ -149,8 +157,9 @@ internal sealed class HeightSteps(RunbookRequest request)
         {
             yield return GiveSignal;
             yield return new("Upgrade the execution nodes", Actor.Execution,
-                Action: "Run this only on the coordinator's signal: one earlier node can halt sealing. Leave out "
-                    + "--pause-execution.",
+                Action: "Run this only on the coordinator's signal"
+                    + (request.RequiresApprovals ? ": one earlier node can halt sealing" : "")
+                    + ". Leave out --pause-execution.",
                 Command: NodeScripts.WatchCommand($"executed {HeightMinus(1)} && RESTART"),
                 Expected: "The node restarts.",
                 Otherwise: "Call.");

@@ -86,6 +86,7 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
             Role.Collection =>
                 Enumerable.Range(0, total + 1).Last(outdated => ClusterStallChance(outdated, total) <= MaxStallChance),
             Role.Execution => total - RestartRule.ReceiptsPerSeal,
+            Role.Verification when !request.RequiresApprovals => total,
             Role.Verification =>
                 Enumerable.Range(0, total + 1).Last(outdated => SecondsToHalt(outdated, total) >= SecondsPerDay),
             Role.Access => total - 1,
@@ -98,7 +99,7 @@ internal sealed class LateNodes(RunbookRequest request, int clusters)
     /// their limit is one less than the number of verifiers per chunk, which is too few to halt sealing.
     /// </summary>
     private int PermittedOutdated(Role role) => role == Role.Verification
-        && request is { Strategy: ByHeight, ChunkShare: > 0 }
+        && request is { Strategy: ByHeight, ChunkShare: > 0, RequiresApprovals: true }
         ? Preparations.VerifiersPerChunk - 1
         : MaxOutdated(role);
 

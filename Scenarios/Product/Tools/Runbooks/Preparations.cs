@@ -146,8 +146,9 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
             .GroupBy(limit => limit.Nodes[0].Operator)
         let limits =
             Words.List([.. ofOperator.Select(limit => RestartText.CountNodes(limit.MaxOffline, limit.Nodes[0].Role))])
-        select ("Restart in batches",
-            $"{ofOperator.Key} may have at most {limits} offline at a time, or the network may stall.");
+        let mayStall = request.RequiresApprovals || ofOperator.Any(limit => limit.Nodes[0].Role != Role.Verification)
+        select ("Restart in batches", $"{ofOperator.Key} may have at most {limits} offline at a time, or "
+            + (mayStall ? "the network may stall." : "some chunks go unchecked."));
 
     /// <summary>An upper bound on the probability that simultaneous restarts of consensus nodes stall finalization.
     /// Each node restarts at a random time.</summary>
@@ -174,6 +175,7 @@ internal sealed class Preparations(RunbookRequest request, int clusters)
     /// <remarks>Skipped for an HCU, where a longer window would make halts more likely.</remarks>
     private IEnumerable<(string, string)> CheckShortWindow()
     {
+        if (!request.RequiresApprovals) yield break;
         int total = inventory.NodesOf(Role.Verification).Count(), restarting =
             plan.RestartingNodes(Role.Verification).Count;
         double offline = restarting * MeanDowntimeSeconds / request.Window.TotalSeconds;

@@ -73,7 +73,8 @@ internal sealed record ProcedureComparison(double Share, IReadOnlyList<Procedure
         + (Cells.Any(cell => cell.HasRiskEstimate)
             ? "Risks in % are estimates from critical chunks, those that would halt sealing if they changed. They "
                 + "assume that chunks change independently, and that only chunks near the restarts can be critical."
-            : "Risks are from direct runs, as the estimate from critical chunks does not cover this case.");
+            : $"Risks are from direct runs{(Share < 1 ? "" : " in which every chunk changes")}, as the estimate from "
+                + "critical chunks does not cover this case.");
 
     /// <summary>The shares of changed chunks at which the choice must hold. Only estimates from critical chunks carry
     /// over to a share that was not simulated.</summary>

@@ -53,11 +53,17 @@ internal sealed class ProcedureStudy(RunbookRequest request)
     private int EarlyVerifiers => CountStaked(Role.Verification) - restartingVerifiers.Length;
 
     /// <summary>The share of changed chunks, in millionths. Emergency sealing needs direct runs, which cover only one
-    /// share, so an unknown release then changes every chunk.</summary>
+    /// share, so an unknown release then changes every chunk. Without approvals any release does: no halt is expected,
+    /// and that is the hardest test.</summary>
     private long AffectedMillionths =>
-        request.EmergencySealing is true && ChoosesForAnyShare ? StudyFormat.OneInMillionths : request.ChunksAffected;
+        !request.RequiresApprovals || (request.EmergencySealing is true && ChoosesForAnyShare)
+            ? StudyFormat.OneInMillionths : request.ChunksAffected;
 
-    private bool ChoosesForAnyShare => request is { IsShareKnown: false, ChosenTiming: null };
+    /// <summary>The value of <c>halt-risk</c>; null where critical chunks give no estimate.</summary>
+    private string? RiskMethod =>
+        request is { ChangesSystemChunk: false, RequiresApprovals: true } ? HaltRiskFormat.ByCriticalChunks : null;
+
+    private bool ChoosesForAnyShare => request is { IsShareKnown: false, FixedTiming: null };
 
     private double Share => (double)AffectedMillionths / StudyFormat.OneInMillionths;
 
@@ -65,7 +71,7 @@ internal sealed class ProcedureStudy(RunbookRequest request)
     /// <param name="simulate">Simulates scenarios and returns their outcomes in order; null on failure.</param>
     public ProcedureComparison? Run(Func<IReadOnlyList<YamlMapping>, IReadOnlyList<ScenarioOutcome>?> simulate)
     {
-        IReadOnlyList<VerifierTiming> timings = request.ChosenTiming is { } verifierTiming
+        IReadOnlyList<VerifierTiming> timings = request.FixedTiming is { } verifierTiming
             ? [verifierTiming] : VerifierTiming.Candidates(request);
         (VerifierTiming Timing, StressCondition Stress)[] cells =
         [
@@ -85,7 +91,7 @@ internal sealed class ProcedureStudy(RunbookRequest request)
                 .Zip(outcomes.Skip(1), (cell, outcome) => new ProcedureRuns(cell.Timing, cell.Stress, outcome.Runs)),
         ], request.IsShareKnown)
         { MaxShare = (double)request.MaxChunksAffected / StudyFormat.OneInMillionths };
-        if (request.ChosenTiming is not null) return comparison;
+        if (request.FixedTiming is not null) return comparison;
         // Without estimates for other shares, compare again in the worst case, where every chunk changes.
         if (ChoosesForAnyShare && Share < 1 && !comparison.Cells.All(cell => cell.HasRiskEstimate))
             return new ProcedureStudy(request with { ChunksAffected = StudyFormat.OneInMillionths }).Run(simulate);
@@ -125,7 +131,7 @@ internal sealed class ProcedureStudy(RunbookRequest request)
                 ("absent-for", stress.OperatorDelay));
         UpgradePlan plan = StrategySetup.Hcu.PlanFor(change)
             .With("operators", ByHeight.ScriptedOperators.With(Mapping(("downtime", stress.RestartDowntime))))
-            .With(HaltRiskFormat.Key.Key, request.ChangesSystemChunk ? null : HaltRiskFormat.ByCriticalChunks);
+            .With(HaltRiskFormat.Key.Key, RiskMethod);
         plan = plan with { Drain = drain, Rollouts = [.. rollouts] };
         SimDuration length = heightTime + timing.After + delay + (stress.RestartDowntime ?? SimDuration.Zero)
             + ObservationTime.Times(request.EmergencySealing is true ? 2 : 1);
@@ -149,7 +155,7 @@ internal sealed class ProcedureStudy(RunbookRequest request)
             ("decides", List(DivergenceMetrics.SealingDowntime.Name)),
             (StudyFormat.Key.Key, StudySection(AffectedMillionths, DiagnosisTime).With(Mapping(
                 ("rollout", Mapping(("roles", "execution-and-verification"), ("waves", 1), ("over", "1m"))),
-                (HaltRiskFormat.Key.Key, request.ChangesSystemChunk ? null : HaltRiskFormat.ByCriticalChunks)))),
+                (HaltRiskFormat.Key.Key, RiskMethod)))),
             ("sets", timings.Select(timing => Set(timing.Name, timing.StudySettings.With("early",
                 EarlyVerifiers > 0 ? Mapping(("before", timing.Before + EarlyBy)) : null))))));
 

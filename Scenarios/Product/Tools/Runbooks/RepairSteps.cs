@@ -19,9 +19,13 @@ internal static class RepairSteps
 
     private const string RestoreBackupAdvice = "Restore a backup from before the fault, and wait for 'Re-execute'.";
 
+    /// <summary>Both results of a fork keep their receipts, which is all that such a node needs for a seal.</summary>
+    private const string RepeatedForkAdvice = "A node that requires no approvals can find the same fork again: give it "
+        + $"--{Format.ApprovalsFormat.RequiredKey} 1 until the fork's blocks are sealed. ";
+
     /// <summary>Whether the runbook offers emergency sealing as a remedy.</summary>
     public static bool OffersEmergencySealing(RunbookRequest request) =>
-        request is { Strategy: ByHeight, EmergencySealing: not true };
+        request is { Strategy: ByHeight, EmergencySealing: not true, RequiresApprovals: true };
 
     /// <summary>The steps that a runbook offers: first those for an unknown cause, in their order, then the repair in
     /// turn and emergency sealing, then all others.</summary>
@@ -99,7 +103,8 @@ internal static class RepairSteps
                 + $"they wait for the coordinator's word.{DescribeStopRule(request, Role.Consensus)}",
             "util remove-execution-fork --datadir PROTOCOL_DIR",
             "'execution fork removed' or 'no execution fork was found', and the node stays up.",
-            $"If it exits with '{ForkLogLine}', run this and start it again. After '{CommonSteps.MissingKeyLogLine}', "
+            $"If it exits with '{ForkLogLine}', run this and start it again. "
+                + (request.RequiresApprovals ? "" : RepeatedForkAdvice) + $"After '{CommonSteps.MissingKeyLogLine}', "
                 + $"go to '{CommonSteps.StartWithoutKeyStep}'. For anything else, call.")],
         RunbookStep.Reexecute => [new("Re-execute", Actor.Execution,
             "Start the nodes of the rollback, each after any ledger service has logged 'ledger ready'. Use "
@@ -169,6 +174,7 @@ internal static class RepairSteps
         ? "Check every node that was restarted, and every execution node."
         : "Unless the upgrade is called off, give reverted nodes the new or fixed version. A verification node "
             + "re-verifies with it, on another fresh copy of that backup, once the block before the height is sealed. "
-            + "An execution node gets it when it stops at the height, but in a drain only on the coordinator's signal: "
-            + "until then, start it with the old version and --pause-execution.";
+            + "An execution node gets it when it stops at the height" + (!request.MayDrain ? "."
+                : ", but in a drain only on the coordinator's signal: until then, start it with the old version and "
+                    + "--pause-execution.");
 }

@@ -110,7 +110,9 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
             answer = "No execution node, if all goes as planned. "
                 + FormattableString.Invariant($"In {Planned.RunsWithWrongVerifier} of ")
                 + $"{runs} a verification node checked a chunk under the other version's rules and got an incorrect "
-                + "result. Sealing halts if that happens to all three verifiers of a chunk.";
+                + "result. " + (request.RequiresApprovals
+                    ? "Sealing halts if that happens to all three verifiers of a chunk."
+                    : "Sealing does not wait for its approval.");
         }
 
         return new SheetPart("Does a node diverge?", answer)

@@ -88,16 +88,23 @@ internal sealed record RunbookRequest(
     /// <summary>The HCU procedure that the user chose, so that none are compared; otherwise null.</summary>
     internal VerifierTiming? ChosenTiming { get; init; }
 
+    /// <summary>The HCU procedure if none are compared; otherwise null. Where seals do not wait for verifiers, their
+    /// timing changes nothing, so the plan has the one that needs no script.</summary>
+    internal VerifierTiming? FixedTiming => ChosenTiming ?? (RequiresApprovals ? null : VerifierTiming.SpreadFor(this));
+
     /// <summary>When verification nodes restart in an HCU.</summary>
     internal VerifierTiming Timing
     {
-        get => field ?? ChosenTiming ?? Comparison?.Best ?? VerifierTiming.Spread(ByHeight.UsedWindow(this));
+        get => field ?? FixedTiming ?? Comparison?.Best ?? VerifierTiming.Spread(ByHeight.UsedWindow(this));
         init;
     }
 
     /// <summary>Whether the plan is an HCU in which execution nodes wait at the height while the verifiers
     /// upgrade.</summary>
     internal bool Drains => Strategy is ByHeight && Timing.Drains;
+
+    /// <summary>Whether an HCU's runbook has a drain, as its plan or as the remedy for a backlog.</summary>
+    internal bool MayDrain => RequiresApprovals || Drains;
 
     /// <summary>Whether the runbook has the steps that prepare, restart and repair nodes; a spork's has not.</summary>
     internal bool HasNodeSteps => Strategy is not BySpork;
@@ -193,6 +200,12 @@ internal sealed record RunbookRequest(
 
     /// <summary>The profile's pipeline, with this network's clusters.</summary>
     internal PipelineSpec PipelineSpec => PipelineFormat.Section.Read(Pipeline.With("clusters", Clusters)).Spec;
+
+    /// <summary>The profile's share of consensus nodes that require no approvals, in millionths.</summary>
+    internal long ShareWithoutApprovals => PipelineFormat.Section.Read(Pipeline).ShareWithoutApprovals;
+
+    /// <summary>Whether all consensus nodes require approvals. Only then can verifiers stop a seal.</summary>
+    internal bool RequiresApprovals => ShareWithoutApprovals == 0;
 
     /// <summary>The profile's processing times.</summary>
     internal ProcessingSpec Processing => Layers.Read(ProcessingFormat.Section, Pipeline.At,

@@ -55,10 +55,14 @@ internal sealed record VerifierTiming(string Name, SimDuration Before, SimDurati
     /// <summary>Restarts at random times in a window that is centred on the upgrade height.</summary>
     public static VerifierTiming Spread(SimDuration window) => new("spread", window.Times(1, 2), window.Times(1, 2));
 
+    /// <summary>The procedure <c>spread</c> in a request's window.</summary>
+    public static VerifierTiming SpreadFor(RunbookRequest request) =>
+        Spread(SimDuration.Min(request.Window, LongestSpread));
+
     /// <summary>The restart timings that <c>flowsim brief</c> compares, the baseline first.</summary>
     public static IReadOnlyList<VerifierTiming> Candidates(RunbookRequest request) =>
     [
-        Spread(SimDuration.Min(request.Window, LongestSpread)),
+        SpreadFor(request),
         new("together", Before: ScriptedPeriod, After: SimDuration.Zero),
         new("at-height", Before: SimDuration.Zero, After: ScriptedPeriod), Drain,
     ];

@@ -38,12 +38,13 @@ internal static class VersionChecks
         }
         else if (request.Strategy is ByHeight
             && inventory.NodesOf(Role.Verification).Except(inventory.OlderNodes)
-                .ToArray() is { Length: > 0 } fewEarlyVerifiers)
+                .ToArray() is { Length: > 0 } keptVerifiers)
         {
             yield return ("Verification nodes upgraded early",
-                $"{NodesWithVerb(fewEarlyVerifiers)} {inventory.Target} or newer. Sealing can halt "
-                + "if three verification nodes run the wrong version, so upgrade no other before the time in the "
-                + "table.");
+                $"{NodesWithVerb(keptVerifiers)} {inventory.Target} or newer. " + (request.RequiresApprovals
+                    ? "Sealing can halt if three verification nodes run the wrong version, so upgrade no other before "
+                        + "the time in the table."
+                    : "Until the height, such a node reports a chunk fault for each chunk that the release changes."));
         }
 
         if (!plan.IsDowngrade && inventory.NodesLeftBehind.ToArray() is { Length: > 0 } leftBehind)

@@ -146,7 +146,7 @@ public sealed class BriefProcedureTests
     private static RunbookRequest Order(string list, string procedure)
     {
         RunbookRequest request = new(Inventory.Read(list, "0.50.0"), StrategyRunbook.All[0],
-            SimDuration.FromSeconds(60), null, null, "mainnet-2026", 1);
+            SimDuration.FromSeconds(60), null, null, "testnet-2026", 1);
         return request.WithChangedShare("", "100%") with
         {
             Height = 1500,

@@ -29,7 +29,7 @@ public sealed class BriefTests
     private static string Without(string ids) =>
         string.Join('\n', Nodes.Split('\n').Where(line => !ids.Contains(line[..2], StringComparison.Ordinal)));
 
-    private static readonly string[] LowLoad = ["--profile", "mainnet-2026"];
+    private static readonly string[] LowLoad = ["--profile", "testnet-2026"];
 
     private static IEnumerable<string> Playbooks => StrategyRunbook.All.Select(playbook => playbook.Name);
 
@@ -373,7 +373,7 @@ public sealed class BriefTests
             Does.Match(@"network halt.* halts in about [0-9.]+ % .*critical chunks in 4 runs")
                 .And.Match("Expected downtime:.* Sealing is delayed for .* per upgrade")
                 .And.Match("have a ledger service.*; for 1[0-9] min if they have the script but no ledger service")
-                .And.Contain("After about 8 min without a seal").And.Not.Contain(Headlines.IncorrectSealLabel));
+                .And.Contain("After about 5 min without a seal").And.Not.Contain(Headlines.IncorrectSealLabel));
 
         RunbookRequest order = new(Inventory.Read(files.PathOf("nodes.csv"), "0.50.0"), Named("hcu"),
             SimDuration.FromSeconds(60), null, null, "mainnet-2025", 1);

@@ -135,13 +135,14 @@ public sealed class ChecklistTests
         Assert.That(sheet.Step("Roll back: stop").Action, Does.Contain("In a stall, also stop all that ran 0.51.0"));
     }
 
-    /// <summary>Two of three nodes diverge at the first block that then stays unsealed.</summary>
+    /// <summary>Two of three nodes diverge at a block, which stays unsealed as verifiers reject it.</summary>
     [TestCase(false), TestCase(true), Long]
     public void Those_steps_end_the_stall_and_reinstalling_does_not(bool followsRunbook)
     {
         const string Two = "of: { nodes: [execution-001, execution-002] }";
         RunbookWorld world = new(RunbookWorld.Script("duration: 6m",
             "nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }",
+            "pipeline: { workload: { rate: 0.5 }, switches: { required-construction-seal-approvals: 1 } }",
             "upgrade: { images: [ { name: old, version: 0.49.0 }, { name: faulty, version: 0.50.0, bugs: [ { name: "
                 + $"bug, chance: 1, from-height: 30, below-height: 31 }} ] }} ], initial: [ {{ image: faulty, {Two} }} "
                 + $"], rollouts: [ {{ image: old, {Two}, from: 2m, window: 1m, max-offline: 34% }} ], operators: "

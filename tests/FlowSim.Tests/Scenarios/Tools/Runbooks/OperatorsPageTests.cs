@@ -34,7 +34,7 @@ public sealed class OperatorsPageTests
         string[] procedure = Sizes.Of<string[]>(["--procedure", "drain"], full: []);
         int code = CommandLine.Run(["brief", files.PathOf("nodes.csv"), "--to", "0.50.0", "--strategy", "hcu",
             "--window", "2m", "--seeds", "1", "--workers", "1", "--out", files.PathOf("results"),
-            "--chunks-affected", "10%", "--emergency-sealing", "off", "--profile", "mainnet-2026",
+            "--chunks-affected", "10%", "--emergency-sealing", "off", "--profile", "testnet-2026",
             "--height", "1500", "--at", "2999-01-13 14:00", "--call", "Grace", "--announced", "the forum",
             .. procedure], output, error);
         Assert.That((code, error.ToString()), Is.EqualTo((ExitCode.Ok, "")));

@@ -170,6 +170,7 @@ public sealed class StopTextTests
     {
         RunbookWorld world = new(RunbookWorld.Script("duration: 4m",
             "nodes: { consensus: 4, collection: 1, execution: 2, verification: 3, access: 1 }",
+            "pipeline: { workload: { rate: 0.5 }, switches: { required-construction-seal-approvals: 1 } }",
             "upgrade: { images: [ { name: old, version: 0.49.0 }, { name: new, version: 0.50.0, bugs: [ { name: bug, "
                 + "chance: 1, from-height: 30, below-height: 31 } ] } ], initial: [ { image: new, of: { role: "
                 + "verification } } ], operators: { downtime: 10s, swap-delay: 5s }, recovery: [ { when: no-seal, "
