@@ -1,8 +1,7 @@
 # Example scenarios. `flowsim run scenarios.yaml --tag tour` runs the first three, `--scenario NAME` runs one,
 # and `flowsim schema` has the keys, units and defaults. The network profiles are in Scenarios/Profiles.
-# Not in flow-go: unless a scenario or set writes 'by-operator', verification nodes stop at the height of a
-# height-coordinated upgrade ('verifiers: like-execution', a study's default). 'max-version' and 'memory-only' are
-# hypothetical too.
+# Not in flow-go: verification nodes that stop at the height of a height-coordinated upgrade ('verifiers:
+# like-execution'), 'max-version', 'memory-only', and protocol versions that select the rules of execution.
 format: 2
 scenarios:
   # Cruise control changes the length of views, so that an epoch ends on time. We chose these sets after trying
@@ -136,12 +135,14 @@ scenarios:
     seeds: [1]
     upgrade-study: { strategies: [rolling], change: { chunks-affected: 1% }, rollout: *waves }
 
-  # How to run an upgrade today, and the change to flow-go that helps most. The release changes many chunks, so that few
-  # seeds see outages; mainnet's usual upgrade loses far less time. docs/findings.md has other shares.
+  # When to restart the verifiers, and the change to flow-go that helps most. They can halt sealing only because every
+  # consensus node requires approvals here, unlike on mainnet. The release changes many chunks, so that few seeds see
+  # outages. docs/findings.md has other shares.
   - name: procedures
-    question: Which procedure loses the least time in an upgrade that changes 3% of chunks?
+    question: Which procedure loses the least time if seals need approvals, and 3% of chunks change?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 5, access: 1 }
+    pipeline: { switches: { required-construction-seal-approvals: 1 } }
     seeds: 1..20
     decides: [sealing-lost]
     upgrade-study:

@@ -28,7 +28,6 @@ scenarios:
         upgrade-study: { change: { bug: { chunks-affected: 1%, share: 50% } } }
     sets:
       - { name: guide, upgrade-study: { verifier-restarts: { before: 0s, after: 5m } } }   # Flow's guide
-      - { name: drain, upgrade-study: { drain: { window: 1m } } }
       - { name: protocol-version, upgrade-study: { strategies: [protocol-version] } }
       - { name: staggered, upgrade-study: { strategies: [rolling], rollout: { waves: 7, over: 4m } } }
       - { name: short-canary, upgrade-study: { strategies: [rolling], rollout: { canary: { soak: 10s } } } }

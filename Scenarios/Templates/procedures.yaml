@@ -1,13 +1,15 @@
-# Which procedure loses the least time in a height-coordinated upgrade?
+# Which procedure loses the least time in a height-coordinated upgrade, if seals need approvals?
+# Only then can verifiers halt sealing. Remove the line 'pipeline' for mainnet, where some nodes require none.
 # It takes about 20 CPU-minutes. Removing the condition 'early' saves about two thirds of that.
 # Not in flow-go: the last two sets, with verification nodes that stop (like-execution) and with max-version.
 # The release changes many chunks, so that 24 seeds see outages. Mainnet's usual upgrade loses far less time.
 format: 2
 scenarios:
   - name: procedures
-    question: Which procedure loses the least time in a height-coordinated upgrade?
+    question: Which procedure loses the least time in a height-coordinated upgrade, if seals need approvals?
     profile: mainnet-2026
     nodes: { consensus: 5, collection: 1, execution: 5, access: 1 }   # keeps mainnet's 19 verification nodes
+    pipeline: { switches: { required-construction-seal-approvals: 1 } }
     seeds: 1..24                                       # separating similar sets takes about 100
     decides: [sealing-lost]                            # its mean, weighted by the chances: the expected downtime
     upgrade-study:                                     # 'flowsim schema' describes all keys

@@ -10,7 +10,7 @@ scenarios:
     seeds: 1..20
     upgrade-study:                                      # 'flowsim schema' describes all keys
       strategies: [hcu]
-      verifier-restarts: { before: 10s, after: 0s }     # assumed; a longer period halts sealing more often
+      verifier-restarts: { before: 10s, after: 0s }     # operators restart them around the height
       change: { chunks-affected: 1% }
       rollout: { waves: [25%, 40%, rest], over: 3m, staged: 3m }
       restarts: { every: 30m }                          # per node

@@ -7,7 +7,7 @@ scenarios:
     nodes: { consensus: 4, collection: 1, execution: 7, verification: 4, access: 1 }
     seeds: 1..8                                        # no 'duration': the runs last until all steps are observed
     may-halt: true
-    decides: [halted, diverged-nodes]
+    decides: [halt-or-incorrect-seal, diverged-nodes]
     upgrade:
       images:
         - { name: old, version: 0.42.0 }

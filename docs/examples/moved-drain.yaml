@@ -1,11 +1,12 @@
-# A drain that governance postpones or cancels, as docs/runbooks.md says.
+# A drain that governance postpones or cancels, as docs/reference/runbooks.md says.
+# A drain is of use only where every consensus node requires approvals, so they do here.
 format: 2
 scenarios:
   - name: postponed
     question: What does a postponed drain cost if operators resend the stop?
     profile: mainnet-2026
     nodes: &nodes { consensus: 4, collection: 1, execution: 5, verification: 5, access: 1 }
-    pipeline: &service { clusters: 1, workload: { rate: 1.6 }, switches: { ledger: service } }
+    pipeline: &service { switches: { ledger: service, required-construction-seal-approvals: 1 } }
     protocol: &postponed
       governance:
         - { at: 1s, freeze-period: 10 }
@@ -60,7 +61,7 @@ scenarios:
     question: What does a cancelled drain cost if operators resend the stop?
     profile: mainnet-2026
     nodes: *nodes
-    pipeline: &in-process { clusters: 1, workload: { rate: 1.6 }, switches: { ledger: in-process } }
+    pipeline: &in-process { switches: { ledger: in-process, required-construction-seal-approvals: 1 } }
     protocol: &cancelled
       governance:
         - { at: 1s, freeze-period: 10 }

@@ -1,4 +1,5 @@
 # Which procedure loses the least time, and which single change to flow-go saves most?
+# Every consensus node requires approvals here, unlike on mainnet. Only then can verifiers halt sealing.
 # Not in flow-go: the last two sets, with verification nodes that stop (like-execution) or with max-version.
 format: 2
 scenarios:
@@ -6,6 +7,7 @@ scenarios:
     question: Which procedure loses the least time if the release changes 1% of chunks?
     profile: mainnet-2026
     nodes: { consensus: 5, collection: 1, execution: 5, access: 1 }
+    pipeline: { switches: { required-construction-seal-approvals: 1 } }
     seeds: 1..100
     decides: [sealing-lost]
     upgrade-study:
@@ -25,6 +27,7 @@ scenarios:
     question: Which procedure loses the least time if the release changes 0.1% of chunks?
     profile: mainnet-2026
     nodes: { consensus: 5, collection: 1, execution: 5, access: 1 }
+    pipeline: { switches: { required-construction-seal-approvals: 1 } }
     seeds: 1..100
     decides: [sealing-lost]
     upgrade-study:
@@ -44,6 +47,7 @@ scenarios:
     question: Which procedure loses the least time if the release changes 0.01% of chunks?
     profile: mainnet-2026
     nodes: { consensus: 5, collection: 1, execution: 5, access: 1 }
+    pipeline: { switches: { required-construction-seal-approvals: 1 } }
     seeds: 1..100
     decides: [sealing-lost]
     upgrade-study:

@@ -83,8 +83,8 @@ internal static class StudyDetails
         if (hcu.Clause(variant => variant.Study.Rollout.Roles.SparesOthersUnderHcu, "Under hcu") is { } underHcu)
             yield return $"{underHcu}, only execution and verification nodes upgrade.";
         if (hcu.Clause(variant => variant.Study.HasTimedVerifierRestarts, "Under hcu") is { } underTimedHcu)
-            yield return $"{underTimedHcu}, 'verifier-restarts' sets when operators restart the verification nodes, "
-                + "and with it the rate of halts; they do not stop, as in flow-go.";
+            yield return $"{underTimedHcu}, 'verifier-restarts' sets when operators restart the verification nodes; "
+                + "they do not stop, as in flow-go.";
         if (hcu.Text(DrainHazards) is { } hazards) yield return $"In the drain, {hazards}.";
         if (uncompressed.StudiesOfAllSets.Any(study => study.HasMaxVersion))
             yield return "With max-version, a node that is too new for a block stops; its "

@@ -40,13 +40,14 @@ public sealed class BeginningTests
     }
 
     [Test, Long]
-    public void The_nightly_upgrade_has_no_warning_and_fails_without_its_drain()
+    public void The_nightly_upgrade_has_no_warning_and_fails_with_early_execution_nodes()
     {
         string text = InputFile.BuiltIn("Templates", "nightly.yaml").Text;
-        using Written files = new Written().With("drained.yaml", text).With("early.yaml", text.Replace(
-            "drain: { window: 10s }", "verifier-restarts: { before: 30s, after: 0s }", StringComparison.Ordinal));
-        Assert.That(Run("drained.yaml", ExitCode.Ok), Is.Empty);
-        Assert.That(Run("early.yaml", ExitCode.ExpectationMissed), Does.Contain("halt"));
+        using Written files = new Written().With("planned.yaml", text).With("early.yaml", text.Replace(
+            "strategies: [hcu]", "strategies: [hcu]\n      early: { execution: 2, before: 30s }",
+            StringComparison.Ordinal));
+        Assert.That(Run("planned.yaml", ExitCode.Ok), Is.Empty);
+        Assert.That(Run("early.yaml", ExitCode.ExpectationMissed), Does.Contain("incorrect-seal"));
 
         string?[] Run(string file, int expectedCode)
         {

@@ -75,8 +75,9 @@ internal static class DrainFormat
     public static readonly Field<WrittenDrain?> Key = new("drain", Applies.UnderHcu,
         StudyFormat.OrNone("{ window: 1m }", new Section<WrittenDrain?>("a drain", Keys, Build)),
         "Under hcu: execution nodes stop executing at the height but stay up, verification nodes restart once the last "
-            + "old block is sealed, and execution nodes upgrade last. Its times are never compressed. In a study it "
-            + "implies 'verifiers: by-operator', and replaces 'verifier-restarts'.", defaultText: "none")
+            + "old block is sealed, and execution nodes upgrade last. It prevents halts only where every consensus "
+            + "node requires approvals. Its times are never compressed. In a study it implies 'verifiers: "
+            + "by-operator', and replaces 'verifier-restarts'.", defaultText: "none")
     { NoEstimateIf = drain => drain is not null };
 
     /// <summary>The drain at the first boundary that governance sets; null without a drain.</summary>

@@ -4,11 +4,11 @@ namespace FlowSim.Tests.Scenarios.Scripts;
 public sealed class UpgradeTemplateTests
 {
     [Test]
-    public void It_counts_halts_and_has_too_few_canaries_for_an_execution_fork()
+    public void It_counts_both_harms_and_has_too_few_canaries_for_an_execution_fork()
     {
         string path = Path.Combine(SchemaTests.Repository(), "Scenarios/Templates/upgrade.yaml");
         PlannedRun run = Plan.Of(ScenarioFile.Load(path))[0];
-        Assert.That(run.Scenario.Criteria.Decides, Does.Contain("halted"));
+        Assert.That(run.Scenario.Criteria.Decides, Does.Contain("halt-or-incorrect-seal"));
         Assert.That(SomeScript.Members(run.Spec.Upgrade!.Rollouts[0].Nodes), Has.One.Items);
     }
 }
