@@ -16,7 +16,7 @@ namespace FlowSim.Analysis.Measures;
 internal sealed record MetricDefinition(
     string Name, string Unit, string Meaning, Criterion Criterion, CensoringPolicy CensoringPolicy, int Decimals)
 {
-    /// <summary>The equivalent Prometheus metric in flow-go (module/metrics at dd885b28462c), for comparison with a
+    /// <summary>The equivalent Prometheus metric in flow-go (module/metrics at v0.52.0), for comparison with a
     /// live dashboard; null if flow-go has none.</summary>
     public string? PrometheusName { get; init; }
 

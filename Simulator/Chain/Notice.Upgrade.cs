@@ -39,7 +39,8 @@ public enum Remedy : byte
     /// <summary>A consensus node deletes its evidence of an execution fork (cmd/util/cmd/remove-execution-fork).
     /// </summary>
     /// <remarks>
-    /// A node without such evidence must restart too, as it may hold both conflicting seals in memory.
+    /// A node without such evidence must restart too, as it may hold both conflicting seals in memory. One that
+    /// requires no approvals requires one until the blocks that it has finalized are sealed.
     /// </remarks>
     ClearForkEvidence,
 

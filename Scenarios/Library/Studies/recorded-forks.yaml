@@ -10,10 +10,6 @@
 # response times are assumptions; none is fitted to the 240 minutes that the halt of February 2026 lasted. At this
 # share, an early node can cause a fork alone. In mainnet-february-2026.yaml, the halt needs the outdated verifier.
 #
-# Every consensus node requires approvals here, so that the verifiers decide which results conflict. Mainnet's setting
-# at those times is not known. A node that requires none can find the fork again after the repair, and simulated
-# operators then spork.
-#
 # Scale: 5 consensus nodes, one collection node, 12 verification nodes.
 format: 2
 scenarios:
@@ -21,9 +17,7 @@ scenarios:
     question: What happens if two execution nodes get a breaking patch release early?
     profile: mainnet-2026
     nodes: &nodes { consensus: 5, collection: 1, execution: 5, verification: 12, access: 1 }
-    pipeline: &pipeline
-      switches: { fork-rule: pre-fix, required-construction-seal-approvals: 1 }
-      workload: { rate: 0.5 }
+    pipeline: &pipeline { switches: { fork-rule: pre-fix }, workload: { rate: 0.5 } }
     seeds: 1..10
     upgrade-study:
       strategies: [hcu]

@@ -20,8 +20,8 @@ internal static class RepairSteps
     private const string RestoreBackupAdvice = "Restore a backup from before the fault, and wait for 'Re-execute'.";
 
     /// <summary>Both results of a fork keep their receipts, which is all that such a node needs for a seal.</summary>
-    private const string RepeatedForkAdvice = "A node that requires no approvals can find the same fork again: give it "
-        + $"--{Format.ApprovalsFormat.RequiredKey} 1 until the fork's blocks are sealed. ";
+    private const string RepeatedForkAdvice = " A node that requires no approvals would find the same fork again, so "
+        + $"start it with --{Format.ApprovalsFormat.RequiredKey} 1 until its finalized blocks are sealed.";
 
     /// <summary>Whether the runbook offers emergency sealing as a remedy.</summary>
     public static bool OffersEmergencySealing(RunbookRequest request) =>
@@ -100,11 +100,11 @@ internal static class RepairSteps
             "In the epoch phase 'setup', first get governance's consent: this step then causes epoch fallback mode "
                 + $"(EFM). Stop every consensus node once. If it has logged '{ForkLogLine}', run this. Start it again, "
                 + "and restore its live settings. If finalization has halted, all nodes do so together. If it is live, "
-                + $"they wait for the coordinator's word.{DescribeStopRule(request, Role.Consensus)}",
+                + $"they wait for the coordinator's word.{DescribeStopRule(request, Role.Consensus)}"
+                + (request.RequiresApprovals ? "" : RepeatedForkAdvice),
             "util remove-execution-fork --datadir PROTOCOL_DIR",
             "'execution fork removed' or 'no execution fork was found', and the node stays up.",
-            $"If it exits with '{ForkLogLine}', run this and start it again. "
-                + (request.RequiresApprovals ? "" : RepeatedForkAdvice) + $"After '{CommonSteps.MissingKeyLogLine}', "
+            $"If it exits with '{ForkLogLine}', run this and start it again. After '{CommonSteps.MissingKeyLogLine}', "
                 + $"go to '{CommonSteps.StartWithoutKeyStep}'. For anything else, call.")],
         RunbookStep.Reexecute => [new("Re-execute", Actor.Execution,
             "Start the nodes of the rollback, each after any ledger service has logged 'ledger ready'. Use "

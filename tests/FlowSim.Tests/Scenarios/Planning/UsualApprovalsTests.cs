@@ -202,6 +202,32 @@ public sealed class UsualApprovalsTests
         Assert.That(Harm.Halt.IsIn(result.Samples[0].Runs[0]), Is.EqualTo(halts));
     }
 
+    [Test, Long]
+    public void A_cleared_fork_stays_cleared_and_the_node_then_requires_no_approvals_again()
+    {
+        var world = Upgrades.RunbookWorld.OfStudy("strategies: hcu, change: { chunks-affected: 100% }, "
+            + $"early: {{ execution: 2 }}, {Upgrades.RunbookWorld.Quick}");
+        Assert.That(world.Measured["execution-forks"], Is.Positive);
+        Assert.That(world.Causes.Count(), Is.EqualTo(1));
+        Assert.That(world.Measured["recovery-sporks"], Is.Zero);
+        world.AssertRecovered();
+        SealsAfterRepair seals = new();
+        Simulation.Run(world.Spec, [seals]);
+        Assert.That(seals.Unverified, Is.Positive);
+    }
+
+    private sealed class SealsAfterRepair : IProbe
+    {
+        public int Unverified { get; private set; }
+
+        public void On(in TraceEvent entry)
+        {
+            if (entry.Notice is Notice.Mended { What: Remedy.ClearForkEvidence }) Unverified = 0;
+            if (entry.Notice is Notice.Built { Block.Payload: Payload.Main payload })
+                Unverified += payload.Seals.Count(seal => seal.NeedsNoApprovals);
+        }
+    }
+
     private static ScenarioResult Result(string text) => Simulate.Yaml(text).Scenarios[0];
 
     private static IReadOnlyList<PlannedRun> Runs(string keys, int nodes = 9, string duration = "duration: 50s") =>

@@ -46,8 +46,8 @@ internal static class RecoveryFormat
         + "contradict a seal or have unsealed results of another image load their state, and re-execute the blocks for "
         + "which their own result is not sealed. verify-again: verification nodes re-verify their chunks of unsealed "
         + "results, with no limit on chunk workers. clear-fork-evidence: consensus nodes restart without their "
-        + "stored execution fork evidence. emergency-sealing: from then on, consensus nodes seal old results without "
-        + "approvals.", isRequired: true)
+        + "stored execution fork evidence, and require an approval until their finalized blocks are sealed. "
+        + "emergency-sealing: from then on, consensus nodes seal old results without approvals.", isRequired: true)
     {
         Gaps =
         [
