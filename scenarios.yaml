@@ -80,7 +80,7 @@ scenarios:
       observe: 90s
     expect:
       - { metric: upgrades-passed, min: 1 }
-      - { metric: diverged-run, max: 0 }
+      - { metric: diverged-per-upgrade, max: 0 }   # execution nodes; mainnet's seals do not wait for verifiers
       - { metric: consensus-quorum-losses, max: 0 }
       - { metric: cluster-quorum-losses, max: 0 }
       - { metric: tx-unfinished, max: 0 }

@@ -41,7 +41,8 @@ public sealed class EditedFileTests
         Repeat();
         Repeat();
         string[] outputs = [.. FilesIn(files).Except(inputs).Where(path => !IsReadBack(path))];
-        Assert.That(outputs, Is.Not.Empty.And.None.Matches<string>(KeptFiles.IsKept));
+        Assert.That(outputs, Is.Not.Empty);
+        Assert.That(outputs.Where(KeptFiles.IsKept), Is.Empty);
         List<string> edits = [];
         foreach (double position in (double[])[0, 0.5, 1])
         {

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using FlowSim.Tests.Upgrades;
 
 namespace FlowSim.Tests.Scenarios;
 
