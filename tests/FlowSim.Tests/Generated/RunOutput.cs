@@ -15,7 +15,7 @@ internal sealed record RunOutput(int Code, string Output, string Error, SortedDi
         (int code, string output, string error) = tiny.Run(options);
         SortedDictionary<string, string> files = new(StringComparer.Ordinal);
         foreach (string path in ((string[])[tiny.Results, tiny.Derived]).Where(Directory.Exists)
-            .SelectMany(Directory.GetFiles))
+            .SelectMany(Directory.GetFiles).Where(path => Path.GetFileName(path) is not ".flowsim-hashes"))
         {
             files.Add(Path.GetFileName(path), File.ReadAllText(path));
             File.Delete(path);
