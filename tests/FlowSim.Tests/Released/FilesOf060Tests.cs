@@ -31,7 +31,8 @@ public sealed class FilesOf060Tests
         Assert.That(Changes("runs.csv"), Has.Exactly(1).Items.And.All.Contains("symptoms"));
         Assert.That(Changes("arms.csv").Concat(Changes("divergence-rates.csv")), Is.Empty);
 
-        IEnumerable<string> Changes(string table) => Kept.CsvChanges(File.ReadAllText(Path.Combine(released, table)),
+        IEnumerable<string> Changes(string table) => Kept.CsvChanges(
+            CorrectionsIn0130.WithoutMarks(File.ReadAllText(Path.Combine(released, table))),
             CorrectionsIn0130.WithoutMarks(File.ReadAllText(Path.Combine(now, table))),
             "file", "program", "in-flow-go");
     }

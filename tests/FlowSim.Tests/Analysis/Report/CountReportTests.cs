@@ -62,7 +62,7 @@ public sealed class CountReportTests
                 seeds: 1..8
                 duration: { time: 110s }
             """, out string output);
-        Assert.That(output, Does.Match(@"mean\n.*\n +base +0\.25\n +Runs with any: 1 of 8 \(95% CI 0 to 53%\)"));
+        Assert.That(output, Does.Match(@"mean\n.*\n +base° +0\.25\n +Runs with any: 1 of 8 \(95% CI 0 to 53%\)"));
         Assert.That(Report(files, "divergence.md"), Does.Contain("| expected share diverged")
             .And.Contain("crash loop, so they depend on run length"));
     }

@@ -25,7 +25,7 @@ public sealed class LossVerdictTests
     public void A_tie_names_the_set_that_loses_more()
     {
         ScenarioResult result = Simulated("seeds: 1..8", "decides: [tx-seal-p50:before]",
-            $"sets: [ {Slow}, {Lossy}, {{ name: clean }} ]");
+            Load("rate: 1", Scenarios.Written.ApprovalRequired), $"sets: [ {Slow}, {Lossy}, {{ name: clean }} ]");
         Assert.That(result.Health.Where(health => health.LosesMore).Select(health => health.Set),
             Is.EqualTo(["lossy"]));
         Assert.That(result.Answer, Does.Contain("lossy also beats slow, but loses more transactions"));

@@ -56,7 +56,8 @@ public sealed class LostTransactionTests
     [Test]
     public void Without_clients_the_transactions_of_governance_are_no_symptom()
     {
-        ScenarioResult result = Simulated(Load("rate: 0"), "epoch: { views: 800, target-view-time: 800ms }",
+        ScenarioResult result = Simulated(Load("rate: 0", Scenarios.Written.ApprovalRequired),
+            "epoch: { views: 800, target-view-time: 800ms }",
             "protocol: { staking-views: 20, dkg-phase-views: 100, safety-threshold: 100, "
             + "governance: [ { at: 30s, freeze-period: 10 } ] }", "duration: 200s",
             "warmup-views: 0", "faults: [ { crash: { role: verification }, during: 25s.. } ]");

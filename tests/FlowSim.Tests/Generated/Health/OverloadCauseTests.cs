@@ -21,13 +21,14 @@ public sealed class OverloadCauseTests
     [Test]
     public void The_verifiers_capacity_is_their_workers_divided_by_the_time_for_a_chunk_and_its_copies()
     {
-        Overload overload = Measured(Load("rate: 10", "chunk-workers: 2"), Fast).Health!.Overloads.Single();
+        const string Few = $"chunk-workers: 2, {Scenarios.Written.ApprovalRequired}";
+        Overload overload = Measured(Load("rate: 10", Few), Fast).Health!.Overloads.Single();
         Assert.That((overload.Stage, overload.Cause),
             Is.EqualTo((LoadedStage.Verification, StallCause.ChunkRequestTick)));
         Assert.That(overload.PerChunk.Total, Is.EqualTo(1).Within(0.01), "one request interval");
         Assert.That(overload.Capacity, Is.EqualTo(5 * 2 / (3 * 1.0)).Within(5).Percent);
         Assert.That(
-            Symptoms.Detect(Measured(Load("rate: 10", "chunk-workers: 2, chunk-request-interval: 100ms"), Fast)),
+            Symptoms.Detect(Measured(Load("rate: 10", $"{Few}, chunk-request-interval: 100ms"), Fast)),
             Is.Empty);
     }
 
@@ -67,7 +68,8 @@ public sealed class OverloadCauseTests
     [TestCase("rate: 0, steps: [ { rate: 300, during: 20s..21s } ]", "100ms", StallCause.SlowExecution)]
     [TestCase("rate: 5", "10s", StallCause.SlowVerification)]
     public void Work_is_the_cause_if_nothing_waits(string workload, string verifying, object cause) => Assert.That(
-        Measured(Load(workload), $"processing: {{ execute-transaction: 100ms, verify-chunk: {verifying} }}")
+        Measured(Load(workload, Scenarios.Written.ApprovalRequired),
+                $"processing: {{ execute-transaction: 100ms, verify-chunk: {verifying} }}")
             .Health!.Overloads.Select(overload => overload.Cause), Is.EqualTo([cause]));
 
     [Test]

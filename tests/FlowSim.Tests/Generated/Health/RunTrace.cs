@@ -93,6 +93,8 @@ internal sealed class RunTrace(RunSpec spec) : IProbe
 
     public bool SealsUnverified { get; private set; }
 
+    public bool SealsInEmergency { get; private set; }
+
     public bool EntersFallback { get; private set; }
 
     public bool IsCalledOff { get; private set; }
@@ -176,6 +178,7 @@ internal sealed class RunTrace(RunSpec spec) : IProbe
         {
             Sealed.Reach(at, seal.Height.Value);
             SealsUnverified |= seal.IsEmergency || !wasApproved.GetValueOrDefault(seal.Result.Id);
+            SealsInEmergency |= seal.IsEmergency;
             SealsOtherRules |= seal.Result.Chunks.Any(chunk =>
                 Behaviour.Specified.Execute(default, chunk.Start, chunk.Content) != chunk.End);
             if (chain.GetValueOrDefault(seal.Height)?.Payload is not Payload.Main content) continue;

@@ -25,10 +25,17 @@ internal sealed class TinyNetwork(Choices draw)
         Nodes, $"epoch: {{ views: {Text(epochViews)}, target-view-time: 800ms }}", $"duration: {Text(seconds)}s",
         "pipeline: " + Map("clusters: 1",
             "workload: " + Map($"rate: {rate}", draw.One("arrivals", "constant", "poisson")),
-            "switches: " + Map("ledger: service", switches), behaviour is null ? null : $"behaviours: [{behaviour}]"),
+            "switches: " + Map("ledger: service", switches, Approvals),
+            behaviour is null ? null : $"behaviours: [{behaviour}]"),
         protocol, processing is null ? null : $"processing: {Map(processing)}",
         fault is null ? null : $"faults: [{fault}]",
     ];
+
+    /// <summary>Trouble with verifiers reaches the seals only if all consensus nodes wait for them.</summary>
+    private string? Approvals =>
+        $"{fault}{behaviour}{processing}".Contains("verif") && !$"{switches}".Contains("approvals")
+            ? Scenarios.Written.ApprovalRequired
+            : null;
 
     /// <summary>Adds one cause of trouble, or none. Causes take turns, so that a few scenarios have them all.</summary>
     public TinyNetwork Troubled(int turn)

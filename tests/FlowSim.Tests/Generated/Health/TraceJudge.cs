@@ -115,7 +115,10 @@ internal sealed class TraceJudge
             image => image.Behaviours.Any(imageBehaviour => imageBehaviour.Behaviour.ChangesChunks))
             is true;
         Rate(SymptomKind.IncorrectSeal, hasNewRules && trace.HasDisagreement, !hasNewRules && trace.SealsOtherRules);
-        Rate(SymptomKind.UnverifiedSeals, spec.Pipeline?.Sealing.RequiredApprovals is 0, trace.SealsUnverified);
+        // Only the profile gives single nodes other approvals here, and their seals are the usual ones.
+        bool hasUsualOnes = spec.Pipeline?.OfNodes.Any(own => own.Spec.Sealing.RequiredApprovals == 0) is true;
+        Rate(SymptomKind.UnverifiedSeals, spec.Pipeline?.Sealing.RequiredApprovals is 0,
+            hasUsualOnes ? trace.SealsInEmergency : trace.SealsUnverified);
     }
 
     private void JudgeStages()

@@ -101,6 +101,7 @@ public sealed class AnswerFigureTests
     {
         Stall => AnyStudy.DecidedStall,
         Upgrade => AnyStudy.DecidedUpgrade,
+        Leader => AnyStudy.CostlyLeader,
         _ => AnyStudy.Of(seed),
     }).Rendered;
 

@@ -9,6 +9,10 @@ internal sealed record AnyStudy(string Yaml, string Command = "run", bool Compar
     private const string Network = "nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }";
     private const string Idle = "pipeline: { workload: { rate: 0 } }";
 
+    /// <summary>An idle network whose verifiers can halt sealing.</summary>
+    public const string Verified =
+        $"pipeline: {{ workload: {{ rate: 0 }}, switches: {{ {Scenarios.Written.ApprovalRequired} }} }}";
+
     private const string Consensus = "nodes: { consensus: 4, collection: 0, execution: 0, verification: 0, access: 0 }";
 
     private const string Mainnet = "mainnet-2026";
@@ -43,6 +47,12 @@ internal sealed record AnyStudy(string Yaml, string Command = "run", bool Compar
 
     public static AnyStudy DecidedUpgrade => Of(31).Deciding("diverged-execution-share");
 
+    /// <summary>A leader with a cost: its seals, which wait for verifiers, lag further behind.</summary>
+    public static AnyStudy CostlyLeader => Of(10) with
+    {
+        Yaml = Of(10).Yaml.Replace("ledger: service", Scenarios.Written.ApprovalRequired),
+    };
+
     private AnyStudy Deciding(string metric) => this with { Yaml = $"{Yaml.TrimEnd()}\n    decides: [{metric}]\n" };
 
     /// <summary>A scenario file with these keys.</summary>
@@ -65,7 +75,8 @@ internal sealed record AnyStudy(string Yaml, string Command = "run", bool Compar
     /// <summary>Sealing halts where the clock of a compressed run is not its factor.</summary>
     private static string[] HaltInRealTime(Choices draw) =>
     [
-        Network, Idle, draw.Seeds(1), "upgrade-study: " + Map("strategies: [hcu]", "change: { chunks-affected: 100% }",
+        Network, Verified, draw.Seeds(1),
+        "upgrade-study: " + Map("strategies: [hcu]", "change: { chunks-affected: 100% }",
             "rollout: " + Map("waves: 1", draw.One("over", "6h", "1d", "2d")), "verifiers: by-operator",
             "verifier-restarts: { before: 20s, after: 20s }", "real-time: around-height"),
     ];
@@ -156,7 +167,8 @@ internal sealed record AnyStudy(string Yaml, string Command = "run", bool Compar
 
     private static string[] HaltRisk(Choices draw) =>
     [
-        Network, Idle, draw.Seeds(2), "upgrade-study: " + Map("strategies: [hcu]", Rollout, "verifiers: by-operator",
+        Network, Verified, draw.Seeds(2),
+        "upgrade-study: " + Map("strategies: [hcu]", Rollout, "verifiers: by-operator",
             "verifier-restarts: { before: 10s, after: 10s }", "halt-risk: by-critical-chunks",
             "change: " + Map(draw.One("chunks-affected", "1%", "10%"))),
     ];
@@ -195,7 +207,8 @@ internal sealed record AnyStudy(string Yaml, string Command = "run", bool Compar
     /// <summary>Results has lower bounds, a period, a zero by construction and a strategy that flow-go lacks.</summary>
     private static string[] Strategies(Choices draw) =>
     [
-        Network, Idle, draw.Seeds(2), "upgrade-study: " + Map("strategies: [protocol-version, rolling]", Rollout,
+        Network, Verified, draw.Seeds(2),
+        "upgrade-study: " + Map("strategies: [protocol-version, rolling]", Rollout,
             "change: " + Map(draw.One("chunks-affected", "30%", "100%"))),
     ];
 

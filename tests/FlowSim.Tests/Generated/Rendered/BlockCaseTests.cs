@@ -140,7 +140,7 @@ public sealed class BlockCaseTests
     [Test]
     public void No_grave_problem_hides_behind_a_graver_one_of_another_set()
     {
-        RenderedStudy study = Run(Network, Idle, "seeds: [1]", "decides: [operator-actions]",
+        RenderedStudy study = Run(Network, AnyStudy.Verified, "seeds: [1]", "decides: [operator-actions]",
             $"upgrade-study: {{ strategies: [protocol-version], {OneWave} }}",
             "expect: [{ metric: operator-actions, set: halts, max: 1 }]", "sets:", "  - name: sound",
             "  - { name: faulty, upgrade-study: { change: { bug: { chunks-affected: 10% } } } }",

@@ -16,7 +16,7 @@ public sealed class LayoutCaseTests
         + "restarts: { every: upgrade, for: 1m, of: { role: execution, count: 1 }, returns-with: new-image }";
 
     /// <summary>Every set stalls. Only rolling halts, and only under hcu does the rejoining node diverge.</summary>
-    private static readonly Lazy<Answered> Rejoins = new(() => Run(Network, Idle, "seeds: 1..3",
+    private static readonly Lazy<Answered> Rejoins = new(() => Run(Network, AnyStudy.Verified, "seeds: 1..3",
         "decides: [diverged-per-rejoin, diverged-per-node-upgrade]", "divergence-window: 46s..370s",
         "upgrade-study: { strategies: [hcu, protocol-version, rolling], "
             + $"change: {{ chunks-affected: 5% }}, {Rejoin} }}",

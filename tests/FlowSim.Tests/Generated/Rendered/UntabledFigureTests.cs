@@ -26,6 +26,7 @@ public sealed class UntabledFigureTests
 
     private const string Verifiers =
         "nodes: { consensus: 4, collection: 1, execution: 3, verification: 3, access: 1 }; seeds: 1..2; "
+        + $"{Written.AllRequireApprovals}; "
         + "upgrade-study: { strategies: [hcu], change: { chunks-affected: 50% }, rollout: { over: 1m } }";
 
     private const string Restarts =

@@ -122,7 +122,8 @@ public sealed class RulesFormatTests
             .Replace("1..2", "1..8")
             .Replace("views: 200", "views: 50"));
         (int code, string output, string error) = tiny.Run();
-        Assert.That((code, error), Is.EqualTo((ExitCode.Ok, "")));
+        Assert.That((code, error),
+            Is.EqualTo((ExitCode.Ok, "tiny: note: tuned-1: 'rules.leaders' is not implemented in flow-go\n")));
         Assert.That(output, Does.Match(@"penalty\s[12]00").And.Match(@"needs\sa\sflow-go\srelease"));
     }
 

@@ -5,7 +5,7 @@ scenarios:
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 5, verification: 3, access: 2 }
     processing: { load-state: 8s }
-    pipeline: { workload: { rate: 1.6 } }
+    pipeline: { workload: { rate: 1.6 }, switches: { required-construction-seal-approvals: 1 } }
     seeds: 1..6
     sweep: { backup-age: [30s, 4m] }
     decides: [diverged-per-upgrade]

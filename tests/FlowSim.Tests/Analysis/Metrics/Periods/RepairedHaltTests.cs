@@ -11,7 +11,7 @@ public sealed class RepairedHaltTests
         // Every consensus node has exited, so the repair stops none, and is no disturbance of consensus.
         Measurement run = Measured("duration: 13m", "processing: { execute-block: 10ms, load-state: 5s }",
             "nodes: { consensus: 1, collection: 1, execution: 2, verification: 3, access: 1 }",
-            Load("rate: 0.5", "ledger: service"),
+            Load("rate: 0.5", Scenarios.Written.ApprovalRequired),
             "upgrade: { images: [ { name: a, version: 0.42.0 }, "
             + "{ name: b, version: 0.42.1, bugs: [ { name: bug, chance: 0.1 } ] } ], "
             + "operators: { downtime: 5s, swap-delay: 1s }, "

@@ -95,7 +95,7 @@ public sealed class KeyTableTests
     [Test, Long]
     public void A_variant_that_runs_alone_has_its_causes_and_its_verifiers_timing()
     {
-        using Tiny tiny = new(Upgrade + """
+        using Tiny tiny = new(Upgrade.Replace("0.5 }", $"0.5 }}, switches: {{ {Written.ApprovalRequired} }}") + """
                 upgrade-study: { strategies: [hcu, rolling], rollout: { over: 1m }, verifiers: by-operator,
                                  verifier-restarts: { before: 0s, after: 20s } }
             """);

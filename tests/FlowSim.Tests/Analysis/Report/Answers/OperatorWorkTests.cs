@@ -10,7 +10,7 @@ public sealed class OperatorWorkTests
             question: Which procedure needs less work from operators?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 5, access: 1 }
-            pipeline: { workload: { rate: 0.5 } }
+            pipeline: { workload: { rate: 0.5 }, switches: { required-construction-seal-approvals: 1 } }
             seeds: 1..3
             upgrade-study:
               strategies: [hcu]

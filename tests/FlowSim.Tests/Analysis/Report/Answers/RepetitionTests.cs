@@ -15,7 +15,7 @@ public sealed class RepetitionTests
             question: Who diverges?
             profile: mainnet-2026
             nodes: { consensus: 4, collection: 1, execution: 4, verification: 3, access: 1 }
-            pipeline: { workload: { rate: 0 } }
+            pipeline: { workload: { rate: 0 }, switches: { required-construction-seal-approvals: 1 } }
             seeds: 1..2
             upgrade-study:
               strategies: [hcu]

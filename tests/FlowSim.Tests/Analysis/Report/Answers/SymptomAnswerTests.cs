@@ -10,7 +10,7 @@ public sealed class SymptomAnswerTests
     [TestCase("fallback-unnamed", "epoch-fallback", "six-in-dkg")]
     [TestCase("never-catches-up", "nodes-behind", @"6\d\d blocks")]
     [TestCase("clock-jump-unrecovered", "off-schedule", "early")]
-    [TestCase("halt-not-in-answer", "halt", "2 of 2 runs")]
+    [TestCase("halt-not-in-answer", "halt", "1 of 2 runs")]
     [TestCase("emergency-seals-as-code", "unapproved-seals", "without the approvals")]
     [TestCase("day-late", "outage", @"stalled for (at least )?24 h")]
     [TestCase("compressed-outage", "collection-outage", @"\b(9|10|11)(\.\d)? min")]

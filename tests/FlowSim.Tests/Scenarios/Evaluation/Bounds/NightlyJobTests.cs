@@ -39,6 +39,7 @@ public sealed class NightlyJobTests
     public void A_cap_on_a_symptom_judges_new_seeds_even_if_a_harmless_miss_is_accepted(string cap)
     {
         using Tiny job = Job.Of(Job.Roles, "seeds: [1]", $"expect: [ {{ metric: {cap} }} ]",
+            Written.AllRequireApprovals,
             "upgrade-study: { strategies: [hcu], change: { chunks-affected: 3% }, verifiers: by-operator, "
             + "rollout: { roles: execution-and-verification, over: 1m }, "
             + "verifier-restarts: { before: 0s, after: 1m } }");

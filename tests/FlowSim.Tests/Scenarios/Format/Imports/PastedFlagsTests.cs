@@ -192,6 +192,7 @@ public sealed class PastedFlagsTests
                 seeds: 1..2
                 duration: 8m
                 parameters: { flags: "--hotstuff-min-timeout=2s --loglevel=INFO --emergency-sealing-active={{value}}" }
+                {{Written.AllRequireApprovals}}
                 faults: [ { crash: { role: verification, count: 3 }, during: 60s.. } ]
             """).Status, Is.EqualTo(status));
 

@@ -60,7 +60,7 @@ public sealed class LeadingOutcomeTests
             "upgrade-study: { strategies: [hcu], change: { chunks-affected: 0.001% }, verifiers: by-operator, "
                 + "rollout: { roles: execution-and-verification, late: { share: 30%, by: 3m } }, "
                 + "drain: { window: 10s } }",
-            "sweep: { late: [0%, 90%] }");
+            Written.AllRequireApprovals, "sweep: { late: [0%, 90%] }");
 
         Assert.That(answer[0], Does.EndWith("longest at late operators 90%."));
         Assert.That(answer, Has.One.Match(@" 0%: .*paused for .*4\d s").And.One.Match(@"90%: .*stalled .*3\.\d min"));

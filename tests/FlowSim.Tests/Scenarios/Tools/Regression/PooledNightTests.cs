@@ -98,7 +98,7 @@ internal sealed class PooledNightTests : AcceptedNight
                 question: Does an upgrade without a drain end without a halt?
                 profile: mainnet-2026
                 nodes: { consensus: 4, collection: 2, execution: 3, verification: 5, access: 1 }
-                pipeline: { workload: { rate: 1.6 } }
+                pipeline: { workload: { rate: 1.6 }, switches: { required-construction-seal-approvals: 1 } }
                 seeds: [1]
                 upgrade-study:
                   strategies: [hcu]

@@ -12,6 +12,7 @@ public sealed class LongOutageTests
             question: How long is the outage?
             profile: mainnet-2026
             nodes: { consensus: {{consensus}}, collection: 1, execution: 5, access: 1 }
+            pipeline: { switches: { required-construction-seal-approvals: 1 } }
             seeds: [1]
             upgrade-study:
               strategies: [hcu]

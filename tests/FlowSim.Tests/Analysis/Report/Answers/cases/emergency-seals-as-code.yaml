@@ -7,7 +7,7 @@ scenarios:
     pipeline:
       clusters: 1
       workload: { rate: 0.5 }
-      switches: { emergency-sealing: true }
+      switches: { required-construction-seal-approvals: 1, emergency-sealing: true }
       behaviours: [ { name: other, of: { role: verification }, sensitivity: 0.02 } ]
     epoch: { views: 5000 }
     seeds: 1..2

@@ -7,6 +7,6 @@ scenarios:
     seeds: 1..2
     duration: 600s
     may-halt: true
-    pipeline: { clusters: 1, workload: { rate: 1 }, switches: { emergency-sealing: true } }
+    pipeline: { clusters: 1, workload: { rate: 1 }, switches: { required-construction-seal-approvals: 1, emergency-sealing: true } }
     epoch: { views: 20000, target-view-time: 800ms }
     processing: { verify-chunk: 40s }

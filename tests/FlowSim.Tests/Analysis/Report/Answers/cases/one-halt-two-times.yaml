@@ -4,7 +4,7 @@ scenarios:
     question: When does sealing halt?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 4, verification: 4, access: 1 }
-    pipeline: { workload: { rate: 0.1 } }
+    pipeline: { workload: { rate: 0.1 }, switches: { required-construction-seal-approvals: 1 } }
     seeds: 1..1
     upgrade-study:
       strategies: [hcu]

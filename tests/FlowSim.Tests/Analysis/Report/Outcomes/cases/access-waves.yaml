@@ -1,4 +1,4 @@
-# opens: Time to seal reached [12](\.\d)? min \(median: 1\d s\)
+# opens: Time to seal reached [12](\.\d)? min \(median: (9\.\d|10) s\)
 # says: Nothing stalled
 format: 2
 scenarios:

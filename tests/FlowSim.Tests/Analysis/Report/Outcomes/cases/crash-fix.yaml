@@ -1,5 +1,5 @@
 # opens: Nodes crashed repeatedly on a bug
-# says: Sealing stalled for 4\.\d min, because a bug crashed nodes.*Every stall ended
+# says: Sealing stalled for 4\.\d min \(1\d s without bugs\), because a bug crashed nodes.*Every stall ended
 # never: from \d|stayed near
 format: 2
 scenarios:

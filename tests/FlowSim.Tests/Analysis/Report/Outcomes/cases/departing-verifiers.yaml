@@ -6,6 +6,7 @@ scenarios:
 - name: departing-verifiers
   question: May departing verifiers switch off at the switchover if execution lags?
   profile: mainnet-2026
+  pipeline: { switches: { required-construction-seal-approvals: 1 } }
   nodes: {consensus: 4, collection: 1, execution: 3, verification: 6, access: 1}
   epoch: {views: 500, target-view-time: 800ms}
   protocol:

@@ -1,5 +1,5 @@
 # opens: Time to seal was longest with access-down
-# says: access-down: time to seal reached 7\d s, because access nodes were unavailable execution-down: time to seal stayed within 1\d s consensus-down: 
+# says: access-down: time to seal reached 8\d s, because access nodes were unavailable execution-down: time to seal stayed within 1\d s consensus-down: 
 # says: consensus-down: .* [5-8]% of views were lost
 # never: differ most|between
 format: 2

@@ -1,5 +1,5 @@
-# opens: Sealing stalled for (up to )?3\d s
-# says: Time to seal reached 4\d s
+# opens: Sealing stalled for (up to )?2\d s
+# says: Time to seal reached 3\d s
 format: 2
 scenarios:
 - name: one-plan

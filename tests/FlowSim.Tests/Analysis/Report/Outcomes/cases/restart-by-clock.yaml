@@ -6,6 +6,7 @@ scenarios:
 - name: restart-by-clock
   question: Is a restart at an agreed time as safe as one at an agreed height?
   profile: mainnet-2026
+  pipeline: { switches: { required-construction-seal-approvals: 1 } }
   nodes: {consensus: 4, collection: 1, execution: 4, verification: 3, access: 1}
   seeds: 1..2
   faults:

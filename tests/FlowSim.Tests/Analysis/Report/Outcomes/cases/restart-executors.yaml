@@ -1,4 +1,4 @@
-# opens: Sealing stalled for (up to )?3\d s with together
+# opens: Sealing stalled for (up to )?2\d s with together
 # says: stalled for up to \d\d s with together,
 # says: one-by-one: time to seal (reached|stayed within) 1\d s
 format: 2

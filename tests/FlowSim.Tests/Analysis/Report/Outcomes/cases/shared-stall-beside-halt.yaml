@@ -7,6 +7,7 @@ scenarios:
   - name: shared-stall-beside-halt
     question: What happens if a release that changes results goes out by rolling upgrade, HCU or protocol version?
     profile: mainnet-2026
+    pipeline: { switches: { required-construction-seal-approvals: 1 } }
     seeds: 1..3
     nodes: { consensus: 4, collection: 2, execution: 5, verification: 3, access: 1 }
     upgrade-study:

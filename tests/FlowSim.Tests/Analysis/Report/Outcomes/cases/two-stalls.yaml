@@ -4,6 +4,7 @@ scenarios:
 - name: two-stalls
   question: What happens if the verifiers go offline, and later the execution nodes?
   profile: mainnet-2026
+  pipeline: { switches: { required-construction-seal-approvals: 1 } }
   nodes: {consensus: 4, collection: 2, execution: 2, verification: 3, access: 1}
   seeds: [1]
   duration: 5m

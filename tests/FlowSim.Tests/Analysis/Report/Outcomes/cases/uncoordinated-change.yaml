@@ -1,5 +1,5 @@
 # opens: Sealing halted in 3 of 3 runs with uncoordinated
-# says: uncoordinated: nodes diverged in 3 of 3 runs.* (not sealed|stayed unsealed).* hcu: no halt and no node diverged; sealing paused
+# says: uncoordinated: nodes diverged in 3 of 3 runs.* (not sealed|stayed unsealed).* hcu .not in flow-go.: no halt and no node diverged; sealing paused
 format: 2
 scenarios:
   - name: uncoordinated-change

@@ -6,6 +6,7 @@ scenarios:
   - name: verifiers-offline
     question: "What happens if every verification node is down for 90 seconds?"
     profile: mainnet-2026
+    pipeline: { switches: { required-construction-seal-approvals: 1 } }
     seeds: 1..3
     nodes: { consensus: 7, collection: 4, execution: 3, verification: 4, access: 2 }
     epoch: { views: 2000, target-view-time: 800ms }
