@@ -80,7 +80,11 @@ public sealed class WaitingStageTests
         Assert.That((found.Cause, found.Faults), Is.EqualTo((StallCause.TimedOutViews, FaultKinds.PacketLoss)));
     }
 
-    [TestCase("{ crash: { role: consensus }, during: 30s..35s }", "lost-approvals")]
+    [Test]
+    public void A_restart_of_all_consensus_nodes_loses_their_approvals() => Assert.That(
+        Longest(StalledRun.Simulate("faults: [ { crash: { role: consensus }, during: 30s..35s } ] # loses approvals",
+            150, executors: 2)).Cause, Is.EqualTo(StallCause.LostApprovals));
+
     [TestCase("{ partition: [ { nodes: [execution-001] }, { role: collection } ], during: 20s..90s }",
         "missing-collection")]
     [TestCase("{ partition: [ { role: execution }, { role: collection } ], during: 20s.. }, "

@@ -178,6 +178,7 @@ public sealed class CorruptedAnswerTests
         Rejoins => BlockCaseTests.Rejoins,
         Stall => SimulatedStudy.Of(AnyStudy.DecidedStall).Rendered,
         Upgrade => SimulatedStudy.Of(AnyStudy.DecidedUpgrade).Rendered,
+        Leader => SimulatedStudy.Of(AnyStudy.CostlyLeader).Rendered,
         _ => SimulatedStudy.Of(AnyStudy.Of(seed)).Rendered,
     };
 

@@ -67,8 +67,8 @@ public sealed class BugConditionTests
 
         string Outcome(int restarted)
         {
-            DivergenceArm arm = Result(Text(7, "[1]", Scripted($"{Block50}, memory: 100, {bug}", 150,
-                restarted == 0 ? null : $"role: execution, count: {restarted}"))).Divergence!.Arms[0];
+            DivergenceArm arm = Result(RunbookWorld.Verified(Text(7, "[1]", Scripted($"{Block50}, memory: 100, {bug}",
+                150, restarted == 0 ? null : $"role: execution, count: {restarted}")))).Divergence!.Arms[0];
             if (arm.Halts is [var halt]) return halt.Kind is HaltKind.ExecutionFork ? Fork : Halt;
             if (arm.RunsWithWrongSeal.Events + arm.LateWrongSeals > 0) return Seal;
             return arm.Cases.Count(
@@ -108,7 +108,7 @@ public sealed class BugConditionTests
     [TestCase("of: { nodes: [execution-003] }", "-003 diverges at block 50, through a bug that only some nodes have")]
     [TestCase("effect: random-result", "because no two execution nodes have the same result for block 50")]
     public void A_story_names_the_condition(string bug, string expected) => Assert.That(
-        Story(Text(7, "[1]", Scripted($"{Block50}, {bug}", 120, "nodes: [execution-001]"))),
+        Story(RunbookWorld.Verified(Text(7, "[1]", Scripted($"{Block50}, {bug}", 120, "nodes: [execution-001]")))),
         Does.Match(expected).And.Not.Contain("too few").And.Not.Contain("a different result"));
 
     [Test]

@@ -50,7 +50,7 @@ public sealed class HopelessRecoveryTests
                 question: What if nodes never return?
                 profile: mainnet-2026
                 nodes: { consensus: 4, collection: 1, execution: 4, verification: 4, access: 1 }
-                pipeline: { workload: { rate: 0 } }
+                pipeline: { workload: { rate: 0 }, switches: { {{Scenarios.Written.ApprovalRequired}} } }
                 seeds: [112]
                 faults: [ { {{fault}} } ]
                 upgrade-study: { strategies: [hcu], change: { chunks-affected: 10% }, verifiers: by-operator,

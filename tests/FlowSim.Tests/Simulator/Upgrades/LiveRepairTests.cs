@@ -74,7 +74,7 @@ public sealed class LiveRepairTests
     [Test, Long]
     public void An_outage_during_the_turns_is_diagnosed_at_once_and_not_blamed_on_them()
     {
-        RunbookWorld world = Scripted(executors: 4, "duration: 10m",
+        RunbookWorld world = Scripted(executors: 4, "duration: 10m", Verified(Idle),
             "faults: [ { crash: { role: verification }, during: 370s..520s } ]");
         TraceEvent[] diagnoses = [.. world.Deeds.Where(entry => entry.Notice is Notice.Diagnosed)];
 

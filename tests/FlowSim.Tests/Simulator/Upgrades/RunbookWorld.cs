@@ -13,6 +13,8 @@ internal sealed class RunbookWorld : IProbe
 
     public const string Nodes = "nodes: { consensus: 4, collection: 1, execution: 5, verification: 4, access: 1 }";
 
+    public const string Pipeline = "pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }";
+
     private readonly Dictionary<BlockId, ResultId> seals = [];
     private readonly Dictionary<int, List<ExecutionResult>> sinceRepair = [];
 
@@ -41,8 +43,12 @@ internal sealed class RunbookWorld : IProbe
         "format: 2\nscenarios:\n  - name: s\n    question: Why?\n    profile: mainnet-2026\n    "
             + string.Join("\n    ", keys.Concat([
                 Nodes, "seeds: [1]", "may-halt: true", "duration: 5m", "protocol: { staking-views: 720000 }",
-                "pipeline: { clusters: 1, workload: { rate: 0.5 }, switches: { ledger: service } }", QuickLoad,
+                Pipeline, QuickLoad,
             ]).DistinctBy(key => key.Split(':')[0])) + "\n"))[0];
+
+    /// <summary>Makes all consensus nodes wait for verifiers, in a text that sets the ledger.</summary>
+    public static string Verified(string keys) =>
+        keys.Replace("ledger: service", $"ledger: service, {Scenarios.Written.ApprovalRequired}");
 
     /// <summary>The network seals, the upgrade is in effect or called off, and every repaired node matches the seals,
     /// unless a restore has undone its repair.</summary>

@@ -45,7 +45,7 @@ public sealed class ScriptedRepairTests
     [Test, Long]
     public void A_halt_that_a_script_repairs_counts_as_one()
     {
-        PlannedRun planned = RunbookWorld.Script("divergence-window: 0s..290s", "decides: [halted]",
+        PlannedRun planned = Planned("divergence-window: 0s..290s", "decides: [halted]",
             Upgrade("chance: 1, difference: events", AllNew + ", { image: old, from: 50s, of: { role: execution } }",
                 Script(RollBack + ", { act: verify-again }, { act: clear-fork-evidence }")));
         RunObserver observer = new(planned.Key, planned.Spec, 0);
@@ -136,7 +136,11 @@ public sealed class ScriptedRepairTests
         + $"{{ name: new, version: 0.42.1, bugs: [ {{ name: metering, {bug} }} ] }} ], "
         + $"operators: {{ {operators} }}, rollouts: [ {rollouts} ], recovery: {recovery} }}";
 
-    private static List<TraceEvent> Run(params string[] keys) => StrategyWorld.Run(RunbookWorld.Script(keys).Spec);
+    /// <summary>Verifiers stop the faulty release, so that there is a halt to repair.</summary>
+    private static PlannedRun Planned(params string[] keys) =>
+        RunbookWorld.Script([.. keys, RunbookWorld.Verified(RunbookWorld.Pipeline)]);
+
+    private static List<TraceEvent> Run(params string[] keys) => StrategyWorld.Run(Planned(keys).Spec);
 
     private static int[] RolledBack(List<TraceEvent> run) =>
         [.. run.Where(entry => entry.Notice is Notice.Mended { What: Remedy.RollBack })

@@ -161,8 +161,8 @@ public sealed class StudyBugTests
     [TestCase("halt-or-incorrect-seal", false), Long]
     [TestCase("diverged-execution-share", true)]
     public void Incorrect_seals_rule_a_plan_out_unless_they_count_with_halts(string metric, bool isRuledOut) =>
-        Assert.That(Result(Study("chunks-affected: 100%", "1..5",
-            "drain: { window: 20s }, rollout: { roles: execution-and-verification, over: 10s }", "hcu", 2) + $$"""
+        Assert.That(Result(RunbookWorld.Verified(Study("chunks-affected: 100%", "1..5",
+            "drain: { window: 20s }, rollout: { roles: execution-and-verification, over: 10s }", "hcu", 2)) + $$"""
                 decides: [{{metric}}]
                 sets:
                   - { name: refused, upgrade-study: { change: { bug: { of: { role: execution } } } } }
@@ -181,8 +181,8 @@ public sealed class StudyBugTests
     /// </summary>
     [Test, Long]
     public void A_later_fork_is_not_blamed_for_a_halt_of_sealing() => Assert.That(
-        Story(Study("chunks-affected: 100%, when: warm, memory: 200, from-height: 30, in: both", "[1]",
-            "rollout: { over: 6m }", "rolling")),
+        Story(RunbookWorld.Verified(Study("chunks-affected: 100%, when: warm, memory: 200, from-height: 30, in: both",
+            "[1]", "rollout: { over: 6m }", "rolling"))),
         Does.Match(@"Sealing (stops|halted)[^.]*because verifiers refused chunk 0 of block 30\."));
 
     [Test, Long]

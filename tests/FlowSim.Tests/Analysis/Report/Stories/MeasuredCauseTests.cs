@@ -223,7 +223,7 @@ public sealed class MeasuredCauseTests
     {
         using Tiny tiny = Scenario("""
             nodes: { consensus: 4, collection: 2, verification: 4, access: 2 }
-            pipeline: { workload: { rate: 1.6 } }
+            pipeline: { workload: { rate: 1.6 }, switches: { required-construction-seal-approvals: 1 } }
             seeds: [3]
             upgrade-study:
               change: { chunks-affected: 0.5% }

@@ -81,7 +81,7 @@ public sealed class RunStoryTests
                 question: Why does sealing stop?
                 profile: mainnet-2026
                 nodes: { consensus: 4, collection: 1, execution: 5, access: 1 }
-                pipeline: { workload: { rate: 0.5 } }
+                pipeline: { workload: { rate: 0.5 }, switches: { required-construction-seal-approvals: 1 } }
                 seeds: [1]
                 upgrade-study:
                   strategies: [hcu]

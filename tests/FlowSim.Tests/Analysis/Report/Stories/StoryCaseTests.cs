@@ -8,6 +8,7 @@ public sealed class StoryCaseTests
 {
     private const string Epoch = "epoch: { views: 3000, target-view-time: 800ms }";
     private const string OneCluster = Epoch + "; pipeline: { clusters: 1, workload: { rate: 1 } }; duration: 200s";
+    private const string Approvals = $"switches: {{ {Written.ApprovalRequired} }}";
     private const string Drain = "verifiers: by-operator, strategies: [hcu], change: { chunks-affected: 0.01% }";
 
     [Test]
@@ -48,8 +49,8 @@ public sealed class StoryCaseTests
     [Test]
     public void The_wait_for_the_first_seal_is_no_stall()
     {
-        const string keys = OneCluster + "; faults: [ { slow-link: { extra: 4s }, to: { role: verification }, during: ";
-        Told told = new("4 1 2 3 1", keys + "0s..20s } ]");
+        Told told = new("4 1 2 3 1", OneCluster.Replace("clusters: 1", $"clusters: 1, {Approvals}")
+            + "; faults: [ { slow-link: { extra: 4s }, to: { role: verification }, during: 0s..20s } ]");
 
         Assert.That(told.Course.Sealed.Steps[0].At, Is.InRange(11_000, 29_000));
         Assert.That(told.Run.Disruptions!.Where(disruption => disruption.During.From == SimTime.Zero), Is.Empty);
@@ -140,7 +141,8 @@ public sealed class StoryCaseTests
     [Test]
     public void A_drain_that_waits_for_late_verifiers_names_them()
     {
-        const string keys = "upgrade-study: { " + Drain + ", rollout: { roles: execution-and-verification }, drain: ";
+        const string keys = Written.AllRequireApprovals + "; upgrade-study: { " + Drain
+            + ", rollout: { roles: execution-and-verification }, drain: ";
         Told told = new("4 1 3 5 1", keys + "{ absent-verifiers: 3, absent-for: 4m } }");
         Disruption wait = told.Run.Disruptions!.MaxBy(disruption => disruption.Held)!;
 
@@ -306,7 +308,7 @@ public sealed class StoryCaseTests
     [Test]
     public void The_time_around_the_height_is_not_stretched()
     {
-        Told told = new("4 1 3 4 1", "upgrade-study: { " + Drain
+        Told told = new("4 1 3 4 1", Written.AllRequireApprovals + "; upgrade-study: { " + Drain
             + ", rollout: { over: 48h }, real-time: around-height, drain: { window: 1m } }");
         (StoryEvent stop, StoryEvent resume) =
             (told.Chapter("Sealing stops, as planned"), told.Chapter("Sealing resumes"));

@@ -101,7 +101,7 @@ public sealed class RareCauseTests
         Assert.That(Directory.EnumerateFiles(folder).Select(Path.GetFileName), Is.EquivalentTo((string[])
         [
             "divergence.md", "result.json", "runs.csv", "divergence-cases.csv", "rare-cause.csv", "rare-cause-runs.csv",
-            "all-runs.csv", "estimates.csv", "latency-stages.csv", FolderHashes.FileName,
+            "all-runs.csv", "estimates.csv", "latency-stages.csv", "divergence-rates.kept-1.csv", FolderHashes.FileName,
         ]));
         using JsonDocument json = JsonDocument.Parse(File.ReadAllText(Path.Combine(folder, "result.json")));
         Assert.That(json.RootElement.GetProperty("scenarios")[0].GetProperty("problems").EnumerateArray()

@@ -55,6 +55,7 @@ public sealed class StudyChanceTests
             .Replace("operators: { swap-delay: 1m }", "change: { chunks-affected: 100% }")
             .Replace("swap-delay: 40s }", "swap-delay: 3m }, verifiers: like-execution")
             .Replace("recovery: runbook", "recovery: { diagnosis: 1m }")
+            .Replace("seeds: 1..2", $"seeds: 1..2\n    {Written.AllRequireApprovals}")
             .Replace("name: slow", "name: breaking");
         using Tiny tiny = new(study);
         (int code, string output, _) = tiny.Run();

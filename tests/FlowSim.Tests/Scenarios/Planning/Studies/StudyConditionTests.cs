@@ -98,7 +98,7 @@ public sealed class StudyConditionTests
     [Long]
     public void A_conditions_own_downtime_is_told_from_the_weighted_one()
     {
-        using Tiny tiny = new(Early.Replace("1..3", "[1]"));
+        using Tiny tiny = new(Early.Replace("1..3", $"[1]\n    {Written.AllRequireApprovals}"));
         tiny.Run();
         string[][] csv = [.. File.ReadLines(tiny.PathOf("results/s/s/arms.csv")).Select(line => line.Split(','))];
         double Cell(string condition, string column) => double.Parse(

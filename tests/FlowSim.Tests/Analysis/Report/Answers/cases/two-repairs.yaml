@@ -4,7 +4,7 @@ scenarios:
     question: Does a maximum version help, however fast we diagnose?
     profile: mainnet-2026
     nodes: { consensus: 4, collection: 1, execution: 4, verification: 4, access: 1 }
-    pipeline: { workload: { rate: 1 } }
+    pipeline: { workload: { rate: 1 }, switches: { required-construction-seal-approvals: 1 } }
     processing: { load-state: 8s }
     seeds: 1..5
     upgrade-study:
