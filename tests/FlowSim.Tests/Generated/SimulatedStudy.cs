@@ -9,7 +9,10 @@ internal sealed class SimulatedStudy
 {
     /// <summary>The studies whose text is checked. Each of the others has only one test.</summary>
     private static readonly HashSet<AnyStudy> Shared =
-        [.. RenderedTextTests.AllSeeds.Select(AnyStudy.Of), AnyStudy.DecidedStall, AnyStudy.DecidedUpgrade];
+    [
+        .. RenderedTextTests.AllSeeds.Select(AnyStudy.Of), AnyStudy.DecidedStall, AnyStudy.DecidedUpgrade,
+        AnyStudy.CostlyLeader,
+    ];
 
     private static readonly ConcurrentDictionary<AnyStudy, Lazy<SimulatedStudy>> Simulated = [];
 

@@ -20,20 +20,21 @@ internal sealed class TinyNetwork(Choices draw)
 
     public string Nodes => "nodes: " + Map([.. GeneratedScenario.Roles.Select(role => $"{role}: {Text(nodes[role])}")]);
 
-    public string?[] Keys(int seconds = 300) =>
+    public string?[] Keys(int seconds = 300, bool awaitsVerifiers = false) =>
     [
         Nodes, $"epoch: {{ views: {Text(epochViews)}, target-view-time: 800ms }}", $"duration: {Text(seconds)}s",
         "pipeline: " + Map("clusters: 1",
             "workload: " + Map($"rate: {rate}", draw.One("arrivals", "constant", "poisson")),
-            "switches: " + Map("ledger: service", switches, Approvals),
+            "switches: " + Map("ledger: service", switches, Approvals(awaitsVerifiers)),
             behaviour is null ? null : $"behaviours: [{behaviour}]"),
         protocol, processing is null ? null : $"processing: {Map(processing)}",
         fault is null ? null : $"faults: [{fault}]",
     ];
 
     /// <summary>Trouble with verifiers reaches the seals only if all consensus nodes wait for them.</summary>
-    private string? Approvals =>
-        $"{fault}{behaviour}{processing}".Contains("verif") && !$"{switches}".Contains("approvals")
+    private string? Approvals(bool awaitsVerifiers) =>
+        (awaitsVerifiers || $"{fault}{behaviour}{processing}".Contains("verif"))
+        && !$"{switches}".Contains("approvals")
             ? Scenarios.Written.ApprovalRequired
             : null;
 

@@ -115,7 +115,7 @@ internal sealed class TroubledScenario
         if (role is "consensus") network.ShortenEpochs();
         return
         [
-            .. network.Keys(), draw.Seeds(draw.Pick(1, 2)), "upgrade:",
+            .. network.Keys(awaitsVerifiers: role is "verification"), draw.Seeds(draw.Pick(1, 2)), "upgrade:",
             "  images: [{ name: old, version: 0.41.0 }, { name: new, version: 0.41.1 }]",
             "  operators: " + Map(role is "consensus" ? "downtime: 3s" : draw.One("downtime", "110s", "150s")),
             "  rollouts: " + List(Map("image: new", $"of: {{ role: {role} }}", "from: 45s",
@@ -126,7 +126,8 @@ internal sealed class TroubledScenario
     private string?[] Study(string strategies, string change, string rollout, params string?[] more) =>
     [
         network.Nodes, draw.Seeds(strategies.Contains(',') ? 1 : draw.Pick(1, 2)),
-        "pipeline: { workload: { rate: 0.5 } }",
+        "pipeline: " + Map("workload: { rate: 0.5 }",
+            string.Concat(more).Contains("drain") ? $"switches: {{ {Scenarios.Written.ApprovalRequired} }}" : null),
         "upgrade-study: " + Map([
             $"strategies: [{strategies}]", $"change: {{ {change} }}", $"rollout: {{ waves: 1, {rollout} }}",
             $"operators: {{ downtime: {Text(Waits.Downtime)}s, swap-delay: {Text(Waits.SwapDelay)}s }}", .. more]),

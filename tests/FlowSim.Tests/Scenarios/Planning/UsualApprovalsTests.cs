@@ -206,7 +206,7 @@ public sealed class UsualApprovalsTests
     public void A_cleared_fork_stays_cleared_and_the_node_then_requires_no_approvals_again()
     {
         var world = Upgrades.RunbookWorld.OfStudy("strategies: hcu, change: { chunks-affected: 1% }, "
-            + $"early: {{ execution: 2 }}, {Upgrades.RunbookWorld.Quick}");
+            + $"early: {{ execution: 2 }}, {Upgrades.RunbookWorld.Quick}", "pipeline: { without-approvals: 11% }");
         Assert.That(world.Measured["execution-forks"], Is.Positive);
         Assert.That(world.Causes.Count(), Is.EqualTo(1));
         Assert.That(world.Measured["recovery-sporks"], Is.Zero);

@@ -103,7 +103,8 @@ public sealed class PictureStudies
                 upgrade-study:
                   restarts: { every: upgrade, for: 90s, of: { role: execution, count: 1 }, returns-with: new-image }
             """),
-        _ => Upgrade("[1]", "chunks-affected: 5%", ""),
+        _ => Upgrade("[1]", "chunks-affected: 5%", "")
+            .Replace("rate: 0.5 }", $"rate: 0.5 }}, switches: {{ {Scenarios.Written.ApprovalRequired} }}"),
     };
 
     private sealed class Recorder : IProbe
