@@ -150,7 +150,7 @@ internal static class FilesPage
         AddCsv("grid.csv", "One row per cell. Each share and mean is followed by its 95 % confidence interval "
             + "(`-low95`, `-high95`) and its number of runs (`-n`).", GridCsv.CellColumns);
         AddCsv("scoreboard.csv", "One row per criterion and strategy.", GridCsv.ScoreColumns);
-        page.Heading(CheckFiles.Json);
+        page.Heading(CheckReports.Json);
         page.Paragraph("The result of the last [`flowsim check`](../run-nightly.md).");
         AddJsonFields(typeof(CheckJson));
         page.Paragraph("Each of `runs`:");

@@ -44,8 +44,8 @@ internal sealed class CheckCommand(
         // A selected condition shares the baseline of its whole scenario, so both must judge it alike.
         var file = ScenarioFile.Load(run.File, run.Selection);
         string baselinePath = Baseline.PathOf(run.File);
-        ReportPlace.Reserve(run.Out, run.File,
-            [CheckFiles.Json, CheckFiles.Xml, CheckFiles.Markdown, ReportPlace.AcceptedCopyFile]);
+        ReportPlace.Reserve(run.Out, run.File, [.. CheckReports.All, ReportPlace.AcceptedCopyFile]);
+        string source = CheckReports.SourceOf(file);
         // --accept may overwrite any baseline file that can be read, even if somebody has edited it.
         if (options.AcceptReason is not null) NewFile.RejectIfInput(baselinePath, option: null);
         Baseline baseline = File.Exists(baselinePath)
@@ -132,7 +132,7 @@ internal sealed class CheckCommand(
         }) ?? saveError;
         if (saveError is not null && check.HasPassed) check = check with { WhyIncomplete = saveError };
         else if (saveError is not null) error.Write($"{saveError}\n");
-        check = CheckFiles.Write(run, check, current.Page!, line => error.Write(line + "\n"));
+        check = CheckFiles.Write(run, check, current.Page!, source, line => error.Write(line + "\n"));
         if (check.WhyIncomplete is { } reason) error.Write(IncompleteReason.Text(reason) + "\n");
         if (hasInternalError) return ExitCode.Inconsistent;
         if (check.WhyIncomplete is not null) return ExitCode.InputOutputFailure;

@@ -8,30 +8,24 @@ namespace FlowSim.Scenarios.Regression;
 /// <summary>The report files of a check, for CI systems and other tools.</summary>
 internal static class CheckFiles
 {
-    public const string Json = "check.json";
-
-    /// <summary>JUnit XML, for test viewers.</summary>
-    public const string Xml = "check.xml";
-
-    /// <summary>The Markdown report, for a CI job summary.</summary>
-    public const string Markdown = "check.md";
-
     /// <summary>Deletes the previous check's files, so that they are not mistaken for current ones if this check
     /// aborts.</summary>
-    internal static void Delete(RunOptions run) => ResultsFolder.Remove(run.Out, run.File, Json, Xml, Markdown);
+    internal static void Delete(RunOptions run) => ResultsFolder.Remove(run.Out, run.File, CheckReports.All);
 
     /// <summary>Writes the reports into the scenario file's results folder.</summary>
+    /// <param name="source">See <see cref="CheckReports.SourceOf"/>.</param>
     /// <returns>The check, changed from passed to incomplete if a file could not be written.</returns>
-    internal static Check Write(RunOptions run, Check check, PageReport page, Action<string> reportError)
+    internal static Check Write(RunOptions run, Check check, PageReport page, string source, Action<string> reportError)
     {
         ResultsFolder folder = new(run.Out, reportError, hasFigures: false);
         page.News = CheckSummary.ValuesOf(check);
         // Write the HTML report first, so that the other files can report its absence.
         if (!page.IsEmpty) folder.Write(check.File, page);
         check = WithWriteFailure();
-        folder.Write(check.File, Json, stream => CheckJson.Write(stream, check));
-        folder.Write(check.File, Xml, stream => CheckXml.Write(stream, check));
-        folder.Write(check.File, Markdown, stream => stream.Write(Encoding.UTF8.GetBytes(CheckMarkdown.Text(check))));
+        folder.Write(check.File, CheckReports.Json, stream => CheckJson.Write(stream, check), source);
+        folder.Write(check.File, CheckReports.Xml, stream => CheckXml.Write(stream, check), source);
+        folder.Write(check.File, CheckReports.Markdown,
+            stream => stream.Write(Encoding.UTF8.GetBytes(CheckMarkdown.Text(check))), source);
         return WithWriteFailure();
 
         Check WithWriteFailure() =>
@@ -108,7 +102,7 @@ internal static class CheckMarkdown
             text.Append(line).Append('\n');
         }
 
-        if (omitted > 0) text.Append(CultureInfo.InvariantCulture, $"\n{omitted} more lines: see {CheckFiles.Json}.\n");
+        if (omitted > 0) text.Append(CultureInfo.InvariantCulture, $"\n{omitted} more lines: see {CheckReports.Json}.\n");
         return text.ToString();
     }
 

@@ -215,7 +215,7 @@ public sealed class ExposureTests
         File.WriteAllText(tiny.Scenario, File.ReadAllText(tiny.Scenario).Replace("90s", "5s"));
         tiny.Call("check", "--workers", "1");
         using var check = JsonDocument.Parse(File.ReadAllText(Directory.GetFiles(
-            Path.GetDirectoryName(tiny.Scenario)!, CheckFiles.Json, SearchOption.AllDirectories).Single()));
+            Path.GetDirectoryName(tiny.Scenario)!, CheckReports.Json, SearchOption.AllDirectories).Single()));
         JsonElement moved = check.RootElement.All("moved").Single(json => json.Text("metric") is "exposed-starts");
         Assert.That(moved.GetProperty("before").GetDouble(), Is.Positive);
         Assert.That(moved.GetProperty("tonight").GetDouble(), Is.Zero);

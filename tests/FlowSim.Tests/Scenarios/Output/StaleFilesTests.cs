@@ -46,6 +46,33 @@ public sealed class StaleFilesTests
           - { name: other, question: Q, profile: mainnet-2026, nodes: other.csv, seeds: [1], duration: 30s }
         """;
 
+    [Test]
+    public void A_check_stays_until_a_command_finds_its_scenario_changed()
+    {
+        using Tiny tiny = new();
+        tiny.Call("check", "--accept", "first");
+        tiny.Call("run", "--seed", "1");
+        Assert.That(Checks(), Has.Length.EqualTo(3));
+        File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("views: 60", "views: 65"));
+        tiny.Call("run");
+        Assert.That(Checks(), Is.Empty);
+
+        string[] Checks() => Directory.GetFiles(tiny.Results, "check.*", SearchOption.AllDirectories);
+    }
+
+    [Test]
+    public void A_renamed_scenario_loses_its_reports_although_its_result_was_saved_on_one_line()
+    {
+        using Tiny tiny = new();
+        tiny.Call("run");
+        string json = Path.Combine(tiny.Derived, "result.json");
+        File.WriteAllText(json, File.ReadAllText(json).ReplaceLineEndings(""));
+        File.WriteAllText(tiny.Scenario, Tiny.Text.Replace("name: tiny", "name: renamed"));
+        tiny.Call("run");
+        Assert.That(Directory.GetFiles(tiny.Derived).Select(Path.GetFileName),
+            Is.EquivalentTo((string[])["result.kept-1.json", FolderHashes.FileName]));
+    }
+
     [TestCase("compare", "run", "summary.md")]
     [TestCase("run", "compare", "compare.md")]
     [TestCase("run", "check", null)]

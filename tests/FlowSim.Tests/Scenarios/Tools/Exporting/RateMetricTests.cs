@@ -203,7 +203,7 @@ public sealed class RateMetricTests
         tiny.Call("check", "--workers", "1");
         string folder = Path.GetDirectoryName(tiny.Scenario)!;
         using JsonDocument check = JsonDocument.Parse(
-            File.ReadAllText(Directory.GetFiles(folder, CheckFiles.Json, SearchOption.AllDirectories).Single()));
+            File.ReadAllText(Directory.GetFiles(folder, CheckReports.Json, SearchOption.AllDirectories).Single()));
         JsonElement moved = check.RootElement.All("moved").Single(json => json.Text("metric") is "diverged-per-rejoin");
         Assert.That(now, Is.GreaterThan(before));
         Assert.That((moved.GetProperty("before").GetDouble(), moved.GetProperty("tonight").GetDouble()),
