@@ -39,6 +39,10 @@ internal sealed class ClientWaits(ScenarioResult result)
     public bool HasLongestWait { get; } =
         result.Samples.Any(sample => sample.Runs.Any(run => run.Health?.LongestWaits is not null));
 
+    /// <summary>Whether <see cref="Median"/> and <see cref="ReadTail"/> describe the same wait. A short run has the
+    /// longest time to seal, but no median of it.</summary>
+    public bool HasMedianOfTail => !HasLongestWait || latencyName == Latencies[0];
+
     /// <summary>The display name of the value that <see cref="ReadTail"/> returns.</summary>
     public string TailName => HasLongestWait ? "time to seal" : Tail!.DisplayName;
 

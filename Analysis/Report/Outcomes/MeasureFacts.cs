@@ -98,7 +98,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         if (DifferInSize(medians) && !HasStalls)
             return [.. medians, .. finality, .. tails.Where(tail => !tail.IsTypical)];
         if (!isTailShared) return [.. tails is [] && !HasStalls ? medians : tails, .. finality];
-        if (DifferInSize(medians) || medians is []) return tails;
+        if (DifferInSize(medians) || medians is [] || !waits.HasMedianOfTail) return tails;
 
         // All sets are alike in both the median and the tail.
         return [.. finality, .. ListSlowCounts(), .. tails.Select(tail =>
