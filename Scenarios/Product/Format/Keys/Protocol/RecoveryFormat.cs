@@ -47,14 +47,7 @@ internal static class RecoveryFormat
         + "which their own result is not sealed. verify-again: verification nodes re-verify their chunks of unsealed "
         + "results, with no limit on chunk workers. clear-fork-evidence: consensus nodes restart without their "
         + "stored execution fork evidence, and require an approval until their finalized blocks are sealed. "
-        + "emergency-sealing: from then on, consensus nodes seal old results without approvals.", isRequired: true)
-    {
-        Gaps =
-        [
-            new("act: verify-again", "which has no tool for it", run => run.Upgrade?.Recoveries
-                .Any(recovery => recovery.Steps.Any(step => step.What is Remedy.VerifyAgain)) is true),
-        ],
-    };
+        + "emergency-sealing: from then on, consensus nodes seal old results without approvals.", isRequired: true);
 
     private static readonly Field<WrittenSelector> StepNodes = new("of", Applies.Always, SelectorFormat.Section,
         "The nodes to act on.")

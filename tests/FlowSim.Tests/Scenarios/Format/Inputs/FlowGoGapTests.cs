@@ -27,8 +27,6 @@ public sealed class FlowGoGapTests
         ["protocol-version"] = Study("protocol-version"),
         ["component-versions"] = Study("component-versions"),
         ["when-ready"] = Study("when-ready"),
-        ["act: verify-again"] =
-            Script("hcu", more: ", recovery: [ { when: no-seal, steps: [ { act: verify-again } ] } ]"),
         ["governance.parameters"] =
             Text("protocol: { governance: [ { at: 1s, parameters: { view: 1500, hotstuff-min-timeout: 2s } } ] }")
             .Replace("duration: 60s", "duration: 30m"),
