@@ -227,7 +227,7 @@ internal sealed partial class ByHeight() : StrategyRunbook("hcu", "the height")
                 $"If {request.Inventory.Target} has a bug, and executes 1 chunk in 500 non-deterministically",
                 upgrade.WithBug("slip", 0.002, ("effect", "random-result"))),
             WithBacklog(), .. ProcedureHazards(),
-            planned.Variant("slow-restarts", "If a verification node takes 2 min to restart",
+            planned.Variant("slow-restarts", "If each node takes 2 min to restart",
                 upgrade.With("operators", ScriptedOperators.With(LogNormalDelay("downtime", "2m", sigma: 0.5)))),
         ];
 
