@@ -61,15 +61,16 @@ internal static class SetSymptoms
     /// of its runs, but the time that they save must not make it best.</summary>
     private static IEnumerable<ScopedSymptom> SealsUnverifiedUnlikeBaseline(ScenarioResult result, string set) =>
         from sample in result.SamplesOf(set)
-        where UsualShareIn(sample) > 0
+        let share = UsualShareIn(sample)
         from baseline in result.SamplesOf(result.Sets[0])
-        where baseline.Scope with { Set = set } == sample.Scope && UsualShareIn(baseline) < UsualShareIn(sample)
+        where baseline.Scope with { Set = set } == sample.Scope
+        where UsualShareIn(baseline).Least < share.Least || UsualShareIn(baseline).Most < share.Most
         let seals = sample.Runs.Select(run =>
             new RunSymptom(SymptomKind.UnverifiedSeals, run, run[PipelineMetrics.UnverifiedSeals.Name]))
         from symptom in Symptoms.GroupByKind(seals.Where(found => found.Size?.Value > 0), sample.Runs.Count)
         select new ScopedSymptom(sample.Scope, symptom, OnlyRival: baseline.Scope.Set);
 
-    private static long UsualShareIn(ScopedRuns sample) =>
+    private static (long Least, long Most) UsualShareIn(ScopedRuns sample) =>
         sample.Runs.Select(run => run.UsualShareWithoutApprovals).DefaultIfEmpty().Max();
 
     /// <summary>Whether a set's symptoms are compared with another's. A set that is ruled out is no rival of one that

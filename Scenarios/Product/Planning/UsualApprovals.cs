@@ -16,8 +16,34 @@ internal sealed class UsualApprovals(WrittenPipeline written, IReadOnlyList<Node
 
     /// <summary>The share in nodes: rounded to the nearest, and at least one, so that a scaled-down network still seals
     /// without its verifiers.</summary>
-    public int Count => written.ShareWithoutApprovals == 0 ? 0
-        : int.Max(1, (int)((Committee.Length * written.ShareWithoutApprovals + Million / 2) / Million));
+    public int Count => InNodes(written.ShareWithoutApprovals, Committee.Length);
+
+    /// <summary>The least and the most of its usual share that a run has without approvals, as its images and live
+    /// changes add or remove nodes. It is in terms of the written share, so that rounding does not tell sizes apart.
+    /// </summary>
+    public static (long Least, long Most) MeasureShare(RunSpec spec)
+    {
+        if (spec.Pipeline is not { UsualShareWithoutApprovals: > 0 and var share } pipeline) return (0, 0);
+        string?[] images = spec.Upgrade is null ? [null] : [.. spec.Upgrade.Images.Select(image => image.Name)];
+        long[][] requiredByNode =
+        [
+            .. from node in spec.Nodes.Index()
+               where node.Item.IsParticipant
+               select images.Select(image => (long)pipeline.ForNode(node.Index, image).Sealing.RequiredApprovals)
+                   .Concat(RequiredBy(spec.LiveChanges, node.Index)).ToArray(),
+        ];
+        int usualCount = InNodes(share, requiredByNode.Length);
+        return (share * requiredByNode.Count(required => required.Max() == 0) / usualCount,
+            share * requiredByNode.Count(required => required.Contains(0)) / usualCount);
+    }
+
+    /// <summary>The approvals that live changes require of a node.</summary>
+    public static IEnumerable<long> RequiredBy(IEnumerable<LiveChange> changes, int node) =>
+        from change in changes
+        where change.Nodes.Contains(node)
+        from value in change.Values
+        where value.Setting is LiveSetting.RequiredApprovals
+        select value.Value;
 
     /// <summary>The entry of <c>node-switches</c> that the share stands for; null if it does not apply.</summary>
     /// <param name="entries">The written entries. The nodes whose approvals they set are not drawn, so that every seed
@@ -41,15 +67,13 @@ internal sealed class UsualApprovals(WrittenPipeline written, IReadOnlyList<Node
     public PipelineSpec Mark(PipelineSpec pipeline, IReadOnlyList<LiveChange> changes)
     {
         if (Count == 0) return pipeline;
-        NodeSet[] withoutApprovals =
-        [
-            .. pipeline.OfNodes.Where(own => own.Spec.Sealing.RequiredApprovals == 0).Select(own => own.Nodes),
-            .. changes.Where(change => change.Values.Contains(new LiveValue(LiveSetting.RequiredApprovals, 0)))
-                .Select(change => change.Nodes),
-        ];
-        int count = Committee.Count(node => withoutApprovals.Any(set => set.Contains(node)));
+        int count = Committee.Count(node => RequiredBy(changes, node).Contains(0)
+            || pipeline.OfNodes.Any(own => own.Spec.Sealing.RequiredApprovals == 0 && own.Nodes.Contains(node)));
         return count > 0 && count <= Count
             ? pipeline with { UsualShareWithoutApprovals = written.ShareWithoutApprovals }
             : pipeline;
     }
+
+    private static int InNodes(long share, int committeeSize) =>
+        share == 0 ? 0 : int.Max(1, (int)((committeeSize * share + Million / 2) / Million));
 }

@@ -14,10 +14,9 @@ internal static class ApprovalAssumptions
         PerSet<ParameterSet> sets = allSets.Where(set => HasVerifiers(scenario.WithSet(set)));
         HashSet<int> counts = [];
         if (sets.Text(FormatCount) is not { } countText) return [];
-        if (counts.SetEquals([0])) return ["All consensus nodes require approvals."];
-        string verb = counts.SetEquals([1]) ? "requires" : "require";
-        string effect = counts.Contains(0) ? "" : ", so verifiers cannot stop a seal";
-        return [$"{countText} consensus nodes {verb} no approvals{effect}."];
+        return counts.SetEquals([0])
+            ? ["All consensus nodes require approvals at the start."]
+            : [$"Consensus nodes that require no approvals at the start, and so seal without verifiers: {countText}."];
 
         string FormatCount(ParameterSet set)
         {
@@ -33,8 +32,10 @@ internal static class ApprovalAssumptions
     {
         if (effective.Pipeline is null) return 0;
         var run = ResolvedScenario.ForSeed(effective, effective.Seeds[0]);
-        return run.Nodes.Index().Count(node => node.Item.IsParticipant
-            && SettingsAtStart(node.Index).Sealing.RequiredApprovals == 0);
+        LiveChange[] changesAtStart = [.. run.LiveChanges.Where(change => change.Until == SimTime.Zero)];
+        return run.Nodes.Index().Count(node => node.Item.IsParticipant && UsualApprovals
+            .RequiredBy(changesAtStart, node.Index)
+            .LastOrDefault(SettingsAtStart(node.Index).Sealing.RequiredApprovals) == 0);
 
         PipelineSpec SettingsAtStart(int node) =>
             run.Pipeline!.ForNode(node, run.Upgrade?.Images[run.Upgrade.InitialIndexOf(node)].Name);

@@ -109,7 +109,7 @@ internal sealed class RefusingVerifiers() : Cause("refusing-verifiers")
     /// </summary>
     public override IReadOnlyList<ProcessStart> FindResponsible(Measurement run)
     {
-        if (run.UsualShareWithoutApprovals > 0 || run[MissingApproval.Kind.Name] is not > 0) return [];
+        if (run.UsualShareWithoutApprovals.Most > 0 || run[MissingApproval.Kind.Name] is not > 0) return [];
         ProcessStart[] diverged =
             [.. run.Starts.Where(start => start is { HasDiverged: true, Role: Role.Verification })];
         ProcessStart[][] rejectersByBlock =

@@ -7,6 +7,9 @@ public sealed class UsualApprovalsTests
     private const string Required = "required-construction-seal-approvals";
     private const string AllRequire = Written.AllRequireApprovals;
 
+    private const string RequireFromStart =
+        "set-config: [ { at: 0s, values: { consensus-required-approvals-for-sealing: 1 } } ]";
+
     /// <summary>With a count and a value in between, these make an entry of <c>node-switches</c>.</summary>
     private const string On = "pipeline: { node-switches: [ { of: { count:", Set = $"}}, switches: {{ {Required}:",
         End = "} } ] }";
@@ -149,12 +152,13 @@ public sealed class UsualApprovalsTests
             Is.Zero);
     }
 
-    [TestCase("", "1 of 9 consensus nodes requires no approvals")]
+    [TestCase("", "without verifiers: 1 of 9.")]
+    [TestCase(RequireFromStart, "All consensus nodes require approvals")]
     [TestCase(AllRequire, "All consensus nodes require approvals")]
     [TestCase($"sets: [ {{ name: a }}, {{ name: b, {AllRequire} }} ]", "1 of 9 (in a) or 0 of 9 (in b)")]
     public void The_assumptions_count_the_nodes(string keys, string expected) => Assert.That(
         ScenarioAssumptions.List(Written.Load(Text(keys)).Scenarios[0], conditions: [], release: [])
-            .Single(row => row is { Label: "sealing", IsStatedInFile: false }).Text, Does.StartWith(expected));
+            .Single(row => row is { Label: "sealing", IsStatedInFile: false }).Text, Does.Contain(expected));
 
     [Test]
     public void Adopting_approvals_takes_their_flag()
@@ -167,6 +171,9 @@ public sealed class UsualApprovalsTests
     [Long]
     [TestCase($"{{ name: first, {AllRequire} }}, {{ name: fast }}", false)]
     [TestCase("{ name: first }, { name: fast, pipeline: { without-approvals: 100% } }", false)]
+    [TestCase($"{{ name: first, {RequireFromStart} }}, {{ name: fast }}", false)]
+    [TestCase("{ name: first, pipeline: { without-approvals: 100%, node-switches: [ { of: { count: 1 }, switches: "
+        + $"{{ {Required}: 0 }} }} ] }} }}, {{ name: fast, pipeline: {{ without-approvals: 100% }} }}", false)]
     [TestCase($"{{ name: fast }}, {{ name: strict, {AllRequire} }}", true)]
     public void A_set_that_skips_more_approvals_than_its_baseline_only_leads(string sets, bool mayBeBest)
     {
