@@ -10,6 +10,8 @@ scenarios:
       pipeline: &load { workload: { rate: 1.6 } }
     name: mainnet
     question: Which procedure loses the least time on mainnet?
+    # One of nine is mainnet's share of nodes without approvals. Sealing waits for them while verifiers are outdated.
+    nodes: { consensus: 9, collection: 1, execution: 5, access: 1 }
     seeds: 1..20
     decides: [sealing-lost]
     upgrade-study: &hcu
