@@ -17,7 +17,7 @@ internal static class Headlines
 
     /// <summary>What protects a network in which some consensus nodes require no approvals.</summary>
     public const string UnverifiedSealing =
-        "Some consensus nodes require no approvals, so verifiers can neither halt sealing nor stop an incorrect seal. "
+        "Some consensus nodes require no approvals, so verifiers cannot stop an incorrect seal. "
         + "An incorrect result that all execution nodes, or all but one, share is sealed for good. So first replay "
         + "sealed blocks with the release, and explain every mismatch.";
 
