@@ -102,7 +102,8 @@ internal static class CheckMarkdown
             text.Append(line).Append('\n');
         }
 
-        if (omitted > 0) text.Append(CultureInfo.InvariantCulture, $"\n{omitted} more lines: see {CheckReports.Json}.\n");
+        if (omitted > 0)
+            text.Append(CultureInfo.InvariantCulture, $"\n{omitted} more lines: see {CheckReports.Json}.\n");
         return text.ToString();
     }
 

@@ -6,7 +6,7 @@ namespace FlowSim.Tests.Timeline;
 public sealed class UpgradeCauseTests
 {
     private const string Network = "nodes: { consensus: 4, collection: 1, execution: 3, verification: 6, access: 1 }, "
-        + $"seeds: [1], pipeline: {{ workload: {{ rate: 0.2 }}, switches: {{ {Scenarios.Written.ApprovalRequired} }} }}";
+        + "seeds: [1], pipeline: { workload: { rate: 0.2 }, switches: { " + Scenarios.Written.ApprovalRequired + " } }";
 
     private const string Migrating =
         "nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }, "

@@ -63,7 +63,7 @@ internal sealed class ProbeValidationTests
     [TestCase("JOLTEON-20", "unlike")]
     [TestCase("JOLTEON-PAPER-20", "unlike")]
     [TestCase("halts-all-require", "differs")]
-    [TestCase("outage-length", "undecided")]
+    [TestCase("outage-length", "differs")]
     public void The_committed_report_keeps_its_misses_with_their_reasons(string id, string verdict)
     {
         string[] lines = Lines("Evidence", "Validation", "VALIDATION.md");
