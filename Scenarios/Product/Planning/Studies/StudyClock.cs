@@ -40,7 +40,7 @@ internal sealed class StudyClock
     /// <summary>The edits that the study needs before a time offline or a lateness can be compressed.</summary>
     private readonly IEnumerable<string> editsToCompress;
 
-    private readonly SimDuration longestRollout;
+    private SimDuration longestRollout;
 
     /// <param name="variants">The study in each set, in real time.</param>
     /// <exception cref="ScenarioException">The requested compression factor is not feasible.</exception>
@@ -51,7 +51,6 @@ internal sealed class StudyClock
             (FloorOf(InputList.FindByName("downtime")!), FloorOf(InputList.FindByName("swap-delay")!));
         editsToCompress = WaitRules.EditsToCompress(text, variants);
         longestRollout = variants.Max(variant => variant.Waves.Length);
-        HasLongRollout = longestRollout >= ShortestCompressedTime;
         string? realTimeKey = FindUncompressibleKey(text);
         if (realTimeKey is not null && writtenFactor is { Factor: > 1, At: var at })
             throw at.Error(
@@ -84,7 +83,7 @@ internal sealed class StudyClock
     public int Factor { get; }
 
     /// <summary>Whether the longest rollout lasts an hour or more. DKG phases then near their real length.</summary>
-    public bool HasLongRollout { get; }
+    public bool HasLongRollout => longestRollout >= ShortestCompressedTime;
 
     /// <summary>Whether the rollout, a time offline or a backup's age calls for compression.</summary>
     public bool HasLongTimes { get; }
@@ -154,7 +153,16 @@ internal sealed class StudyClock
     }
 
     /// <summary>The real time that the window stays open after activation, for restores of older backups.</summary>
-    public SimDuration RestoreTail { get; }
+    public SimDuration RestoreTail { get; private set; }
+
+    /// <summary>The clock for a schedule of one set alone, at the same factor.</summary>
+    public StudyClock ForOnly(StudyVariant real)
+    {
+        var own = (StudyClock)MemberwiseClone();
+        own.longestRollout = real.Waves.Length;
+        own.RestoreTail = BackupAges.LongestSimulatedAge([real], real.Waves.Length, Factor);
+        return own;
+    }
 
     /// <summary>The simulated length of a real duration, in whole milliseconds.</summary>
     public SimDuration Simulated(SimDuration real) =>
