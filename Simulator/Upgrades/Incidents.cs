@@ -81,7 +81,7 @@ internal sealed class Incidents
 
     private void Poll(SimTime now)
     {
-        bool isReloading = context.Status.CheckReloading();
+        bool isReloading = context.CheckReloading();
         foreach (AlertState alert in alerts)
         {
             if (alert.Plan.When == Alarm.NodeFailure) continue;

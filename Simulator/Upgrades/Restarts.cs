@@ -18,7 +18,6 @@ internal sealed class Restarts
 
     private readonly bool[] isUp;
     private readonly SimTime[] lastStart;
-    private readonly SimTime[] lastStop;
     private readonly int[] startsInLastInstant;
 
     /// <summary>When each node's latest outage ends. It cannot start earlier.</summary>
@@ -37,8 +36,7 @@ internal sealed class Restarts
         (this.delays, this.canStart, this.schedule) = (delays, canStart, schedule);
         (startGenerations, isUp, lastStart, startDueAt) =
             (new int[nodeCount], new bool[nodeCount], new SimTime[nodeCount], new SimTime[nodeCount]);
-        (startsInLastInstant, lastStop, offlineUntil) =
-            (new int[nodeCount], new SimTime[nodeCount], new SimTime[nodeCount]);
+        (startsInLastInstant, offlineUntil) = (new int[nodeCount], new SimTime[nodeCount]);
     }
 
     /// <summary>Whether a node started at a given time must still wait for its image's start-up; null for
@@ -58,15 +56,13 @@ internal sealed class Restarts
 
     public SimTime StartedAt(int node) => lastStart[node];
 
-    public SimTime StoppedAt(int node) => lastStop[node];
-
     public void OnStarted(SimTime now, int node)
     {
         startsInLastInstant[node] = lastStart[node] == now ? startsInLastInstant[node] + 1 : 1;
         (isUp[node], lastStart[node]) = (true, now);
     }
 
-    public void OnStopped(SimTime now, int node) => (isUp[node], lastStop[node]) = (false, now);
+    public void OnStopped(int node) => isUp[node] = false;
 
     /// <summary>Marks a stopped node as having no planned restart.</summary>
     public void Abandon(int node) => startDueAt[node] = SimTime.Never;
@@ -185,10 +181,12 @@ internal sealed class Announcements(Installations installations, int nodeCount)
 /// <param name="Schedule">Schedules a command for a node.</param>
 /// <param name="Report">Emits a trace event.</param>
 internal sealed record OperatorContext(
-    UpgradeSpec Spec, IReadOnlyList<NodeSpec> Nodes, Installations Installations, ChainView Chain,
+    UpgradeSpec Spec, IReadOnlyList<NodeSpec> Nodes, Installations Installations, NodeStatus Status,
     OperatorDelays Delays, Restarts Restarts, Action<SimTime, int, NodeCommand> Schedule,
     Action<SimTime, int, Notice> Report)
 {
+    public ChainView Chain => Status.Chain;
+
     public Announcements Announcements { get; } = new(Installations, Nodes.Count);
 
     /// <summary>Governance's planned contract calls, from which operators know the upgrade heights.</summary>
@@ -197,23 +195,13 @@ internal sealed record OperatorContext(
     /// <summary>The faults that never end; null for none.</summary>
     public LastingFaults? Lasting { get; init; }
 
-    /// <summary>The highest finalized height that a running execution node has executed; null while it loads its
-    /// state.</summary>
-    public Func<int, Height?> ExecutedHeightOf { get; init; } = _ => null;
-
     /// <summary>An execution node's database; null until it has one, and for other roles.</summary>
     public Func<int, IExecutionDatabase?> DatabaseOf { get; init; } = _ => null;
 
-    /// <summary>Whether a node has yet to catch up with one of its clusters.</summary>
-    public Func<int, bool> LagsInCluster { get; init; } = _ => false;
-
     /// <summary>A test's own judgement of whether a working node has caught up; null for the usual one.</summary>
-    public Func<int, bool>? HasCaughtUp { private get; init; }
+    public Func<int, bool>? CaughtUpOverride { private get; init; }
 
     public RolloutSuccession Succession { get; } = new(Spec.Rollouts);
-
-    public NodeStatus Status =>
-        field ??= new NodeStatus(Nodes, Restarts, Chain, ExecutedHeightOf, LagsInCluster, HasCaughtUp);
 
     public LateOperators Late => field ??= new LateOperators(this, Spec.Late);
 
@@ -228,6 +216,17 @@ internal sealed record OperatorContext(
     /// node use node 0.</summary>
     public void ScheduleCallback(SimTime at, int node, Action<SimTime> act) =>
         Schedule(at, node, new NodeCommand.Attend(act));
+
+    public bool HasCaughtUp(int node) =>
+        CaughtUpOverride is { } judge ? Status.IsWorking(node) && judge(node) : Status.HasCaughtUp(node);
+
+    /// <summary>Forgets the rolled-back nodes that work again, and returns whether another is still loading its
+    /// state.</summary>
+    public bool CheckReloading()
+    {
+        Restarts.RolledBack.RemoveWhere(Status.IsWorking);
+        return Restarts.RolledBack.Any(node => Restarts.IsUp(node) && Chain.HasRoot(node));
+    }
 
     /// <summary>Whether a node can start at a given time, and its operator is there to start it.</summary>
     public bool CanStart(int node, SimTime at) => Restarts.CanStart(node, at) && !Late.IsAbsent(node, at);

@@ -2,6 +2,7 @@ using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -33,7 +34,8 @@ internal static class FateFacts
     public static FormattedValue? ReadCatchUp(ScopedRuns sample)
     {
         FormattedValue[] timesByRun = [.. sample.Runs.Where(run => run.ForkedSince is null)
-            .Select(run => run.Find(FateObserver.CatchUpTime.Name)).Where(time => time is not null)
+            .Select(run => run.Find(FateObserver.CatchUpTime.Name))
+            .Where(time => time is { Value: > 0 } or { Censoring: CensoringKind.None })
             .Select(time => FormattedValue.Duration(time!.Value))];
         return timesByRun is [] ? null : FormattedValue.Largest(timesByRun);
     }
