@@ -40,6 +40,8 @@ internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom>
 {
     public IEnumerable<Measurement> Runs => ByRun.Select(symptom => symptom.Run);
 
+    public int Count => ByRun.Count;
+
     /// <summary>The symptom with the largest size.</summary>
     public RunSymptom Worst => ByRun.MaxBy(symptom => Math.Abs(symptom.Size?.Value ?? 0))!;
 

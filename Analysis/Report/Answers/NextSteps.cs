@@ -16,7 +16,7 @@ internal static class NextSteps
 
         // Without a verdict, runs only need to cover what happens. A verdict needs the period that it judges.
         bool hasVerdicts = result.AsksVerdict;
-        SamplePeriods[] unrecovered = hasVerdicts ? [] : new PlanProgress(result).UnfinishedRecoveries;
+        SamplePeriods[] unrecovered = hasVerdicts ? [] : PlanSteps.FindUnfinishedRecoveries(result);
         bool areRunsTooShort = hasVerdicts ? NeededDuration.IsNeededBeforeMoreSeeds(result)
             : NeededDuration.CutsPlanShort(result) || unrecovered is not [];
         string? duration = areRunsTooShort ? NeededDuration.FormatKey(result, unrecovered) : null;

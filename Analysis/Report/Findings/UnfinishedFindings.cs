@@ -3,7 +3,7 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects and words the finding <c>early-end</c>: runs that ended before a fault, an action or a node's
+/// <summary>Words the finding <c>early-end</c>: runs that ended before a fault, an action or a node's
 /// return.</summary>
 internal static class UnfinishedFindings
 {
@@ -11,15 +11,13 @@ internal static class UnfinishedFindings
         Detect(result, new Lazy<string?>(() => NeededDuration.FormatKey(result)));
 
     private static IEnumerable<Occurrence> Detect(ScenarioResult result, Lazy<string?> duration) =>
-        from problem in result.Problems
-        where problem.Kind is ProblemKind.EpochsUsedUp or ProblemKind.FaultNotReached or ProblemKind.NodesDueBack
-            or ProblemKind.ActionTooLate
-        let occurrence = ProblemFindings.Detect(problem)
+        from found in ProblemDetector.DetectByKind(result,
+            ProblemKind.EpochsUsedUp, ProblemKind.FaultNotReached, ProblemKind.NodesDueBack, ProblemKind.ActionTooLate)
+        let problem = found.Problem!
+        let occurrence = new Occurrence(found)
         let advice = problem.NeededSeconds is null ? "" : $"; write {duration.Value}, or an earlier time"
         select occurrence with
         {
-            Evidence = occurrence.Evidence with { Cause = NameOf(problem.Kind), Count = problem.NodesDueBack },
-            IsLowerBound = problem.MayHideDivergence,
             NeededDurationKey = problem.NeededSeconds is null ? null : duration.Value,
             Detail = problem.Kind switch
             {

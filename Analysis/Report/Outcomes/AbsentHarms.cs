@@ -19,9 +19,7 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         [
             .. DenyStalls(reportsStall), .. outcomes.ListNearMisses().Select(rule => rule.AbsenceClause),
             DenyDivergence(),
-            result.Samples.All(sample => HasNoLoss(sample) && !sample.Runs.Any(HasOverdueTransactions))
-                ? "no transaction was lost"
-                : null,
+            result.Outcomes.All(HasNoLoss) ? "no transaction was lost" : null,
         ];
         return clauses.OfType<string>();
     }
@@ -31,10 +29,10 @@ internal sealed class AbsentHarms(Outcomes outcomes)
     /// <param name="sharesHarm">Whether it has the harms that all sets have.</param>
     public string Deny(FindingScope scope, Fact mostSevere, bool sharesHarm)
     {
-        ScopedRuns? sample = result.Samples.FirstOrDefault(other => other.Scope == scope);
-        if (sample is null || !sample.Runs.All(Symptoms.AreStored)) return "no problem was recorded";
+        if (result.OutcomesOf(scope) is not { AreSymptomsStored: true } sample) return "no problem was recorded";
         if (DenyDivergence(scope, mostSevere) is { } denial) return denial;
-        if (!sharesHarm) return HasNoStall(sample) ? "no problem" : "no halt";
+        if (!sharesHarm) return HasNoStall(result.Samples.First(other => other.Scope == scope))
+            ? "no problem" : "no halt";
         return mostSevere.Finding?.Rule is { AbsenceClause: { } absence } rule && outcomes.IsUnaffected(sample, [rule])
             ? absence
             : "only what all have";
@@ -44,18 +42,18 @@ internal sealed class AbsentHarms(Outcomes outcomes)
     /// is not fatal, or this set has it too or may have it.</summary>
     public string? DenyFatal(FindingScope scope, Fact mostSevere)
     {
-        ScopedRuns? sample = result.Samples.FirstOrDefault(other => other.Scope == scope);
+        SampleOutcomes? sample = result.OutcomesOf(scope);
         if (mostSevere is not { IsFatal: true, Finding.Rule: var rule } || sample is null) return null;
         bool isAffected = outcomes.All.Where(finding => finding.Code == rule.Code)
             .SelectMany(finding => finding.Occurrences).Any(found => result.ScopeInSamples(found.Scope) == scope);
-        if (isAffected || !sample.Runs.All(Symptoms.AreStored)) return null;
-        if (rule.Rate == CountedRate.Halts) return sample.Runs.Any(RunStalls.HasHalt) ? null : "no halt";
+        if (isAffected || !sample.AreSymptomsStored) return null;
+        if (rule.Rate == CountedRate.Halts) return sample.HasHalt ? null : "no halt";
         return DenyDivergence(scope, mostSevere) ?? (outcomes.IsUnaffected(sample, [rule]) ? rule.AbsenceClause : null);
     }
 
     private string? DenyDivergence(FindingScope scope, Fact mostSevere)
     {
-        if (mostSevere.Finding?.Rule.Rate != CountedRate.DivergedRuns || Outcomes.FindArm(result, scope) is not { } arm)
+        if (mostSevere.Finding?.Rule.Rate != CountedRate.DivergedRuns || result.FindArm(scope) is not { } arm)
             return null;
         return CountedRate.DivergedRuns.MayHideEvents(arm) ? "it is unknown whether nodes diverge" : "no node diverged";
     }
@@ -75,12 +73,11 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         return stopsFinalization ? endedClause : [.. endedClause, "finalization continued"];
     }
 
-    private static bool HasOverdueTransactions(Measurement run) => run.Health?.LongestWaits?.Overdue > 0;
-
     private static bool HasNoStall(ScopedRuns sample) => !StageStalls.Find(sample).Any()
         && sample.Runs.All(run => StageStalls.CanShow(run) && !RunStalls.HasHalt(run));
 
-    private bool HasNoLoss(ScopedRuns sample) => outcomes.IsUnaffected(sample,
+    private bool HasNoLoss(SampleOutcomes sample) =>
+        sample[OutcomeValue.OverdueTransactions] is not { Value: > 0 } && outcomes.IsUnaffected(sample,
         [.. FindingCatalogue.All.Where(rule =>
             rule is { Code: LossFindings.Code } or { Symptom: SymptomKind.UnsealedTransactions })]);
 
@@ -97,11 +94,12 @@ internal sealed class AbsentHarms(Outcomes outcomes)
 
         // A stall that outlasts the observed period cuts the observation short, even if the stall is no halt. A
         // repaired halt does not.
-        RunHalt[] interruptions =
-            [.. arms.SelectMany(arm => arm.Halts).Where(halt => halt.Kind is not HaltKind.Recovered)];
-        if (interruptions.Any(cut => cut.Stall is { IsHalt: true })) return "no node diverged before the halt";
+        Finding[] interruptions = [.. outcomes.All.SelectMany(finding => finding.Occurrences)
+            .Where(found => found.Halts is { Kind: not HaltKind.Recovered })];
+        if (interruptions.SelectMany(cut => cut.Runs).Any(run => run.IsHalted))
+            return "no node diverged before the halt";
         if (interruptions is not []) return "no node diverged before a stall cut the observation short";
-        return result.Samples.Any(sample => sample.Runs.Any(PlanProgress.EndsInRollout))
+        return outcomes.All.Any(finding => finding.Code is FindingCodes.UnfinishedRollout)
             ? "no node had diverged yet"
             : "no node diverged";
     }

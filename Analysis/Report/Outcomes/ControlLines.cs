@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.MetricFormatter;
 
@@ -113,10 +112,10 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     private RichText DescribeNoEffect()
     {
         RichText verdict = $"No clear harm came from {NameMishaps()}";
-        MetricDefinition? latency = new ClientWaits(outcomes.Result).Median;
-        TypicalTime? time = ClientWaits.ReadTypical(set, latency), other = ClientWaits.ReadTypical(control, latency);
-        if (time is null || other is null) return verdict + ".";
-        return verdict + RichText.Say($": {latency!.DisplayName} was {time.Median} ({other.Median} without).");
+        if (outcomes.Result.Outcomes.Select(sample => sample[OutcomeValue.MedianLatency]).ToArray()
+            is not [{ } time, { } other]) return verdict + ".";
+        string latency = new SampleWaits(outcomes.Result).Median!.DisplayName;
+        return verdict + RichText.Say($": {latency} was {time.Format()} ({other.Format()} without).");
     }
 
     /// <summary>One sentence on the harms that the control has too. Only a fatal harm keeps its details.</summary>

@@ -34,11 +34,11 @@ internal sealed class HarmFacts(Outcomes outcomes)
     /// <summary>Counts the transactions that stayed unsealed, unless a finding does or the Answer gives a verdict. A
     /// finding on a halt or an overload explains such transactions, but does not count them.</summary>
     private IEnumerable<Fact> ListUnsealed() => Fact.AssignGrades(
-        from sample in result.Samples
-        let runs = sample.Runs.Where(run => run.Health?.LongestWaits?.Overdue > 0).ToArray()
-        where runs is not [] && !result.AsksVerdict && !HasFindingOnUnsealed(sample.Scope)
-        let counts = runs.Select(run => new FormattedValue(run.Health!.LongestWaits!.Value.Overdue, Notation.Count))
-        let count = new RunCount(runs.Length, sample.Runs.Count, null)
+        from sample in result.Outcomes
+        let runs = sample[OutcomeValue.OverdueTransactions]?.ByRun.Where(run => run.Value.Value > 0).ToArray()
+        where runs is [_, ..] && !result.AsksVerdict && !HasFindingOnUnsealed(sample.Scope)
+        let counts = runs.Select(run => FormattedValue.Count(run.Value))
+        let count = new RunCount(runs.Length, sample.Runs, null)
         select new Fact(sample.Scope, "transactions stayed unsealed",
             alike => Say($"{Fact.SayLargest(alike)} transactions stayed unsealed"))
         {
@@ -81,9 +81,9 @@ internal sealed class HarmFacts(Outcomes outcomes)
                 .MaxBy(size => size?.Value),
             Count = count,
             AccompaniesHalt =
-                occurrences.All(occurrence => occurrence.Runs is [_, ..] runs && runs.All(RunStalls.HasHalt)),
+                occurrences.All(occurrence => occurrence.Runs is [_, ..] runs && runs.All(run => run.IsHalted)),
             RunsPhrase = NameRuns(count, countsEvenIfAll: needsCount),
-            Cause = rule.Reason?.Invoke(occurrences) ?? AffectedRuns.CauseClause(rule, occurrences) ?? "",
+            Cause = rule.Reason?.Invoke(occurrences) ?? AffectedRuns.CauseClause(occurrences) ?? "",
             Sequel = hasDetail ? Sequel.Aside(occurrences[0].Detail!.Text) : rule.Sequel?.Invoke(occurrences),
             Metric = result.Divergence is null ? null : rule.Rate?.Metric,
         };
@@ -104,7 +104,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
     /// <summary>Adds how many nodes diverged, which may differ even between sets whose runs all diverge.</summary>
     private Fact WithDivergedNodes(Fact fact)
     {
-        if (Outcomes.FindArm(result, fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm) return fact;
+        if (result.FindArm(fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm) return fact;
         RoleDivergence role = DivergenceValues.LeadingRole(result.Divergence!, arm);
         FormattedValue nodes = DivergenceValues.PerUpgrade(arm, role);
         string averageNote = arm.Runs > 1 ? " on average" : "";

@@ -131,7 +131,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     private string WriteOpening(Fact[] leading)
     {
         // Timeouts that lose no view are no harm, and an opening on them would sound like one.
-        if (leading[0].Metric is MeasureFacts.TimeoutsMetric) return "only the local timeouts differ clearly";
+        if (leading[0].Metric is SampleWaits.TimeoutsMetric) return "only the local timeouts differ clearly";
 
         // The longest stall of each set stands for it.
         Fact[] worstPerScope = [.. leading.GroupBy(fact => fact.Scope, (_, facts) => facts.MinBy(fact => fact.Grade)!)];

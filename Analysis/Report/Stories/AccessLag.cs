@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
 using FlowSim.Specs;
 using Kind = FlowSim.Analysis.Measures.TimelineEventKind;
 
@@ -12,7 +13,8 @@ internal static class AccessLag
     /// <summary>The event on the longest lag of a running access node; null unless that explains refusals.</summary>
     public static StoryEvent? Describe(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
     {
-        if (!LossText.HasLoss(run) || run.Health!.Fates!.Losses.All(loss => loss.Reason is not LossReason.OldReference))
+        if (!LossDetector.HasLoss(run)
+            || run.Health!.Fates!.Losses.All(loss => loss.Reason is not LossReason.OldReference))
             return null;
 
         // Sealing is ruled out only if it stayed far from the expiry.

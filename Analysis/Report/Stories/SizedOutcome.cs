@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -83,10 +84,14 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
     private static IEnumerable<SizedOutcome> ListLossesAndCatchUps(Measurement run)
     {
         // The share is added to the count to break ties, as an Answer quotes the larger share.
-        if (LossText.HasLoss(run) && run.Health!.Fates is { } fates)
-            yield return new(nameof(Loss), fates.Failed + fates.FailedShare, LossText.DescribeWorstRun([run]));
-        if (LossText.HasFailedScripts(run) && LossText.CountFailedScripts(run) is var scripts)
-            yield return new(nameof(scripts), scripts.Value, $"{LossText.SayScripts(scripts)} failed");
+        if (AffectedRun.Of(run) is { Losses: { } fates } affected)
+            yield return new(nameof(Loss), fates.Failed + fates.FailedShare, LossText.DescribeWorstRun([affected]));
+        if (LossDetector.HasFailedScripts(run) && LossDetector.CountFailedScripts(run) is var scripts)
+        {
+            yield return new(
+                nameof(scripts), scripts.Value, $"{LossText.SayScripts(FormattedValue.Count(scripts))} failed");
+        }
+
         foreach (var same in (run.Health?.NodeFates ?? []).GroupBy(fate => (fate.Kind, fate.Ending)))
         {
             double[] seconds = [.. same.Select(fate => fate.CatchUp?.TotalSeconds).OfType<double>()];

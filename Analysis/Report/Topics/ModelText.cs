@@ -20,7 +20,7 @@ internal static class ModelText
             && result.Samples.All(sample => sample.Runs.All(run => run.FinalizedBlocks is not null));
         bool hasNoTransactions = result.Samples.Count > 0 && result.Samples.All(sample => sample.Runs.All(run =>
             run is { FinalizedBlocks: null, Health.UnsealedShare: null }
-            && Symptoms.CanShow(run, SymptomKind.UnsealedTransactions) && !LossText.HasLoss(run)));
+            && Symptoms.CanShow(run, SymptomKind.UnsealedTransactions) && !LossDetector.HasLoss(run)));
 
         bool dependsOnCapacity = result.Samples.SelectMany(sample => sample.Runs).Any(DependsOnCapacity);
 

@@ -131,7 +131,7 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
             return new(NoPeriod, change, setWithoutValue);
         return new(EndedFirst, change);
 
-        Measurement[] RunsOf(string set) => KeyMetricText.RunsOf(result, set, change.Condition);
+        Measurement[] RunsOf(string set) => result.RunsOf(set, change.Condition);
 
         bool NeverSettle(Measurement[] runs) =>
             runs is not [] && 2 * runs.Count(run => Recovery.NeverEnds(change.Metric, run)) >= runs.Length;

@@ -115,7 +115,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
     /// <summary>Whether a set's refused and lost transactions could change how the verdict is read.</summary>
     private bool BearsOnVerdict(string set)
     {
-        if (!result.SamplesOf(set).SelectMany(sample => sample.Runs).Any(LossText.HasLoss)) return false;
+        if (!outcomes.All.Where(finding => finding.Code is LossFindings.Code).SelectMany(finding => finding.Occurrences)
+            .Any(loss => loss.Scope.Set == set)) return false;
         if (recommendedSets.Contains(set) && result.MayLoseMore(set)) return true;
 
         // A study of one kind of loss must not hide the other.

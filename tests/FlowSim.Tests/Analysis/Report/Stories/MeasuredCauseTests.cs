@@ -82,7 +82,8 @@ public sealed class MeasuredCauseTests
         string story = Wording.Flat(tiny.AsTyped("explain").Output);
 
         RunKey slowest = runs.MaxBy(run => run["catch-up-time"])!.Key;
-        Assert.That(story, Does.Contain(LossText.DescribeWorstRun([runs.MaxBy(run => run.Health!.Fates!.Failed)!])));
+        Assert.That(story, Does.Contain(
+            LossText.DescribeWorstRun([AffectedRun.Of(runs.MaxBy(run => run.Health!.Fates!.Failed)!)])));
         Assert.That(story, Does.Match($"In another run, a node caught up in .* --set executor --seed {slowest.Seed}"));
     }
 
@@ -257,7 +258,7 @@ public sealed class MeasuredCauseTests
             """);
         tiny.Run();
         ScopedRuns sample = tiny.LastResult!.Samples[0];
-        FormattedValue longest = new ClientWaits(tiny.LastResult).ReadTail(sample)!.WithoutUpTo();
+        FormattedValue longest = tiny.LastResult.Outcomes[0][OutcomeValue.LongestTimeToSeal]!.Format().WithoutUpTo();
         string story = Wording.Flat(tiny.AsTyped("explain").Output);
 
         Assert.That(story, Does.Contain($"time to seal reached {longest}")
