@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Oracles;
 using FlowSim.ProtocolState;
@@ -39,7 +40,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     private readonly ExecutionBacklog? backlog;
     private readonly StallTracker finalizationTracker;
     private readonly StallTracker? sealingTracker, executionTracker;
-    private Height executedHeight;
+    private readonly SealableHeight sealable;
     private Disruption[]? finalDisruptions;
     private SimTime nextSampleAt;
 
@@ -57,14 +58,15 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         collections = new CollectionBlockers(spec, nodes, finality, disruptions);
         forwarding = new ForwardingStalls(spec, nodes, finality, disruptions,
             () => disruptions.Concat(clusters?.Disruptions ?? []));
+        sealable = new SealableHeight(spec);
         throttle = new ThrottleStalls(finality, disruptions);
         finalizationTracker = new StallTracker(StalledStage.Finalization, FinalityBlocker, disruptions);
         if (spec.Pipeline is null) return;
         clusters = new ClusterStalls(spec, nodes, finality, collections);
         Quorums = new ClusterQuorums(nodes, finality, collections.Plan, spec.Pipeline.Clusters.TransactionExpiry);
         backlog = new ExecutionBacklog(finality, disruptions);
-        sealingTracker =
-            new StallTracker(StalledStage.Sealing, SealingBlocker, disruptions) { IsPlanned = seals.IsPlanned };
+        sealingTracker = new StallTracker(StalledStage.Sealing, SealingBlocker, disruptions)
+        { IsPlanned = seals.IsPlanned, Upstream = finalizationTracker };
         executionTracker = new StallTracker(StalledStage.Execution, ExecutionBlocker, executionStalls)
         { IsPlanned = seals.IsPlanned };
     }
@@ -102,7 +104,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
             case Notice.Executed executed:
                 Recorder.Executed(entry.Node.Index, executed.Result.Height, entry.At);
                 seals.RecordWork(entry.Node.Index, executed.Result.BlockId, executed, entry.At);
-                if (executed.Result.Height > executedHeight) OnNewHeightExecuted(executed.Result.Height, entry.At);
+                if (sealable.Advance(entry.Node.Index, executed.Result.Height)) OnNewHeightExecuted(entry.At);
                 break;
             case Notice.Diagnosed { IsOutage: true }:
                 Recorder.On(entry.Node.Index, entry.Notice, entry.At);
@@ -170,7 +172,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     private static IEnumerable<Disruption> KeepLongest(IEnumerable<Disruption> candidates)
     {
         return candidates.OrderByDescending(Length).Take(MaxOutages)
-            .Where((disruption, rank) => rank < MaxKeptPerStage || Length(disruption) >= StallSamples.Aftermath);
+            .Where((disruption, rank) => rank < MaxKeptPerStage || Length(disruption) >= Stall.Aftermath);
 
         static SimDuration Length(Disruption disruption) =>
             (disruption.During.Until ?? SimTime.Never) - disruption.During.From;
@@ -184,13 +186,13 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         ? repairs.Attribute(seals.FindBlocker(at, backlog!.Blocker), sealingTracker!.LastProgressAt)
         : null;
 
-    private Blocker? ExecutionBlocker(SimTime at) => seals.FindExecutionBlocker(at, executedHeight) is { } blocker
-        ? repairs.Attribute(blocker, executionTracker!.LastProgressAt)
-        : finalizationTracker.LatestBlocker;
+    private Blocker? ExecutionBlocker(SimTime at) =>
+        seals.FindExecutionBlocker(at, sealable.Value) is { } blocker
+            ? repairs.Attribute(blocker, executionTracker!.LastProgressAt)
+            : finalizationTracker.LatestBlocker;
 
-    private void OnNewHeightExecuted(Height height, SimTime at)
+    private void OnNewHeightExecuted(SimTime at)
     {
-        executedHeight = height;
         executionTracker?.OnProgress(at, finality.View);
         ScheduleNextSample();
     }
@@ -208,6 +210,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
             executionTracker?.OnRepairStep();
         }
 
+        if (notice is Notice.Sporked spork) sealable.OnSpork(spork.FirstExecuted);
         directory.On(notice);
         Recorder.On(node, notice, at);
         nodes.On(node, notice, at);

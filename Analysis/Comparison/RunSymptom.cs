@@ -23,6 +23,9 @@ internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, CensoredVal
     /// <summary>The nodes that crash, or are stuck or behind.</summary>
     public IReadOnlyList<string> Nodes { get; init; } = [];
 
+    /// <summary>Whether its size is that of several short stalls within two minutes.</summary>
+    public bool IsRecurring { get; init; }
+
     /// <summary>Whether a more severe symptom explains it, as a halt explains unsealed transactions.</summary>
     public bool IsConsequence { get; init; }
 

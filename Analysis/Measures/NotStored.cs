@@ -90,4 +90,7 @@ public enum NotStored
 
     /// <summary>The two minutes in which the most transactions were refused, lost or late, or scripts failed.</summary>
     BriefLosses,
+
+    /// <summary>Some stalls of under a minute, which may add up to a symptom.</summary>
+    ShortStalls,
 }

@@ -102,6 +102,9 @@ internal static class StallCauses
             StallCause.LongViews => Residual("long views", "views were slow"),
             StallCause.RefusedChunk => new("a refused chunk", $"verifiers refused {chunk}",
                 CauseTrait.Accumulates | CauseTrait.BlocksSeal),
+            StallCause.UnavailableVerifiers when AnyNodeIs(NodeStallState.AbsentSealer) =>
+                new("unavailable verifiers and consensus nodes",
+                    $"the verifiers of {chunk} and the consensus nodes that require no approvals were unavailable"),
             StallCause.UnavailableVerifiers =>
                 new("unavailable verifiers", $"the verifiers of {chunk} were unavailable"),
             StallCause.DroppedApprovals => new("approvals dropped after a live change to 0",

@@ -96,7 +96,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         Measurement run = new(key, values, consensus.Finality, consensus.Views)
         {
             Halted = halted,
-            UnsealedSince = halted is null ? pipeline?.UnsealedSince(end) : null,
+            UnsealedSince = halted is null ? health.UnsealedSince(end) : null,
             ForkedSince = consensus.ForkedSince,
             Disruptions = causes.Disruptions(end, halted is not null),
             Saturation = consensus.Saturation,

@@ -40,6 +40,12 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
     /// <summary>What kept clients of the slowest run waiting while no stage stalled; null if that is unknown.</summary>
     internal Blocker? WaitCause { get; private init; }
 
+    /// <summary>Each stage's stalls and planned pauses, counted by their cause.</summary>
+    public IReadOnlyList<StageStalls> Stalls { get; private init; } = [];
+
+    /// <summary>Whether every run would show a stall.</summary>
+    internal bool ShowsStalls { get; private init; }
+
     internal bool HasHalt { get; private init; }
 
     internal bool AreSymptomsStored { get; private init; }
@@ -72,6 +78,8 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
             AtStake = [.. FindingCodes.ListAtStake(sample.Runs, result.HasByzantineNodes)],
             SymptomsOfSingleRuns = sample.Runs.SelectMany(Symptoms.Alone).Select(found => found.Kind).ToHashSet(),
             WaitCause = SampleWaits.FindBlocker(sample),
+            Stalls = [.. StageStalls.FindAll(sample)],
+            ShowsStalls = sample.Runs.All(RunStalls.CanShow),
             HasHalt = sample.Runs.Any(RunStalls.HasHalt),
             AreSymptomsStored = sample.Runs.All(Symptoms.AreStored),
             HasStoredCauses = sample.Runs is [{ Disruptions: not null }, ..],

@@ -106,7 +106,7 @@ internal static class SetSymptoms
         .Any(stall => stall.IsOpen && stall.IsOutage)
         || (run.Disruptions ?? []).Any(disruption =>
             disruption is { Stage: StalledStage.Clients, During.Until: null }
-                && disruption.Held.TotalSeconds >= RunStall.OutageSeconds);
+                && disruption.Held.TotalSeconds >= Stall.OutageSeconds);
 
     /// <summary>Whether a rival has stalls of nearly the symptom's length, over half as often. A stall of 59 s is no
     /// symptom, but it does not show that one of 61 s can be avoided.</summary>

@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
-using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
@@ -19,8 +18,7 @@ internal static class HaltFindings
         return new(found)
         {
             Detail = found.Problem is { } problem ? FindingText.JoinDetails(unreadable, problem.Detail?.TrimEnd('.'))
-                : FindingText.JoinDetails(DetailOfKind(result, found), EndedByItself(halts.ResumedSeconds),
-                    Occurrence.DescribeLateRuns(found), unreadable),
+                : FindingText.JoinDetails(DetailOfKind(result, found), Occurrence.DescribeLateRuns(found), unreadable),
         };
     }
 
@@ -62,7 +60,6 @@ internal static class HaltFindings
     public static string? LabelIfNotPermanent(Occurrence occurrence) => occurrence.Evidence.Cause switch
     {
         "finalization-may-resume" => "Finalization stalled until the end",
-        "resumed" => "The chain stalled beyond the observed period",
         "recovered" => "The chain halted until repaired",
         _ => null,
     };
@@ -105,10 +102,6 @@ internal static class HaltFindings
             : Say($"for {FormattedValue.Longest(halts.RepairedSeconds).WordsWithoutIdleUpTo}"));
     }
 
-    private static RichText? EndedByItself(IReadOnlyList<CensoredValue> seconds) => seconds is [] ? null
-        : $"{(seconds.Count > 1 ? "the longest stall" : "the stall")} ended by itself after "
-            + $"{FormattedValue.Longest(seconds).WithoutUpTo()}";
-
     private static string? UnreadableText(long messages) => messages > 0
         ? Invariant($"{FormatChangeClause}: nodes dropped {messages:N0} messages that they cannot decode")
         : null;
@@ -117,7 +110,6 @@ internal static class HaltFindings
     {
         HaltKind.FinalizationMayResume => "Finalization stalled until the end",
         HaltKind.Sealing => "Sealing stopped",
-        HaltKind.Resumed => "The chain stalled, and resumed only after the counted period,",
         HaltKind.Recovered => "The network halted until operators repaired it",
         _ => "Finalization stopped",
     };

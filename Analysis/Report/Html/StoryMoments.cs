@@ -24,8 +24,8 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
         .ToDictionary(found => found.Event, found => found.Moment!);
 
     private IEnumerable<(string Event, StoryMoment? Moment)> ListStalls() =>
-        StageStalls.ListReportable(run).OrderByDescending(stall => stall.Length.Seconds.Value)
-            .Select(stall => (StageStalls.NameEvent(stall.Stage, stall.IsPlanned), Find(stall)));
+        RunStalls.FindReportable(run).OrderByDescending(stall => stall.Length.Seconds.Value)
+            .Select(stall => (StallText.NameEvent(stall.Stage, stall.IsPlanned), Find(stall)));
 
     /// <summary>Transactions have no story events, so their cells open what disrupted the run in its worst two
     /// minutes.</summary>

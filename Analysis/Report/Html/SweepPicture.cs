@@ -56,7 +56,7 @@ internal static class SweepPicture
         {
             if (facts.Where(fact => fact.Scope == sample.Scope).MaxBy(fact => fact.Size!.Value)?.Size is { } size)
                 return MarkOf(size) with { Value = (isPercent ? 100 : 1) * size.Value };
-            bool hadNoStall = isOfStalls && WouldAllRunsShow(sample, StageStalls.CanShow);
+            bool hadNoStall = isOfStalls && WouldAllRunsShow(sample, RunStalls.CanShow);
             return hadNoStall ? new Mark(Series: 0, Value: 0, SymptomText.None) : null;
         }
     }

@@ -31,8 +31,7 @@ internal sealed class AbsentHarms(Outcomes outcomes)
     {
         if (result.OutcomesOf(scope) is not { AreSymptomsStored: true } sample) return "no problem was recorded";
         if (DenyDivergence(scope, mostSevere) is { } denial) return denial;
-        if (!sharesHarm) return HasNoStall(result.Samples.First(other => other.Scope == scope))
-            ? "no problem" : "no halt";
+        if (!sharesHarm) return HasNoStall(sample) ? "no problem" : "no halt";
         return mostSevere.Finding?.Rule is { AbsenceClause: { } absence } rule && outcomes.IsUnaffected(sample, [rule])
             ? absence
             : "only what all have";
@@ -60,21 +59,20 @@ internal sealed class AbsentHarms(Outcomes outcomes)
 
     private string[] DenyStalls(bool reportsStall)
     {
-        if (result.Samples.All(HasNoStall)) return ["nothing stalled"];
+        if (result.Outcomes.All(HasNoStall)) return ["nothing stalled"];
         if (outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Halt)) return [];
 
         // An open stall lasted until the end of its run.
-        StageStalls[] stalls = [.. result.Samples.SelectMany(StageStalls.Find)];
+        StageStalls[] stalls = [.. result.Outcomes.SelectMany(sample => sample.Stalls)];
         if (stalls.Any(stage => stage.IsOpen)) return [];
-        if (stalls is [] || !result.Samples.All(sample => sample.Runs.All(StageStalls.CanShow)))
-            return ["no run halted"];
+        if (stalls is [] || !result.Outcomes.All(sample => sample.ShowsStalls)) return ["no run halted"];
         string[] endedClause = !reportsStall || stalls.All(stage => stage.IsPlanned) ? [] : ["every stall ended"];
         bool stopsFinalization = stalls.Any(stage => stage.Stage is StalledStage.Finalization);
         return stopsFinalization ? endedClause : [.. endedClause, "finalization continued"];
     }
 
-    private static bool HasNoStall(ScopedRuns sample) => !StageStalls.Find(sample).Any()
-        && sample.Runs.All(run => StageStalls.CanShow(run) && !RunStalls.HasHalt(run));
+    private static bool HasNoStall(SampleOutcomes sample) =>
+        sample is { Stalls: [], ShowsStalls: true, HasHalt: false };
 
     private bool HasNoLoss(SampleOutcomes sample) =>
         sample[OutcomeValue.OverdueTransactions] is not { Value: > 0 } && outcomes.IsUnaffected(sample,

@@ -19,7 +19,7 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     private Fact[] ControlHarms => field ??=
     [
         .. harms.List().Where(fact => fact.Scope == control.Scope && fact.Rank is not OutcomeRank.Stall),
-        .. StageStalls.Find(control).Select(harms.Describe),
+        .. outcomes.Result.Outcomes[1].Stalls.Select(harms.Describe),
     ];
 
     /// <summary>The word "without", which on its first use is followed by the names of the mishaps.</summary>

@@ -90,7 +90,7 @@ internal static class FateFacts
             Metric = hasCaughtUp && text.LongestCatchUp is not null ? FateObserver.CatchUpTime.Name : null,
             IsRequested = !text.Key.IsRandom,
             IsQuickReturn = hasCaughtUp && text.Key.Kind is FateKind.Offline or FateKind.CutOff
-                && text.LongestCatchUp < RunStall.OutageSeconds && text.RunCount == sample.Runs.Count,
+                && text.LongestCatchUp < Stall.OutageSeconds && text.RunCount == sample.Runs.Count,
         };
     }
 }

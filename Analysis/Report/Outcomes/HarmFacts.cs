@@ -134,17 +134,19 @@ internal sealed class HarmFacts(Outcomes outcomes)
     /// report only the 5 min. As the 40 s are A's longest stall, they are reported for B too.</remarks>
     private IEnumerable<StageStalls> ListStalls()
     {
-        StageStalls[][] chosenBySample = [.. result.Samples.Select(sample => ChooseStalls(sample).ToArray())];
+        StageStalls[][] chosenBySample =
+            [.. result.Outcomes.Select(sample => ChooseStalls([.. sample.Stalls]).ToArray())];
         if (chosenBySample.Length < 2 || result.AsksVerdict || result.Control is not null)
             return chosenBySample.SelectMany(stalls => stalls);
-        StageStalls[] all = [.. result.Samples.SelectMany(StageStalls.Find).Where(stalls => !stalls.Longest.IsHalt)];
+        StageStalls[] all =
+            [.. result.Outcomes.SelectMany(sample => sample.Stalls).Where(stalls => !stalls.Longest.IsHalt)];
         StageStalls[] longest = [.. chosenBySample.SelectMany(stalls => stalls.Take(1))];
-        IEnumerable<StageStalls> equallyLong = all.Where(stalls => (stalls.HasOwnCause || IsInAllSamples(stalls))
-            && longest.Any(other => IsAsLong(stalls, other)));
+        IEnumerable<StageStalls> equallyLong = all.Where(stalls =>
+            (stalls.Longest.IsIndependent || IsInAllSamples(stalls)) && longest.Any(other => IsAsLong(stalls, other)));
         IEnumerable<StageStalls> lesser = chosenBySample.SelectMany(stalls => stalls.Skip(1))
-            .Where(stalls => stalls.Size.Value >= RunStall.OutageSeconds || !IsInAllSamples(stalls));
+            .Where(stalls => stalls.Size.Value >= Stall.OutageSeconds || !IsInAllSamples(stalls));
         return longest.Concat(lesser).Concat(equallyLong)
-            .DistinctBy(stalls => (stalls.Sample.Scope, stalls.Stage, stalls.IsPlanned));
+            .DistinctBy(stalls => (stalls.Scope, stalls.Stage, stalls.IsPlanned));
 
         bool IsInAllSamples(StageStalls stalls) =>
             all.Count(other => IsAsLong(stalls, other) && IsAsLong(other, stalls)) == chosenBySample.Length;
@@ -159,32 +161,30 @@ internal sealed class HarmFacts(Outcomes outcomes)
     /// <summary>A sample's stalls to report, the longest first: its longest unplanned stall, its longest planned pause,
     /// and each stall of half a minute or more with a further cause. Any stall under half as long as the longest is
     /// left out: of 100 s, 60 s and 40 s with three causes, the first two are reported.</summary>
-    private IEnumerable<StageStalls> ChooseStalls(ScopedRuns sample)
+    private IEnumerable<StageStalls> ChooseStalls(StageStalls[] all)
     {
-        StageStalls[] all = [.. StageStalls.Find(sample)];
-        StageStalls[] candidates = [.. all.Where(stage => stage.HasOwnCause).Select(stage => PreferSealing(stage, all))
-            .Distinct().Where(stage => IncludesStalls(stage)).OrderByDescending(stage => stage.Size.Value)];
+        StageStalls[] candidates = [.. all.Where(stage => stage.Longest.IsIndependent)
+            .Select(stage => PreferSealing(stage, all)).Distinct().Where(stage => IncludesStalls(stage))
+            .OrderByDescending(stage => stage.Size.Value)];
         StageStalls[] longest = [.. candidates.DistinctBy(stage => stage.IsPlanned)];
         return candidates.Where(stage => 2 * stage.Size.Value >= candidates[0].Size.Value)
-            .Where(stage => longest.Contains(stage) || stage.Size.Value >= RunStall.OutageSeconds / 2)
+            .Where(stage => longest.Contains(stage) || stage.Size.Value >= Stall.OutageSeconds / 2)
             .DistinctBy(CauseUnlessPlanned);
 
-        static StallCause? CauseUnlessPlanned(StageStalls stage) =>
-            stage.IsPlanned ? null : (StallCause?)(stage.Longest.Cause?.Cause ?? default);
+        static string? CauseUnlessPlanned(StageStalls stage) => stage.IsPlanned ? null : stage.Main.Cause ?? "";
     }
 
     /// <summary>Replaces a stall of execution with the stall of sealing that has the same cause, if any, because
-    /// clients notice the latter. A run lists such a stall under either stage, depending on whether it lasts a
-    /// minute.</summary>
+    /// clients notice the latter.</summary>
     private static StageStalls PreferSealing(StageStalls stalls, StageStalls[] all) =>
         stalls.Stage is not StalledStage.Execution ? stalls : all.FirstOrDefault(other =>
             other is { Stage: StalledStage.Sealing, Longest.IsHalt: false } && other.IsPlanned == stalls.IsPlanned
-            && other.Longest.Cause?.Cause == stalls.Longest.Cause?.Cause, stalls);
+            && other.Main.Cause == stalls.Main.Cause, stalls);
 
     public Fact Describe(StageStalls stalls)
     {
-        string label = StageStalls.Label([stalls]);
-        return new(stalls.Sample.Scope, StallTopic, alike => Say($"{label} for {Fact.SayLargest(alike)}"))
+        string label = StallText.Label([stalls]);
+        return new(stalls.Scope, StallTopic, alike => Say($"{label} for {Fact.SayLargest(alike)}"))
         {
             Rank = OutcomeRank.Stall,
             Label = label,
@@ -193,19 +193,13 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Size = stalls.Size,
             Count = stalls.Count,
             RunsPhrase = NameRuns(stalls.Count, countsEvenIfAll: result.AsksVerdict),
-            Cause = stalls.IsPlanned ? "" : CauseText.BecauseInGeneral(stalls.Longest) ?? "",
-            Sequel = stalls switch
-            {
-                { IsPlanned: true } => new Sequel(SequelKind.Remark, "as planned"),
-                { Longest.IsOpen: true } => Sequel.Ending("did not resume"),
-                { IsOpen: true } => Sequel.Ending("was stalled at the end of a run"),
-                _ => null,
-            },
+            Cause = StallText.Because(stalls),
+            Sequel = StallText.SequelOf(stalls),
             // The metric to suggest for comparing sets by this stall.
             Metric = stalls.Stage switch
             {
                 StalledStage.Finalization => FinalizedChain.LongestGap.Name,
-                _ when stalls.Longest.Run[TransactionHarm.Slow.Name] > 0 => TransactionHarm.Slow.Name,
+                _ when stalls.SlowsTransactions => TransactionHarm.Slow.Name,
                 _ => PipelineMetrics.SealingLagMax.Name,
             },
         };

@@ -18,7 +18,7 @@ internal sealed class MeasureRows(ScenarioResult result)
     private const string Unmeasured = "-", SlowLabel = "Slow transactions";
 
     private readonly ILookup<(StalledStage, bool IsPlanned), StageStalls> stalls =
-        result.Samples.SelectMany(StageStalls.Find).ToLookup(stage => (stage.Stage, stage.IsPlanned));
+        result.Outcomes.SelectMany(sample => sample.Stalls).ToLookup(stage => (stage.Stage, stage.IsPlanned));
 
     /// <summary>The rows. With a verdict, only harms get one. Then, and in a table of many sets, a row in which nothing
     /// happened is left out.</summary>
@@ -55,36 +55,15 @@ internal sealed class MeasureRows(ScenarioResult result)
     }
 
     private OutcomeRow MakeRow(string label, StalledStage stage, bool isPlanned) => new(label,
-        stalls[(stage, isPlanned)].ToDictionary(stageStalls => stageStalls.Sample.Scope, MakeStallCell),
-        scope => DescribeAbsence(scope, stage, isPlanned));
+        stalls[(stage, isPlanned)].ToDictionary(stageStalls => stageStalls.Scope, MakeStallCell),
+        scope => result.OutcomesOf(scope) is { ShowsStalls: true } ? SymptomText.None : OutcomeRows.Unknown);
 
     private static OutcomeCell MakeStallCell(StageStalls stageStalls)
     {
         string runs =
             stageStalls.Count.Share < 1 ? Invariant($" ({stageStalls.Count.Runs} of {stageStalls.Count.OfRuns})") : "";
-        return OutcomeCell.Of(stageStalls.Size, stageStalls.Longest.Run.Key,
-            StageStalls.NameEvent(stageStalls.Stage, stageStalls.IsPlanned), runs);
-    }
-
-    /// <summary>The cell of a stage without a recorded stall. A short stall is recorded under only one stage, although
-    /// it may have stopped others.</summary>
-    private string DescribeAbsence(FindingScope scope, StalledStage stage, bool isPlanned)
-    {
-        if (!HoldsInAllRuns(scope, StageStalls.CanShow)) return OutcomeRows.Unknown;
-        return stage switch
-        {
-            // Only a finalized block seals another.
-            StalledStage.Sealing when HasStall(StalledStage.Finalization) => "as finalization",
-
-            // One diverged node may execute through a pause. Runs without fates store no short stall of execution.
-            StalledStage.Execution when (HasStall(StalledStage.Sealing) || HasStall(StalledStage.Finalization))
-                && (isPlanned || !HoldsInAllRuns(scope, run => run.Health?.NodeFates is not null)) =>
-                    OutcomeRows.Unknown,
-            _ => SymptomText.None,
-        };
-
-        bool HasStall(StalledStage other) =>
-            stalls[(other, isPlanned)].Any(stageStalls => stageStalls.Sample.Scope == scope);
+        return OutcomeCell.Of(stageStalls.Size, stageStalls.Longest.Run,
+            StallText.NameEvent(stageStalls.Stage, stageStalls.IsPlanned), runs);
     }
 
     private IEnumerable<OutcomeRow> ListTransactions()
@@ -148,7 +127,4 @@ internal sealed class MeasureRows(ScenarioResult result)
          where size is not null
          select (sample.Scope, OutcomeCell.Of(size))).ToDictionary(),
         _ => Unmeasured);
-
-    private bool HoldsInAllRuns(FindingScope scope, Func<Measurement, bool> holds) =>
-        result.SamplesOf(scope.Set!).FirstOrDefault(sample => sample.Scope == scope)?.Runs.All(holds) is true;
 }

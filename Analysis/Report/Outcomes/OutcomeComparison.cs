@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -73,7 +74,7 @@ internal sealed class OutcomeComparison
     /// <summary>Whether alike facts would only distract from a fatal one: they are no harm and were not asked for, or
     /// are stalls of under a minute.</summary>
     public static bool IsSlight(params Fact[] alike) => alike[0] is { Rank: null, IsRequested: false }
-        || (alike[0].Rank is OutcomeRank.Stall && alike.All(stall => stall.Size!.Value < RunStall.OutageSeconds));
+        || (alike[0].Rank is OutcomeRank.Stall && alike.All(stall => stall.Size!.Value < Stall.OutageSeconds));
 
     private static Fact[] ListFacts(Outcomes outcomes)
     {

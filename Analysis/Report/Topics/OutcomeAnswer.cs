@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.MetricFormatter;
@@ -103,7 +104,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
     {
         // A fact without a finding is a stall. If a stall is a symptom in any set, all stalls of over half a minute are
         // reported too.
-        null => fact.Size!.Value > RunStall.OutageSeconds / 2
+        null => fact.Size!.Value > Stall.OutageSeconds / 2
             && outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Stall),
         { Code: LossFindings.Code } => result.RareCause is null && result.Sets.Any(BearsOnVerdict),
         var finding => finding.Rule.Mention is not Mention.Never,

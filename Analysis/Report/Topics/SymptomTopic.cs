@@ -46,6 +46,8 @@ internal static class SymptomTopic
 
     /// <summary>Null without a planned pause of over a minute.</summary>
     private static string? NoteOnPlannedPauses(ScenarioResult result) =>
-        result.Samples.SelectMany(sample => sample.Runs).All(run => Symptoms.PlannedPause(run) is null) ? null
-            : "A planned pause counts as no symptom.";
+        result.Outcomes.SelectMany(sample => sample.Stalls)
+            .Any(stalls => stalls.IsPlanned && stalls.Longest.Seconds > Stall.OutageSeconds)
+            ? "A planned pause counts as no symptom."
+            : null;
 }

@@ -11,18 +11,14 @@ internal sealed record HaltDetails(HaltKind Kind)
     /// <summary>The lengths of the halts that operators repaired.</summary>
     public IReadOnlyList<CensoredValue> RepairedSeconds { get; init; } = [];
 
-    /// <summary>The lengths of the stalls that count as halts only because the window closed during them.</summary>
-    public IReadOnlyList<CensoredValue> ResumedSeconds { get; init; } = [];
-
     /// <summary>The runbook's recoveries from these halts; null without a runbook.</summary>
     public ArmRecovery? Recovery { get; init; }
 
     public long UnreadableMessages { get; init; }
 }
 
-/// <summary>Detects losses of liveness. A <em>halt</em> is a stall that counts as a failure, as the run or its
-/// observation window ended in it, or operators had to repair it. An <em>outage</em> is any other stall of a minute or
-/// more.</summary>
+/// <summary>Detects losses of liveness: the stalls that <see cref="RunStalls"/> classifies as halts or outages.
+/// </summary>
 internal static class HaltDetector
 {
     /// <summary>The suffix of an outage's cause if it outlasted its run, as in <c>sealing-to-the-end</c>.</summary>
@@ -96,10 +92,8 @@ internal static class HaltDetector
         AffectedRun.Of(run).BlockedBy(RunStalls.HaltOf(run)?.Cause);
 
     private static CensoredValue[] RepairedLengths(IEnumerable<Measurement> runs) =>
-        LengthsOf(runs.Select(RunStalls.HaltOf), StallEnding.Repaired);
-
-    private static CensoredValue[] LengthsOf(IEnumerable<RunStall?> stalls, StallEnding ending) =>
-        [.. stalls.OfType<RunStall>().Where(stall => stall.Ending == ending).Select(stall => stall.Length.Seconds)];
+        [.. runs.Select(RunStalls.HaltOf).Where(halt => halt?.Ending is StallEnding.Repaired)
+            .Select(halt => halt!.Length.Seconds)];
 
     /// <summary>Whether a scope includes a sample's runs. A null set or stratum in the scope matches any.</summary>
     private static bool Covers(FindingScope scope, FindingScope sample) => sample == scope with
@@ -163,7 +157,6 @@ internal static class HaltDetector
             {
                 Recovery = isRepaired ? recovery : null,
                 RepairedSeconds = isRepaired ? RepairedLengths(halts.Select(halt => halt.Stall!.Run)) : [],
-                ResumedSeconds = LengthsOf(halts.Select(halt => halt.Stall), StallEnding.Resumed),
                 UnreadableMessages = halts.Sum(halt => halt.UnreadableMessages),
             },
         };
@@ -177,14 +170,13 @@ internal static class HaltDetector
         ProblemKind.Halt => HaltKind.Finalization,
         ProblemKind.Stall => HaltKind.FinalizationMayResume,
         ProblemKind.SealingStall => HaltKind.Sealing,
-        ProblemKind.ResumedHalt => HaltKind.Resumed,
+        ProblemKind.ResumedHalt => HaltKind.Recovered,
         _ => null,
     };
 
     private static HaltKind? KindOf(Measurement run)
     {
         if (run.ForkedSince is not null || !RunStalls.HasHalt(run)) return null;
-        if (RunStalls.HaltOf(run) is not { } halt) return HaltKind.Resumed;
-        return halt.Ending is StallEnding.Repaired ? HaltKind.Recovered : RunHalt.KindOf(halt);
+        return RunStalls.HaltOf(run) is { } halt ? RunHalt.KindOf(halt) : HaltKind.Recovered;
     }
 }

@@ -61,21 +61,22 @@ internal static class RecordMigration
         if (run[ScheduleDrift.OffSchedule.Name] is 0 && run[ScheduleDrift.Drift.Name] is null)
             run = run with { Values = [.. run.Values.Where(value => value.Name != ScheduleDrift.OffSchedule.Name)] };
         run = run.WithUnobservedZerosCensored();
-        return run with
+        return StallMigration.Migrate(run with
         {
             Health = HealthMigration.Migrate(run, end),
             NotStoredParts = [.. FindGaps(run), .. HealthMigration.FindGaps(run)],
-        };
+        });
     }
 
     private static RunRecord Complete(RunRecord record, string format) => format is Format5
-        ? record
+        ? record with { Measurement = StallMigration.Migrate(record.Measurement) }
         : record with { Measurement = Complete(record.Measurement, new SimTime(record.EndedAtNanoseconds)) };
 
     private static JsonNode MigrateRows(JsonNode run, string format)
     {
         if (format is Format3) MigrateToFormat4(run);
         if (format is Format3 or Format4) MigrateToFormat5(run);
+        StallMigration.MigrateRows(run);
         return run;
     }
 

@@ -16,7 +16,7 @@ internal static class HealthJson
         Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
         ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks", Fates = "fates", Held = "heldRollouts",
         WorstLoss = "worstLoss", WorstScripts = "worstScripts", Nodes = "nodes", KeylessNames = "keylessNodes",
-        Longest = "longestWaits", ShortStalls = "shortStalls";
+        Longest = "longestWaits";
 
     public static JsonObject? ToJson(Health? health)
     {
@@ -27,7 +27,6 @@ internal static class HealthJson
                 : new JsonArray(health.HasIncorrectSeal, health.IncorrectSeals)),
             (Unverified, health.UnverifiedSeals == 0 ? null : health.UnverifiedSeals),
             (Stalls, ToRows(health.Stalls, ToRow)),
-            (ShortStalls, ToRows(health.ShortStalls, ToRow)),
             (Waits, ToRows(health.OperatorWaits, wait => new JsonArray(wait.Stage.ToString(), wait.Kind.ToString(),
                 wait.Effect.ToString(), wait.From.Nanoseconds, wait.Until.Nanoseconds))),
             (Fallback, health.FallbackSeconds is { } time ? new JsonArray(time.Value, time.Censoring.ToString())
@@ -84,7 +83,6 @@ internal static class HealthJson
                 Member(Incorrect)?[1] is { ValueKind: JsonValueKind.Number } count ? count.GetInt32() : null,
             UnverifiedSeals = Member(Unverified)?.GetInt32() ?? 0,
             Stalls = ReadList(Stalls, ReadStall),
-            ShortStalls = ReadList(ShortStalls, ReadStall),
             OperatorWaits =
                 ReadList(Waits, row => new OperatorWait(ParseEnum<StalledStage>(row[0]), ParseEnum<WaitKind>(row[1]),
                 ParseEnum<WaitEffect>(row[2]), ReadTime(row[3]), ReadTime(row[4]))),
@@ -135,13 +133,14 @@ internal static class HealthJson
     private static JsonArray? ToRows<T>(IReadOnlyList<T> items, Func<T, JsonNode?> row) =>
         items.Count == 0 ? null : new JsonArray([.. items.Select(row)]);
 
-    /// <summary>Four fields, and three more if the stall was planned.</summary>
+    /// <summary>Four fields, three more if the stall was planned, and last its cluster if it has one.</summary>
     private static JsonArray ToRow(Stall stall) => new(
     [
         stall.Stage.ToString(), stall.From!.Value.Nanoseconds, stall.Length.Nanoseconds, stall.IsOpen,
         .. stall.Planned is { } plan
             ? (JsonNode?[])[plan.Kind.ToString(), plan.Wait.Nanoseconds, plan.FixedPart.Nanoseconds]
             : [],
+        .. stall.Cluster is { } cluster ? (JsonNode?[])[cluster] : [],
     ]);
 
     /// <summary>The share, followed by the period if it has one that has ended.</summary>
@@ -162,7 +161,8 @@ internal static class HealthJson
     private static Stall ReadStall(JsonElement row) =>
         new(ParseEnum<StalledStage>(row[0]), ReadTime(row[1]), ReadDuration(row[2]), row[3].GetBoolean())
         {
-            Planned = row.GetArrayLength() == 4 ? null
+            Cluster = row.GetArrayLength() is (5 or 8) and var length ? row[length - 1].GetInt32() : null,
+            Planned = row.GetArrayLength() < 7 ? null
                 : new PauseBudget(ParseEnum<WaitKind>(row[4]), ReadDuration(row[5]), ReadDuration(row[6])),
         };
 
