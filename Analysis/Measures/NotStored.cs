@@ -63,6 +63,9 @@ public enum NotStored
 
     LatencyBudget,
 
+    /// <summary>The clients' longest time to seal, and their refused and lost transactions among the slow.</summary>
+    LongestWaits,
+
     /// <summary>How many nodes each DKG left without a key.</summary>
     KeylessNodes,
 

@@ -53,6 +53,21 @@ public sealed record IntervalEstimate(double Value, Statistic Statistic, int Run
         IsEndless = Value != 0 && (set.Estimate?.EndlessWaits ?? reference.Estimate?.EndlessWaits) is not null,
     };
 
+    /// <summary>The estimate of a falling function of the value, which swaps the ends and the side of a bound.
+    /// </summary>
+    internal IntervalEstimate Mirrored(Func<double, double> mirror) => this with
+    {
+        Value = mirror(Value),
+        Low = High is { } high ? mirror(high) : null,
+        High = Low is { } low ? mirror(low) : null,
+        Censoring = Censoring switch
+        {
+            CensoringKind.AtLeast => CensoringKind.AtMost,
+            CensoringKind.AtMost => CensoringKind.AtLeast,
+            _ => Censoring,
+        },
+    };
+
     /// <summary>Converts a metric's estimate. Unlike <see cref="OfLimitCheck"/>, it drops the confidence interval of a
     /// mean failure count.</summary>
     internal static IntervalEstimate? Of(Estimate? estimate, MetricDefinition metric)

@@ -168,9 +168,11 @@ internal static class ContrastText
         bool showsPercent = metric is
         { Criterion.Preferred: not PreferredDirection.Zero, Unit: not "share", CountsFailures: false }
             && contrast.ReferenceValue > Math.Abs(value) / 10;
-        return showsPercent
-            ? Say($"{size} ({MetricFormatter.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})")
-            : size;
+        if (!showsPercent) return size;
+        double share = contrast.RelativeDifference is { Value: not 0 } median
+            ? median.Value
+            : value / contrast.ReferenceValue!.Value;
+        return Say($"{size} ({MetricFormatter.Percent(Math.Abs(share))})");
     }
 
     /// <summary>Drops "better" and "worse" from the block rate, which has no good direction unless the scenario asks

@@ -69,14 +69,22 @@ internal static class RecordMigration
     }
 
     private static RunRecord Complete(RunRecord record, string format) => format is Format5
-        ? record with { Measurement = StallMigration.Migrate(record.Measurement) }
+        ? record with { Measurement = WithoutClientWaits(StallMigration.Migrate(record.Measurement)) }
         : record with { Measurement = Complete(record.Measurement, new SimTime(record.EndedAtNanoseconds)) };
+
+    /// <summary>0.13.0 ended a wait when the chain sealed it, although its client could learn that much later, and
+    /// counted no refused or lost transaction as slow.</summary>
+    private static Measurement WithoutClientWaits(Measurement run) => run.Health?.LongestWaits is null
+        ? run
+        : run with { NotStoredParts = [.. run.NotStoredParts, NotStored.LongestWaits] };
 
     private static JsonNode MigrateRows(JsonNode run, string format)
     {
         if (format is Format3) MigrateToFormat4(run);
         if (format is Format3 or Format4) MigrateToFormat5(run);
         StallMigration.MigrateRows(run);
+        // The longest waits gained the flag for one that is still open.
+        (run["health"]?["longestWaits"] as JsonArray)?.Add((JsonNode)false);
         return run;
     }
 

@@ -18,15 +18,34 @@ internal static class RedefinedMetrics
         DivergenceMetrics.ExecutionRecoveryTime, WindowMetrics.Downtime,
     ];
 
+    /// <summary>Before 0.14.0, the clients' warm-up lasted until a block was finalized, and extremes left out the
+    /// warm-up.</summary>
+    private static readonly HashSet<string> MetricsWithNewWarmUp =
+    [
+        .. ((MetricDefinition[])
+        [
+            .. PeriodMetrics.Latencies.Where(latency => PeriodMetrics.KindOf(latency.Name)
+                is >= LatencyKind.TxSubmission and <= LatencyKind.SealAfterExecution),
+            .. StageLoads.All, PipelineMetrics.Unsealed, PipelineMetrics.Refused, PipelineMetrics.Throughput,
+            FinalizedChain.LongestGap, FinalityLag.Max, PipelineMetrics.SealingLagMax, ControllerErrors.Max,
+            ControllerErrors.Min,
+        ]).Select(metric => metric.Name),
+    ];
+
     /// <summary>Whether a metric was redefined, for this run, since the release of
     /// <paramref name="baseline"/>.</summary>
     public static bool WasRedefined(string metric, BaselineRun baseline, BaselineRun current)
     {
+        // Refused and lost transactions were not slow.
+        if (IsBeforeRelease(minor: 14) && MetricIsAmong([TransactionHarm.Slow])) return true;
+        if (IsBeforeRelease(minor: 14) && baseline.Digest == current.Digest
+            && (MetricsWithNewWarmUp.Contains(PeriodMetrics.WithoutPeriod(metric)) || WasExactTotal(metric, current)))
+            return true;
         if (!IsBeforeRelease(minor: 13)) return false;
         if (WasUnobservedZero(metric, baseline, current) || WasFalselyOffSchedule(metric, baseline, current))
             return true;
         if (WasBiased(metric, baseline, current)) return true;
-        if (MetricIsAmong([TransactionHarm.Slow]) || WasLossCountedDifferently(metric, baseline, current)) return true;
+        if (WasLossCountedDifferently(metric, baseline, current)) return true;
 
         // Clients polled at a fixed phase.
         if (IsBeforeRelease(minor: 5)
@@ -59,6 +78,11 @@ internal static class RedefinedMetrics
 
         bool MetricIsAmong(MetricDefinition[] metrics) => metrics.Any(candidate => candidate.Name == metric);
     }
+
+    /// <summary>Before 0.14.0, a compressed run had exact counts of blocks, chunks and stalls.</summary>
+    private static bool WasExactTotal(string metric, BaselineRun current) =>
+        current.Planned is { Scenario.Compression: { } compression, Spec.Upgrade: var upgrade }
+        && CompressionBias.Find(compression, upgrade?.Operators).Understates(metric, ValueOf(current, metric));
 
     /// <summary>A run's value of a metric; 0 if it has none.</summary>
     private static double ValueOf(BaselineRun run, string metric) => run.MetricValues.GetValueOrDefault(metric).Value;

@@ -45,7 +45,8 @@ internal static class HealthJson
             (Drops, health.PoolDrops is not { } drops ? null
                 : new JsonArray(drops.Submitted, drops.ByTransactionPools, drops.ByGuaranteePools)),
             (Fates, health.Fates is { } fates ? FatesJson.ToJson(fates) : null),
-            (Longest, health.LongestWaits is { } waits ? new JsonArray(waits.Seconds, waits.Overdue) : null),
+            (Longest, health.LongestWaits is { } waits
+                ? new JsonArray(waits.Seconds, waits.Overdue, waits.IsOpen) : null),
             (WorstLoss, ToRow(health.WorstTransactionLoss)),
             (WorstScripts, ToRow(health.WorstScriptLoss)),
             (Stuck, ToRows(health.StuckNodes, name => name)),
@@ -104,7 +105,8 @@ internal static class HealthJson
                 ? new PoolDrops(submitted, transactions, guaranteed)
                 : null,
             Fates = Member(Fates) is { } fates ? FatesJson.Read(fates) : null,
-            LongestWaits = Member(Longest) is { } waits ? new(waits[0].GetDouble(), waits[1].GetInt64()) : null,
+            LongestWaits = Member(Longest) is { } waits
+                ? new(waits[0].GetDouble(), waits[1].GetInt64(), waits[2].GetBoolean()) : null,
             WorstTransactionLoss = ReadLossWindow(Member(WorstLoss)),
             WorstScriptLoss = ReadLossWindow(Member(WorstScripts)),
             StuckNodes = ReadList(Stuck, name => string.Intern(name.GetString()!)),
