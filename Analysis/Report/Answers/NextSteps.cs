@@ -118,7 +118,7 @@ internal static class NextSteps
     /// </summary>
     private static bool CannotMoreSeedsHelp(ScenarioResult result, Decision decision)
     {
-        if (decision.Winners is not [] || new RankingWriter(result, decision).HasVerdict) return false;
+        if (decision.Frontrunners is not [] || new RankingWriter(result, decision).HasVerdict) return false;
         bool needsSeeds = new RankingWriter(result, decision).MayMoreSeedsDecide
             || result.BestInFlowGo?.SeedsNeeded is not null;
         return NoVerdict.Find(result, decision).IsCensored || !needsSeeds;

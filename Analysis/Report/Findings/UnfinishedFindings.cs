@@ -31,10 +31,6 @@ internal static class UnfinishedFindings
     public static RichText Say(FindingText text) => RichText.Join(" ", text.Occurrences.GroupBy(SentenceOpeningOf)
         .Select(alike => text.ForOnly(alike).SentenceWithRuns(alike.Key, AdviceOnNodesDueBack([.. alike]))));
 
-    /// <summary>Whether the end of the runs censors how many nodes diverge.</summary>
-    public static bool MayHideDivergence(ScenarioResult result) =>
-        result.Problems.Any(problem => problem.MayHideDivergence);
-
     public static bool AwaitsNodes(Occurrence occurrence) => HasCause(occurrence, ProblemKind.NodesDueBack);
 
     public static string SentenceOpeningOf(Occurrence occurrence)

@@ -32,7 +32,7 @@ internal static class ChangeChart
         if (Build(result) is not { } chart) return overview;
         bool isShownFirst = LatencySubject.IsAboutLatency(result) && result.Samples
             .Where(sample => sample.Scope.Condition is null).SelectMany(sample => sample.Runs)
-            .Any(run => run.Change is not null || (run.IsDisturbed && ShortRuns.AnswerNeedsPeriods(result)));
+            .Any(run => run.Change is not null || (run.IsDisturbed && MissingPeriods.AreNeeded(result)));
         // A scenario that names a period although its runs are undisturbed is asking about their switchovers.
         if (!isShownFirst && PeriodTopic.FindPeriodMetricsWithoutDisturbance(result) is [])
             return overview with { More = [.. overview.More, chart] };

@@ -201,18 +201,4 @@ internal static class ContrastText
         { Difference.Value: > 0 } => "higher",
         _ => "lower",
     };
-
-    /// <summary>The set in which no start occurred of the kind that the metric counts, such as rejoins; null if both
-    /// sets have such starts.</summary>
-    public static string? SetWithoutCases(Contrast change)
-    {
-        if (RateMetrics.Find(change.Metric) is null && change.Metric != ExposureMetrics.ExposedStarts.Name) return null;
-        return SetWithoutValue(change);
-    }
-
-    public static string? SetWithoutValue(Contrast change)
-    {
-        if (change.SetValue is null) return change.Set;
-        return change.ReferenceValue is null ? change.Reference : null;
-    }
 }

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
@@ -38,8 +37,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
             yield return $"Returning nodes caught up{FateText.DescribeCatchUp([0, longest])}.";
         }
 
-        foreach (string metric in result.Divergence is null ? [] : result.RankingMetricsAsWritten)
-            yield return new RankingCounts(result, names).DescribeCalculatedRisk(metric);
+        foreach (RichText? risk in new RankingCounts(result, names).DescribeCalculatedRisks()) yield return risk;
         if (absences.ListDenials(lines.HasReportedStall).ToArray() is [_, ..] absent)
             yield return $"{Capitalized(Strings.Listed(absent))}.";
         yield return names.DescribeUnmarkedSets();

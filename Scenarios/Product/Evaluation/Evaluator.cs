@@ -71,7 +71,7 @@ internal static class Evaluator
             HaltRisk = HaltRiskResult.Of(result, comparison),
             DivergedRuns = DivergedRuns.Of(result, comparison),
         };
-        result = SweepEvaluation.AddTo(result, runs, comparison);
+        result = DecisionReview.Apply(SweepEvaluation.AddTo(result, runs, comparison));
         // An upgrade study's main report is divergence.md, so that report gets the whole result.
         if (runs.IsStudy) common = common with { DivergenceReport = (result, common.Runs) };
         return common with
