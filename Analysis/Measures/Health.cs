@@ -44,7 +44,7 @@ internal sealed record Health
     /// </summary>
     public double? LateShare { get; init; }
 
-    /// <summary>The largest overload of each stage, the largest backlog first.</summary>
+    /// <summary>The largest overload of each stage. The stage that is furthest over its capacity is first.</summary>
     public IReadOnlyList<Overload> Overloads { get; init; } = [];
 
     /// <summary>The load and the sealing lag over time; null without load steps.</summary>
@@ -78,6 +78,9 @@ internal sealed record Health
 
     /// <summary>The nodes that stopped working for good while the network stayed live.</summary>
     public IReadOnlyList<string> StuckNodes { get; init; } = [];
+
+    /// <summary>Why each of them is stuck; empty if that is not stored.</summary>
+    public IReadOnlyList<StuckNode> StuckCauses { get; init; } = [];
 
     /// <summary>The other nodes that end far behind the chain, and do not close the gap.</summary>
     public IReadOnlyList<LaggingNode> LaggingNodes { get; init; } = [];

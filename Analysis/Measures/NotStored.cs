@@ -96,4 +96,7 @@ public enum NotStored
 
     /// <summary>Some stalls of under a minute, which may add up to a symptom.</summary>
     ShortStalls,
+
+    /// <summary>Why nodes got stuck.</summary>
+    StuckCauses,
 }

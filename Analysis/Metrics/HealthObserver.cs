@@ -93,7 +93,7 @@ internal sealed class HealthObserver : IMeter
             default:
                 if (entry.Notice is Notice.Sporked spork) sealable.OnSpork(spork.FirstExecuted);
                 offline.On(entry.Node.Index, entry.Notice, entry.At);
-                crashes.On(entry.Node.Index, entry.Notice);
+                crashes.On(entry.Node.Index, entry.Notice, entry.At);
                 pauses.On(entry.Node.Index, entry.Notice, entry.At);
                 scripts.On(entry.Node.Index, entry.Notice, entry.At);
                 break;
@@ -157,6 +157,7 @@ internal sealed class HealthObserver : IMeter
                 Keyless = meters.OfType<CauseObserver>().Single().BeaconKeys.WorstKeyless,
                 NodeFates = meters.OfType<FateObserver>().SingleOrDefault()?.Conclude(end, stuck) ?? [],
                 StuckNodes = stuck,
+                StuckCauses = [.. stuck.Select(node => crashes.Diagnose(node, run.Divergence))],
                 LaggingNodes = [.. lags.FindLagging(end).ExceptBy(stuck, node => node.Name)],
                 HeldRollouts = [.. periods.Holds.Find(node => lags.FallsBehind(node, end))],
                 ScheduleError = schedule.Gap?.Share,

@@ -31,7 +31,6 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
     public static SampleHealth Of(ScopedRuns sample)
     {
         IEnumerable<Measurement> unforked = sample.Runs.Where(run => run.ForkedSince is null);
-        bool areNodesStored = sample.Runs.All(run => run.Health?.NodeFates is not null);
         return new(sample.Scope.Set, sample.Scope.Condition, sample.Runs.Count,
             Symptoms: [.. sample.Symptoms.Select(SymptomResult.Of)],
             // Sorted only to keep the list the same from run to run.
@@ -41,7 +40,7 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
         {
             Stalls = [.. sample.Runs.SelectMany(RunStalls.FindAll).Select(StallResult.Of)],
             Overloads = [.. unforked.SelectMany(OverloadResult.FindAll)],
-            Nodes = areNodesStored ? [.. unforked.SelectMany(NodeFateResult.FindAll)] : null,
+            Nodes = NodeFateResult.FindAll(sample.Runs),
             Transactions =
             [
                 .. from run in unforked

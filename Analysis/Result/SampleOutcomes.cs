@@ -46,6 +46,9 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
     /// <summary>Whether every run would show a stall.</summary>
     internal bool ShowsStalls { get; private init; }
 
+    /// <summary>What became of the nodes that the scenario singles out; empty unless every run stored that.</summary>
+    internal IReadOnlyList<NodeFateResult> Fates { get; private init; } = [];
+
     internal bool HasHalt { get; private init; }
 
     internal bool AreSymptomsStored { get; private init; }
@@ -56,6 +59,8 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
     internal bool HasPipeline { get; private init; }
 
     internal bool HasTransactions { get; private init; }
+
+    internal bool HasLoadSteps { get; private init; }
 
     /// <summary>Whether some run has a fault, a rollout or another disturbance.</summary>
     internal bool IsDisturbed { get; private init; }
@@ -72,7 +77,8 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
         return [.. result.Samples.Select(sample => new SampleOutcomes(sample.Scope)
         {
             Runs = sample.Runs.Count,
-            Values = [.. waits.Measure(sample).Concat(PlanSteps.Measure(result, sample)).OfType<SampleValue>()
+            Values = [.. waits.Measure(sample).Concat(PlanSteps.Measure(result, sample))
+                .Append(NodeFateResult.MeasureCatchUp(sample)).OfType<SampleValue>()
                 .OrderBy(value => value.Name)],
             Unobserved = FindingCodes.ListHidden(sample.Runs),
             AtStake = [.. FindingCodes.ListAtStake(sample.Runs, result.HasByzantineNodes)],
@@ -80,12 +86,14 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
             WaitCause = SampleWaits.FindBlocker(sample),
             Stalls = [.. StageStalls.FindAll(sample)],
             ShowsStalls = sample.Runs.All(RunStalls.CanShow),
+            Fates = NodeFateResult.FindAll(sample.Runs) ?? [],
             HasHalt = sample.Runs.Any(RunStalls.HasHalt),
             AreSymptomsStored = sample.Runs.All(Symptoms.AreStored),
             HasStoredCauses = sample.Runs is [{ Disruptions: not null }, ..],
             // Only a run without execution and sealing stores FinalizedBlocks.
             HasPipeline = sample.Runs.Any(run => run.FinalizedBlocks is null),
             HasTransactions = sample.Runs.Any(run => run.Health?.Fates is { Submitted: > 0 }),
+            HasLoadSteps = sample.Runs.Any(run => run.Health?.Load is not null),
             IsDisturbed = sample.Runs.Any(run => run.IsDisturbed),
         })];
     }

@@ -44,6 +44,9 @@ internal enum OutcomeValue : byte
 
     /// <summary>How long the backlog of a burst outlasted it.</summary>
     BurstRecovery,
+
+    /// <summary>The longest time from a node's return until it had caught up.</summary>
+    CatchUp,
 }
 
 internal enum SampleStatistic : byte

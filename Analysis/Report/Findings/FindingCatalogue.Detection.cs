@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Result.FindingSeverity;
 using Finder = System.Func<FlowSim.Analysis.Result.ScenarioResult,
@@ -54,9 +53,6 @@ internal static partial class FindingCatalogue
         string code, string label, Func<ScenarioResult, IEnumerable<Finding>> detect, string meaning) =>
         new(code, label, Warning, Find(detect), text => text.SentenceWithRuns(label), meaning)
         { Rank = OutcomeRank.FailedPlan };
-
-    private static bool IsOnlySlowExecution(Occurrence overload) =>
-        !overload.IsTrendOnly && overload.Runs.All(run => run.Blocker?.Cause is StallCause.SlowExecution);
 
     /// <summary>
     /// An empty result. Callers fill in one part, so that the finding detectors can run on that part alone.

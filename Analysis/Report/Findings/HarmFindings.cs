@@ -71,7 +71,7 @@ internal static class HarmFindings
             var error = FormattedValue.Largest(
                 found.Runs.Select(run => FormattedValue.Duration(Math.Abs(run.Schedule!.ErrorSeconds ?? 0))));
             string reason = found.Runs.All(run => run.Schedule!.HasWrongClocks)
-                ? "as wrong clocks misled cruise control" : "and has not recovered";
+                ? "with wrong clocks on consensus nodes" : "and has not recovered";
             return new(found) { Size = error, Detail = Say($"the run ends {error} {earlyOrLate}, {reason}") };
         }
 

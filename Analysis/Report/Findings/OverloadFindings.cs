@@ -26,15 +26,25 @@ internal static class OverloadFindings
         return RichText.Join(" ", sentences);
     }
 
-    /// <summary>Names the stages; null if only a growing latency shows some overload.</summary>
+    /// <summary>Names each set's main stage; null if only a growing latency shows some overload.</summary>
     public static string? NameStages(Occurrence[] occurrences) =>
         occurrences.Any(found => found.Overload is null)
-            ? null : OverloadText.Clause(occurrences.Select(found => found.Overload!));
+            ? null : OverloadText.Clause(MainOf(occurrences).Select(found => found.Overload!));
 
-    /// <summary>Names the stages, with their capacity if all have the same.</summary>
+    /// <summary>The cause at the main stages. Slow execution is the overload itself, and so no reason for it.</summary>
+    public static string Reason(Occurrence[] occurrences)
+    {
+        Occurrence[] main = MainOf(occurrences);
+        bool isSlowExecution = main.SelectMany(found => found.Runs)
+            .All(run => run.Blocker?.Cause is StallCause.SlowExecution);
+        return isSlowExecution ? "" : AffectedRuns.CauseClause(main) ?? "";
+    }
+
+    /// <summary>Names the main stages, with their capacity if all have the same.</summary>
     public static RichText? Clause(Occurrence[] occurrences)
     {
         if (NameStages(occurrences) is not { } stages) return null;
+        occurrences = MainOf(occurrences);
         if (occurrences.All(occurrence => occurrence.Overload!.Stage is LoadedStage.Gossip))
         {
             Overload worst = occurrences.MaxBy(occurrence => occurrence.Overload!.LoadFactor)!.Overload!;
@@ -45,6 +55,11 @@ internal static class OverloadFindings
             [.. occurrences.Select(occurrence => (RichText)OverloadText.Capacity(occurrence.Overload!)).Distinct()];
         return stages + (capacities is [var only] ? RichText.Say($" (capacity {only})") : "");
     }
+
+    /// <summary>Leaves out the stages that are not the furthest over their capacity in any run, unless there is no
+    /// other. A row of a table is about one stage.</summary>
+    private static Occurrence[] MainOf(Occurrence[] occurrences) =>
+        Array.FindAll(occurrences, found => !found.IsLesserStage) is [_, ..] main ? main : occurrences;
 
     /// <summary>A sentence on an overload that a growing latency shows. A problem with a metric names the stage's
     /// load; one without has its own text.</summary>

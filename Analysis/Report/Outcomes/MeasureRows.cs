@@ -109,8 +109,7 @@ internal sealed class MeasureRows(ScenarioResult result)
         yield return MakeRow("Lost views", LostViews);
         yield return MakeRow("Views with a local timeout", LocalTimeouts);
         yield return MakeRow("Largest sealing lag, in blocks", SealingLag);
-        yield return MakeRow("Longest time to catch up",
-            sample => FateFacts.ReadCatchUp(result.Samples.First(runs => runs.Scope == sample.Scope)));
+        yield return MakeRow("Longest time to catch up", CatchUp);
         yield return MakeRow("Length of the rollout", RolloutLength);
         yield return MakeRow("Time of the activation", Activation);
         yield return MakeRow("Epoch's end, vs its target", EpochEndError);

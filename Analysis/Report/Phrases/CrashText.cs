@@ -19,17 +19,6 @@ internal static class CrashText
     public static string DescribeCommonCause(IEnumerable<AffectedRun> runs) =>
         runs.SelectMany(run => run.CrashCauses).Distinct().ToArray() is [var only] ? $" {DescribeCause(only)}" : "";
 
-    /// <summary>The commonest reason why nodes are stuck, after a comma: the error on which they exit, or else the
-    /// start after which they got stuck. Null if unknown.</summary>
-    public static string? WhyStuck(IEnumerable<AffectedRun> runs)
-    {
-        IEnumerable<string> reasons =
-            from stuck in runs.SelectMany(run => run.StuckCauses)
-            select stuck.Crash is { } crash ? $", as they exit {DescribeCause(crash)}"
-                : $", {stuck.Start!.Value.Traits().PhraseForOne} image {stuck.Image}";
-        return reasons.GroupBy(reason => reason).MaxBy(same => same.Count())?.Key;
-    }
-
     /// <summary>For instance <c>20 crashes of 4 nodes in the worst run</c>.</summary>
     public static string DescribeWorstRun(IReadOnlyList<AffectedRun> runs)
     {
@@ -41,7 +30,7 @@ internal static class CrashText
     public static string CountCrashes(CensoredValue crashes, string nodes) =>
         FormattableString.Invariant($"{crashes.Value:N0} crashes of {nodes}");
 
-    private static string DescribeCause(CrashCause cause) => cause switch
+    public static string DescribeCause(CrashCause cause) => cause switch
     {
         CrashCause.Bug => "on a bug",
         CrashCause.NoBeaconKey => "for lack of a beacon key",

@@ -315,12 +315,12 @@ internal sealed partial class DisruptionEvents(
 
     private IEnumerable<StoryEvent> StuckNodes() =>
         from same in (run.Divergence?.Cases ?? []).Where(nodeCase => nodeCase.IsStuck)
-            .GroupBy(nodeCase => new CaseText(spec, run).DescribeRefusedStart(nodeCase.Node, timeline)
-                ?? Occasion(nodeCase))
+            .GroupBy(nodeCase =>
+                StuckText.DescribeStart(run.Health?.StuckCauses.FirstOrDefault(node => node.Node == nodeCase.Node)))
         let nodes = same.Select(nodeCase => nodeCase.Node).Distinct().ToArray()
         let times = words.SplitByTime(same, found => (found.Node, found.Idle!.Value.From), _ => true)
         let first = times.First.Select(found => found.Node).ToArray()
-        let text = Sentence(words.Clause(first, $"get stuck {same.Key}") + times.Later)
+        let text = Sentence(words.Clause(first, $"get stuck{same.Key}") + times.Later)
         select new StoryEvent(same.Min(nodeCase => nodeCase.Idle!.Value.From), StoryEventKind.Trouble, text)
         { Nodes = nodes, Series = new EventSeries("occasions on which nodes get stuck") };
 

@@ -12,6 +12,7 @@ internal static class SampleValues
         // The metrics count per 1000 views.
         LostViews or LocalTimeouts => new(value.Value / 1000, Notation.WholePercent, value.Bound),
         LongestTimeToSeal or HighestP99Latency => FormattedValue.Largest(value.ByRun.Select(run => Wait(run.Value))),
+        CatchUp => FormattedValue.Duration(new CensoredValue(value.Value, value.Bound)),
         _ when value.Unit is "s" => new(value.Value, NotationOfTime(Math.Abs(value.Value)), value.Bound)
         { EndlessWaits = value.Never, IsDifference = value.Name is EpochEndError },
         _ => new(value.Value, Notation.Count, value.Bound),

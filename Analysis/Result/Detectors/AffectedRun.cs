@@ -48,7 +48,7 @@ internal sealed record AffectedRun(RunKey Key)
     /// <summary>The errors on which nodes exited again after a restart.</summary>
     public IReadOnlyList<CrashCause> CrashCauses { get; private init; } = [];
 
-    public IReadOnlyList<StuckCause> StuckCauses { get; private init; } = [];
+    public IReadOnlyList<StuckNode> StuckNodes { get; private init; } = [];
 
     public IReadOnlyList<Overload> Overloads { get; private init; } = [];
 
@@ -71,12 +71,26 @@ internal sealed record AffectedRun(RunKey Key)
     public AffectedRun BlockedBy(Blocker? blocker) => !HasStoredCauses ? this
         : this with { Blocker = blocker ?? new Blocker(StallCause.NotIdentified, Height: 0, Nodes: []) };
 
+    /// <summary>The run, with why its nodes are stuck. A node's state is the start after which it got stuck.</summary>
+    public AffectedRun WithStuckCauses() => WithCauses(StuckNodes.Select(node => (JsonName.Of(node.Cause),
+        new CauseNode(node.Node, node.After is { } start ? JsonName.Of(start) : "offline", node.Image))));
+
+    /// <summary>The run, with why its nodes lack a beacon key.</summary>
+    public AffectedRun WithKeylessCauses() => WithCauses((Keyless?.Members ?? []).Select(node =>
+        (JsonName.Of(node.Why), new CauseNode(node.Name, JsonName.Of(NodeStallState.NoBeaconKey), Image: null))));
+
     /// <summary>Its causes as result.json lists them.</summary>
     public IEnumerable<FindingCause> ListCauses() => Blocker is not { } blocker ? OwnCauses :
     [
         new(JsonName.Of(blocker.Cause), Runs: 1, Key, Block: blocker.Height > 0 ? blocker.Height : null,
             [.. blocker.Nodes.Select(node => new CauseNode(node.Name, JsonName.Of(node.How), node.Image))]),
     ];
+
+    private AffectedRun WithCauses(IEnumerable<(string Cause, CauseNode Node)> nodes) => this with
+    {
+        OwnCauses = [.. nodes.GroupBy(entry => entry.Cause, entry => entry.Node,
+            (cause, same) => new FindingCause(cause, Runs: 1, Key, Block: null, [.. same]))],
+    };
 
     private static AffectedRun Describe(Measurement run)
     {
@@ -90,22 +104,11 @@ internal sealed record AffectedRun(RunKey Key)
             Losses = LossDetector.HasLoss(run) ? run.Health!.Fates : null,
             Unsealed = UnsealedShares.Of(run),
             CrashCauses = [.. CrashLoops.FindAll(run).Select(crashes => crashes.Cause)],
-            StuckCauses = [.. StuckCause.FindAll(run)],
+            StuckNodes = run.Health?.StuckCauses ?? [],
             Overloads = run.Health?.Overloads ?? [],
             Keyless = run.Health?.Keyless,
             HeldRollouts = run.HeldRollouts,
             FallbackSeconds = run.Health?.FallbackSeconds,
         };
     }
-}
-
-/// <summary>Why a node is stuck: the error on which it exits, or else the start after which it got stuck.</summary>
-internal sealed record StuckCause(CrashCause? Crash, CaseKind? Start, string? Image)
-{
-    public static IEnumerable<StuckCause> FindAll(Measurement run) =>
-        from node in run.Health?.StuckNodes ?? []
-        let crashes = run.Health!.Crashes.FirstOrDefault(nodeCrashes => nodeCrashes.Node == node)
-        let stuckCase = run.Divergence?.Cases.LastOrDefault(nodeCase => nodeCase.IsStuck && nodeCase.Node == node)
-        where crashes is not null || stuckCase is not null
-        select new StuckCause(crashes?.Cause, stuckCase?.Kind, stuckCase?.Image);
 }

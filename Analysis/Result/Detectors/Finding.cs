@@ -76,6 +76,9 @@ internal record Finding(FindingScope Scope, FindingEvidence Evidence)
     /// <summary>The overload of the median run, in a finding on that symptom.</summary>
     public Overload? Overload { get; init; }
 
+    /// <summary>Whether another stage is further over its capacity in each run with this overload.</summary>
+    public bool IsLesserStage { get; init; }
+
     /// <summary>Whether the only sign of an overload is a growing latency. Such a trend does not count as a
     /// symptom.</summary>
     public bool IsTrendOnly { get; init; }

@@ -44,7 +44,11 @@ internal static class OverloadDetector
             Value = median.LoadFactor,
         };
         AffectedRun[] runs = [.. byRun.Select(pair => AffectedRun.Of(pair.Run).BlockedBy(pair.Overload.Obstacle))];
-        return FindingRuns.Of(sample, runs, evidence) with { Overload = median };
+        return FindingRuns.Of(sample, runs, evidence) with
+        {
+            Overload = median,
+            IsLesserStage = byRun.All(pair => pair.Overload != pair.Run.Health!.Overloads[0]),
+        };
     }
 
     /// <summary>Merges a stage's overload with the trend that it explains. The scope, metric and value are the trend's,

@@ -32,7 +32,8 @@ internal static class PlanDetector
 
     /// <summary>The consensus nodes that lack an epoch's random beacon key.</summary>
     public static IEnumerable<Finding> DetectMissingKeys(ScenarioResult result) =>
-        FindingRuns.FindInRuns(result, run => KeylessShareOf(run) > 0, run => KeylessShareOf(run));
+        FindingRuns.FindInRuns(result, run => KeylessShareOf(run) > 0, run => KeylessShareOf(run))
+            .Select(found => found with { Runs = [.. found.Runs.Select(run => run.WithKeylessCauses())] });
 
     /// <summary>The share of consensus nodes without a key in a run's worst epoch. If that is not stored, it is the
     /// share over all the run's DKGs.</summary>

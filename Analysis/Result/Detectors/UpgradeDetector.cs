@@ -64,7 +64,8 @@ internal static class UpgradeDetector
 
     public static IEnumerable<Finding> StuckNodes(ScenarioResult result) =>
         SymptomDetector.Detect(result, SymptomKind.StuckNodes, DetectByNodes(result,
-            arm => arm.Cases.Where(windowed => windowed.Case.IsStuck), windowed => !windowed.StuckInWindow));
+            arm => arm.Cases.Where(windowed => windowed.Case.IsStuck), windowed => !windowed.StuckInWindow))
+            .Select(found => found with { Runs = [.. found.Runs.Select(run => run.WithStuckCauses())] });
 
     public static IEnumerable<Finding> OutsideWindow(ScenarioResult result) =>
         DetectByNodes(result, arm => arm.WindowMisleads ? arm.OutsideWindow : []);

@@ -61,15 +61,18 @@ internal static class RecordMigration
         if (run[ScheduleDrift.OffSchedule.Name] is 0 && run[ScheduleDrift.Drift.Name] is null)
             run = run with { Values = [.. run.Values.Where(value => value.Name != ScheduleDrift.OffSchedule.Name)] };
         run = run.WithUnobservedZerosCensored();
-        return StallMigration.Migrate(run with
+        return NodeMigration.Migrate(StallMigration.Migrate(run with
         {
             Health = HealthMigration.Migrate(run, end),
             NotStoredParts = [.. FindGaps(run), .. HealthMigration.FindGaps(run)],
-        });
+        }));
     }
 
     private static RunRecord Complete(RunRecord record, string format) => format is Format5
-        ? record with { Measurement = WithoutClientWaits(StallMigration.Migrate(record.Measurement)) }
+        ? record with
+        {
+            Measurement = NodeMigration.Migrate(WithoutClientWaits(StallMigration.Migrate(record.Measurement))),
+        }
         : record with { Measurement = Complete(record.Measurement, new SimTime(record.EndedAtNanoseconds)) };
 
     /// <summary>0.13.0 ended a wait when the chain sealed it, although its client could learn that much later, and

@@ -38,6 +38,10 @@ internal static class RedefinedMetrics
     {
         // Refused and lost transactions were not slow.
         if (IsBeforeRelease(minor: 14) && MetricIsAmong([TransactionHarm.Slow])) return true;
+        // Fates had their own definition of "caught up", and a lasting fault counted as a recovery of 0 s.
+        if (IsBeforeRelease(minor: 14) && (MetricIsAmong([FateObserver.CatchUpTime])
+            || (MetricIsAmong([PeriodMetrics.RecoveryLength, Recovery.Time]) && ValueOf(baseline, metric) == 0
+                && !current.MetricValues.ContainsKey(metric)))) return true;
         if (IsBeforeRelease(minor: 14) && baseline.Digest == current.Digest
             && (MetricsWithNewWarmUp.Contains(PeriodMetrics.WithoutPeriod(metric)) || WasExactTotal(metric, current)))
             return true;

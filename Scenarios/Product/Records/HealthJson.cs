@@ -13,7 +13,7 @@ internal static class HealthJson
         Waits = "waits", Fallback = "fallback_s", Unsealed = "unsealedShare", Stuck = "stuck", Behind = "behind",
         Drift = "drift", Error = "scheduleError", Awaited = "awaited", Actions = "unsealedActions_ns",
         Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns", Late = "lateShare", Crashes = "crashes",
-        Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
+        StuckCauses = "stuckCauses", Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
         ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks", Fates = "fates", Held = "heldRollouts",
         WorstLoss = "worstLoss", WorstScripts = "worstScripts", Nodes = "nodes", KeylessNames = "keylessNodes",
         Longest = "longestWaits";
@@ -50,6 +50,8 @@ internal static class HealthJson
             (WorstLoss, ToRow(health.WorstTransactionLoss)),
             (WorstScripts, ToRow(health.WorstScriptLoss)),
             (Stuck, ToRows(health.StuckNodes, name => name)),
+            (StuckCauses, ToRows(health.StuckCauses,
+                node => new JsonArray(node.Node, node.Cause.ToString(), node.After?.ToString(), node.Image))),
             (Behind,
                 ToRows(health.LaggingNodes, node => new JsonArray(node.Name, node.Blocks, node.IsWholeRoleBehind))),
             (Held, ToRows(health.HeldRollouts,
@@ -110,6 +112,9 @@ internal static class HealthJson
             WorstTransactionLoss = ReadLossWindow(Member(WorstLoss)),
             WorstScriptLoss = ReadLossWindow(Member(WorstScripts)),
             StuckNodes = ReadList(Stuck, name => string.Intern(name.GetString()!)),
+            StuckCauses = ReadList(StuckCauses, row => new StuckNode(
+                string.Intern(row[0].GetString()!), ParseEnum<StuckCause>(row[1]),
+                row[2].GetString() is null ? null : ParseEnum<CaseKind>(row[2]), row[3].GetString())),
             LaggingNodes = ReadList(Behind, row =>
                 new LaggingNode(string.Intern(row[0].GetString()!), row[1].GetInt64(), row[2].GetBoolean())),
             HeldRollouts = ReadList(Held, row => new HeldRollout(

@@ -141,10 +141,10 @@ public sealed class NodeFateTests
         Measurement run = StalledRun.Simulate("faults: [ { crash: { nodes: [access-001] }, during: 5s..8s } ]", 15);
         Measurement older = run with { Health = run.Health! with { NodeFates = null } };
 
-        Assert.That(FateText.Find([run, older]), Is.Empty);
+        Assert.That(NodeFateResult.FindAll([run, older]), Is.Null);
         Assert.That(SampleHealth.Of(new ScopedRuns(new FindingScope("set", null), [run, older])).Nodes, Is.Null);
     }
 
     private static string Told(Measurement run) =>
-        string.Join("; ", FateText.Find([run]).Select(group => group.Clause().Text));
+        string.Join("; ", FateText.Find(NodeFateResult.FindAll([run])!).Select(group => group.Clause().Text));
 }

@@ -84,6 +84,7 @@ public sealed class NodeStatusTests
         Assert.That(run.Find("catch-up-time"),
             Is.EqualTo(new CensoredValue(run.Health!.NodeFates!.Max(fate => fate.CatchUp)!.Value.TotalSeconds,
                 CensoringKind.AtLeast)));
+        Assert.That(Recovery.NeverEnds("catch-up-time", run), "A longer run would not help.");
     }
 
     [TestCase("faults: [ { crash: { role: consensus, count: 1 }, during: 0s.. } ]", null)]
