@@ -25,6 +25,8 @@ internal static class PlanSteps
 
         if (runs.All(FinishesRollouts) && !AwaitsNodes(result, sample.Scope))
             yield return SampleValue.MedianOf(OutcomeValue.RolloutLength, sample, run => MeasureRollouts(run));
+        if (runs.All(run => FindFallbackEnd(run) is not null))
+            yield return SampleValue.MedianOf(OutcomeValue.FallbackEnd, sample, run => FindFallbackEnd(run));
         if (runs.Any(run => CountSwitchovers(run) > 0))
         {
             yield return SampleValue.MedianOf(OutcomeValue.Switchovers, sample, run => CountSwitchovers(run))! with
@@ -55,6 +57,13 @@ internal static class PlanSteps
     /// <summary>Whether a run ended before its rollout, although nothing held that up.</summary>
     public static bool EndsInRollout(Measurement run) => run.ForkedSince is null && !RunStalls.HasHalt(run)
         && ListRollouts(run).Any(rollout => rollout.Until > run.Periods!.End) && !IsHeldUp(run);
+
+    /// <summary>When a run that began in epoch fallback mode left it for good; null for any other run. The finding
+    /// <c>epoch-fallback</c> has the end of one that began in the run.</summary>
+    private static double? FindFallbackEnd(Measurement run) => run.Health is { FallbackSeconds: null }
+        && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0 and var seconds, Censoring: CensoringKind.None }
+        ? RunClock.RealTime(run, SimTime.Zero + SimDuration.FromSeconds(seconds)).TotalSeconds
+        : null;
 
     private static int CountSwitchovers(Measurement run) =>
         ListRollouts(run).FirstOrDefault() is { } rollout && run.Divergence is { } upgrade

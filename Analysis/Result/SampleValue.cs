@@ -31,9 +31,15 @@ internal enum OutcomeValue : byte
     LocalTimeouts,
     SealingLag,
 
+    /// <summary>The block rate of the fastest minute, as a multiple of its target.</summary>
+    PeakBlockRate,
+
     /// <summary>From the start of the first rollout to the end of the last.</summary>
     RolloutLength,
     Activation,
+
+    /// <summary>When runs that began in epoch fallback mode left it.</summary>
+    FallbackEnd,
 
     /// <summary>The epoch switchovers, without those before a rollout, which do not test the new software.</summary>
     Switchovers,

@@ -60,6 +60,8 @@ internal sealed class SampleWaits(ScenarioResult result)
         yield return CountTransactions(LostTransactions, sample, run => run.Health!.Fates!.Lost);
         yield return SampleValue.WorstOf(
             SealingLag, sample.Runs.Where(run => run.Clock is null), run => run.Find(lag), "blocks", lag);
+        yield return SampleValue.WorstOf(PeakBlockRate, sample.Runs.Where(run => run.ForkedSince is null),
+            run => run.Find(BlockRateSurge.Peak.Name), BlockRateSurge.Peak.Unit, BlockRateSurge.Peak.Name);
 
         // After a fork or halt, the other values would cover only the healthy time.
         if (sample.Runs.Any(RunWaits.HasForkedOrHalted)) yield break;

@@ -9,17 +9,20 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Joins the result's detectors to their wording, and applies them.</summary>
 internal static partial class FindingCatalogue
 {
+    /// <summary>The kinds of finding on what happened to the network, and not on the study.</summary>
+    internal static IEnumerable<FindingRule> OutcomeRules => All.Where(rule => rule.Rank is not null);
+
     /// <summary>A result's findings: one group per code, most severe first.</summary>
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="isShort">Whether a sentence names only its first few sets.</param>
     internal static FindingGroup[] DetectAll(ScenarioResult result, bool isShort) => Detect(All, result, isShort);
 
     /// <summary>A result's findings in the form that result.json lists.</summary>
-    internal static IReadOnlyList<ResultFinding> List(ScenarioResult result)
+    internal static IReadOnlyList<ResultFinding> List(ScenarioResult result, IEnumerable<FindingRule>? rules = null)
     {
         ArmLabels labels = new(result);
         ScenarioResult labelled = labels.Labelled();
-        return [.. DetectAll(labelled, isShort: false)
+        return [.. Detect(rules ?? All, labelled, isShort: false)
             .SelectMany(finding => finding.ToResultFindings(labelled, labels.SetOf))];
     }
 

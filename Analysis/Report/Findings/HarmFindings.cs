@@ -4,8 +4,8 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words two harms of a network that keeps finalizing and sealing blocks: collection stalls, or
-/// the epoch runs off schedule.</summary>
+/// <summary>Words the harms of a network that keeps finalizing and sealing blocks: collection stalls, the epoch runs
+/// off schedule, or the block rate surges.</summary>
 internal static class HarmFindings
 {
     /// <summary>Two sizes count as different if their ratio exceeds this.</summary>
@@ -25,6 +25,13 @@ internal static class HarmFindings
         Say($"collection stalled for {FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))}")
         + (occurrences.All(occurrence => occurrence.OutlastsRuns)
             ? " (still at the end of a run)" : "");
+
+    public static Occurrence DescribeSurge(Finding found) =>
+        new(found) { Size = FormattedValue.Largest(found.Runs.Select(run => SampleValues.Multiple(run.Size!.Value))) };
+
+    public static RichText SurgeClause(IReadOnlyList<Occurrence> occurrences) => "the block rate surged to "
+        + FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!)).WordsWithoutIdleUpTo
+        + " its target";
 
     /// <summary>Says how far the epoch was off: by the error when the runs ended, or else at the epoch's end, or else
     /// by the drift rate.</summary>

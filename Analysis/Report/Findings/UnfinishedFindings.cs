@@ -18,6 +18,7 @@ internal static class UnfinishedFindings
         let advice = problem.NeededSeconds is null ? "" : $"; write {duration.Value}, or an earlier time"
         select occurrence with
         {
+            Label = AwaitsNodes(occurrence) ? null : SentenceOpeningOf(occurrence),
             NeededDurationKey = problem.NeededSeconds is null ? null : duration.Value,
             Detail = problem.Kind switch
             {
@@ -31,7 +32,11 @@ internal static class UnfinishedFindings
     public static RichText Say(FindingText text) => RichText.Join(" ", text.Occurrences.GroupBy(SentenceOpeningOf)
         .Select(alike => text.ForOnly(alike).SentenceWithRuns(alike.Key, AdviceOnNodesDueBack([.. alike]))));
 
-    public static bool AwaitsNodes(Occurrence occurrence) => HasCause(occurrence, ProblemKind.NodesDueBack);
+    /// <summary>Says that the runs did not test a fault, after a comma; null if they did.</summary>
+    public static string? Consequence(Occurrence[] occurrences) =>
+        occurrences.Any(found => HasCause(found, ProblemKind.FaultNotReached)) ? ", so a fault never began" : null;
+
+    private static bool AwaitsNodes(Occurrence occurrence) => HasCause(occurrence, ProblemKind.NodesDueBack);
 
     public static string SentenceOpeningOf(Occurrence occurrence)
     {

@@ -79,7 +79,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         if (FindCounterpart(harm, ControlHarms) is not { } other || other.Label != harm.Label) return false;
         double extraShare = harm.Count!.Share - other.Count!.Share;
         if (!harm.IsFatal) return HaveSimilarSize(harm, other) && Math.Abs(extraShare) <= 0.5;
-        return extraShare == 0 && (HaveSimilarSize(harm, other) || harm.Size?.Value < other.Size?.Value);
+        return extraShare == 0 && harm.DivergedRole == other.DivergedRole
+            && (HaveSimilarSize(harm, other) || harm.Size?.Value < other.Size?.Value);
     }
 
     private static bool HaveSimilarSize(Fact harm, Fact other) =>
@@ -96,6 +97,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         {
             // A fatal harm of the control may have hidden another.
             null => fact.IsFatal && !hasNamedMishaps && !ControlHarms.Any(harm => harm.IsFatal) ? "none" : null,
+            { DivergedRole: { } role, Size: { } nodes } when role != fact.DivergedRole =>
+                RichText.Say($"none of those, but {nodes} {Strings.NodesOf(role)}"),
             { Count: { } count } when HaveSimilarSize(fact, other) => RichText.Say($"{count.Runs} of {count.OfRuns}"),
             { Size: { } size } => size.WithoutUpTo().Words,
             _ => null,
@@ -128,7 +131,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
             let runs = fact.Count!.Share < 1 && fact.RunsPhrase == other.RunsPhrase ? fact.RunsPhrase : ""
             let sequel = fact.Sequel is { IsInline: true } ? null : fact.Sequel
             let brief = fact with { Cause = "", RunsPhrase = runs, Sequel = sequel }
-            select lines.DescribeFacts([fact.IsFatal ? fact : brief, other]);
+            let whole = fact.DivergedRole is null || HaveSimilarSize(fact, other) ? fact : fact with { Sequel = null }
+            select lines.DescribeFacts([fact.IsFatal ? whole : brief, other]);
         return $"{(hasNamedMishaps ? "Either way" : $"With or {WithoutMishaps}")}, {RichText.Join("; ", clauses)}.";
     }
 

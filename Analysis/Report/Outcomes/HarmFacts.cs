@@ -105,7 +105,7 @@ internal sealed class HarmFacts(Outcomes outcomes)
     private Fact WithDivergedNodes(Fact fact)
     {
         if (result.FindArm(fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm) return fact;
-        RoleDivergence role = DivergenceValues.LeadingRole(result.Divergence!, arm);
+        RoleDivergence role = FindRoleHarmedByMishaps(arm) ?? DivergenceValues.LeadingRole(result.Divergence!, arm);
         FormattedValue nodes = DivergenceValues.PerUpgrade(arm, role);
         string averageNote = arm.Runs > 1 ? " on average" : "";
 
@@ -113,7 +113,20 @@ internal sealed class HarmFacts(Outcomes outcomes)
         averageNote += FindRejoins(result, arm) is { } rejoins
             ? $", and {rejoins.Words(arm)}, over {PeriodText.Length(result.Divergence!)}"
             : PeriodText.Over(result.Divergence!, [arm]);
-        return fact with { Size = nodes, Sequel = Sequel.Aside($"{nodes} {Strings.NodesOf(role.Role)}{averageNote}") };
+        Sequel count = Sequel.Aside($"{nodes} {Strings.NodesOf(role.Role)}{averageNote}");
+        return fact with { Size = nodes, DivergedRole = role.Role, Sequel = count };
+    }
+
+    /// <summary>An arm's counts for the role of which clearly more nodes diverge in the set than in its control; null
+    /// without such a role, or if none of its nodes diverged in this arm.</summary>
+    private RoleDivergence? FindRoleHarmedByMishaps(DivergenceArm arm)
+    {
+        if (result is not { Control: not null, Outcomes: [var set, var control] }) return null;
+        DivergenceArm? without = result.FindArm(control.Scope);
+        return result.FindArm(set.Scope)?.Roles.OrderByDescending(role => role.Role == result.Divergence!.MainRole)
+            .Where(role =>
+                role.Nodes.Events > HarmFindings.DistinctSizeRatio * (without?.Find(role.Role)?.Nodes.Events ?? 0))
+            .Take(1).Select(role => arm.Find(role.Role)).FirstOrDefault(role => role?.Nodes.Events > 0);
     }
 
     /// <summary>The rate of diverged rejoins, if it is worth reporting: some diverged, and there are more rejoins than

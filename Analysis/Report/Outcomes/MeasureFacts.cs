@@ -43,10 +43,16 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             time => Say($"the upgrade activated at {time}"));
         Fact[] rollouts = TypicalTime.ToFacts(Times(RolloutLength), "the rollout", " took longest",
             time => Say($"the rollout took {time}"));
+        Fact[] recoveries = TypicalTime.ToFacts(Times(FallbackEnd), "epoch fallback mode ended", " latest",
+            time => Say($"epoch fallback mode ended at {time}"));
 
         // The rollouts of different plans always differ a little.
         bool isMinor = DifferInSize(rollouts) && rollouts[0].Size!.Value < 2 * rollouts[^1].Size!.Value;
-        return [.. activations, .. rollouts.Select(fact => fact with { IsMinor = isMinor }), .. ListSwitchovers()];
+        return
+        [
+            .. activations, .. rollouts.Select(fact => fact with { IsMinor = isMinor }), .. recoveries,
+            .. ListSwitchovers(),
+        ];
     }
 
     private IEnumerable<TypicalTime> Times(OutcomeValue name) => TypicalTime.List(result, name);

@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.MetricFormatter;
@@ -109,9 +110,12 @@ internal sealed class MeasureRows(ScenarioResult result)
         yield return MakeRow("Lost views", LostViews);
         yield return MakeRow("Views with a local timeout", LocalTimeouts);
         yield return MakeRow("Largest sealing lag, in blocks", SealingLag);
+        if (result.Outcomes.Any(sample => sample[PeakBlockRate]?.Value > BlockRateSurge.Factor))
+            yield return MakeRow("Peak block rate, vs its target", PeakBlockRate);
         yield return MakeRow("Longest time to catch up", CatchUp);
         yield return MakeRow("Length of the rollout", RolloutLength);
         yield return MakeRow("Time of the activation", Activation);
+        yield return MakeRow("End of epoch fallback mode", FallbackEnd);
         yield return MakeRow("Epoch's end, vs its target", EpochEndError);
         if (PlanSteps.HasScheduleRecovery(result))
             yield return MakeRow("Return to the epoch's schedule", ScheduleRecovery);

@@ -63,8 +63,8 @@ internal sealed class Outcomes
     {
         if (Result.Control is null) return this;
         ScenarioResult control = new ArmLabels(Result.Control.Result, ControlText.Set).Labelled();
-        IEnumerable<FindingRule> rules = FindingCatalogue.All.Where(rule => rule.Rank is not null);
-        return new Outcomes(this, new Outcomes(control, FindingCatalogue.Detect(rules, control, isShort: true)));
+        FindingGroup[] findings = FindingCatalogue.Detect(FindingCatalogue.OutcomeRules, control, isShort: true);
+        return new Outcomes(this, new Outcomes(control, findings));
     }
 
     /// <summary>Splits a sorted list wherever an item differs from the first of its group.</summary>

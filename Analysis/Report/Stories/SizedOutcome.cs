@@ -35,9 +35,16 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
                 && (outcome.Size >= worst.Outcome.Size || outcome.Clause == worst.Outcome.Clause))
         select worst;
 
-    /// <summary>What the plan did not achieve. No event marks that, so a story has it in its headline.</summary>
+    /// <summary>What the plan did not achieve, and a surge of blocks. No event marks those, so a story has them in its
+    /// headline.</summary>
     public static IEnumerable<SizedOutcome> Shortfalls(Measurement run)
     {
+        if (BlockRateSurge.IsUnexplained(run) && run[BlockRateSurge.Peak.Name] is { } peak)
+        {
+            yield return new(
+                BlockRateSurge.Peak, peak, $"the block rate surged to {SampleValues.Multiple(peak)} its target");
+        }
+
         // A halt already explains every shortfall.
         if (RunStalls.HasHalt(run)) yield break;
         if (WindowValues.IsNotActivated(run))

@@ -8,7 +8,7 @@ namespace FlowSim.Analysis.Result;
 internal static class FindingCodes
 {
     public const string Outage = "outage", UnapprovedSeals = "unapproved-seals", LostTransactions = "lost-transactions",
-        RefusedScripts = "refused-scripts", UnfinishedRollout = "unfinished-rollout";
+        RefusedScripts = "refused-scripts", UnfinishedRollout = "unfinished-rollout", Surge = "block-rate-surge";
 
     /// <summary>For each finding that a run's record may hide, whether a run would show it. Every record shows forks,
     /// incorrect seals and halts (the kinds up to <c>Halt</c>), but it may lack the lesser symptoms.</summary>
@@ -18,6 +18,7 @@ internal static class FindingCodes
             .Select(row => (row.Code, TestOf(row.Kind))),
         (LostTransactions, LossDetector.CanShowLosses),
         (RefusedScripts, run => run[DivergenceMetrics.ScriptsRefused.Name] is not null && run.Clock is null),
+        (Surge, run => run[Metrics.BlockRateSurge.Peak.Name] is not null),
     ];
 
     /// <summary>The findings that some of the runs would not show if they had them.</summary>

@@ -40,6 +40,12 @@ internal static class ScheduleDetector
                 (run, symptom) => run with { Schedule = ScheduleMiss.Of(symptom) })],
         };
 
+    /// <summary>The runs whose block rate surged.</summary>
+    public static IEnumerable<Finding> DetectSurges(ScenarioResult result) =>
+        from found in FindingRuns.FindInRuns(result, BlockRateSurge.IsUnexplained,
+            run => run[BlockRateSurge.Peak.Name]!.Value)
+        select found with { Evidence = found.Evidence with { Metric = BlockRateSurge.Peak.Name } };
+
     /// <summary>Whether most runs drift in the direction of their pooled drift.</summary>
     public static bool IsTypical(double drift, IReadOnlyList<Measurement> runs) =>
         2 * runs.Count(run => run[ScheduleDrift.Drift.Name] * drift > 0) > runs.Count;

@@ -237,6 +237,7 @@ internal static class Evaluator
             Sets = [scenario.Sets[0].Name],
             Samples = [.. runs.Samples],
             Divergence = runs.Divergence,
+            TimeCompression = scenario.Compression,
             Problems = [.. ProblemSearch.FindAll(runs)
                 .Where(problem => problem.Kind is not (ProblemKind.FaultNotReached or ProblemKind.ActionTooLate))
                 .Select(problem => problem with { Set = scenario.Sets[0].Name, Status = ResultStatus.Ok })],
