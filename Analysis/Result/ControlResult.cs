@@ -26,7 +26,8 @@ internal enum Mishap : byte
 /// <summary>The control of a scenario with only one parameter set: the same seeds, run without the set's faults and
 /// mishaps. Its public properties are the fields of <c>control</c> in result.json.</summary>
 /// <param name="Without">What the control's runs leave out.</param>
-internal sealed record ControlResult(IReadOnlyList<Mishap> Without)
+/// <param name="RunsWithMishap">The set's runs in which any of that can have happened.</param>
+internal sealed record ControlResult(IReadOnlyList<Mishap> Without, int RunsWithMishap)
 {
     public SampleHealth Health => SampleHealth.Of(Sample);
 

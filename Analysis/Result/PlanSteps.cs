@@ -62,7 +62,7 @@ internal static class PlanSteps
     /// <c>epoch-fallback</c> has the end of one that began in the run.</summary>
     private static double? FindFallbackEnd(Measurement run) => run.Health is { FallbackSeconds: null }
         && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0 and var seconds, Censoring: CensoringKind.None }
-        ? RunClock.RealTime(run, SimTime.Zero + SimDuration.FromSeconds(seconds)).TotalSeconds
+        ? RunClock.Of(run)?.Real(seconds) ?? seconds
         : null;
 
     private static int CountSwitchovers(Measurement run) =>

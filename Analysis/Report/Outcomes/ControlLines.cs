@@ -114,7 +114,10 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
 
     private RichText DescribeNoEffect()
     {
-        RichText verdict = $"No clear harm came from {NameMishaps()}";
+        (int affected, int runs) = (outcomes.Result.Control!.RunsWithMishap, outcomes.Result.Outcomes[0].Runs);
+        if (affected == 0) return $"No run had {NameMishaps()}, so their effect is unknown.";
+        RichText verdict = $"No clear harm came from {NameMishaps()}"
+            + (affected < runs ? RichText.Say($", which at most {affected} of {runs} runs had") : "");
         if (outcomes.Result.Outcomes.Select(sample => sample[OutcomeValue.MedianLatency]).ToArray()
             is not [{ } time, { } other]) return verdict + ".";
         string latency = new SampleWaits(outcomes.Result).Median!.DisplayName;

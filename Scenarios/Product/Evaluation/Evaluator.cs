@@ -184,7 +184,7 @@ internal static class Evaluator
             FaultPeriods = FaultPeriods.FindAll(conditions.Zip(runsByCondition)),
             Problems = ProblemSearch.FindAll(runs, bounds),
             Samples = [.. runs.Samples],
-            Control = runs.Control is { } control ? EvaluateControl(control) : null,
+            Control = runs.Control is { } control ? EvaluateControl(control, runs) : null,
             OverriddenConditions = [.. runs.OverriddenConditions],
             Unchanged = UnchangedSearch.Detect(runs),
             Caveats = PlanCaveats.FindAll(runsByCondition.Concat(runs.SelectVariants(scenario.Challenge))
@@ -223,7 +223,7 @@ internal static class Evaluator
 
     /// <summary>Evaluates the control: the same seeds without the scenario's faults. Its problems never fail the
     /// command. It cannot end before a fault or a late action, as those were removed.</summary>
-    private static ControlResult EvaluateControl(ScenarioRuns runs)
+    private static ControlResult EvaluateControl(ScenarioRuns runs, ScenarioRuns ofSet)
     {
         (Scenario scenario, int count) = (runs.Scenario, runs.Completed.Count);
         ScenarioResult result = new()
@@ -243,7 +243,9 @@ internal static class Evaluator
                 .Select(problem => problem with { Set = scenario.Sets[0].Name, Status = ResultStatus.Ok })],
         };
         Mishap[] removed = [.. runs.Completed.SelectMany(run => run.Run.RemovedMishaps!).Distinct().Order()];
-        return new(removed) { Result = result };
+        int runsWithMishap =
+            ofSet.Completed.Count(run => Controls.MayHaveMishap(run.Run, new SimTime(run.Record.EndedAtNanoseconds)));
+        return new(removed, runsWithMishap) { Result = result };
     }
 
     /// <summary>The seeds whose runs reached a random outage; null without outages, or with screened seeds.</summary>

@@ -84,6 +84,15 @@ public sealed class OutcomeDataTests
             "faults: [{ crash: { role: consensus, count: 1 }, during: 20s..30s }]").Answer,
         Does.StartWith("The simulation ended too early, so a fault never began.").And.Not.Contain("No clear harm"));
 
+    [Test]
+    public void Random_outages_that_no_run_drew_get_no_all_clear()
+    {
+        ScenarioResult result =
+            Run("nodes: { consensus: 4 }", "duration: 30s", "outages: { every: 300d, lasting: 10s }");
+        Assert.That(result.Control!.RunsWithMishap, Is.Zero);
+        Assert.That(result.Answer, Does.StartWith("No run had outages"));
+    }
+
     private static ScenarioResult InFallback(string duration, string action) => Run(Roles, $"duration: {duration}",
         "epoch: { views: 300, target-view-time: 800ms }", "state: { view: 1000, final-view: 1100, phase: fallback }",
         "protocol: { staking-views: 100, dkg-phase-views: 40, safety-threshold: 20, extension-views: 100, "
