@@ -30,7 +30,7 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
 
     /// <summary>Why nodes diverged; null if divergence was not measured.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyList<DivergenceCause>? Divergences { get; private init; }
+    public IReadOnlyList<DivergenceGroup>? Divergences { get; private init; }
 
     /// <summary>The codes of the findings that some run would not show, so that their absence says nothing.</summary>
     public IReadOnlyList<string> Unobserved { get; private init; } = [];
@@ -84,7 +84,7 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
             Values = [.. waits.Measure(sample).Concat(PlanSteps.Measure(result, sample))
                 .Append(NodeFateResult.MeasureCatchUp(sample)).OfType<SampleValue>()
                 .OrderBy(value => value.Name)],
-            Divergences = DivergenceCause.FindAll(result, sample.Scope),
+            Divergences = DivergenceGroup.FindAll(result, sample.Scope),
             Unobserved = FindingCodes.ListHidden(sample.Runs),
             AtStake = [.. FindingCodes.ListAtStake(sample.Runs, result.HasByzantineNodes)],
             SymptomsOfSingleRuns = sample.Runs.SelectMany(Symptoms.Alone).Select(found => found.Kind).ToHashSet(),

@@ -88,7 +88,8 @@ public sealed class OutcomeDataTests
     public void Random_outages_that_no_run_drew_get_no_all_clear()
     {
         ScenarioResult result =
-            Run("nodes: { consensus: 4 }", "duration: 30s", "outages: { every: 300d, lasting: 10s }");
+            Run("nodes: { consensus: 4 }", "duration: 30s",
+                "outages: { of: { role: consensus }, every: 300d, for: 9s }");
         Assert.That(result.Control!.RunsWithMishap, Is.Zero);
         Assert.That(result.Answer, Does.StartWith("No run had outages"));
     }

@@ -7,10 +7,10 @@ namespace FlowSim.Analysis.Result;
 /// <param name="Start">The kind of case, such as <c>restore</c>.</param>
 /// <param name="Cause">Null if the record fits several reasons or none.</param>
 /// <param name="Count">The divergences, over all runs.</param>
-internal sealed record DivergenceCause(string Role, string Start, string? Cause, int Count, int Runs, RunKey Example)
+internal sealed record DivergenceGroup(string Role, string Start, string? Cause, int Count, int Runs, RunKey Example)
 {
     /// <summary>The causes in a set and condition, the commonest first; null if divergence was not measured.</summary>
-    public static DivergenceCause[]? FindAll(ScenarioResult result, FindingScope scope)
+    public static DivergenceGroup[]? FindAll(ScenarioResult result, FindingScope scope)
     {
         DivergenceArm? arm = result.FindArm(scope) ?? UpgradeDetector.ListArms(result)
             .FirstOrDefault(stratum => result.ScopeInSamples(stratum.Place.Scope) == scope).Arm;
@@ -22,7 +22,7 @@ internal sealed record DivergenceCause(string Role, string Start, string? Cause,
                group windowed.Run by (windowed.Case.Role, windowed.Case.Kind, windowed.Cause) into same
                orderby same.Count() descending
                let cause = same.Key.Cause is { } reason ? JsonName.Of(reason) : null
-               select new DivergenceCause(JsonName.Of(same.Key.Role), JsonName.Of(same.Key.Kind), cause,
+               select new DivergenceGroup(JsonName.Of(same.Key.Role), JsonName.Of(same.Key.Kind), cause,
                    same.Count(), same.Distinct().Count(), same.First()),
         ];
     }
