@@ -51,6 +51,9 @@ internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom>
     /// <summary>Whether more severe symptoms explain it in every affected run.</summary>
     public bool IsConsequence => ByRun.All(symptom => symptom.IsConsequence);
 
+    /// <summary>Whether the worst run has it for many short stalls, and not for one long one.</summary>
+    public bool IsRecurring => Worst.IsRecurring;
+
     public bool FollowsDivergence => ByRun.All(symptom => symptom.FollowsDivergence);
 
     /// <summary>Whether a table can leave it out as a consequence. Unsealed transactions are implied only by a halt, as

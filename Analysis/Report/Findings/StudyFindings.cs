@@ -11,16 +11,8 @@ namespace FlowSim.Analysis.Report;
 /// limits, caveats of the plan, overridden conditions, small samples, and gaps in stored runs.</summary>
 internal static class StudyFindings
 {
-    /// <summary>Warns of each limit that an endorsed set breaks in some runs, under its worst condition. For a
-    /// scenario's only set, also warns of limits that it may break. The report's conclusion may omit such a limit,
-    /// because the median meets it or the scenario asks about something else.</summary>
-    public static IEnumerable<Occurrence> DetectBrokenLimits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
-        SetsToWarnAbout(result).SelectMany(set => LimitText.LimitsOf(result, set))
-            .Where(limit => limit.Runs > 0 || result.Sets.Count == 1)
-            .OrderByDescending(limit => limit.State)
-            .ThenByDescending(limit => (double)limit.Runs / Math.Max(1, limit.OfRuns))
-            .DistinctBy(limit => (limit.Set, limit.Limit))
-            .Select(limit => OccurrenceOfLimit(result, limit));
+    public static IEnumerable<Occurrence> DetectBrokenLimits(ScenarioResult result) =>
+        StudyDetector.FindBrokenLimits(result).Select(limit => OccurrenceOfLimit(result, limit));
 
     /// <summary>The runs that break a limit, in all sets and under all conditions.</summary>
     public static IEnumerable<Occurrence> AllBreaches(ScenarioResult result) =>
@@ -95,21 +87,6 @@ internal static class StudyFindings
 
     private static Occurrence ForWholeStudy(FindingEvidence evidence, string sentence) =>
         new(new FindingScope(), evidence) { Detail = sentence };
-
-    /// <summary>
-    /// The sets whose limits get warnings: those that the report's conclusion endorses, or else those not ruled out.
-    /// </summary>
-    private static IEnumerable<string> SetsToWarnAbout(ScenarioResult result) => result switch
-    {
-        { Tune: { } tune } => tune.Chosen.Select(proposedSet => proposedSet.Set).DefaultIfEmpty(tune.Today),
-        { Sets.Count: 1 } => result.Sets,
-        { Committees: { } sizes } =>
-            sizes.Where(committee => committee.MeetsLimits is true).Select(committee => committee.Set),
-        { Decision: { } decision } when RankingLeaders.Recommended(result, decision) is [_, ..] best =>
-            best.Union(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric).Select(set => set.Set)),
-        _ => result.Sets
-            .Where(set => LimitText.LimitsOf(result, set).All(limit => limit.State is not LimitState.Broken)),
-    };
 
     private static RichText DescribeBreach(ScenarioResult result, LimitResult limit)
     {

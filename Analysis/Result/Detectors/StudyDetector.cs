@@ -15,6 +15,16 @@ internal static class StudyDetector
     /// <summary>The rate of false alarms about the halt risks of a whole study.</summary>
     private const double Alpha = 0.01;
 
+    /// <summary>Each limit that an endorsed set breaks in some runs, under its worst condition, and those that a
+    /// scenario's only set may break. The verdict may omit such a limit, because the median meets it or the scenario
+    /// asks about something else.</summary>
+    public static IEnumerable<LimitResult> FindBrokenLimits(ScenarioResult result) => result.Limits.Count == 0 ? [] :
+        ListEndorsedSets(result).SelectMany(set => result.Limits.Where(limit => limit.Set == set))
+            .Where(limit => limit.Runs > 0 || result.Sets.Count == 1)
+            .OrderByDescending(limit => limit.State)
+            .ThenByDescending(limit => (double)limit.Runs / Math.Max(1, limit.OfRuns))
+            .DistinctBy(limit => (limit.Set, limit.Limit));
+
     /// <summary>A limit that runs break or may break. Only the worst run is selected, as an example.</summary>
     public static Finding OfLimit(ScenarioResult result, LimitResult limit)
     {
@@ -63,6 +73,19 @@ internal static class StudyDetector
         .. DetectClamping(result, "controller", clamps => clamps.Controller),
         .. DetectClamping(result, "timeout", clamps => clamps.Timeouts),
     ];
+
+    /// <summary>The sets that the verdict endorses, or else those that no limit rules out.</summary>
+    private static IEnumerable<string> ListEndorsedSets(ScenarioResult result) => result switch
+    {
+        { Tune: { } tune } => tune.Chosen.Select(proposedSet => proposedSet.Set).DefaultIfEmpty(tune.Today),
+        { Sets.Count: 1 } => result.Sets,
+        { Committees: { } sizes } =>
+            sizes.Where(committee => committee.MeetsLimits is true).Select(committee => committee.Set),
+        { Decision: { } decision } when RankingLeaders.Recommended(result, decision) is [_, ..] best =>
+            best.Union(decision.Ranking.Where(set => set.IsEligible && result.HasDefaultMetric).Select(set => set.Set)),
+        _ => result.Sets
+            .Except(result.Limits.Where(limit => limit.State is LimitState.Broken).Select(limit => limit.Set)),
+    };
 
     private static IEnumerable<Finding> DetectClamping(
         ScenarioResult result, string ruleName, Func<RuleClamps, ClampCount> countOf) =>
