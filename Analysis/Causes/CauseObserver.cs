@@ -17,12 +17,9 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         NeededFrequentNotices = [typeof(Notice.Finalized), typeof(Notice.EnteredView), typeof(Notice.OfCluster)],
     };
 
-    /// <summary>A record keeps this many disruptions of each kind: the unresolved ones, then the longest.</summary>
-    private const int MaxKeptPerStage = 8;
-
-    /// <summary>A record keeps up to this many if they last 30 s, so that each stall that it reports has a
-    /// cause.</summary>
-    public const int MaxOutages = 16;
+    /// <summary>A record keeps this many disruptions of each kind: the unresolved ones, then the longest. Each names
+    /// its nodes, so a run of days must not keep them all.</summary>
+    private const int MaxKeptPerStage = 64;
 
     private readonly List<Disruption> disruptions = [], executionStalls = [];
     private readonly RepairStops repairs = new();
@@ -169,14 +166,9 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         return otherCauses is [] ? stall : stall with { OfExecution = otherCauses };
     }
 
-    private static IEnumerable<Disruption> KeepLongest(IEnumerable<Disruption> candidates)
-    {
-        return candidates.OrderByDescending(Length).Take(MaxOutages)
-            .Where((disruption, rank) => rank < MaxKeptPerStage || Length(disruption) >= Stall.Aftermath);
-
-        static SimDuration Length(Disruption disruption) =>
-            (disruption.During.Until ?? SimTime.Never) - disruption.During.From;
-    }
+    private static IEnumerable<Disruption> KeepLongest(IEnumerable<Disruption> candidates) => candidates
+        .OrderByDescending(disruption => (disruption.During.Until ?? SimTime.Never) - disruption.During.From)
+        .Take(MaxKeptPerStage);
 
     private Blocker FinalityBlocker(SimTime at) =>
         repairs.Attribute(finality.BlockerAt(at, seals.Fork), finalizationTracker.LastProgressAt);

@@ -22,7 +22,7 @@ internal sealed class HealthObserver : IMeter
         NeededFrequentNotices = [typeof(Notice.Finalized)],
     };
 
-    private const int MaxWaitsPerStage = CauseObserver.MaxOutages;
+    private const int MaxWaitsPerStage = 16;
 
     private readonly RunSpec spec;
     private readonly List<Stall> stalls = [];

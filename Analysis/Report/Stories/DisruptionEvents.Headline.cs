@@ -152,6 +152,7 @@ internal sealed partial class DisruptionEvents
                 $"{halt.Stage} stalled at {words.Time(first.During.From)} and halted at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { During.Until: null } halt) => $"{clause} at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { } halt) => $"{clause} for {Length(halt)}",
+            (_, { } longest) when symptom.IsRecurring => $"{clause}, for up to {Length(longest)} at a time",
             // A halt, or a stall of any stage: these kinds are adjacent in the enum.
             ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) when symptom.Cause is null =>
                 $"{clause}: {CauseText.Name(StallCause.NotIdentified)}",

@@ -32,6 +32,14 @@ internal static class RedefinedMetrics
         ]).Select(metric => metric.Name),
     ];
 
+    /// <summary>Before 0.14.0, a stall at the window's end was a halt, execution followed its fastest node, and
+    /// recurring stalls were no symptom.</summary>
+    private static readonly MetricDefinition[] MetricsOfStalls =
+    [
+        HealthObserver.Symptoms, WindowMetrics.Halted, WindowMetrics.HaltRisk, WindowMetrics.HaltOrIncorrectSeal,
+        WindowMetrics.ExecutionPause,
+    ];
+
     /// <summary>Whether a metric was redefined, for this run, since the release of
     /// <paramref name="baseline"/>.</summary>
     public static bool WasRedefined(string metric, BaselineRun baseline, BaselineRun current)
@@ -44,6 +52,8 @@ internal static class RedefinedMetrics
                 && !current.MetricValues.ContainsKey(metric)))) return true;
         if (IsBeforeRelease(minor: 14) && baseline.Digest == current.Digest
             && (MetricsWithNewWarmUp.Contains(PeriodMetrics.WithoutPeriod(metric)) || WasExactTotal(metric, current)))
+            return true;
+        if (IsBeforeRelease(minor: 14) && baseline.Digest == current.Digest && MetricIsAmong(MetricsOfStalls))
             return true;
         if (!IsBeforeRelease(minor: 13)) return false;
         if (WasUnobservedZero(metric, baseline, current) || WasFalselyOffSchedule(metric, baseline, current))

@@ -1,4 +1,5 @@
 using FlowSim.Tests.Divergence;
+using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Analysis;
 
@@ -86,7 +87,8 @@ public sealed class StallRuleTests
     [Test]
     public void A_spork_excuses_no_stall_of_finalization_with_the_loading_of_execution_nodes()
     {
-        Answered answered = Run(Small, Idle, "processing: { load-state: 2m }",
+        Answered answered = Run(Small, "processing: { load-state: 2m }",
+            "pipeline: { clusters: 1, workload: { rate: 0.1 }, switches: { ledger: in-process } }",
             "upgrade-study: { strategies: [spork], spork-preparation: 10s, "
             + "rollout: { late: { of: { role: consensus, count: 2 }, by: 100s } } }");
         StallResult stall = Stalls(answered, StalledStage.Finalization).MaxBy(found => found.Seconds)!;
@@ -107,11 +109,12 @@ public sealed class StallRuleTests
     [Test]
     public void A_stall_that_never_ends_has_the_last_state_of_its_nodes()
     {
-        StallResult halt = Stalls(Run(Small, Idle, "duration: 4m", Boundary, Hcu("swap-delay: 0s",
-                "rollouts: [ { image: new, of: { role: execution }, from: 1s, restart: false } ], "
-                + "mistakes: [ { act: swap, image: old, of: { role: execution }, at: 2m } ]",
-                bugs: ", bugs: [ { name: fails, chance: 1, effect: crash, from-height: 40 } ]")),
-            StalledStage.Sealing).Single();
+        using Tiny tiny = new(Text(Small, Idle, "duration: 4m", Boundary, Hcu("swap-delay: 0s",
+            "rollouts: [ { image: new, of: { role: execution }, from: 1s, restart: false } ], "
+            + "mistakes: [ { act: swap, image: old, of: { role: execution }, at: 2m } ]",
+            bugs: ", bugs: [ { name: fails, chance: 1, effect: crash, from-height: 40 } ]")));
+        StallResult halt = Stalls(Answered.Of(tiny), StalledStage.Sealing).Single();
+        Assert.That(tiny.Call("explain").Output, Does.Contain("exit again for the version boundary"));
         Assert.That(halt.Blocker!.Nodes.Select(node => node.How), Is.All.EqualTo(NodeStallState.Outdated));
     }
 
@@ -126,6 +129,17 @@ public sealed class StallRuleTests
             StalledStage.Sealing).Last();
         Assert.That(halt.Blocker!.Nodes.Select(node => (node.Name, node.How)),
             Has.Member(("consensus-001", NodeStallState.AbsentSealer)));
+    }
+
+    [Test]
+    public void A_long_stall_is_told_beside_a_divergence()
+    {
+        Answered answered = Run("{ consensus: 4, collection: 1, execution: 2, verification: 5, access: 1 }", Idle,
+            "upgrade-study: { strategies: [hcu], change: { chunks-affected: 50% }, verifiers: by-operator, "
+            + "rollout: { roles: execution-and-verification }, drain: { window: 10s, absent-for: 3m } }",
+            "sets: [ { name: on-time }, { name: late, upgrade-study: { drain: { absent-verifiers: 1 } } } ]");
+        Assert.That(answered.Result.Findings.Select(found => found.Code), Has.Member("divergence"));
+        Assert.That(string.Join(' ', answered.Parts.Answer), Does.Contain("sealing stalled for").IgnoreCase);
     }
 
     [Test]
@@ -159,7 +173,9 @@ public sealed class StallRuleTests
     private static IEnumerable<StallResult> Stalls(Answered answered, StalledStage stage) =>
         answered.Result.Health[0].Stalls.Where(stall => stall.Stage == stage);
 
-    private static Answered Run(string nodes, params string[] keys) => Answered.Of($"""
+    private static Answered Run(string nodes, params string[] keys) => Answered.Of(Text(nodes, keys));
+
+    private static string Text(string nodes, params string[] keys) => $"""
         format: 2
         scenarios:
           - name: tiny
@@ -168,5 +184,5 @@ public sealed class StallRuleTests
             seeds: 1
             nodes: {nodes}
             {string.Join("\n    ", keys)}
-        """);
+        """;
 }
