@@ -167,7 +167,7 @@ public sealed class RestartRuleTests
         const string Act = "{ at: 9s, protocol-version: { version: 3, view: 1050 }, after-rollouts: true }";
         var (outcome, _) = fleet.Run(Governed(fleet.Scenario(), Act) with { Length = SimDuration.FromSeconds(900) });
         Assert.That(RecordedTimeline.Of(outcome.Runs[0].PackedTimeline)!.Texts,
-            Has.One.EndsWith("the activation at view 1050"));
+            Has.One.EndsWith("at view 1050: its seal comes too late for the safety threshold"));
     }
 
     [Test, Long]
