@@ -60,16 +60,17 @@ internal static class SymptomFindings
             SymptomKind.StuckNodes => nodes,
             SymptomKind.NodesBehind => $"{nodes}, by {upTo}{Count((int)value, "block")}",
             SymptomKind.UnverifiedSeals => Count((int)Math.Round(value), "block")
-                + (found.Runs.Count > 1 ? " per run" : "") + WhyUnverified(found.Evidence.Cause!),
+                + (found.Runs.Count > 1 ? " per run" : "") + WhyUnverified(found.ListCauses()),
             _ => null,
         };
     }
 
-    private static string WhyUnverified(string cause)
+    private static string WhyUnverified(FindingCause[]? causes)
     {
         const string ByEmergency = ", by emergency sealing";
         const string NoneRequired = "as leaders required no approvals";
-        if (cause == NameOf(UnverifiedCause.EmergencySealing)) return ByEmergency;
-        return cause == NameOf(UnverifiedCause.Both) ? $"{ByEmergency} or {NoneRequired}" : $", {NoneRequired}";
+        if (causes is not [var first, .. var others]) return "";
+        if (others is not []) return $"{ByEmergency} or {NoneRequired}";
+        return first.Cause == NameOf(UnverifiedCause.EmergencySealing) ? ByEmergency : $", {NoneRequired}";
     }
 }

@@ -9,7 +9,6 @@ internal enum UnverifiedCause : byte
 {
     EmergencySealing,
     NoApprovalsRequired,
-    Both,
 }
 
 /// <summary>Turns the symptoms of each set and condition into findings.</summary>
@@ -40,7 +39,9 @@ internal static class SymptomDetector
             || (!symptom.IsConsequence && symptom.ByRun.Any(runSymptom => runSymptom.Cause is not null));
         AffectedRun[] runs = !hasCause ? AffectedRun.ListWith(symptom)
             : [.. symptom.ByRun.Select(runSymptom => AffectedRun.Of(runSymptom).BlockedBy(runSymptom.Cause))];
-        return FindingRuns.Of(sample, runs, EvidenceOf(sample, symptom)) with
+        if (symptom.Kind is SymptomKind.UnverifiedSeals)
+            runs = [.. runs.Zip(symptom.Runs, (run, record) => run with { OwnCauses = [.. WhyUnverified(record)] })];
+        return FindingRuns.Of(sample, runs, EvidenceOf(symptom)) with
         {
             Symptom = symptom.Kind,
             FollowsDivergence = symptom.FollowsDivergence,
@@ -50,7 +51,7 @@ internal static class SymptomDetector
         };
     }
 
-    private static FindingEvidence EvidenceOf(ScopedRuns sample, SharedSymptom symptom)
+    private static FindingEvidence EvidenceOf(SharedSymptom symptom)
     {
         double largest = symptom.Worst.Size?.Value ?? 0;
         int nodeCount = symptom.ByRun.Sum(runSymptom => runSymptom.Nodes.Count);
@@ -69,17 +70,18 @@ internal static class SymptomDetector
             {
                 Count = symptom.ByRun.Sum(runSymptom => (int)runSymptom.Size!.Value.Value),
                 Value = symptom.ByRun.Average(runSymptom => (int)runSymptom.Size!.Value.Value),
-                Cause = JsonName.Of(WhyUnverified(sample.Runs)),
             },
             _ => new(),
         };
     }
 
-    private static UnverifiedCause WhyUnverified(IReadOnlyList<Measurement> runs)
+    private static IEnumerable<FindingCause> WhyUnverified(Measurement run)
     {
-        double emergency = runs.Sum(run => run[PipelineMetrics.EmergencySeals.Name] ?? 0);
-        double unverified = runs.Sum(run => HealthIndicators.HealthOf(run).UnverifiedSeals);
-        if (unverified <= emergency) return UnverifiedCause.EmergencySealing;
-        return emergency > 0 ? UnverifiedCause.Both : UnverifiedCause.NoApprovalsRequired;
+        double emergency = run[PipelineMetrics.EmergencySeals.Name] ?? 0;
+        if (emergency > 0) yield return CauseOf(UnverifiedCause.EmergencySealing);
+        if (HealthIndicators.HealthOf(run).UnverifiedSeals > emergency)
+            yield return CauseOf(UnverifiedCause.NoApprovalsRequired);
+
+        FindingCause CauseOf(UnverifiedCause cause) => new(JsonName.Of(cause), 1, run.Key, Block: null, Nodes: []);
     }
 }
