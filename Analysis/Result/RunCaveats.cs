@@ -14,6 +14,10 @@ internal static class RunCaveats
             run.Biased.Understates(metric, run[metric])
             || (metric == WindowMetrics.FinalizationStall.Name && LivenessValues.MayHideStalls(run)));
 
+        /// <summary>Whether the runs lack a metric because they are compressed.</summary>
+        public bool LeavesUnmeasured(string metric) =>
+            RunsOf(result).Any(run => run.Biased.Unmeasured.Contains(PeriodMetrics.WithoutRunSuffix(metric)));
+
         /// <summary>Whether nothing but consensus was simulated. Only such a run stores its finalized blocks.</summary>
         public bool IsConsensusOnly =>
             result.Samples.Count > 0 && RunsOf(result).All(run => run.FinalizedBlocks is not null);

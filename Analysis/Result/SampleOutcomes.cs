@@ -41,8 +41,8 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
     /// <summary>The symptoms that some run has on its own, even if the other runs make up for them.</summary>
     internal IReadOnlySet<SymptomKind> SymptomsOfSingleRuns { get; private init; } = new HashSet<SymptomKind>();
 
-    /// <summary>What kept clients of the slowest run waiting while no stage stalled; null if that is unknown.</summary>
-    internal Blocker? WaitCause { get; private init; }
+    /// <summary>Why transactions were slow, counted by cause.</summary>
+    public IReadOnlyList<WaitCause> WaitCauses { get; private init; } = [];
 
     /// <summary>Each stage's stalls and planned pauses, counted by their cause.</summary>
     public IReadOnlyList<StageStalls> Stalls { get; private init; } = [];
@@ -88,7 +88,7 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
             Unobserved = FindingCodes.ListHidden(sample.Runs),
             AtStake = [.. FindingCodes.ListAtStake(sample.Runs, result.HasByzantineNodes)],
             SymptomsOfSingleRuns = sample.Runs.SelectMany(Symptoms.Alone).Select(found => found.Kind).ToHashSet(),
-            WaitCause = SampleWaits.FindBlocker(sample),
+            WaitCauses = [.. WaitCause.FindAll(sample)],
             Stalls = [.. StageStalls.FindAll(sample)],
             ShowsStalls = sample.Runs.All(RunStalls.CanShow),
             Fates = NodeFateResult.FindAll(sample.Runs) ?? [],

@@ -79,9 +79,9 @@ internal sealed record SampleValue(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Metric { get; init; }
 
-    /// <summary>The waits without an end, if the median falls on one.</summary>
+    /// <summary>The waits without an end, if the median or the longest wait falls on one.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public EndlessWaits? Never { get; private init; }
+    public EndlessWaits? Never { get; init; }
 
     /// <summary>The runs that have a value.</summary>
     public int Runs => ByRun.Count;

@@ -34,21 +34,11 @@ internal sealed class SampleWaits(ScenarioResult result)
     /// <summary>Whether the runs have the longest time to seal. Without clients, and in the records of earlier
     /// releases, the p99 stands in for it.</summary>
     public bool HasLongestWait { get; } =
-        result.Samples.Any(sample => sample.Runs.Any(run => run.Health?.LongestWaits is not null));
+        result.Samples.Any(sample => sample.Runs.Any(RunWaits.HasLongest));
 
     /// <summary>Whether <see cref="Median"/> and the longest wait describe the same wait. A short run has the longest
     /// time to seal, but no median of it.</summary>
     public bool HasMedianOfTail => !HasLongestWait || latencyName == Latencies[0];
-
-    /// <summary>What kept some clients of the worst run waiting while no stage stalled; null unless it accounts for
-    /// half of that run's longest wait.</summary>
-    public static Blocker? FindBlocker(ScopedRuns sample)
-    {
-        Measurement? worst = sample.Runs.MaxBy(run => RunWaits.ReadLongest(run)?.Value);
-        return worst?.Disruptions?.FirstOrDefault(disruption =>
-            disruption.Stage is StalledStage.Clients or StalledStage.Collection
-            && 2 * disruption.Held.TotalSeconds >= RunWaits.ReadLongest(worst)?.Value)?.Obstacle;
-    }
 
     /// <summary>A sample's values, with null for each that was not measured.</summary>
     public IEnumerable<SampleValue?> Measure(ScopedRuns sample)
@@ -76,9 +66,7 @@ internal sealed class SampleWaits(ScenarioResult result)
         if (Median is not { Name: var median }) yield break;
         yield return SampleValue.MedianOf(MedianLatency, sample, median);
         if (Finality is { Name: var finality }) yield return SampleValue.MedianOf(MedianFinality, sample, finality);
-        yield return HasLongestWait
-            ? SampleValue.WorstOf(LongestTimeToSeal, sample.Runs, RunWaits.ReadLongest, "s")
-            : ReadWorstP99(sample, Tail!.Name);
+        yield return HasLongestWait ? ReadLongest(sample) : ReadWorstP99(sample, Tail!.Name);
         if (!sample.Runs.All(run => run.IsDisturbed)) yield break;
         yield return SampleValue.MedianOf(MedianLatencyBefore, sample, PeriodMetrics.In(median, Period.Before).Name);
         yield return SampleValue.MedianOf(MedianLatencyAfter, sample, PeriodMetrics.In(median, Period.After).Name);
@@ -94,6 +82,16 @@ internal sealed class SampleWaits(ScenarioResult result)
         if (SampleValue.WorstOf(name, counted, count, metric: metric) is not { } worst) return null;
         bool isComplete = worst.Runs == sample.Runs.Count && counted.All(run => run.Clock is null);
         return isComplete ? worst : worst with { Bound = CensoringKind.AtLeast };
+    }
+
+    /// <summary>The time to seal of the slowest transaction. If some are never sealed, that of the others is only a
+    /// lower bound.</summary>
+    private static SampleValue? ReadLongest(ScopedRuns sample)
+    {
+        SampleValue? longest = SampleValue.WorstOf(LongestTimeToSeal, sample.Runs, RunWaits.ReadLongest, "s");
+        EndlessWaits? never = sample.Runs.Select(RunWaits.CountEndless).MaxBy(waits => waits?.Share);
+        if (longest is null || never is null) return longest;
+        return longest with { Never = never, Bound = CensoringKind.AtLeast };
     }
 
     /// <summary>The p99 in the worst period, so that healthy time does not dilute it.</summary>

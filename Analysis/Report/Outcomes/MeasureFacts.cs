@@ -128,7 +128,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         from sample in result.Outcomes
         let size = (sample[LongestTimeToSeal] ?? sample[HighestP99Latency])?.Format()
         where size is not null
-        let topic = waits.HasLongestWait ? "time to seal" : waits.Tail!.DisplayName
+        let topic = waits.HasLongestWait ? NameLongestWait() : waits.Tail!.DisplayName
         let isTypical = IsTypical(sample, size)
         select new Fact(sample.Scope, topic, alike => isTypical
             ? Say($"{topic} stayed within {alike.MaxBy(fact => fact.Size!.Value)!.Size!.WithoutUpTo()}")
@@ -142,9 +142,19 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         },
         HarmFindings.DistinctSizeRatio, slack: waits.HasLongestWait ? OneTimeoutSeconds : 0)];
 
-    /// <summary>Why a long wait occurred; empty if a stall already explains it, or the cause is unknown.</summary>
-    private string ExplainTail(SampleOutcomes sample) =>
-        HasStall(sample.Scope) || !waits.HasLongestWait ? "" : CauseText.BecauseInGeneral(sample.WaitCause) ?? "";
+    /// <summary>What the longest waits are of. Beside a transaction that is never sealed, none has the longest time to
+    /// seal.</summary>
+    private string NameLongestWait() => result.Outcomes.Any(sample => sample[LongestTimeToSeal]?.Never is not null)
+        ? "time to seal of the sealed transactions"
+        : "time to seal";
+
+    /// <summary>Why the longest wait occurred; empty if a stall already explains it, or the cause is unknown.</summary>
+    private string ExplainTail(SampleOutcomes sample)
+    {
+        if (HasStall(sample.Scope) || sample[LongestTimeToSeal] is not { WorstRun: var worst }) return "";
+        return CauseText.BecauseInGeneral(sample.WaitCauses.FirstOrDefault(cause => cause.Example == worst)?.Blocker)
+            ?? "";
+    }
 
     /// <summary>A tail that is close to a short median is healthy, and must not sound like a harm.</summary>
     private bool IsTypical(SampleOutcomes sample, FormattedValue tail) =>
@@ -167,7 +177,7 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             let count = sample[SlowTransactions]?.Format()
             where count is not null
             select new Fact(sample.Scope, "transactions were slow",
-                alike => Say($"{Fact.SayLargest(alike)} transactions took over 30 s to seal"))
+                alike => Say($"{Fact.SayLargest(alike)} transactions were not sealed within 30 s"))
             { Size = count, Metric = TransactionHarm.Slow.Name },
             CountFactor, slack: TransactionHarm.Slow.Criterion.Margin.Width)];
         return DifferInSize(slow) ? slow : [];

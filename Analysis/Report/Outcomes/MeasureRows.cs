@@ -36,7 +36,7 @@ internal sealed class MeasureRows(ScenarioResult result)
     public string? Explain()
     {
         OutcomeRow[] rows = [.. List()];
-        string slow = rows.Any(row => row.Label is SlowLabel) ? "Slow means over 30 s to seal. " : "";
+        string slow = rows.Any(row => row.Label is SlowLabel) ? "Slow means not sealed within 30 s. " : "";
         if (rows is []) return null;
         if (result.Seeds == 1) return $"{slow}Stalls count from 10 s.";
         return $"{slow}Stalls count from 10 s. " + (result.AsksVerdict ? "Values are those of the worst run."
@@ -102,7 +102,7 @@ internal sealed class MeasureRows(ScenarioResult result)
             OutcomeRow after =
                 MakeRow("after the disturbance", sample => TypicalTime.FindLastingChange(sample)?.Format());
             yield return after with { IsSubRow = true };
-            yield return MakeRow("Longest time to seal", LongestTimeToSeal);
+            foreach (OutcomeRow row in ListLongestWaits()) yield return row;
             yield return MakeRow($"Highest {waits.Tail!.DisplayName}", HighestP99Latency);
         }
 
@@ -120,6 +120,15 @@ internal sealed class MeasureRows(ScenarioResult result)
         if (PlanSteps.HasScheduleRecovery(result))
             yield return MakeRow("Return to the epoch's schedule", ScheduleRecovery);
         yield return MakeRow("Recovery from the burst", OutcomeValue.BurstRecovery);
+    }
+
+    /// <summary>The slowest transaction's time to seal and, if some are never sealed, that of the others.</summary>
+    private IEnumerable<OutcomeRow> ListLongestWaits()
+    {
+        yield return MakeRow("Longest time to seal", sample =>
+            sample[LongestTimeToSeal] is { } longest ? longest.Format() with { EndlessWaits = longest.Never } : null);
+        if (result.Outcomes.Any(sample => sample[LongestTimeToSeal]?.Never is not null))
+            yield return MakeRow("of the sealed transactions", LongestTimeToSeal) with { IsSubRow = true };
     }
 
     private OutcomeRow MakeRow(string label, OutcomeValue name) => MakeRow(label, sample => sample[name]?.Format());

@@ -15,10 +15,18 @@ internal static class RunDelays
         if (RunWaits.ReadLongest(run) is { } wait
             && (wait.Value >= TransactionTimes.Horizon.TotalSeconds
                 || wait.Value >= RunWaits.TypicalTailFactor * run["tx-seal-p50"]))
-            yield return new(nameof(LongestWaits), wait.Value, $"time to seal reached {SampleValues.Wait(wait)}");
+        {
+            string which = RunWaits.CountEndless(run) is null ? "" : " of the sealed transactions";
+            yield return new(nameof(LongestWaits), wait.Value,
+                $"time to seal{which} reached {SampleValues.Wait(wait)}");
+        }
+
         double slow = run[TransactionHarm.Slow.Name] ?? 0;
         if (slow > 0)
-            yield return new(TransactionHarm.Slow, slow, $"{Strings.Count((int)slow, "transaction")} took over 30 s");
+        {
+            yield return new(TransactionHarm.Slow, slow,
+                $"{Strings.Count((int)slow, "transaction")} {(slow == 1 ? "was" : "were")} not sealed within 30 s");
+        }
 
         // The metric counts per 1000 views.
         FormattedValue lost = new((run[FinalizedChain.LostViews.Name] ?? 0) / 1000, Notation.WholePercent);

@@ -111,7 +111,7 @@ internal static class DecisionText
     public static string ExplainNotMeasured(ScenarioResult result, string metric)
     {
         string opening = $"no run measured {metric}";
-        if (CompressionText.LeavesUnmeasured(result, metric))
+        if (result.LeavesUnmeasured(metric))
             return $"{opening}, as time is compressed; {CompressionText.Remedy}";
         if (ScheduleDrift.IsDriftMetric(metric) && result.LacksSchedule)
             return $"{opening}, as {BoundText.NoSchedule}; {OtherMetricAdvice}";

@@ -59,6 +59,6 @@ internal static class ModelText
 
     private static bool MayCompressionBias(ScenarioResult result) => result.TimeCompression is { } compression
         && (compression.ExceedsRule || (result.Divergence is { } rates && AnswerSubjects.HasOnlyImpact(rates))
-            || result.PrimaryMetrics.Any(metric => !CompressionText.LeavesUnmeasured(result, metric)
+            || result.PrimaryMetrics.Any(metric => !result.LeavesUnmeasured(metric)
                 && Qualification.IsBiased(compression, MetricCatalogue.Named(metric))));
 }

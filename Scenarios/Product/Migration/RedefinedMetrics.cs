@@ -44,8 +44,8 @@ internal static class RedefinedMetrics
     /// <paramref name="baseline"/>.</summary>
     public static bool WasRedefined(string metric, BaselineRun baseline, BaselineRun current)
     {
-        // Refused and lost transactions were not slow.
-        if (IsBeforeRelease(minor: 14) && MetricIsAmong([TransactionHarm.Slow])) return true;
+        // Refused and lost transactions were not slow, and a joiner without a snapshot was not late.
+        if (IsBeforeRelease(minor: 14) && MetricIsAmong([TransactionHarm.Slow, EpochMetrics.LateJoiners])) return true;
         // Fates had their own definition of "caught up", and a lasting fault counted as a recovery of 0 s.
         if (IsBeforeRelease(minor: 14) && (MetricIsAmong([FateObserver.CatchUpTime])
             || (MetricIsAmong([PeriodMetrics.RecoveryLength, Recovery.Time]) && ValueOf(baseline, metric) == 0

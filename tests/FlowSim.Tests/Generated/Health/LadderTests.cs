@@ -87,10 +87,10 @@ public sealed partial class LadderTests
     }
 
     /// <summary>Metrics of the controller, or of the views and blocks that did happen. A chain with less work rightly
-    /// scores better in them.</summary>
+    /// scores better in them, and the fastest transactions gain while the controller catches up.</summary>
     [GeneratedRegex("-load$|^controller-|^at-m..-view|^undelayed|^protocol-runtime|^unverified|^emergency|^overshoot"
         + "|^recovery-time|^local-timeouts|^lost-views|^views-left|^(first-)?finality-(p|lag)|^first-finality"
-        + "|^seal-after|^sealing-lag|^wait-to-(execution|seal)")]
+        + "|^seal-after|^sealing-lag|^wait-to-(execution|seal)|-p10$")]
     private static partial Regex NoHarm { get; }
 
     /// <summary>Clearly over a minute. Near that threshold, a few seconds of back-off decide what is an outage.

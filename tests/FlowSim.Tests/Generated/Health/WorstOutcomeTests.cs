@@ -23,6 +23,43 @@ public sealed class WorstOutcomeTests
         Assert.That(allDown["tx-slow"], Is.AtLeast(allDown.Health!.Fates!.Failed).And.GreaterThan(40));
     }
 
+    [Test]
+    public void The_longest_time_to_seal_never_ends_if_a_transaction_is_refused()
+    {
+        SampleOutcomes sample = Simulated(FourCollectors, Quick,
+            "faults: [ { crash: { role: collection }, during: 20s..80s } ]").Outcomes[0];
+        SampleValue longest = sample[OutcomeValue.LongestTimeToSeal]!;
+
+        Assert.That(longest.Bound, Is.EqualTo(CensoringKind.AtLeast));
+        Assert.That(longest.Never?.Refused, Is.EqualTo(sample[OutcomeValue.RefusedTransactions]!.Value).And.Positive);
+        Assert.That(sample.WaitCauses.Single().Loss, Is.EqualTo("not-accepted"));
+    }
+
+    /// <remarks>The access node asks the offline node for a collection, and so reports its seal a minute late.
+    /// </remarks>
+    [Test]
+    public void The_longest_time_to_seal_is_the_peak_of_the_chart_and_no_percentile_exceeds_it()
+    {
+        ScenarioResult result = Simulated(
+            "nodes: { consensus: 4, collection: 4, execution: 3, verification: 4, access: 1 }", "processing:",
+            "pipeline:", "epoch:", "duration: 3m", "seeds: 1..2",
+            "faults: [ { crash: { role: collection, count: 1 }, during: 40s..100s } ]");
+        IReadOnlyList<Measurement> runs = result.Samples[0].Runs;
+        double longest = result.Outcomes[0][OutcomeValue.LongestTimeToSeal]!.Value;
+
+        Assert.That(longest, Is.AtLeast(runs.Max(run => run["tx-seal-p99:during"]) - 0.001).And.GreaterThan(60));
+        Assert.That(LatencyTimeline.Of("tx-seal-p99").Combine(runs)!.Value.Points.Max(point => point.Value),
+            Is.EqualTo(longest).Within(0.1));
+        Assert.That(result.Outcomes[0][OutcomeValue.SlowTransactions]!.Value, Is.Positive);
+    }
+
+    [Test]
+    public void Slow_transactions_have_the_cause_of_the_stall_that_held_them_up()
+    {
+        WaitCause cause = Simulated(Quick, "seeds: 1..2", NoQuorum("20s..80s")).Outcomes[0].WaitCauses.Single();
+        Assert.That((cause.Cause, cause.Runs), Is.EqualTo(("lost-quorum", 2)));
+    }
+
     [Test, Long]
     public void A_set_that_refuses_transactions_does_not_beat_one_that_delays_them()
     {
@@ -51,6 +88,18 @@ public sealed class WorstOutcomeTests
         string fault = $"faults: [ {{ crash: {{ role: {nodes} }}, during: 2s..62s }} ]";
         double? Measure(string warmUp) => Measured(Quick, "duration: 4m", warmUp, fault)[metric];
         Assert.That(Measure("warmup-views: 150"), Is.EqualTo(Measure("warmup-views: 0")).And.AtLeast(least));
+    }
+
+    /// <remarks>The shorter run ends before the epoch that the node joins.</remarks>
+    [TestCase("5m", BoundVerdict.Missed), TestCase("200s", BoundVerdict.Unknown)]
+    public void A_joiner_that_never_catches_up_meets_no_cap_on_late_joiners(string duration, object verdict)
+    {
+        ScenarioResult result = Simulated(Quick, Load("rate: 0"), $"duration: {duration}",
+            "epoch: { views: 300, target-view-time: 800ms }", "expect: [ { metric: joiners-late, max: 0 } ]",
+            "protocol: { staking-views: 30, dkg-phase-views: 45, safety-threshold: 40, extension-views: 600, "
+            + "members: [ { of: { nodes: [verification-002, verification-003] }, joins: 1 } ] }",
+            "faults: [ { crash: { nodes: [verification-003] }, during: 0s.. } ]");
+        Assert.That(result.Bounds.Single().Verdict, Is.EqualTo(verdict));
     }
 
     [TestCase("expect"), TestCase("limits")]
