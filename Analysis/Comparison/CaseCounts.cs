@@ -32,6 +32,9 @@ internal static class CaseCounts
         /// <summary>The runs with a halt, also outside the window.</summary>
         public int HaltCount => arm.Halts.Count;
 
+        /// <summary>Whether a halt within the window ended a run's observation.</summary>
+        public bool HasUnrepairedHalt => arm.Halts.Any(halt => halt.CutsWindowShort);
+
         public bool HaltsOnUnreadableMessages => arm.Halts.Any(halt => halt.UnreadableMessages > 0);
 
         public int RunsWithDivergedExecutors => arm.Cases

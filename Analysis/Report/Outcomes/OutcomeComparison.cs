@@ -40,7 +40,8 @@ internal sealed class OutcomeComparison
             .. from alike in byIsCommon[true]
                let isPlainValue = alike[0] is { Rank: null, IsRequested: false, Size: not null }
                where !alike[0].IsMinor && !QuickReturns.Contains(alike[0])
-               where !(hidesSlight && IsSlight(alike))
+               // A planned pause is the price of the sets that survive.
+               where !(hidesSlight && IsSlight(alike)) || (alike[0].Stalls is { IsPlanned: true } && !areAllFatal)
                where differingHarm is null || !isPlainValue
                orderby alike[0].IsTypical
                select differingHarm is null || !IsSlight(alike) ? alike

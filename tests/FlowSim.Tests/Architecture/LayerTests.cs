@@ -85,15 +85,11 @@ public sealed class LayerTests
         HashSet<MethodBase> reached = [.. methods];
         for (int i = 0; i < methods.Count; i++) methods.AddRange(ListStoryCalls(methods[i]).Where(reached.Add));
 
-        ILookup<string, string> runsByFile =
+        Assert.That(
             (from method in methods
              from type in References.HandledBy(method)
-             where IsRun(type) && !type.Name.StartsWith('<')
-             select (File: SourceMap.FileOf(method)!, type.Name)).Distinct().ToLookup(use => use.File, use => use.Name);
-        string[] known = Repository.Text("tests/FlowSim.Tests/Architecture/reach-runs.txt").Split('\n');
-        string[] offenders = [.. runsByFile.Select(runs => $"{runs.Key}: {string.Join(", ", runs)}").Order()];
-        TestContext.Out.WriteLine(string.Join('\n', offenders));
-        Assert.That(runsByFile.Select(runs => runs.Key).Except(known), Is.Empty);
+             where IsRun(type)
+             select $"{SourceMap.FileOf(method)} has a {type.Name}").Distinct(), Is.Empty);
     }
 
     [Test]
