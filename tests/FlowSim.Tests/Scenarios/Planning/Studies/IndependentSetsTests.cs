@@ -16,7 +16,8 @@ public sealed class IndependentSetsTests
     public void Random_events_begin_as_long_before_the_activation_as_alone(string other)
     {
         PlannedRun alone = Runs(Study).Single();
-        PlannedRun beside = Runs(Study, $"sets: [{{ name: mine }}, {{ name: other, upgrade-study: {{ {other} }} }}]")[0];
+        PlannedRun beside =
+            Runs(Study, $"sets: [{{ name: mine }}, {{ name: other, upgrade-study: {{ {other} }} }}]")[0];
         OperatorSpec operators = beside.Spec.Upgrade!.Operators;
         SimDuration extraLead = beside.Scenario.StudyActivation!.Value - alone.Scenario.StudyActivation!.Value;
 
