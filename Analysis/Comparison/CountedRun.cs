@@ -44,7 +44,9 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     {
         window = window.ForRun(plan);
         RunHalt? halt = RunHalt.Of(run, window);
-        bool isCutShort = halt is { CutsWindowShort: true };
+        // A stall that ends by itself is no halt, but one that outlasts a window in time hides as much.
+        bool isCutShort = halt is { IsInWindow: true } ? halt.CutsWindowShort
+            : window.LastHeight is null && RunHalt.ObservationCutSince(run, window.Until) is not null;
         UnobservedNode[] unobserved = plan is null || isCutShort
             ? []
             : [.. UnobservedNode.FindAll(run, plan, run.Upgrade!.End, window).Where(node => node.MayDiverge)];

@@ -90,13 +90,9 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         if (arms.Any(arm => arm.HasOlderBackups))
             return "it is unknown whether nodes diverge, as the backups are older than the runs";
 
-        // A stall that outlasts the observed period cuts the observation short, even if the stall is no halt. A
-        // repaired halt does not.
-        Finding[] interruptions = [.. outcomes.All.SelectMany(finding => finding.Occurrences)
-            .Where(found => found.Halts is { Kind: not HaltKind.Recovered })];
-        if (interruptions.SelectMany(cut => cut.Runs).Any(run => run.IsHalted))
-            return "no node diverged before the halt";
-        if (interruptions is not []) return "no node diverged before a stall cut the observation short";
+        // A repaired halt does not cut the observation short.
+        if (outcomes.All.SelectMany(finding => finding.Occurrences)
+            .Any(found => found.Halts is { Kind: not HaltKind.Recovered })) return "no node diverged before the halt";
         return outcomes.All.Any(finding => finding.Code is FindingCodes.UnfinishedRollout)
             ? "no node had diverged yet"
             : "no node diverged";

@@ -100,6 +100,7 @@ internal sealed class DivergenceResultTests
         Stall stall = new(StalledStage.Finalization, At(300), At(450) - At(300), IsOpen: false);
         DivergenceArm arm = Result(Run([]) with { Health = new Health { Stalls = [stall] } }).Arms[0];
         Assert.That((arm.RunsHalted.Events, arm.Halts.Count), Is.EqualTo((0, 0)));
+        Assert.That(arm.CountedRuns.Single().IsCutShort);
     }
 
     [Test]
