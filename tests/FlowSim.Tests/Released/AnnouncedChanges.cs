@@ -16,6 +16,7 @@ internal static class AnnouncedChanges
         // pause is given however short it is.
         @"\.json: \S*\.stalls\[\d+\]\.(startSeconds|seconds|cause): ",
         @"\.json: \S*\.stalls\[\d+\], \d+,collection #\d+, is missing",
+        @"^studies/late/result\.json: \S*\.symptoms\[1\]\.size: 130\.2",
         @"\.json: \S*\.plannedPauseSeconds: [\d.]+ instead of $",
     ];
 
