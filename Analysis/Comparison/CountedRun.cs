@@ -42,7 +42,7 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     /// <param name="plan">Null if it is unknown.</param>
     public static CountedRun Of(Measurement run, RunSpec? plan, DivergenceWindow window)
     {
-        window = window.ForRun(plan);
+        window = window.ForRun(plan).ClosedBy(run);
         RunHalt? halt = RunHalt.Of(run, window);
         // A stall that ends by itself is no halt, but one that outlasts a window in time hides as much.
         bool isCutShort = halt is { IsInWindow: true } ? halt.CutsWindowShort

@@ -168,14 +168,14 @@ internal sealed partial class EventLoop
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool TryPop(out Event due)
     {
-        SimTime end = observers.End;
         while (true)
         {
+            SimTime end = observers.End;
             SimTime nextInboxAt = inboxes?.NextWake ?? SimTime.Never;
             bool isInboxAfterEnd = nextInboxAt > end || nextInboxAt == SimTime.Never;
             if (scheduler.TryPop(isInboxAfterEnd ? end : nextInboxAt - OneNanosecond, out due)) return true;
-            if (isInboxAfterEnd) return false;
-            inboxes!.WakeDueNodes();
+            if (!isInboxAfterEnd) inboxes!.WakeDueNodes();
+            else if (!observers.TryContinue()) return false;
         }
     }
 

@@ -72,6 +72,8 @@ internal sealed class Processes
         }
 
         awaited = new AwaitedNodes(spec, processTable, operations, startUps);
+        if (spec.Stop is { Open: not null, FixedEnd: null })
+            observers.Outcome = new OutcomeWait(spec, Status, awaited, operations);
         if (spec.LiveChanges.Count > 0) coreFactory.Admin = admin = new AdminCommands(spec, processTable, observers);
     }
 

@@ -42,6 +42,14 @@ internal sealed class NodeStatus(IReadOnlyList<NodeSpec> nodes, Func<int, Ledger
     public bool HasCaughtUp(int node) => IsWorking(node) && processes[node].StartedAt < clock()
         && IsNear(Chain.FinalOf(node), Chain.Final) && !LagsInRole(node);
 
+    /// <summary>How many blocks and chunks a working node has yet to process.</summary>
+    public ulong LagOf(int node)
+    {
+        Height reached = nodes[node].Role is Role.Execution ? ExecutedHeightOf(node)!.Value : Chain.FinalOf(node);
+        ulong final = Chain.Final.Value;
+        return final - ulong.Min(reached.Value, final) + (ulong)WaitingChunksOf(node);
+    }
+
     private bool LagsInRole(int node) => nodes[node].Role switch
     {
         Role.Collection => LagsInCluster(node),

@@ -42,7 +42,7 @@ internal static class Controls
 
     /// <summary>The inputs of a control whose run ended at this time.</summary>
     public static RunSpec EndAt(RunSpec control, SimTime end) =>
-        EndsItself(control) ? control with { Stop = new StopCondition(control.Stop.View, end) } : control;
+        EndsItself(control) ? control with { Stop = control.Stop with { FixedEnd = end } } : control;
 
     private static bool EndsItself(RunSpec spec) => spec.Stop != new StopCondition(spec.Stop.View, spec.Stop.Time);
 
