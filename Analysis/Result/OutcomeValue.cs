@@ -1,8 +1,3 @@
-using System.Text.Json.Serialization;
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Statistics;
-
 namespace FlowSim.Analysis.Result;
 
 /// <summary>The numbers that describe what happened in a set's runs. result.json has the names.</summary>

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Result;
 

@@ -34,7 +34,7 @@ internal static class CallText
         EpochEventFault.TooLate => "it is sealed within the safety threshold of the epoch's end",
         EpochEventFault.NotInFallback => "the network is not in epoch fallback mode",
         EpochEventFault.NextEpochPresent => "the next epoch is already set up",
-        _ => $"it is invalid ({NoticeText.SplitIntoWords(fault.ToString())})",
+        _ => $"it is invalid ({Identifiers.SplitIntoWords(fault.ToString())})",
     };
 
     private static string Name(ServiceEvent emitted, RunSpec spec) => emitted switch
@@ -44,7 +44,7 @@ internal static class CallText
         ServiceEvent.ExecutionVersionUpgrade upgrade => NameActivation("execution", upgrade),
         ServiceEvent.SetEpochExtensionViewCount views => Invariant($"an epoch extension of {views.Value} views"),
         ServiceEvent.SetParameters set => Invariant($"new parameters from view {set.ActiveView.Value}"),
-        _ => $"a service event ({NoticeText.SplitIntoWords(emitted.GetType().Name)})",
+        _ => $"a service event ({Identifiers.SplitIntoWords(emitted.GetType().Name)})",
     };
 
     private static string NameActivation(string component, ServiceEvent.Activation upgrade) =>

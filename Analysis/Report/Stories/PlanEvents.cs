@@ -115,7 +115,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
     [
         .. spec.Liars.Select(behaviour =>
             DescribeNodeFault(Always, behaviour.Nodes.Members.ToArray(),
-                $"are Byzantine ({NoticeText.SplitIntoWords(behaviour.GetType().Name)})")),
+                $"are Byzantine ({Identifiers.SplitIntoWords(behaviour.GetType().Name)})")),
         // A twin is a second node with the identity of another.
         DescribeNodeFault(Always,
             [.. NodeSpec.Identities(spec.Nodes).Select(node => node.Index).Where((index, node) => index != node)],

@@ -44,7 +44,9 @@ internal static class Controls
     public static RunSpec EndAt(RunSpec control, SimTime end) =>
         EndsItself(control) ? control with { Stop = control.Stop with { FixedEnd = end } } : control;
 
-    private static bool EndsItself(RunSpec spec) => spec.Stop != new StopCondition(spec.Stop.View, spec.Stop.Time);
+    private static bool EndsItself(RunSpec spec) => spec.Stop is not { Open: null, Awaited: null }
+        || (spec.Upgrade is { } upgrade
+            && (upgrade.Runbook is not null || upgrade.Rollouts.Any(rollout => rollout.Procedure is not null)));
 
     private static bool HasTwins(RunSpec spec) => spec.Nodes.Any(node => node.TwinOf is not null);
 

@@ -1,6 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Scenarios.Format;
-using FlowSim.Scenarios.Reading;
 using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;

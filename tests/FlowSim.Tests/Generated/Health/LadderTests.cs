@@ -24,7 +24,7 @@ public sealed partial class LadderTests
         GeneratedCases.Selected ?? Enumerable.Range(0, Sizes.Of(usual, full));
 
     /// <remarks>The role and the way of worsening come in turn, so that 25 cases have every combination.</remarks>
-    [TestCaseSource(nameof(Cases), [10, 100])]
+    [TestCaseSource(nameof(Cases), new object[] { 10, 100 })]
     public void A_worse_fault_meets_no_bound_that_a_milder_one_misses(int seed)
     {
         Random random = new(seed);
@@ -46,7 +46,7 @@ public sealed partial class LadderTests
             $"{{ {kind}: {{ nodes: [{NamesOf(role, nodes)}] }}, during: {start}s..{end}{(end is null ? "" : "s")} }}");
     }
 
-    [TestCaseSource(nameof(Cases), [5, 60])]
+    [TestCaseSource(nameof(Cases), new object[] { 5, 60 })]
     public void A_worse_rollout_meets_no_bound_that_a_milder_one_misses(int seed)
     {
         Random random = new(seed);
@@ -70,7 +70,7 @@ public sealed partial class LadderTests
     }
 
     /// <remarks>The harm is the same, so compression must not make it look milder.</remarks>
-    [TestCaseSource(nameof(Cases), [5, 25]), Long]
+    [TestCaseSource(nameof(Cases), new object[] { 5, 25 }), Long]
     public void A_compressed_study_meets_no_bound_that_it_misses_in_real_time(int seed)
     {
         Random random = new(seed);

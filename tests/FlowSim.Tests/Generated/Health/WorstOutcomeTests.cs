@@ -47,7 +47,7 @@ public sealed class WorstOutcomeTests
         IReadOnlyList<Measurement> runs = result.Samples[0].Runs;
         double longest = result.Outcomes[0][OutcomeValue.LongestTimeToSeal]!.Value;
 
-        Assert.That(longest, Is.AtLeast(runs.Max(run => run["tx-seal-p99:during"]) - 0.001).And.GreaterThan(60));
+        Assert.That(longest, Is.AtLeast(runs.Max(run => run["tx-seal-p99:during"]!.Value) - 0.001).And.GreaterThan(60));
         Assert.That(LatencyTimeline.Of("tx-seal-p99").Combine(runs)!.Value.Points.Max(point => point.Value),
             Is.EqualTo(longest).Within(0.1));
         Assert.That(result.Outcomes[0][OutcomeValue.SlowTransactions]!.Value, Is.Positive);
@@ -65,7 +65,7 @@ public sealed class WorstOutcomeTests
     {
         ScenarioResult result = Simulated(FourCollectors, Quick, "duration: 4m", "seeds: 1..8",
             "decides: [tx-seal-p99:worst, tx-slow]", $"sets: [ {Set("delayed", "30s")}, {Set("cut-off", "10m")} ]");
-        Assert.That(result.Decision!.Best, Does.Not.Contain("cut-off"));
+        Assert.That(result.Decision!.Best, Has.None.EqualTo("cut-off"));
 
         static string Set(string name, string extra) => $"{{ name: {name}, faults: [ "
             + $"{{ slow-link: {{ extra: {extra} }}, to: {{ role: collection }}, during: 0s..90s }} ] }}";
@@ -137,7 +137,7 @@ public sealed class WorstOutcomeTests
 
         Assert.That(changes.Min(change => change.Difference!.Low / change.ReferenceValue), Is.LessThan(-1));
         Assert.That(changes.Concat(changes.Select(change => change.Reversed)).Select(PairedChange.FormatRelative),
-            Has.All.Matches<FormattedValue>(shown => -1 < shown.Low && shown.Low <= shown.Value
+            Has.All.Matches<FormattedValue>(shown => -1 < shown!.Low && shown.Low <= shown.Value
                 && shown.Value <= shown.High));
     }
 

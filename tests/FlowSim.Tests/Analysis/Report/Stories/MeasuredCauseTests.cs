@@ -263,7 +263,8 @@ public sealed class MeasuredCauseTests
         string story = Wording.Flat(tiny.AsTyped("explain").Output);
 
         Assert.That(story, Does.Contain($"time to seal reached {longest}")
-            .And.Contain($"{sample.Runs.Max(run => run[TransactionHarm.Slow.Name])} transactions were not sealed within 30 s")
+            .And.Contain(
+                $"{sample.Runs.Max(run => run[TransactionHarm.Slow.Name])} transactions were not sealed within 30 s")
             .And.Contain($"{sample.Runs.Max(run => run["lost-views"]) / 10:0}% of views were lost")
             .And.Contain("60 s access-001 is back").And.Contain("90 s consensus-001 is back"));
     }

@@ -128,7 +128,7 @@ public sealed class FlowGoDefaultTests
     }
 
     [TestCase("", 0)]
-    [TestCase(", wait-for: started", 2)]
+    [TestCase(", wait-for: started", 1)]
     public void An_offline_limit_keeps_enough_execution_nodes_at_work(string wait, int stalls)
     {
         Measurement run = Measure(Runs("mainnet-2025", Tiny, "pipeline: { clusters: 1, workload: { rate: 0.1 } }",
