@@ -16,7 +16,7 @@ internal sealed class FateObserver : IMeter, IStageProbe
     public static readonly MetricDefinition CatchUpTime = new("catch-up-time", "s",
         "Longest time that a [node which the scenario singles out](../read-results.md#fates-of-nodes) took from its "
         + "return, or its snapshot, until it could do its role's work. It is a lower bound if such a node diverged, "
-        + "was still offline, or had yet to catch up.",
+        + "was still offline or cut off, or had yet to catch up.",
         Criterion.Relative(PreferredDirection.Lower, 0.1, MarginReasons.Chosen), CensoringPolicy.CountedIfOverdue, 1)
     { IsHiddenIfUnmeasured = true, Label = "time to catch up" };
 
@@ -85,9 +85,12 @@ internal sealed class FateObserver : IMeter, IStageProbe
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
         NodeFate[] fates = [.. ListFates(end).Select(entry => entry.Fate)];
-        if (fates is []) return;
-        SimDuration longest = fates.Max(fate => fate.CatchUp ?? end - fate.BackAt ?? SimDuration.Zero);
-        bool isLowerBound = fates.Any(fate => fate.CatchUp is null);
+        // Only the end of a cut begins an episode.
+        bool isAnyCutOff = Enumerable.Range(0, watches.Length)
+            .Any(node => singledOut.IsCutOff(node, end) && timeline.LagOf(node) >= TimelineRecorder.BehindBlocks);
+        if (fates is [] && !isAnyCutOff) return;
+        SimDuration longest = fates.Max(fate => fate.CatchUp ?? end - fate.BackAt) ?? SimDuration.Zero;
+        bool isLowerBound = isAnyCutOff || fates.Any(fate => fate.CatchUp is null);
         sheet.Put(CatchUpTime,
             new CensoredValue(longest.TotalSeconds, isLowerBound ? CensoringKind.AtLeast : CensoringKind.None));
     }

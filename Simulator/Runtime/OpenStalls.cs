@@ -6,8 +6,7 @@ namespace FlowSim;
 /// <param name="checkInterval">The longest time between two updates, by which an advance is seen too late.</param>
 internal sealed class OpenStalls(ChainView chain, int clustersPerEpoch, SimDuration checkInterval)
 {
-    /// <summary>When each cluster last finalized a block.</summary>
-    private readonly SortedList<int, SimTime> clusters = [];
+    private readonly SortedList<int, ClusterProgress> clusters = [];
 
     private (Height Height, SimTime At) finalization, sealing;
     private SimTime stalledBefore;
@@ -16,13 +15,16 @@ internal sealed class OpenStalls(ChainView chain, int clustersPerEpoch, SimDurat
 
     public bool IsChainStalled => IsFinalizationStalled || sealing.At < stalledBefore;
 
-    /// <summary>When the youngest open stall began; null without one.</summary>
+    /// <summary>When the chain's stall began, or else the youngest one of a cluster; null without any. Stalls that
+    /// begin during a halt cannot change it.</summary>
     public SimTime? Since { get; private set; }
 
     public void On(in TraceEvent entry)
     {
-        if (entry.Notice is Notice.OfCluster { Inner: Notice.Finalized, Cluster.Index: var cluster })
-            clusters[cluster] = entry.At;
+        if (entry.Notice is not Notice.OfCluster { Inner: Notice.Finalized, Cluster.Index: var cluster }) return;
+        clusters[cluster] = clusters.TryGetValue(cluster, out ClusterProgress progress)
+            ? progress.After(entry.At)
+            : new ClusterProgress(entry.At, entry.At, ResumedAt: null);
     }
 
     public void Update(SimTime now)
@@ -30,7 +32,20 @@ internal sealed class OpenStalls(ChainView chain, int clustersPerEpoch, SimDurat
         if (chain.Final != finalization.Height) finalization = (chain.Final, now);
         if (chain.Sealed != sealing.Height) sealing = (chain.Sealed, now);
         stalledBefore = RestoreRate.SubtractClamped(now + checkInterval, StallLimits.Tolerance);
-        Since = clusters.Values.TakeLast(clustersPerEpoch).Append(finalization.At).Append(sealing.At)
-            .Where(at => at < stalledBefore).Max(at => (SimTime?)at);
+        Since = IsChainStalled ? SimTime.Min(finalization.At, sealing.At)
+            : clusters.Values.TakeLast(clustersPerEpoch).Select(cluster => cluster.WorkedAt)
+                .Where(at => at < stalledBefore).Max(at => (SimTime?)at);
+    }
+
+    /// <param name="WorkedAt">When the cluster last worked. A few blocks within a stall need not have a collection, so
+    /// it works again only after finalizing for as long as a stall takes.</param>
+    /// <param name="ResumedAt">When those blocks began; null outside a stall.</param>
+    private readonly record struct ClusterProgress(SimTime FinalizedAt, SimTime WorkedAt, SimTime? ResumedAt)
+    {
+        public ClusterProgress After(SimTime now)
+        {
+            SimTime? resumedAt = now - FinalizedAt > StallLimits.Tolerance ? now : ResumedAt;
+            return now - resumedAt < StallLimits.Tolerance ? new(now, WorkedAt, resumedAt) : new(now, now, null);
+        }
     }
 }

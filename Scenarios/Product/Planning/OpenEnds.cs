@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Faults;
 using FlowSim.Scenarios.Format;
 using FlowSim.Specs;
 using FlowSim.Upgrades;
@@ -18,7 +19,9 @@ internal static class OpenEnds
             .Append(scenario.DivergenceWindow?.ObservedUntil ?? SimTime.Zero).Max();
         // A study waits for its window's last block, which follows all steps.
         IEnumerable<ulong> heights = spec.Stop.Awaited is null ? AwaitedHeights(spec, scenario) : [];
-        earliest = SimTime.Min(earliest, spec.Stop.Time);
+        // A fault that begins just before the estimate needs time to show, and a later one is no part of the run.
+        earliest = FaultPeriods(spec).Where(period => period.From <= spec.Stop.Time)
+            .Select(period => period.From + followUp).Append(SimTime.Min(earliest, spec.Stop.Time)).Max();
         OpenEnd open = new(earliest, SimDuration.Min(followUp, earliest - SimTime.Zero))
         {
             LastHeight = new Height(heights.Where(height => PlannedLength.TimeOf(height, set) <= spec.Stop.Time)
@@ -36,9 +39,7 @@ internal static class OpenEnds
     /// <summary>When each event with a fixed time is over. One that never ends counts with its beginning.</summary>
     public static IEnumerable<SimTime> TimedEvents(RunSpec spec) =>
     [
-        .. spec.NodeFaults.Select(fault => fault.During).Concat(spec.LinkFaults.Select(fault => fault.During))
-            .Concat(spec.Pipeline?.Workload.Steps.Select(step => step.During) ?? [])
-            .Select(period => period.Until == SimTime.Never ? period.From : period.Until),
+        .. FaultPeriods(spec).Select(period => period.Until == SimTime.Never ? period.From : period.Until),
         .. spec.LiveChanges.Select(change => change.At + change.Over),
         .. spec.Protocol?.Governance.Select(act => act.At) ?? [],
         .. spec.Upgrade is { } upgrade ? TimedSteps(upgrade) : [],
@@ -47,6 +48,10 @@ internal static class OpenEnds
     /// <summary>Whether random restarts, restores or outages go on after the last step.</summary>
     public static bool HasRandomEvents(RunSpec spec) => spec.Outages is not null
         || spec.Upgrade?.Operators is not (null or { Crashes: [], Restarts: null, Restores: null });
+
+    private static IEnumerable<Window> FaultPeriods(RunSpec spec) =>
+        spec.NodeFaults.Select(fault => fault.During).Concat(spec.LinkFaults.Select(fault => fault.During))
+            .Concat(spec.Pipeline?.Workload.Steps.Select(step => step.During) ?? []);
 
     private static IEnumerable<SimTime> TimedSteps(UpgradeSpec upgrade) =>
     [
