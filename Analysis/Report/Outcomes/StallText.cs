@@ -43,7 +43,8 @@ internal static class StallText
         if (main.IsRecurring && main.Times > 1)
         {
             var total = FormattedValue.Duration(main.TotalSeconds);
-            return Sequel.Aside(Invariant($"{main.Times} times in a run, {total} in all"));
+            string open = stalls.IsOpen ? "; it was stalled at the end of a run" : "";
+            return Sequel.Aside(Invariant($"{main.Times} times in a run, {total} in all{open}"));
         }
 
         if (stalls.Longest.Ending is Comparison.StallEnding.Open)
