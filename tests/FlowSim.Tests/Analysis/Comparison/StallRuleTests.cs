@@ -38,6 +38,7 @@ public sealed class StallRuleTests
         Answered answered = Run(ConsensusOnly, "duration: 1m", "decides: [halted]",
             "sets: [ { name: a }, { name: b, faults: [ { crash: { role: consensus, count: 2 }, during: 30s.. } ] } ]");
         Assert.That(answered.Result.Samples.Select(sample => sample.Runs[0]["halted"]), Is.EqualTo([0.0, 1.0]));
+        Assert.That(answered.Result.Decision!.Ranking[0].Set, Is.EqualTo("a"));
     }
 
     [Test]

@@ -24,6 +24,13 @@ public sealed class WorstOutcomeTests
     }
 
     [Test]
+    public void A_node_that_stays_cut_off_meets_no_cap_on_the_time_to_catch_up() => Assert.That(
+        Simulated(FourCollectors, Quick, "expect: [ { metric: catch-up-time, max: 60 } ]",
+            "faults: [ { crash: { nodes: [verification-001] }, during: 20s..30s }, "
+            + "{ partition: [ { nodes: [verification-002] }, rest ], during: 20s.. } ]").Bounds.Single().Verdict,
+        Is.EqualTo(BoundVerdict.Unknown));
+
+    [Test]
     public void The_longest_time_to_seal_never_ends_if_a_transaction_is_refused()
     {
         SampleOutcomes sample = Simulated(FourCollectors, Quick,

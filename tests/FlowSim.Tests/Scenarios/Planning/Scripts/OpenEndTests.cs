@@ -41,6 +41,35 @@ public sealed class OpenEndTests
     }
 
     [Test]
+    public void A_fault_just_before_the_estimate_gets_time_to_show()
+    {
+        long at = (long)UntimedRuns(Small, $"{Study} }}")[0].Spec.Stop.Time.TotalSeconds - 5;
+        PlannedRun run =
+            UntimedRuns(Small, $"{Study} }}", $"faults: [{{ crash: {{ role: execution }}, during: {at}s.. }}]")[0];
+        Assert.That(Harm.EndsHalted(Measure(run)), Is.True);
+    }
+
+    [Test]
+    public void Outages_during_a_halt_do_not_extend_the_run()
+    {
+        PlannedRun run = UntimedRuns(Small, $"upgrade: {{ {Images}, operators: {{ downtime: 5s }}, {OneRestart} }}",
+            "faults: [{ crash: { role: execution, count: 2 }, during: 30s.. }]",
+            "outages: { of: { role: collection }, every: 1m, for: 40s }")[0];
+        Assert.That(EndOf(run).TotalSeconds, Is.InRange(210, 400));
+    }
+
+    [Test]
+    public void A_few_blocks_do_not_end_the_stall_of_a_cluster()
+    {
+        PlannedRun run = UntimedRuns("nodes: { consensus: 4, collection: 6, execution: 3, verification: 3, access: 1 }",
+            "pipeline: { clusters: 3, workload: { rate: 0.5 } }",
+            "outages: { of: { role: collection }, every: 2m, for: 40s }",
+            $"upgrade: {{ {Images}, operators: {{ downtime: 5s }}, {OneRestart} }}")[0];
+        Assert.That(RunStalls.FindAll(Measure(run)).Where(stall => stall.IsOpen && stall.Length.Seconds.Value > 30)
+            .Select(stall => stall.Length.Seconds.Value), Has.None.LessThan(180));
+    }
+
+    [Test]
     public void Its_window_closes_with_it()
     {
         ScenarioResult result = Result($"upgrade: {{ {Images}, {SlowStarts}, {OneRestart} }}", Halted, "seeds: [2]");
@@ -194,6 +223,9 @@ public sealed class OpenEndTests
     private static PlannedRun Planned(params string[] keys) => UntimedRuns([Small, .. keys])[0];
 
     private static ScenarioResult Result(params string[] keys) => Simulate.Yaml(Untimed([Small, .. keys])).Scenarios[0];
+
+    private static Measurement Measure(PlannedRun run) =>
+        RunWork.Simulate(run, [], new TestHooks(), default).Measurement;
 
     private static SimTime EndOf(PlannedRun run) => Simulation.Run(run.Spec, []).EndedAt;
 
