@@ -225,7 +225,7 @@ public sealed class OpenEndTests
     private static ScenarioResult Result(params string[] keys) => Simulate.Yaml(Untimed([Small, .. keys])).Scenarios[0];
 
     private static Measurement Measure(PlannedRun run) =>
-        RunWork.Simulate(run, [], new TestHooks(), default).Measurement;
+        RunWork.Simulate(run, [], TestHooks.Default, default).Measurement;
 
     private static SimTime EndOf(PlannedRun run) => Simulation.Run(run.Spec, []).EndedAt;
 
