@@ -17,6 +17,7 @@ internal static class AnnouncedChanges
         @"\.json: \S*\.stalls\[\d+\]\.(startSeconds|seconds|cause): ",
         @"\.json: \S*\.stalls\[\d+\], \d+,collection #\d+, is missing",
         @"^studies/late/result\.json: \S*\.symptoms\[1\]\.size: 130\.2",
+        @"^scripts/spork/result\.json: \S*\.symptoms\[1\]\.size: 120\.19",
         @"\.json: \S*\.plannedPauseSeconds: [\d.]+ instead of $",
     ];
 
