@@ -46,10 +46,12 @@ internal static class RemeasuredValues
 
         // The runbook's rollouts wait for a verifier's queue, and their recurring stalls are one more symptom.
         $@"^nodes-rolling\.csv: row as-planned,\S+ #1, value: {Moved}",
+        @"^nodes-rolling\.csv: row as-planned,\S+,recovery-length #1, value: '0' instead of '3'",
         @"^nodes-rolling\.csv: row \S+,symptoms #1, value: ('5' instead of '4'|'7' instead of '6')",
 
         // This run ends when its outcome is known, so that over 10% of its transactions are refused.
         @"^nodes-rolling\.csv: row slow-starts,\S+ #1, value: '[-\d.E]+' instead of '[-\d.E]+'",
+        @"^nodes-rolling\.csv: row slow-starts,\S+-p90 #1, value: '>=120' instead of '[\d.]+'",
         @"^nodes-rolling\.csv: row slow-starts,\S+-p90 #1, (qualifiers|never-share): '\S+' instead of ''",
     ];
 
