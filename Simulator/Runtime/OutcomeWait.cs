@@ -41,7 +41,9 @@ internal sealed class OutcomeWait(RunSpec spec, NodeStatus status, AwaitedNodes 
     {
         SimTime now = NextCheck;
         Update(now);
-        SimTime latest = SimTime.Max(spec.Stop.Time, notBefore) + OpenEnd.LongestExtension;
+        SimTime latest = SimTime.Max(spec.Stop.Time, notBefore);
+        // Operators who have found that no repair can help only repeat their steps.
+        if (operations?.Runbook?.HasGivenUp is not true) latest += OpenEnd.LongestExtension;
         SimTime end = SimTime.Min(SimTime.Max(notBefore, EndAsKnownAt(now)), latest);
         if (now >= end) return false;
         (lastCheck, NextCheck) = (now, SimTime.Min(end, now + CheckInterval));

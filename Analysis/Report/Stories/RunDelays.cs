@@ -16,9 +16,8 @@ internal static class RunDelays
             && (wait.Value >= TransactionTimes.Horizon.TotalSeconds
                 || wait.Value >= RunWaits.TypicalTailFactor * run["tx-seal-p50"]))
         {
-            string which = RunWaits.CountEndless(run) is null ? "" : " of the sealed transactions";
-            yield return new(nameof(LongestWaits), wait.Value,
-                $"time to seal{which} reached {SampleValues.Wait(wait)}");
+            string verb = RunWaits.CountEndless(run) is null ? "time to seal reached" : "the slowest seal took";
+            yield return new(nameof(LongestWaits), wait.Value, $"{verb} {SampleValues.Wait(wait)}");
         }
 
         double slow = run[TransactionHarm.Slow.Name] ?? 0;
