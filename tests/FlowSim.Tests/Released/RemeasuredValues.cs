@@ -32,14 +32,14 @@ internal static class RemeasuredValues
         $@"^nightly/history/\S+ \S+\.values\.{Metric}: {Moved}",
 
         // The latency budget has the transactions that the warm-up no longer leaves out.
-        $@"/latency-stages\.csv: row \S+ #1, (mean|transactions|sealed): {Moved}",
-        $@"/result\.json: \S+\.latencyBudgets\[\d\]\.(meanSeconds|leftOut|stages\.[a-z-]+): {Moved}",
+        $@"\blatency-stages\.csv: row \S+ #1, (mean|transactions|sealed): {Moved}",
+        $@"\bresult\.json: \S+\.latencyBudgets\[\d\]\.(meanSeconds|leftOut|stages\.[a-z-]+): {Moved}",
 
         // In this sweep, the longest gap is the one before the first block, which reverses the order of the levels.
         @"^studies/environment/result\.json: \S+\.estimates\[17\]\.versusBaseline\.(higher: 2|lower: 0) instead",
 
         // A node has caught up within two blocks, and one that stays offline makes the time a lower bound.
-        $@"/result\.json: \S+\.nodes\[\d\]\.catchUpSeconds: {Moved}",
+        $@"\bresult\.json: \S+\.nodes\[\d\]\.catchUpSeconds: {Moved}",
         @"^nightly/check\.json: \.bounds\[3\]\.message: ""met: expect catch-up-time ",
         @"^studies/map/runs\.csv: row \S+offline-25,1 #1, catch-up-time \[s\]: '>=0' instead of ''",
         @"^studies/map/all-runs\.csv: row \S+offline-25,1 #1, censored: 'catch-up-time (.+)' instead of '\1'",

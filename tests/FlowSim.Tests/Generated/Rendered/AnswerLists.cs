@@ -109,7 +109,8 @@ internal sealed class AnswerLists(RenderedStudy study)
         string[] clauses = line.Split("In today's flow-go, ");
         if (data.Result.At(clauses is [_] ? "decision" : "bestInFlowGo") is not { } decision) return [];
         string[] behind = [.. decision.Items("ranking")
-            .Where(json => json.Text("place") is not ("winner" or "leads" or "unbeaten")).Select(json => json.Text("set")!)];
+            .Where(json => json.Text("place") is not ("winner" or "leads" or "unbeaten"))
+            .Select(json => json.Text("set")!)];
         return from known in Decisions
                from told in Pattern(known.Words).Matches(clauses[^1])
                let named = told.Groups["sets"] is { Success: true } sets ? data.NamedBy(sets.Value) : []
