@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Oracles;
 using FlowSim.ProtocolState;
@@ -17,9 +16,12 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         NeededFrequentNotices = [typeof(Notice.Finalized), typeof(Notice.EnteredView), typeof(Notice.OfCluster)],
     };
 
-    /// <summary>A record keeps this many disruptions of each kind: the unresolved ones, then the longest. Each names
-    /// its nodes, so a run of days must not keep them all.</summary>
-    private const int MaxKeptPerStage = 64;
+    /// <summary>A record keeps this many disruptions of each kind: the unresolved ones, then the longest.</summary>
+    private const int MaxKeptPerStage = 8;
+
+    /// <summary>A record keeps up to this many if they last 30 s, so that each stall that it reports has a
+    /// cause.</summary>
+    public const int MaxOutages = 16;
 
     private readonly List<Disruption> disruptions = [], executionStalls = [];
     private readonly RepairStops repairs = new();
@@ -37,7 +39,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     private readonly ExecutionBacklog? backlog;
     private readonly StallTracker finalizationTracker;
     private readonly StallTracker? sealingTracker, executionTracker;
-    private readonly SealableHeight sealable;
+    private Height executedHeight;
     private Disruption[]? finalDisruptions;
     private SimTime nextSampleAt;
 
@@ -55,15 +57,14 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         collections = new CollectionBlockers(spec, nodes, finality, disruptions);
         forwarding = new ForwardingStalls(spec, nodes, finality, disruptions,
             () => disruptions.Concat(clusters?.Disruptions ?? []));
-        sealable = new SealableHeight(spec);
         throttle = new ThrottleStalls(finality, disruptions);
         finalizationTracker = new StallTracker(StalledStage.Finalization, FinalityBlocker, disruptions);
         if (spec.Pipeline is null) return;
         clusters = new ClusterStalls(spec, nodes, finality, collections);
         Quorums = new ClusterQuorums(nodes, finality, collections.Plan, spec.Pipeline.Clusters.TransactionExpiry);
         backlog = new ExecutionBacklog(finality, disruptions);
-        sealingTracker = new StallTracker(StalledStage.Sealing, SealingBlocker, disruptions)
-        { IsPlanned = seals.IsPlanned, Upstream = finalizationTracker };
+        sealingTracker =
+            new StallTracker(StalledStage.Sealing, SealingBlocker, disruptions) { IsPlanned = seals.IsPlanned };
         executionTracker = new StallTracker(StalledStage.Execution, ExecutionBlocker, executionStalls)
         { IsPlanned = seals.IsPlanned };
     }
@@ -101,7 +102,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
             case Notice.Executed executed:
                 Recorder.Executed(entry.Node.Index, executed.Result.Height, entry.At);
                 seals.RecordWork(entry.Node.Index, executed.Result.BlockId, executed, entry.At);
-                if (sealable.Advance(entry.Node.Index, executed.Result.Height)) OnNewHeightExecuted(entry.At);
+                if (executed.Result.Height > executedHeight) OnNewHeightExecuted(executed.Result.Height, entry.At);
                 break;
             case Notice.Diagnosed { IsOutage: true }:
                 Recorder.On(entry.Node.Index, entry.Notice, entry.At);
@@ -166,9 +167,14 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         return otherCauses is [] ? stall : stall with { OfExecution = otherCauses };
     }
 
-    private static IEnumerable<Disruption> KeepLongest(IEnumerable<Disruption> candidates) => candidates
-        .OrderByDescending(disruption => (disruption.During.Until ?? SimTime.Never) - disruption.During.From)
-        .Take(MaxKeptPerStage);
+    private static IEnumerable<Disruption> KeepLongest(IEnumerable<Disruption> candidates)
+    {
+        return candidates.OrderByDescending(Length).Take(MaxOutages)
+            .Where((disruption, rank) => rank < MaxKeptPerStage || Length(disruption) >= StallSamples.Aftermath);
+
+        static SimDuration Length(Disruption disruption) =>
+            (disruption.During.Until ?? SimTime.Never) - disruption.During.From;
+    }
 
     private Blocker FinalityBlocker(SimTime at) =>
         repairs.Attribute(finality.BlockerAt(at, seals.Fork), finalizationTracker.LastProgressAt);
@@ -178,13 +184,13 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         ? repairs.Attribute(seals.FindBlocker(at, backlog!.Blocker), sealingTracker!.LastProgressAt)
         : null;
 
-    private Blocker? ExecutionBlocker(SimTime at) =>
-        seals.FindExecutionBlocker(at, sealable.Value) is { } blocker
-            ? repairs.Attribute(blocker, executionTracker!.LastProgressAt)
-            : finalizationTracker.LatestBlocker;
+    private Blocker? ExecutionBlocker(SimTime at) => seals.FindExecutionBlocker(at, executedHeight) is { } blocker
+        ? repairs.Attribute(blocker, executionTracker!.LastProgressAt)
+        : finalizationTracker.LatestBlocker;
 
-    private void OnNewHeightExecuted(SimTime at)
+    private void OnNewHeightExecuted(Height height, SimTime at)
     {
+        executedHeight = height;
         executionTracker?.OnProgress(at, finality.View);
         ScheduleNextSample();
     }
@@ -202,7 +208,6 @@ internal sealed class CauseObserver : IMeter, IStageProbe
             executionTracker?.OnRepairStep();
         }
 
-        if (notice is Notice.Sporked spork) sealable.OnSpork(spork.FirstExecuted);
         directory.On(notice);
         Recorder.On(node, notice, at);
         nodes.On(node, notice, at);

@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
-using FlowSim.Oracles;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
@@ -16,7 +15,7 @@ internal sealed class PeriodObserver : IMeter
     { NeededFrequentNotices = [typeof(Notice.Finalized)] };
 
     private readonly RunSpec spec;
-    private readonly WarmUp warmUp;
+    private readonly ulong firstViewAfterWarmup;
     private readonly Disturbance[] plannedDisturbances;
     private readonly List<Disturbance> activations = [];
     private readonly UpgradeDisturbances? upgrade;
@@ -42,8 +41,7 @@ internal sealed class PeriodObserver : IMeter
         upgrade = spec.Upgrade is null ? null : new UpgradeDisturbances(spec, spec.Upgrade, MarkBoundary);
         parameters = new ParameterChanges(spec);
         arrivals = new ArrivalObserver(spec, log);
-        warmUp = new WarmUp(new ObservedCommittee(new NodeDirectory(spec), warmupViews));
-        log.WarmUpEnd = warmUp.End;
+        firstViewAfterWarmup = arrivals.FirstView + warmupViews;
     }
 
     /// <summary>Each period's waits of refused and lost transactions, once <see cref="Periods"/> has divided the
@@ -75,9 +73,8 @@ internal sealed class PeriodObserver : IMeter
             case Notice.Finalized { Block.View: var view }:
                 if (view > newestFinal && spec.Nodes[node].IsParticipant) OnFinalized(view, in entry);
                 break;
-            case Notice.Built { Block: var block } when spec.Nodes[node].IsParticipant:
-                warmUp.OnBuilt(block, entry.At);
-                log.WarmUpEnd = warmUp.End;
+            case Notice.Built { Block.View.Value: var view } when spec.Nodes[node].IsParticipant:
+                if (view >= firstViewAfterWarmup) log.WarmUpEnd = SimTime.Min(log.WarmUpEnd, entry.At);
                 arrivals.On(in entry);
                 break;
             case Notice.Executed:

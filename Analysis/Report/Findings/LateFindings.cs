@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -14,7 +15,7 @@ internal static class LateFindings
             return [finding];
         return finding.Occurrences
             .SelectMany(occurrence =>
-                occurrence.Parts?.Select(part => finding.Rule.DescribePart!(part, result))
+                occurrence.Parts?.Select(part => AffectedRuns.WithRuns(finding.Rule, part, result))
                 ?? SplitByMetric(occurrence, metric))
             .GroupBy(occurrence => occurrence.IsAfterWindow).OrderBy(part => part.Key)
             .Select(part => finding with { Occurrences = [.. part] });
@@ -39,7 +40,7 @@ internal static class LateFindings
     /// later.</summary>
     private static IEnumerable<Occurrence> SplitByMetric(Occurrence whole, string metric)
     {
-        ILookup<bool, AffectedRun> byIsLate = whole.Runs.ToLookup(run => run.UncountedBy.Contains(metric));
+        ILookup<bool, Measurement> byIsLate = whole.Runs.ToLookup(run => run[metric] == 0);
         if (!byIsLate.Contains(true) || whole.Runs.Count != whole.Evidence.Runs) return [whole];
         return byIsLate.Select(runs => whole with
         {

@@ -3,7 +3,7 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words the finding <c>early-end</c>: runs that ended before a fault, an action or a node's
+/// <summary>Detects and words the finding <c>early-end</c>: runs that ended before a fault, an action or a node's
 /// return.</summary>
 internal static class UnfinishedFindings
 {
@@ -11,14 +11,15 @@ internal static class UnfinishedFindings
         Detect(result, new Lazy<string?>(() => NeededDuration.FormatKey(result)));
 
     private static IEnumerable<Occurrence> Detect(ScenarioResult result, Lazy<string?> duration) =>
-        from found in ProblemDetector.DetectByKind(result,
-            ProblemKind.EpochsUsedUp, ProblemKind.FaultNotReached, ProblemKind.NodesDueBack, ProblemKind.ActionTooLate)
-        let problem = found.Problem!
-        let occurrence = new Occurrence(found)
+        from problem in result.Problems
+        where problem.Kind is ProblemKind.EpochsUsedUp or ProblemKind.FaultNotReached or ProblemKind.NodesDueBack
+            or ProblemKind.ActionTooLate
+        let occurrence = ProblemFindings.Detect(problem)
         let advice = problem.NeededSeconds is null ? "" : $"; write {duration.Value}, or an earlier time"
         select occurrence with
         {
-            Label = AwaitsNodes(occurrence) ? null : SentenceOpeningOf(occurrence),
+            Evidence = occurrence.Evidence with { Cause = NameOf(problem.Kind), Count = problem.NodesDueBack },
+            IsLowerBound = problem.MayHideDivergence,
             NeededDurationKey = problem.NeededSeconds is null ? null : duration.Value,
             Detail = problem.Kind switch
             {
@@ -32,11 +33,11 @@ internal static class UnfinishedFindings
     public static RichText Say(FindingText text) => RichText.Join(" ", text.Occurrences.GroupBy(SentenceOpeningOf)
         .Select(alike => text.ForOnly(alike).SentenceWithRuns(alike.Key, AdviceOnNodesDueBack([.. alike]))));
 
-    /// <summary>Says that the runs did not test a fault, after a comma; null if they did.</summary>
-    public static string? Consequence(Occurrence[] occurrences) =>
-        occurrences.Any(found => HasCause(found, ProblemKind.FaultNotReached)) ? ", so a fault never began" : null;
+    /// <summary>Whether the end of the runs censors how many nodes diverge.</summary>
+    public static bool MayHideDivergence(ScenarioResult result) =>
+        result.Problems.Any(problem => problem.MayHideDivergence);
 
-    private static bool AwaitsNodes(Occurrence occurrence) => HasCause(occurrence, ProblemKind.NodesDueBack);
+    public static bool AwaitsNodes(Occurrence occurrence) => HasCause(occurrence, ProblemKind.NodesDueBack);
 
     public static string SentenceOpeningOf(Occurrence occurrence)
     {

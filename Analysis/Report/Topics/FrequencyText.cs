@@ -29,7 +29,9 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate rate)
     public static string RolesNote(DivergenceArm arm)
     {
         Role[] roles = [.. arm.Roles.Where(role => role.Nodes.Events > 0).Select(role => role.Role)];
-        int runsWithExecutionNodes = arm.RunsWithDivergedExecutors;
+        int runsWithExecutionNodes = arm.Cases
+            .Where(windowed => windowed is { DivergedInWindow: true, Case.Role: Role.Execution })
+            .DistinctBy(windowed => windowed.Run).Count();
         if (roles is [] || runsWithExecutionNodes == arm.RunsWithDivergence.Events) return "";
         return runsWithExecutionNodes > 0
             ? FormattableString.Invariant($" (execution nodes in {runsWithExecutionNodes})")

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Metrics;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -99,7 +98,7 @@ internal sealed class BlockRateForecast
     private bool KeepsUp(SimDuration minViewDuration) => ViewSecondsWith(minViewDuration) < targetViewSeconds;
 
     private bool IsTooFast(SimDuration minViewDuration) =>
-        targetViewSeconds / ViewSecondsWith(minViewDuration) > BlockRateSurge.Factor;
+        targetViewSeconds / ViewSecondsWith(minViewDuration) > Forecast.SurgeFactor;
 
     private double ViewSecondsWith(SimDuration minViewDuration, bool isOneOffline = false) =>
         viewSeconds[(minViewDuration == ConfiguredMinimum ? MinViewScenario.ConfiguredSet

@@ -56,10 +56,11 @@ public sealed class CompressionBiasTests
     public void What_keeps_its_real_length_is_measured()
     {
         using Tiny tiny = Study(Hcu, Expect(
-            ("halted", 0), ("execution-paused", 100), ("sealing-lost", 100), ("tx-seal-p50:after", 60)));
+            ("symptoms", 0), ("execution-paused", 100), ("sealing-lost", 100), ("tx-seal-p50:after", 60)));
 
         Assert.That(tiny.Run().Code, Is.EqualTo(ExitCode.Ok));
         Assert.That(tiny.LastResult!.TimeCompression, Is.Not.Null);
+        Assert.That(BoundText.Value(tiny.LastResult.Bounds[0]), Does.Contain("hides late, refused and lost"));
     }
 
     [Test]
@@ -81,7 +82,6 @@ public sealed class CompressionBiasTests
         let biased = CompressionBias.Find(scenario.Compression!, operators)
         from metric in scenario.NamedMetrics
         where biased.Unmeasured.Contains(metric.Name) || biased.Understated.Contains(metric.Name)
-            || metric.Name is "symptoms"
         select $"{path}: {scenario.Name}: {metric.Name}", Is.Empty);
 
     private static string Expect(params (string Metric, int Max)[] bounds)
