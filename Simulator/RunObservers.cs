@@ -29,17 +29,12 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
 
     public bool HasReachedStopView => highestView >= stopView;
 
-    /// <summary>When the run ends, unless it reaches its stop view first.</summary>
-    public SimTime End
-    {
-        get
-        {
-            SimTime stopTime = stallTimeout?.End ?? executionWait?.End ?? spec.Stop.Time;
-            SimTime end = SimTime.Max(stopTime, Runbook?.RunUntil ?? SimTime.Zero);
-            foreach (ProcedureRun run in Procedures) end = SimTime.Max(end, run.RunUntil);
-            return end;
-        }
-    }
+    /// <summary>When the run ends, unless it reaches its stop view first, or <see cref="TryContinue"/> extends it.
+    /// </summary>
+    public SimTime End => spec.Stop.FixedEnd ?? Outcome?.NextCheck ?? AwaitedUntil;
+
+    /// <summary>Decides when a run with an open end is over; null for any other run.</summary>
+    public OutcomeWait? Outcome { get; set; }
 
     /// <summary>The users' procedures, which extend the run while they act.</summary>
     public ProcedureRun[] Procedures { get; set; } = [];
@@ -59,6 +54,22 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
     /// <summary>The restarts of selected nodes, which may wait for a height; null for none.</summary>
     public SelectedRestarts? Restarts { get; set; }
 
+    /// <summary>The earliest end that the stop condition, the runbook and the procedures allow.</summary>
+    private SimTime AwaitedUntil
+    {
+        get
+        {
+            SimTime stopTime = stallTimeout?.End ?? executionWait?.End ?? spec.Stop.Open?.Earliest ?? spec.Stop.Time;
+            SimTime end = SimTime.Max(stopTime, Runbook?.RunUntil ?? SimTime.Zero);
+            foreach (ProcedureRun run in Procedures) end = SimTime.Max(end, run.RunUntil);
+            return end;
+        }
+    }
+
+    /// <summary>Moves <see cref="End"/> on if the run's outcome is not known by then.</summary>
+    /// <returns>False if the run is over.</returns>
+    public bool TryContinue() => Outcome?.TryContinue(AwaitedUntil) is true;
+
     /// <summary>Adds a notice to the digest and passes it to the observers. The digest already has its node and
     /// time.</summary>
     public void Report(in TraceEvent entry)
@@ -68,6 +79,7 @@ internal sealed class RunObservers(IReadOnlyList<IProbe> probes, RunSpec spec, D
         if (entry.Notice is Notice.EnteredView { View: var view } && view > highestView) AdvanceHighestView(view);
         stallTimeout?.On(entry);
         executionWait?.On(entry);
+        Outcome?.On(entry);
         Runbook?.On(entry);
         Recoveries?.On(entry);
         Restarts?.On(entry);

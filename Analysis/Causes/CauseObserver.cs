@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Oracles;
 using FlowSim.ProtocolState;
@@ -16,12 +17,9 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         NeededFrequentNotices = [typeof(Notice.Finalized), typeof(Notice.EnteredView), typeof(Notice.OfCluster)],
     };
 
-    /// <summary>A record keeps this many disruptions of each kind: the unresolved ones, then the longest.</summary>
-    private const int MaxKeptPerStage = 8;
-
-    /// <summary>A record keeps up to this many if they last 30 s, so that each stall that it reports has a
-    /// cause.</summary>
-    public const int MaxOutages = 16;
+    /// <summary>A record keeps this many disruptions of each kind: the unresolved ones, then the longest. Each names
+    /// its nodes, so a run of days must not keep them all.</summary>
+    private const int MaxKeptPerStage = 64;
 
     private readonly List<Disruption> disruptions = [], executionStalls = [];
     private readonly RepairStops repairs = new();
@@ -39,7 +37,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
     private readonly ExecutionBacklog? backlog;
     private readonly StallTracker finalizationTracker;
     private readonly StallTracker? sealingTracker, executionTracker;
-    private Height executedHeight;
+    private readonly SealableHeight sealable;
     private Disruption[]? finalDisruptions;
     private SimTime nextSampleAt;
 
@@ -57,14 +55,15 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         collections = new CollectionBlockers(spec, nodes, finality, disruptions);
         forwarding = new ForwardingStalls(spec, nodes, finality, disruptions,
             () => disruptions.Concat(clusters?.Disruptions ?? []));
+        sealable = new SealableHeight(spec);
         throttle = new ThrottleStalls(finality, disruptions);
         finalizationTracker = new StallTracker(StalledStage.Finalization, FinalityBlocker, disruptions);
         if (spec.Pipeline is null) return;
         clusters = new ClusterStalls(spec, nodes, finality, collections);
         Quorums = new ClusterQuorums(nodes, finality, collections.Plan, spec.Pipeline.Clusters.TransactionExpiry);
         backlog = new ExecutionBacklog(finality, disruptions);
-        sealingTracker =
-            new StallTracker(StalledStage.Sealing, SealingBlocker, disruptions) { IsPlanned = seals.IsPlanned };
+        sealingTracker = new StallTracker(StalledStage.Sealing, SealingBlocker, disruptions)
+        { IsPlanned = seals.IsPlanned, Upstream = finalizationTracker };
         executionTracker = new StallTracker(StalledStage.Execution, ExecutionBlocker, executionStalls)
         { IsPlanned = seals.IsPlanned };
     }
@@ -102,7 +101,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
             case Notice.Executed executed:
                 Recorder.Executed(entry.Node.Index, executed.Result.Height, entry.At);
                 seals.RecordWork(entry.Node.Index, executed.Result.BlockId, executed, entry.At);
-                if (executed.Result.Height > executedHeight) OnNewHeightExecuted(executed.Result.Height, entry.At);
+                if (sealable.Advance(entry.Node.Index, executed.Result.Height)) OnNewHeightExecuted(entry.At);
                 break;
             case Notice.Diagnosed { IsOutage: true }:
                 Recorder.On(entry.Node.Index, entry.Notice, entry.At);
@@ -167,14 +166,9 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         return otherCauses is [] ? stall : stall with { OfExecution = otherCauses };
     }
 
-    private static IEnumerable<Disruption> KeepLongest(IEnumerable<Disruption> candidates)
-    {
-        return candidates.OrderByDescending(Length).Take(MaxOutages)
-            .Where((disruption, rank) => rank < MaxKeptPerStage || Length(disruption) >= StallSamples.Aftermath);
-
-        static SimDuration Length(Disruption disruption) =>
-            (disruption.During.Until ?? SimTime.Never) - disruption.During.From;
-    }
+    private static IEnumerable<Disruption> KeepLongest(IEnumerable<Disruption> candidates) => candidates
+        .OrderByDescending(disruption => (disruption.During.Until ?? SimTime.Never) - disruption.During.From)
+        .Take(MaxKeptPerStage);
 
     private Blocker FinalityBlocker(SimTime at) =>
         repairs.Attribute(finality.BlockerAt(at, seals.Fork), finalizationTracker.LastProgressAt);
@@ -184,13 +178,13 @@ internal sealed class CauseObserver : IMeter, IStageProbe
         ? repairs.Attribute(seals.FindBlocker(at, backlog!.Blocker), sealingTracker!.LastProgressAt)
         : null;
 
-    private Blocker? ExecutionBlocker(SimTime at) => seals.FindExecutionBlocker(at, executedHeight) is { } blocker
-        ? repairs.Attribute(blocker, executionTracker!.LastProgressAt)
-        : finalizationTracker.LatestBlocker;
+    private Blocker? ExecutionBlocker(SimTime at) =>
+        seals.FindExecutionBlocker(at, sealable.Value) is { } blocker
+            ? repairs.Attribute(blocker, executionTracker!.LastProgressAt)
+            : finalizationTracker.LatestBlocker;
 
-    private void OnNewHeightExecuted(Height height, SimTime at)
+    private void OnNewHeightExecuted(SimTime at)
     {
-        executedHeight = height;
         executionTracker?.OnProgress(at, finality.View);
         ScheduleNextSample();
     }
@@ -208,6 +202,7 @@ internal sealed class CauseObserver : IMeter, IStageProbe
             executionTracker?.OnRepairStep();
         }
 
+        if (notice is Notice.Sporked spork) sealable.OnSpork(spork.FirstExecuted);
         directory.On(notice);
         Recorder.On(node, notice, at);
         nodes.On(node, notice, at);

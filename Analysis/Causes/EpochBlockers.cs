@@ -7,7 +7,8 @@ using FlowSim.Specs;
 namespace FlowSim.Analysis.Causes;
 
 /// <summary>Records the periods in epoch fallback mode, each with its cause: an invalid service event, a failing system
-/// transaction, or a next epoch that was not committed in time.</summary>
+/// transaction, a failed DKG, a missing root QC, or another reason why the next epoch was not committed in time.
+/// </summary>
 internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Disruption> disruptions)
 {
     /// <summary>The nodes that got a share in an epoch's DKG.</summary>
@@ -62,18 +63,30 @@ internal sealed class EpochBlockers(RunSpec spec, NodeConditions nodes, List<Dis
         if (!missedCommitDeadline) return blocker;
         if (HasSystemTransactionFailed(block) || epochWithDelayedSetup == before.EpochCounter)
             return blocker with { Cause = StallCause.InvalidVersionBeacon };
+        if (before.Epochs.Next is not { } next) return blocker with { Cause = StallCause.EpochFallback };
+        InvolvedNode[] keyless = [.. KeylessParticipants(next)];
         return blocker with
         {
-            Cause = StallCause.EpochFallback,
-            Nodes = before.Epochs.Next is { } next
-                ? [.. KeylessParticipants(next), .. MissingRootQcVoters(next, at), .. BlockingAccessNodes(before, at)]
-                : [],
+            Cause = keyless is [] ? FindMissingPart(block) : StallCause.FailedDkg,
+            Nodes = [.. keyless, .. MissingRootQcVoters(next, at), .. BlockingAccessNodes(before, at)],
         };
     }
 
+    /// <summary>What the sealed contracts lack to commit the next epoch, if they show that. They may also just have had
+    /// too little time.</summary>
+    private static StallCause FindMissingPart(Block block) => SealedContracts(block) switch
+    {
+        { Dkg: { GroupKey: 0 } dkg } when dkg.Results.Count == dkg.Members.Count => StallCause.FailedDkg,
+        { Dkg.GroupKey: not 0, Clusters.IsComplete: false } => StallCause.MissingRootQc,
+        _ => StallCause.EpochFallback,
+    };
+
+    private static SystemContracts? SealedContracts(Block block) =>
+        (block.Payload as Payload.Main)?.LastSeal.Result.Contracts as SystemContracts;
+
     /// <summary>Whether the system transaction failed in the last block that is sealed as of a block.</summary>
-    private static bool HasSystemTransactionFailed(Block block) => block.Payload
-        is Payload.Main { LastSeal.Result.Contracts: SystemContracts { HasSystemTransactionFailed: true } };
+    private static bool HasSystemTransactionFailed(Block block) =>
+        SealedContracts(block) is { HasSystemTransactionFailed: true };
 
     /// <summary>The participants that the DKG left without a key, if the others are too few.</summary>
     private IEnumerable<InvolvedNode> KeylessParticipants(EpochEntry next)

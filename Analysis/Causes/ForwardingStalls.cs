@@ -62,7 +62,7 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
         if (excludedSince is { } since && formatBlocker is not null && !allDisruptions().Any(disruption =>
             disruption.Stage is StalledStage.Collection or StalledStage.Finalization
             && disruption.During.Overlaps(new(since, until))
-            && !(disruption.During.Until + StallSamples.Aftermath < at))) Add(formatBlocker, since, at, until);
+            && !(disruption.During.Until + Stall.Aftermath < at))) Add(formatBlocker, since, at, until);
         (excludedSince, formatBlocker) = (null, null);
     }
 

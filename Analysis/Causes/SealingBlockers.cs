@@ -87,9 +87,14 @@ internal sealed class SealingBlockers(
             : blocker;
     }
 
-    /// <summary>Why no node executes the block after a height; null if none is finalized.</summary>
-    public Blocker? FindExecutionBlocker(SimTime at, Height executed) =>
-        work.FirstAbove(executed) is { } block ? OverdueDrain(block, at) ?? execution.BlockerAt(at, block, []) : null;
+    /// <summary>Why too few nodes execute the block after a height; null if none is finalized.</summary>
+    public Blocker? FindExecutionBlocker(SimTime at, Height executed)
+    {
+        if (work.FirstAbove(executed) is not { } block) return null;
+        int[] finished = [.. workers.Roster.NodesOf(Role.Execution, block.State).Select(node => node.Index)
+            .Where(node => workers.ResultOf(node, block.Id) is not null).Take(RequiredExecutors - 1)];
+        return OverdueDrain(block, at) ?? execution.BlockerAt(at, block, finished);
+    }
 
     /// <summary>Whether a blocker is a drain's stop of execution, within its planned window.</summary>
     public bool IsPlanned(Blocker blocker, SimTime at) =>
@@ -143,12 +148,24 @@ internal sealed class SealingBlockers(
         Blocker? unverified = Assignments.Verifiers(includingBlock.Id, result)
             .Select((verifiers, chunk) => approvals.FindUnverified(chunk, verifiers, includingBlock.Height))
             .OfType<Blocker>().MinBy(blocker => blocker.Cause);
+        if (unverified is { Cause: StallCause.UnavailableVerifiers })
+            return unverified with { Nodes = [.. unverified.Nodes, .. AbsentSealers(includingBlock, at)] };
         if (unverified is { Cause: not StallCause.NotVerified }) return unverified;
         if ((DroppedApprovals(includingBlock, idleLeaders) ?? receipts ?? unverified) is { } earlier) return earlier;
         if (approvals.FindLostApprovals() is { } lost)
             return nodes.Formats.Explain(lost, at, leaders, Role.Verification) with { Faults = FaultKinds.None };
         Blocker unsealed = BlockerOfNextSeal(StallCause.SealNotIncluded, []);
         return nodes.Formats.Explain(unsealed, at, leaders, Role.Verification, Role.Consensus);
+    }
+
+    /// <summary>The consensus nodes that require no approvals, if all of them are unavailable.</summary>
+    private InvolvedNode[] AbsentSealers(Block includingBlock, SimTime at)
+    {
+        NodeId[] committee = [.. workers.Roster.NodesOf(Role.Consensus, includingBlock.State)];
+        int[] sealers = [.. committee.Select(node => node.Index)
+            .Where(node => approvalNeeds.MinRequired([node], includingBlock) == 0)];
+        if (sealers.Any(node => nodes.Absence(node, at, committee) is null)) return [];
+        return [.. nodes.Describe(NodeConditions.Involved(sealers, _ => NodeStallState.AbsentSealer))];
     }
 
     /// <summary>Why finalized blocks hold too few receipts for a result; null if they hold enough.</summary>

@@ -17,9 +17,6 @@ internal readonly record struct StallSample(
 /// repair.</remarks>
 internal static class StallSamples
 {
-    /// <summary>How long the network may take to resume after a blocker is gone.</summary>
-    public static readonly SimDuration Aftermath = SimDuration.FromSeconds(30);
-
     public static SimDuration TotalDuration(this IEnumerable<StallSample> samples) =>
         new(samples.Sum(sample => sample.Duration.Nanoseconds));
 
@@ -45,7 +42,7 @@ internal static class StallSamples
                     : StillValid(sameCause)));
             StallCause cause = lasting[0].Cause;
             // The network needs time to resume after a repair, so a brief, vague cause replaces no earlier one.
-            if (cause.HasTrait(CauseTrait.Vague) && lasting.TotalDuration() <= Aftermath) continue;
+            if (cause.HasTrait(CauseTrait.Vague) && lasting.TotalDuration() <= Stall.Aftermath) continue;
             // A cause that a repair did not remove dates from before it.
             return [.. samples.Where(sample => sample.Cause == cause)];
         }
@@ -58,6 +55,18 @@ internal static class StallSamples
 
         bool IsOver(Blocker earlier) =>
             !earlier.Cause.HasTrait(CauseTrait.BlocksSeal) && earlier.Nodes.Any(node => nodes.IsBack(node, end));
+    }
+
+    /// <summary>Of a lasting cause's samples, those with the nodes and states that prevail at the end. Nodes that exit
+    /// after every start show other states in between.</summary>
+    public static StallSample[] InLastState(StallSample[] samples)
+    {
+        if (!samples.All(IsCausedByRepair)) samples = Array.FindAll(samples, sample => !IsCausedByRepair(sample));
+        string last = samples.Where(sample => sample.At + Stall.Aftermath >= samples[^1].At)
+            .GroupBy(StateOf).MaxBy(TotalDuration)!.Key;
+        return Array.FindAll(samples, sample => StateOf(sample) == last);
+
+        static string StateOf(StallSample sample) => string.Join(' ', sample.Blocker.Nodes);
     }
 
     /// <summary>Whether a sample shows only that repaired nodes have yet to return.</summary>
@@ -73,7 +82,7 @@ internal static class StallSamples
     /// <summary>Whether a cause only says where the chain waits, and is so brief that the network was merely recovering
     /// from an earlier one.</summary>
     private static bool IsShortResidual(IGrouping<StallCause, StallSample> samples) =>
-        samples.Key.HasTrait(CauseTrait.Residual) && samples.TotalDuration() <= Aftermath;
+        samples.Key.HasTrait(CauseTrait.Residual) && samples.TotalDuration() <= Stall.Aftermath;
 
     private static SimDuration UnplannedDuration(IEnumerable<StallSample> samples) =>
         samples.Where(sample => !sample.IsPlanned).TotalDuration();

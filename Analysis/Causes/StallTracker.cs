@@ -17,6 +17,10 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> f
     public static readonly SimDuration Onset = SimDuration.FromSeconds(5);
 
     private readonly List<StallSample> samples = [];
+
+    /// <summary>The samples in which this stage only waited for <see cref="Upstream"/>.</summary>
+    private readonly List<StallSample> upstreamSamples = [];
+
     private int repairSteps;
     private SimTime sampledAt;
     private View viewAtLastProgress;
@@ -36,12 +40,18 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> f
     /// <summary>Tells whether a blocker is a drain's stop of execution, within its planned window.</summary>
     public Func<Blocker, SimTime, bool> IsPlanned { get; init; } = (_, _) => false;
 
+    /// <summary>The tracker of the stage whose stalls account for this one's; null for none.</summary>
+    public StallTracker? Upstream { get; init; }
+
     /// <summary>Handles progress of the stage, which ends any stall.</summary>
     public void OnProgress(SimTime at, View newest)
     {
         if (samples.Count > 0 && samples.TotalDuration() + (at - sampledAt) > StageProgress.Tolerance)
             AddDisruption(at, StallSamples.CauseOfEndedStall(samples));
+        else if (upstreamSamples.Count > 0 && at - LastProgressAt > StageProgress.Tolerance && !IsAccountedFor())
+            AddDisruption(at, StallSamples.CauseOfEndedStall(upstreamSamples));
         samples.Clear();
+        upstreamSamples.Clear();
         (LastProgressAt, sampledAt, NextSampleAt, viewAtLastProgress) = (at, at, at + Onset, newest);
         (WasDiagnosed, repairSteps) = (false, 0);
     }
@@ -53,6 +63,8 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> f
     {
         if (findBlocker(at) is { } blocker)
             samples.Add(new StallSample(blocker, at, at - sampledAt, repairSteps, IsPlanned(blocker, at)));
+        else if (Upstream?.LatestBlocker is { } upstream)
+            upstreamSamples.Add(new StallSample(upstream, at, at - sampledAt, repairSteps));
         (sampledAt, NextSampleAt) =
             (at, at + SimDuration.Max(SimDuration.FromSeconds(1), (at - LastProgressAt).Times(1, SamplesPerAge)));
     }
@@ -72,12 +84,16 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> f
     private static int CountRefusals(StallSample sample) =>
         sample.Blocker.Nodes.Count(node => node.How is NodeStallState.RefusedChunk);
 
+    /// <summary>Whether finalization stalled long enough meanwhile to have its cause recorded.</summary>
+    private bool IsAccountedFor() => disruptions.Exists(disruption =>
+        disruption.Stage is StalledStage.Finalization && disruption.During.Until > LastProgressAt);
+
     /// <summary>Whether sealing waited longer for one stall of finalization than for all blockers of its own.
     /// </summary>
     private bool FollowsFinalization() => stage is StalledStage.Sealing && disruptions.Exists(disruption =>
         disruption.Stage is StalledStage.Finalization && disruption.During.From >= LastProgressAt
         && disruption.During.Until - disruption.During.From > SimDuration
-            .Max(StallSamples.Aftermath, samples.TotalDuration()));
+            .Max(Stall.Aftermath, samples.TotalDuration()));
 
     /// <param name="causeSamples">The samples of the stall's cause.</param>
     private void AddDisruption(SimTime? until, StallSample[] causeSamples)
@@ -85,7 +101,7 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> f
         StallCause cause = causeSamples[0].Cause;
         // A brief wait for a run's first seal is no stall, as the whole pipeline has to fill.
         if (stage is StalledStage.Sealing && LastProgressAt == SimTime.Zero && cause.HasTrait(CauseTrait.Residual)
-            && sampledAt - LastProgressAt < StallSamples.Aftermath) return;
+            && sampledAt - LastProgressAt < Stall.Aftermath) return;
         bool isAftermath = (until is not null && cause.HasTrait(CauseTrait.Residual))
             || causeSamples.All(StallSamples.IsCausedByRepair);
         if (isAftermath && FollowsFinalization()) return;
@@ -93,9 +109,13 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> f
         // Skip the beginning if the nodes that began the stall are not those that sustained it.
         var commonestNodes = causeSamples.GroupBy(sample => string.Join(' ', NamesIn(sample.Blocker)))
             .MaxBy(StallSamples.TotalDuration)!;
-        if (!cause.HasTrait(CauseTrait.Accumulates)
-            && NamesIn(causeSamples[0].Blocker).Except(NamesIn(commonestNodes.First().Blocker)).Any())
-            causeSamples = [.. commonestNodes];
+        if (!cause.HasTrait(CauseTrait.Accumulates))
+        {
+            if (until is null) causeSamples = StallSamples.InLastState(causeSamples);
+            else if (NamesIn(causeSamples[0].Blocker).Except(NamesIn(commonestNodes.First().Blocker)).Any())
+                causeSamples = [.. commonestNodes];
+        }
+
         // Failed leaders and refusals accumulate, so they need the last or the fullest sample. For other blockers the
         // maximum is a tie, which gives the first sample, from before any repair.
         Blocker blocker = cause is StallCause.UnavailableLeaders

@@ -13,7 +13,7 @@ namespace FlowSim.Analysis.Causes;
 /// it, so that frequent notices are dispatched only once for both.</remarks>
 internal sealed class TimelineRecorder
 {
-    /// <summary>A node falls behind at flow-go's sync tolerance, and has caught up at half of that.</summary>
+    /// <summary>A node trails the chain from flow-go's sync tolerance on, until its lag is half of that.</summary>
     public const long BehindBlocks = (long)StartRecorder.SyncTolerance, CaughtUpBlocks = BehindBlocks / 2;
 
     private readonly RecordedTimeline timeline = new();
@@ -21,7 +21,6 @@ internal sealed class TimelineRecorder
     private readonly RunSpec spec;
     private readonly NodeProgress[] nodes;
     private readonly int[] executors;
-    private readonly Timeline.ContractRefusals? refusals;
     private Block? lastFinalized;
     private bool hasEmergencySeal, hasUnapprovedSeal, hasIncorrectSeal;
 
@@ -33,7 +32,6 @@ internal sealed class TimelineRecorder
         (this.directory, spec, nodes) = (directory, directory.Spec, new NodeProgress[directory.NodeCount]);
         executors = [.. Enumerable.Range(0, nodes.Length)
             .Where(node => spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution)];
-        if (spec.Protocol is { Governance.Count: > 0 }) refusals = new(spec.Protocol);
         Array.Fill(nodes, new NodeProgress { Membership = Kind.Member });
         foreach (int node in executors) nodes[node].IsExecutionNode = true;
         UpdatePlannedMembers(epoch: 0, SimTime.Zero);
@@ -71,6 +69,27 @@ internal sealed class TimelineRecorder
     public void RecordMissingKey(int node, ulong epoch, KeyLack why, SimTime at) =>
         Add(at, Kind.Keyless, node, (long)epoch, new Height((ulong)why));
 
+    /// <summary>Adds an event with a text, and returns the text's index.</summary>
+    public int AddText(SimTime at, Kind kind, string text, Height block = default)
+    {
+        Add(at, kind, value: timeline.Texts.Count, block: block);
+        timeline.Texts.Add(text);
+        return timeline.Texts.Count - 1;
+    }
+
+    public void AppendText(int index, string more) => timeline.Texts[index] += more;
+
+    public void RecordSealedCall(int text, SimTime at) => Add(at, Kind.CallSealed, value: text);
+
+    /// <summary>Handles a transaction that is refused as its access node gave it an old reference block. The event is
+    /// recorded once for each time that the node falls behind.</summary>
+    public void RecordOldReference(int node, SimTime at)
+    {
+        if (nodes[node] is not { IsBehind: true, GaveOldReference: false }) return;
+        nodes[node].GaveOldReference = true;
+        Add(at, Kind.OldReference, node);
+    }
+
     /// <summary>Handles the first entry into a view.</summary>
     public void OnViewEntered(View view, SimTime at)
     {
@@ -103,8 +122,6 @@ internal sealed class TimelineRecorder
                 hasIncorrectSeal = TryAddFirstSeal(main, OriginalRules.IsIncorrect, Kind.IncorrectSeal, at);
         }
 
-        foreach (string refusal in refusals?.Describe(block) ?? [])
-            AddText(at, Kind.CallRejected, refusal, block.Height);
         if (block.State is not KeyValueSnapshot state) RecordPlannedEpochs(block, at);
         else if (!ReferenceEquals(state, lastFinalized?.State)) RecordStateChange(state, block.Height, at);
         lastFinalized = block;
@@ -141,12 +158,6 @@ internal sealed class TimelineRecorder
                 return;
             case Notice.ProcedureNote note:
                 AddText(at, Kind.ProcedureNote, note.Text, new Height((ulong)note.Rollout));
-                return;
-            case Notice.ServiceEventJudged { Event: ServiceEvent.Activation requested } judged
-                when judged.Verdict == (byte)EventVerdict.InvalidActivationView:
-                string refusal = "the seal of governance's transaction comes too late for the safety threshold, so "
-                    + FormattableString.Invariant($"nodes ignore the activation at view {requested.ActiveView.Value}");
-                if (!timeline.Texts.Contains(refusal)) AddText(at, Kind.CallRejected, refusal, judged.Block.Height);
                 return;
             case Notice.PausePlanned pause:
                 Add(at, Kind.PausePlanned, node, RecordedTimeline.Encode(pause), new Height((ulong)pause.Rollout));
@@ -206,12 +217,6 @@ internal sealed class TimelineRecorder
     private void Add(SimTime at, Kind kind, int node = 0, long value = 0, Height block = default) =>
         timeline.Events.Add(new TimelineEvent(at, kind, node, value, block.Value));
 
-    private void AddText(SimTime at, Kind kind, string text, Height block)
-    {
-        Add(at, kind, value: timeline.Texts.Count, block: block);
-        timeline.Texts.Add(text);
-    }
-
     private bool TryAddFirstSeal(Payload.Main payload, Func<Seal, bool> isWanted, Kind kind, SimTime at)
     {
         if (payload.Seals.FirstOrDefault(isWanted) is not { } seal) return false;
@@ -228,7 +233,7 @@ internal sealed class TimelineRecorder
         long lag = timeline.Finalized.LastValue - height;
         if (progress.IsBehind ? lag <= CaughtUpBlocks : lag >= BehindBlocks)
         {
-            progress.IsBehind = !progress.IsBehind;
+            (progress.IsBehind, progress.GaveOldReference) = (!progress.IsBehind, false);
             Add(at, progress.IsBehind ? Kind.FellBehind : Kind.CaughtUp, node);
         }
 
@@ -293,6 +298,8 @@ internal sealed class TimelineRecorder
     {
         /// <summary>The heights of an execution node's current process; null without an upgrade.</summary>
         public ExecutedHeights? Process { get; set; }
+
+        public bool GaveOldReference { get; set; }
 
         public readonly long Height => IsExecutionNode ? Math.Min(Finalized, Executed) : Finalized;
     }

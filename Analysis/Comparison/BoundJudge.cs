@@ -207,10 +207,12 @@ internal sealed record BoundJudge(bool IsExpectation)
         if (RateMetrics.IsRate(metric.Name) && run.Counts?.GetValueOrDefault(metric.Name).Total is 0)
             return new BoundValue(null, UnknownCause.NoCase);
 
+        CensoredValue orMore = value with { Censoring = CensoringKind.AtLeast };
+        if (metric == TransactionHarm.Slow && run.Lacks(NotStored.LongestWaits) && run.Health?.Fates?.Failed > 0)
+            return new BoundValue(orMore, UnknownCause.NotStored);
         if (bound.Limit.IsOnSymptoms())
         {
-            CensoredValue orMore = value with { Censoring = CensoringKind.AtLeast };
-            if (Symptoms.MayHaveMore(run)) return new BoundValue(value, UnknownCause.NotStored) { Range = orMore };
+            if (Symptoms.WhyMayHaveMore(run) is { } cause) return new BoundValue(value, cause) { Range = orMore };
             if (HasUnjudgedSchedule(run))
             {
                 if (IsExpectation) return new BoundValue(value) { IsUnjudgedZero = true };
@@ -219,7 +221,7 @@ internal sealed record BoundJudge(bool IsExpectation)
         }
 
         if (run.HasOlderBackups && OlderBackups.MayUnderstate(metric, run))
-            return new BoundValue(value with { Censoring = CensoringKind.AtLeast }, UnknownCause.OlderBackups);
+            return new BoundValue(orMore, UnknownCause.OlderBackups);
 
         bool isExact = value.Censoring is CensoringKind.None
             || (AllowsHalt && run.Halted is not null && CountsEvents(metric));

@@ -115,14 +115,8 @@ internal sealed class BoundStatistic(SetCheck check, VariantRuns variant, bool i
 
         Criterion criterion = bound.Limit.Metric.Criterion;
         (value, other) = (criterion.ComparedValue(value), criterion.ComparedValue(other));
-        CensoredValue change = value.Minus(other);
-        if (other.Value == 0)
-            return change == 0 ? new BoundValue(0) : new BoundValue(null, cause ?? UnknownCause.ZeroReference);
-        // A ratio falls with its denominator only among positive values.
-        bool keepsCensoringSide = other.Censoring is CensoringKind.None || (value.Value >= 0 && other.Value > 0);
-        return new BoundValue(
-            new CensoredValue(change.Value / Math.Abs(other.Value),
-                keepsCensoringSide ? change.Censoring : CensoringKind.InPart), cause);
+        if (other.Value != 0) return new BoundValue(value.RelativeTo(other), cause);
+        return value.Minus(other) == 0 ? new BoundValue(0) : new BoundValue(null, cause ?? UnknownCause.ZeroReference);
     }
 
     private static SetSample[] Grouped(Measurement[] runs) => runs is [] ? [] : SetSample.Group(runs);

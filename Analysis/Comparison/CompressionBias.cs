@@ -28,6 +28,17 @@ internal static class CompressionBias
         DivergenceMetrics.SealingDowntime, DivergenceMetrics.FinalityRecoveryTime,
         DivergenceMetrics.ExecutionRecoveryTime,
         DivergenceMetrics.SealingRecoveryTime, DivergenceMetrics.NetworkRecoveryTime, WindowMetrics.Downtime,
+        MetricCatalogue.Named(ExecutionStall.Kind.Name),
+    ];
+
+    /// <summary>What grows with the simulated time. A compressed run has fewer blocks and scripts, and shorter epochs,
+    /// than the real time.</summary>
+    private static readonly MetricDefinition[] Totals =
+    [
+        .. MetricCatalogue.All.Where(metric => metric is
+        { CountsFailures: true, IsWindowMetric: false, Unit: "blocks" or "chunks" or "approvals" or "scripts" }),
+        MetricCatalogue.Named(VersionExposure.Kind.Name), MetricCatalogue.Named(CatchUpFork.Kind.Name),
+        EpochMetrics.FallbackTime,
     ];
 
     private static readonly ConcurrentDictionary<(bool, bool, bool), BiasedMetrics> Cache = [];
@@ -52,10 +63,13 @@ internal static class CompressionBias
         if (compression is null) return run;
         BiasedMetrics biased =
             Find(compression, operators, run.Health?.OperatorWaits.Any(wait => wait.Kind is WaitKind.Loading) is true);
+        bool hasClients = run.Biased.HidesClients
+            || run.Health is { UnsealedShare: not null } or { WorstScriptLoss: not null };
         run = run with { Biased = biased, Values = WithoutUnmeasured(run.Values) };
         if (compression.KeepsBiasedValues) return run;
         return run with
         {
+            Biased = biased with { HidesClients = hasClients },
             Periods = run.Periods is { } periods ? periods with { Values = WithoutUnmeasured(periods.Values) } : null,
             Health = run.Health is { } health ? WithoutLosses(health) : null,
             Change = run.Change is { } change ? WithoutTransition(change) : null,
@@ -82,12 +96,10 @@ internal static class CompressionBias
         IEnumerable<MetricDefinition> sharesByPeriod = PeriodMetrics.Shares.SelectMany(
             _ => PeriodMetrics.PeriodsForBounds, (share, period) => PeriodMetrics.In(share.Name, period));
         MetricDefinition[] recovery = settings.ShortensWaits ? [PeriodMetrics.RecoveryLength] : [];
-        // A compressed run has fewer scripts and shorter epochs than the real time.
-        MetricDefinition[] understatedCounts = [DivergenceMetrics.ScriptsRefused, EpochMetrics.FallbackTime];
         return new BiasedMetrics(
             Unmeasured: NamesOf([.. AlwaysUnmeasured, .. quantilesByPeriod, .. sharesByPeriod, .. pause, .. recovery]),
             Understated: NamesOf(settings.ShortensWaits ? StallSizes : []))
-        { UnderstatedUnlessZero = NamesOf(understatedCounts) };
+        { UnderstatedUnlessZero = NamesOf(Totals) };
     }
 
     private static HashSet<string> NamesOf(MetricDefinition[] metrics) => [.. metrics.Select(metric => metric.Name)];

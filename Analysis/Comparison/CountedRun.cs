@@ -42,9 +42,11 @@ internal sealed record CountedRun(RunKey Key, IReadOnlyList<WindowedCase> Cases,
     /// <param name="plan">Null if it is unknown.</param>
     public static CountedRun Of(Measurement run, RunSpec? plan, DivergenceWindow window)
     {
-        window = window.ForRun(plan);
+        window = window.ForRun(plan).ClosedBy(run);
         RunHalt? halt = RunHalt.Of(run, window);
-        bool isCutShort = halt is { CutsWindowShort: true };
+        // A stall that ends by itself is no halt, but one that outlasts a window in time hides as much.
+        bool isCutShort = halt is { IsInWindow: true } ? halt.CutsWindowShort
+            : window.LastHeight is null && RunHalt.ObservationCutSince(run, window.Until) is not null;
         UnobservedNode[] unobserved = plan is null || isCutShort
             ? []
             : [.. UnobservedNode.FindAll(run, plan, run.Upgrade!.End, window).Where(node => node.MayDiverge)];

@@ -5,7 +5,7 @@ namespace FlowSim.Analysis.Comparison;
 
 /// <summary>
 /// The observation window (or divergence window): the period of a run in which divergence is counted. It does not
-/// depend on the run's duration.
+/// depend on a written duration.
 /// </summary>
 internal sealed record DivergenceWindow(SimTime From, SimTime Until)
 {
@@ -40,8 +40,16 @@ internal sealed record DivergenceWindow(SimTime From, SimTime Until)
     /// restores, so it is no part of the period that rates refer to.</summary>
     internal SimDuration Pause { get; init; }
 
+    /// <summary>Whether it closes after each run's last actual step, when that run ends. <see cref="Until"/> is then
+    /// an estimate.</summary>
+    internal bool ClosesWithRun { get; init; }
+
     /// <summary>The end of observation, including the follow-up. Every run should last this long.</summary>
     internal SimTime ObservedUntil => LatestCountedStart + FollowUp.Times(CompressionFactor);
+
+    /// <summary>The window of some finished runs. If it closes with a run, it closes with the longest.</summary>
+    internal DivergenceWindow ClosedBy(params IEnumerable<Measurement> runs) =>
+        ClosesWithRun && runs.Max(run => run.Upgrade?.End) is { } end ? this with { Until = end } : this;
 
     /// <summary>The window of one run, without the blocks that only another set's bug needs.</summary>
     internal DivergenceWindow ForRun(RunSpec? plan)
@@ -68,7 +76,7 @@ internal sealed record DivergenceWindow(SimTime From, SimTime Until)
     /// </summary>
     internal bool Outlasts(Measurement run) => LastHeight is { } last && run.Divergence!.Heights is { } heights
         ? heights.Executed < last
-        : run.Upgrade!.End < Until;
+        : run.Upgrade!.End < Until && !ClosesWithRun;
 
     /// <summary>
     /// Whether a node's restart, upgrade or similar event came after this window. A late upgrade still counts as inside

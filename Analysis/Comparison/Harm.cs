@@ -10,7 +10,6 @@ namespace FlowSim.Analysis.Comparison;
 internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<Measurement, bool> IsIn)
 {
     /// <summary>A stall of finalization or sealing that needs a repair, or lasts to the end of the run.</summary>
-    /// <remarks>The metric <c>halted</c> also counts a planned pause that outlasts the observation window.</remarks>
     public static readonly Harm Halt = new(SymptomKind.Halt,
         [RecoveryMetrics.Outages, ScriptedRecoveries.Count], RunStalls.HasHalt);
 
@@ -36,7 +35,7 @@ internal sealed record Harm(SymptomKind Kind, MetricDefinition[] Metrics, Func<M
         All.Where(harm => harm.AffectedRuns(runs).Any());
 
     /// <summary>Whether a halt lasted to the end of a run, so that its metrics cover only the time before.</summary>
-    public static bool EndsHalted(Measurement run) => RunStalls.FindAll(run).Any(RunStalls.CensorsMetrics);
+    public static bool EndsHalted(Measurement run) => RunStalls.FindAll(run).Any(stall => stall.EndsRun);
 
     /// <summary>The runs that have this harm. A run's drift off schedule counts only if its set's runs also drift when
     /// pooled.</summary>

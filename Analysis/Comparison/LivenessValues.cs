@@ -13,10 +13,10 @@ internal static class LivenessValues
     /// <param name="hasSwitchover">Whether the run is planned to finish an epoch.</param>
     public static Measurement AddTo(Measurement run, RunSpec plan, bool hasSwitchover)
     {
-        if (run[WindowMetrics.Halted.Name] is null || !Symptoms.AreStored(run)) return run;
+        if (run.Upgrade is null || run[WindowMetrics.Halted.Name] is null || !Symptoms.AreStored(run)) return run;
         MetricSheet sheet = new();
         CensoredValue longestStall = RunStalls.FindAll(run)
-            .Where(stall => stall is { Stage: StalledStage.Finalization, IsInHealth: true })
+            .Where(stall => stall.Stage is StalledStage.Finalization)
             .Select(stall => stall.LengthByWaits.Seconds)
             .Where(length => length.Value >= EndedOutages.Shortest.TotalSeconds)
             .DefaultIfEmpty((CensoredValue)0).MaxBy(length => length.Value);

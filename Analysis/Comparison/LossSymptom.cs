@@ -37,7 +37,7 @@ internal static class LossSymptom
     public static RunSymptom DescribeScripts(Measurement run, Health health, RunSymptom? stall)
     {
         LossWindow worst = health.WorstScriptLoss!.Value;
-        bool followsStall = stall is not null && HasStallIn(worst, health);
+        bool followsStall = stall is not null && HasStallIn(worst, run);
         return new RunSymptom(SymptomKind.FailedScripts, run, worst.Share)
         {
             Cause = followsStall ? stall!.Cause : null,
@@ -46,18 +46,21 @@ internal static class LossSymptom
     }
 
     /// <summary>Whether a stall overlaps a window; true if the time of either is unknown.</summary>
-    private static bool HasStallIn(LossWindow window, Health health) =>
-        window.During is null || health.Stalls.Any(stall => stall.During is not { } during || window.Overlaps(during));
+    private static bool HasStallIn(LossWindow window, Measurement run) =>
+        window.During is null || LongStallsOf(run).Any(stall => stall is not { } during || window.Overlaps(during));
+
+    private static IEnumerable<Outage?> LongStallsOf(Measurement run) => RunStalls.FindAll(run)
+        .Where(stall => stall.IsOutage || stall.Length.Seconds.Value >= Stall.OutageSeconds)
+        .Select(stall => stall.Simulated.During);
 
     /// <summary>Whether a stall lies in the worst two minutes, and the losses that it leaves unexplained are too few
     /// for a symptom. Without the data to tell, it is assumed to.</summary>
     private static bool Explains(RunSymptom stall, Measurement run, Health health)
     {
         if (!Symptoms.AreStored(run) || health.End is not { } end) return true;
-        if (!HasStallIn(health.WorstTransactionLoss!.Value, health)) return false;
+        if (!HasStallIn(health.WorstTransactionLoss!.Value, run)) return false;
         if (stall.Kind is SymptomKind.Halt) return true;
-        double stalledSeconds =
-            Outage.Total(Outage.Union(health.Stalls.Select(candidate => candidate.During!.Value)), end).Value;
+        double stalledSeconds = Outage.Total(Outage.Union(LongStallsOf(run).OfType<Outage>()), end).Value;
         return health.UnsealedShare - StallTimeFactor * stalledSeconds / end.TotalSeconds <= MaxToleratedShare;
     }
 

@@ -20,7 +20,7 @@ internal static class RealLengths
     /// <summary>A disruption's real length. This and its overload for stalls are the one conversion: never multiply a
     /// length by the compression factor.</summary>
     public static RealLength Compute(Measurement run, Disruption disruption) =>
-        Compute(run, MergedStalls.AsStall(run, disruption));
+        Compute(run, Stall.Of(run, disruption));
 
     /// <summary>A stall's real length.</summary>
     public static RealLength Compute(Measurement run, Stall stall)

@@ -17,19 +17,12 @@ internal enum StallEnding : byte
 }
 
 /// <summary>One stall of a run, in real time, with its cause and its classification.</summary>
-/// <remarks>A stall is a halt if it needed a repair or ended the run, an outage if it lasted a minute longer than
-/// planned, and otherwise a planned pause or a short stall. <see cref="RunStalls"/> lists and classifies
-/// them.</remarks>
+/// <remarks>A stall is a halt if it needed a repair or ended the run. It is an outage if its unplanned part lasts a
+/// minute, alone or with its neighbours. Otherwise it is a planned pause or a short stall. <see cref="RunStalls"/>
+/// lists and classifies them.</remarks>
 /// <param name="Simulated">The period as it was recorded.</param>
 internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding Ending)
 {
-    /// <summary>The real seconds from which a stall is an outage.</summary>
-    public static readonly double OutageSeconds = EndedOutages.Shortest.TotalSeconds;
-
-    /// <summary>The allowance beyond a planned length, which ends when the nodes are back: they catch up before a stage
-    /// resumes.</summary>
-    private const double SecondsToResume = 20;
-
     public StalledStage Stage => Simulated.Stage;
 
     /// <summary>When it began; null if only its length is stored.</summary>
@@ -67,47 +60,38 @@ internal sealed record RunStall(Measurement Run, Stall Simulated, StallEnding En
     /// <summary>The more severe symptom that explains it; null for none.</summary>
     public SymptomKind? ExplainedBy { get; init; }
 
-    /// <summary>Whether the run's <see cref="Health"/> lists the stall. Only that source records how much of a stall
-    /// was planned.</summary>
-    public bool IsInHealth { get; init; }
+    /// <summary>The real seconds of it that the plan intends.</summary>
+    public double PlannedSeconds =>
+        Math.Clamp(RealLengths.PlannedSecondsOf(Run, Simulated), 0, LengthByWaits.Seconds.Value);
+
+    public double UnplannedSeconds => LengthByWaits.Seconds.Value - PlannedSeconds;
+
+    /// <summary>For one of several short stalls that make an outage together, their seconds within the worst two
+    /// minutes; otherwise null.</summary>
+    public double? RecurringSeconds { get; init; }
 
     public bool IsOpen => Ending is StallEnding.Open;
 
     /// <summary>Whether its stage is one of the two that can halt.</summary>
     public bool CanHalt => Stage is StalledStage.Finalization or StalledStage.Sealing;
 
-    /// <summary>Whether it lasts a real minute beyond its plan.</summary>
-    public bool IsOutage =>
-        IsInHealth && LengthByWaits.Seconds.Value - RealLengths.PlannedSecondsOf(Run, Simulated) >= OutageSeconds;
+    /// <summary>Whether it is a halt at the end of the run. The run's metrics then cover only the time before.
+    /// </summary>
+    public bool EndsRun => IsHalt && IsOpen;
+
+    public bool IsOutage => UnplannedSeconds >= Stall.OutageSeconds || RecurringSeconds is not null;
 
     /// <summary>Whether it is the symptom of its stage. A halt is a symptom of its own.</summary>
     public bool IsSymptom => IsOutage && !IsHalt;
-
-    /// <summary>Whether it lasts over a minute, and only its plan keeps it from being a symptom.</summary>
-    public bool IsPlannedPause => Simulated.Planned is not null && LengthByWaits.Seconds.Value > OutageSeconds
-        && !IsOutage
-        && !IsHalt && ExplainedBy is not SymptomKind.Halt;
 
     /// <summary>Whether it waits for execution nodes that have stopped at a version boundary.</summary>
     public bool IsAtBoundary => Cause is { Cause: StallCause.TooFewExecutionNodes or StallCause.MissingChunkData } cause
         && (cause.Nodes.Any(node => node.How is NodeStallState.Outdated)
             || Simulated.Planned?.Kind is WaitKind.SwapDelay);
 
-    /// <summary>Whether it is a pause that the plan has, and kept to its planned length.</summary>
-    public bool IsPlanned
-    {
-        get
-        {
-            if (Ending is not StallEnding.Resumed || IsOutage || Disruption is { WasDiagnosed: true }) return false;
-            NodeStallState[] nodeStates = [.. Cause?.Nodes.Select(node => node.How) ?? []];
-            // A run's health keeps no plan for a short stall that waited for no operator.
-            if (Simulated.Planned is null)
-                return IsAtBoundary
-                    && nodeStates.All(state => state is NodeStallState.Outdated or NodeStallState.Result);
-            return (IsAtBoundary || nodeStates.Contains(NodeStallState.StoppedByOperator))
-                && LengthByWaits.Seconds.Value <= RealLengths.PlannedSecondsOf(Run, Simulated) + SecondsToResume;
-        }
-    }
+    /// <summary>Whether it is a pause that the plan has, and ended as soon as the nodes had caught up.</summary>
+    public bool IsPlanned => Simulated.Planned is not null && Ending is StallEnding.Resumed
+        && Disruption is not { WasDiagnosed: true } && UnplannedSeconds <= Stall.Aftermath.TotalSeconds;
 
     /// <summary>The symptom that an outage of its stage is.</summary>
     public SymptomKind SymptomKindOfStage => Stage switch

@@ -8,14 +8,10 @@ namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Lists a run's stalls, and decides which are halts and which only follow from another. Every report of a
 /// stall is a filter on this list.</summary>
-/// <remarks>A halt is a stall of finalization or sealing that needed a repair, or lasts to the end of the run (is
-/// open). An outage is a stall that lasts a real minute beyond its plan.</remarks>
+/// <remarks>A halt is a stall of finalization or sealing that needed a repair, or that lasts to the end of the run (is
+/// open) and meets the rule of <see cref="HaltWatch"/>.</remarks>
 internal static class RunStalls
 {
-    /// <summary>The age from which a stall that has not ended counts as a halt in a run with an upgrade. Shorter ones
-    /// are common after a few timeouts.</summary>
-    public static readonly SimDuration ShortestHalt = DivergenceWindow.FollowUp.Times(1, 2);
-
     private static readonly ConditionalWeakTable<Measurement, RunStall[]> StallsByRun = [];
 
     /// <summary>A run's stalls, in the order in which they began.</summary>
@@ -29,26 +25,31 @@ internal static class RunStalls
 
     /// <summary>The halt that reports give: the one that ended the run, or else the longest. Null for none.</summary>
     public static RunStall? HaltOf(Measurement run) => FindAll(run).Where(stall => stall.IsHalt)
-        .OrderByDescending(CensorsMetrics).ThenByDescending(EndsRun)
+        .OrderByDescending(stall => stall.IsOpen)
         // A planned pause needs no diagnosis, so a diagnosed stall is the one that operators had to repair.
         .ThenByDescending(stall => stall.OwnDisruption?.WasDiagnosed is true)
         .ThenByDescending(stall => stall.OwnDisruption?.Held).ThenByDescending(stall => stall.Simulated.Length)
         .FirstOrDefault();
 
+    /// <summary>The stalls that last over 10 s in real time, which tables and charts show.</summary>
+    public static IEnumerable<RunStall> FindReportable(Measurement run) =>
+        FindAll(run).Where(stall => stall.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds);
+
+    /// <summary>Whether a run would show a stall.</summary>
+    public static bool CanShow(Measurement run) =>
+        run.ForkedSince is null && !run.Lacks(NotStored.Causes) && !RealLengths.MayHideBackOff(run);
+
     /// <summary>The planned pauses, or the other stalls that are no part of a halt.</summary>
-    public static IEnumerable<RunStall> SelectReported(Measurement run, bool isPlanned) => FindAll(run)
-        .Where(stall => stall.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds
-            && stall.IsPlanned == isPlanned)
-        .Where(IsIndependent);
+    public static IEnumerable<RunStall> SelectReported(Measurement run, bool isPlanned) =>
+        FindReportable(run).Where(stall => stall.IsPlanned == isPlanned).Where(IsIndependent);
 
     public static RunStall? Longest(Measurement run, bool isPlanned) =>
         SelectReported(run, isPlanned).MaxBy(stall => stall.Length.Seconds.Value);
 
     /// <summary>Each stage's longest stall, and its longest planned pause. Clients notice a stall of execution as one
     /// of sealing, so that counts too.</summary>
-    public static IEnumerable<RunStall> LongestByStage(Measurement run) => FindAll(run)
-        .Where(stall => stall.Length.Seconds.Value > Stall.ShortestReported.TotalSeconds
-            && (IsIndependent(stall) || stall.ExplainedBy is SymptomKind.ExecutionStall))
+    public static IEnumerable<RunStall> LongestByStage(Measurement run) => FindReportable(run)
+        .Where(stall => IsIndependent(stall) || stall.ExplainedBy is SymptomKind.ExecutionStall)
         .GroupBy(stall => (stall.Stage, stall.IsPlanned))
         .Select(sameStage => sameStage.MaxBy(stall => stall.Length.Seconds.Value)!);
 
@@ -60,31 +61,11 @@ internal static class RunStalls
             || IsUnsealedAfterHalt(run);
     }
 
-    /// <summary>Whether a stall is a halt that the run's observers saw last to its end. The run's metrics then cover
-    /// only the time before.</summary>
-    public static bool CensorsMetrics(RunStall stall) => stall is { IsOpen: true, Simulated.From: not null }
-        && stall is ({ Stage: StalledStage.Finalization, Run.Halted: not null }
-            or { Stage: StalledStage.Sealing, Run.UnsealedSince: not null });
-
-    /// <summary>Whether a stall is a halt at the end of the run, whatever its divergence window.</summary>
-    /// <remarks>The observers alone would miss a late stall during a rollout, as they give the network time to resume
-    /// after each planned restart.</remarks>
-    public static bool EndsRun(RunStall stall) => CensorsMetrics(stall)
-        || (stall is { IsOpen: true, Stage: StalledStage.Finalization, Run.Upgrade: not null }
-            && stall.Simulated.From is not null && stall.Simulated.Length > ShortestHalt);
-
-    /// <summary>Whether a stall is more than the effect of another, and made somebody wait.</summary>
-    private static bool IsIndependent(RunStall stall)
+    /// <summary>Whether a stall is neither a halt, nor the effect of another.</summary>
+    public static bool IsIndependent(RunStall stall)
     {
         if (stall.IsHalt || stall.ExplainedBy is not null) return false;
-        if (stall.IsOutage) return true;
-        // A long disruption of collection is a stall only if the health shows that transactions waited. Nor is an
-        // unavailable access node one, as others may serve.
-        if (stall.Stage is StalledStage.Collection)
-        {
-            return stall.IsInHealth || (stall.Length.Seconds.Value < RunStall.OutageSeconds
-                && stall.Cause?.Cause is not StallCause.UnavailableAccessNodes);
-        }
+        if (stall.IsOutage || stall.Stage is StalledStage.Collection) return true;
 
         // The record has the cause of a stall under one stage, and the others only share it.
         return stall.OwnDisruption is not null
@@ -94,8 +75,9 @@ internal static class RunStalls
 
     private static RunStall[] Classify(Measurement run)
     {
-        RunStall[] recorded = MergedStalls.FindAll(run);
-        RunStall[] stalls = Array.ConvertAll(recorded, stall => stall with { IsHalt = IsHalt(stall, recorded) });
+        RunStall[] recorded = ExplainedStalls.FindAll(run);
+        RunStall[] stalls =
+            RecurringStalls.Mark(Array.ConvertAll(recorded, stall => stall with { IsHalt = IsHalt(stall, recorded) }));
         RunStall[] severe = Array.FindAll(stalls, stall => stall.IsHalt || stall.IsOutage);
         return Array.ConvertAll(stalls, stall => stall with
         {
@@ -107,25 +89,24 @@ internal static class RunStalls
     /// <summary>Whether a stall is a halt that lasts to the end, or an open outage beside one. Any other open stall may
     /// be a few timeouts that the run's end cut short, which compression does not shorten.</summary>
     private static bool IsPermanent(RunStall stall, RunStall[] stalls) =>
-        CensorsMetrics(stall) || (stall is { IsOpen: true, IsOutage: true } && stalls.Any(CensorsMetrics));
+        stall.EndsRun || (stall is { IsOpen: true, IsOutage: true } && stalls.Any(other => other.EndsRun));
 
     /// <summary>Whether a stall is a halt. Sealing stalls whenever finalization halts, which is no second
     /// halt.</summary>
     private static bool IsHalt(RunStall stall, RunStall[] stalls)
     {
         if (!stall.CanHalt || stall.Ending is StallEnding.Resumed) return false;
-        if (EndsRun(stall)) return true;
-        if (stall.Stage is StalledStage.Finalization) return stall.Ending is StallEnding.Repaired;
+        bool isOfFinalization = stall.Stage is StalledStage.Finalization;
         if (stall.IsOpen)
-            return !stalls.Any(EndsRun) && (IsUnsealedAfterHalt(stall.Run) || IsUnderRepair(stall, stalls));
+        {
+            return stall.Simulated.From is not null
+                && (isOfFinalization ? stall.Run.Halted is not null : stall.Run.UnsealedSince is not null);
+        }
+
+        if (isOfFinalization) return true;
         return stall.OwnDisruption is { WasDiagnosed: true } || !stalls.Any(other =>
             other is { Stage: StalledStage.Finalization, Ending: StallEnding.Repaired } && other.Overlaps(stall));
     }
-
-    /// <summary>Whether the run ended during the only repair that its operators made.</summary>
-    private static bool IsUnderRepair(RunStall open, RunStall[] stalls) =>
-        HasRepairInMetrics(open.Run)
-            && !stalls.Any(stall => stall is { Stage: StalledStage.Sealing, Ending: StallEnding.Repaired });
 
     private static bool HasRepairInMetrics(Measurement run) =>
         run[RecoveryMetrics.Outages.Name] > 0 || run[ScriptedRecoveries.Count.Name] > 0;
@@ -158,6 +139,6 @@ internal static class RunStalls
         from other in severe
         where other.IsOutage && stall.Stage.Follows(other.Stage) && other.Overlaps(stall)
         group other.Length.Seconds.Value by other.SymptomKindOfStage into stage
-        where stall.Length.Seconds.Value - stage.Sum() < RunStall.OutageSeconds
+        where stall.Length.Seconds.Value - stage.Sum() < Stall.OutageSeconds
         select (SymptomKind?)stage.Key).Min();
 }

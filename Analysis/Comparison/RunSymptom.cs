@@ -23,6 +23,9 @@ internal sealed record RunSymptom(SymptomKind Kind, Measurement Run, CensoredVal
     /// <summary>The nodes that crash, or are stuck or behind.</summary>
     public IReadOnlyList<string> Nodes { get; init; } = [];
 
+    /// <summary>Whether its size is that of several short stalls within two minutes.</summary>
+    public bool IsRecurring { get; init; }
+
     /// <summary>Whether a more severe symptom explains it, as a halt explains unsealed transactions.</summary>
     public bool IsConsequence { get; init; }
 
@@ -40,11 +43,16 @@ internal sealed record SharedSymptom(SymptomKind Kind, IReadOnlyList<RunSymptom>
 {
     public IEnumerable<Measurement> Runs => ByRun.Select(symptom => symptom.Run);
 
+    public int Count => ByRun.Count;
+
     /// <summary>The symptom with the largest size.</summary>
     public RunSymptom Worst => ByRun.MaxBy(symptom => Math.Abs(symptom.Size?.Value ?? 0))!;
 
     /// <summary>Whether more severe symptoms explain it in every affected run.</summary>
     public bool IsConsequence => ByRun.All(symptom => symptom.IsConsequence);
+
+    /// <summary>Whether the worst run has it for many short stalls, and not for one long one.</summary>
+    public bool IsRecurring => Worst.IsRecurring;
 
     public bool FollowsDivergence => ByRun.All(symptom => symptom.FollowsDivergence);
 

@@ -20,7 +20,10 @@ internal sealed record Study(
         SetSample[] sets = SetSample.Group(runs);
         // Only a run with window metrics has this list.
         bool isOfUpgrade = runs.Any(run => run.ZeroByConstruction is not null);
-        IEnumerable<MetricDefinition> metrics = (isOfUpgrade ? MetricCatalogue.Nameable : MetricCatalogue.All)
+        MetricDefinition[] halted =
+            runs.Any(run => run[WindowMetrics.Halted.Name] is not null) ? [WindowMetrics.Halted] : [];
+        IEnumerable<MetricDefinition> metrics =
+            (isOfUpgrade ? MetricCatalogue.Nameable : MetricCatalogue.All.Concat(halted))
             .Where(metric => !MetricCatalogue.IsOnRequest(metric.Name) || WasRequested(metric));
         return new Study(runs[0].Key.Scenario, [.. sets.Select(set => set.Name)],
             Seeds: runs.Select(run => run.Key.Seed).Distinct().Count(), [.. metrics.Select(EstimateForEachSet)]);

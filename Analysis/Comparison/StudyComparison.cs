@@ -27,6 +27,8 @@ internal sealed record PairedVerdict(SetEstimate Figure, Estimate? Difference, P
 
     internal bool IsWindowMetric { get; init; }
 
+    internal Estimate? RelativeDifference { get; init; }
+
     /// <summary>Whether the two sets have networks of different sizes, or unequal rejoins, so that there is no
     /// difference to test.</summary>
     internal bool IsUnpaired { get; init; }
@@ -377,6 +379,7 @@ internal sealed partial record StudyComparison(Study Study, IReadOnlyList<Compar
             {
                 MeanIfSkewed = pairs.TypicalDifference is { } typical
                     ? SetEstimate.MeanIfFarFromMedian(typical, pairs.Sample!, margin) : null,
+                RelativeDifference = pairs.RelativeDifference,
                 IsWindowMetric = pairs.IsWindowMetric,
                 LeadAtWorst = family.LeadAtWorst(pairs),
                 Direction = verdict is VerdictKind.Undecided or VerdictKind.Equivalent

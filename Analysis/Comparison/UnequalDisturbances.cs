@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Comparison;
 
 /// <summary>Keeps a set from winning a comparison because its disturbance is longer. A longer disturbance may include
 /// more healthy time, which lowers its latency quantiles. So two such sets are compared by their worst two minutes
-/// instead.</summary>
+/// instead. Likewise, a longer run dilutes the same harm in a value that covers the whole run.</summary>
 internal static class UnequalDisturbances
 {
     /// <summary>The share by which two lengths may differ and count as equal. The same rollout varies by less between
@@ -21,7 +21,8 @@ internal static class UnequalDisturbances
 
     /// <summary>Whether two sets cannot be compared in a metric.</summary>
     public static bool AreIncomparable(MetricDefinition metric, SetSample set, SetSample other) =>
-        FindReplacement(metric) is not null && DifferInLength(set, other);
+        FindReplacement(metric) is not null ? DifferInLength(set, other)
+            : IsDilutedByLength(metric) && AreUnequal(TypicalLength(set), TypicalLength(other));
 
     public static bool DifferInLength(SetSample set, SetSample other) => DifferInLength(set.Disturbed, other.Disturbed);
 
@@ -33,6 +34,20 @@ internal static class UnequalDisturbances
         double tolerance = ownTime.Faults == other.Faults ? LengthTolerance : 0;
         return Math.Max(ownTime.Seconds, other.Seconds) > (1 + tolerance) * Math.Min(ownTime.Seconds, other.Seconds);
     }
+
+    /// <summary>Whether a metric is a percentile, a rate or a share of a whole run.</summary>
+    private static bool IsDilutedByLength(MetricDefinition metric) =>
+        !metric.IsWindowMetric && !metric.IsExtreme && !RunPeriods.IsMetricByPeriod(metric.Name)
+        && (metric.Percentile is not null || metric.Unit is "share" or "1/s" or "per 1000");
+
+    /// <summary>The median seconds of the runs that ended by themselves. A run with a halt is left out, as its length
+    /// is the harm itself.</summary>
+    private static double? TypicalLength(SetSample set) => Median.Compute([.. set.Runs
+        .Where(run => run.OwnEnd is not null && !RunStalls.HasHalt(run))
+        .Select(run => run.OwnEnd!.Value.TotalSeconds)], "s")?.Value;
+
+    private static bool AreUnequal(double? seconds, double? other) =>
+        seconds > (1 + LengthTolerance) * other || other > (1 + LengthTolerance) * seconds;
 }
 
 /// <summary>For how long a set's typical run has a temporary disturbance, and how many faults it has.</summary>

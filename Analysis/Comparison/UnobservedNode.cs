@@ -19,7 +19,7 @@ internal sealed record UnobservedNode(NodeSpec Spec, AwaitedNode Absence, Diverg
     /// <param name="window">In simulated time; null for a run without an upgrade.</param>
     public static UnobservedNode[] FindAll(Measurement run, RunSpec plan, SimTime end, DivergenceWindow? window)
     {
-        window = window?.ForRun(plan);
+        window = window?.ForRun(plan).ClosedBy(run);
         IEnumerable<AwaitedNode> absences = [.. HeldByFaults(plan, end), .. run.Health?.AwaitedNodes ?? []];
         return
         [

@@ -124,7 +124,7 @@ internal sealed record WindowedCase(
         // When a halt or the run's early end cut the observation short; null if nothing did.
         SimTime? observationCutAt = null;
         if (window.LastHeight is null || endedEarly)
-            observationCutAt = RunHalt.ObservationCutSince(timeline, windowClose) ?? (endedEarly ? windowClose : null);
+            observationCutAt = RunHalt.ObservationCutSince(run, windowClose) ?? (endedEarly ? windowClose : null);
         Func<string, SimTime> followedUntil = window.FollowedUntil(plan);
         HashSet<string> stuckNodes = [];
         DivergenceCase[] unfinished = [.. (unobserved ?? []).Select(node => node.Case).OfType<DivergenceCase>()];

@@ -33,7 +33,8 @@ internal sealed class ObservedState
             images[node] = run.Upgrade.Initial[node];
         Beacons = new KnownBeacons(run);
         Reference = new ReferenceExecution(specification, Sensitivity.DrawsOf(run));
-        Availability = new Availability(run.Nodes.Count) { HasPipeline = run.Pipeline is not null };
+        Availability = new Availability(run.Pipeline?.Sealing.RequiredExecutors ?? 1)
+        { HasPipeline = run.Pipeline is not null };
     }
 
     public RunSpec Run { get; }

@@ -102,11 +102,11 @@ internal sealed class StageProgress(StageProgress? finality = null)
 /// <summary>What an upgrade costs clients: the progress of each stage, and incorrect script answers.</summary>
 internal sealed class Availability
 {
-    private readonly Height[] executedHeights;
+    private readonly SealableHeight executed;
 
-    public Availability(int nodes)
+    public Availability(int requiredExecutors)
     {
-        executedHeights = new Height[nodes];
+        executed = new SealableHeight(requiredExecutors);
         Execution = new StageProgress(Finality);
         Sealing = new StageProgress(Finality);
     }
@@ -114,7 +114,7 @@ internal sealed class Availability
     /// <summary>Heights that any node has finalized.</summary>
     public StageProgress Finality { get; } = new();
 
-    /// <summary>Heights that two nodes have executed: a seal needs two receipts.</summary>
+    /// <summary>Heights that enough nodes have executed for a seal.</summary>
     public StageProgress Execution { get; }
 
     /// <summary>Heights whose seal any node has finalized.</summary>
@@ -138,20 +138,10 @@ internal sealed class Availability
 
     public void RecordExecution(int node, Height height, SimTime at)
     {
-        if (height <= executedHeights[node]) return;
-        executedHeights[node] = height;
-        (Height highest, Height secondHighest) = (default, default);
-        foreach (Height candidate in executedHeights)
-        {
-            if (candidate > highest) (highest, secondHighest) = (candidate, highest);
-            else if (candidate > secondHighest) secondHighest = candidate;
-        }
-
-        Execution.Reach(secondHighest, at);
+        if (executed.Advance(node, height)) Execution.Reach(executed.Value, at);
     }
 
-    /// <summary>Handles a spork: all execution nodes restart from one height.</summary>
-    public void OnSpork(Height firstExecuted) => Array.Fill(executedHeights, new Height(firstExecuted.Value - 1));
+    public void OnSpork(Height firstExecuted) => executed.OnSpork(firstExecuted);
 
     public void RecordScriptAnswer(Commitment? answer, Commitment? correctAnswer) =>
         IncorrectScripts += answer is not null && correctAnswer is not null && answer != correctAnswer ? 1 : 0;

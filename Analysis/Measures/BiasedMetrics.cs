@@ -13,6 +13,9 @@ internal sealed record BiasedMetrics(HashSet<string> Unmeasured, HashSet<string>
     /// <summary>The metrics for which 0 is exact, but a positive value is a lower bound.</summary>
     public HashSet<string> UnderstatedUnlessZero { get; init; } = [];
 
+    /// <summary>Whether the run has clients, and cannot tell how many of their calls were late or failed.</summary>
+    public bool HidesClients { get; init; }
+
     public bool Understates(string metric, double? value) =>
         Understated.Contains(metric) || (value > 0 && UnderstatedUnlessZero.Contains(metric));
 

@@ -69,6 +69,9 @@ internal enum NodeStallState : byte
 
     /// <summary>It exited on a block that commits an epoch without a setup phase.</summary>
     SawEarlyRecovery,
+
+    /// <summary>A consensus node would seal without the missing approvals, but is unavailable.</summary>
+    AbsentSealer,
 }
 
 /// <summary>A node's part in a disruption.</summary>
@@ -107,6 +110,13 @@ internal sealed record Disruption(StalledStage Stage, Outage During, ulong View,
 
     /// <summary>Whether a whole stage stops, so that clients wait for as long as the disruption lasts.</summary>
     public bool HasLength => IsStall || Stage is StalledStage.Collection;
+
+    /// <summary>The one cluster that it stops; null for any other disruption.</summary>
+    public int? Cluster => Stage is StalledStage.Collection && Obstacle.Cause
+        is StallCause.LostClusterQuorum or StallCause.UnavailableLeaders or StallCause.TimeoutBackOff
+        or StallCause.TimedOutViews or StallCause.LongViews
+            ? Obstacle.Index
+            : null;
 
     /// <summary>When the cause was first seen.</summary>
     public SimTime SeenAt { get; init; } = During.From;

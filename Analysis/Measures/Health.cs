@@ -21,12 +21,8 @@ internal sealed record Health
     /// </summary>
     public int UnverifiedSeals { get; init; }
 
-    /// <summary>Each stage's longest stalls that last a minute or more, or might in real time.</summary>
+    /// <summary>Every stall of over 10 s, and the shorter ones that may be longer in real time.</summary>
     public IReadOnlyList<Stall> Stalls { get; init; } = [];
-
-    /// <summary>The longest unplanned and the longest planned stall of execution that are too short for
-    /// <see cref="Stalls"/>. The short stalls of other stages are in <see cref="Measurement.Disruptions"/>.</summary>
-    public IReadOnlyList<Stall> ShortStalls { get; init; } = [];
 
     /// <summary>The stalls of sealing in which operators made a repair.</summary>
     public IReadOnlyList<Outage> Repairs { get; init; } = [];
@@ -48,7 +44,7 @@ internal sealed record Health
     /// </summary>
     public double? LateShare { get; init; }
 
-    /// <summary>The largest overload of each stage, the largest backlog first.</summary>
+    /// <summary>The largest overload of each stage. The stage that is furthest over its capacity is first.</summary>
     public IReadOnlyList<Overload> Overloads { get; init; } = [];
 
     /// <summary>The load and the sealing lag over time; null without load steps.</summary>
@@ -82,6 +78,9 @@ internal sealed record Health
 
     /// <summary>The nodes that stopped working for good while the network stayed live.</summary>
     public IReadOnlyList<string> StuckNodes { get; init; } = [];
+
+    /// <summary>Why each of them is stuck; empty if that is not stored.</summary>
+    public IReadOnlyList<StuckNode> StuckCauses { get; init; } = [];
 
     /// <summary>The other nodes that end far behind the chain, and do not close the gap.</summary>
     public IReadOnlyList<LaggingNode> LaggingNodes { get; init; } = [];
@@ -122,30 +121,6 @@ internal sealed record PoolDrops(long Submitted, long ByTransactionPools, long B
     public Blocker Cause => new(
         ByTransactionPools >= ByGuaranteePools ? StallCause.FullTransactionPool : StallCause.FullGuaranteePool,
         Height: 0, Nodes: []);
-}
-
-/// <summary>A period in which a stage made no progress.</summary>
-/// <param name="From">When it began; null if the record has only its length.</param>
-/// <param name="IsOpen">Whether it lasted to the end of the run.</param>
-internal sealed record Stall(StalledStage Stage, SimTime? From, SimDuration Length, bool IsOpen)
-{
-    /// <summary>Reports mention only stalls that are longer than this.</summary>
-    public static readonly SimDuration ShortestReported = SimDuration.FromSeconds(10);
-
-    /// <summary>The pause that the upgrade plan intends at this time; null for none.</summary>
-    public PauseBudget? Planned { get; init; }
-
-    public Outage? During => From is { } from ? new Outage(from, IsOpen ? null : from + Length) : null;
-
-    public bool Overlaps(Outage? other) => During is { } during && other is { } period && during.Overlaps(period);
-}
-
-/// <summary>The planned length of a pause.</summary>
-/// <param name="Wait">The part that is an operator's wait of this kind.</param>
-/// <param name="FixedPart">The part that time compression never shortens, such as state loading.</param>
-internal readonly record struct PauseBudget(WaitKind Kind, SimDuration Wait, SimDuration FixedPart)
-{
-    public SimDuration Length => Wait + FixedPart;
 }
 
 /// <summary>The waits that time compression shortens. Run records store the name.</summary>

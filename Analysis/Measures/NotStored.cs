@@ -63,6 +63,9 @@ public enum NotStored
 
     LatencyBudget,
 
+    /// <summary>The clients' longest time to seal, and their refused and lost transactions among the slow.</summary>
+    LongestWaits,
+
     /// <summary>How many nodes each DKG left without a key.</summary>
     KeylessNodes,
 
@@ -90,4 +93,10 @@ public enum NotStored
 
     /// <summary>The two minutes in which the most transactions were refused, lost or late, or scripts failed.</summary>
     BriefLosses,
+
+    /// <summary>Some stalls of under a minute, which may add up to a symptom.</summary>
+    ShortStalls,
+
+    /// <summary>Why nodes got stuck.</summary>
+    StuckCauses,
 }

@@ -212,6 +212,14 @@ internal sealed record RuleChange(
     string Image, ulong? Height, SimTime? AnnouncedAt, SimTime? SealedAt, SimTime? ActivatedAt);
 
 /// <summary>The stalls and degraded periods of finalization, execution or sealing.</summary>
-/// <param name="Stalls">The stalls.</param>
+/// <param name="Stalls">The gaps behind the metrics of downtime. Reports read <see cref="Health.Stalls"/>.</param>
 /// <param name="DegradedPeriods">The degraded periods: stalled, or still catching up.</param>
-internal sealed record StageTimeline(string Name, IReadOnlyList<Outage> Stalls, IReadOnlyList<Outage> DegradedPeriods);
+internal sealed record StageTimeline(string Name, IReadOnlyList<Outage> Stalls, IReadOnlyList<Outage> DegradedPeriods)
+{
+    public static StalledStage StageNamed(string name) => name switch
+    {
+        "finality" => StalledStage.Finalization,
+        "execution" => StalledStage.Execution,
+        _ => StalledStage.Sealing,
+    };
+}

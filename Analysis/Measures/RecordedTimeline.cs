@@ -22,7 +22,7 @@ internal sealed class RecordedTimeline
 
     public List<TimelineEvent> Events { get; } = [];
 
-    /// <summary>The texts of procedures' notes and of rejected calls. Their events hold an index into this list.
+    /// <summary>The texts of procedures' notes and of governance's calls. Their events hold an index into this list.
     /// </summary>
     public List<string> Texts { get; } = [];
 

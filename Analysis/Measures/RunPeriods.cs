@@ -72,6 +72,10 @@ internal sealed record RunPeriods(
     /// set it.</summary>
     public string? DisturbancePlanKey { get; init; }
 
+    /// <summary>Whether the run has no disturbance, but a fault that lasts throughout. It then has not recovered, and
+    /// has no recovery to measure. False unless the plan has set it.</summary>
+    public bool HasOnlyLastingFaults { get; init; }
+
     public bool IsDisturbed => Disturbances.Count > 0;
 
     public bool HasTemporaryDisturbance => Disturbances.Any(disturbance => disturbance.IsTemporary);
@@ -91,6 +95,7 @@ internal sealed record RunPeriods(
     public CensoredValue? Find(string metric, Measurement run)
     {
         if (run.Values.Count == 0 || run.Biased.Unmeasured.Contains(metric)) return null;
+        if (metric is RecoveryLength && HasOnlyLastingFaults) return null;
         string wholeRunMetric = metric.Split(Separator)[0];
         CensoredValue? undisturbed = metric is RecoveryLength ? 0 : run.Find(wholeRunMetric);
         // Time compression removes a whole-run value, but leaves its periods without operator actions.

@@ -49,7 +49,7 @@ internal enum StallCause : byte
     /// <summary>The views ran past the last committed epoch before an extension was finalized.</summary>
     NoCommittedEpoch,
 
-    /// <summary>The next epoch was not committed by its deadline.</summary>
+    /// <summary>The next epoch was not committed by its deadline, for no more specific cause.</summary>
     EpochFallback,
 
     /// <summary>An invalid epoch service event triggered epoch fallback mode.</summary>
@@ -160,4 +160,10 @@ internal enum StallCause : byte
 
     /// <summary>Execution nodes wait for a collection, of whose guarantors some are unavailable.</summary>
     UnavailableGuarantors,
+
+    /// <summary>The next epoch missed its commit deadline, as its DKG ended without an agreed key.</summary>
+    FailedDkg,
+
+    /// <summary>The next epoch missed its commit deadline with its key, as a cluster had too few root votes.</summary>
+    MissingRootQc,
 }

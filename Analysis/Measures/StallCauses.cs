@@ -102,6 +102,9 @@ internal static class StallCauses
             StallCause.LongViews => Residual("long views", "views were slow"),
             StallCause.RefusedChunk => new("a refused chunk", $"verifiers refused {chunk}",
                 CauseTrait.Accumulates | CauseTrait.BlocksSeal),
+            StallCause.UnavailableVerifiers when AnyNodeIs(NodeStallState.AbsentSealer) =>
+                new("unavailable verifiers and consensus nodes",
+                    $"the verifiers of {chunk} and the consensus nodes that require no approvals were unavailable"),
             StallCause.UnavailableVerifiers =>
                 new("unavailable verifiers", $"the verifiers of {chunk} were unavailable"),
             StallCause.DroppedApprovals => new("approvals dropped after a live change to 0",
@@ -143,6 +146,9 @@ internal static class StallCauses
             StallCause.NoCommittedEpoch => new("no committed epoch", "the views ran past the last committed epoch"),
             StallCause.EpochFallback =>
                 new("a missed commit deadline", Invariant($"epoch {blocker.Index} was not committed by its deadline")),
+            StallCause.FailedDkg => new("a failed DKG",
+                omitsDetails ? "the DKG failed" : Invariant($"the DKG for epoch {blocker.Index} failed")),
+            StallCause.MissingRootQc => new("a missing root QC", "a cluster of the next epoch got no root QC"),
             StallCause.InvalidEpochEvent => new("an invalid epoch event", $"{block} sealed an invalid epoch event"),
             StallCause.InvalidVersionBeacon => new("an invalid version beacon",
                 "an invalid version beacon failed the system transaction, which prepares the next epoch"),

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Measures;
 internal sealed class StepSeries(int capacity = ViewSeriesBuilder.DefaultCapacity)
 {
     /// <summary>A longer gap between two steps is a stall.</summary>
-    public const long StallMilliseconds = 10_000;
+    public const long StallMilliseconds = StallLimits.ToleranceMilliseconds;
 
     /// <summary>Finds no two steps equal, so that a search ends after the last step of a millisecond.</summary>
     private static readonly Comparer<Step> UpToOrAfter =

@@ -20,7 +20,7 @@ internal enum TimelineEventKind : byte
     // The notices of the same names. The event's Block holds the rollout's index.
     ProcedureReached, ProcedureNote, PausePlanned,
 
-    // A governance transaction that the version beacon contract reverts, or that nodes ignore.
+    // A governance transaction that a contract reverts, or that nodes ignore.
     CallRejected,
 
     // The first seal of a leader that requires no approvals.
@@ -35,4 +35,10 @@ internal enum TimelineEventKind : byte
     // A consensus node first lacks an epoch's random beacon key. The event's Value is the epoch, and its Block the
     // KeyLack.
     Keyless,
+
+    // A governance transaction is sent, and sealed. Both events' Value is the index of the text that names it.
+    CallSent, CallSealed,
+
+    // A transaction is refused for the old reference block that an access node has, as it trails the chain.
+    OldReference,
 }

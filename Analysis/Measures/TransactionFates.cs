@@ -46,7 +46,8 @@ internal readonly record struct LossWindow(double Share, Outage? During = null)
 /// <summary>The longest waits for a seal in a run, without refused and lost transactions.</summary>
 /// <param name="Seconds">The longest. A transaction that still waits counts until the run's end.</param>
 /// <param name="Overdue">The transactions that were still unsealed at the end, after over 30 s.</param>
-internal readonly record struct LongestWaits(double Seconds, long Overdue);
+/// <param name="IsOpen">Whether a client still waited at the end, after over 30 s.</param>
+internal readonly record struct LongestWaits(double Seconds, long Overdue, bool IsOpen);
 
 /// <summary>For one kind of latency, how many waits never end because their transactions were refused or
 /// lost.</summary>

@@ -25,10 +25,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
             .. FindPreparation(),
             .. FindShortages(StalledStage.Finalization, Role.Consensus,
                 weightOf: node => node.Weight, neededOf: totalWeight => 2 * totalWeight / 3 + 1),
-            .. FindShortages(StalledStage.Execution, Role.Execution, weightOf: _ => 1, neededOf: _ => 1),
-            // A seal needs two receipts.
-            .. FindShortages(StalledStage.Sealing, Role.Execution,
-                weightOf: _ => 1, neededOf: totalWeight => ulong.Min(2, totalWeight)),
+            .. FindShortages(StalledStage.Execution, Role.Execution, weightOf: _ => 1,
+                neededOf: nodes => ulong.Min((ulong)(spec.Pipeline?.Sealing.RequiredExecutors ?? 1), nodes)),
             .. FindShortages(StalledStage.Collection, Role.Access, weightOf: _ => 1, neededOf: _ => 1),
         ];
         // Each group is complete before it is added, as its filter reads the list.
@@ -50,7 +48,8 @@ internal sealed class BlockingWaits(RunSpec spec, OfflineNodes offline, SimTime 
                 other.Stage is StalledStage.Execution && other.During.Overlaps(clusterWait.During));
 
         bool HasShortageWait(Disruption disruption) => disruption.Obstacle.Cause.HasTrait(CauseTrait.LacksNodes)
-            && waits.Exists(wait => wait.Stage == disruption.Stage && wait.During.Overlaps(disruption.During));
+            && waits.Exists(wait => wait.During.Overlaps(disruption.During) && (wait.Stage == disruption.Stage
+                || (wait.Stage, disruption.Stage) is (StalledStage.Execution, StalledStage.Sealing)));
     }
 
     /// <summary>The wait for a planned spork's root, which holds up every stage.</summary>

@@ -39,7 +39,7 @@ internal sealed class CollectionWatch(int clusters, ulong maxReferenceAge)
     private Height finalizedHeight;
     private SimTime finalizedAt;
 
-    /// <summary>The outages, and the shorter waits that may be outages in real time.</summary>
+    /// <summary>The waits of 10 s or more.</summary>
     public IReadOnlyList<Stall> Stalls => stalls;
 
     /// <summary>The index of the guarantees' queue, which comes after one queue per cluster.</summary>
@@ -117,7 +117,8 @@ internal sealed class CollectionWatch(int clusters, ulong maxReferenceAge)
         // One transaction shows no outage: its access node may have lost it, at a load so low that no other follows.
         bool isOutageLength = until >= since + EndedOutages.Shortest;
         bool hasAnotherWaited = later + StallThreshold <= until;
-        if (!isOutageLength || hasAnotherWaited)
-            stalls.Add(new Stall(StalledStage.Collection, since, until - since, isOpen));
+        if (isOutageLength && !hasAnotherWaited) return;
+        stalls.Add(new Stall(StalledStage.Collection, since, until - since, isOpen)
+        { Cluster = queue == GuaranteeQueue ? null : queue });
     }
 }

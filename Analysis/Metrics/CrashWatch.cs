@@ -3,7 +3,7 @@ using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
 
-/// <summary>Counts each node's exits on an error, by cause.</summary>
+/// <summary>Counts each node's exits on an error by cause, and keeps the last one for a node that gets stuck.</summary>
 /// <remarks>Stops that the scenario orders and exits for a newer version do not count. Exits over conflicting seals or
 /// a full seal pool do not count in a run that halts or stalls, as answers report the halt or stall instead.</remarks>
 internal sealed class CrashWatch(RunSpec spec)
@@ -13,6 +13,22 @@ internal sealed class CrashWatch(RunSpec spec)
     private readonly CrashCause?[] pendingCauses = new CrashCause?[spec.Nodes.Count];
 
     private readonly SortedDictionary<(int Node, CrashCause? Cause), int> exitCounts = [];
+
+    /// <summary>Each node's last exit or refused start.</summary>
+    private readonly (SimTime At, StuckCause Cause)?[] lastFailures = new (SimTime, StuckCause)?[spec.Nodes.Count];
+
+    /// <summary>Why a node is stuck: its last failure since it stopped working.</summary>
+    public StuckNode Diagnose(string name, DivergenceLog? log)
+    {
+        var failure = lastFailures[Enumerable.Range(0, spec.Nodes.Count).First(node => spec.Nodes[node].Name == name)];
+        DivergenceCase? start = log?.Cases.FirstOrDefault(nodeCase => nodeCase.IsStuck && nodeCase.Node == name);
+        StuckCause cause = failure is null || failure.Value.At < start?.Idle?.From
+            ? StuckCause.NoProgress : failure.Value.Cause;
+        // A refused start opens no case.
+        if (cause is StuckCause.SchemaTooNew)
+            start = log?.NextStarts.FirstOrDefault(next => next.Node == name) ?? start;
+        return new StuckNode(name, cause, start?.Kind, start?.Image);
+    }
 
     /// <param name="hasStalls">Whether the run's health has a stall or a repair.</param>
     public IEnumerable<NodeCrashes> Summarize(Measurement run, bool hasStalls)
@@ -25,8 +41,9 @@ internal sealed class CrashWatch(RunSpec spec)
             .Select(exits => new NodeCrashes(spec.Nodes[exits.Key.Node].Name, exits.Key.Cause, exits.Sum()));
     }
 
-    public void On(int node, Notice notice)
+    public void On(int node, Notice notice, SimTime at)
     {
+        if (FindFailure(node, notice) is { } failure) lastFailures[node] = (at, failure);
         // Only a run with an upgrade reports why a process ends, but a node without a beacon key exits in any run.
         if (notice is Notice.BeaconKeyMissing) Count(node, CrashCause.NoBeaconKey);
         if (notice is Notice.Ending { Cause: StopCause.Failure } && pendingCauses[node] is not CrashCause.NoBeaconKey)
@@ -42,6 +59,18 @@ internal sealed class CrashWatch(RunSpec spec)
             _ => pendingCauses[node],
         };
     }
+
+    private StuckCause? FindFailure(int node, Notice notice) => notice switch
+    {
+        Notice.RefusedToStart => StuckCause.SchemaTooNew,
+        Notice.Ending { Cause: StopCause.Outdated } => StuckCause.Outdated,
+        Notice.Ending { Cause: StopCause.Failure } => ErrorOf(node),
+        // Without an upgrade, nothing restarts a node, so one that is stuck has exited at its last stop.
+        Notice.Stopped when spec.Upgrade is null => ErrorOf(node),
+        _ => null,
+    };
+
+    private StuckCause ErrorOf(int node) => (StuckCause)(pendingCauses[node] ?? CrashCause.OtherError);
 
     private void Count(int node, CrashCause? cause) =>
         exitCounts[(node, cause)] = exitCounts.GetValueOrDefault((node, cause)) + 1;

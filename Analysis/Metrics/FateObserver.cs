@@ -9,22 +9,25 @@ namespace FlowSim.Analysis.Metrics;
 /// <summary>Follows the nodes that a scenario singles out, for example by a restart or a late upgrade, until they have
 /// caught up. The outcome of each such event is a <see cref="NodeFate"/>.</summary>
 /// <remarks>Each event begins an <see cref="Episode"/> of its node. The node is back once it is online and waits for
-/// nothing else, and has caught up once it has worked within a few blocks of the highest finalized one. At the end of
-/// the run, each episode becomes a fate.</remarks>
-internal sealed class FateObserver : IMeter
+/// nothing else. It has caught up when <see cref="INodeStatus"/> says so, which counts once it has processed a block.
+/// At the end of the run, each episode becomes a fate.</remarks>
+internal sealed class FateObserver : IMeter, IStageProbe
 {
     public static readonly MetricDefinition CatchUpTime = new("catch-up-time", "s",
         "Longest time that a [node which the scenario singles out](../read-results.md#fates-of-nodes) took from its "
-        + "return, or its snapshot, to within five blocks of the finalized height. An execution node must have "
-        + "executed those blocks. It is a lower bound if such a node diverged, or had yet to catch up.",
+        + "return, or its snapshot, until it could do its role's work. It is a lower bound if such a node diverged, "
+        + "was still offline or cut off, or had yet to catch up.",
         Criterion.Relative(PreferredDirection.Lower, 0.1, MarginReasons.Chosen), CensoringPolicy.CountedIfOverdue, 1)
     { IsHiddenIfUnmeasured = true, Label = "time to catch up" };
 
     public static readonly MeterKind Kind = new([CatchUpTime], (spec, _) => new FateObserver(spec))
     {
         Needs = SingledOutNodes.AnyNode,
-        NeededFrequentNotices = [typeof(Notice.Finalized)],
+        NeededFrequentNotices = [typeof(Notice.Finalized), typeof(Notice.TimedOut)],
     };
+
+    /// <summary>The shortest time between two readings of all returned nodes' status.</summary>
+    private static readonly SimDuration PollInterval = SimDuration.FromMilliseconds(100);
 
     private readonly RunSpec spec;
     private readonly SingledOutNodes singledOut;
@@ -35,51 +38,59 @@ internal sealed class FateObserver : IMeter
     private readonly NodeWatch[] watches;
     private TimelineRecorder timeline = null!;
     private DivergenceObserver? divergence;
-    private long highestFinalized;
+    private INodeStatus status = null!;
+    private SimTime nextPollAt;
 
     private FateObserver(RunSpec spec)
     {
         (this.spec, singledOut) = (spec, new SingledOutNodes(spec));
         (plannedEvents, resumptions) = (new(singledOut.ListPlannedEvents()), new(singledOut.ListResumptions()));
-        watches =
-            [.. spec.Nodes.Select(node => new NodeWatch(spec.Pipeline is not null && node.Role is Role.Execution))];
+        watches = [.. spec.Nodes.Select(_ => new NodeWatch())];
     }
 
     /// <summary>Connects the run's other meters.</summary>
     public void Connect(TimelineRecorder recorder, DivergenceObserver? cases) => (timeline, divergence) =
         (recorder, cases);
 
+    public void Began(INodeStatus nodes) => status = nodes;
+
     public void On(in TraceEvent entry)
     {
         BeginDueEvents(entry.At);
-        NodeWatch watch = watches[entry.Node.Index];
+        int node = entry.Node.Index;
         switch (entry.Notice)
         {
-            case Notice.Finalized { Block.Height.Value: var height }:
-                watch.FinalizedHeight = (long)height;
-                highestFinalized = Math.Max(highestFinalized, watch.FinalizedHeight);
-                watch.CheckCaughtUp(highestFinalized, entry.At, hasWorked: !watch.IsExecutionNode);
+            case Notice.Finalized or Notice.Executed:
+                bool executes = spec.Pipeline is not null && spec.Nodes[node].Role is Role.Execution;
+                if (watches[node].CurrentEpisode is { BackAt: not null } episode)
+                    episode.HasWorked |= !executes || entry.Notice is Notice.Executed;
+                ReadStatus(node, entry.At);
                 break;
-            case Notice.Executed { Result.Height.Value: var height }:
-                watch.ExecutedHeight = (long)height;
-                watch.CheckCaughtUp(highestFinalized, entry.At, hasWorked: true);
+            case Notice.TimedOut or Notice.Approved: // They keep the readings going while the chain stalls.
                 break;
             default:
-                OnLifecycleNotice(entry.Node.Index, entry.Notice, entry.At);
-                break;
+                OnLifecycleNotice(node, entry.Notice, entry.At);
+                return;
         }
+
+        if (entry.At >= nextPollAt) ReadAllStatuses(entry.At);
     }
 
-    public void End(SimTime at) => BeginDueEvents(at);
+    public void End(SimTime at)
+    {
+        BeginDueEvents(at);
+        ReadAllStatuses(at);
+    }
 
     public void Report(MetricSheet sheet, SimTime end, RunResult? result)
     {
-        (int Node, NodeFate Fate)[] fates = [.. ListFates(end)];
-        if (fates.Max(entry => entry.Fate.CatchUp ?? end - entry.Fate.BackAt) is not { } longest) return;
-
-        // A node that has not caught up makes the time a lower bound, unless a fault still keeps it offline.
-        bool isLowerBound = fates.Any(entry => entry.Fate.CatchUp is null
-            && (entry.Fate.BackAt is not null || !singledOut.IsHeldOffline(entry.Node, end)));
+        NodeFate[] fates = [.. ListFates(end).Select(entry => entry.Fate)];
+        // Only the end of a cut begins an episode.
+        bool isAnyCutOff = Enumerable.Range(0, watches.Length)
+            .Any(node => singledOut.IsCutOff(node, end) && timeline.LagOf(node) >= TimelineRecorder.BehindBlocks);
+        if (fates is [] && !isAnyCutOff) return;
+        SimDuration longest = fates.Max(fate => fate.CatchUp ?? end - fate.BackAt) ?? SimDuration.Zero;
+        bool isLowerBound = isAnyCutOff || fates.Any(fate => fate.CatchUp is null);
         sheet.Put(CatchUpTime,
             new CensoredValue(longest.TotalSeconds, isLowerBound ? CensoringKind.AtLeast : CensoringKind.None));
     }
@@ -105,13 +116,26 @@ internal sealed class FateObserver : IMeter
         return [.. allFates];
     }
 
+    private void ReadAllStatuses(SimTime at)
+    {
+        nextPollAt = at + PollInterval;
+        for (int node = 0; node < watches.Length; node++) ReadStatus(node, at);
+    }
+
+    private void ReadStatus(int node, SimTime at)
+    {
+        if (watches[node].CurrentEpisode is not { BackAt: { } back } episode || back == at) return;
+        episode.ReadySince = status.HasCaughtUp(node) ? episode.ReadySince ?? at : null;
+        if (episode is { HasWorked: true, ReadySince: not null }) watches[node].EndEpisode(episode);
+    }
+
     private void BeginDueEvents(SimTime now)
     {
         while (plannedEvents.TryPeek(out var due) && due.At <= now)
         {
             (NodeWatch watch, bool isCutOff) = (watches[plannedEvents.Dequeue().Node], due.Kind is FateKind.CutOff);
             // A cut is due when it ends, and counts only if it left a running node far behind.
-            if (isCutOff && (!watch.IsUp || highestFinalized - watch.Height < TimelineRecorder.BehindBlocks)) continue;
+            if (isCutOff && (!watch.IsUp || timeline.LagOf(due.Node) < TimelineRecorder.BehindBlocks)) continue;
 
             // A node that restarts while it is cut off is back only when the cut ends.
             bool returnedDuringCut =
@@ -137,9 +161,10 @@ internal sealed class FateObserver : IMeter
                 break;
             case Notice.Stopped:
                 watch.IsUp = false;
+                watch.CurrentEpisode?.OnStopped();
                 break;
-            case Notice.Bootstrapped { Head.Height.Value: var head }:
-                (watch.FinalizedHeight, watch.ExecutedHeight, watch.AwaitsSnapshot) = ((long)head, (long)head, false);
+            case Notice.Bootstrapped:
+                watch.AwaitsSnapshot = false;
                 RecordReturn(node, at);
                 break;
             case Notice.OperatorReturned:
@@ -159,7 +184,7 @@ internal sealed class FateObserver : IMeter
     {
         if (watches[node]
             is { IsUp: true, AwaitsOperator: false, AwaitsSnapshot: false, CurrentEpisode: { BackAt: null } episode }
-            && !singledOut.IsHeldOffline(node, at)) episode.BackAt = at;
+            && !singledOut.IsHeldOffline(node, at)) episode.Return(at);
     }
 
     private IEnumerable<(int Node, NodeFate Fate)> ListFates(SimTime end)
@@ -167,14 +192,14 @@ internal sealed class FateObserver : IMeter
         ILookup<string, NodeDivergence> diverged = (divergence?.Log.Cases ?? [])
             .Where(nodeCase => nodeCase.Divergence is not null)
             .ToLookup(nodeCase => nodeCase.Node, nodeCase => nodeCase.Divergence!);
-        (int Node, NodeFate Fate)[] allFates =
+        (int Node, NodeFate Fate, SimTime? StartedAt)[] allFates =
         [
             .. from node in Enumerable.Range(0, watches.Length)
                let divergences = diverged[spec.Nodes[node].Name]
                from episode in watches[node].Episodes
                let fate = DetermineFate(node, episode, divergences, end)
                where fate is not null
-               select (node, fate),
+               select (node, fate, episode.BackAt ?? episode.FirstFailedStart),
         ];
 
         // With random outages, some node is always catching up when a run ends. So an unfinished random event is listed
@@ -182,7 +207,7 @@ internal sealed class FateObserver : IMeter
         SimDuration usualCatchUp =
             allFates.Select(entry => entry.Fate.CatchUp).Append(LagWatch.TrendPeriod).Max()!.Value;
         return allFates.Where(entry => !entry.Fate.IsRandom || !IsUnfinished(entry.Fate.Ending)
-            || end - entry.Fate.BackAt > usualCatchUp);
+            || end - entry.StartedAt > usualCatchUp).Select(entry => (entry.Node, entry.Fate));
 
         static bool IsUnfinished(FateEnding ending) => ending is >= FateEnding.Pending and <= FateEnding.Behind;
     }
@@ -214,8 +239,7 @@ internal sealed class FateObserver : IMeter
         if (!watch.IsUp || singledOut.IsHeldOffline(node, end)) return fate with { Ending = FateEnding.Offline };
         if (watch.AwaitsOperator || watch.AwaitsSnapshot) return fate with { Ending = FateEnding.Pending };
         if (episode.BackAt is null) return null;
-        bool isBehind = episode.WasBehind || highestFinalized - watch.Height > TimelineRecorder.CaughtUpBlocks;
-        return fate with { Ending = isBehind ? FateEnding.Behind : FateEnding.Idle };
+        return fate with { Ending = status.HasCaughtUp(node) ? FateEnding.Idle : FateEnding.Behind };
     }
 
     /// <summary>The fate of a node that left or is planned to leave; null for any other. One that left outside a
@@ -236,32 +260,40 @@ internal sealed class FateObserver : IMeter
     {
         public FateKind Kind { get; set; }
 
-        public SimTime? BackAt { get; set; }
+        public SimTime? BackAt { get; private set; }
+
+        /// <summary>The node's first start that stopped before it had worked.</summary>
+        public SimTime? FirstFailedStart { get; private set; }
+
+        /// <summary>Since when every reading has found the node caught up; null if the last one did not.</summary>
+        public SimTime? ReadySince { get; set; }
 
         public SimTime? CaughtUpAt { get; set; }
 
         /// <summary>When the node's next episode begins.</summary>
         public SimTime NextFrom { get; set; } = SimTime.Never;
 
-        /// <summary>Whether it has processed a block since its return. Until then, its heights may be stale.</summary>
+        /// <summary>Whether it has processed a block since its return.</summary>
         public bool HasWorked { get; set; }
 
-        public bool WasBehind { get; set; }
+        public void Return(SimTime at) => BackAt = ReadySince = at;
+
+        public void ForgetReturn() => (BackAt, ReadySince, HasWorked) = (null, null, false);
+
+        /// <summary>A start that exits before it has worked is no return.</summary>
+        public void OnStopped()
+        {
+            if (HasWorked) return;
+            FirstFailedStart ??= BackAt;
+            ForgetReturn();
+        }
 
         public bool Overlaps(NodeDivergence divergence) =>
             divergence.At < NextFrom && (divergence.RepairedAt is null || divergence.RepairedAt > From);
     }
 
-    private sealed class NodeWatch(bool isExecutionNode)
+    private sealed class NodeWatch
     {
-        public bool IsExecutionNode => isExecutionNode;
-
-        public long FinalizedHeight { get; set; }
-
-        public long ExecutedHeight { get; set; }
-
-        public long Height => isExecutionNode ? Math.Min(FinalizedHeight, ExecutedHeight) : FinalizedHeight;
-
         public bool IsUp { get; set; }
 
         public bool AwaitsOperator { get; set; }
@@ -285,21 +317,12 @@ internal sealed class FateObserver : IMeter
                 Episodes.Add(CurrentEpisode = new Episode(at, isRandom));
             }
 
-            // A late node may exit several times on its way, and the first return counts.
-            if (kind is not FateKind.Late) (CurrentEpisode.BackAt, CurrentEpisode.HasWorked) = (null, false);
+            // A late node may exit several times on its way, and the first return in which it worked counts.
+            if (kind is not FateKind.Late) CurrentEpisode.ForgetReturn();
             if (kind > CurrentEpisode.Kind) CurrentEpisode.Kind = kind;
         }
 
-        public void CheckCaughtUp(long highestFinalized, SimTime at, bool hasWorked)
-        {
-            if (CurrentEpisode is not { BackAt: { } back } episode) return;
-            bool isBehind = highestFinalized - Height > TimelineRecorder.CaughtUpBlocks;
-            episode.HasWorked |= hasWorked;
-            episode.WasBehind |= isBehind;
-            if (isBehind || !episode.HasWorked) return;
-
-            // A node that was never behind counts as caught up on its return: it only waited for the next block.
-            (episode.CaughtUpAt, CurrentEpisode) = (episode.WasBehind ? at : back, null);
-        }
+        /// <summary>Ends the episode. A node that was ready before it worked only waited for the next block.</summary>
+        public void EndEpisode(Episode episode) => (episode.CaughtUpAt, CurrentEpisode) = (episode.ReadySince, null);
     }
 }

@@ -22,11 +22,12 @@ internal sealed class HealthObserver : IMeter
         NeededFrequentNotices = [typeof(Notice.Finalized)],
     };
 
-    private const int MaxStallsPerStage = CauseObserver.MaxOutages;
+    private const int MaxWaitsPerStage = 16;
 
     private readonly RunSpec spec;
     private readonly List<Stall> stalls = [];
     private readonly StageTracker finalization, execution, sealing;
+    private readonly SealableHeight sealable;
     private readonly OfflineNodes offline;
     private readonly PlannedPauses pauses;
     private readonly ScriptFailures scripts;
@@ -35,15 +36,15 @@ internal sealed class HealthObserver : IMeter
     private readonly CrashWatch crashes;
     private ScheduleWatch schedule = null!;
     private PipelineObserver? pipeline;
+    private Height finalizedHeight, sealedHeight;
 
     private HealthObserver(RunSpec spec)
     {
         this.spec = spec;
-        // With an upgrade, shorter stalls count too: one that waits for an operator may last a minute in real time.
-        SimDuration shortestStall = spec.Upgrade is null ? EndedOutages.Shortest : StallTracker.Onset;
-        finalization = new StageTracker(StalledStage.Finalization, shortestStall, stalls);
-        execution = new StageTracker(StalledStage.Execution, StallTracker.Onset, stalls);
-        sealing = new StageTracker(StalledStage.Sealing, shortestStall, stalls);
+        finalization = new StageTracker(StalledStage.Finalization, stalls);
+        execution = new StageTracker(StalledStage.Execution, stalls);
+        sealing = new StageTracker(StalledStage.Sealing, stalls);
+        sealable = new SealableHeight(spec);
         offline = new OfflineNodes(spec);
         pauses = new PlannedPauses(spec, offline);
         scripts = new ScriptFailures(pauses);
@@ -71,10 +72,10 @@ internal sealed class HealthObserver : IMeter
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
-                if (block.Height > finalization.Height) OnFinalized(entry.Node.Index, block, entry.At);
+                if (block.Height > finalizedHeight) OnFinalized(entry.Node.Index, block, entry.At);
                 break;
             case Notice.Executed executed:
-                execution.Advance(executed.Result.Height, entry.At);
+                if (sealable.Advance(entry.Node.Index, executed.Result.Height)) execution.Advance(entry.At);
                 offline.On(entry.Node.Index, executed, entry.At);
                 Backlogs?.OnExecuted(entry.Node.Index, executed.Result.Height, entry.At);
                 break;
@@ -90,9 +91,9 @@ internal sealed class HealthObserver : IMeter
             case Notice.Published: // Frequent, and of no use to the watches below.
                 break;
             default:
-                if (entry.Notice is Notice.Sporked spork) execution.Height = new Height(spork.FirstExecuted.Value - 1);
+                if (entry.Notice is Notice.Sporked spork) sealable.OnSpork(spork.FirstExecuted);
                 offline.On(entry.Node.Index, entry.Notice, entry.At);
-                crashes.On(entry.Node.Index, entry.Notice);
+                crashes.On(entry.Node.Index, entry.Notice, entry.At);
                 pauses.On(entry.Node.Index, entry.Notice, entry.At);
                 scripts.On(entry.Node.Index, entry.Notice, entry.At);
                 break;
@@ -104,6 +105,12 @@ internal sealed class HealthObserver : IMeter
         if (Requirement.ScriptsOrUpgrade.IsMet(spec)) sheet.Put(DivergenceMetrics.ScriptsRefused, scripts.Refused);
     }
 
+    /// <summary>When the last seal was finalized, if sealing is halted at the end of the run; otherwise null.</summary>
+    public SimTime? UnsealedSince(SimTime end) =>
+        pipeline is not null && HaltWatch.IsSealingHalted(sealing.LastProgressAt, finalization.LastProgressAt, end)
+            ? sealing.LastProgressAt
+            : null;
+
     /// <summary>Adds the health to the finished run's other measurements.</summary>
     /// <param name="meters">All meters of the run.</param>
     public Measurement WithHealth(Measurement run, SimTime end, RunResult? result, IReadOnlyList<IMeter> meters)
@@ -111,7 +118,9 @@ internal sealed class HealthObserver : IMeter
         Stall[] allStalls = [.. ListStalls(end).Select(stall => stall with { Planned = pauses.Find(stall) })];
         OperatorWait[] waits =
             spec.Upgrade is null ? [] : [.. new BlockingWaits(spec, offline, end).FindAll(run.Disruptions!, allStalls)];
-        Stall[] storedStalls = SelectStallsToStore(allStalls, waits);
+        Stall[] storedStalls = Array.FindAll(allStalls, stall => IsStall(stall, waits, run.Disruptions!));
+        Stall[] longStalls = Array.FindAll(storedStalls,
+            stall => stall.Length >= EndedOutages.Shortest || AwaitsOperator(stall, waits));
         Outage[] repairs =
         [
             .. meters.OfType<RecoveryObserver>().SelectMany(runbook => runbook.RepairedStalls(end)),
@@ -125,7 +134,6 @@ internal sealed class HealthObserver : IMeter
         PipelineObserver? clients = Requirement.Transactions.IsMet(spec) ? pipeline : null;
         return run with
         {
-            Outages = EndedOutages.Of(finalization.LongestGap, LongestOwnSealingStall(allStalls)),
             Health = indicators with
             {
                 End = end,
@@ -133,25 +141,23 @@ internal sealed class HealthObserver : IMeter
                     ? (int)(run[PipelineMetrics.EmergencySeals.Name] ?? 0)
                     : indicators.UnverifiedSeals,
                 Stalls = storedStalls,
-                // The longest planned one, and the longest unplanned one.
-                ShortStalls = [.. allStalls.Except(storedStalls).Where(IsShortStallOfExecution)
-                    .OrderByDescending(stall => stall.Length).DistinctBy(stall => stall.Planned is null)],
                 Repairs = repairs,
                 RealTimeBlocks = RealTimeBlocks.Of(run, spec),
                 OperatorWaits = [.. SelectWaitsToStore(waits, storedStalls, run.Disruptions!)],
                 UnsealedShare = clients?.Harm.HarmedShare,
                 LateShare = clients?.Harm.LateShare,
-                Overloads = Overloads.Find(Backlogs?.End() ?? [], run, storedStalls, end),
+                Overloads = Overloads.Find(Backlogs?.End() ?? [], run, longStalls, end),
                 Load = meters.OfType<LoadObserver>().SingleOrDefault()?.Timeline(end, losses!.TakenByAccessNodes),
                 PoolDrops = losses?.Fates().PoolDrops(),
                 Fates = clients is null ? null : CollectFates(losses!, clients.Transactions, periods),
                 LongestWaits = clients?.Harm.FindLongestWait(),
                 WorstTransactionLoss = clients?.Harm.FindWorstWindow(end),
                 WorstScriptLoss = scripts.FindWorst(end),
-                Crashes = [.. crashes.Summarize(run, hasStalls: storedStalls.Length + repairs.Length > 0)],
+                Crashes = [.. crashes.Summarize(run, hasStalls: longStalls.Length + repairs.Length > 0)],
                 Keyless = meters.OfType<CauseObserver>().Single().BeaconKeys.WorstKeyless,
                 NodeFates = meters.OfType<FateObserver>().SingleOrDefault()?.Conclude(end, stuck) ?? [],
                 StuckNodes = stuck,
+                StuckCauses = [.. stuck.Select(node => crashes.Diagnose(node, run.Divergence))],
                 LaggingNodes = [.. lags.FindLagging(end).ExceptBy(stuck, node => node.Name)],
                 HeldRollouts = [.. periods.Holds.Find(node => lags.FallsBehind(node, end))],
                 ScheduleError = schedule.Gap?.Share,
@@ -163,14 +169,21 @@ internal sealed class HealthObserver : IMeter
         };
     }
 
-    /// <summary>Of the stalls that are long or that an operator's wait blocked, each stage's longest. One that lasts to
-    /// the end comes first.</summary>
-    private static Stall[] SelectStallsToStore(Stall[] allStalls, OperatorWait[] waits) =>
-        [.. allStalls.Where(stall => stall.Length >= EndedOutages.Shortest
-                || waits.Any(wait => wait.Effect is not WaitEffect.BacksOff && Affects(wait, stall)))
-            .GroupBy(stall => stall.Stage)
-            .SelectMany(stage => stage.OrderByDescending(stall => (stall.IsOpen, stall.Length))
-                .Take(MaxStallsPerStage))];
+    /// <summary>Whether a gap in a stage's progress is a stall.</summary>
+    private static bool IsStall(Stall gap, OperatorWait[] waits, IReadOnlyList<Disruption> disruptions)
+    {
+        // An operator's wait may last a minute in real time.
+        if (gap.Length >= EndedOutages.Shortest || AwaitsOperator(gap, waits)) return true;
+        if (gap.Length <= Stall.ShortestReported) return false;
+        // The pipeline fills at the start, and a transaction may wait only because its access node lost it.
+        bool needsCause = gap.Stage is StalledStage.Collection
+            || (gap.Stage is not StalledStage.Finalization && gap.From == SimTime.Zero && gap.Length < Stall.Aftermath);
+        return !needsCause || disruptions.Any(disruption => gap.Overlaps(disruption.During)
+            && (gap.Stage is StalledStage.Collection ? disruption.Stage == gap.Stage : disruption.IsStall));
+    }
+
+    private static bool AwaitsOperator(Stall stall, OperatorWait[] waits) =>
+        waits.Any(wait => wait.Effect is not WaitEffect.BacksOff && Affects(wait, stall));
 
     private static TransactionFates CollectFates(
         LossMetrics losses, TransactionTimes clients, PeriodObserver periods) =>
@@ -179,11 +192,6 @@ internal sealed class HealthObserver : IMeter
             EndlessLatencies =
                 [.. clients.Endless.Concat(periods.EndlessLatencies).Where(latency => latency.Waits.Share > 0)],
         };
-
-    /// <summary>Whether an execution stall is long enough to report. The wait for the first block is no
-    /// stall.</summary>
-    private static bool IsShortStallOfExecution(Stall stall) =>
-        stall.Stage is StalledStage.Execution && stall.From > SimTime.Zero && stall.Length > Stall.ShortestReported;
 
     private static bool Affects(OperatorWait wait, Stall stall) => wait.Affects(stall.Stage, stall.During!.Value);
 
@@ -194,7 +202,7 @@ internal sealed class HealthObserver : IMeter
     {
         IEnumerable<OperatorWait> longest = waits.Where(HasEffect).GroupBy(wait => (wait.Stage, wait.Effect))
             .SelectMany(sameEffect => sameEffect.OrderByDescending(wait => wait.Until - wait.From)
-                .Take(MaxStallsPerStage));
+                .Take(MaxWaitsPerStage));
         IEnumerable<OperatorWait> backOffs =
             waits.Where(wait => wait.Effect is WaitEffect.BacksOff).DistinctBy(wait => wait.Kind);
         return longest.Union(backOffs).OrderBy(wait => wait.From);
@@ -202,27 +210,6 @@ internal sealed class HealthObserver : IMeter
         bool HasEffect(OperatorWait wait) => stalls.Any(stall => Affects(wait, stall))
             || disruptions.Any(disruption =>
                 disruption.Stage is not StalledStage.Epochs && wait.Affects(disruption.Stage, disruption.During));
-    }
-
-    /// <summary>The longest ended stall of sealing that finalization stalls and planned pauses do not explain.
-    /// </summary>
-    private SimDuration LongestOwnSealingStall(Stall[] allStalls)
-    {
-        bool hasDrainOrProcedure =
-            spec.Upgrade is { } upgrade && (upgrade.Drain is not null || upgrade.Procedures.Any());
-        return allStalls.Where(stall => stall is { Stage: StalledStage.Sealing, IsOpen: false })
-            .Where(stall => UnexplainedPart(stall) >= EndedOutages.Shortest)
-            .Select(stall => stall.Length).DefaultIfEmpty().Max();
-
-        SimDuration UnexplainedPart(Stall stall)
-        {
-            long finalizationStalls = allStalls
-                .Where(other => other.Stage is StalledStage.Finalization && other.Length >= EndedOutages.Shortest
-                    && other.Overlaps(stall.During))
-                .Sum(other => other.Length.Nanoseconds);
-            SimDuration planned = hasDrainOrProcedure ? stall.Planned?.Length ?? SimDuration.Zero : SimDuration.Zero;
-            return stall.Length - new SimDuration(finalizationStalls) - planned;
-        }
     }
 
     private IEnumerable<Stall> ListStalls(SimTime end)
@@ -235,34 +222,29 @@ internal sealed class HealthObserver : IMeter
     private void OnFinalized(int node, Block block, SimTime at)
     {
         if (spec.Nodes[node].Role is not Role.Consensus) return;
-        finalization.Advance(block.Height, at);
+        finalizedHeight = block.Height;
+        finalization.Advance(at);
         if (pipeline is not null && block.Payload is Payload.Main payload)
         {
-            sealing.Advance(payload.LastSeal.Height, at);
+            if (payload.LastSeal.Height > sealedHeight) sealing.Advance(at);
+            sealedHeight = payload.LastSeal.Height;
             Backlogs!.OnFinalized(block.Height, payload, at);
         }
 
         lags.Sample(at);
     }
 
-    /// <summary>Tracks the highest height that any node has reached in one stage, and adds the stage's stalls to a
-    /// list.</summary>
-    private sealed class StageTracker(StalledStage stage, SimDuration shortestStall, List<Stall> stalls)
+    /// <summary>Adds the gaps in one stage's progress to a list.</summary>
+    private sealed class StageTracker(StalledStage stage, List<Stall> stalls)
     {
-        public Height Height { get; set; }
-
         /// <summary>The time of the last progress.</summary>
         public SimTime LastProgressAt { get; private set; }
 
-        /// <summary>The longest time between two heights.</summary>
-        public SimDuration LongestGap { get; private set; }
-
-        public void Advance(Height height, SimTime at)
+        public void Advance(SimTime at)
         {
-            if (height <= Height) return;
             SimDuration gap = at - LastProgressAt;
-            if (gap >= shortestStall) stalls.Add(new Stall(stage, LastProgressAt, gap, IsOpen: false));
-            (Height, LastProgressAt, LongestGap) = (height, at, SimDuration.Max(LongestGap, gap));
+            if (gap >= StallTracker.Onset) stalls.Add(new Stall(stage, LastProgressAt, gap, IsOpen: false));
+            LastProgressAt = at;
         }
 
         public Stall? OpenAt(SimTime end) =>

@@ -1,4 +1,5 @@
 using FlowSim.Access;
+using FlowSim.Analysis.Causes;
 using FlowSim.Analysis.Measures;
 using FlowSim.Clusters;
 using FlowSim.Specs;
@@ -31,14 +32,15 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     private readonly Dictionary<ClusterId, ProposedCopies> copiesInClusterBlocks = [];
     private TransactionAccount account = null!;
     private LoadObserver? load;
-    private Height finalizedHeight;
+    private TimelineRecorder timeline = null!;
+    private Height finalizedHeight, sealedHeight;
 
     public LossMetrics Counts { get; private set; } = null!;
 
     /// <summary>Connects the transactions' records, and the load observer, which is null without load steps.</summary>
-    public void Connect(TransactionAccount records, LoadObserver? loadObserver)
+    public void Connect(TransactionAccount records, LoadObserver? loadObserver, TimelineRecorder recorder)
     {
-        (account, load, Counts) = (records, loadObserver, new LossMetrics(records));
+        (account, load, timeline, Counts) = (records, loadObserver, recorder, new LossMetrics(records));
         account.Closed += Counts.CountClosed;
         account.Closed += (record, _) => Forget(record.Copies);
     }
@@ -86,7 +88,9 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
         {
             case Notice.Finalized { Block: var block }:
                 bool isConsensusNode = guaranteePools.Contains(entry.Node);
-                if (block.Height > finalizedHeight && isConsensusNode) OnFinalized(block);
+                if (block.Height <= finalizedHeight || !isConsensusNode) break;
+                sealedHeight = (block.Payload as Payload.Main)?.LastSeal.Height ?? sealedHeight;
+                OnFinalized(block);
                 break;
             case Notice.Pledged { Guarantee: var guarantee }:
                 if (CopiesOf(guarantee) is null) OnFirstGuarantee(guarantee.Collection, entry.At);
@@ -96,7 +100,7 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
                     copiesInBlocks.Hold(CopiesOf(included), height);
                 break;
             case Notice.StatusChanged { Status: TransactionStatus.Refused, TransactionId: var id }:
-                if (account.Find(id) is { Transaction: { } refused } record) record.Refusal = WhyRefused(refused);
+                if (account.Find(id) is { Transaction: { } refused } record) OnRefused(record, refused, entry);
                 break;
             case Notice.Started:
                 guaranteePools.Start(entry.Node);
@@ -116,6 +120,14 @@ internal sealed class LossObserver(RunSpec spec, PipelineSpec pipeline) : IMeter
     }
 
     private CopyLoss LossNow(LossReason reason, SimTime at) => new(reason, at, finalizedHeight.Value);
+
+    private void OnRefused(TransactionRecord record, Transaction transaction, in TraceEvent entry)
+    {
+        record.Refusal = WhyRefused(transaction);
+        // If the network's last seal is too old as well, the access node's lag makes no difference.
+        if (record.Refusal is LossReason.OldReference && sealedHeight.Value + maxReferenceAge > finalizedHeight.Value)
+            timeline.RecordOldReference(entry.Node.Index, entry.At);
+    }
 
     private LossReason WhyRefused(Transaction transaction)
     {

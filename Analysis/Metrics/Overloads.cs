@@ -13,7 +13,7 @@ internal static class Overloads
     /// <summary>The time in which held-up work reaches the last stage.</summary>
     private static readonly SimDuration PipelineTransit = SimDuration.FromSeconds(15);
 
-    /// <summary>The largest overload of each stage, the largest backlog first.</summary>
+    /// <summary>The largest overload of each stage. The stage that is furthest over its capacity is first.</summary>
     /// <param name="measuredStalls">The run's long stalls, with or without a known cause.</param>
     public static Overload[] Find(BacklogGrowth[] backlogs, Measurement run, Stall[] measuredStalls, SimTime end)
     {
@@ -38,10 +38,15 @@ internal static class Overloads
         if (large is [])
             large = [.. throttled.Where(growth => PrecedesStalls(growth) && IsLarge(growth, run, holdUps: []))];
         return [.. large.Select(growth => growth.Overload).OrderByDescending(overload => overload.BacklogSeconds)
-            .DistinctBy(overload => overload.Stage)];
+            .DistinctBy(overload => overload.Stage).OrderByDescending(overload => overload.LoadFactor)];
 
         IEnumerable<HoldUp> AllHoldUpsOf(Overload overload) =>
-            HoldUpsOf(overload.Stage).Concat(FindUpstreamBacklogs(overload, unthrottled));
+            HoldUpsOf(overload.Stage).Concat(FindUpstreamBacklogs(overload, unthrottled)).Concat(Throttles(overload));
+
+        // The throttle holds work up like any stall of collection, but cannot explain a backlog that preceded it.
+        IEnumerable<HoldUp> Throttles(Overload later) => Outage.Union(throttling)
+            .Where(period => period.From <= later.During.From)
+            .Select(period => new HoldUp(period, (period.Until ?? end) - period.From));
 
         bool PrecedesStalls(BacklogGrowth growth) => stalls.All(stall => growth.LargeAt < stall.During.From);
 

@@ -26,8 +26,8 @@ internal static class PeriodMetrics
 
     public static readonly MetricDefinition RecoveryLength = new(RunPeriods.RecoveryLength, "s",
         "Time from the end of the last [disturbance](../statistics.md#periods) until the backlog has cleared, the "
-        + "controllers agree, and the schedule has recovered. It is 0 without a disturbance, and censored if the run "
-        + "drifts or does not settle.",
+        + "controllers agree, and the schedule has recovered. It is censored if the run drifts or does not settle. "
+        + "Without a disturbance it is 0, or not measured if a fault lasts for the whole run.",
         Recovery.Time.Criterion, CensoringPolicy.UpToTheEnd, 0)
     { IsHiddenIfUnmeasured = true, Label = "length of the recovery" };
 

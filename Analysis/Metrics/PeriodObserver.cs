@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
+using FlowSim.Oracles;
 using FlowSim.Specs;
 
 namespace FlowSim.Analysis.Metrics;
@@ -15,7 +16,7 @@ internal sealed class PeriodObserver : IMeter
     { NeededFrequentNotices = [typeof(Notice.Finalized)] };
 
     private readonly RunSpec spec;
-    private readonly ulong firstViewAfterWarmup;
+    private readonly WarmUp warmUp;
     private readonly Disturbance[] plannedDisturbances;
     private readonly List<Disturbance> activations = [];
     private readonly UpgradeDisturbances? upgrade;
@@ -41,7 +42,8 @@ internal sealed class PeriodObserver : IMeter
         upgrade = spec.Upgrade is null ? null : new UpgradeDisturbances(spec, spec.Upgrade, MarkBoundary);
         parameters = new ParameterChanges(spec);
         arrivals = new ArrivalObserver(spec, log);
-        firstViewAfterWarmup = arrivals.FirstView + warmupViews;
+        warmUp = new WarmUp(new ObservedCommittee(new NodeDirectory(spec), warmupViews));
+        log.WarmUpEnd = warmUp.End;
     }
 
     /// <summary>Each period's waits of refused and lost transactions, once <see cref="Periods"/> has divided the
@@ -73,8 +75,9 @@ internal sealed class PeriodObserver : IMeter
             case Notice.Finalized { Block.View: var view }:
                 if (view > newestFinal && spec.Nodes[node].IsParticipant) OnFinalized(view, in entry);
                 break;
-            case Notice.Built { Block.View.Value: var view } when spec.Nodes[node].IsParticipant:
-                if (view >= firstViewAfterWarmup) log.WarmUpEnd = SimTime.Min(log.WarmUpEnd, entry.At);
+            case Notice.Built { Block: var block } when spec.Nodes[node].IsParticipant:
+                warmUp.OnBuilt(block, entry.At);
+                log.WarmUpEnd = warmUp.End;
                 arrivals.On(in entry);
                 break;
             case Notice.Executed:

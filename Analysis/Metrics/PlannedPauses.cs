@@ -6,9 +6,9 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Records when an upgrade pauses the network as planned, and how long that may take: at an HCU's height, in a
 /// spork, and where a user's procedure declares it.</summary>
-/// <remarks>A pause's budget is the time that it may take. It allows for the 90th percentile of each delay, as
-/// operators do, but not for an absent operator. In a drain, execution nodes wait at the HCU's height while the
-/// verification nodes upgrade.</remarks>
+/// <remarks>A stage's budget lasts until the nodes that it needs are due back. It allows for the 90th percentile of
+/// each delay, as operators do, but not for a late operator. In a drain, execution nodes wait at the HCU's height while
+/// the verification nodes upgrade.</remarks>
 internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
 {
     private readonly List<Pause> pauses = [];
@@ -33,29 +33,33 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
                 RecordStopAtBoundary(node, drain.Boundary, at);
                 break;
             case Notice.PausePlanned declared:
-                // It goes first, so that it takes precedence when a stall falls within several pauses.
-                pauses.Insert(0, new Pause(at, Boundary: null, declared.Role, declared.Length) { IsDeclared = true });
+                pauses.Add(new Pause(at, Boundary: null, declared.Role, declared.Length) { IsDeclared = true });
                 break;
             case Notice.Sporked when spec.Upgrade!.Strategy.Spork is { } spork && spork.At == at:
-                pauses.Add(new Pause(at, Boundary: null, Role.Execution, spork.Preparation));
+                pauses.AddRange(spec.Nodes.Select(member => member.Role).Distinct()
+                    .Select(role => new Pause(at, Boundary: null, role, spork.Preparation)));
                 break;
         }
     }
 
-    /// <summary>The budget of the pause that a stall belongs to; null for none.</summary>
-    public PauseBudget? Find(Stall stall) => (
-        from pause in pauses
-        where pause.Stage == stall.Stage || stall.Stage.Follows(pause.Stage)
-        let budget = BudgetOf(pause)
-        where stall.Overlaps(new Outage(pause.At, pause.At + budget.Length))
-        select (PauseBudget?)budget).FirstOrDefault();
+    /// <summary>The planned time from a stall's start until the last role that its stage needs is due back; null if it
+    /// lies in no pause. A procedure's declaration takes precedence.</summary>
+    public PauseBudget? Find(Stall stall)
+    {
+        List<Pause> within = pauses.FindAll(pause => pause.HoldsUp(stall.Stage) && stall.Overlaps(PeriodOf(pause)));
+        if (within.Exists(pause => pause.IsDeclared)) within.RemoveAll(pause => !pause.IsDeclared);
+        if (within is []) return null;
+        PauseBudget longest = within.Select(BudgetOf).MaxBy(budget => budget.Length);
+        return longest with { FixedPart = TimeWithin(within, stall.From!.Value, SimTime.Never) - longest.Wait };
+    }
 
     /// <summary>How much of a period was a planned pause.</summary>
-    public SimDuration PausedTimeWithin(SimTime from, SimTime until)
+    public SimDuration PausedTimeWithin(SimTime from, SimTime until) => TimeWithin(pauses, from, until);
+
+    private SimDuration TimeWithin(List<Pause> selected, SimTime from, SimTime until)
     {
         SimDuration paused = SimDuration.Zero;
-        IEnumerable<Outage> periods = pauses.Select(pause => new Outage(pause.At, pause.At + BudgetOf(pause).Length));
-        foreach (Outage period in Outage.Union(periods))
+        foreach (Outage period in Outage.Union(selected.Select(PeriodOf)))
         {
             SimDuration overlap = SimTime.Min(until, period.Until!.Value) - SimTime.Max(from, period.From);
             paused += SimDuration.Max(SimDuration.Zero, overlap);
@@ -64,6 +68,8 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
         return paused;
     }
 
+    private Outage PeriodOf(Pause pause) => new(pause.At, pause.At + BudgetOf(pause).Length);
+
     /// <summary>Records a pause at an HCU's height. Only a role's first stop there is planned, as a node that returns
     /// with its old image stops again.</summary>
     private void RecordStopAtBoundary(int node, Height boundary, SimTime at)
@@ -71,8 +77,9 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
         Role role = spec.Nodes[node].Role;
         if (spec.Upgrade!.Strategy is not HeightCoordinatedUpgrade || role is not (Role.Execution or Role.Verification)
             || pauses.Exists(pause => pause.Boundary == boundary && pause.Role == role)) return;
-        SimDuration window = spec.Upgrade.Drain is { } drain ? drain.Window + drain.Grace : SimDuration.Zero;
-        pauses.Add(new Pause(at, boundary, role, window));
+        pauses.Add(new Pause(at, boundary, role, spec.Upgrade.Drain?.Window ?? SimDuration.Zero));
+        if (spec.Upgrade.Drain is { } drain && role is Role.Execution)
+            pauses.Add(new Pause(at, boundary, Role.Verification, drain.Window) { IsRestart = true });
     }
 
     private PauseBudget BudgetOf(Pause pause)
@@ -84,8 +91,8 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
             && period.Cause is StopCause.Outdated
             && spec.Nodes[period.Node].Role == pause.Role).DistinctBy(period => period.Node)];
         // Nodes whose image is on disk already only restart.
-        bool isStaged = pause.Boundary is not null && stops.Length > 0
-            && stops.All(period => OfflineNodes.KindOf(period) is WaitKind.Downtime);
+        bool isStaged = pause.IsRestart || (pause.Boundary is not null && stops.Length > 0
+            && stops.All(period => OfflineNodes.KindOf(period) is WaitKind.Downtime));
         SimDuration otherDelays = pause.Lead + spec.Upgrade.StartUpAt(Percentile90)
             + (pause.Role is Role.Execution ? offline.LoadTime(Percentile90) : SimDuration.Zero)
             + new SimDuration(RoleDowntime.Find(pause.Role, operators.Migrations)?.Value(Percentile90) ?? 0);
@@ -96,21 +103,23 @@ internal sealed class PlannedPauses(RunSpec spec, OfflineNodes offline)
 
     /// <summary>The beginning of a planned pause.</summary>
     /// <param name="Boundary">The height of an HCU; null for a spork or a declared pause.</param>
-    /// <param name="Role">The role that stops, or that is the last to be back.</param>
+    /// <param name="Role">The role that stops.</param>
     /// <param name="Lead">What precedes the swap: a drain's window, or a spork's preparation.</param>
     private sealed record Pause(SimTime At, Height? Boundary, Role Role, SimDuration Lead)
     {
         /// <summary>Whether a procedure declared it. Its lead is then its whole length.</summary>
         public bool IsDeclared { get; init; }
 
-        /// <summary>The first stage that pauses.</summary>
-        public StalledStage Stage => (Boundary, Role) switch
+        /// <summary>Whether operators restart the nodes with the new image, as a drain's verifiers.</summary>
+        public bool IsRestart { get; init; }
+
+        /// <summary>Whether a stage needs the role. No block includes a collection without consensus.</summary>
+        public bool HoldsUp(StalledStage stage) => Role switch
         {
-            (null, _) when !IsDeclared => StalledStage.Finalization, // A spork.
-            (_, Role.Consensus) => StalledStage.Finalization,
-            (_, Role.Collection) => StalledStage.Collection,
-            (_, Role.Execution) => StalledStage.Execution,
-            _ => StalledStage.Sealing,
+            Role.Consensus => true,
+            Role.Collection or Role.Access => stage is StalledStage.Collection,
+            Role.Execution => stage is StalledStage.Execution or StalledStage.Sealing,
+            _ => stage is StalledStage.Sealing,
         };
     }
 }

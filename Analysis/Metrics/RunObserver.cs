@@ -34,7 +34,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         [
             .. MetricCatalogue.Meters
                 .Concat([GossipWatch.Kind, RuleAnswers.Kind, CauseObserver.Kind, ChangeObserver.Kind])
-                .Append(ScriptObserver.Kind)
+                .Concat([ScriptObserver.Kind, GovernanceWatch.Kind])
                 .Where(kind => kind.Needs is null || kind.Needs.IsMet(spec)),
             PeriodObserver.Kind,
         ];
@@ -49,8 +49,9 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         pipeline?.Account.Quorums = causes.Quorums;
         meters.OfType<EpochObserver>().SingleOrDefault()?.UseBeaconKeys(causes.BeaconKeys);
         meters.OfType<FateObserver>().SingleOrDefault()?.Connect(causes.Recorder, divergence);
+        meters.OfType<GovernanceWatch>().SingleOrDefault()?.Connect(causes.Recorder);
         meters.OfType<LossObserver>().SingleOrDefault()
-            ?.Connect(pipeline!.Account, meters.OfType<LoadObserver>().SingleOrDefault());
+            ?.Connect(pipeline!.Account, meters.OfType<LoadObserver>().SingleOrDefault(), causes.Recorder);
         meters.OfType<PeriodObserver>().Single().Connect(consensus, pipeline, divergence);
         health.Connect(consensus, pipeline, causes.Recorder);
     }
@@ -96,7 +97,7 @@ public sealed class RunObserver : IProbe, IHasStageProbes
         Measurement run = new(key, values, consensus.Finality, consensus.Views)
         {
             Halted = halted,
-            UnsealedSince = halted is null ? pipeline?.UnsealedSince(end) : null,
+            UnsealedSince = halted is null ? health.UnsealedSince(end) : null,
             ForkedSince = consensus.ForkedSince,
             Disruptions = causes.Disruptions(end, halted is not null),
             Saturation = consensus.Saturation,

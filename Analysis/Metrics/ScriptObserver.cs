@@ -16,7 +16,7 @@ internal sealed class ScriptObserver : IMeter
         NeededFrequentNotices = [],
     };
 
-    private readonly Availability answers = new(nodes: 0);
+    private readonly Availability answers = new(requiredExecutors: 1);
 
     /// <summary>The correct state for each diverged one. Without an upgrade, only <c>pipeline.behaviours</c> make a
     /// state diverge.</summary>

@@ -5,13 +5,13 @@ namespace FlowSim.Analysis.Metrics;
 
 /// <summary>Counts the refused, lost, late and slow transactions of a whole run, by when they were submitted.</summary>
 /// <remarks>A transaction has <em>failed</em> if it was refused or lost, and is <em>harmed</em> if it failed or is late
-/// (see <see cref="IsLate"/>). It is <em>slow</em> if it did not fail, but took longer than
-/// <see cref="TransactionTimes.Horizon"/>, and <em>overdue</em> if it is slow and still unsealed.</remarks>
+/// (see <see cref="IsLate"/>). It is <em>slow</em> if it failed, or its client waited longer than
+/// <see cref="TransactionTimes.Horizon"/>, and <em>overdue</em> if it is that old and still under way.</remarks>
 internal sealed class TransactionHarm(TransactionAccount account)
 {
     public static readonly MetricDefinition Slow = new("tx-slow", "transactions",
-        "Transactions that took over 30 s to seal, over the whole run and also in a planned pause. Unlike a quantile, "
-        + "it grows with the length of a harm, and no healthy time dilutes it. It leaves out refused and lost ones.",
+        "Transactions whose time to seal was over 30 s, or that were refused or lost, over the whole run and also in a "
+        + "planned pause. Unlike a quantile, it grows with the length of a harm, and no healthy time dilutes it.",
         Criterion.Absolute(PreferredDirection.Lower, 10, MarginReasons.Chosen), CensoringPolicy.UpToTheEnd, 0)
     { IsHiddenIfUnmeasured = true, Label = "slow transactions", Needs = Requirement.Transactions };
 
@@ -23,6 +23,7 @@ internal sealed class TransactionHarm(TransactionAccount account)
     private long withOutcome;
 
     private SimDuration longestWait;
+    private bool hasOpenSlowWait;
 
     /// <summary>The longest time to seal in about the last 30 s in which any transaction was sealed.</summary>
     private (SimTime At, SimDuration Took)? slowestRecentSeal;
@@ -59,7 +60,6 @@ internal sealed class TransactionHarm(TransactionAccount account)
         bool isSealed = sealedAfter is not null;
         bool hasFailed = fate is Fate.Refused or Fate.Lost;
         bool isHarmed = hasFailed || IsLate(record.SubmittedAt, took, isSealed);
-        bool isSlow = !hasFailed && took > TransactionTimes.Horizon;
         SimDuration unsealedLimit = isSealed ? TransactionTimes.Limit : TransactionTimes.Horizon;
 
         harmedShares.Count(record.SubmittedAt, isHarmed);
@@ -69,9 +69,19 @@ internal sealed class TransactionHarm(TransactionAccount account)
         if (isHarmed || isSealed) withOutcome++;
         if (isHarmed) harmed++;
         if (isHarmed && isSealed) sealedLate++;
-        if (isSlow) slow++;
-        if (isSlow && !isSealed) overdue++;
-        if (!hasFailed && took > longestWait) longestWait = took;
+        if (hasFailed) slow++;
+        else CountWait(record, now, isSealed);
+    }
+
+    /// <summary>Counts the time to seal that the latencies have: until the client's access node reports it.</summary>
+    private void CountWait(TransactionRecord record, SimTime now, bool isSealed)
+    {
+        SimDuration waited = record.TimeToSeal ?? now - record.SubmittedAt;
+        longestWait = SimDuration.Max(longestWait, waited);
+        if (waited <= TransactionTimes.Horizon) return;
+        slow++;
+        hasOpenSlowWait |= record.TimeToSeal is null;
+        if (!isSealed) overdue++;
     }
 
     /// <summary>The share of all transactions that were refused; null without any.</summary>
@@ -81,7 +91,7 @@ internal sealed class TransactionHarm(TransactionAccount account)
     public CensoredValue CountSlow() => new(slow, overdue > 0 ? CensoringKind.AtLeast : CensoringKind.None);
 
     public LongestWaits? FindLongestWait() =>
-        longestWait == SimDuration.Zero ? null : new(longestWait.TotalSeconds, overdue);
+        longestWait == SimDuration.Zero ? null : new(longestWait.TotalSeconds, overdue, hasOpenSlowWait);
 
     /// <summary>Whether a transaction took longer than <see cref="TransactionTimes.Limit"/>, not counting planned
     /// pauses.</summary>

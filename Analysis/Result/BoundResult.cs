@@ -57,6 +57,20 @@ internal sealed record BoundResult(BoundKey Key, int Entry)
 
     internal SetCheck Check { get; init; } = null!;
 
+    internal SetLimit Source => Check.Bound;
+
+    internal BoundEvidence Evidence => BoundEvidence.Of(Check);
+
+    /// <summary>The statistic that was judged; null if there is none, or each run was judged.</summary>
+    internal IntervalEstimate? Estimate => IntervalEstimate.OfLimitCheck(Check.Estimate, Source.Limit.Metric);
+
+    /// <summary>The runs' symptoms, if the bound is on those.</summary>
+    internal IReadOnlyList<SharedSymptom> Symptoms =>
+        Source.Limit.SymptomsIn([.. Check.Runs.Select(check => check.Run).OfType<Measurement>()]);
+
+    /// <summary>Whether the set, or its reference, overrides what the condition or variant changes.</summary>
+    internal bool IsCancelled => Check.IsCancelled;
+
     /// <summary>What the set lacks to measure the metric at all; null for nothing.</summary>
     internal string? MissingRequirement { get; init; }
 

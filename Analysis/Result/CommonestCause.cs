@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Result;
 
@@ -8,6 +9,10 @@ namespace FlowSim.Analysis.Result;
 internal sealed record CommonestCause(
     string Set, Role Role, DivergenceReason Cause, IReadOnlyList<WindowedCase> Cases, int Total)
 {
+    public int Count => Cases.Count;
+
+    public bool FollowsRestores => Cases.All(windowed => windowed.Case.Kind is CaseKind.Restore);
+
     /// <summary>The commonest cause of each set that has one, in the order of the sets.</summary>
     public static IEnumerable<CommonestCause> FindBySet(DivergenceResult rates) => rates.Arms
         .GroupBy(arm => arm.Set, (set, arms) => Find(set, arms.SelectMany(arm => arm.Cases), rates.MainRole))

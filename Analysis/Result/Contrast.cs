@@ -71,6 +71,11 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
     /// </summary>
     public IntervalEstimate? Difference { get; init; }
 
+    /// <summary>The median change per seed, as a share of the reference's run; null for a metric that is compared by
+    /// its mean, or unless all values are positive.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IntervalEstimate? RelativeDifference { get; init; }
+
     /// <summary>The mean paired difference, with censored values at their bounds.</summary>
     public double? MeanDifference { get; init; }
 
@@ -239,18 +244,8 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
         IsBetterAtWorst = !IsBetterAtWorst,
         SetValue = ReferenceValue,
         ReferenceValue = SetValue,
-        Difference = Difference is not { } difference ? null : difference with
-        {
-            Value = 0 - difference.Value,
-            Low = 0 - difference.High,
-            High = 0 - difference.Low,
-            Censoring = difference.Censoring switch
-            {
-                CensoringKind.AtLeast => CensoringKind.AtMost,
-                CensoringKind.AtMost => CensoringKind.AtLeast,
-                _ => difference.Censoring,
-            },
-        },
+        Difference = Difference?.Mirrored(change => 0 - change),
+        RelativeDifference = RelativeDifference?.Mirrored(change => 1 / (1 + change) - 1),
         MeanDifference = 0 - MeanDifference,
         Higher = Lower,
         Lower = Higher,
@@ -287,6 +282,7 @@ public sealed record Contrast(string Metric, string Unit, string Condition,
             ReferenceValue = reference.Estimate?.Value,
             Difference =
                 IntervalEstimate.Of(verdict.Difference, metric.Metric)?.AsDifferenceBetween(verdict.Figure, reference),
+            RelativeDifference = IntervalEstimate.Of(verdict.RelativeDifference, metric.Metric),
             MeanDifference = verdict.Sample?.Mean,
             Pairs = verdict.Sample?.N ?? 0,
             Higher = verdict.Sample?.PositivePairs ?? 0,

@@ -26,6 +26,35 @@ public enum DecisionOutcome
     /// <summary>The sets differ only in primary metrics without a preferred direction, or in a latency that is lower on
     /// the slower network.</summary>
     Unranked,
+
+    /// <summary>A set would win by the primary metrics, but something speaks against it, such as a symptom that a rival
+    /// avoids.</summary>
+    Leads,
+}
+
+/// <summary>Why a decision has no best set, or has one without a measured gain.</summary>
+public enum DecisionReason
+{
+    /// <summary>The study cannot rank its sets, for example because runs or measurements are missing.</summary>
+    CannotRank,
+
+    /// <summary>Halts, time compression or the end of the runs hide a difference.</summary>
+    Censored,
+
+    /// <summary>The sets cannot differ in the primary metrics, whatever the seed.</summary>
+    CannotDiffer,
+
+    /// <summary>Something speaks against the set that is ahead, such as a symptom that a rival avoids.</summary>
+    LeaderHasProblem,
+
+    /// <summary>The lower latency is that of the slower network.</summary>
+    SlowerNetwork,
+
+    /// <summary>More seeds may decide.</summary>
+    NeedsSeeds,
+
+    /// <summary>The best set wins because its rivals halt, or are not shown to meet the limits.</summary>
+    RivalsFail,
 }
 
 /// <summary>A set's standing in a decision, the best first. Rankings sort by this order, and all places from
@@ -33,6 +62,9 @@ public enum DecisionOutcome
 public enum SetPlace
 {
     Winner,
+
+    /// <summary>The set would win by the primary metrics, but something speaks against it.</summary>
+    Leads,
 
     /// <summary>The set is eligible, and no eligible set beats it.</summary>
     Unbeaten,
@@ -63,20 +95,31 @@ public sealed record PlacedSet(string Set, SetPlace Place, IReadOnlyList<string>
 
     internal IReadOnlyList<Harm> HarmKinds { get; init; } = [];
 
-    internal bool IsEligible => Place is SetPlace.Winner or SetPlace.Unbeaten or SetPlace.Beaten;
+    internal bool IsEligible => Place is <= SetPlace.Unbeaten or SetPlace.Beaten;
 
     /// <summary>Missing runs and an unconfirmed limit rule no set out, as more runs may make it eligible.</summary>
     internal bool IsRuledOut => Place is SetPlace.BreaksLimit or SetPlace.Halts or SetPlace.SealsIncorrectly;
 }
 
 /// <summary>The recommendation or tie among parameter sets. All commands decide by the same rule.</summary>
-/// <remarks><see cref="DecisionRule"/> makes it. A set is <em>eligible</em> if it meets the limits and does not halt.
-/// It <em>beats</em> another if it is better in a primary metric and worse in none.</remarks>
+/// <remarks><see cref="DecisionRule"/> makes it, and <see cref="DecisionReview"/> completes it. A set is
+/// <em>eligible</em> if it meets the limits and does not halt. It <em>beats</em> another if it is better in a primary
+/// metric and worse in none.</remarks>
 /// <param name="Ranking">All sets, the best first.</param>
 public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> Ranking)
 {
     /// <summary>The winners; empty unless the outcome is <see cref="DecisionOutcome.Winner"/>.</summary>
     public IReadOnlyList<string> Winners => SetsAt(SetPlace.Winner);
+
+    /// <summary>The sets that win by the primary metrics, also those that only lead.</summary>
+    internal IReadOnlyList<string> Frontrunners =>
+        [.. Ranking.Where(set => set.Place <= SetPlace.Leads).Select(set => set.Set)];
+
+    internal bool HasFrontrunner => Outcome is DecisionOutcome.Winner or DecisionOutcome.Leads;
+
+    /// <summary>Why <see cref="Best"/> is empty, or rests on no measured gain. Null if the outcome says all, as for a
+    /// clear winner or a trade-off.</summary>
+    public DecisionReason? Reason { get; init; }
 
     /// <summary>
     /// Whether there are several winners or unbeaten sets, all shown to be equivalent. A non-significant difference is
@@ -84,13 +127,16 @@ public sealed record Decision(DecisionOutcome Outcome, IReadOnlyList<PlacedSet> 
     /// </summary>
     public bool AreEquivalent { get; init; }
 
-    /// <summary>The leader and the winners that are shown to be equivalent to it; empty without a winner.</summary>
+    /// <summary>The winners that are equivalent to each other, if all other sets are beaten or ruled out.</summary>
     public IReadOnlyList<string> Best { get; init; } = [];
 
     /// <summary>
     /// The other unbeaten sets that are not shown to be equivalent to the top-ranked set.
     /// </summary>
     public IReadOnlyList<string> NotRuledOut { get; init; } = [];
+
+    /// <summary>The top-ranked set against those that are <see cref="NotRuledOut"/>.</summary>
+    internal IReadOnlyList<Contrast> VersusRivals { get; init; } = [];
 
     /// <summary>Total seeds that would likely separate <see cref="NotRuledOut"/> from the first set, at most 500; null
     /// if there is no such set, or more seeds cannot help.</summary>

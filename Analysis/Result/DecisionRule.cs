@@ -117,6 +117,7 @@ internal sealed partial class DecisionRule
         {
             Best = outcome is DecisionOutcome.Winner ? [.. unbeaten.Except(rivals)] : [],
             NotRuledOut = [.. rivals.Where(set => !IsUnranked(set))],
+            VersusRivals = [.. rivals.Where(set => !IsUnranked(set)).SelectMany(set => Compare(unbeaten[0], set))],
             SeedsNeeded = ForecastForFirst(unbeaten).SeedsAtMost,
             Forecast = ForecastForFirst([.. unbeaten.OrderBy(set => set != subject)]),
             Standing = standing,

@@ -26,6 +26,9 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
 
     public double ChunksPerSecond => ChunksPerBlock / Change.BlockSeconds;
 
+    /// <summary>How far behind the activation each start was.</summary>
+    public IEnumerable<double> SecondsBehind => Starts.Select(start => start.SecondsBehind);
+
     /// <summary>The simulated risks. Arms share their seeds, so the intervals treat a seed as one observation.
     /// </summary>
     public IReadOnlyList<RiskBin> Bins { get; private init; } = [];
@@ -42,8 +45,7 @@ internal sealed record RiskCurve(RealChange Change, double ChunksPerBlock, IRead
     /// <summary>The range of a time axis: from a minute to a day, and wider if a start lies outside that.</summary>
     public static (double From, double Until) AxisRange(IEnumerable<RiskCurve> curves)
     {
-        double[] times =
-            [Minute, Day, .. curves.SelectMany(curve => curve.Starts).Select(start => start.SecondsBehind)];
+        double[] times = [Minute, Day, .. curves.SelectMany(curve => curve.SecondsBehind)];
         (double min, double max) = (times.Min(), times.Max());
         return (StepSeconds.LastOrDefault(step => step <= min, min),
             StepSeconds.FirstOrDefault(step => step >= max, max));

@@ -69,7 +69,7 @@ public sealed record RobustnessResult(
 
     private static IReadOnlyList<string> BestSetsOf(Decision decision)
     {
-        if (decision.Winners.Count > 0) return decision.Winners;
+        if (decision.HasFrontrunner) return decision.Frontrunners;
         return decision.SetsAt(SetPlace.Unbeaten) is { Count: > 0 } unbeaten ? unbeaten : [decision.Ranking[0].Set];
     }
 

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Statistics;
@@ -9,12 +8,12 @@ namespace FlowSim.Analysis.Result;
 /// overloads, and what became of their transactions and nodes.</summary>
 /// <param name="Condition">Null for the base case.</param>
 /// <param name="NotStored">The indicators that the records of some runs lack.</param>
-/// <param name="PlannedPauseSeconds">The longest pause of over a minute that was planned, and so is no symptom.</param>
+/// <param name="PlannedPauseSeconds">The longest planned pause.</param>
 /// <param name="MayHideBackOff">Whether time compression may have hidden stalls of finalization.</param>
 internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IReadOnlyList<SymptomResult> Symptoms,
     IReadOnlyList<NotStored> NotStored, double? PlannedPauseSeconds, bool MayHideBackOff)
 {
-    /// <summary>The stalls of each run. A short stall is listed only if the run's record kept its cause.</summary>
+    /// <summary>The stalls of each run.</summary>
     public IReadOnlyList<StallResult> Stalls { get; private init; } = [];
 
     /// <summary>The largest overload of each stage in each run.</summary>
@@ -32,7 +31,6 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
     public static SampleHealth Of(ScopedRuns sample)
     {
         IEnumerable<Measurement> unforked = sample.Runs.Where(run => run.ForkedSince is null);
-        bool areNodesStored = sample.Runs.All(run => run.Health?.NodeFates is not null);
         return new(sample.Scope.Set, sample.Scope.Condition, sample.Runs.Count,
             Symptoms: [.. sample.Symptoms.Select(SymptomResult.Of)],
             // Sorted only to keep the list the same from run to run.
@@ -40,10 +38,9 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
                 .Order()],
             sample.Runs.Max(Comparison.Symptoms.PlannedPause), sample.Runs.Any(RealLengths.MayHideBackOff))
         {
-            Stalls = [.. sample.Runs.SelectMany(RunStalls.FindAll)
-                .Where(stall => stall.IsHalt || stall.IsInHealth || stall.Cause is not null).Select(StallResult.Of)],
+            Stalls = [.. sample.Runs.SelectMany(RunStalls.FindAll).Select(StallResult.Of)],
             Overloads = [.. unforked.SelectMany(OverloadResult.FindAll)],
-            Nodes = areNodesStored ? [.. unforked.SelectMany(NodeFateResult.FindAll)] : null,
+            Nodes = NodeFateResult.FindAll(sample.Runs),
             Transactions =
             [
                 .. from run in unforked
@@ -62,19 +59,6 @@ internal sealed record SampleHealth(string? Set, string? Condition, int Runs, IR
 /// <summary>What became of a run's transactions.</summary>
 internal sealed record FatesResult(
     ulong Seed, long Sealed, long Refused, long Lost, long UnderWay, IReadOnlyList<Loss> Losses);
-
-/// <summary>One stall of a run. Times are in real seconds, also under time compression.</summary>
-internal sealed record StallResult(ulong Seed, StalledStage Stage, double? StartSeconds, double Seconds,
-    CensoringKind Bound, string? Cause, StallEnding Ending, bool IsHalt, bool IsSymptom)
-{
-    public static StallResult Of(RunStall stall) => new(stall.Run.Key.Seed, stall.Stage, stall.Start?.TotalSeconds,
-        stall.Length.Seconds.Value, stall.Length.Seconds.Censoring, NameOf(stall.Cause?.Cause), stall.Ending,
-        stall.IsHalt, stall.IsSymptom);
-
-    /// <summary>An enum member's name in kebab case, as result.json writes it.</summary>
-    public static string? NameOf(Enum? cause) =>
-        cause is null ? null : JsonNamingPolicy.KebabCaseLower.ConvertName(cause.ToString());
-}
 
 /// <summary>An overload of a run. Times are simulated, and rates are per second.</summary>
 internal sealed record OverloadResult(ulong Seed, string? Stage, string? Cause, double StartSeconds,

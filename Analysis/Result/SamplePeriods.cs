@@ -78,6 +78,9 @@ internal sealed record SamplePeriods(string Set, string Condition)
     public static SamplePeriods Of(ScenarioResult result, ScopedRuns sample) =>
         new(sample.Scope.Set!, sample.Scope.Condition ?? result.Conditions[0]) { Measurements = sample.Runs };
 
+    /// <summary>How far the runs fall short for a high quantile; null if they are long enough.</summary>
+    internal ShortTail? FindShortTail(string metric) => ShortTail.Of(metric, Measurements);
+
     /// <summary>A latency's median over the runs that have a period; null if none has.</summary>
     internal IntervalEstimate? MedianIn(string latency, Period period)
     {

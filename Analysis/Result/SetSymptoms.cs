@@ -25,15 +25,28 @@ internal static class SetSymptoms
         public bool AllSetsHave(ScopedSymptom symptom) => !result.SetsThatAvoid(symptom).Any();
 
         /// <summary>The rivals that avoid a symptom under the same condition: they have it at most half as often, or
-        /// less than half as badly.</summary>
+        /// less than half as badly, and the value behind it is clearly better with them.</summary>
         public IEnumerable<string> SetsThatAvoid(ScopedSymptom symptom) =>
             from rival in result.Samples
             where rival.Scope with { Set = null } == symptom.Scope with { Set = null }
             where IsRival(result, rival.Scope.Set, symptom.Scope.Set)
             where symptom.OnlyRival is null || rival.Scope.Set == symptom.OnlyRival
             where !rival.Symptoms.Any(theirs => IsAsBad(theirs, symptom.Symptom) || MayHide(theirs, symptom.Symptom))
-            where !StallsAlmostAsLong(rival, symptom.Symptom)
+            where !SymptomValues.AreAlmostAsBad(rival.Runs, symptom.Symptom)
             select rival.Scope.Set!;
+
+        /// <summary>A set's symptoms, and those of other sets in its environment that it misses only by a threshold or
+        /// by its plan. The most severe come first.</summary>
+        public IEnumerable<ScopedSymptom> SymptomsNotAvoidedBy(string set) =>
+            from own in result.SamplesOf(set)
+            let level = SweepCurve.LevelKeyOf(result.LevelsOf(set))
+            from other in result.Samples
+            where other.Scope with { Set = set } == own.Scope
+                && SweepCurve.LevelKeyOf(result.LevelsOf(other.Scope.Set!)) == level
+            from symptom in other.Symptoms
+            where other.Scope == own.Scope || SymptomValues.AreAlmostAsBad(own.Runs, symptom)
+            orderby symptom.Kind, other.Scope != own.Scope
+            select new ScopedSymptom(own.Scope, symptom);
 
         /// <summary>A set's symptoms that a rival lacks. With any, the set may lead, but is never called best.
         /// </summary>
@@ -106,18 +119,7 @@ internal static class SetSymptoms
         .Any(stall => stall.IsOpen && stall.IsOutage)
         || (run.Disruptions ?? []).Any(disruption =>
             disruption is { Stage: StalledStage.Clients, During.Until: null }
-                && disruption.Held.TotalSeconds >= RunStall.OutageSeconds);
-
-    /// <summary>Whether a rival has stalls of nearly the symptom's length, over half as often. A stall of 59 s is no
-    /// symptom, but it does not show that one of 61 s can be avoided.</summary>
-    private static bool StallsAlmostAsLong(ScopedRuns rival, SharedSymptom symptom)
-    {
-        const double AlmostAsLongShare = 0.8;
-        double minSeconds = AlmostAsLongShare * (symptom.Worst.Size?.Magnitude.Value ?? double.PositiveInfinity);
-        long stalledRuns = rival.Runs.Count(run => RunStalls.SelectReported(run, isPlanned: false)
-            .Any(stall => stall.SymptomKindOfStage == symptom.Kind && stall.Length.Seconds.Value >= minSeconds));
-        return 2 * stalledRuns * symptom.SampleSize > (long)symptom.ByRun.Count * rival.Runs.Count;
-    }
+                && disruption.Held.TotalSeconds >= Stall.OutageSeconds);
 
     /// <summary>Whether a rival has the same symptom, and halves neither its frequency nor its size. The factor is a
     /// convention, so that a run or two more do not count against a set.</summary>

@@ -44,6 +44,15 @@ public readonly record struct CensoredValue(double Value, CensoringKind Censorin
     internal CensoredValue Minus(CensoredValue other) =>
         new(Value - other.Value, CensoringOf(Low - other.High, High - other.Low));
 
+    /// <summary>The change from another value that is not 0, as a share of that value's size.</summary>
+    internal CensoredValue RelativeTo(CensoredValue other)
+    {
+        CensoredValue change = Minus(other);
+        // A ratio falls with its denominator only among positive values.
+        bool keepsCensoringSide = other.Censoring is CensoringKind.None || (Value >= 0 && other.Value > 0);
+        return new(change.Value / Math.Abs(other.Value), keepsCensoringSide ? change.Censoring : CensoringKind.InPart);
+    }
+
     internal static double RoundAsPrinted(double value, int decimals) =>
         double.Parse(Text(value, decimals), CultureInfo.InvariantCulture);
 

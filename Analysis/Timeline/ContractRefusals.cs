@@ -13,6 +13,9 @@ internal sealed class ContractRefusals(ProtocolSpec? protocol)
     private Height finalizedHeight;
     private bool isBeaconInvalid;
 
+    /// <summary>The calls that the last described block reverted.</summary>
+    public List<ContractCall> Reverted { get; private set; } = [];
+
     /// <summary>The lines for the block that a notice finalizes; none for any other notice.</summary>
     public IReadOnlyList<string> Describe(Notice notice) =>
         notice is Notice.Finalized { Block: var block } ? Describe(block) : [];
@@ -23,14 +26,12 @@ internal sealed class ContractRefusals(ProtocolSpec? protocol)
     {
         if (block.Height <= finalizedHeight) return [];
         finalizedHeight = block.Height;
-        List<string> lines =
-        [
-            .. BoundaryCalls.CallsIn(block).Select(call => contract.Execute(call, finalizedHeight))
-                .OfType<RevertedCall>()
-                .Select(reverted =>
-                    FormattableString.Invariant($"in the block at height {finalizedHeight.Value} the contract ")
-                    + $"rejects {reverted.Subject}: {reverted.Reason}"),
-        ];
+        RevertedCall[] failures = [.. BoundaryCalls.CallsIn(block)
+            .Select(call => contract.Execute(call, finalizedHeight)).OfType<RevertedCall>()];
+        Reverted = [.. failures.Select(reverted => reverted.Call)];
+        List<string> lines = [.. failures.Select(reverted =>
+            FormattableString.Invariant($"in the block at height {finalizedHeight.Value} the contract ")
+            + $"rejects {reverted.Subject}: {reverted.Reason}")];
         bool wasBeaconInvalid = isBeaconInvalid;
         isBeaconInvalid = !contract.TryEndBlock(finalizedHeight);
         if (isBeaconInvalid == wasBeaconInvalid) return lines;

@@ -3,6 +3,11 @@ namespace FlowSim.Chain;
 /// <summary>An observer of the steps inside the pipeline's nodes. Times are the run's, not a node's own.</summary>
 internal interface IStageProbe
 {
+    /// <summary>The run is about to begin. The probe may read the nodes' live status until it has ended.</summary>
+    void Began(INodeStatus nodes)
+    {
+    }
+
     /// <summary>A collection node has accepted a transaction from an access node.</summary>
     void Ingested(SimTime at, ClusterId cluster, TransactionId transaction)
     {

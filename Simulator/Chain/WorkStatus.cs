@@ -1,5 +1,13 @@
 namespace FlowSim.Chain;
 
+/// <summary>What an observer may ask about any node. Asking changes nothing.</summary>
+internal interface INodeStatus
+{
+    /// <summary>Whether a node can do its role's work now: it has the network's finalized blocks, and has executed
+    /// them, can vote in its clusters, or has worked off its queue of chunks.</summary>
+    bool HasCaughtUp(int node);
+}
+
 /// <summary>What an observer may ask of a running execution node. Asking changes nothing.</summary>
 internal interface IExecutorStatus
 {

@@ -28,10 +28,14 @@ internal sealed class AwaitedNodes(RunSpec spec, ProcessTable processTable, Oper
     [
         .. from node in Enumerable.Range(0, stops.Length)
            where stops[node].Cause is not StopCause.Failure
-           let start = processTable.IsUp(node) ? LoadingSince(node) : NextStart(node, end)
+           let start = StartOf(node, end)
            where start is not null
            select new AwaitedNode(node, stops[node].At, stops[node].Cause, start.Value),
     ];
+
+    /// <summary>When a node is due to start, or started to load its state; null for any other node.</summary>
+    public SimTime? StartOf(int node, SimTime now) =>
+        processTable.IsUp(node) ? LoadingSince(node) : NextStart(node, now);
 
     /// <summary>When an execution node that is still loading its state restarted; null for any other node.</summary>
     private SimTime? LoadingSince(int node) =>

@@ -85,7 +85,8 @@ internal sealed partial class EventLoop
         arrivals = new Arrivals(scheduler, spec.Pipeline?.Workload, spec.Nodes, random, spec.Protocol?.Governance);
         clocks = new Clocks(spec.NodeFaults);
         processes = new Processes(spec, scheduler, coreFactory, processTable, observers,
-            ResetForNewProcess, arrivals, calls, hooks.HasCaughtUp);
+            ResetForNewProcess, arrivals, calls, () => now, hooks.HasCaughtUp);
+        effects.Stages?.Began(processes.Status);
         arrivals.Begin(processes.HoldsAnnouncement);
         // A network listener is told of every message's stages, so it rules out the shortcuts that bypass the queue.
         if (networkListener is null)
@@ -167,14 +168,14 @@ internal sealed partial class EventLoop
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private bool TryPop(out Event due)
     {
-        SimTime end = observers.End;
         while (true)
         {
+            SimTime end = observers.End;
             SimTime nextInboxAt = inboxes?.NextWake ?? SimTime.Never;
             bool isInboxAfterEnd = nextInboxAt > end || nextInboxAt == SimTime.Never;
             if (scheduler.TryPop(isInboxAfterEnd ? end : nextInboxAt - OneNanosecond, out due)) return true;
-            if (isInboxAfterEnd) return false;
-            inboxes!.WakeDueNodes();
+            if (!isInboxAfterEnd) inboxes!.WakeDueNodes();
+            else if (!observers.TryContinue()) return false;
         }
     }
 

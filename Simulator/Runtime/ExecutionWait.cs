@@ -10,14 +10,14 @@ internal sealed class ExecutionWait(RunSpec spec, AwaitedBlocks awaited)
     private SimTime latestPauseEnd;
 
     /// <summary>When the run ends unless there is more progress.</summary>
-    public SimTime End { get; private set; } = spec.Stop.Time;
+    public SimTime End { get; private set; } = spec.Stop.Open?.Earliest ?? spec.Stop.Time;
 
-    /// <summary>Extends the run beyond a pause that operators end by starting nodes, and beyond a slow start after it.
-    /// A run that ended in the pause would look halted.</summary>
+    /// <summary>Extends a run with a written length beyond a pause that operators end by starting nodes, and beyond a
+    /// slow start after it. A run that ended in the pause would look halted.</summary>
     public void ExtendForPause(SimTime until)
     {
         const ulong Percentile99Draw = ulong.MaxValue / 100 * 99;
-        if (until <= latestPauseEnd) return;
+        if (until <= latestPauseEnd || spec.Stop.Open is not null) return;
         latestPauseEnd = until;
         SimDuration restartTime = spec.Upgrade!.StartUpAt(Percentile99Draw) + spec.LongestLoadTime(Percentile99Draw);
         End = SimTime.Max(End,

@@ -34,24 +34,32 @@ internal sealed class Processes
     /// <param name="hasCaughtUp">A test's replacement for the operators' judgement; null for none.</param>
     public Processes(RunSpec spec, EventScheduler scheduler, CoreFactory coreFactory, ProcessTable processTable,
         RunObservers observers, Action<int> dropPendingWork,
-        Arrivals arrivals, ProcedureCalls calls, Func<int, bool>? hasCaughtUp)
+        Arrivals arrivals, ProcedureCalls calls, Func<SimTime> clock, Func<int, bool>? hasCaughtUp)
     {
         (this.spec, this.scheduler, this.coreFactory, this.processTable) = (spec, scheduler, coreFactory, processTable);
         (this.observers, this.dropPendingWork) = (observers, dropPendingWork);
         installations = coreFactory.Installations;
+        Status = new NodeStatus(spec.Nodes, processTable.ChainOf, clock)
+        {
+            ExecutedHeightOf = ExecutedHeightOf,
+            WaitingChunksOf = node => processTable.CoreOf(node).Verifier?.WaitingChunks ?? 0,
+            LagsInCluster = processTable.LagsInCluster,
+            NodeFaults = spec.NodeFaults,
+            LinkFaults = spec.LinkFaults,
+        };
         if (spec.Upgrade is { } upgrade)
         {
             startUps = new StartUps(spec.Nodes, new KeyedRandom(spec.Seed));
             SimTime end = spec.Stop.Time;
             SimTime latestEnd = end == SimTime.Never ? end : end + Runbook.LongestExtension;
             int requiredExecutors = spec.Pipeline?.Sealing.RequiredExecutors ?? 1;
-            operations = new Operations(upgrade, spec.Nodes, installations!, processTable.ChainOf,
+            operations = new Operations(upgrade, spec.Nodes, installations!, Status,
                 processTable.ChunkFaultsOf, CanStart, new KeyedRandom(spec.Seed), Schedule, Report, IsStartingUp,
                 upgrade.Runbook is null ? null : operators => CreateRunbookRun(operators, arrivals.AnnounceAgain),
                 processTable.DatabaseOf, ToleratedRefusals,
                 new LastingFaults(spec.Nodes, spec.NodeFaults, spec.LinkFaults, latestEnd, requiredExecutors),
-                ExecutedHeightOf, new ProcedureLinks(processTable.DatabaseOf, arrivals.Announce, calls, latestEnd),
-                processTable.LagsInCluster, hasCaughtUp, spec.Protocol?.Governance.Select(act => act.Call).ToArray());
+                new ProcedureLinks(processTable.DatabaseOf, arrivals.Announce, calls, latestEnd),
+                hasCaughtUp, spec.Protocol?.Governance.Select(act => act.Call).ToArray());
             observers.Runbook = operations.Runbook;
             observers.Recoveries = operations.Recoveries;
             observers.Drain = operations.Drain;
@@ -64,8 +72,12 @@ internal sealed class Processes
         }
 
         awaited = new AwaitedNodes(spec, processTable, operations, startUps);
+        if (spec.Stop is { Open: not null, FixedEnd: null })
+            observers.Outcome = new OutcomeWait(spec, Status, awaited, operations);
         if (spec.LiveChanges.Count > 0) coreFactory.Admin = admin = new AdminCommands(spec, processTable, observers);
     }
+
+    public NodeStatus Status { get; }
 
     /// <summary>Whether a user's procedure decides when governance announces the upgrade.</summary>
     public bool HoldsAnnouncement => operations?.Procedures.Any(run => run.SendsBoundary) ?? false;
@@ -176,6 +188,7 @@ internal sealed class Processes
     public void Stop(SimTime now, int node, StopCause cause, Notice? reason = null)
     {
         processTable.Stop(node);
+        Status.OnStopped(now, node);
         admin?.OnStopped(now, node);
         awaited.OnStopped(now, node, cause);
         if (operations is not null) Report(now, node, new Notice.Ending(cause));
@@ -279,6 +292,7 @@ internal sealed class Processes
         startUps?.End(node);
         if (now > SimTime.Zero) coreFactory.RecordLateStart(node, processTable);
         processTable.Start(node, scheduler.Pushed, lost);
+        Status.OnStarted(now, node);
         awaited.OnStarted(now, node);
         NodeDisk disk = processTable.DiskOf(node);
         if (lost == DiskLoss.Everything) disk.Reload = StateReload.NewDisk;

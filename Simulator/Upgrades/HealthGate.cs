@@ -65,7 +65,7 @@ internal sealed class HealthGate(OperatorContext context, GateCheck check, Func<
     {
         foreach ((int node, Height upgradedAt) in uncompared.ToArray())
         {
-            bool hasMatched = context.Status.HasCaughtUp(node) && context.DatabaseOf(node)?.LastMatching > upgradedAt;
+            bool hasMatched = context.HasCaughtUp(node) && context.DatabaseOf(node)?.LastMatching > upgradedAt;
             if (hasMatched || context.Nodes[node].HasLeft(context.Chain.FinalState)) uncompared.Remove(node);
         }
 

@@ -32,7 +32,7 @@ internal sealed class HeldActivation(
         if (IsAbandoned) return;
         if (!HaveAllFinished)
         {
-            context.Pause.ScheduleStep(now + PollInterval, node: 0, Poll);
+            context.Pause.ScheduleStep(now + PollInterval, node: 0, Poll, isPoll: true);
             return;
         }
 

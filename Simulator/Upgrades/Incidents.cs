@@ -32,6 +32,10 @@ internal sealed class Incidents
     /// <summary>The runbook's executor; null if the recoveries are scripted.</summary>
     private readonly RunbookRun? runbook;
 
+    /// <summary>The scripted recoveries that were tried, each with the height of its stall or with its failed node.
+    /// </summary>
+    private readonly HashSet<(int Plan, ulong Subject)> attempts = [];
+
     private int incidentCount;
 
     public Incidents(OperatorContext context, RunbookRun? runbook)
@@ -54,6 +58,17 @@ internal sealed class Incidents
     public bool IsRepairDue(SimTime now) =>
         runbook is null ? Array.Exists(alerts, alert => now < alert.SuppressedUntil) : runbook.HasOpenIncident
             || incidentCount == 0;
+
+    /// <summary>When the last step of a scripted recovery is due, as far as is known. A repeated attempt does not
+    /// count, as operators never give up.</summary>
+    public SimTime LastStepAt { get; private set; }
+
+    /// <summary>Whether the chain has stalled since the last poll, and a scripted recovery has yet to try its steps.
+    /// </summary>
+    public bool IsAlertDue(SimTime now) => runbook is null && Array.Exists(alerts, alert =>
+        alert.Plan.When != Alarm.NodeFailure && !attempts.Contains((alert.Index, ObservedBy(alert).Value))
+        && (alert.Plan.When == Alarm.NoSeal || (ObservedBy(alert) == alert.ObservedHeight
+            && now > alert.StalledSince + PollInterval)));
 
     public void Begin()
     {
@@ -81,11 +96,11 @@ internal sealed class Incidents
 
     private void Poll(SimTime now)
     {
-        bool isReloading = context.Status.CheckReloading();
+        bool isReloading = context.CheckReloading();
         foreach (AlertState alert in alerts)
         {
             if (alert.Plan.When == Alarm.NodeFailure) continue;
-            Height observedHeight = alert.Plan.When == Alarm.NoFinalBlock ? chain.Final : chain.Sealed;
+            Height observedHeight = ObservedBy(alert);
             // A planned stall raises no alert: that of a spork, of a drain, or of a user's procedure.
             if (now >= spork.Stop) alert.StalledSince = SimTime.Max(alert.StalledSince, spork.Back);
             if (alert.Plan.When == Alarm.NoSeal && Drain is { IsStallPlanned: true }) alert.StalledSince = now;
@@ -100,6 +115,8 @@ internal sealed class Incidents
 
         context.ScheduleCallback(now + PollInterval, node: 0, Poll);
     }
+
+    private Height ObservedBy(AlertState alert) => alert.Plan.When == Alarm.NoFinalBlock ? chain.Final : chain.Sealed;
 
     /// <summary>Postpones a second alert for the same stall of sealing while rolled-back nodes load their state, as the
     /// repair cannot have taken effect yet.</summary>
@@ -138,6 +155,9 @@ internal sealed class Incidents
         (int incident, SimTime diagnosedAt) = ReportIncident(now, alert, nodes[0]);
         alert.SuppressedUntil =
             diagnosedAt + alert.Plan.Steps.Max(step => step.After) + delays.Allowance + alert.Plan.For;
+        ulong subject = alert.Plan.When == Alarm.NodeFailure ? (ulong)nodes[0] : alert.ObservedHeight.Value;
+        bool isFirstAttempt = attempts.Add((alert.Index, subject));
+        if (isFirstAttempt) LastStepAt = SimTime.Max(LastStepAt, diagnosedAt);
         OpenActions.Entry action = context.Actions.Open(nodes[0], new OperatorAction(ActionKind.Recovery, alert.Index));
         context.ScheduleCallback(diagnosedAt, nodes[0], due =>
         {
@@ -145,7 +165,7 @@ internal sealed class Incidents
             if (isSameStall)
             {
                 action.Done();
-                foreach (int node in nodes) ScheduleSteps(now, due, alert, node, incident);
+                foreach (int node in nodes) ScheduleSteps(now, due, alert, node, incident, isFirstAttempt);
                 return;
             }
 
@@ -155,7 +175,8 @@ internal sealed class Incidents
     }
 
     /// <summary>Schedules a node's recovery steps. Steps due at the same time share one restart.</summary>
-    private void ScheduleSteps(SimTime noticedAt, SimTime now, AlertState alert, int node, int incident)
+    private void ScheduleSteps(SimTime noticedAt, SimTime now, AlertState alert, int node, int incident,
+        bool isFirstAttempt)
     {
         List<Duty> pendingDuties = [.. alert.Plan.Steps.Index().Where(step => step.Item.Nodes.Contains(node))
             .Select(step => new Duty(step.Item,
@@ -163,6 +184,7 @@ internal sealed class Incidents
         foreach (SimDuration after in pendingDuties.Select(duty => duty.Step.After).Distinct())
         {
             SimTime respondsAt = now + after + delays.Response(node, incident);
+            if (isFirstAttempt) LastStepAt = SimTime.Max(LastStepAt, respondsAt);
             context.ScheduleCallback(respondsAt, node, at => context.Late.WhenPresent(at, node, due =>
             {
                 List<Duty> duties = pendingDuties.FindAll(duty => duty.Step.After == after);

@@ -37,6 +37,9 @@ internal sealed class LateOperators(OperatorContext context, Lateness? lateness)
     /// <summary>When the late operators' nodes are usually back; zero as long as that is unknown.</summary>
     public SimTime BusyUntil { get; private set; }
 
+    /// <summary>When the late operators return; zero as long as that is unknown.</summary>
+    public SimTime KnownReturn => returnsAt == SimTime.Never ? SimTime.Zero : returnsAt;
+
     /// <summary>Whether a node's operator is late, and has not returned yet.</summary>
     public bool IsAbsent(int node) => !haveReturned && lateness?.Nodes.Contains(node) == true;
 

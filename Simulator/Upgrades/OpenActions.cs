@@ -6,6 +6,8 @@ internal sealed class OpenActions(Action<SimTime, int, Notice> report)
 {
     private readonly LinkedList<Entry> open = [];
 
+    public bool HasAny => open.Count > 0;
+
     /// <summary>Registers a planned action; if it stays open, the end of the run reports it.</summary>
     public Entry Open(int node, OperatorAction action) => new(this, node, action);
 

@@ -69,7 +69,7 @@ public sealed class OperatedNode
     }
 
     /// <summary>Whether the node works and has caught up, as <c>wait-for: caught-up</c> defines it.</summary>
-    public bool HasCaughtUp => context.Status.HasCaughtUp(Index);
+    public bool HasCaughtUp => context.HasCaughtUp(Index);
 
     /// <summary>The version of the image that the node runs, or last ran; null if the image has no version.</summary>
     public string? Version => context.Installations.ImageOf(Index).Version?.ToString();

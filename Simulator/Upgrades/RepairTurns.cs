@@ -56,7 +56,7 @@ internal sealed class RepairTurns(OperatorContext context, IncidentDiagnosis dia
     {
         if (!context.Status.IsWorking(node)) return false;
         if (context.Nodes[node].Role != Role.Execution) return true;
-        return context.ExecutedHeightOf(node) >= context.Chain.Sealed && diagnosis.MatchesSeals(node);
+        return context.Status.ExecutedHeightOf(node) >= context.Chain.Sealed && diagnosis.MatchesSeals(node);
     }
 
     /// <summary>Whether sealing can continue as before if these execution nodes stop together.</summary>
@@ -93,6 +93,6 @@ internal sealed class RepairTurns(OperatorContext context, IncidentDiagnosis dia
     {
         if (now >= stoppedAt + CatchUpTimeout || context.Restarts.IsAbandoned(node)) return true;
         if (context.Restarts.DueAt(node) < now && context.Restarts.IsStuck(node, now)) return true;
-        return context.Status.HasCaughtUp(node) || diagnosis.HasFailed(node);
+        return context.HasCaughtUp(node) || diagnosis.HasFailed(node);
     }
 }

@@ -18,7 +18,6 @@ internal sealed class Restarts
 
     private readonly bool[] isUp;
     private readonly SimTime[] lastStart;
-    private readonly SimTime[] lastStop;
     private readonly int[] startsInLastInstant;
 
     /// <summary>When each node's latest outage ends. It cannot start earlier.</summary>
@@ -37,8 +36,7 @@ internal sealed class Restarts
         (this.delays, this.canStart, this.schedule) = (delays, canStart, schedule);
         (startGenerations, isUp, lastStart, startDueAt) =
             (new int[nodeCount], new bool[nodeCount], new SimTime[nodeCount], new SimTime[nodeCount]);
-        (startsInLastInstant, lastStop, offlineUntil) =
-            (new int[nodeCount], new SimTime[nodeCount], new SimTime[nodeCount]);
+        (startsInLastInstant, offlineUntil) = (new int[nodeCount], new SimTime[nodeCount]);
     }
 
     /// <summary>Whether a node started at a given time must still wait for its image's start-up; null for
@@ -58,15 +56,13 @@ internal sealed class Restarts
 
     public SimTime StartedAt(int node) => lastStart[node];
 
-    public SimTime StoppedAt(int node) => lastStop[node];
-
     public void OnStarted(SimTime now, int node)
     {
         startsInLastInstant[node] = lastStart[node] == now ? startsInLastInstant[node] + 1 : 1;
         (isUp[node], lastStart[node]) = (true, now);
     }
 
-    public void OnStopped(SimTime now, int node) => (isUp[node], lastStop[node]) = (false, now);
+    public void OnStopped(int node) => isUp[node] = false;
 
     /// <summary>Marks a stopped node as having no planned restart.</summary>
     public void Abandon(int node) => startDueAt[node] = SimTime.Never;
@@ -178,82 +174,4 @@ internal sealed class Announcements(Installations installations, int nodeCount)
 
     /// <summary>Makes a node's operator ignore all announcements before the given time.</summary>
     public void IgnoreBefore(int node, SimTime cutoff) => followedAnnouncementTimes[node] = cutoff;
-}
-
-/// <summary>State shared by the components of <see cref="Operations"/>.</summary>
-/// <param name="Installations">Each node's image; read-only here.</param>
-/// <param name="Schedule">Schedules a command for a node.</param>
-/// <param name="Report">Emits a trace event.</param>
-internal sealed record OperatorContext(
-    UpgradeSpec Spec, IReadOnlyList<NodeSpec> Nodes, Installations Installations, ChainView Chain,
-    OperatorDelays Delays, Restarts Restarts, Action<SimTime, int, NodeCommand> Schedule,
-    Action<SimTime, int, Notice> Report)
-{
-    public Announcements Announcements { get; } = new(Installations, Nodes.Count);
-
-    /// <summary>Governance's planned contract calls, from which operators know the upgrade heights.</summary>
-    public IReadOnlyList<ContractCall> Governance { get; init; } = [];
-
-    /// <summary>The faults that never end; null for none.</summary>
-    public LastingFaults? Lasting { get; init; }
-
-    /// <summary>The highest finalized height that a running execution node has executed; null while it loads its
-    /// state.</summary>
-    public Func<int, Height?> ExecutedHeightOf { get; init; } = _ => null;
-
-    /// <summary>An execution node's database; null until it has one, and for other roles.</summary>
-    public Func<int, IExecutionDatabase?> DatabaseOf { get; init; } = _ => null;
-
-    /// <summary>Whether a node has yet to catch up with one of its clusters.</summary>
-    public Func<int, bool> LagsInCluster { get; init; } = _ => false;
-
-    /// <summary>A test's own judgement of whether a working node has caught up; null for the usual one.</summary>
-    public Func<int, bool>? HasCaughtUp { private get; init; }
-
-    public RolloutSuccession Succession { get; } = new(Spec.Rollouts);
-
-    public NodeStatus Status =>
-        field ??= new NodeStatus(Nodes, Restarts, Chain, ExecutedHeightOf, LagsInCluster, HasCaughtUp);
-
-    public LateOperators Late => field ??= new LateOperators(this, Spec.Late);
-
-    /// <summary>The admin port of each execution node's latest process.</summary>
-    public IAdminPort?[] AdminPorts { get; } = new IAdminPort?[Nodes.Count];
-
-    public OpenActions Actions { get; } = new(Report);
-
-    public RolloutPause Pause { get; } = new((at, node, act) => Schedule(at, node, new NodeCommand.Attend(act)));
-
-    /// <summary>Schedules an operator's callback, as an event of the given node. Callbacks that concern no particular
-    /// node use node 0.</summary>
-    public void ScheduleCallback(SimTime at, int node, Action<SimTime> act) =>
-        Schedule(at, node, new NodeCommand.Attend(act));
-
-    /// <summary>Whether a node can start at a given time, and its operator is there to start it.</summary>
-    public bool CanStart(int node, SimTime at) => Restarts.CanStart(node, at) && !Late.IsAbsent(node, at);
-
-    /// <summary>Stops all nodes, and starts them from a new root with the given images.</summary>
-    /// <remarks>The images are installed at once, so that a node that restarts for another reason also runs its new
-    /// image.</remarks>
-    public void Spork(SimTime now, SimDuration preparation, Func<int, int> imageOf)
-    {
-        for (int node = 0; node < Nodes.Count; node++) Schedule(now, node, new NodeCommand.Stop(StopCause.Plan));
-        Schedule(now, 0, new NodeCommand.BeginAnew(preparation));
-        ILookup<bool, int> byAbsence = Enumerable.Range(0, Nodes.Count).ToLookup(Late.IsAbsent);
-        (IEnumerable<int> attended, IEnumerable<int> unattended) = (byAbsence[false], byAbsence[true]);
-        foreach (int node in attended) Schedule(now, node, new NodeCommand.Install(imageOf(node)));
-        foreach (int node in attended)
-            Restarts.StartAfter(preparation + Delays.SwapDelay(node, imageOf(node)), now, node);
-        foreach (int node in unattended)
-        {
-            int image = imageOf(node);
-            Restarts.StopAndHold(now, node, []);
-            Late.WhenPresent(now, node, returnedAt =>
-            {
-                SimDuration waitForRoot = SimTime.Max(returnedAt, now + preparation) - returnedAt;
-                NodeCommand install = new NodeCommand.Install(image);
-                Restarts.RestartWith(returnedAt, node, [install], waitForRoot + Delays.Downtime(node));
-            });
-        }
-    }
 }

@@ -18,10 +18,15 @@ internal sealed class RolloutPause(Action<SimTime, int, Action<SimTime>> schedul
     /// <summary>Whether a rollout has something left to do.</summary>
     public bool HasSteps => pendingSteps > 0 || Procedures.Any(run => run.HasSteps);
 
+    /// <summary>When the last step that is scheduled so far is due.</summary>
+    public SimTime LastStepAt { get; private set; }
+
     /// <summary>Schedules a step of a rollout. Any pause before it is due postpones it by that pause's
     /// length.</summary>
-    public void ScheduleStep(SimTime at, int node, Action<SimTime> act)
+    /// <param name="isPoll">Whether it only checks a condition again, which may never hold.</param>
+    public void ScheduleStep(SimTime at, int node, Action<SimTime> act, bool isPoll = false)
     {
+        if (!isPoll) LastStepAt = SimTime.Max(LastStepAt, at);
         SimDuration pausedBefore = totalPaused;
         pendingSteps++;
         scheduleCallback(at, node, OnDue);
@@ -37,6 +42,7 @@ internal sealed class RolloutPause(Action<SimTime, int, Action<SimTime>> schedul
             SimTime postponedTo = at + (totalPaused - pausedBefore);
             if (postponedTo > now)
             {
+                if (!isPoll) LastStepAt = SimTime.Max(LastStepAt, postponedTo);
                 scheduleCallback(postponedTo, node, OnDue);
                 return;
             }

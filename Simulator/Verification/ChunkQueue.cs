@@ -47,6 +47,9 @@ internal sealed class ChunkQueue(int workers)
 
     public bool IsEmpty => active.Count == 0 && waiting.Count == 0;
 
+    /// <summary>How many chunks wait for a worker.</summary>
+    public int WaitingCount => waiting.Count;
+
     public bool IsFetching => fetchingCount > 0;
 
     public void Add(ExecutionResult result, int chunk) => waiting.Enqueue(new ChunkJob(result, chunk));

@@ -90,6 +90,9 @@ internal sealed class VerificationEngine : IEngine, IVerifierStatus
     /// <summary>How many chunk faults the node has logged.</summary>
     internal int Faults => faultCount;
 
+    /// <summary>How many chunks wait for a worker.</summary>
+    internal int WaitingChunks => queue.WaitingCount;
+
     ChunkStatus IVerifierStatus.StatusOf(ResultId result, int chunk)
     {
         ResultRecord? record = results.Find(result);

@@ -21,7 +21,7 @@ internal static class BoundLines
         bounds.MaxBy(bound => (bound.Verdict, ExcessOf(bound)))!;
 
     private static double ExcessOf(BoundResult bound) =>
-        bound.Value is { } value ? bound.Check.Bound.Limit.Excess(value) : double.PositiveInfinity;
+        bound.Value is { } value ? bound.Source.Limit.Excess(value) : double.PositiveInfinity;
 
     /// <summary>The text of a row: the bound, its sets, and the value of the worst of them.</summary>
     private static string DescribeRow(ScenarioResult result, BoundResult[] sameVerdict)

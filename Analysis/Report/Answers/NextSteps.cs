@@ -16,7 +16,7 @@ internal static class NextSteps
 
         // Without a verdict, runs only need to cover what happens. A verdict needs the period that it judges.
         bool hasVerdicts = result.AsksVerdict;
-        SamplePeriods[] unrecovered = hasVerdicts ? [] : new PlanProgress(result).UnfinishedRecoveries;
+        SamplePeriods[] unrecovered = hasVerdicts ? [] : PlanSteps.FindUnfinishedRecoveries(result);
         bool areRunsTooShort = hasVerdicts ? NeededDuration.IsNeededBeforeMoreSeeds(result)
             : NeededDuration.CutsPlanShort(result) || unrecovered is not [];
         string? duration = areRunsTooShort ? NeededDuration.FormatKey(result, unrecovered) : null;
@@ -118,7 +118,7 @@ internal static class NextSteps
     /// </summary>
     private static bool CannotMoreSeedsHelp(ScenarioResult result, Decision decision)
     {
-        if (decision.Winners is not [] || new RankingWriter(result, decision).HasVerdict) return false;
+        if (decision.Frontrunners is not [] || new RankingWriter(result, decision).HasVerdict) return false;
         bool needsSeeds = new RankingWriter(result, decision).MayMoreSeedsDecide
             || result.BestInFlowGo?.SeedsNeeded is not null;
         return NoVerdict.Find(result, decision).IsCensored || !needsSeeds;

@@ -111,7 +111,7 @@ internal sealed class BlockRows(ScenarioResult result, bool isDetailed)
     {
         if (row.Value is Unmeasured || Placeholder(row.Key!) is not null) return null;
         if (ContrastOf(row.Key!) is not { Verdict: not VerdictKind.NotMeasured } change) return null;
-        bool lacksCases = change.Verdict is VerdictKind.Incomplete && ContrastText.SetWithoutCases(change) is not null;
+        bool lacksCases = change.Verdict is VerdictKind.Incomplete && NoVerdict.SetWithoutCases(change) is not null;
         return lacksCases ? null : change;
     }
 

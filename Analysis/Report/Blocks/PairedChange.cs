@@ -15,16 +15,20 @@ internal static class PairedChange
     /// <summary>A change of this many times the baseline is not given in percent.</summary>
     private const int MaxMultipleOfBaseline = 10;
 
-    /// <summary>Whether a change can be given in percent. It cannot for a share, or if the baseline is censored or near
-    /// 0.</summary>
+    /// <summary>Whether a change can be given in percent. It cannot for a share or a mean, or if the baseline is
+    /// censored or near 0.</summary>
     public static bool CanShowInPercent(Contrast change) =>
         change is { Unit: not "share", Compared.Reference: { Censoring: CensoringKind.None } baseline }
-        && !(baseline.Value <= change.Margin)
+        && change.RelativeDifference is not null && !(baseline.Value <= change.Margin)
         && Math.Abs(change.Difference!.Value) < MaxMultipleOfBaseline * baseline.Value;
 
-    /// <summary>The change in percent of the baseline, with its interval.</summary>
+    /// <summary>The change in percent of each seed's baseline, with its interval.</summary>
     public static FormattedValue FormatRelative(Contrast change) =>
-        FormatAbsolute(change).Times(1 / change.Compared.Reference!.Value, Notation.Share);
+        FormattedValue.Of(change.RelativeDifference!, Notation.Share) with
+        {
+            IsDifference = true,
+            HasSignedEnds = true,
+        };
 
     /// <summary>The change in the metric's unit, with its interval.</summary>
     public static FormattedValue FormatAbsolute(Contrast change)

@@ -52,5 +52,5 @@ internal static class ShortTailText
     }
 
     private static ShortTail? Find(ScenarioResult result, EstimateKey key) =>
-        ShortTail.Of(key.Metric, SamplePeriods.Of(result, key.Set, key.Condition)?.Measurements ?? []);
+        SamplePeriods.Of(result, key.Set, key.Condition)?.FindShortTail(key.Metric);
 }

@@ -22,7 +22,7 @@ public static partial class ResultJson
             new NullableEnumConverter<StructuralZero>(),
             new NullableEnumConverter<SetPlace>(), new NullableEnumConverter<UnknownCause>(),
             new NullableEnumConverter<PairedDirection>(),
-            new NullableEnumConverter<Period>(),
+            new NullableEnumConverter<Period>(), new NullableEnumConverter<DecisionReason>(),
         },
     };
 

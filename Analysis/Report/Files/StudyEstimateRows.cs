@@ -55,7 +55,7 @@ internal sealed class StudyEstimateRows(ScenarioResult result)
         if (isKeyMetric) yield return row.DerivedRow(VsBaseline, estimate.VersusBaseline?.Difference);
         if (row.Definition != ScheduleDrift.Drift) yield break;
 
-        Measurement[] runs = KeyMetricText.RunsOf(result, estimate.Set, estimate.Condition);
+        Measurement[] runs = result.RunsOf(estimate.Set, estimate.Condition);
         if (ScheduleDrift.DriftOfSet(runs) is { } drift)
             yield return row.DerivedRow("pooled", new(drift, Statistic.Mean, runs.Length));
     }

@@ -1,17 +1,13 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Warns of consensus nodes that lack an epoch's random beacon key.</summary>
+/// <summary>Words the finding on consensus nodes that lack an epoch's random beacon key.</summary>
 internal static class BeaconKeyFindings
 {
     public const string Code = "missing-beacon-keys";
-
-    public static IEnumerable<Occurrence> Detect(ScenarioResult result) =>
-        result.Samples.Where(sample => sample.Runs.Any(HasKeylessNodes)).Select(Detect);
 
     public static RichText Say(FindingText text) => text.SentenceWithRuns("Consensus nodes had no beacon key",
         "with flow-go's default flags, they cannot restart in that epoch");
@@ -21,34 +17,20 @@ internal static class BeaconKeyFindings
     public static string? Reason(Occurrence[] occurrences)
     {
         KeyLack[] reasons = [.. occurrences.SelectMany(occurrence => occurrence.Runs)
-            .SelectMany(run => run.Health?.Keyless?.Members ?? [])
+            .SelectMany(run => run.Keyless?.Members ?? [])
             .CountBy(node => node.Why).OrderByDescending(reason => reason.Value).Select(reason => reason.Key)];
         return reasons is [] ? null : $", {(reasons is [_] ? "" : "mainly ")}{CauseText.WhyKeyless(reasons[0])}";
     }
 
-    private static Occurrence Detect(ScopedRuns sample)
+    public static Occurrence Describe(Finding found)
     {
-        Measurement[] affected = [.. sample.Runs.Where(HasKeylessNodes)];
-        Measurement worst = affected.MaxBy(KeylessShareOf)!;
-        string upTo = affected.DistinctBy(KeylessShareOf).Count() > 1 ? "up to " : "";
-        RichText nodes = worst.Health?.Keyless is { } keyless
+        AffectedRun worst = found.Runs.MaxBy(run => run.Size?.Value)!;
+        string upTo = found.Runs.DistinctBy(run => run.Size).Count() > 1 ? "up to " : "";
+        RichText nodes = worst.Keyless is { } keyless
             ? Invariant($"{keyless.Nodes} of {keyless.Participants} nodes")
-            : RichText.Say($"{MetricFormatter.Percent(KeylessShareOf(worst))} of the nodes");
+            : RichText.Say($"{MetricFormatter.Percent(found.Evidence.Value!.Value)} of the nodes");
         string[] names =
-            [.. affected.SelectMany(run => run.Health?.Keyless?.Members ?? [], (_, node) => node.Name).Distinct()];
-        if (names is [var only]) nodes = only;
-        return new Occurrence(sample.Scope, new(affected.Length, sample.Runs.Count) { Value = KeylessShareOf(worst) })
-        {
-            AffectsRun = HasKeylessNodes,
-            Detail = upTo + nodes,
-        };
+            [.. found.Runs.SelectMany(run => run.Keyless?.Members ?? [], (_, node) => node.Name).Distinct()];
+        return new(found) { Detail = upTo + (names is [var only] ? only : nodes) };
     }
-
-    private static bool HasKeylessNodes(Measurement run) => KeylessShareOf(run) > 0;
-
-    /// <summary>The share of consensus nodes without a key in a run's worst epoch. If that is not stored, it is the
-    /// share over all the run's DKGs.</summary>
-    private static double KeylessShareOf(Measurement run) => run.Lacks(NotStored.KeylessNodes)
-        ? 1 - run[EpochMetrics.DkgShares.Name]!.Value
-        : run.Health?.Keyless?.Share ?? 0;
 }

@@ -71,6 +71,6 @@ internal sealed record FindingGroup(string Code, FindingSeverity Severity, RichT
             Status = occurrence.Status,
             Message = Rule.Say(new FindingText(result, [occurrence], isShort: false)).Text,
             Example = occurrence.RunKeys is [var first, ..] ? first : null,
-            Causes = AffectedRuns.ListCauses(Rule, occurrence),
+            Causes = occurrence.ListCauses(),
         };
 }

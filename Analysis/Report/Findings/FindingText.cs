@@ -38,13 +38,13 @@ internal sealed class FindingText(ScenarioResult result, IReadOnlyList<Occurrenc
         RichText.Join(" ", occurrences.Select(occurrence => occurrence.Detail!).Distinct());
 
     /// <summary>The affected runs, as in <c>in 2 of 3 runs of longer under condition 'slow'</c>.</summary>
-    public static string DescribeRuns(ScenarioResult result, Occurrence occurrence) =>
+    public static string DescribeRuns(ScenarioResult result, Finding occurrence) =>
         Invariant($"in {occurrence.Evidence.Runs} of {Count(occurrence.Evidence.OfRuns ?? 0, "run")}")
         + (SetNameOf(result, occurrence) is { } set ? $" of {set}" : "")
         + Places.NameCondition(result, occurrence.Scope);
 
     /// <summary>The occurrence's set name; null if the result has only one set.</summary>
-    public static string? SetNameOf(ScenarioResult result, Occurrence occurrence)
+    public static string? SetNameOf(ScenarioResult result, Finding occurrence)
     {
         if (result.Sets.Count <= 1) return null;
         // In an upgrade study, the scope has the arm's label already.

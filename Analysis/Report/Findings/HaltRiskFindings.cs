@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Result;
-using MathNet.Numerics.Distributions;
 using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 
@@ -9,9 +8,6 @@ namespace FlowSim.Analysis.Report;
 /// halted runs are counted directly, and where that count contradicts the estimate.</summary>
 internal static class HaltRiskFindings
 {
-    /// <summary>The false-alarm rate of a whole study.</summary>
-    private const double Alpha = 0.01;
-
     public static IEnumerable<Occurrence> DetectDirectRuns(ScenarioResult result) =>
         from arm in result.HaltRisk?.Arms ?? []
         where arm.DirectBecause is not null
@@ -26,15 +22,10 @@ internal static class HaltRiskFindings
                 + $"{arm.DirectBecause}.",
         };
 
-    /// <summary>The arms whose halts are improbable at either end of the estimate's confidence interval.</summary>
     public static IEnumerable<Occurrence> DetectContradictions(ScenarioResult result) =>
-        from arm in result.HaltRisk?.Estimated ?? []
-        where arm.Condition is not ArmHaltRisk.ByChance
+        from arm in StudyDetector.FindContradictedRisks(result)
         let risk = arm.AsWritten!.Risk
         let halts = arm.Halts
-        let chanceOfSoFew = Binomial.CDF(risk.Low!.Value, halts.Total, halts.Events)
-        let chanceOfSoMany = Binomial.CDF(1 - risk.High!.Value, halts.Total, halts.Total - halts.Events)
-        where Math.Min(chanceOfSoFew, chanceOfSoMany) < Alpha / (2 * result.HaltRisk!.Arms.Count)
         select new Occurrence(ScopeOf(result, arm),
             new FindingEvidence(halts.Events, halts.Total) { Value = risk.Value })
         {

@@ -1,13 +1,11 @@
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects and words two harms of a network that keeps finalizing and sealing blocks: collection stalls, or
-/// the epoch runs off schedule.</summary>
+/// <summary>Words the harms of a network that keeps finalizing and sealing blocks: collection stalls, the epoch runs
+/// off schedule, or the block rate surges.</summary>
 internal static class HarmFindings
 {
     /// <summary>Two sizes count as different if their ratio exceeds this.</summary>
@@ -16,28 +14,24 @@ internal static class HarmFindings
     /// <summary>The length of mainnet's epochs.</summary>
     private const double WeekSeconds = 7 * 24 * 3600;
 
-    public static IEnumerable<Occurrence> DetectCollectionOutages(ScenarioResult result) =>
-        from sample in result.Samples
-        let stalls = sample.Runs.SelectMany(RunStalls.CollectionOutages).ToArray()
-        where stalls.Length > 0
-        let isOpen = stalls.Any(stall => stall.IsOpen)
-        let occurrence = HaltFindings.OccurrenceOfStalls(sample, stalls, isOpen ? "to-the-end" : "resumed", isOpen)
-        let starts = stalls.GroupBy(stall => stall.Run.Key).Select(run => run.Min(stall => stall.Start?.TotalSeconds))
-        select occurrence with
-        {
-            Evidence = occurrence.Evidence with
-            {
-                Metric = CollectionWatch.LongestOutage.Name,
-                FirstSeconds = starts.Min(),
-                LastSeconds = starts.Max(),
-            },
-            Detail = Say($"for {occurrence.Size}") + (isOpen ? ", and still at the end" : ""),
-        };
+    public static Occurrence DescribeCollectionOutage(Finding found)
+    {
+        Occurrence outage = HaltFindings.DescribeOutage(found);
+        string ending = found.OutlastsRuns ? ", and still at the end" : "";
+        return outage with { Detail = Say($"for {outage.Size}{ending}") };
+    }
 
     public static RichText CollectionStallClause(Occurrence[] occurrences) =>
         Say($"collection stalled for {FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!))}")
         + (occurrences.All(occurrence => occurrence.OutlastsRuns)
             ? " (still at the end of a run)" : "");
+
+    public static Occurrence DescribeSurge(Finding found) =>
+        new(found) { Size = FormattedValue.Largest(found.Runs.Select(run => SampleValues.Multiple(run.Size!.Value))) };
+
+    public static RichText SurgeClause(IReadOnlyList<Occurrence> occurrences) => "the block rate surged to "
+        + FormattedValue.Largest(occurrences.Select(occurrence => occurrence.Size!)).WordsWithoutIdleUpTo
+        + " its target";
 
     /// <summary>Says how far the epoch was off: by the error when the runs ended, or else at the epoch's end, or else
     /// by the drift rate.</summary>
@@ -58,7 +52,7 @@ internal static class HarmFindings
     public static Sequel? WorstDrift(Occurrence[] occurrences)
     {
         if (FindEpochError(occurrences) is not null) return null;
-        double worst = occurrences[0].Runs.Select(run => Math.Abs(run.Health?.Drift ?? 0)).DefaultIfEmpty().Max();
+        double worst = occurrences[0].Runs.Select(run => Math.Abs(run.Schedule!.Drift)).DefaultIfEmpty().Max();
         return occurrences[0] is { Size: null, Evidence.Value: { } driftShare }
             && worst > DistinctSizeRatio * Math.Abs(driftShare)
             ? Sequel.Aside($"by {MetricFormatter.Percent(worst)} in the worst run")
@@ -70,41 +64,29 @@ internal static class HarmFindings
     private static FormattedValue? FindEpochError(Occurrence[] occurrences)
     {
         CensoredValue?[] errors =
-            [.. occurrences.SelectMany(occurrence => occurrence.Runs).Select(ScheduleSymptom.FindEpochError)];
+            [.. occurrences.SelectMany(occurrence => occurrence.Runs).Select(run => run.Schedule!.EpochErrorSeconds)];
         return errors is [] || errors.Contains(null) ? null
             : FormattedValue.Longest(errors.Select(error => error!.Value.Magnitude));
     }
 
-    /// <summary>Finds the sets that cannot hold the target view time, or do not return to their schedule.</summary>
-    /// <remarks>Near a set's limit only some runs drift, and short runs give no estimate.</remarks>
-    public static IEnumerable<Occurrence> DetectOffSchedule(ScenarioResult result) =>
-        from found in SymptomFindings.SamplesWith(result, SymptomKind.OffSchedule)
-        let drift = ScheduleDrift.DriftOfSet(found.Sample.Runs)
-        // Without a drift rate, the occurrence gives the error at the end of the runs.
-        where drift is not null || !found.Symptom.IsConsequence
-        let driftShare = drift ?? found.Symptom.Worst.Size!.Value.Value
-        let earlyOrLate = driftShare < 0 ? "early" : "late"
-        let errorAtEnd = drift is not null ? null : FormattedValue.Largest(found.Symptom.ByRun
-            .Select(run => FormattedValue.Duration(Math.Abs(run.ErrorSeconds ?? 0))))
-        let reason = found.Symptom.Runs.All(run => run.Health is { HasWrongClocks: true })
-            ? "as wrong clocks misled cruise control" : "and has not recovered"
-        let isDriftReliable = drift is null || KeyMetricText.IsTypical(driftShare, found.Sample.Runs)
-        let occurrence = SymptomFindings.Detect(found.Sample, found.Symptom)
-        select occurrence with
+    /// <summary>Without a drift rate, the size is the error at the end of the runs.</summary>
+    public static Occurrence DescribeOffSchedule(Finding found)
+    {
+        string earlyOrLate = found.Evidence.Cause!;
+        if (found.Evidence.Metric is null)
         {
-            Evidence = occurrence.Evidence with
-            {
-                Cause = earlyOrLate,
-                Metric = drift is null ? null : ScheduleDrift.Drift.Name,
-                Value = isDriftReliable ? driftShare : null,
-            },
-            Size = errorAtEnd,
-            Detail = (errorAtEnd, isDriftReliable) switch
-            {
-                ({ } error, _) => Say($"the run ends {error} {earlyOrLate}, {reason}"),
-                (_, false) => $"epochs may end {earlyOrLate}; longer runs would tell",
-                _ => Say($"at this rate, epochs end {MetricFormatter.Percent(Math.Abs(driftShare))} {earlyOrLate}: "
-                    + $"{FormattedValue.Duration(Math.Abs(driftShare) * WeekSeconds)} in a week"),
-            },
+            var error = FormattedValue.Largest(
+                found.Runs.Select(run => FormattedValue.Duration(Math.Abs(run.Schedule!.ErrorSeconds ?? 0))));
+            string reason = found.Runs.All(run => run.Schedule!.HasWrongClocks)
+                ? "with wrong clocks on consensus nodes" : "and has not recovered";
+            return new(found) { Size = error, Detail = Say($"the run ends {error} {earlyOrLate}, {reason}") };
+        }
+
+        return new(found)
+        {
+            Detail = found.Evidence.Value is not { } drift ? $"epochs may end {earlyOrLate}; longer runs would tell"
+                : Say($"at this rate, epochs end {MetricFormatter.Percent(Math.Abs(drift))} {earlyOrLate}: "
+                    + $"{FormattedValue.Duration(Math.Abs(drift) * WeekSeconds)} in a week"),
         };
+    }
 }

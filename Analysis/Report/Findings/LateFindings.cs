@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -15,7 +14,7 @@ internal static class LateFindings
             return [finding];
         return finding.Occurrences
             .SelectMany(occurrence =>
-                occurrence.Parts?.Select(part => AffectedRuns.WithRuns(finding.Rule, part, result))
+                occurrence.Parts?.Select(part => finding.Rule.DescribePart!(part, result))
                 ?? SplitByMetric(occurrence, metric))
             .GroupBy(occurrence => occurrence.IsAfterWindow).OrderBy(part => part.Key)
             .Select(part => finding with { Occurrences = [.. part] });
@@ -40,7 +39,7 @@ internal static class LateFindings
     /// later.</summary>
     private static IEnumerable<Occurrence> SplitByMetric(Occurrence whole, string metric)
     {
-        ILookup<bool, Measurement> byIsLate = whole.Runs.ToLookup(run => run[metric] == 0);
+        ILookup<bool, AffectedRun> byIsLate = whole.Runs.ToLookup(run => run.UncountedBy.Contains(metric));
         if (!byIsLate.Contains(true) || whole.Runs.Count != whole.Evidence.Runs) return [whole];
         return byIsLate.Select(runs => whole with
         {

@@ -17,8 +17,8 @@ internal static class NeededDuration
     {
         double? windowEndSeconds = UnreachedWindowEnd(result);
         // A run can only guess how long its rollout would have taken, whereas the plan knows.
-        double? secondsForPeriods = ShortRuns.FindAll(result).Concat(UnfinishedRollouts(result)).Concat(unrecovered)
-            .Where(sample => windowEndSeconds is null || !sample.HasUnfinishedRollout)
+        double? secondsForPeriods = MissingPeriods.FindAll(result).Concat(UnfinishedRollouts(result))
+            .Concat(unrecovered).Where(sample => windowEndSeconds is null || !sample.HasUnfinishedRollout)
             .Select(sample => sample.NeededSeconds)
             .Append(ShortTailText.NeededSeconds(result)).Max();
         double compression = result.IsUpgradeStudy ? result.TimeCompression?.Factor ?? 1 : 1;
@@ -30,12 +30,13 @@ internal static class NeededDuration
 
     /// <summary>Whether the results need longer runs before they need more seeds.</summary>
     public static bool IsNeededBeforeMoreSeeds(ScenarioResult result) => UnreachedWindowEnd(result) is not null
-        || ShortRuns.FindAll(result).Concat(UnfinishedRollouts(result)).Any()
+        || MissingPeriods.FindAll(result).Concat(UnfinishedRollouts(result)).Any()
         || new UnjudgedLevels(result).NeededSeconds() is not null;
 
     /// <summary>Whether runs ended before their observation window or their rollout did.</summary>
     public static bool CutsPlanShort(ScenarioResult result) =>
-        UnreachedWindowEnd(result) is not null || ShortRuns.FindAll(result).Any(sample => sample.HasUnfinishedRollout);
+        UnreachedWindowEnd(result) is not null
+        || MissingPeriods.FindAll(result).Any(sample => sample.HasUnfinishedRollout);
 
     /// <summary>The end of the divergence window, if runs ended before it.</summary>
     private static double? UnreachedWindowEnd(ScenarioResult result)

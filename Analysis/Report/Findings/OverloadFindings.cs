@@ -1,40 +1,14 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects and words the finding <c>overload</c>: each stage that cannot keep up, and any growing latency (a
-/// trend) that no such stage explains.</summary>
+/// <summary>Words the finding <c>overload</c>.</summary>
 internal static class OverloadFindings
 {
-    public static IEnumerable<Occurrence> Detect(ScenarioResult result)
-    {
-        List<Occurrence> trends =
-            [.. ProblemFindings.DetectOverloads(result).Select(occurrence => occurrence with { IsTrendOnly = true })];
-        foreach ((ScopedRuns sample, SharedSymptom symptom) in SymptomFindings
-            .SamplesWith(result, SymptomKind.Overload))
-        {
-            foreach (var stage in symptom.Runs
-                .SelectMany(run => run.Health!.Overloads, (run, overload) => (run.Key, overload))
-                .GroupBy(pair => pair.overload.Stage).OrderBy(stage => stage.Key))
-            {
-                Occurrence found = OccurrenceOfStage(sample, stage.ToDictionary());
-                Occurrence? trend = trends.Find(candidate =>
-                    result.ScopeInSamples(candidate.Scope) == sample.Scope && Explains(found, candidate));
-                if (trend is not null) trends.Remove(trend);
-                yield return trend is null ? found : WithTrend(found, trend);
-            }
-        }
-
-        foreach (Occurrence trend in trends) yield return trend;
-    }
-
-    /// <summary>Whether an overloaded stage explains a trend: one in its own load, or one that names no
-    /// stage.</summary>
-    private static bool Explains(Occurrence overload, Occurrence trend) =>
-        overload.Evidence.Metric is { } load && (trend.Evidence.Metric is null || trend.Evidence.Metric == load);
+    public static Occurrence Describe(Finding found, ScenarioResult result) => new(found)
+    { Detail = found.Overload is { } median ? OverloadText.Rates(median) : DescribeTrend(found, result) };
 
     public static RichText Say(FindingText text)
     {
@@ -52,15 +26,25 @@ internal static class OverloadFindings
         return RichText.Join(" ", sentences);
     }
 
-    /// <summary>Names the stages; null if only a growing latency shows some overload.</summary>
+    /// <summary>Names each set's main stage; null if only a growing latency shows some overload.</summary>
     public static string? NameStages(Occurrence[] occurrences) =>
         occurrences.Any(found => found.Overload is null)
-            ? null : OverloadText.Clause(occurrences.Select(found => found.Overload!));
+            ? null : OverloadText.Clause(MainOf(occurrences).Select(found => found.Overload!));
 
-    /// <summary>Names the stages, with their capacity if all have the same.</summary>
+    /// <summary>The cause at the main stages. Slow execution is the overload itself, and so no reason for it.</summary>
+    public static string Reason(Occurrence[] occurrences)
+    {
+        Occurrence[] main = MainOf(occurrences);
+        bool isSlowExecution = main.SelectMany(found => found.Runs)
+            .All(run => run.Blocker?.Cause is StallCause.SlowExecution);
+        return isSlowExecution ? "" : AffectedRuns.CauseClause(main) ?? "";
+    }
+
+    /// <summary>Names the main stages, with their capacity if all have the same.</summary>
     public static RichText? Clause(Occurrence[] occurrences)
     {
         if (NameStages(occurrences) is not { } stages) return null;
+        occurrences = MainOf(occurrences);
         if (occurrences.All(occurrence => occurrence.Overload!.Stage is LoadedStage.Gossip))
         {
             Overload worst = occurrences.MaxBy(occurrence => occurrence.Overload!.LoadFactor)!.Overload!;
@@ -72,29 +56,26 @@ internal static class OverloadFindings
         return stages + (capacities is [var only] ? RichText.Say($" (capacity {only})") : "");
     }
 
-    private static Occurrence OccurrenceOfStage(ScopedRuns sample, Dictionary<RunKey, Overload> byRun)
-    {
-        Overload median = byRun.Values.OrderBy(overload => overload.LoadFactor).ElementAt(byRun.Count / 2);
-        FindingEvidence evidence = new(byRun.Count, sample.Runs.Count)
-        {
-            Metric = median.Stage is LoadedStage.Gossip ? null : Overloads.MetricOf(median.Stage).Name,
-            Value = median.LoadFactor,
-        };
-        return new Occurrence(sample.Scope, evidence)
-        {
-            AffectsRun = run => byRun.ContainsKey(run.Key),
-            BlockerIn = run => byRun[run.Key].Obstacle,
-            Overload = median,
-            Detail = OverloadText.Rates(median),
-        };
-    }
+    /// <summary>Leaves out the stages that are not the furthest over their capacity in any run, unless there is no
+    /// other. A row of a table is about one stage.</summary>
+    private static Occurrence[] MainOf(Occurrence[] occurrences) =>
+        Array.FindAll(occurrences, found => !found.IsLesserStage) is [_, ..] main ? main : occurrences;
 
-    /// <summary>Merges a stage's overload with the trend that it explains. The scope, metric and value are the trend's,
-    /// so that they agree with its problem in result.json.</summary>
-    private static Occurrence WithTrend(Occurrence found, Occurrence trend) => found with
+    /// <summary>A sentence on an overload that a growing latency shows. A problem with a metric names the stage's
+    /// load; one without has its own text.</summary>
+    private static RichText DescribeTrend(Finding found, ScenarioResult result)
     {
-        Scope = trend.Scope,
-        Evidence = found.Evidence with { Metric = trend.Evidence.Metric, Value = trend.Evidence.Value },
-        IsLowerBound = trend.Evidence.Metric is not null,
-    };
+        (ResultProblem problem, string runs) = (found.Problem!, FindingText.DescribeRuns(result, found));
+        if (problem.Metric is not null)
+        {
+            return $"The {MetricCatalogue.Named(problem.Metric).DisplayName} exceeds capacity {runs}"
+                + FormattableString.Invariant($" (median {100 * problem.Value:0.#}%), so later stages' latencies ")
+                + "grow with the length of the run and are lower bounds.";
+        }
+
+        bool hasDiverged =
+            result.Divergence?.Arms.Any(arm => arm.Set == problem.Set && arm.Impact?.DivergedRuns > 0) is true;
+        return $"{MetricFormatter.Capitalized(problem.Detail!.TrimEnd('.'))} {runs}"
+            + (hasDiverged ? "; diverged nodes may be the cause." : ".");
+    }
 }

@@ -52,7 +52,7 @@ internal static class ProblemLabels
 
     /// <summary>The largest share, such as <c>up to 35%</c>. "up to" is omitted for a single value: one run's share, or
     /// one set's pooled drift, whose evidence names a metric.</summary>
-    public static RichText LargestShare(Occurrence[] occurrences) =>
+    public static RichText LargestShare(IReadOnlyList<Finding> occurrences) =>
         (occurrences is [{ Evidence: { Runs: 1 } or { Metric: not null } }] ? "" : "up to ")
         + MetricFormatter.Percent(occurrences.Max(occurrence => Math.Abs(occurrence.Evidence.Value!.Value)));
 }

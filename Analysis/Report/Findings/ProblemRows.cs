@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
@@ -49,7 +48,7 @@ internal static class ProblemRows
             subRows = subRows.Concat(CauseRows(result, findingRow));
         string label = finding.IsLate ? LateFindings.Label(findingRow.Label) : findingRow.Label;
         return subRows.Select(part => part with { IsSubRow = true })
-            .Prepend(findingRow with { Label = finding.Code is "" ? label : $"{label} [{finding.Code}]" });
+            .Prepend(findingRow with { Label = $"{label} [{finding.Code}]" });
 
         ProblemRow RowOf(Occurrence[] occurrences) =>
             new(finding, ProblemLabels.NameWithoutSize(finding, occurrences), CountByScope(result, occurrences));
@@ -65,7 +64,7 @@ internal static class ProblemRows
     {
         int mostRuns = sameScope.Max(occurrence => occurrence.Evidence.Runs!.Value),
             total = sameScope.Max(occurrence => occurrence.Evidence.OfRuns!.Value);
-        RunKey? example = sameScope.SelectMany(occurrence => occurrence.Runs).MaxBy(Symptoms.Severity)?.Key
+        RunKey? example = sameScope.SelectMany(occurrence => occurrence.Runs).MaxBy(run => run.Severity)?.Key
             ?? sameScope[0].UnmeasuredRun;
         if (sameScope.Length == 1 || mostRuns == total) return new RunCount(mostRuns, total, example);
         if (sameScope.Any(occurrence => occurrence.AffectedKeys.Length != occurrence.Evidence.Runs))
@@ -78,14 +77,14 @@ internal static class ProblemRows
     private static IEnumerable<ProblemRow> CauseRows(ScenarioResult result, ProblemRow findingRow)
     {
         var causes = findingRow.Finding.Occurrences.GroupBy(occurrence => result.ScopeInSamples(occurrence.Scope))
-            .SelectMany(sameScope => AffectedRuns.GroupRunsByCause(findingRow.Finding.Rule, sameScope),
+            .SelectMany(sameScope => AffectedRuns.GroupRunsByCause(sameScope),
                 (sameScope, cause) => (Scope: sameScope.Key, cause.Name, cause.Runs)).ToArray();
         var byName = causes.ToLookup(cause => cause.Name);
 
         // A cause is ranked by the most runs that it has in any one kind and scope.
         IEnumerable<string> names = findingRow.Finding.Occurrences.GroupBy(findingRow.Finding.Rule.SubKindOf)
             .SelectMany(kind => kind.GroupBy(occurrence => occurrence.Scope))
-            .SelectMany(sameScope => AffectedRuns.GroupRunsByCause(findingRow.Finding.Rule, sameScope))
+            .SelectMany(sameScope => AffectedRuns.GroupRunsByCause(sameScope))
             .OrderByDescending(cause => cause.Runs.Length).Select(cause => cause.Name).Distinct();
         return names.Select(name => new ProblemRow(findingRow.Finding, $"cause: {name}", CountsOf(name)));
 

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -30,39 +29,16 @@ internal static class ProblemScopes
     public static FindingGroup SplitBySet(ScenarioResult result, FindingGroup finding) => finding with
     {
         Occurrences = finding is { Rule.DetectInAllSets: { } inAllSets, HasRunCounts: true }
-            ? [.. inAllSets(result).Select(occurrence => AffectedRuns.WithRuns(finding.Rule, occurrence, result))]
+            ? [.. inAllSets(result)]
             : [.. finding.Occurrences.SelectMany(occurrence => Split(result, occurrence))],
     };
 
     private static IEnumerable<Occurrence> Split(ScenarioResult result, Occurrence pooled)
     {
-        // Only the keys of the affected runs tell their sets, so every run that the evidence counts needs one.
-        bool namesAllRuns = pooled.AffectedKeys is not [] && pooled.AffectedKeys.Length == pooled.Evidence.Runs;
-        if (pooled.Scope.Set is not null || !namesAllRuns) return [pooled];
-        var labelsBySet = result.Samples.ToLookup(sample => sample.Runs[0].Key.Set, sample => sample.Scope.Set);
-        var affectedBySet = pooled.AffectedKeys.ToLookup(run => labelsBySet[run.Set].FirstOrDefault() ?? run.Set);
-        return
-            from set in affectedBySet
-            let scope = pooled.Scope with { Set = set.Key }
-            let runs =
-                result.SamplesOf(set.Key).FirstOrDefault(entry => entry.Scope == result.ScopeInSamples(scope))?.Runs
-                ?? []
-            select pooled with
-            {
-                Scope = scope,
-                Evidence = pooled.Evidence with
-                {
-                    Runs = set.Count(),
-                    OfRuns = set.Union(runs.Select(run => run.Key)).Count(),
-                    // The earliest onset is known only for all sets together.
-                    FirstSeconds = affectedBySet.Count == 1 ? pooled.Evidence.FirstSeconds : null,
-                },
-                Runs = [.. runs.Where(run => set.Contains(run.Key))],
-                AffectedKeys = [.. set],
-                UnmeasuredRun = pooled.UnmeasuredRun is null ? null : set.First(),
-                // A detail that goes with a count over several sets does not describe one of them.
-                Detail = affectedBySet.Count > 1 && pooled.Evidence.Count is not null ? null : pooled.Detail,
-            };
+        Occurrence[] bySet = [.. FindingRuns.SplitBySet(result, pooled)];
+
+        // A detail that goes with a count over several sets does not describe one of them.
+        return bySet is [_] || pooled.Evidence.Count is null ? bySet : bySet.Select(set => set with { Detail = null });
     }
 
     /// <summary>Replaces each set by its group, in a result and in its findings.</summary>
@@ -70,14 +46,7 @@ internal static class ProblemScopes
     private static (ScenarioResult, FindingGroup[]) MergeSets(
         ScenarioResult result, FindingGroup[] findings, Func<string, string?> groupOf)
     {
-        ILookup<FindingScope, Measurement> runs = result.Samples.Where(sample => IsKept(sample.Scope))
-            .SelectMany(sample => sample.Runs, (sample, run) => (Scope: GroupScopeOf(sample.Scope), run))
-            .ToLookup(entry => entry.Scope, entry => entry.run);
-        ScenarioResult merged = result with
-        {
-            Sets = [.. result.Sets.Select(groupOf).OfType<string>().Distinct()],
-            Samples = [.. runs.Select(same => new ScopedRuns(same.Key, [.. same]))],
-        };
+        ScenarioResult merged = result.MergeSets(groupOf);
         return (merged, [.. findings.Select(finding => !finding.HasRunCounts ? finding : finding with
         {
             Occurrences = [.. finding.Occurrences.Where(occurrence => IsKept(occurrence.Scope)).Select(MoveToGroup)],
@@ -90,7 +59,7 @@ internal static class ProblemScopes
         Occurrence MoveToGroup(Occurrence occurrence)
         {
             FindingScope scope = GroupScopeOf(occurrence.Scope);
-            int ofRuns = Math.Max(occurrence.Evidence.OfRuns ?? 0, runs[scope].Count());
+            int ofRuns = Math.Max(occurrence.Evidence.OfRuns ?? 0, merged.OutcomesOf(scope)?.Runs ?? 0);
             return occurrence with { Scope = scope, Evidence = occurrence.Evidence with { OfRuns = ofRuns } };
         }
     }

@@ -3,7 +3,7 @@ using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Detects and words the finding <c>early-end</c>: runs that ended before a fault, an action or a node's
+/// <summary>Words the finding <c>early-end</c>: runs that ended before a fault, an action or a node's
 /// return.</summary>
 internal static class UnfinishedFindings
 {
@@ -11,15 +11,14 @@ internal static class UnfinishedFindings
         Detect(result, new Lazy<string?>(() => NeededDuration.FormatKey(result)));
 
     private static IEnumerable<Occurrence> Detect(ScenarioResult result, Lazy<string?> duration) =>
-        from problem in result.Problems
-        where problem.Kind is ProblemKind.EpochsUsedUp or ProblemKind.FaultNotReached or ProblemKind.NodesDueBack
-            or ProblemKind.ActionTooLate
-        let occurrence = ProblemFindings.Detect(problem)
+        from found in ProblemDetector.DetectByKind(result,
+            ProblemKind.EpochsUsedUp, ProblemKind.FaultNotReached, ProblemKind.NodesDueBack, ProblemKind.ActionTooLate)
+        let problem = found.Problem!
+        let occurrence = new Occurrence(found)
         let advice = problem.NeededSeconds is null ? "" : $"; write {duration.Value}, or an earlier time"
         select occurrence with
         {
-            Evidence = occurrence.Evidence with { Cause = NameOf(problem.Kind), Count = problem.NodesDueBack },
-            IsLowerBound = problem.MayHideDivergence,
+            Label = AwaitsNodes(occurrence) ? null : SentenceOpeningOf(occurrence),
             NeededDurationKey = problem.NeededSeconds is null ? null : duration.Value,
             Detail = problem.Kind switch
             {
@@ -33,11 +32,11 @@ internal static class UnfinishedFindings
     public static RichText Say(FindingText text) => RichText.Join(" ", text.Occurrences.GroupBy(SentenceOpeningOf)
         .Select(alike => text.ForOnly(alike).SentenceWithRuns(alike.Key, AdviceOnNodesDueBack([.. alike]))));
 
-    /// <summary>Whether the end of the runs censors how many nodes diverge.</summary>
-    public static bool MayHideDivergence(ScenarioResult result) =>
-        result.Problems.Any(problem => problem.MayHideDivergence);
+    /// <summary>Says that the runs did not test a fault, after a comma; null if they did.</summary>
+    public static string? Consequence(Occurrence[] occurrences) =>
+        occurrences.Any(found => HasCause(found, ProblemKind.FaultNotReached)) ? ", so a fault never began" : null;
 
-    public static bool AwaitsNodes(Occurrence occurrence) => HasCause(occurrence, ProblemKind.NodesDueBack);
+    private static bool AwaitsNodes(Occurrence occurrence) => HasCause(occurrence, ProblemKind.NodesDueBack);
 
     public static string SentenceOpeningOf(Occurrence occurrence)
     {

@@ -23,7 +23,7 @@ internal static class ChangeChart
                where chart.Lines is not []
                select chart,
         ];
-        return charts is [] ? null : new(Tab, "Latency over time, mean of each set's runs", charts);
+        return charts is [] ? null : new(Tab, "Latency over time, over all of a set's runs", charts);
     }
 
     /// <summary>Adds the chart to an overview: first if the answer is about latency, and otherwise in a tab.</summary>
@@ -32,7 +32,7 @@ internal static class ChangeChart
         if (Build(result) is not { } chart) return overview;
         bool isShownFirst = LatencySubject.IsAboutLatency(result) && result.Samples
             .Where(sample => sample.Scope.Condition is null).SelectMany(sample => sample.Runs)
-            .Any(run => run.Change is not null || (run.IsDisturbed && ShortRuns.AnswerNeedsPeriods(result)));
+            .Any(run => run.Change is not null || (run.IsDisturbed && MissingPeriods.AreNeeded(result)));
         // A scenario that names a period although its runs are undisturbed is asking about their switchovers.
         if (!isShownFirst && PeriodTopic.FindPeriodMetricsWithoutDisturbance(result) is [])
             return overview with { More = [.. overview.More, chart] };
@@ -57,7 +57,7 @@ internal static class ChangeChart
         string axis = TimeChart.TimeAxisFor(isCompressed: result.TimeCompression is not null);
         panes = Array.ConvertAll(panes, pane => pane with { Until = end, Bands = bands, TimeAxis = axis });
         List<string> notes = ["A point covers the finished waits that began in a few seconds."];
-        if (panes.Any(pane => pane.Callouts is not [])) notes.Add("At a marker, runs drop out of the mean.");
+        if (panes.Any(pane => pane.Callouts is not [])) notes.Add("At a marker, runs drop out.");
         foreach (ScopedRuns set in sets.Where(set => !panes[0].Lines.Any(line => line.Name == NameOf(set))))
             notes.Add($"{NameOf(set)}: {(tested.Contains(set) ? "no wait finished" : ContrastText.NotTested)}.");
         return panes[0] with { Below = panes[1..], Notes = notes };
@@ -85,7 +85,7 @@ internal static class ChangeChart
         double end = 0;
         foreach (ScopedRuns sample in sets)
         {
-            if (latency.MeanOf(sample.Runs) is not var (secondsPerPoint, points)) continue;
+            if (latency.Combine(sample.Runs) is not var (secondsPerPoint, points)) continue;
             string set = sample.Scope.Set!, name = Series.LabelOf(result, set);
             string[] label = Array.FindAll([name, SymptomLabel.InLegend(result, set, condition)], row => row is not "");
             TimeLine line = new(name, Pen.OfSet(Series.OfSet(result, set, name)), []) { Label = label };
@@ -94,7 +94,7 @@ internal static class ChangeChart
                 unfinishedLines
                     .AddRange(line.PlotSeries(points.Select(point => 100 * point.Unfinished), secondsPerPoint));
 
-            // Mark each point at which more runs have dropped out of the mean.
+            // Mark each point at which more runs have dropped out.
             dropouts.AddRange(
                 from index in Enumerable.Range(0, points.Length)
                 where points[index].Value is not null

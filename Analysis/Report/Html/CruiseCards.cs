@@ -137,5 +137,5 @@ internal sealed class CruiseCards(ScenarioResult result, string set)
         [.. result.Estimates.Where(metricEstimate => (metricEstimate.Metric, metricEstimate.Set) == (metric, set)
             && metricEstimate.Estimate is not null)];
 
-    private Measurement[] RunsOf(MetricEstimate estimate) => KeyMetricText.RunsOf(result, set, estimate.Condition);
+    private Measurement[] RunsOf(MetricEstimate estimate) => result.RunsOf(set, estimate.Condition);
 }

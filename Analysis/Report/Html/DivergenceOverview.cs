@@ -235,7 +235,9 @@ internal sealed class DivergenceOverview(ScenarioResult scenario)
         KindRate? rate = row.RateIn(rates.Arms[armIndex]);
         if (rate is { RepeatsUpgrades: true })
             return WithStuck(new ChartRow(label, "", []) { Badge = DivergenceRows.SeeUpgrade }, rate.Stuck);
-        Frequency? nodes = rate is { Diverged.Total: > 0 } ? row.NodesIn(rates.Arms[armIndex]) : null;
+        Frequency? nodes = rate is { Diverged.Total: > 0 }
+            ? rates.Arms[armIndex].CountNodesFirstDivergedIn(row.Role, row.Kinds)
+            : null;
         return WithStuck(Row(armIndex, label, nodes, $"{NodesOf(row.Role)} (by {row.KindLabel})",
             row.Role, row, rate?.ByConstruction), rate?.Stuck ?? 0);
     }

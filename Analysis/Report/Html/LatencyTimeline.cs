@@ -9,6 +9,10 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
 {
     public bool IsInSeconds { get; private init; } = true;
 
+    /// <summary>Whether a point is the longest of its waits. It then stays the longest when points are joined.
+    /// </summary>
+    private bool IsPeak { get; init; }
+
     /// <summary>The timeline of a latency quantile. One point has too few samples for a quantile, so the mean stands
     /// for a median, and the maximum for a high quantile.</summary>
     public static LatencyTimeline Of(string latency)
@@ -16,7 +20,7 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
         PeriodMetric metric = PeriodMetrics.Find(PeriodMetrics.In(latency, Period.After).Name)!;
         bool isHighQuantile = metric.Level > 0.5;
         string label = metric.Latency.Percentile!.Quantity.Label;
-        return new($"{(isHighQuantile ? "peak" : "mean")} {label} (s)", ReadRun);
+        return new($"{(isHighQuantile ? "peak" : "mean")} {label} (s)", ReadRun) { IsPeak = isHighQuantile };
 
         (int Seconds, TimelinePoint[] Points)? ReadRun(Measurement run)
         {
@@ -40,8 +44,8 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
             : null)
     { IsInSeconds = measure is not ChangeMeasure.SealingLag };
 
-    /// <summary>The mean over runs, at the coarsest of their resolutions; null if no run has a point.</summary>
-    public (int Seconds, TimelinePoint[] Points)? MeanOf(IEnumerable<Measurement> runs)
+    /// <summary>The mean or peak over runs, at the coarsest of their resolutions; null if no run has a point.</summary>
+    public (int Seconds, TimelinePoint[] Points)? Combine(IEnumerable<Measurement> runs)
     {
         (Measurement Run, int Seconds, TimelinePoint[] Points)[] curves =
         [
@@ -53,10 +57,10 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
         if (curves.All(curve => curve.Points.All(point => point == default))) return null;
         int secondsPerPoint = curves.Max(curve => curve.Seconds);
         (Measurement Run, TimelinePoint[] Points)[] widened = Array.ConvertAll(
-            curves, curve => (curve.Run, curve.Points.Chunk(secondsPerPoint / curve.Seconds).Select(Mean).ToArray()));
+            curves, curve => (curve.Run, curve.Points.Chunk(secondsPerPoint / curve.Seconds).Select(Join).ToArray()));
         return (secondsPerPoint, [.. Enumerable.Range(0, widened.Max(curve => curve.Points.Length))
             .Select(index =>
-                Mean([.. widened.Select(curve => PointOfRun(curve.Run, curve.Points, index, secondsPerPoint))]))]);
+                Join([.. widened.Select(curve => PointOfRun(curve.Run, curve.Points, index, secondsPerPoint))]))]);
     }
 
     /// <summary>One run's point. It counts the run as dropped if that halted or ended, but not if it had nothing to
@@ -75,7 +79,8 @@ internal sealed record LatencyTimeline(string Axis, Func<Measurement, (int Secon
         return point with { DroppedRuns = isHalted || endsWithUnfinishedWaits || hasEnded ? 1 : 0 };
     }
 
-    private static TimelinePoint Mean(TimelinePoint[] points) => new(points.Average(point => point.Value),
+    private TimelinePoint Join(TimelinePoint[] points) => new(
+        IsPeak ? points.Max(point => point.Value) : points.Average(point => point.Value),
         points.Average(point => point.Unfinished), points.Sum(point => point.DroppedRuns));
 
     private static string AxisOf(ChangeMeasure measure) => measure switch

@@ -50,7 +50,7 @@ internal static class MainPicture
         if (worstRank is OutcomeRank.Halt) return null;
         bool isHarmless = !new HarmFacts(outcomes).List().Any();
         if (isHarmless && result is { Sets.Count: > 1, Divergence: null }) return null;
-        if (!result.IsDisturbed || new ClientWaits(result).Tail is not { } tailLatency) return null;
+        if (!result.IsDisturbed || new SampleWaits(result).Tail is not { } tailLatency) return null;
         return ChangeChart.Build(result, tailLatency.Name);
     }
 

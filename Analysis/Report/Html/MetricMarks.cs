@@ -149,7 +149,7 @@ internal sealed class MetricMarks(ScenarioResult result, StudyComparison? compar
     public double[] RunValuesOf(string set, string condition)
     {
         if (Formatter.IsWindowMetric) return [];
-        double[] values = [.. KeyMetricText.RunsOf(result, set, condition)
+        double[] values = [.. result.RunsOf(set, condition)
             .Where(run => EndlessQuantiles.InRun(run, metric) is null).Select(run => run[metric]).OfType<double>()];
         if (values.Length is < 2 or > MaxDots) return [];
         return [.. values.Select(value => Scale * (IsAbsolute ? Math.Abs(value) : value))];

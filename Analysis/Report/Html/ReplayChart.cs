@@ -114,7 +114,8 @@ internal sealed record RunReplay(IReadOnlyList<int> Place, string Set, ulong See
         ILookup<string, DrawnProcess> processes = run.Starts.ToLookup(start => start.Node,
             start => DrawnProcess.Of(start, Array.IndexOf(played.Images, start.Image)));
         return new RunReplay(place, run.Key.Set, run.Key.Seed, ToSeconds(played.End)!.Value, played.Images,
-            [.. (run.Upgrade?.Changes ?? []).Select(DrawnChange.Of)], [.. played.Layers.Select(DrawnLayer.Of)],
+            [.. (run.Upgrade?.Changes ?? []).Select(DrawnChange.Of)],
+            [.. played.Layers.Select(layer => DrawnLayer.Of(layer, played))],
             [
                 .. played.Nodes.Select(node => new NodeHistory(node.Name, node.Role.ToString().ToLowerInvariant(),
                     [.. run.Upgrade is null ? DrawnProcess.ListOnlinePeriods(node) : processes[node.Name]])
@@ -151,13 +152,18 @@ internal sealed record DrawnChange(string Image, ulong? Height, double? Announce
 /// The stalls of finality, execution or sealing, as start and end times. A null end means that the stall outlasted the
 /// run.
 /// </summary>
-/// <param name="Still">Periods without progress.</param>
+/// <param name="Still">Unplanned periods without progress.</param>
+/// <param name="Paused">Planned pauses.</param>
 /// <param name="Out">Periods outside normal operation.</param>
-internal sealed record DrawnLayer(string Name, IReadOnlyList<double?[]> Still, IReadOnlyList<double?[]> Out)
+internal sealed record DrawnLayer(
+    string Name, IReadOnlyList<double?[]> Still, IReadOnlyList<double?[]> Paused, IReadOnlyList<double?[]> Out)
 {
-    /// <remarks>Adjacent stalls are merged, as in the divergence tables.</remarks>
-    public static DrawnLayer Of(StageTimeline layer) =>
-        new(layer.Name, ToSecondRanges(Outage.Union(layer.Stalls)), ToSecondRanges(layer.DegradedPeriods));
+    public static DrawnLayer Of(StageTimeline layer, PlayedRun played)
+    {
+        StalledStage stage = StageTimeline.StageNamed(layer.Name);
+        return new(layer.Name, ToSecondRanges(played.StallsOf(stage, isPlanned: false)),
+            ToSecondRanges(played.StallsOf(stage, isPlanned: true)), ToSecondRanges(layer.DegradedPeriods));
+    }
 
     private static double?[][] ToSecondRanges(IReadOnlyList<Outage> outages) =>
         [.. outages.Select(outage => (double?[])[RunReplay.ToSeconds(outage.From), RunReplay.ToSeconds(outage.Until)])];

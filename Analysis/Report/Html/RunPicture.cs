@@ -35,16 +35,19 @@ internal sealed record RunPicture(TimeChart Progress) : Chart
         { Label = [name] };
     }
 
-    /// <summary>A row for each rollout's waves, and for each stage that stalled.</summary>
+    /// <summary>A row for each rollout's waves, and for each stage that paused or stalled.</summary>
     public static TimeStrip[] StripsOf(PlayedRun played)
     {
         IEnumerable<TimeStrip> waves = RunEvents.Of(played).Rollouts.Select(rollout =>
             new TimeStrip("waves", [.. rollout.Select(wave => new TimeBand(wave.From, wave.Until, wave.Narrow))]));
-        // No height shows collection, so its stalls come from the story.
-        StageTimeline[] stages = [new("collection", played.Story?.CollectionStalls ?? [], []), .. played.Layers];
-        IEnumerable<TimeStrip> stalls = stages.Where(stage => stage.Stalls.Count > 0).Select(stage =>
-            new TimeStrip($"{stage.Name} stalls", [.. Outage.Union(stage.Stalls).Select(BandOf)])
-            { IsOfStalls = true });
+        IEnumerable<TimeStrip> stalls =
+            from stage in Result.StageStalls.Stages
+            from isPlanned in (bool[])[true, false]
+            let periods = Outage.Union(played.StallsOf(stage, isPlanned))
+            where periods.Count > 0
+            let name = stage is StalledStage.Finalization ? "finality" : Strings.NameOf(stage)
+            select new TimeStrip($"{name} {(isPlanned ? "pauses" : "stalls")}", [.. periods.Select(BandOf)])
+            { IsOfStalls = !isPlanned };
         return [.. waves, .. stalls];
 
         TimeBand BandOf(Outage stall) => new(stall.From.TotalSeconds, (stall.Until ?? played.End).TotalSeconds, "");

@@ -285,13 +285,15 @@ internal sealed class SetOverview(ScenarioResult result, StudyComparison? compar
         return index < 0 ? null : variant!.Samples[index];
     }
 
-    private static string DescribeUncertainty(MetricEstimate metricEstimate, MetricFormatter format)
+    private string DescribeUncertainty(MetricEstimate metricEstimate, MetricFormatter format)
     {
         if (metricEstimate.RunsWithAny is { } any)
             return Invariant($"any in {any.Events} of {Strings.Count(any.Total, "run")}");
         IntervalEstimate estimate = metricEstimate.Estimate!;
         if (estimate.Never is not null) return BoundText.EndlessReason;
-        if (estimate.Censoring is not CensoringKind.None) return "censored: runs halted or ended first";
+        bool hasHalt = RunsOf(metricEstimate.Set, metricEstimate.Condition)?.Runs.Any(Harm.EndsHalted) is true;
+        if (estimate.Censoring is not CensoringKind.None)
+            return $"censored: runs {(hasHalt ? "halted" : "ended first")}";
         return $"median of {Strings.Count(estimate.Runs, "run")}"
             + (format.Interval(estimate)?.Text is { } interval ? $" · {interval}" : "")
             + (metricEstimate.SkewedMean is { } mean ? $" · mean {format.Text(mean)}" : "");

@@ -1,5 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Measures.TimelineEventKind;
 
 namespace FlowSim.Analysis.Report.Html;
@@ -23,8 +24,8 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
         .ToDictionary(found => found.Event, found => found.Moment!);
 
     private IEnumerable<(string Event, StoryMoment? Moment)> ListStalls() =>
-        StageStalls.ListReportable(run).OrderByDescending(stall => stall.Length.Seconds.Value)
-            .Select(stall => (StageStalls.NameEvent(stall.Stage, stall.IsPlanned), Find(stall)));
+        RunStalls.FindReportable(run).OrderByDescending(stall => stall.Length.Seconds.Value)
+            .Select(stall => (StallText.NameEvent(stall.Stage, stall.IsPlanned), Find(stall)));
 
     /// <summary>Transactions have no story events, so their cells open what disrupted the run in its worst two
     /// minutes.</summary>
@@ -48,7 +49,7 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
         ("fork", Find(run.ForkedSince)),
         (Harm.Halt.Code, Find(RunStalls.HaltOf(run))),
         (Harm.IncorrectSeal.Code, FindFirst(IncorrectSeal) ?? Find(run.Divergence?.WrongSealAt)),
-        (RunFindings.UnapprovedSeals, FindFirst(EmergencySeal, UnapprovedSeal)),
+        (FindingCodes.UnapprovedSeals, FindFirst(EmergencySeal, UnapprovedSeal)),
         ("divergence", Find(Cases.Min(nodeCase => nodeCase.Divergence?.At)) ?? FindFirst(Diverged, ChunkFault)),
         ("outside-window", Find(Cases.Max(nodeCase => nodeCase.Divergence?.At))),
         ("wrong-rules", Find(Cases.Min(nodeCase => nodeCase.Exposure?.From))),

@@ -56,7 +56,7 @@ internal static class SweepPicture
         {
             if (facts.Where(fact => fact.Scope == sample.Scope).MaxBy(fact => fact.Size!.Value)?.Size is { } size)
                 return MarkOf(size) with { Value = (isPercent ? 100 : 1) * size.Value };
-            bool hadNoStall = isOfStalls && WouldAllRunsShow(sample, StageStalls.CanShow);
+            bool hadNoStall = isOfStalls && WouldAllRunsShow(sample, RunStalls.CanShow);
             return hadNoStall ? new Mark(Series: 0, Value: 0, SymptomText.None) : null;
         }
     }
@@ -65,8 +65,9 @@ internal static class SweepPicture
         SweepCurves.Build(result, $"{Capitalized(facts[0].Topic)}, share of runs", "runs (%)", sample =>
         {
             RunCount? count = Array.Find(facts, fact => fact.Scope == sample.Scope)?.Count;
-            if (count is null && !WouldAllRunsShow(sample, run => facts[0].Finding?.Rule.CanRecordShow(run) is true))
-                return null;
+            bool canShow = facts[0].Finding is { } finding && result.OutcomesOf(sample.Scope) is { HasHalt: false } seen
+                && !seen.Unobserved.Contains(finding.Code);
+            if (count is null && !canShow) return null;
             count ??= new(Runs: 0, sample.Runs.Count, Example: null);
             return new Mark(0, 100 * count.Share, Invariant($"{count.Runs} of {count.OfRuns} runs"));
         });

@@ -159,6 +159,7 @@ internal sealed class ArmLabels
         SetsThatFailMore = [.. decision.SetsThatFailMore.Select(entry => (Relabel(entry.Set), entry.Harm))],
         Best = Relabel(decision.Best),
         NotRuledOut = Relabel(decision.NotRuledOut),
+        VersusRivals = Relabel(decision.VersusRivals),
         Leader = RelabelOrNull(decision.Leader),
         Reference = RelabelOrNull(decision.Reference),
         Gains = Relabel(decision.Gains),

@@ -19,9 +19,7 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         [
             .. DenyStalls(reportsStall), .. outcomes.ListNearMisses().Select(rule => rule.AbsenceClause),
             DenyDivergence(),
-            result.Samples.All(sample => HasNoLoss(sample) && !sample.Runs.Any(HasOverdueTransactions))
-                ? "no transaction was lost"
-                : null,
+            result.Outcomes.All(HasNoLoss) ? "no transaction was lost" : null,
         ];
         return clauses.OfType<string>();
     }
@@ -31,8 +29,7 @@ internal sealed class AbsentHarms(Outcomes outcomes)
     /// <param name="sharesHarm">Whether it has the harms that all sets have.</param>
     public string Deny(FindingScope scope, Fact mostSevere, bool sharesHarm)
     {
-        ScopedRuns? sample = result.Samples.FirstOrDefault(other => other.Scope == scope);
-        if (sample is null || !sample.Runs.All(Symptoms.AreStored)) return "no problem was recorded";
+        if (result.OutcomesOf(scope) is not { AreSymptomsStored: true } sample) return "no problem was recorded";
         if (DenyDivergence(scope, mostSevere) is { } denial) return denial;
         if (!sharesHarm) return HasNoStall(sample) ? "no problem" : "no halt";
         return mostSevere.Finding?.Rule is { AbsenceClause: { } absence } rule && outcomes.IsUnaffected(sample, [rule])
@@ -44,43 +41,41 @@ internal sealed class AbsentHarms(Outcomes outcomes)
     /// is not fatal, or this set has it too or may have it.</summary>
     public string? DenyFatal(FindingScope scope, Fact mostSevere)
     {
-        ScopedRuns? sample = result.Samples.FirstOrDefault(other => other.Scope == scope);
+        SampleOutcomes? sample = result.OutcomesOf(scope);
         if (mostSevere is not { IsFatal: true, Finding.Rule: var rule } || sample is null) return null;
         bool isAffected = outcomes.All.Where(finding => finding.Code == rule.Code)
             .SelectMany(finding => finding.Occurrences).Any(found => result.ScopeInSamples(found.Scope) == scope);
-        if (isAffected || !sample.Runs.All(Symptoms.AreStored)) return null;
-        if (rule.Rate == CountedRate.Halts) return sample.Runs.Any(RunStalls.HasHalt) ? null : "no halt";
+        if (isAffected || !sample.AreSymptomsStored) return null;
+        if (rule.Rate == CountedRate.Halts) return sample.HasHalt ? null : "no halt";
         return DenyDivergence(scope, mostSevere) ?? (outcomes.IsUnaffected(sample, [rule]) ? rule.AbsenceClause : null);
     }
 
     private string? DenyDivergence(FindingScope scope, Fact mostSevere)
     {
-        if (mostSevere.Finding?.Rule.Rate != CountedRate.DivergedRuns || Outcomes.FindArm(result, scope) is not { } arm)
+        if (mostSevere.Finding?.Rule.Rate != CountedRate.DivergedRuns || result.FindArm(scope) is not { } arm)
             return null;
         return CountedRate.DivergedRuns.MayHideEvents(arm) ? "it is unknown whether nodes diverge" : "no node diverged";
     }
 
     private string[] DenyStalls(bool reportsStall)
     {
-        if (result.Samples.All(HasNoStall)) return ["nothing stalled"];
+        if (result.Outcomes.All(HasNoStall)) return ["nothing stalled"];
         if (outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Halt)) return [];
 
         // An open stall lasted until the end of its run.
-        StageStalls[] stalls = [.. result.Samples.SelectMany(StageStalls.Find)];
+        StageStalls[] stalls = [.. result.Outcomes.SelectMany(sample => sample.Stalls)];
         if (stalls.Any(stage => stage.IsOpen)) return [];
-        if (stalls is [] || !result.Samples.All(sample => sample.Runs.All(StageStalls.CanShow)))
-            return ["no run halted"];
+        if (stalls is [] || !result.Outcomes.All(sample => sample.ShowsStalls)) return ["no run halted"];
         string[] endedClause = !reportsStall || stalls.All(stage => stage.IsPlanned) ? [] : ["every stall ended"];
         bool stopsFinalization = stalls.Any(stage => stage.Stage is StalledStage.Finalization);
         return stopsFinalization ? endedClause : [.. endedClause, "finalization continued"];
     }
 
-    private static bool HasOverdueTransactions(Measurement run) => run.Health?.LongestWaits?.Overdue > 0;
+    private static bool HasNoStall(SampleOutcomes sample) =>
+        sample is { Stalls: [], ShowsStalls: true, HasHalt: false };
 
-    private static bool HasNoStall(ScopedRuns sample) => !StageStalls.Find(sample).Any()
-        && sample.Runs.All(run => StageStalls.CanShow(run) && !RunStalls.HasHalt(run));
-
-    private bool HasNoLoss(ScopedRuns sample) => outcomes.IsUnaffected(sample,
+    private bool HasNoLoss(SampleOutcomes sample) =>
+        sample[OutcomeValue.OverdueTransactions] is not { Value: > 0 } && outcomes.IsUnaffected(sample,
         [.. FindingCatalogue.All.Where(rule =>
             rule is { Code: LossFindings.Code } or { Symptom: SymptomKind.UnsealedTransactions })]);
 
@@ -95,13 +90,10 @@ internal sealed class AbsentHarms(Outcomes outcomes)
         if (arms.Any(arm => arm.HasOlderBackups))
             return "it is unknown whether nodes diverge, as the backups are older than the runs";
 
-        // A stall that outlasts the observed period cuts the observation short, even if the stall is no halt. A
-        // repaired halt does not.
-        RunHalt[] interruptions =
-            [.. arms.SelectMany(arm => arm.Halts).Where(halt => halt.Kind is not HaltKind.Recovered)];
-        if (interruptions.Any(cut => cut.Stall is { IsHalt: true })) return "no node diverged before the halt";
-        if (interruptions is not []) return "no node diverged before a stall cut the observation short";
-        return result.Samples.Any(sample => sample.Runs.Any(PlanProgress.EndsInRollout))
+        // A repaired halt does not cut the observation short.
+        if (outcomes.All.SelectMany(finding => finding.Occurrences)
+            .Any(found => found.Halts is { Kind: not HaltKind.Recovered })) return "no node diverged before the halt";
+        return outcomes.All.Any(finding => finding.Code is FindingCodes.UnfinishedRollout)
             ? "no node had diverged yet"
             : "no node diverged";
     }

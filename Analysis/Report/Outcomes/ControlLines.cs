@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.MetricFormatter;
 
@@ -20,7 +19,7 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
     private Fact[] ControlHarms => field ??=
     [
         .. harms.List().Where(fact => fact.Scope == control.Scope && fact.Rank is not OutcomeRank.Stall),
-        .. StageStalls.Find(control).Select(harms.Describe),
+        .. outcomes.Result.Outcomes[1].Stalls.Select(harms.Describe),
     ];
 
     /// <summary>The word "without", which on its first use is followed by the names of the mishaps.</summary>
@@ -80,7 +79,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         if (FindCounterpart(harm, ControlHarms) is not { } other || other.Label != harm.Label) return false;
         double extraShare = harm.Count!.Share - other.Count!.Share;
         if (!harm.IsFatal) return HaveSimilarSize(harm, other) && Math.Abs(extraShare) <= 0.5;
-        return extraShare == 0 && (HaveSimilarSize(harm, other) || harm.Size?.Value < other.Size?.Value);
+        return extraShare == 0 && harm.DivergedRole == other.DivergedRole
+            && (HaveSimilarSize(harm, other) || harm.Size?.Value < other.Size?.Value);
     }
 
     private static bool HaveSimilarSize(Fact harm, Fact other) =>
@@ -97,6 +97,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
         {
             // A fatal harm of the control may have hidden another.
             null => fact.IsFatal && !hasNamedMishaps && !ControlHarms.Any(harm => harm.IsFatal) ? "none" : null,
+            { DivergedRole: { } role, Size: { } nodes } when role != fact.DivergedRole =>
+                RichText.Say($"none of those, but {nodes} {Strings.NodesOf(role)}"),
             { Count: { } count } when HaveSimilarSize(fact, other) => RichText.Say($"{count.Runs} of {count.OfRuns}"),
             { Size: { } size } => size.WithoutUpTo().Words,
             _ => null,
@@ -112,11 +114,14 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
 
     private RichText DescribeNoEffect()
     {
-        RichText verdict = $"No clear harm came from {NameMishaps()}";
-        MetricDefinition? latency = new ClientWaits(outcomes.Result).Median;
-        TypicalTime? time = ClientWaits.ReadTypical(set, latency), other = ClientWaits.ReadTypical(control, latency);
-        if (time is null || other is null) return verdict + ".";
-        return verdict + RichText.Say($": {latency!.DisplayName} was {time.Median} ({other.Median} without).");
+        (int affected, int runs) = (outcomes.Result.Control!.RunsWithMishap, outcomes.Result.Outcomes[0].Runs);
+        if (affected == 0) return $"No run had {NameMishaps()}, so their effect is unknown.";
+        RichText verdict = $"No clear harm came from {NameMishaps()}"
+            + (affected < runs ? RichText.Say($", which at most {affected} of {runs} runs had") : "");
+        if (outcomes.Result.Outcomes.Select(sample => sample[OutcomeValue.MedianLatency]).ToArray()
+            is not [{ } time, { } other]) return verdict + ".";
+        string latency = new SampleWaits(outcomes.Result).Median!.DisplayName;
+        return verdict + RichText.Say($": {latency} was {time.Format()} ({other.Format()} without).");
     }
 
     /// <summary>One sentence on the harms that the control has too. Only a fatal harm keeps its details.</summary>
@@ -129,7 +134,8 @@ internal sealed class ControlLines(Outcomes outcomes, SetLines lines)
             let runs = fact.Count!.Share < 1 && fact.RunsPhrase == other.RunsPhrase ? fact.RunsPhrase : ""
             let sequel = fact.Sequel is { IsInline: true } ? null : fact.Sequel
             let brief = fact with { Cause = "", RunsPhrase = runs, Sequel = sequel }
-            select lines.DescribeFacts([fact.IsFatal ? fact : brief, other]);
+            let whole = fact.DivergedRole is null || HaveSimilarSize(fact, other) ? fact : fact with { Sequel = null }
+            select lines.DescribeFacts([fact.IsFatal ? whole : brief, other]);
         return $"{(hasNamedMishaps ? "Either way" : $"With or {WithoutMishaps}")}, {RichText.Join("; ", clauses)}.";
     }
 

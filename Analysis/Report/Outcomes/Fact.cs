@@ -27,6 +27,9 @@ internal sealed record Fact(FindingScope Scope, string Topic, Func<Fact[], RichT
     /// <summary>How large it was, such as a stall's length; null if it has no size.</summary>
     public FormattedValue? Size { get; init; }
 
+    /// <summary>The role of the diverged nodes that <see cref="Size"/> counts; null for any other fact.</summary>
+    public Role? DivergedRole { get; init; }
+
     /// <summary>The size class among the facts of its topic: 0 for the largest, and higher for clearly smaller
     /// ones.</summary>
     public int Grade { get; init; }

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
@@ -20,7 +19,7 @@ internal static class FateFacts
 
     /// <summary>The fates in each set and condition, the most severe first.</summary>
     public static IEnumerable<Fact> List(ScenarioResult result) =>
-        from sample in result.Samples
+        from sample in result.Outcomes
         from nodes in SelectFates(sample)
         group (sample, nodes) by nodes.Key into same
         orderby same.Key descending
@@ -29,19 +28,10 @@ internal static class FateFacts
         let catchUp = fatesByScope[fact.Scope].LongestCatchUp
         select fact with { Size = catchUp is { } seconds ? FormattedValue.Duration(seconds) : null };
 
-    /// <summary>The longest time to catch up in a set's runs; null if none measured one.</summary>
-    public static FormattedValue? ReadCatchUp(ScopedRuns sample)
-    {
-        FormattedValue[] timesByRun = [.. sample.Runs.Where(run => run.ForkedSince is null)
-            .Select(run => run.Find(FateObserver.CatchUpTime.Name)).Where(time => time is not null)
-            .Select(time => FormattedValue.Duration(time!.Value))];
-        return timesByRun is [] ? null : FormattedValue.Largest(timesByRun);
-    }
-
     /// <summary>The groups of nodes to report for one set and condition.</summary>
-    private static IEnumerable<FateText> SelectFates(ScopedRuns sample)
+    private static IEnumerable<FateText> SelectFates(SampleOutcomes sample)
     {
-        FateText[] allFates = FateText.Find(sample.Runs);
+        FateText[] allFates = FateText.Find(sample.Fates);
         foreach (FateText nodes in allFates.Where(fate => IsReported(fate, allFates) && !WouldMislead(fate, allFates)))
         {
             FateText[] ofKind =
@@ -69,7 +59,7 @@ internal static class FateFacts
         && allFates.Any(other => other.Key.Kind == nodes.Key.Kind && other.Key.IsRandom
             && !IsReported(other, allFates));
 
-    private static Fact Describe(ScopedRuns sample, Dictionary<FindingScope, FateText> fatesByScope)
+    private static Fact Describe(SampleOutcomes sample, Dictionary<FindingScope, FateText> fatesByScope)
     {
         FateText text = fatesByScope[sample.Scope];
         bool hasCaughtUp = text.Key.Ending is FateEnding.CaughtUp;
@@ -84,11 +74,11 @@ internal static class FateFacts
                 ? FormattedValue.Duration(Math.Max(seconds, Stall.ShortestReported.TotalSeconds / CatchUpFactor))
                 : null,
             RunsPhrase =
-                text.RunCount == sample.Runs.Count ? "" : Invariant($" in {text.RunCount} of {sample.Runs.Count} runs"),
+                text.RunCount == sample.Runs ? "" : Invariant($" in {text.RunCount} of {sample.Runs} runs"),
             Metric = hasCaughtUp && text.LongestCatchUp is not null ? FateObserver.CatchUpTime.Name : null,
             IsRequested = !text.Key.IsRandom,
             IsQuickReturn = hasCaughtUp && text.Key.Kind is FateKind.Offline or FateKind.CutOff
-                && text.LongestCatchUp < RunStall.OutageSeconds && text.RunCount == sample.Runs.Count,
+                && text.LongestCatchUp < Stall.OutageSeconds && text.RunCount == sample.Runs,
         };
     }
 }

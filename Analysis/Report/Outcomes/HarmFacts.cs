@@ -34,11 +34,11 @@ internal sealed class HarmFacts(Outcomes outcomes)
     /// <summary>Counts the transactions that stayed unsealed, unless a finding does or the Answer gives a verdict. A
     /// finding on a halt or an overload explains such transactions, but does not count them.</summary>
     private IEnumerable<Fact> ListUnsealed() => Fact.AssignGrades(
-        from sample in result.Samples
-        let runs = sample.Runs.Where(run => run.Health?.LongestWaits?.Overdue > 0).ToArray()
-        where runs is not [] && !result.AsksVerdict && !HasFindingOnUnsealed(sample.Scope)
-        let counts = runs.Select(run => new FormattedValue(run.Health!.LongestWaits!.Value.Overdue, Notation.Count))
-        let count = new RunCount(runs.Length, sample.Runs.Count, null)
+        from sample in result.Outcomes
+        let runs = sample[OutcomeValue.OverdueTransactions]?.ByRun.Where(run => run.Value.Value > 0).ToArray()
+        where runs is [_, ..] && !result.AsksVerdict && !HasFindingOnUnsealed(sample.Scope)
+        let counts = runs.Select(run => FormattedValue.Count(run.Value))
+        let count = new RunCount(runs.Length, sample.Runs, null)
         select new Fact(sample.Scope, "transactions stayed unsealed",
             alike => Say($"{Fact.SayLargest(alike)} transactions stayed unsealed"))
         {
@@ -81,9 +81,9 @@ internal sealed class HarmFacts(Outcomes outcomes)
                 .MaxBy(size => size?.Value),
             Count = count,
             AccompaniesHalt =
-                occurrences.All(occurrence => occurrence.Runs is [_, ..] runs && runs.All(RunStalls.HasHalt)),
+                occurrences.All(occurrence => occurrence.Runs is [_, ..] runs && runs.All(run => run.IsHalted)),
             RunsPhrase = NameRuns(count, countsEvenIfAll: needsCount),
-            Cause = rule.Reason?.Invoke(occurrences) ?? AffectedRuns.CauseClause(rule, occurrences) ?? "",
+            Cause = rule.Reason?.Invoke(occurrences) ?? AffectedRuns.CauseClause(occurrences) ?? "",
             Sequel = hasDetail ? Sequel.Aside(occurrences[0].Detail!.Text) : rule.Sequel?.Invoke(occurrences),
             Metric = result.Divergence is null ? null : rule.Rate?.Metric,
         };
@@ -104,8 +104,8 @@ internal sealed class HarmFacts(Outcomes outcomes)
     /// <summary>Adds how many nodes diverged, which may differ even between sets whose runs all diverge.</summary>
     private Fact WithDivergedNodes(Fact fact)
     {
-        if (Outcomes.FindArm(result, fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm) return fact;
-        RoleDivergence role = DivergenceValues.LeadingRole(result.Divergence!, arm);
+        if (result.FindArm(fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm) return fact;
+        RoleDivergence role = FindRoleHarmedByMishaps(arm) ?? DivergenceValues.LeadingRole(result.Divergence!, arm);
         FormattedValue nodes = DivergenceValues.PerUpgrade(arm, role);
         string averageNote = arm.Runs > 1 ? " on average" : "";
 
@@ -113,7 +113,20 @@ internal sealed class HarmFacts(Outcomes outcomes)
         averageNote += FindRejoins(result, arm) is { } rejoins
             ? $", and {rejoins.Words(arm)}, over {PeriodText.Length(result.Divergence!)}"
             : PeriodText.Over(result.Divergence!, [arm]);
-        return fact with { Size = nodes, Sequel = Sequel.Aside($"{nodes} {Strings.NodesOf(role.Role)}{averageNote}") };
+        Sequel count = Sequel.Aside($"{nodes} {Strings.NodesOf(role.Role)}{averageNote}");
+        return fact with { Size = nodes, DivergedRole = role.Role, Sequel = count };
+    }
+
+    /// <summary>An arm's counts for the role of which clearly more nodes diverge in the set than in its control; null
+    /// without such a role, or if none of its nodes diverged in this arm.</summary>
+    private RoleDivergence? FindRoleHarmedByMishaps(DivergenceArm arm)
+    {
+        if (result is not { Control: not null, Outcomes: [var set, var control] }) return null;
+        DivergenceArm? without = result.FindArm(control.Scope);
+        return result.FindArm(set.Scope)?.Roles.OrderByDescending(role => role.Role == result.Divergence!.MainRole)
+            .Where(role =>
+                role.Nodes.Events > HarmFindings.DistinctSizeRatio * (without?.Find(role.Role)?.Nodes.Events ?? 0))
+            .Take(1).Select(role => arm.Find(role.Role)).FirstOrDefault(role => role?.Nodes.Events > 0);
     }
 
     /// <summary>The rate of diverged rejoins, if it is worth reporting: some diverged, and there are more rejoins than
@@ -134,17 +147,19 @@ internal sealed class HarmFacts(Outcomes outcomes)
     /// report only the 5 min. As the 40 s are A's longest stall, they are reported for B too.</remarks>
     private IEnumerable<StageStalls> ListStalls()
     {
-        StageStalls[][] chosenBySample = [.. result.Samples.Select(sample => ChooseStalls(sample).ToArray())];
+        StageStalls[][] chosenBySample =
+            [.. result.Outcomes.Select(sample => ChooseStalls([.. sample.Stalls]).ToArray())];
         if (chosenBySample.Length < 2 || result.AsksVerdict || result.Control is not null)
             return chosenBySample.SelectMany(stalls => stalls);
-        StageStalls[] all = [.. result.Samples.SelectMany(StageStalls.Find).Where(stalls => !stalls.Longest.IsHalt)];
+        StageStalls[] all =
+            [.. result.Outcomes.SelectMany(sample => sample.Stalls).Where(stalls => !stalls.Longest.IsHalt)];
         StageStalls[] longest = [.. chosenBySample.SelectMany(stalls => stalls.Take(1))];
-        IEnumerable<StageStalls> equallyLong = all.Where(stalls => (stalls.HasOwnCause || IsInAllSamples(stalls))
-            && longest.Any(other => IsAsLong(stalls, other)));
+        IEnumerable<StageStalls> equallyLong = all.Where(stalls =>
+            (stalls.Longest.IsIndependent || IsInAllSamples(stalls)) && longest.Any(other => IsAsLong(stalls, other)));
         IEnumerable<StageStalls> lesser = chosenBySample.SelectMany(stalls => stalls.Skip(1))
-            .Where(stalls => stalls.Size.Value >= RunStall.OutageSeconds || !IsInAllSamples(stalls));
+            .Where(stalls => stalls.Size.Value >= Stall.OutageSeconds || !IsInAllSamples(stalls));
         return longest.Concat(lesser).Concat(equallyLong)
-            .DistinctBy(stalls => (stalls.Sample.Scope, stalls.Stage, stalls.IsPlanned));
+            .DistinctBy(stalls => (stalls.Scope, stalls.Stage, stalls.IsPlanned));
 
         bool IsInAllSamples(StageStalls stalls) =>
             all.Count(other => IsAsLong(stalls, other) && IsAsLong(other, stalls)) == chosenBySample.Length;
@@ -159,32 +174,30 @@ internal sealed class HarmFacts(Outcomes outcomes)
     /// <summary>A sample's stalls to report, the longest first: its longest unplanned stall, its longest planned pause,
     /// and each stall of half a minute or more with a further cause. Any stall under half as long as the longest is
     /// left out: of 100 s, 60 s and 40 s with three causes, the first two are reported.</summary>
-    private IEnumerable<StageStalls> ChooseStalls(ScopedRuns sample)
+    private IEnumerable<StageStalls> ChooseStalls(StageStalls[] all)
     {
-        StageStalls[] all = [.. StageStalls.Find(sample)];
-        StageStalls[] candidates = [.. all.Where(stage => stage.HasOwnCause).Select(stage => PreferSealing(stage, all))
-            .Distinct().Where(stage => IncludesStalls(stage)).OrderByDescending(stage => stage.Size.Value)];
+        StageStalls[] candidates = [.. all.Where(stage => stage.Longest.IsIndependent)
+            .Select(stage => PreferSealing(stage, all)).Distinct().Where(stage => IncludesStalls(stage))
+            .OrderByDescending(stage => stage.Size.Value)];
         StageStalls[] longest = [.. candidates.DistinctBy(stage => stage.IsPlanned)];
         return candidates.Where(stage => 2 * stage.Size.Value >= candidates[0].Size.Value)
-            .Where(stage => longest.Contains(stage) || stage.Size.Value >= RunStall.OutageSeconds / 2)
+            .Where(stage => longest.Contains(stage) || stage.Size.Value >= Stall.OutageSeconds / 2)
             .DistinctBy(CauseUnlessPlanned);
 
-        static StallCause? CauseUnlessPlanned(StageStalls stage) =>
-            stage.IsPlanned ? null : (StallCause?)(stage.Longest.Cause?.Cause ?? default);
+        static string? CauseUnlessPlanned(StageStalls stage) => stage.IsPlanned ? null : stage.Main.Cause ?? "";
     }
 
     /// <summary>Replaces a stall of execution with the stall of sealing that has the same cause, if any, because
-    /// clients notice the latter. A run lists such a stall under either stage, depending on whether it lasts a
-    /// minute.</summary>
+    /// clients notice the latter.</summary>
     private static StageStalls PreferSealing(StageStalls stalls, StageStalls[] all) =>
         stalls.Stage is not StalledStage.Execution ? stalls : all.FirstOrDefault(other =>
             other is { Stage: StalledStage.Sealing, Longest.IsHalt: false } && other.IsPlanned == stalls.IsPlanned
-            && other.Longest.Cause?.Cause == stalls.Longest.Cause?.Cause, stalls);
+            && other.Main.Cause == stalls.Main.Cause, stalls);
 
     public Fact Describe(StageStalls stalls)
     {
-        string label = StageStalls.Label([stalls]);
-        return new(stalls.Sample.Scope, StallTopic, alike => Say($"{label} for {Fact.SayLargest(alike)}"))
+        string label = StallText.Label([stalls]);
+        return new(stalls.Scope, StallTopic, alike => Say($"{label} for {Fact.SayLargest(alike)}"))
         {
             Rank = OutcomeRank.Stall,
             Label = label,
@@ -193,19 +206,13 @@ internal sealed class HarmFacts(Outcomes outcomes)
             Size = stalls.Size,
             Count = stalls.Count,
             RunsPhrase = NameRuns(stalls.Count, countsEvenIfAll: result.AsksVerdict),
-            Cause = stalls.IsPlanned ? "" : CauseText.BecauseInGeneral(stalls.Longest) ?? "",
-            Sequel = stalls switch
-            {
-                { IsPlanned: true } => new Sequel(SequelKind.Remark, "as planned"),
-                { Longest.IsOpen: true } => Sequel.Ending("did not resume"),
-                { IsOpen: true } => Sequel.Ending("was stalled at the end of a run"),
-                _ => null,
-            },
+            Cause = StallText.Because(stalls),
+            Sequel = StallText.SequelOf(stalls),
             // The metric to suggest for comparing sets by this stall.
             Metric = stalls.Stage switch
             {
                 StalledStage.Finalization => FinalizedChain.LongestGap.Name,
-                _ when stalls.Longest.Run[TransactionHarm.Slow.Name] > 0 => TransactionHarm.Slow.Name,
+                _ when stalls.SlowsTransactions => TransactionHarm.Slow.Name,
                 _ => PipelineMetrics.SealingLagMax.Name,
             },
         };

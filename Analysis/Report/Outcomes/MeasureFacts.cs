@@ -1,7 +1,9 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.RichText;
+using static FlowSim.Analysis.Result.OutcomeValue;
 
 namespace FlowSim.Analysis.Report;
 
@@ -25,52 +27,59 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 
     private const string MissedEndClause = "the epoch missed its target end";
 
-    public const string TimeoutsMetric = "local-timeouts";
-
-    private readonly ClientWaits waits = new(result);
-    private readonly PlanProgress progress = new(result);
+    private readonly SampleWaits waits = new(result);
 
     /// <summary>The latencies and other measures, in the order of their priority for the Answer's opening.</summary>
     public IEnumerable<Fact> ListMeasures() =>
     [
         .. ListScheduleRecoveries(), .. ListWaits(), .. ListLostViews(), .. ListTimeouts(),
-        .. TypicalTime.ToFacts(progress.BurstRecoveries.Where(time => time.Median.Value > 0),
+        .. TypicalTime.ToFacts(Times(OutcomeValue.BurstRecovery).Where(time => time.Median.Value > 0),
             "the backlog of the burst", " lasted longest", time => Say($"the backlog outlasted the burst by {time}")),
     ];
 
     public IEnumerable<Fact> ListSteps()
     {
-        Fact[] activations = TypicalTime.ToFacts(progress.Activations, "the upgrade activated", " latest",
+        Fact[] activations = TypicalTime.ToFacts(Times(Activation), "the upgrade activated", " latest",
             time => Say($"the upgrade activated at {time}"));
-        Fact[] rollouts = TypicalTime.ToFacts(progress.RolloutLengths, "the rollout", " took longest",
+        Fact[] rollouts = TypicalTime.ToFacts(Times(RolloutLength), "the rollout", " took longest",
             time => Say($"the rollout took {time}"));
+        Fact[] recoveries = TypicalTime.ToFacts(Times(FallbackEnd), "epoch fallback mode ended", " latest",
+            time => Say($"epoch fallback mode ended at {time}"));
 
         // The rollouts of different plans always differ a little.
         bool isMinor = DifferInSize(rollouts) && rollouts[0].Size!.Value < 2 * rollouts[^1].Size!.Value;
-        return [.. activations, .. rollouts.Select(fact => fact with { IsMinor = isMinor }), .. ListSwitchovers()];
+        return
+        [
+            .. activations, .. rollouts.Select(fact => fact with { IsMinor = isMinor }), .. recoveries,
+            .. ListSwitchovers(),
+        ];
     }
+
+    private IEnumerable<TypicalTime> Times(OutcomeValue name) => TypicalTime.List(result, name);
 
     /// <summary>The times to return to the epoch's schedule. One that ended is minor if it was short, or if client
     /// latencies were measured.</summary>
-    private IEnumerable<Fact> ListScheduleRecoveries() => TypicalTime.ToFacts(progress.ScheduleRecoveries,
+    private IEnumerable<Fact> ListScheduleRecoveries() => TypicalTime.ToFacts(
+            PlanSteps.HasScheduleRecovery(result) ? Times(ScheduleRecovery) : [],
             "the return to schedule", " took longest", time => Say($"the return to schedule took {time}"))
         .Select(fact => fact.Size!.Censoring is not Statistics.CensoringKind.None ? MarkAsUnfinished(fact) : fact with
         {
             Grade = fact.Grade + 1,
-            IsMinor = fact.Size.Value <= PlanProgress.MinRecoverySeconds || waits.Finality is not null,
+            IsMinor = fact.Size.Value <= PlanSteps.MinRecoverySeconds || waits.Finality is not null,
         });
 
     /// <summary>Gives the sets that did not return to schedule one clause and the worst grade. Their times only say how
     /// soon the runs ended.</summary>
     private Fact MarkAsUnfinished(Fact recovery)
     {
-        IReadOnlyList<Measurement> runs = result.Samples.First(sample => sample.Scope == recovery.Scope).Runs;
+        SampleValue times = result.OutcomesOf(recovery.Scope)![ScheduleRecovery]!;
         return recovery with
         {
             Grade = 0,
             IsLasting = true,
             Say = _ => "the epoch's schedule had not recovered by the end",
-            RunsPhrase = runs.All(run => run[Recovery.Unrecovered.Name] > 0) ? "" : " in some runs",
+            RunsPhrase = times.ByRun.All(run => run.Value.Censoring is not Statistics.CensoringKind.None)
+                ? "" : " in some runs",
         };
     }
 
@@ -80,9 +89,9 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     private IEnumerable<Fact> ListWaits()
     {
         if (waits.Median is not { DisplayName: var latencyName } median) return [];
-        Fact[] medians = ListMedians(median), tails = ListTails(), lastingChanges =
-            [.. ListLastingChanges(latencyName)];
-        Fact[] finality = HasStalls ? [] : ListMedians(waits.Finality);
+        Fact[] medians = ListMedians(MedianLatency, median), tails = ListTails(),
+            lastingChanges = [.. ListLastingChanges(latencyName)];
+        Fact[] finality = HasStalls ? [] : ListMedians(MedianFinality, waits.Finality);
         if (!DifferInSize(finality)) finality = [];
         bool isTailShared = !DifferInSize(tails) && tails.Length == result.Samples.Count;
 
@@ -112,15 +121,14 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 
     private static bool DifferInSize(Fact[] facts) => facts.Any(fact => fact.Grade > 0);
 
-    private Fact[] ListMedians(MetricDefinition? latency) => TypicalTime.ToFacts(
-        result.Samples.Select(sample => ClientWaits.ReadTypical(sample, latency)).OfType<TypicalTime>(),
+    private Fact[] ListMedians(OutcomeValue name, MetricDefinition? latency) => TypicalTime.ToFacts(Times(name),
         latency?.DisplayName ?? "", " was longest", time => Say($"{latency!.DisplayName} was {time}"));
 
     private Fact[] ListTails() => [.. Fact.AssignGrades(
-        from sample in result.Samples
-        let size = waits.ReadTail(sample)
+        from sample in result.Outcomes
+        let size = (sample[LongestTimeToSeal] ?? sample[HighestP99Latency])?.Format()
         where size is not null
-        let topic = waits.TailName
+        let topic = waits.HasLongestWait ? NameLongestWait() : waits.Tail!.DisplayName
         let isTypical = IsTypical(sample, size)
         select new Fact(sample.Scope, topic, alike => isTypical
             ? Say($"{topic} stayed within {alike.MaxBy(fact => fact.Size!.Value)!.Size!.WithoutUpTo()}")
@@ -134,15 +142,24 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         },
         HarmFindings.DistinctSizeRatio, slack: waits.HasLongestWait ? OneTimeoutSeconds : 0)];
 
-    /// <summary>Why a long wait occurred; empty if a stall already explains it, or the cause is unknown.</summary>
-    private string ExplainTail(ScopedRuns sample) =>
-        HasStall(sample.Scope) || !waits.HasLongestWait ? "" : CauseText.BecauseInGeneral(waits.FindBlocker(sample))
+    /// <summary>What the longest waits are of. Beside a transaction that is never sealed, none has the longest time to
+    /// seal.</summary>
+    private string NameLongestWait() => result.Outcomes.Any(sample => sample[LongestTimeToSeal]?.Never is not null)
+        ? "time to seal of the sealed transactions"
+        : "time to seal";
+
+    /// <summary>Why the longest wait occurred; empty if a stall already explains it, or the cause is unknown.</summary>
+    private string ExplainTail(SampleOutcomes sample)
+    {
+        if (HasStall(sample.Scope) || sample[LongestTimeToSeal] is not { WorstRun: var worst }) return "";
+        return CauseText.BecauseInGeneral(sample.WaitCauses.FirstOrDefault(cause => cause.Example == worst)?.Blocker)
             ?? "";
+    }
 
     /// <summary>A tail that is close to a short median is healthy, and must not sound like a harm.</summary>
-    private bool IsTypical(ScopedRuns sample, FormattedValue tail) =>
+    private bool IsTypical(SampleOutcomes sample, FormattedValue tail) =>
         tail.Censoring is Statistics.CensoringKind.None && tail.Value < TransactionTimes.Horizon.TotalSeconds
-        && tail.Value < RunDelays.TypicalTailFactor * ClientWaits.ReadTypical(sample, waits.Median)?.Median.Value;
+        && tail.Value < RunWaits.TypicalTailFactor * sample[MedianLatency]?.Value;
 
     /// <summary>The metric that would judge a tail: the count of slow transactions if there are any, else the
     /// p99.</summary>
@@ -156,29 +173,30 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     private Fact[] ListSlowCounts()
     {
         Fact[] slow = [.. Fact.AssignGrades(
-            from sample in result.Samples
-            let count = ClientWaits.ReadSlowCount(sample)
+            from sample in result.Outcomes
+            let count = sample[SlowTransactions]?.Format()
             where count is not null
             select new Fact(sample.Scope, "transactions were slow",
-                alike => Say($"{Fact.SayLargest(alike)} transactions took over 30 s to seal"))
+                alike => Say($"{Fact.SayLargest(alike)} transactions were not sealed within 30 s"))
             { Size = count, Metric = TransactionHarm.Slow.Name },
             CountFactor, slack: TransactionHarm.Slow.Criterion.Margin.Width)];
         return DifferInSize(slow) ? slow : [];
     }
 
-    private IEnumerable<Fact> ListLastingChanges(string latencyName)
-    {
-        var changes = result.Samples.Select(waits.ReadLastingChange).OfType<(TypicalTime Before, TypicalTime After)>()
-            .ToDictionary(change => change.After.Sample.Scope);
-        return TypicalTime.ToFacts(changes.Values.Select(change => change.After), $"{latencyName} changed for good",
-                superlative: null, time => Say($"{latencyName} became {time}"))
-            .Select(fact => fact with { Sequel = Sequel.Aside($"before: {changes[fact.Scope].Before.Median}") });
-    }
+    private IEnumerable<Fact> ListLastingChanges(string latencyName) =>
+        from fact in TypicalTime.ToFacts(
+            from sample in result.Outcomes
+            let after = TypicalTime.FindLastingChange(sample)
+            where after is not null
+            select new TypicalTime(sample.Scope, after),
+            $"{latencyName} changed for good", superlative: null, time => Say($"{latencyName} became {time}"))
+        let before = result.OutcomesOf(fact.Scope)![MedianLatencyBefore]!
+        select fact with { Sequel = Sequel.Aside($"before: {before.Format()}") };
 
     private IEnumerable<Fact> ListLostViews() => Fact.AssignGrades(
-        from sample in result.Samples
-        let share = ReadShareOfViews(sample, FinalizedChain.LostViews.Name)
-        where share?.Value >= RunDelays.MinLostViewShare
+        from sample in result.Outcomes
+        let share = sample[LostViews]?.Format()
+        where share?.Value >= RunWaits.MinLostViewShare
         select new Fact(sample.Scope, "views were lost", alike => Say($"{Fact.SayTypical(alike)} of views were lost"))
         { Size = share, Metric = FinalizedChain.LostViews.Name },
         CountFactor);
@@ -188,37 +206,29 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
     private Fact[] ListTimeouts()
     {
         Fact[] timeouts = [.. Fact.AssignGrades(
-            from sample in result.Samples
-            let share = ReadShareOfViews(sample, TimeoutsMetric)
+            from sample in result.Outcomes
+            let share = sample[LocalTimeouts]?.Format()
             where share is not null
             select new Fact(sample.Scope, "nodes timed out",
                 alike => Say($"nodes timed out in {Fact.SayTypical(alike)} of views"))
-            { Size = share, Metric = TimeoutsMetric, IsMinor = true },
+            { Size = share, Metric = SampleWaits.TimeoutsMetric, IsMinor = true },
             factor: 2, slack: TypicalTimeoutShare)];
         return DifferInSize(timeouts) ? timeouts : [];
     }
-
-    /// <summary>Converts the median of a metric per 1000 views to a share. Null under time compression, which makes
-    /// restarts more frequent, and after a halt, which leaves only the time before it.</summary>
-    public static FormattedValue? ReadShareOfViews(ScopedRuns sample, string metric) =>
-        sample.Runs.All(RunDelays.HasRealTimes)
-        && TypicalTime.Read(sample, metric) is { Median: var perThousand }
-            ? new FormattedValue(perThousand.Value / 1000, Notation.WholePercent, perThousand.Censoring)
-            : null;
 
     /// <summary>Says for each sample that the next epoch started, and how far an epoch's end missed its
     /// target.</summary>
     private IEnumerable<Fact> ListSwitchovers()
     {
-        TypicalTime[] ends = progress.EpochEnds;
-        foreach (ScopedRuns sample in result.Samples)
+        foreach (SampleOutcomes sample in result.Outcomes)
         {
-            int[] switchoverCounts = [.. sample.Runs.Select(PlanProgress.CountSwitchovers).Where(count => count > 0)];
-            double endErrorSeconds = Array.Find(ends, end => end.Sample == sample)?.Median.Value ?? 0;
+            int[] switchoverCounts =
+                [.. (sample[Switchovers]?.ByRun ?? []).Select(run => (int)run.Value.Value).Where(count => count > 0)];
+            double endErrorSeconds = sample[EpochEndError]?.Value ?? 0;
 
             // The finding on the schedule has the size of a larger error.
             bool reportsError = Math.Abs(endErrorSeconds) > OnTimeSeconds && !harms.Any(harm =>
-                harm.Scope == sample.Scope && harm.Finding?.Rule.Symptom is Comparison.SymptomKind.OffSchedule);
+                harm.Scope == sample.Scope && harm.Finding?.Rule.Symptom is SymptomKind.OffSchedule);
             string offset =
                 $"{FormattedValue.Duration(Math.Abs(endErrorSeconds))} {(endErrorSeconds > 0 ? "late" : "early")}";
             if (switchoverCounts is [])
@@ -236,8 +246,8 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
             yield return new Fact(sample.Scope, "the next epoch started", _ => label)
             {
                 Label = label,
-                RunsPhrase = switchoverCounts.Length == sample.Runs.Count ? ""
-                    : Say($" in {switchoverCounts.Length} of {sample.Runs.Count} runs").Text,
+                RunsPhrase = switchoverCounts.Length == sample.Runs ? ""
+                    : Say($" in {switchoverCounts.Length} of {sample.Runs} runs").Text,
                 Sequel = reportsError ? new Sequel(SequelKind.Adverb, offset) : null,
             };
         }

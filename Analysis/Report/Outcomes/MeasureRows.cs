@@ -3,6 +3,7 @@ using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Report.MetricFormatter;
+using static FlowSim.Analysis.Result.OutcomeValue;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -18,9 +19,7 @@ internal sealed class MeasureRows(ScenarioResult result)
     private const string Unmeasured = "-", SlowLabel = "Slow transactions";
 
     private readonly ILookup<(StalledStage, bool IsPlanned), StageStalls> stalls =
-        result.Samples.SelectMany(StageStalls.Find).ToLookup(stage => (stage.Stage, stage.IsPlanned));
-
-    private IEnumerable<Measurement> Runs => result.Samples.SelectMany(sample => sample.Runs);
+        result.Outcomes.SelectMany(sample => sample.Stalls).ToLookup(stage => (stage.Stage, stage.IsPlanned));
 
     /// <summary>The rows. With a verdict, only harms get one. Then, and in a table of many sets, a row in which nothing
     /// happened is left out.</summary>
@@ -37,7 +36,7 @@ internal sealed class MeasureRows(ScenarioResult result)
     public string? Explain()
     {
         OutcomeRow[] rows = [.. List()];
-        string slow = rows.Any(row => row.Label is SlowLabel) ? "Slow means over 30 s to seal. " : "";
+        string slow = rows.Any(row => row.Label is SlowLabel) ? "Slow means not sealed within 30 s. " : "";
         if (rows is []) return null;
         if (result.Seeds == 1) return $"{slow}Stalls count from 10 s.";
         return $"{slow}Stalls count from 10 s. " + (result.AsksVerdict ? "Values are those of the worst run."
@@ -46,8 +45,7 @@ internal sealed class MeasureRows(ScenarioResult result)
 
     private IEnumerable<OutcomeRow> ListStalls()
     {
-        // Only a run without execution and sealing stores FinalizedBlocks.
-        bool hasPipeline = Runs.Any(run => run.FinalizedBlocks is null);
+        bool hasPipeline = result.Outcomes.Any(sample => sample.HasPipeline);
         foreach (StalledStage stage in StageStalls.Stages)
         {
             if (hasPipeline || stage is StalledStage.Finalization)
@@ -58,121 +56,87 @@ internal sealed class MeasureRows(ScenarioResult result)
     }
 
     private OutcomeRow MakeRow(string label, StalledStage stage, bool isPlanned) => new(label,
-        stalls[(stage, isPlanned)].ToDictionary(stageStalls => stageStalls.Sample.Scope, MakeStallCell),
-        scope => DescribeAbsence(scope, stage, isPlanned));
+        stalls[(stage, isPlanned)].ToDictionary(stageStalls => stageStalls.Scope, MakeStallCell),
+        scope => result.OutcomesOf(scope) is { ShowsStalls: true } ? SymptomText.None : OutcomeRows.Unknown);
 
     private static OutcomeCell MakeStallCell(StageStalls stageStalls)
     {
         string runs =
             stageStalls.Count.Share < 1 ? Invariant($" ({stageStalls.Count.Runs} of {stageStalls.Count.OfRuns})") : "";
-        return OutcomeCell.Of(stageStalls.Size, stageStalls.Longest.Run.Key,
-            StageStalls.NameEvent(stageStalls.Stage, stageStalls.IsPlanned), runs);
-    }
-
-    /// <summary>The cell of a stage without a recorded stall. A short stall is recorded under only one stage, although
-    /// it may have stopped others.</summary>
-    private string DescribeAbsence(FindingScope scope, StalledStage stage, bool isPlanned)
-    {
-        if (!HoldsInAllRuns(scope, StageStalls.CanShow)) return OutcomeRows.Unknown;
-        return stage switch
-        {
-            // Only a finalized block seals another.
-            StalledStage.Sealing when HasStall(StalledStage.Finalization) => "as finalization",
-
-            // One diverged node may execute through a pause. Runs without fates store no short stall of execution.
-            StalledStage.Execution when (HasStall(StalledStage.Sealing) || HasStall(StalledStage.Finalization))
-                && (isPlanned || !HoldsInAllRuns(scope, run => run.Health?.NodeFates is not null)) =>
-                    OutcomeRows.Unknown,
-            _ => SymptomText.None,
-        };
-
-        bool HasStall(StalledStage other) =>
-            stalls[(other, isPlanned)].Any(stageStalls => stageStalls.Sample.Scope == scope);
+        return OutcomeCell.Of(stageStalls.Size, stageStalls.Longest.Run,
+            StallText.NameEvent(stageStalls.Stage, stageStalls.IsPlanned), runs);
     }
 
     private IEnumerable<OutcomeRow> ListTransactions()
     {
-        if (!Runs.Any(run => run.Health?.Fates is { Submitted: > 0 })) yield break;
-        if (Runs.Any(run => run[TransactionHarm.Slow.Name] is not null))
+        if (!result.Outcomes.Any(sample => sample.HasTransactions)) yield break;
+        if (result.Outcomes.Any(sample => sample[SlowTransactions] is not null))
         {
-            yield return CountRow(SlowLabel, SlowEvent, run => run[TransactionHarm.Slow.Name]);
-            yield return CountRow("still unsealed at the end", OverdueEvent,
-                run => run.Health!.LongestWaits?.Overdue ?? 0) with
+            yield return CountRow(SlowLabel, SlowEvent, SlowTransactions);
+            yield return CountRow("still unsealed at the end", OverdueEvent, OverdueTransactions) with
             { IsSubRow = true };
         }
 
-        yield return CountRow("Refused transactions", RefusedEvent, run => run.Health!.Fates!.Refused);
-        yield return CountRow("Lost transactions", LostEvent, run => run.Health!.Fates!.Lost);
+        yield return CountRow("Refused transactions", RefusedEvent, RefusedTransactions);
+        yield return CountRow("Lost transactions", LostEvent, LostTransactions);
     }
 
-    /// <summary>A row with the worst run's count of some transactions. A run with a <c>Clock</c> is time-compressed.
-    /// That shortens the outages in which clients send transactions, so its count is a lower bound.</summary>
-    private OutcomeRow CountRow(string label, string eventName, Func<Measurement, double?> count)
+    /// <summary>A row with the worst run's count of some transactions.</summary>
+    private OutcomeRow CountRow(string label, string eventName, OutcomeValue name)
     {
         var cells =
-            from sample in result.Samples
-            let worst = sample.Runs.Where(HasTransactionCounts).MaxBy(count)
-            where worst is not null && count(worst) > 0
-            let censoring = worst.Clock is null ? CensoringKind.None : CensoringKind.AtLeast
-            let size = new FormattedValue(count(worst)!.Value, Notation.Count, censoring)
-            select (sample.Scope, OutcomeCell.Of(size, worst.Key, eventName));
-        return new(label, cells.ToDictionary(), scope => HoldsInAllRuns(scope, HasExactCount) ? "0"
-            : OutcomeRows.Unknown);
-
-        bool HasExactCount(Measurement run) => HasTransactionCounts(run) && run.Clock is null && count(run) is not null;
+            from sample in result.Outcomes
+            let count = sample[name]
+            where count?.Value > 0
+            select (sample.Scope, OutcomeCell.Of(count.Format(), count.WorstRun, eventName));
+        return new(label, cells.ToDictionary(),
+            scope => result.OutcomesOf(scope)?[name]?.Bound is CensoringKind.None ? "0" : OutcomeRows.Unknown);
     }
-
-    private static bool HasTransactionCounts(Measurement run) =>
-        run is { Health.Fates.Submitted: > 0, ForkedSince: null };
 
     private IEnumerable<OutcomeRow> ListTimes()
     {
-        (ClientWaits waits, PlanProgress plan) = (new(result), new(result));
-        if (waits is { Median: { } median })
+        SampleWaits waits = new(result);
+        if (waits.Median is { } median)
         {
-            yield return MakeRow(median);
-            yield return MakeRow("after the disturbance", sample => waits.ReadLastingChange(sample)?.After.Median) with
-            { IsSubRow = true };
-            yield return MakeRow($"{(waits.HasLongestWait ? "Longest" : "Highest")} {waits.TailName}", waits.ReadTail);
+            yield return MakeRow(Capitalized(median.DisplayName), MedianLatency);
+            OutcomeRow after =
+                MakeRow("after the disturbance", sample => TypicalTime.FindLastingChange(sample)?.Format());
+            yield return after with { IsSubRow = true };
+            foreach (OutcomeRow row in ListLongestWaits()) yield return row;
+            yield return MakeRow($"Highest {waits.Tail!.DisplayName}", HighestP99Latency);
         }
 
-        if (waits.Finality is { } finality)
-            yield return MakeRow(finality);
-        yield return MakeRow("Lost views",
-            sample => MeasureFacts.ReadShareOfViews(sample, FinalizedChain.LostViews.Name));
-        yield return MakeRow("Views with a local timeout",
-            sample => MeasureFacts.ReadShareOfViews(sample, MeasureFacts.TimeoutsMetric));
-        yield return MakeRow("Largest sealing lag, in blocks", ReadLag);
-        yield return MakeRow("Longest time to catch up", FateFacts.ReadCatchUp);
-        yield return MakeRow("Length of the rollout", plan.RolloutLengths);
-        yield return MakeRow("Time of the activation", plan.Activations);
-        yield return MakeRow("Epoch's end, vs its target",
-            plan.EpochEnds.Select(end => end with { Median = end.Median with { IsDifference = true } }));
-        yield return MakeRow("Return to the epoch's schedule", plan.ScheduleRecoveries);
-        yield return MakeRow("Recovery from the burst", plan.BurstRecoveries);
+        if (waits.Finality is { } finality) yield return MakeRow(Capitalized(finality.DisplayName), MedianFinality);
+        yield return MakeRow("Lost views", LostViews);
+        yield return MakeRow("Views with a local timeout", LocalTimeouts);
+        yield return MakeRow("Largest sealing lag, in blocks", SealingLag);
+        if (result.Outcomes.Any(sample => sample[PeakBlockRate]?.Value > BlockRateSurge.Factor))
+            yield return MakeRow("Peak block rate, vs its target", PeakBlockRate);
+        yield return MakeRow("Longest time to catch up", CatchUp);
+        yield return MakeRow("Length of the rollout", RolloutLength);
+        yield return MakeRow("Time of the activation", Activation);
+        yield return MakeRow("End of epoch fallback mode", FallbackEnd);
+        yield return MakeRow("Epoch's end, vs its target", EpochEndError);
+        if (PlanSteps.HasScheduleRecovery(result))
+            yield return MakeRow("Return to the epoch's schedule", ScheduleRecovery);
+        yield return MakeRow("Recovery from the burst", OutcomeValue.BurstRecovery);
     }
 
-    /// <summary>The largest sealing lag of the runs without time compression, in blocks.</summary>
-    private static FormattedValue? ReadLag(ScopedRuns sample)
+    /// <summary>The slowest transaction's time to seal and, if some are never sealed, that of the others.</summary>
+    private IEnumerable<OutcomeRow> ListLongestWaits()
     {
-        var worst = sample.Runs.Where(run => run.Clock is null)
-            .Select(run => run.Find(PipelineMetrics.SealingLagMax.Name)).MaxBy(lag => lag?.Value);
-        return worst is { } blocks ? new FormattedValue(blocks.Value, Notation.Count, blocks.Censoring) : null;
+        yield return MakeRow("Longest time to seal", sample =>
+            sample[LongestTimeToSeal] is { } longest ? longest.Format() with { EndlessWaits = longest.Never } : null);
+        if (result.Outcomes.Any(sample => sample[LongestTimeToSeal]?.Never is not null))
+            yield return MakeRow("of the sealed transactions", LongestTimeToSeal) with { IsSubRow = true };
     }
 
-    private OutcomeRow MakeRow(MetricDefinition latency) =>
-        MakeRow(Capitalized(latency.DisplayName), sample => ClientWaits.ReadTypical(sample, latency)?.Median);
+    private OutcomeRow MakeRow(string label, OutcomeValue name) => MakeRow(label, sample => sample[name]?.Format());
 
-    private OutcomeRow MakeRow(string label, IEnumerable<TypicalTime> times) =>
-        MakeRow(label, sample => times.FirstOrDefault(time => time.Sample == sample)?.Median);
-
-    private OutcomeRow MakeRow(string label, Func<ScopedRuns, FormattedValue?> read) => new(label,
-        (from sample in result.Samples
+    private OutcomeRow MakeRow(string label, Func<SampleOutcomes, FormattedValue?> read) => new(label,
+        (from sample in result.Outcomes
          let size = read(sample)
          where size is not null
          select (sample.Scope, OutcomeCell.Of(size))).ToDictionary(),
         _ => Unmeasured);
-
-    private bool HoldsInAllRuns(FindingScope scope, Func<Measurement, bool> holds) =>
-        result.SamplesOf(scope.Set!).FirstOrDefault(sample => sample.Scope == scope)?.Runs.All(holds) is true;
 }

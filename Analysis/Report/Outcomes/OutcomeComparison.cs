@@ -1,4 +1,4 @@
-using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -39,7 +39,8 @@ internal sealed class OutcomeComparison
             .. from alike in byIsCommon[true]
                let isPlainValue = alike[0] is { Rank: null, IsRequested: false, Size: not null }
                where !alike[0].IsMinor && !QuickReturns.Contains(alike[0])
-               where !(hidesSlight && IsSlight(alike))
+               // A planned pause is the price of the sets that survive.
+               where !(hidesSlight && IsSlight(alike)) || (alike[0].Stalls is { IsPlanned: true } && !areAllFatal)
                where differingHarm is null || !isPlainValue
                orderby alike[0].IsTypical
                select differingHarm is null || !IsSlight(alike) ? alike
@@ -73,7 +74,7 @@ internal sealed class OutcomeComparison
     /// <summary>Whether alike facts would only distract from a fatal one: they are no harm and were not asked for, or
     /// are stalls of under a minute.</summary>
     public static bool IsSlight(params Fact[] alike) => alike[0] is { Rank: null, IsRequested: false }
-        || (alike[0].Rank is OutcomeRank.Stall && alike.All(stall => stall.Size!.Value < RunStall.OutageSeconds));
+        || (alike[0].Rank is OutcomeRank.Stall && alike.All(stall => stall.Size!.Value < Stall.OutageSeconds));
 
     private static Fact[] ListFacts(Outcomes outcomes)
     {

@@ -80,7 +80,7 @@ internal sealed class OutcomeRows(Outcomes outcomes)
     private IEnumerable<OutcomeRow> ListRejoins()
     {
         Dictionary<FindingScope, DivergenceArm?> arms =
-            result.Samples.ToDictionary(sample => sample.Scope, sample => Outcomes.FindArm(result, sample.Scope));
+            result.Samples.ToDictionary(sample => sample.Scope, sample => result.FindArm(sample.Scope));
         CountedRate? rejoins = arms.Values.OfType<DivergenceArm>().Select(arm => HarmFacts.FindRejoins(result, arm))
             .OfType<CountedRate>().FirstOrDefault();
         if (rejoins is null || result.AsksVerdict) yield break;
@@ -103,18 +103,16 @@ internal sealed class OutcomeRows(Outcomes outcomes)
         return new OutcomeCell(cell, count.Share, count.IsLowerBound);
     }
 
-    private IReadOnlyList<Measurement> RunsOf(FindingScope scope) =>
-        result.SamplesOf(scope.Set!).FirstOrDefault(sample => sample.Scope == scope)?.Runs ?? [];
-
     /// <summary>Whether the scope's runs would have shown the outcome. One that violated an invariant shows no
     /// other.</summary>
     private bool CanShow(FindingGroup outcome, FindingScope scope) =>
-        CountJudgedRuns(outcome, scope) > 0 && RunsOf(scope).All(outcome.Rule.CanRecordShow);
+        CountJudgedRuns(outcome, scope) > 0
+        && result.OutcomesOf(scope)?.Unobserved.Contains(outcome.Code) is not true;
 
     /// <summary>The runs that could have an outcome. For an error or a halt, runs without a measurement count
     /// too.</summary>
     private int CountJudgedRuns(FindingGroup outcome, FindingScope scope) =>
         outcome is { Severity: FindingSeverity.Error } or { Rule.Rank: OutcomeRank.Halt }
-            ? RunTotalsByScope[scope].Append(RunsOf(scope).Count).Max()
-            : RunsOf(scope).Count;
+            ? RunTotalsByScope[scope].Append(result.OutcomesOf(scope)?.Runs ?? 0).Max()
+            : result.OutcomesOf(scope)?.Runs ?? 0;
 }

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
 
@@ -22,7 +21,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
 
     private IGrouping<string?, FindingScope>[] ScopesBySet => field ??= [.. Scopes.GroupBy(scope => scope.Set)];
 
-    private bool AreSymptomsStored => result.Samples.SelectMany(sample => sample.Runs).All(Symptoms.AreStored);
+    private bool AreSymptomsStored => result.Outcomes.All(sample => sample.AreSymptomsStored);
 
     private bool ShowsWorstConditions =>
         Scopes.Length > MaxColumns && ScopesBySet.Length is > 2 and <= MaxColumns && result.RareCause is null;
@@ -81,7 +80,7 @@ internal sealed class OutcomeTable(Outcomes outcomes)
 
     private string DescribeRunCount()
     {
-        if (result.Samples.Select(sample => sample.Runs.Count).Distinct().ToArray() is not [var runsPerSample])
+        if (result.Outcomes.Select(sample => sample.Runs).Distinct().ToArray() is not [var runsPerSample])
             return "by set";
         if (result.Control is not null) return Count(runsPerSample, "run") + " each";
         return Count(runsPerSample, "run") + (result.Sets.Count > 1 ? " per set" : "");

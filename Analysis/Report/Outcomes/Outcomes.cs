@@ -1,19 +1,15 @@
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Collects what happened in a result's runs, by set and condition: its findings, and the outcomes that are no
-/// findings. The Answer and the table "What happened" read this.</summary>
+/// <summary>Collects what happened in a result's runs, by set and condition, as its findings have it. The
+/// Answer and the table "What happened" read this.</summary>
 internal sealed class Outcomes
 {
     /// <param name="result">The result, with the labels of its arms.</param>
     public Outcomes(ScenarioResult result, IEnumerable<FindingGroup> findings)
     {
-        IEnumerable<FindingGroup> all =
-            findings.Concat(FindingCatalogue.Detect(OtherOutcomes.All, result, isShort: false));
-        (Result, FindingGroup[] scoped) = ProblemScopes.RegroupBySet(result, all);
+        (Result, FindingGroup[] scoped) = ProblemScopes.RegroupBySet(result, findings);
         All = Sort(scoped);
     }
 
@@ -67,8 +63,8 @@ internal sealed class Outcomes
     {
         if (Result.Control is null) return this;
         ScenarioResult control = new ArmLabels(Result.Control.Result, ControlText.Set).Labelled();
-        IEnumerable<FindingRule> rules = FindingCatalogue.All.Where(rule => rule.Rank is not null);
-        return new Outcomes(this, new Outcomes(control, FindingCatalogue.Detect(rules, control, isShort: true)));
+        FindingGroup[] findings = FindingCatalogue.Detect(FindingCatalogue.OutcomeRules, control, isShort: true);
+        return new Outcomes(this, new Outcomes(control, findings));
     }
 
     /// <summary>Splits a sorted list wherever an item differs from the first of its group.</summary>
@@ -85,34 +81,22 @@ internal sealed class Outcomes
     }
 
     /// <summary>Whether a set and condition is known to have none of some outcomes.</summary>
-    public bool IsUnaffected(ScopedRuns sample, IReadOnlyCollection<FindingRule> rules)
+    public bool IsUnaffected(SampleOutcomes sample, IReadOnlyCollection<FindingRule> rules)
     {
         // A halt or a graver outcome (a lower rank) ends the observation, and so hides whatever might have followed.
         bool isAffected = All.Where(outcome => rules.Contains(outcome.Rule) || outcome.Rule.Rank <= OutcomeRank.Halt)
             .SelectMany(outcome => outcome.Occurrences)
             .Any(found => Result.ScopeInSamples(found.Scope) == sample.Scope);
-        return !isAffected && rules.All(rule => sample.Runs.All(run => IsKnownAbsent(run, rule)));
+        return !isAffected && rules.All(rule => IsKnownAbsent(sample, rule));
     }
-
-    /// <summary>The divergence rates of a set and condition; null for none. A grid's sets go by their arms'
-    /// names.</summary>
-    public static DivergenceArm? FindArm(ScenarioResult result, FindingScope scope) =>
-        PrintedRates.ArmOf(result, scope.Set!, scope.Condition ?? result.Conditions[0])
-        ?? result.Divergence?.Arms.FirstOrDefault(arm => arm.Name == scope.Set);
 
     /// <summary>The outcomes that some run came close to, and that none had.</summary>
     public IEnumerable<FindingRule> ListNearMisses() =>
         from rule in FindingCatalogue.All
-        where IsAtStake(rule)
+        where Result.Outcomes.Any(sample => sample.AtStake.Contains(rule.Code))
         where All.All(finding => finding.Rule != rule)
-            && Result.Samples.All(sample => sample.Runs.All(rule.CanRecordShow))
+            && !Result.Outcomes.Any(sample => sample.Unobserved.Contains(rule.Code))
         select rule;
-
-    /// <summary>Whether some run came close to an outcome. With Byzantine nodes, that always holds for a
-    /// fork.</summary>
-    private bool IsAtStake(FindingRule rule) =>
-        (rule.IsAtStake is { } isAtStake && Result.Samples.Any(sample => sample.Runs.Any(isAtStake)))
-        || (rule.Code is "fork" && Result.HasByzantineNodes);
 
     private static FindingGroup[] Sort(FindingGroup[] findings) =>
     [
@@ -123,11 +107,10 @@ internal sealed class Outcomes
             .ThenByDescending(finding => finding.Rule.Rate is not null),
     ];
 
-    /// <summary>Whether a run is known not to have an outcome. Its story may show a symptom that its set does not
-    /// count, because other runs make up for it.</summary>
-    private static bool IsKnownAbsent(Measurement run, FindingRule rule) =>
-        rule.CanRecordShow(run)
-            && (rule.Symptom is null || Symptoms.Alone(run).All(symptom => symptom.Kind != rule.Symptom));
+    /// <summary>Whether no run has an outcome. A run's story may show a symptom that its set does not count, because
+    /// other runs make up for it.</summary>
+    private static bool IsKnownAbsent(SampleOutcomes sample, FindingRule rule) => !sample.Unobserved.Contains(rule.Code)
+        && (rule.Symptom is not { } symptom || !sample.SymptomsOfSingleRuns.Contains(symptom));
 
     private static bool IsExplained(FindingRule rule, Occurrence occurrence) =>
         occurrence.IsConsequence || occurrence.IsExplained || occurrence.FollowsDivergence

@@ -119,7 +119,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     private static bool MattersBesideFatal(Fact fact) => fact.Rank switch
     {
         null => fact.IsRequested,
-        OutcomeRank.Stall => false,
+        OutcomeRank.Stall => fact.Stalls?.Longest.IsSymptom is true,
         OutcomeRank.Losses => true,
         _ => fact.IsFatal || !fact.AccompaniesHalt,
     };
@@ -131,7 +131,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     private string WriteOpening(Fact[] leading)
     {
         // Timeouts that lose no view are no harm, and an opening on them would sound like one.
-        if (leading[0].Metric is MeasureFacts.TimeoutsMetric) return "only the local timeouts differ clearly";
+        if (leading[0].Metric is SampleWaits.TimeoutsMetric) return "only the local timeouts differ clearly";
 
         // The longest stall of each set stands for it.
         Fact[] worstPerScope = [.. leading.GroupBy(fact => fact.Scope, (_, facts) => facts.MinBy(fact => fact.Grade)!)];
@@ -171,7 +171,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
     {
         if (facts.All(fact => fact.Label == facts[0].Label)) return facts[0].Label;
         StageStalls[] stalls = [.. facts.Select(fact => fact.Stalls).OfType<StageStalls>()];
-        return stalls.DistinctBy(each => each.IsPlanned).Count() == 1 ? StageStalls.Label(stalls) : facts[0].Topic;
+        return stalls.DistinctBy(each => each.IsPlanned).Count() == 1 ? StallText.Label(stalls) : facts[0].Topic;
     }
 
     /// <summary>Neighbours with alike facts share a line. They are the sets under one condition, or the conditions of

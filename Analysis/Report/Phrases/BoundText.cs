@@ -16,9 +16,6 @@ internal static class BoundText
 
     public const string NeverSettles = "the network never settles", NoSchedule = "the profile has no epoch schedule";
 
-    private const string LaggingNodeRemedy =
-        "remove 'wait-for' or the cause of the lag, as the rollout waits for a node that falls further behind";
-
     /// <summary>For instance <c>expect halted ≤ 0%</c>.</summary>
     public static string Name(BoundResult bound) =>
         (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound + NamePeriod(bound);
@@ -27,20 +24,17 @@ internal static class BoundText
     /// undisturbed runs.</summary>
     public static string NamePeriod(BoundResult bound)
     {
-        Measurement[] runs = [.. bound.Check.Runs.Select(check => check.Run).OfType<Measurement>()];
-        if (!Array.Exists(runs, run => run.IsDisturbed)) return "";
-        if (bound.Period is { } period) return NamePeriod(period, runs);
+        if (bound.Evidence is not { IsDisturbed: true } runs) return "";
+        if (bound.Period is Period.After && runs is { HasSettledRun: true, HasUnsettledRun: true })
+            return " at the end of the runs";
+        if (bound.Period is { } period) return NamePeriod(period, runs.HasSettledRun);
         return PeriodMetrics.HasPeriods(bound.Metric) && bound.Value is not null ? " over the whole run" : "";
     }
 
     /// <summary>Names a period. A run that never settles has no time after the recovery, so its last two minutes are
     /// used.</summary>
-    public static string NamePeriod(Period period, Measurement[] runs)
-    {
-        int unsettled = runs.Count(run => run.Periods?.Settling is not Settling.Settled);
-        if (period is not Period.After || unsettled == 0) return $" {PeriodMetrics.PeriodPhrase(period)}";
-        return unsettled == runs.Length ? " in the last two minutes" : " at the end of the runs";
-    }
+    public static string NamePeriod(Period period, bool isSettled) =>
+        period is Period.After && !isSettled ? " in the last two minutes" : $" {PeriodMetrics.PeriodPhrase(period)}";
 
     /// <summary>The value behind a verdict. For an unknown one, also why, and how to get the value.</summary>
     public static string Evidence(BoundResult bound)
@@ -54,16 +48,15 @@ internal static class BoundText
     {
         // A verdict without a value is on a relative change from 0.
         if (bound is { Value: null, Verdict: not BoundVerdict.Unknown })
-            return bound.Check.Runs.All(run => run.Observed.Value == 0) ? "0 in both sets" : "a rise from 0";
+            return bound.Evidence.AreAllZero ? "0 in both sets" : "a rise from 0";
         if (bound.Value is not { } value) return null;
 
         // A difference has no meaningful value after a halt, or if it falls on lost transactions.
         if (bound is { Than: not null } and ({ Censoring: CensoringKind.InPart } or
             { Cause: UnknownCause.LostTransactions })) return null;
-        string text = bound.AppliesToEachRun
+        return bound.AppliesToEachRun
             ? DescribeWorstRun(bound, new CensoredValue(value, bound.Censoring))
             : DescribeStatistic(bound);
-        return text + HiddenSymptoms(bound);
     }
 
     /// <summary>Why a verdict is unknown; null for another verdict.</summary>
@@ -72,17 +65,18 @@ internal static class BoundText
         if (bound.Cause is not { } cause) return null;
         if (bound.Warnings is [_, ..] warnings)
             return string.Join(", and ", warnings.Select(warning => warning.Reason));
-        if (bound.Check.IsCancelled)
+        if (bound.IsCancelled)
         {
             string what = bound.Condition is VariantComparison.BaseCase ? "variant" : "condition";
             return $"not tested, as the set{(bound.Than is null ? "" : " or its reference")} overrides the {what}";
         }
 
-        int runs = bound.Check.Runs.Count(run => run.Verdict is BoundVerdict.Unknown && run.Observed.Cause == cause);
-        return Reason(cause) + (runs == 0 || bound.Runs == 1 ? "" : Invariant($" in {runs} of {RunsText(bound)}"));
+        int runs = bound.Evidence.Unknown;
+        return Reason(cause, bound.Source.Limit)
+            + (runs == 0 || bound.Runs == 1 ? "" : Invariant($" in {runs} of {RunsText(bound)}"));
     }
 
-    public static string Reason(UnknownCause cause) => cause switch
+    public static string Reason(UnknownCause cause, Limit? limit = null) => cause switch
     {
         UnknownCause.Ambiguous => "the bound is ambiguous",
         UnknownCause.Violation => "an invariant was violated",
@@ -94,6 +88,7 @@ internal static class BoundText
         UnknownCause.Halt => "a halt hid the value",
         UnknownCause.UnfinishedRollout => "the rollout was unfinished",
         UnknownCause.UnjudgedSchedule => "too few undisturbed views to judge the schedule",
+        UnknownCause.Compression when limit?.IsOnSymptoms() is true => "time compression hides what clients suffer",
         UnknownCause.Compression => "time compression hides the value",
         UnknownCause.ExceededUplink => "gossip exceeded the uplink",
         UnknownCause.OlderBackups => "the backups are older than the run",
@@ -115,17 +110,11 @@ internal static class BoundText
         { Warnings: [var first, ..] } => first.Remedy,
         { MissingRequirement: { } requirement } =>
             $"the metric requires {requirement}, so add that, or give the bound a 'set' that has it",
-        { Check.IsCancelled: true } => "remove the set's own value, or narrow the bound with 'set' or 'in'",
-        { Cause: UnknownCause.UnfinishedRollout } when bound.Check.Runs.Any(run => run.AwaitsLaggingNode) =>
-            LaggingNodeRemedy,
-        _ => Remedy(bound.Cause!.Value),
+        { IsCancelled: true } => "remove the set's own value, or narrow the bound with 'set' or 'in'",
+        _ => Remedy(bound.Cause!.Value, bound.Source.Limit, bound.Evidence.AwaitsLaggingNode),
     };
 
-    /// <summary>How to get the unknown value of one run.</summary>
-    public static string Remedy(RunCheck run) =>
-        run.AwaitsLaggingNode ? LaggingNodeRemedy : Remedy(run.Observed.Cause!.Value);
-
-    public static string Remedy(UnknownCause cause) => cause switch
+    public static string Remedy(UnknownCause cause, Limit limit, bool awaitsLaggingNode = false) => cause switch
     {
         UnknownCause.Violation or UnknownCause.Fork => "use fewer faulty nodes",
         UnknownCause.NoReference => "run that set too",
@@ -133,8 +122,11 @@ internal static class BoundText
         UnknownCause.NotStored => "simulate the scenario again",
         UnknownCause.NoSchedule => "use a profile with cruise control, or write 'cruise-ctl-enabled: true'",
         UnknownCause.Halt => "remove the cause of the halt, or run until it ends",
+        UnknownCause.UnfinishedRollout when awaitsLaggingNode =>
+            "remove 'wait-for' or the cause of the lag, as the rollout waits for a node that falls further behind",
         UnknownCause.UnfinishedRollout => "lengthen the runs, until the rollout is over",
         UnknownCause.UnjudgedSchedule => "run for 100 views after the last change or fault, and any catching up",
+        UnknownCause.Compression when limit.IsOnSymptoms() => $"{CompressionText.Remedy}, or bound halted instead",
         UnknownCause.Compression => CompressionText.Remedy,
         UnknownCause.ExceededUplink => "raise 'uplink', or lower the load",
         UnknownCause.OlderBackups =>
@@ -163,49 +155,31 @@ internal static class BoundText
         return decimals;
     }
 
-    /// <summary>Names the symptom that a bound on <c>symptoms</c> cannot count; empty for none.</summary>
-    private static string HiddenSymptoms(BoundResult bound) => bound.Check.Bound.Limit.IsOnSymptoms()
-        && bound.Check.Runs.Any(check => check.Run is { } run && CompressionBias.HidesTransactions(run))
-            ? "; time compression hides late, refused and lost transactions"
-            : "";
-
     private static string DescribeWorstRun(BoundResult bound, CensoredValue worst)
     {
-        IReadOnlyList<RunCheck> runs = bound.Check.Runs;
-        Measurement[] measured = [.. runs.Select(run => run.Run).OfType<Measurement>()];
-
+        BoundEvidence runs = bound.Evidence;
         // A percentile may fall on transactions that are never sealed. The text then gives their share instead.
-        EndlessWaits?[] endless = [.. runs
-            .Where(check => check.Run is not null && (bound.Max is not null || check.Observed.Value == worst))
-            .Select(check => EndlessQuantiles.InRun(check.Run!, PeriodMetrics.NameIn(bound.Metric, check.Period)))];
-        EndlessWaits? worstEndless = endless.MaxBy(waits => waits?.Share);
         string text = new FormattedValue(worst.Value, NotationOf(bound, worst.Value), worst.Censoring)
-        { EndlessWaits = worstEndless }.Words.Text;
-        int valueCount = runs.Count(run => run.Observed.Value is not null);
-        if (runs.Count > 1)
+        { EndlessWaits = runs.Never }.Words.Text;
+        if (bound.Runs > 1)
         {
-            string countedRuns = valueCount == runs.Count ? RunsText(bound) : Strings.Count(valueCount, "measured run");
-            bool areAlike = runs.All(run => (run.Observed.Value ?? worst) == worst)
-                && endless.All(waits => waits?.Share == worstEndless?.Share);
-            if (valueCount == 1) text += " in the one measured run";
-            else text += areAlike ? $" in each of {countedRuns}" : $" in the worst of {countedRuns}";
+            string counted =
+                runs.Measured == bound.Runs ? RunsText(bound) : Strings.Count(runs.Measured, "measured run");
+            if (runs.Measured == 1) text += " in the one measured run";
+            else text += runs.AreAlike ? $" in each of {counted}" : $" in the worst of {counted}";
         }
 
-        if (bound.Verdict is BoundVerdict.Missed && bound.Check.Bound.Limit.SymptomsIn(measured) is [_, ..] symptoms)
+        if (bound is { Verdict: BoundVerdict.Missed, Symptoms: [_, ..] symptoms })
             return $"{text} ({SymptomText.Clauses(symptoms).Text})";
-
-        // In these runs, the symptoms were counted as observed, as the schedule could not be judged.
-        int unjudged = runs.Count(run => run.Observed.IsUnjudgedZero);
-        if (unjudged == 0) return text;
+        if (runs.Unjudged == 0) return text;
         if (worst.Value == 0) text = $"none observed in {RunsText(bound)}";
-        if (measured.All(run => run.HasNoSchedule)) return $"{text}; {NoSchedule}";
-        return $"{text}; the schedule could not be judged in {Strings.Count(unjudged, "run")}";
+        if (runs.HasNoSchedule) return $"{text}; {NoSchedule}";
+        return $"{text}; the schedule could not be judged in {Strings.Count(runs.Unjudged, "run")}";
     }
 
     private static string DescribeStatistic(BoundResult bound)
     {
-        IntervalEstimate estimate =
-            IntervalEstimate.OfLimitCheck(bound.Check.Estimate, bound.Check.Bound.Limit.Metric)!;
+        IntervalEstimate estimate = bound.Estimate!;
         bool isLimit = bound.Key is BoundKey.Limits;
         FormattedValue value = FormattedValue.Of(estimate, NotationOf(bound, estimate.Value)) with
         {
@@ -224,7 +198,7 @@ internal static class BoundText
     /// <summary>Three significant digits, in the unit of the bound. A whole count has no decimals.</summary>
     private static Notation NotationOf(BoundResult bound, double value)
     {
-        (string unit, double scale) = bound.Check.Bound.Quantity.Unit switch
+        (string unit, double scale) = bound.Source.Quantity.Unit switch
         {
             "share" => (bound is { Than: not null, IsRelative: false } ? " pp" : "%", 100),
             "s" => (" s", 1),
@@ -238,7 +212,7 @@ internal static class BoundText
             >= 1 or 0 => 2,
             _ => scale > 1 ? 2 : 3,
         };
-        return Notation.WithDecimals(DecimalsNeeded(bound.Check.Bound.Limit, value, decimals, scale), unit, scale);
+        return Notation.WithDecimals(DecimalsNeeded(bound.Source.Limit, value, decimals, scale), unit, scale);
     }
 
     private static string RunsText(BoundResult bound) => Strings.Count(bound.Runs, bound.Than is null ? "run" : "pair");

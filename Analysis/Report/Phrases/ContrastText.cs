@@ -168,9 +168,11 @@ internal static class ContrastText
         bool showsPercent = metric is
         { Criterion.Preferred: not PreferredDirection.Zero, Unit: not "share", CountsFailures: false }
             && contrast.ReferenceValue > Math.Abs(value) / 10;
-        return showsPercent
-            ? Say($"{size} ({MetricFormatter.Percent(Math.Abs(value) / contrast.ReferenceValue!.Value)})")
-            : size;
+        if (!showsPercent) return size;
+        double share = contrast.RelativeDifference is { Value: not 0 } median
+            ? median.Value
+            : value / contrast.ReferenceValue!.Value;
+        return Say($"{size} ({MetricFormatter.Percent(Math.Abs(share))})");
     }
 
     /// <summary>Drops "better" and "worse" from the block rate, which has no good direction unless the scenario asks
@@ -199,18 +201,4 @@ internal static class ContrastText
         { Difference.Value: > 0 } => "higher",
         _ => "lower",
     };
-
-    /// <summary>The set in which no start occurred of the kind that the metric counts, such as rejoins; null if both
-    /// sets have such starts.</summary>
-    public static string? SetWithoutCases(Contrast change)
-    {
-        if (RateMetrics.Find(change.Metric) is null && change.Metric != ExposureMetrics.ExposedStarts.Name) return null;
-        return SetWithoutValue(change);
-    }
-
-    public static string? SetWithoutValue(Contrast change)
-    {
-        if (change.SetValue is null) return change.Set;
-        return change.ReferenceValue is null ? change.Reference : null;
-    }
 }

@@ -1,5 +1,3 @@
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
@@ -27,50 +25,27 @@ internal static class KeyMetricText
     /// <c>halts in 2 of 10</c>.</summary>
     public static RichText DescribeSchedule(ScenarioResult result, string set, string condition)
     {
-        Measurement[] runs = RunsOf(result, set, condition);
-        if (runs is [{ HasNoSchedule: true }, ..]) return "no schedule";
-
-        // The drift over all runs together; null if there is none to warn of.
-        double? pooledDrift = ScheduleDrift.DriftOfSet(runs);
-        IntervalEstimate? median = result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate;
-        string side = EarlyOrLate(pooledDrift ?? runs.Sum(run => run[ScheduleDrift.Drift.Name]));
-        RichText? driftText = pooledDrift is { } mean && IsTypical(mean, runs)
+        ScheduleStanding standing = ScheduleStanding.Of(result, set, condition);
+        if (standing.HasNoSchedule) return "no schedule";
+        string side = EarlyOrLate(standing.DriftsEarly);
+        RichText? driftText = standing is { IsDriftTypical: true, PooledDrift: { } mean }
             ? Say($"{MetricFormatter.Percent(Math.Abs(mean))} {side} (mean)")
             : null;
-        int halted = runs.Count(Harm.EndsHalted);
-        if (halted > 0)
-            return (driftText is null ? "" : Say($"{driftText}, ")) + Invariant($"halts in {halted} of {runs.Length}");
+        if (standing.HaltedRuns > 0)
+            return (driftText is null ? "" : Say($"{driftText}, ")) + InRuns("halts", standing.HaltedRuns);
         if (driftText is not null) return driftText;
 
         // A run can end off schedule without a drift, which needs a saturated controller.
-        string? offScheduleText = SamplesOf(result, set, condition).SelectMany(scope => scope.Symptoms)
-            .Where(symptom => symptom.Kind is SymptomKind.OffSchedule)
-            .Select(symptom =>
-                Invariant($"{EarlyOrLate(symptom.Worst.Size?.Value)} in {symptom.ByRun.Count} of {runs.Length}"))
-            .FirstOrDefault();
-        // The record could hold a drift, but the run was too short to judge one.
-        if (pooledDrift is null && runs.Any(run => ScheduleDrift.IsStored(run) && !ScheduleDrift.IsKnown(run)))
-            return offScheduleText ?? TooShort;
-        if (median is null) return "-";
-        bool hasNoDrift = pooledDrift is null && median is { Value: 0, Low: null or 0, High: null or 0 };
-        if (!hasNoDrift)
-            return Invariant($"{side} in {runs.Count(Harm.OffSchedule.IsIn)} of {runs.Length}");
+        string? offScheduleText = standing.OffSchedule is { } off ? InRuns(EarlyOrLate(off.IsEarly), off.Runs) : null;
+        if (standing is { PooledDrift: null, IsUnjudged: true }) return offScheduleText ?? TooShort;
+        if (result.Find(ScheduleDrift.Drift.Name, set, condition)?.Estimate is not { } median) return "-";
+        bool hasNoDrift = standing.PooledDrift is null && median is { Value: 0, Low: null or 0, High: null or 0 };
+        if (!hasNoDrift) return InRuns(side, standing.DriftingRuns);
+        return offScheduleText
+            ?? (standing.UnrecoveredRuns == 0 ? OnTime : InRuns("unrecovered", standing.UnrecoveredRuns));
 
-        if (offScheduleText is not null) return offScheduleText;
-        int unrecovered = runs.Count(run => run[Recovery.Unrecovered.Name] > 0);
-        return unrecovered == 0 ? OnTime : Invariant($"unrecovered in {unrecovered} of {runs.Length}");
+        string InRuns(string what, int runs) => Invariant($"{what} in {runs} of {standing.Runs}");
 
-        static string EarlyOrLate(double? lateness) => lateness < 0 ? "early" : "late";
+        static string EarlyOrLate(bool isEarly) => isEarly ? "early" : "late";
     }
-
-    public static Measurement[] RunsOf(ScenarioResult result, string set, string condition) =>
-        [.. SamplesOf(result, set, condition).SelectMany(scope => scope.Runs)];
-
-    private static IEnumerable<ScopedRuns> SamplesOf(ScenarioResult result, string set, string condition) =>
-        result.Samples.Where(
-            sample => (sample.Scope.Set, sample.Scope.Condition ?? result.Conditions[0]) == (set, condition));
-
-    /// <summary>Whether most runs drift in the direction of their pooled drift.</summary>
-    public static bool IsTypical(double drift, IReadOnlyList<Measurement> runs) =>
-        2 * runs.Count(run => run[ScheduleDrift.Drift.Name] * drift > 0) > runs.Count;
 }

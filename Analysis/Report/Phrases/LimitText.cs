@@ -119,7 +119,7 @@ internal static class LimitText
     private static string PeriodAndCondition(ScenarioResult result, LimitResult limit)
     {
         BoundResult? byPeriod = result.Bounds.FirstOrDefault(bound =>
-            bound is { Key: BoundKey.Limits, Period: not null } && bound.Check.Bound.Limit == limit.Source?.Limit
+            bound is { Key: BoundKey.Limits, Period: not null } && bound.Source.Limit == limit.Source?.Limit
             && (bound.Set, bound.Condition) == (limit.Set, limit.Condition));
         return byPeriod is null ? MetricFormatter.Under(limit.Condition, result, limit.Metric)
             : BoundText.NamePeriod(byPeriod) + MetricFormatter.Under(limit.Condition, result);
@@ -168,7 +168,7 @@ internal static class LimitText
         BoundResult[] limits = [.. result.Bounds.Where(bound => bound.Key is BoundKey.Limits)];
         int[] ownEntries = [.. limits.Where(limit => limit.Set == set).Select(limit => limit.Entry)];
         BoundResult? inapplicable = Array.Find(limits, limit => limit.Verdict is not BoundVerdict.Met
-            && !ownEntries.Contains(limit.Entry) && limit.Check.Bound.ReferenceOf(limit.Set) != set
+            && !ownEntries.Contains(limit.Entry) && limit.Source.ReferenceOf(limit.Set) != set
             && decision.Ranking.Any(rival => rival.Set == limit.Set));
         if (inapplicable is null) return null;
         return ownEntries is [] ? "remains, but no limit applies to it"

@@ -16,7 +16,7 @@ internal static class LoadText
     public static bool IsRequested(ScenarioResult result) =>
         result is { Subject: AnswerSubject.Metrics, PrimaryMetrics: [], Conditions.Count: <= 1 }
         && !result.VariesNodeCounts
-        && result.Samples.Any(sample => sample.Runs.Any(run => run.Health?.Load is not null));
+        && result.Outcomes.Any(sample => sample.HasLoadSteps);
 
     /// <summary>A sentence on the peak lag, the recovery and the losses; null if no lag was measured.</summary>
     public static RichText? DescribeBurst(Func<MetricDefinition, CensoredValue?> valueOf)

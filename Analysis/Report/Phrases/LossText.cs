@@ -1,6 +1,5 @@
-using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Statistics;
+using FlowSim.Analysis.Result;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -12,13 +11,11 @@ internal static class LossText
 
     private const string ReferenceBlockHint = "(assumption reference-block, by default the latest sealed block)";
 
-    public static bool HasLoss(Measurement run) => run is { Health.Fates.Failed: > 0, ForkedSince: null };
-
     /// <summary>For instance <c>5 of 900 transactions were lost, as consensus nodes went offline</c>: the worst run's
     /// count and the commonest reason. At least one run must have a loss.</summary>
-    public static string Clause(IEnumerable<Measurement> runs) => DescribeWorstRun(runs) + DescribeMainReason(runs);
+    public static string Clause(IEnumerable<AffectedRun> runs) => DescribeWorstRun(runs) + DescribeMainReason(runs);
 
-    public static string DescribeWorstRun(IEnumerable<Measurement> runs)
+    public static string DescribeWorstRun(IEnumerable<AffectedRun> runs)
     {
         TransactionFates[] fatesByRun = FatesOf(runs);
         TransactionFates worst = fatesByRun.MaxBy(fates => (fates.Failed, fates.FailedShare))!;
@@ -28,44 +25,28 @@ internal static class LossText
         return $"{count} {WasOrWere(worst.Failed)} {verb}";
     }
 
-    public static string DescribeMainReason(IEnumerable<Measurement> runs)
+    public static string DescribeMainReason(IEnumerable<AffectedRun> runs)
     {
-        LossReason[] reasons = RankReasons(FatesOf(runs));
+        LossReason[] reasons = LossDetector.RankReasons(FatesOf(runs));
         return $", {(reasons.Length > 1 ? "mainly " : "")}as {ExplainReason(reasons[0])}";
     }
 
     /// <summary>A run's loss, and the count for each reason if it has several.</summary>
-    public static IEnumerable<string> Sentences(Measurement run)
+    public static IEnumerable<string> Sentences(AffectedRun run)
     {
-        if (!HasLoss(run)) yield break;
+        if (run.Losses is not { } fates) yield break;
         yield return $"{Clause([run])}.";
-        string[] others = [.. run.Health!.Fates!.Losses.Skip(1).Select(loss =>
+        string[] others = [.. fates.Losses.Skip(1).Select(loss =>
             Invariant($"{loss.Count:N0} {WasOrWere(loss.Count)} {Strings.NameOf(loss.Fate)} as ")
             + Invariant($"{ExplainReason(loss.Reason)}"))];
         if (others is not []) yield return $"Of these, {Strings.Joined(others, "and")}.";
     }
 
-    public static bool HasFailedScripts(Measurement run) =>
-        run.ForkedSince is null && run[DivergenceMetrics.ScriptsRefused.Name] > 0;
-
-    /// <summary>A run's failed scripts. Under time compression (the run has a <c>Clock</c>) this is a lower bound, as
-    /// that shortens the outages in which clients send scripts.</summary>
-    public static FormattedValue CountFailedScripts(Measurement run) => new(
-        run[DivergenceMetrics.ScriptsRefused.Name]!.Value, Notation.Count,
-        run.Clock is null ? CensoringKind.None : CensoringKind.AtLeast);
-
     public static RichText SayScripts(FormattedValue count) =>
         count.WordsWithoutIdleUpTo + (count.Value == 1 ? " script" : " scripts");
 
-    /// <summary>The reasons for losses, the commonest first.</summary>
-    public static LossReason[] RankReasons(IEnumerable<TransactionFates> runs) =>
-    [
-        .. runs.SelectMany(fates => fates.Losses).GroupBy(loss => loss.Reason, loss => loss.Count)
-            .OrderByDescending(same => same.Sum()).Select(same => same.Key),
-    ];
-
-    private static TransactionFates[] FatesOf(IEnumerable<Measurement> runs) =>
-        [.. runs.Where(HasLoss).Select(run => run.Health!.Fates!)];
+    private static TransactionFates[] FatesOf(IEnumerable<AffectedRun> runs) =>
+        [.. runs.Select(run => run.Losses).OfType<TransactionFates>()];
 
     private static string WasOrWere(long count) => count == 1 ? "was" : "were";
 

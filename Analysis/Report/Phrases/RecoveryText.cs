@@ -37,7 +37,7 @@ internal static class RecoveryText
 
     private static string RemarkOnRepairs(DivergenceArm arm)
     {
-        if (arm.Halts.Any(halt => halt.CutsWindowShort)) return " Operators did not repair every halt.";
+        if (arm.HasUnrepairedHalt) return " Operators did not repair every halt.";
         return arm.Recovery!.Outages.Count == 0 ? " No outage needed a recovery." : "";
     }
 

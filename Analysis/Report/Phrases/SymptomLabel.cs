@@ -14,7 +14,7 @@ internal static class SymptomLabel
     private static IEnumerable<string> Labels(IEnumerable<ScopedSymptom> symptoms) =>
         from scoped in symptoms.Where(GetsLabel).DistinctBy(scoped => scoped.Symptom.Kind)
         let under = scoped.Scope.Condition is { } condition ? $" under {condition}" : ""
-        select Invariant($"{NounOf(scoped.Symptom)} {scoped.Symptom.ByRun.Count}/{scoped.Symptom.SampleSize}{under}");
+        select Invariant($"{NounOf(scoped.Symptom)} {scoped.Symptom.Count}/{scoped.Symptom.SampleSize}{under}");
 
     public static IEnumerable<ScopedSymptom> WithoutConsequences(IEnumerable<ScopedSymptom> symptoms) =>
         symptoms.Where(scopedSymptom => !scopedSymptom.Symptom.IsImplied);

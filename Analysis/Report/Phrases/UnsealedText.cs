@@ -1,37 +1,31 @@
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Chooses the words for unsealed transactions, by whether they were sealed late, not at all, or both. A run's
-/// <c>UnsealedShare</c> includes its <c>LateShare</c>.</summary>
+/// <summary>Chooses the words for unsealed transactions, by whether they were sealed late, not at all, or both.
+/// </summary>
 internal static class UnsealedText
 {
-    /// <summary>A smaller share of a run's transactions does not show in a whole percentage.</summary>
-    public const double NegligibleShare = 0.005;
-
     /// <summary>What follows <c>39% of transactions</c>.</summary>
-    public static string Predicate(IEnumerable<Measurement> runs) => ChooseWords([.. runs]).Predicate;
+    public static string Predicate(IEnumerable<AffectedRun> runs) => ChooseWords(runs).Predicate;
 
-    public static string Noun(IEnumerable<Measurement> runs) => ChooseWords([.. runs]).Noun;
+    public static string Noun(IEnumerable<AffectedRun> runs) => ChooseWords(runs).Noun;
 
-    private static (string Predicate, string Noun) ChooseWords(Measurement[] runs)
+    private static (string Predicate, string Noun) ChooseWords(IEnumerable<AffectedRun> runs)
     {
+        UnsealedShares[] shares = [.. runs.Select(run => run.Unsealed)];
+
         // If only a short burst of losses makes it a symptom, the small share of the whole run would not say why.
-        bool isBurstOnly = runs is not [] && runs.All(run =>
-            run.Health is { UnsealedShare: <= LossSymptom.MaxToleratedShare } health
-                && LossSymptom.IsSymptom(health.WorstTransactionLoss));
-        if (isBurstOnly)
+        if (shares is not [] && shares.All(run => run.Burst is not null))
         {
-            string worst = MetricFormatter.Percent(runs.Max(run => run.Health!.WorstTransactionLoss!.Value.Share)).Text;
-            string inTime = runs.Any(run => run.Health!.LateShare >= NegligibleShare) ? " in time" : "";
+            string worst = MetricFormatter.Percent(shares.Max(run => run.Burst!.Value)).Text;
+            string inTime = shares.Any(run => run.HasLateSeals) ? " in time" : "";
             return ($"were not sealed{inTime} ({worst} in the worst two minutes)", "unsealed transactions");
         }
 
-        if (runs.Any(run => run.Health?.LateShare is null)) return ("were not sealed in time", "unsealed transactions");
-        if (runs.All(run => run.Health!.LateShare < NegligibleShare))
-            return ("were not sealed", "unsealed transactions");
-        if (runs.All(run => run.Health!.UnsealedShare - run.Health.LateShare < NegligibleShare))
+        if (shares.Any(run => run.Late is null)) return ("were not sealed in time", "unsealed transactions");
+        if (shares.All(run => run.HasNoLateSeals)) return ("were not sealed", "unsealed transactions");
+        if (shares.All(run => run.AreAllSealedLate))
             return ("were sealed late (after over 2 min)", "late transactions");
         return ("were sealed late or not at all", "late or unsealed transactions");
     }

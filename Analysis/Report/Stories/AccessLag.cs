@@ -4,27 +4,19 @@ using Kind = FlowSim.Analysis.Measures.TimelineEventKind;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Finds the access node behind transactions that were refused for an old reference block.</summary>
-/// <remarks>A record counts those refusals without their nodes. But clients take the reference block from an access
-/// node, so it is old only if sealing trails the chain, which has events of its own, or if that node does.</remarks>
+/// <summary>Tells of the access node whose lag made transactions be refused for an old reference block.</summary>
 internal static class AccessLag
 {
-    /// <summary>The event on the longest lag of a running access node; null unless that explains refusals.</summary>
+    /// <summary>The event on the longest such lag; null for none.</summary>
     public static StoryEvent? Describe(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
     {
-        if (!LossText.HasLoss(run) || run.Health!.Fates!.Losses.All(loss => loss.Reason is not LossReason.OldReference))
-            return null;
-
-        // Sealing is ruled out only if it stayed far from the expiry.
-        long maxSealingLag = (long)spec.Pipeline!.Clusters.TransactionExpiry / 2;
-        if (timeline.Finalized.Steps.Any(step =>
-            step.Value - timeline.Sealed.At(StepSeries.FromMilliseconds(step.At)) > maxSealingLag))
-            return null;
-
+        ILookup<int, SimTime> refusals = timeline.Events.Where(entry => entry.Kind is Kind.OldReference)
+            .ToLookup(entry => entry.Node, entry => entry.At);
+        if (refusals.Count == 0) return null;
         var lags =
             from track in NodeTrack.List(run, spec, timeline, images: []).Index()
-            where track.Item.Role is Role.Access
             from during in track.Item.PeriodsWith(NodeFlags.CatchingUp)
+            where refusals[track.Index].Any(at => during.From <= at && !(during.Until < at))
             select new { Node = track.Index, During = during };
         var longest = lags.MaxBy(lag => (lag.During.Until ?? timeline.EndedAt) - lag.During.From);
         if (longest is not { Node: var node, During: (var start, var until) }) return null;

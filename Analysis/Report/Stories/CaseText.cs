@@ -48,18 +48,6 @@ internal sealed class CaseText(RunSpec spec, Measurement run)
         return string.Join(", ", conditions);
     }
 
-    /// <summary>The circumstances of a node's last start, if that was refused; otherwise null. Such a start is in no
-    /// case.</summary>
-    public string? DescribeRefusedStart(string node, RecordedTimeline timeline)
-    {
-        TimelineEvent last = timeline.Events.LastOrDefault(entry =>
-            entry.Kind is TimelineEventKind.Started or TimelineEventKind.RefusedToStart
-                && spec.Nodes[entry.Node].Name == node);
-        if (last.Kind is not TimelineEventKind.RefusedToStart) return null;
-        DivergenceCase? refused = run.Divergence!.NextStarts.FirstOrDefault(nodeCase => nodeCase.Node == node);
-        return refused is null ? null : $"{refused.Kind.Traits().PhraseForOne} image {refused.Image}";
-    }
-
     private string ImageAtDivergence(DivergenceCase nodeCase) => run.Divergence!.Cases.LastOrDefault(other =>
         other.Node == nodeCase.Node && other.BeganAt <= nodeCase.Divergence?.At, nodeCase).Image;
 

@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 
 namespace FlowSim.Analysis.Report;
@@ -19,16 +18,6 @@ internal static class CauseText
     /// known.</summary>
     public static string? BecauseInGeneral(Blocker? blocker) =>
         blocker?.Row(omitsDetails: true).Reason is { } reason ? $", because {reason}" : null;
-
-    /// <summary>The general cause of a stall. If several clusters lost their quorum at once, it counts them.</summary>
-    public static string? BecauseInGeneral(RunStall stall)
-    {
-        if (stall.Cause?.Cause is not StallCause.LostClusterQuorum) return BecauseInGeneral(stall.Cause);
-        int clusters = stall.Run.Disruptions!.Where(other => other.Obstacle.Cause is StallCause.LostClusterQuorum
-            && stall.Simulated.Overlaps(other.During)).DistinctBy(other => other.Obstacle.Index).Count();
-        return clusters > 1 ? $", because {Strings.Count(clusters, "cluster")} lost their quorum"
-            : BecauseInGeneral(stall.Cause);
-    }
 
     /// <summary>A sentence on what each node did, after a space; empty without nodes.</summary>
     public static string DescribeNodes(Blocker blocker, StoryWords words)
@@ -91,6 +80,7 @@ internal static class CauseText
         NodeStallState.AwaitsChunkData => "wait for the chunk data",
         NodeStallState.VerifiesChunk => "are still verifying",
         NodeStallState.WithholdsApproval => "withhold the approval until the previous result is trusted",
+        NodeStallState.AbsentSealer => "require no approvals, but are unavailable",
         NodeStallState.LacksApprovals => "have to request them again after a restart or partition",
         _ => throw new ArgumentOutOfRangeException(nameof(state)),
     };

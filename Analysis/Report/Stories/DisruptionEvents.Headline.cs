@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.StoryWords;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
@@ -16,7 +17,7 @@ internal sealed partial class DisruptionEvents
         .Concat(SizedOutcome.Shortfalls(run).Select(outcome => $"{MetricFormatter.Capitalized(outcome.Clause)}."))
         .Concat(LoadEvents.Outcome(run))
         .Concat(DescribePlannedPause())
-        .Concat(LossText.Sentences(run))
+        .Concat(LossText.Sentences(AffectedRun.Of(run)))
         .Concat(DescribeFailedScripts()));
 
     /// <summary>The headline of a run in which nothing went wrong. A story has no divergence window, so it leaves out
@@ -116,8 +117,8 @@ internal sealed partial class DisruptionEvents
 
     private IEnumerable<string> DescribeFailedScripts()
     {
-        if (!LossText.HasFailedScripts(run)) yield break;
-        string scripts = LossText.SayScripts(LossText.CountFailedScripts(run)).Text;
+        if (!LossDetector.HasFailedScripts(run)) yield break;
+        string scripts = LossText.SayScripts(FormattedValue.Count(LossDetector.CountFailedScripts(run))).Text;
         yield return $"{MetricFormatter.Capitalized(scripts)} failed{LossText.WhyScriptsFailed}.";
     }
 
@@ -151,6 +152,7 @@ internal sealed partial class DisruptionEvents
                 $"{halt.Stage} stalled at {words.Time(first.During.From)} and halted at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { During.Until: null } halt) => $"{clause} at {words.Time(halt.During.From)}",
             (SymptomKind.Halt, { } halt) => $"{clause} for {Length(halt)}",
+            (_, { } longest) when symptom.IsRecurring => $"{clause}, for up to {Length(longest)} at a time",
             // A halt, or a stall of any stage: these kinds are adjacent in the enum.
             ( >= SymptomKind.Halt and <= SymptomKind.CollectionStall, null) when symptom.Cause is null =>
                 $"{clause}: {CauseText.Name(StallCause.NotIdentified)}",
@@ -159,7 +161,7 @@ internal sealed partial class DisruptionEvents
             (SymptomKind.Overload, _) when run.Health!.Overloads[0] is var largest =>
                 $"{OverloadText.Clause([largest])} ({OverloadText.Rates(largest)})",
             (SymptomKind.CrashLoop, _) =>
-                $"{clause} ({CrashText.CountCrashes(symptom, words.Nodes(symptom.Nodes, Naming.Short))})",
+                $"{clause} ({CrashText.CountCrashes(symptom.Size!.Value, words.Nodes(symptom.Nodes, Naming.Short))})",
             (SymptomKind.NodesBehind or SymptomKind.StuckNodes, _) =>
                 $"{clause} ({words.Nodes(symptom.Nodes, Naming.Short)})",
             (SymptomKind.OffSchedule, _) => clause + DescribeScheduleError(symptom),

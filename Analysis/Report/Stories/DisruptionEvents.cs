@@ -27,11 +27,6 @@ internal sealed partial class DisruptionEvents(
         ?? diverged.Min(nodeCase => (ulong?)timeline.Views.NextValueAfter(nodeCase.Divergence!.At))
         ?? run.Health?.Overloads.Min(overload => (ulong?)timeline.Views.NextValueAfter(overload.During.From));
 
-    /// <summary>The periods that the story reports as stalls of collection.</summary>
-    public Outage[] CollectionStalls => [.. Disruptions
-        .Where(disruption => disruption.Stage is StalledStage.Collection && IsReportedAsStall(disruption))
-        .Select(disruption => disruption.During)];
-
     private bool IsHalted => symptoms.Any(symptom => symptom.Kind is SymptomKind.Halt);
 
     /// <summary>The stalls whose lengths the report's Answer section quotes: the longest of each stage.</summary>
@@ -79,14 +74,10 @@ internal sealed partial class DisruptionEvents(
         return new EventSeries($"{what} ({CauseText.Name(disruption.Obstacle.Cause)})", MaxListed: 2, IsPartial: true);
     }
 
-    /// <summary>A long disruption of collection is a stall only if transactions waited, as in the symptoms.</summary>
-    private bool IsReportedAsStall(Disruption disruption)
-    {
-        if (disruption.Stage is not StalledStage.Collection || IsShort(disruption)) return disruption.HasLength;
-        return RunStalls.FindAll(run)
-            .Any(stall => stall.IsInHealth && stall.Stage == disruption.Stage
-                && stall.Simulated.Overlaps(disruption.During));
-    }
+    /// <summary>A disruption of collection is a stall only if transactions waited.</summary>
+    private bool IsReportedAsStall(Disruption disruption) => disruption.IsStall || (disruption.HasLength
+        && RunStalls.FindAll(run)
+            .Any(stall => stall.Stage == disruption.Stage && stall.Simulated.Overlaps(disruption.During)));
 
     /// <summary>Events for the stalls that the Answer reports, but that no disruption of their stage covers.</summary>
     private IEnumerable<StoryEvent> UnreportedStalls() =>
@@ -246,10 +237,8 @@ internal sealed partial class DisruptionEvents(
             || disruption.Obstacle.Cause is not StallCause.RefusedChunk).Select(node => node.Name)];
     }
 
-    private bool AffectsOneCluster(Disruption disruption) => spec.Pipeline!.Clusters.Count > 1
-        && disruption.Obstacle.Cause
-        is StallCause.LostClusterQuorum or StallCause.UnavailableLeaders or StallCause.TimeoutBackOff
-        or StallCause.TimedOutViews or StallCause.LongViews;
+    private bool AffectsOneCluster(Disruption disruption) =>
+        spec.Pipeline!.Clusters.Count > 1 && disruption.Cluster is not null;
 
     /// <summary>The disruption of the same stage that follows within a few blocks; null for none.</summary>
     private Disruption? FollowUpOf(Disruption disruption) =>
@@ -326,12 +315,12 @@ internal sealed partial class DisruptionEvents(
 
     private IEnumerable<StoryEvent> StuckNodes() =>
         from same in (run.Divergence?.Cases ?? []).Where(nodeCase => nodeCase.IsStuck)
-            .GroupBy(nodeCase => new CaseText(spec, run).DescribeRefusedStart(nodeCase.Node, timeline)
-                ?? Occasion(nodeCase))
+            .GroupBy(nodeCase =>
+                StuckText.DescribeStart(run.Health?.StuckCauses.FirstOrDefault(node => node.Node == nodeCase.Node)))
         let nodes = same.Select(nodeCase => nodeCase.Node).Distinct().ToArray()
         let times = words.SplitByTime(same, found => (found.Node, found.Idle!.Value.From), _ => true)
         let first = times.First.Select(found => found.Node).ToArray()
-        let text = Sentence(words.Clause(first, $"get stuck {same.Key}") + times.Later)
+        let text = Sentence(words.Clause(first, $"get stuck{same.Key}") + times.Later)
         select new StoryEvent(same.Min(nodeCase => nodeCase.Idle!.Value.From), StoryEventKind.Trouble, text)
         { Nodes = nodes, Series = new EventSeries("occasions on which nodes get stuck") };
 

@@ -1,5 +1,5 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
+using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
@@ -11,9 +11,9 @@ internal sealed class FateText
     /// <summary>More nodes than this are counted instead of named.</summary>
     private const int MaxNamed = 2;
 
-    private readonly (Measurement Run, NodeFate Fate)[] fates;
+    private readonly NodeFateResult[] fates;
 
-    private FateText((Measurement Run, NodeFate Fate)[] fates) => this.fates = fates;
+    private FateText(NodeFateResult[] fates) => this.fates = fates;
 
     /// <summary>What the group's nodes have in common. More severe fates sort higher.</summary>
     public (FateEnding Ending, FateKind Kind, bool IsRandom, bool IsBack, bool HasSwitched) Key => KeyOf(FirstFate);
@@ -27,8 +27,7 @@ internal sealed class FateText
     /// <summary>The clause without names, numbers or times.</summary>
     public string Topic => $"{Adjective(FirstFate)}nodes {WithoutTimes().Predicate.Text}";
 
-    private double[] CatchUpTimes => [.. fates.Where(entry => entry.Run.Clock is null)
-        .Select(entry => entry.Fate.CatchUp?.TotalSeconds).OfType<double>()];
+    private double[] CatchUpTimes => [.. fates.Select(fate => fate.CatchUpSeconds).OfType<double>()];
 
     /// <summary>Whether it leaves out the times, and speaks of nodes in the plural.</summary>
     private bool IsGeneral { get; init; }
@@ -44,26 +43,16 @@ internal sealed class FateText
 
     private string WasOrWere => MaxNodesPerRun == 1 && !IsGeneral ? "was" : "were";
 
-    private NodeFate FirstFate => fates[0].Fate;
+    private NodeFateResult FirstFate => fates[0];
 
     private string[][] NodesByRun => field ??=
-        [.. fates.GroupBy(entry => entry.Run.Key,
-            (_, same) => same.Select(entry => entry.Fate.Node).Distinct().ToArray())];
+        [.. fates.GroupBy(fate => fate.Run, (_, same) => same.Select(fate => fate.Node).Distinct().ToArray())];
 
     private int MaxNodesPerRun => NodesByRun.Max(nodes => nodes.Length);
 
-    /// <summary>The groups in one set's runs, the gravest first; none if a run did not store its fates.</summary>
-    public static FateText[] Find(IReadOnlyList<Measurement> runs)
-    {
-        if (runs.Any(run => run.Health?.NodeFates is null)) return [];
-        return
-        [
-            .. runs.Where(run => run.ForkedSince is null)
-                .SelectMany(run => run.Health!.NodeFates!, (run, fate) => (run, fate))
-                .GroupBy(entry => KeyOf(entry.fate))
-                .OrderByDescending(same => same.Key).Select(same => new FateText([.. same])),
-        ];
-    }
+    /// <summary>The groups among the fates of one set's runs, the gravest first.</summary>
+    public static FateText[] Find(IEnumerable<NodeFateResult> fates) =>
+        [.. fates.GroupBy(KeyOf).OrderByDescending(same => same.Key).Select(same => new FateText([.. same]))];
 
     /// <summary>The same group in the runs of several sets.</summary>
     public static FateText Merge(IEnumerable<FateText> groups) =>
@@ -84,10 +73,10 @@ internal sealed class FateText
     /// <summary>A clause that begins with the nodes.</summary>
     public RichText Clause() => Subject() + " " + Predicate;
 
-    private static (FateEnding, FateKind, bool, bool, bool) KeyOf(NodeFate fate) =>
-        (fate.Ending, fate.Kind, fate.IsRandom, fate.BackAt is not null, fate.SwitchedAt is not null);
+    private static (FateEnding, FateKind, bool, bool, bool) KeyOf(NodeFateResult fate) =>
+        (fate.Ending, fate.Kind, fate.IsRandom, fate.BackSeconds is not null, fate.SwitchSeconds is not null);
 
-    private static string Adjective(NodeFate fate) => fate.Kind switch
+    private static string Adjective(NodeFateResult fate) => fate.Kind switch
     {
         FateKind.Late => "late ",
         FateKind.Restored => "restored ",
@@ -101,14 +90,14 @@ internal sealed class FateText
     /// capitalized.</summary>
     private string Subject()
     {
-        string[] names = [.. fates.Select(entry => entry.Fate.Node).Distinct()];
+        string[] names = [.. fates.Select(fate => fate.Node).Distinct()];
         bool hasSameCount = NodesByRun.All(nodes => nodes.Length == MaxNodesPerRun);
         string adjectives =
             FirstFate.IsRandom || IsGeneral || FirstFate.Kind is FateKind.Late ? Adjective(FirstFate) : "";
         bool areSameNodesInAllRuns = hasSameCount && names.Length == MaxNodesPerRun;
         if (areSameNodesInAllRuns && MaxNodesPerRun <= MaxNamed && !FirstFate.IsRandom && !IsGeneral)
             return $"{adjectives}{(MaxNodesPerRun == 1 ? "node" : "nodes")} {Joined(names, "and")}";
-        Role[] roles = [.. fates.Select(node => node.Fate.Role).Distinct().Order()];
+        Role[] roles = [.. fates.Select(fate => fate.Role).Distinct().Order()];
         if (roles.Length <= MaxNamed)
             adjectives += $"{Joined(roles.Select(role => NameOf(role)), MaxNodesPerRun == 1 ? "or" : "and")} ";
         if (IsGeneral) return $"{adjectives}nodes";
@@ -120,9 +109,9 @@ internal sealed class FateText
     /// node diverged before it returned.</summary>
     private RichText? ReturnClause()
     {
-        bool hasReturned = FirstFate.BackAt > SimTime.Zero;
+        bool hasReturned = FirstFate.BackSeconds > 0;
         if (FirstFate.IsRandom || !hasReturned) return null;
-        if (fates.Any(entry => entry.Fate.EndedAt < entry.Fate.BackAt)) return null;
+        if (fates.Any(fate => fate.DivergedSeconds < fate.BackSeconds)) return null;
         string verb = FirstFate.Kind switch
         {
             FateKind.Joining => "bootstrapped",
@@ -130,44 +119,43 @@ internal sealed class FateText
             FateKind.CutOff => "reconnected",
             _ => $"{WasOrWere} back",
         };
-        return verb + DescribeTime(fate => fate.BackAt);
+        return verb + DescribeTime(fate => fate.BackSeconds);
     }
 
     private RichText? EndingClause() => FirstFate switch
     {
-        { Ending: FateEnding.CaughtUp, Kind: FateKind.Joining } when FirstFate.BackAt == SimTime.Zero => null,
+        { Ending: FateEnding.CaughtUp, Kind: FateKind.Joining } when FirstFate.BackSeconds == 0 => null,
         { Ending: FateEnding.CaughtUp } => "caught up" + DescribeCatchUp(IsGeneral ? [] : CatchUpTimes),
         { Ending: FateEnding.Pending, Kind: FateKind.Leaving } => "had not left by the end",
         { Ending: FateEnding.Pending, Kind: FateKind.Late } => "had not been upgraded by the end",
         { Ending: FateEnding.Pending } => "got no snapshot",
         { Ending: FateEnding.Idle } => "had no new block to process",
-        { Ending: FateEnding.Offline, BackAt: null } => "stayed offline",
+        { Ending: FateEnding.Offline, BackSeconds: null } => "stayed offline",
         { Ending: FateEnding.Offline } => $"{WasOrWere} offline again at the end",
         { Ending: FateEnding.Behind } => "had not caught up by the end",
         { Ending: FateEnding.Stuck } => "got stuck",
-        { Ending: FateEnding.Repaired } => $"diverged{DescribeTime(fate => fate.EndedAt)} until a repair",
-        { Ending: FateEnding.Diverged } => $"diverged{DescribeTime(fate => fate.EndedAt)}",
+        { Ending: FateEnding.Repaired } => $"diverged{DescribeTime(fate => fate.DivergedSeconds)} until a repair",
+        { Ending: FateEnding.Diverged } => $"diverged{DescribeTime(fate => fate.DivergedSeconds)}",
         _ => null,
     };
 
-    /// <summary>The clause on joining or leaving the network. <c>SwitchedAt</c> is when the membership
-    /// changed.</summary>
+    /// <summary>The clause on joining or leaving the network.</summary>
     private RichText? MembershipClause() => FirstFate switch
     {
-        { Kind: FateKind.Joining, SwitchedAt: null } => "did not join",
-        { SwitchedAt: null } => null,
-        { Kind: FateKind.Joining, Ending: FateEnding.CaughtUp } => $"joined{DescribeTime(fate => fate.SwitchedAt)}",
-        { Kind: FateKind.Joining } => $"still joined{DescribeTime(fate => fate.SwitchedAt)}",
-        { Kind: FateKind.Ejected } => $"{WasOrWere} ejected{DescribeTime(fate => fate.SwitchedAt)}",
-        _ => $"left{DescribeTime(fate => fate.SwitchedAt)}",
+        { Kind: FateKind.Joining, SwitchSeconds: null } => "did not join",
+        { SwitchSeconds: null } => null,
+        { Kind: FateKind.Joining, Ending: FateEnding.CaughtUp } => $"joined{DescribeTime(fate => fate.SwitchSeconds)}",
+        { Kind: FateKind.Joining } => $"still joined{DescribeTime(fate => fate.SwitchSeconds)}",
+        { Kind: FateKind.Ejected } => $"{WasOrWere} ejected{DescribeTime(fate => fate.SwitchSeconds)}",
+        _ => $"left{DescribeTime(fate => fate.SwitchSeconds)}",
     };
 
     /// <summary>The time that all share, or else the latest.</summary>
-    private string DescribeTime(Func<NodeFate, SimTime?> timeOf)
+    private string DescribeTime(Func<NodeFateResult, double?> secondsOf)
     {
         if (FirstFate.IsRandom || IsGeneral) return "";
-        string[] times = [.. fates.OrderBy(entry => RunClock.RealTime(entry.Run, timeOf(entry.Fate)!.Value))
-            .Select(entry => StoryWords.Time(timeOf(entry.Fate)!.Value, RunClock.Of(entry.Run)))];
+        string[] times = [.. fates.OrderBy(secondsOf)
+            .Select(fate => StoryWords.RealTime(secondsOf(fate)!.Value, fate.IsCompressed))];
         return $" {(times[0] == times[^1] ? "at" : "by")} {times[^1]}";
     }
 }

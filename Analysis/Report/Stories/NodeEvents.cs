@@ -149,6 +149,8 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
     private IEnumerable<(TimelineEvent Entry, Step Step)> ListSteps(bool byWave)
     {
         int?[] imageByNode = new int?[spec.Nodes.Count];
+        // The boundary at which each node last stopped, and the one after which it last changed its image.
+        (ulong? StoppedAt, ulong? SwitchedAfter)[] boundaries = new (ulong?, ulong?)[spec.Nodes.Count];
         (int incident, bool isSporked) = (0, false);
         ILookup<int, SimTime> starts =
             timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Runs)
@@ -188,8 +190,13 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
                     new Step(StoryEventKind.Detail, "join from a snapshot"),
                 TimelineEventKind.Draining when Describe((DrainStep)value, entry.Block) is { } taken =>
                     taken with { Prefix = spec.Upgrade?.Drain is null ? "" : "Drain: " },
+                TimelineEventKind.StoppedAtBoundary when boundaries[node].SwitchedAfter == entry.Block =>
+                    new Step(StoryEventKind.Trouble, "exit again for the version boundary", entry.Block),
                 _ => FailureStep(entry),
             };
+            if (entry.Kind is TimelineEventKind.StoppedAtBoundary) boundaries[node].StoppedAt = entry.Block;
+            if (entry.Kind is TimelineEventKind.Runs && imageByNode[node] != value)
+                boundaries[node].SwitchedAfter = boundaries[node].StoppedAt;
             if (entry.Kind is TimelineEventKind.Runs) imageByNode[node] = value;
             if (step is not null) yield return (entry, step with { IsAfterReturn = IsLateOrRestoredAndBack(entry) });
         }

@@ -1,12 +1,13 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Timeline;
 using FlowSim.Faults;
+using FlowSim.ProtocolState;
 using FlowSim.Specs;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The events of a run's story on its plan: injected faults, activations and epochs.</summary>
+/// <summary>The events of a run's story on its plan: injected faults, governance, activations and epochs.</summary>
 internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline timeline, StoryWords words)
 {
     /// <summary>Faults after the first <c>MainFaults</c> are details, which a shortened story drops first.</summary>
@@ -14,7 +15,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
 
     private static readonly Window Always = new(SimTime.Zero, SimTime.Never);
 
-    private static readonly EventSeries Activations = new("activations");
+    private static readonly EventSeries Activations = new("activations"), Calls = new("governance transactions");
 
     public IEnumerable<StoryEvent> All() =>
     [
@@ -24,9 +25,29 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
             .Select((storyEvent, i) => i < MainFaults ? storyEvent : storyEvent with { Kind = StoryEventKind.Detail }),
         .. (run.Upgrade?.Changes ?? []).SelectMany(Activation),
         .. timeline.Events.Where(entry => entry.Kind is TimelineEventKind.Switchover).Select(Switchover),
+        .. timeline.Events.Where(entry => entry.Kind is TimelineEventKind.CallSent).Select(DescribeSentCall),
         .. timeline.Events.Where(entry => entry.Kind is TimelineEventKind.CallRejected).Select(DescribeRejectedCall),
-        .. ListChainEvents(),
+        .. ListChainEvents(), .. EndOfInitialFallback(),
     ];
+
+    /// <summary>A governance transaction. In an upgrade it is a detail, as the plan and the activation tell its
+    /// purpose. A rejection is an event of its own.</summary>
+    private StoryEvent DescribeSentCall(TimelineEvent call)
+    {
+        TimelineEvent seal =
+            timeline.Events.Find(entry => entry.Kind is TimelineEventKind.CallSealed && entry.Value == call.Value);
+        string fate = seal.Kind is TimelineEventKind.CallSealed ? $", which is sealed at {words.Time(seal.At)}" : "";
+        string text = $"Governance sends {timeline.Texts[(int)call.Value]}{fate}.";
+        return spec.Upgrade is not null ? new StoryEvent(call.At, StoryEventKind.Detail, text)
+            : new StoryEvent(call.At, StoryEventKind.Plan, text) { Series = Calls };
+    }
+
+    /// <summary>The end of the epoch fallback mode in which the run began. A later one is a disruption.</summary>
+    private IEnumerable<StoryEvent> EndOfInitialFallback() => timeline.Events
+        .Where(entry => spec.Protocol is { BeginsInFallback: true } && entry.Kind is TimelineEventKind.Phase
+            && (EpochPhase)entry.Value is not EpochPhase.Fallback)
+        .Take(1).Select(entry => new StoryEvent(entry.At, StoryEventKind.Outcome, "Epoch fallback mode ends.")
+        { Series = EventSeries.Unique });
 
     private StoryEvent DescribeRejectedCall(TimelineEvent entry) =>
         new(entry.At, StoryEventKind.Cause, $"{MetricFormatter.Capitalized(timeline.Texts[(int)entry.Value])}.")
@@ -94,7 +115,7 @@ internal sealed class PlanEvents(RunSpec spec, Measurement run, RecordedTimeline
     [
         .. spec.Liars.Select(behaviour =>
             DescribeNodeFault(Always, behaviour.Nodes.Members.ToArray(),
-                $"are Byzantine ({NoticeText.SplitIntoWords(behaviour.GetType().Name)})")),
+                $"are Byzantine ({Identifiers.SplitIntoWords(behaviour.GetType().Name)})")),
         // A twin is a second node with the identity of another.
         DescribeNodeFault(Always,
             [.. NodeSpec.Identities(spec.Nodes).Select(node => node.Index).Where((index, node) => index != node)],

@@ -56,20 +56,24 @@ internal sealed class PlayedRun
 
     public SimTime End => Timeline?.EndedAt ?? Run.Upgrade?.End ?? SimTime.Zero;
 
-    /// <summary>The stalls of each stage. Only an upgrade's record also has the periods of recovery.</summary>
+    /// <summary>The stages that the run simulates. Only an upgrade's record has their degraded periods.</summary>
     public IReadOnlyList<StageTimeline> Layers
     {
         get
         {
             if (Run.Upgrade?.Stages is { } recorded) return recorded;
             if (Timeline is null) return [];
-            StageTimeline finality = StallsOf("finality", Timeline.Finalized);
-            if (!HasPipeline) return [finality];
-            return [finality, StallsOf("execution", Timeline.Executed), StallsOf("sealing", Timeline.Sealed)];
-
-            StageTimeline StallsOf(string stage, StepSeries heights) => new(stage, [.. heights.Stalls(End)], []);
+            string[] names = HasPipeline ? ["finality", "execution", "sealing"] : ["finality"];
+            return [.. names.Select(name => new StageTimeline(name, [], []))];
         }
     }
+
+    /// <summary>The periods of a stage's planned pauses, or of its other stalls.</summary>
+    public Outage[] StallsOf(StalledStage stage, bool isPlanned) =>
+    [
+        .. RunStalls.FindReportable(Run).Where(stall => (stall.Stage, stall.IsPlanned) == (stage, isPlanned))
+            .Select(stall => stall.Simulated.During).OfType<Outage>(),
+    ];
 
     public IEnumerable<SimTime> Switchovers =>
         Timeline?.Events.Where(entry => entry.Kind is TimelineEventKind.Switchover).Select(entry => entry.At)

@@ -23,9 +23,6 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
     /// <summary>The events of the short timeline, in which long series of repeats are counted.</summary>
     public IReadOnlyList<StoryEvent> MainEvents { get; private init; } = [];
 
-    /// <summary>The periods that the story reports as stalls of collection, in any cluster.</summary>
-    public IReadOnlyList<Outage> CollectionStalls { get; private init; } = [];
-
     /// <summary>Whether it tells more than that the run starts and ends.</summary>
     public bool HasEvents => Events.Count > 2;
 
@@ -56,7 +53,6 @@ internal sealed record RunStory(string Headline, IReadOnlyList<StoryEvent> Event
         return new RunStory(disruptions.Headline, InOrder(All(byWave: false), words), disruptions.View)
         {
             Clock = clock,
-            CollectionStalls = disruptions.CollectionStalls,
             MainEvents = InOrder(EventSeries.MergeRepeats(All(byWave: true), words), words),
         };
     }

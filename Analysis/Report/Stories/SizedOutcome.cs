@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
 using static System.FormattableString;
 
@@ -34,9 +35,16 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
                 && (outcome.Size >= worst.Outcome.Size || outcome.Clause == worst.Outcome.Clause))
         select worst;
 
-    /// <summary>What the plan did not achieve. No event marks that, so a story has it in its headline.</summary>
+    /// <summary>What the plan did not achieve, and a surge of blocks. No event marks those, so a story has them in its
+    /// headline.</summary>
     public static IEnumerable<SizedOutcome> Shortfalls(Measurement run)
     {
+        if (BlockRateSurge.IsUnexplained(run) && run[BlockRateSurge.Peak.Name] is { } peak)
+        {
+            yield return new(
+                BlockRateSurge.Peak, peak, $"the block rate surged to {SampleValues.Multiple(peak)} its target");
+        }
+
         // A halt already explains every shortfall.
         if (RunStalls.HasHalt(run)) yield break;
         if (WindowValues.IsNotActivated(run))
@@ -83,10 +91,14 @@ internal sealed record SizedOutcome(object Kind, double Size, string Clause)
     private static IEnumerable<SizedOutcome> ListLossesAndCatchUps(Measurement run)
     {
         // The share is added to the count to break ties, as an Answer quotes the larger share.
-        if (LossText.HasLoss(run) && run.Health!.Fates is { } fates)
-            yield return new(nameof(Loss), fates.Failed + fates.FailedShare, LossText.DescribeWorstRun([run]));
-        if (LossText.HasFailedScripts(run) && LossText.CountFailedScripts(run) is var scripts)
-            yield return new(nameof(scripts), scripts.Value, $"{LossText.SayScripts(scripts)} failed");
+        if (AffectedRun.Of(run) is { Losses: { } fates } affected)
+            yield return new(nameof(Loss), fates.Failed + fates.FailedShare, LossText.DescribeWorstRun([affected]));
+        if (LossDetector.HasFailedScripts(run) && LossDetector.CountFailedScripts(run) is var scripts)
+        {
+            yield return new(
+                nameof(scripts), scripts.Value, $"{LossText.SayScripts(FormattedValue.Count(scripts))} failed");
+        }
+
         foreach (var same in (run.Health?.NodeFates ?? []).GroupBy(fate => (fate.Kind, fate.Ending)))
         {
             double[] seconds = [.. same.Select(fate => fate.CatchUp?.TotalSeconds).OfType<double>()];

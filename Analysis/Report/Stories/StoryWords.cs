@@ -13,10 +13,13 @@ internal sealed class StoryWords(RunSpec spec, RunClock? clock)
         spec.Nodes.Index().ToDictionary(node => node.Item.Name, node => node.Index);
 
     /// <summary>The real time of an event. Hours keep their seconds, so that close events stay distinct.</summary>
-    public static string Time(SimTime at, RunClock? clock)
+    public static string Time(SimTime at, RunClock? clock) =>
+        RealTime(clock?.Real(at.TotalSeconds) ?? at.TotalSeconds, isCompressed: clock is not null);
+
+    public static string RealTime(double realSeconds, bool isCompressed)
     {
-        long seconds = (long)Math.Round(clock?.Real(at.TotalSeconds) ?? at.TotalSeconds, MidpointRounding.AwayFromZero);
-        return clock is null && seconds < CompressionText.HoursFrom.TotalSeconds ? Invariant($"{seconds:N0} s")
+        long seconds = (long)Math.Round(realSeconds, MidpointRounding.AwayFromZero);
+        return !isCompressed && seconds < CompressionText.HoursFrom.TotalSeconds ? Invariant($"{seconds:N0} s")
             : Notation.Clock.Text(seconds).Text;
     }
 

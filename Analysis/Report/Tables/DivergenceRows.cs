@@ -34,26 +34,7 @@ internal sealed record CaseRow(Role Role, CaseKind[] Kinds, CaseGroup[] Groups)
     ];
 
     /// <summary>This row's rate in an arm; null without cases.</summary>
-    public KindRate? RateIn(DivergenceArm arm) => KindRate.Sum(
-        PartsIn(arm), arm.Cases.Where(windowed => windowed.Case.Role == Role
-        && Kinds.Contains(windowed.Case.Kind) && (Groups.Length == 0 || Groups.Contains(windowed.Case.Group!.Value))));
-
-    /// <summary>The nodes of an arm whose first divergence is of this row's kinds, among all nodes of the role.
-    /// </summary>
-    public Frequency NodesIn(DivergenceArm arm)
-    {
-        int nodes = arm.Find(Role)!.Nodes.Total / arm.Runs;
-        Frequency frequency = Frequency.Of([.. arm.CountedRuns.Select(run => (CountDiverged(run), nodes))]);
-        // A censored node might still have diverged, in a case of any kind.
-        (int, int)[] atWorst = [.. arm.CountedRuns.Select(run => (CountDiverged(run) + CountCensored(run), nodes))];
-        return frequency.WithWorstCase(atWorst) with { Censored = arm.CountedRuns.Sum(CountCensored) };
-
-        int CountDiverged(CountedRun run) =>
-            run.FirstDivergences(Role).Count(windowed => Kinds.Contains(windowed.Case.Kind));
-
-        int CountCensored(CountedRun run) =>
-            run.CountNodes(Role, nodes, windowed => windowed.DivergedInWindow).Censored;
-    }
+    public KindRate? RateIn(DivergenceArm arm) => arm.PoolRates(PartsIn(arm), Role, Kinds, Groups);
 }
 
 /// <summary>Selects the rows of the divergence table, and labels their groups and structural zeros.</summary>

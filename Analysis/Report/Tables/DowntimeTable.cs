@@ -76,7 +76,7 @@ internal static class DowntimeTable
     private static RichText OutageCell(DivergenceArm? arm)
     {
         if (arm is null) return "-";
-        RichText halted = $"{Math.Max(arm.Halts.Count, arm.Recovery?.Outages.Count ?? 0)}/{arm.Runs}";
+        RichText halted = $"{Math.Max(arm.HaltCount, arm.Recovery?.Outages.Count ?? 0)}/{arm.Runs}";
         return arm.Recovery?.MeanOutage is { } mean ? Say($"{halted}, {FormattedValue.Duration(mean)}") : halted;
     }
 }

@@ -45,7 +45,6 @@ internal static class ResultTables
             _ when result.OverriddenConditions.Any(cancelled => cancelled.AffectsRanking && cancelled.Set == set) =>
                 (ContrastText.NotTested, true),
             { Place: <= SetPlace.Unbeaten } when result.Decision.NotRuledOut.Count > 0 => ("not yet ruled out", true),
-            { Place: SetPlace.Winner } when !result.MayBeBest(set) => ("leads", false),
             var other => (PlaceText(other.Place), other.Place is SetPlace.Unbeaten),
         };
 
@@ -62,6 +61,7 @@ internal static class ResultTables
     public static string PlaceText(SetPlace place) => place switch
     {
         SetPlace.Winner => "best",
+        SetPlace.Leads => "leads",
         SetPlace.Unbeaten => "unbeaten",
         SetPlace.MissingRuns => "lacks runs",
         SetPlace.LimitUnconfirmed => "may break limit",

@@ -33,8 +33,8 @@ internal sealed class CurveVerdicts(ScenarioResult result)
     private string DescribeLevel(CurveLevel level)
     {
         string amongAllSets = Verdict(level, level.Decision);
-        IEnumerable<string> leaders = level.Decision.Winners.Concat(level.Decision.NotRuledOut);
-        bool hasWinnerInFlowGo = level.Decision.Outcome is DecisionOutcome.Winner && leaders.Any(result.IsInFlowGo);
+        IEnumerable<string> leaders = level.Decision.Frontrunners.Concat(level.Decision.NotRuledOut);
+        bool hasWinnerInFlowGo = level.Decision.HasFrontrunner && leaders.Any(result.IsInFlowGo);
         if (hasWinnerInFlowGo || level.BestInFlowGo is not { Ranking.Count: > 1 } best) return amongAllSets;
         if (best.Outcome is DecisionOutcome.Inconclusive && level.Decision.Outcome == best.Outcome) return amongAllSets;
         string amongFlowGoSets = Verdict(level, best);
@@ -47,7 +47,7 @@ internal sealed class CurveVerdicts(ScenarioResult result)
         if (level.Result.HasUntestedSet) return "no set is ranked, as a condition does not reach them all";
         return decision.Outcome switch
         {
-            DecisionOutcome.Winner => DescribeWinners(),
+            DecisionOutcome.Winner or DecisionOutcome.Leads => DescribeWinners(),
             DecisionOutcome.TradeOff => $"there is a trade-off between {NameSets(decision.SetsAt(SetPlace.Unbeaten))}",
             DecisionOutcome.Equivalent => $"{NameSets(decision.SetsAt(SetPlace.Unbeaten))} are equivalent in "
                 + Joined(level.Result.PrimaryMetrics.Select(name => result.LabelledMetric(name).DisplayName), "and"),
@@ -86,8 +86,14 @@ internal sealed class CurveVerdicts(ScenarioResult result)
             var periods = decision.Gains.Select(entry => PeriodMetrics.Find(entry.Metric)?.Period).Distinct().ToArray();
             if (periods is [{ } period] && !SamplePeriods.AreWholeRuns(level.Result))
                 qualifier = $" {PeriodMetrics.PeriodPhrase(period)}{qualifier}";
-            string[] leaders = [.. decision.Winners.Union(decision.NotRuledOut)];
-            if (leaders is not [var only]) return $"{NameSets(leaders)} share the lead{qualifier}";
+            string[] leaders = [.. decision.Frontrunners.Union(decision.NotRuledOut)];
+            if (leaders is not [var only])
+            {
+                string reason = decision.Gains is [] && decision.Ranking.Any(set => set.IsRuledOut)
+                    ? " among the sets that qualify" : "";
+                return $"{NameSets(leaders)} share the lead{reason}{qualifier}";
+            }
+
             int outsideLimits =
                 decision.Ranking.Count(set => set.Place is SetPlace.BreaksLimit or SetPlace.LimitUnconfirmed);
             string symptoms = SymptomLabel.Format(level.Result.AvoidableSymptomsOf(only));
@@ -96,7 +102,6 @@ internal sealed class CurveVerdicts(ScenarioResult result)
                     && drawback.Kind is DrawbackKind.Worse or DrawbackKind.RareHarm)
                 .Where(drawback => !DrawbackSummary.IsMechanism(drawback.Contrast.Metric))
                 .Select(drawback => result.LabelledMetric(drawback.Contrast.Metric).DisplayName).Distinct()];
-            bool isBest = symptoms is "" && !NoVerdict.HasOnlyCensoredValue(level.Result, decision, only);
             string symptomNote = symptoms is "" ? "" : $" ({symptoms})";
             if (outsideLimits == decision.Ranking.Count - 1)
             {
@@ -104,10 +109,28 @@ internal sealed class CurveVerdicts(ScenarioResult result)
                 return $"only {NameSets(leaders)} {standing}{symptomNote}";
             }
 
-            string verb = isBest ? SymptomText.SayBestOrLeads(level.Result, only) : "leads";
+            if (decision.Ranking.Count > 1 && decision.Ranking.Count(set => set.IsEligible) == 1)
+                return $"only {NameSets(leaders)} qualifies{symptomNote}, as {DescribeExclusions(decision)}";
+            if (decision.Reason is DecisionReason.RivalsFail) qualifier = DecisionLine.AtWorst;
+            if (symptoms is "" && NoVerdict.FindFlawOfWinner(level.Result, decision, only) is { } flaw)
+                symptomNote = $" (but {new NoVerdictText(level.Result, flaw, set => NameSets([set])).Objection})";
+            string verb = decision.Best.Contains(only) ? "is best" : "leads";
             string within = outsideLimits > 0 ? " within the limits" : "";
             string caveat = worseMetrics is [] ? "" : $", but is worse in {OverrideText.JoinAtMostFour(worseMetrics)}";
             return $"{NameSets(leaders)} {verb}{within}{qualifier}{symptomNote}{caveat}";
         }
+    }
+
+    /// <summary>Why the rivals of the only eligible set do not qualify.</summary>
+    private static string DescribeExclusions(Decision decision)
+    {
+        bool isOne = decision.Ranking.Count == 2;
+        IEnumerable<string> failures = decision.Ranking.Skip(1).Select(rival => rival.Place switch
+        {
+            SetPlace.Halts => isOne ? "halts" : "halt",
+            SetPlace.SealsIncorrectly => isOne ? "seals incorrect results" : "seal incorrect results",
+            _ => isOne ? "is not shown to meet the limits" : "are not shown to meet the limits",
+        });
+        return $"the other {(isOne ? "set" : "sets")} {Joined(failures.Distinct(), "or")}";
     }
 }

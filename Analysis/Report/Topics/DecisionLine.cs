@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 /// instruction.</summary>
 internal sealed class DecisionLine(ScenarioResult result, Decision decision, DisplayNames names)
 {
-    public const string InFlowGoPrefix = "In today's flow-go, ";
+    public const string InFlowGoPrefix = "In today's flow-go, ", AtWorst = " if halted runs count at their worst";
 
     /// <summary>With more winners than this, the first is named and the others are counted.</summary>
     private const int MaxWinners = 3;
@@ -31,7 +31,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     {
         Contrast[] gains = [.. contrasts.Where(contrast => contrast.IsGain)];
         if (gains is [] && contrasts.Any(contrast => contrast.IsBetterObservedOrAtWorst))
-            return " if halted runs count at their worst";
+            return AtWorst;
         bool hidesRareRuns = OutageText.AreRare(result) || gains.Any(gain => gain.IsMeanUnknown);
         return hidesRareRuns && gains.Any(gain => gain.IsOfMostRuns) ? " in typical runs" : "";
     }
@@ -41,7 +41,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
         if (decision.Outcome is DecisionOutcome.NoneEligible) return MakeSentence("no set qualifies");
         if (OpenCause.IsObstacle) return StateNoVerdict();
         if (IsAboutBaseline) return CompareWithBaseline();
-        if (decision.Outcome is DecisionOutcome.Winner) return StateWinners();
+        if (decision.HasFrontrunner) return StateWinners();
 
         // An unbeaten set is no leader if it diverges in significantly more runs.
         string[] lessSafe = [.. decision.SetsAt(SetPlace.Unbeaten).Except(leaders)];
@@ -96,7 +96,7 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
     /// that.</summary>
     private string? ExplainRivals()
     {
-        if (decision is { Outcome: DecisionOutcome.Winner } or { Open: [], Gains: [] }) return null;
+        if (decision is { HasFrontrunner: true } or { Open: [], Gains: [] }) return null;
         string baseline = decision.Standing.Baseline;
         if (decision.Leader == baseline || decision.Reference == baseline) return null;
         return OpenCause.NeedsSeeds || OpenCause.Reason is OpenReason.SlowerNetwork ? null
@@ -145,15 +145,12 @@ internal sealed class DecisionLine(ScenarioResult result, Decision decision, Dis
         if (decision.Ranking.Count == 1) return MakeSentence($"only {name} remains");
         if (decision.Ranking.Count(placed => placed.IsEligible) == 1)
             return MakeSentence($"only {name} {LimitText.Exemption(result, decision, set) ?? SayQualifies()}");
-        if (Diverges(set))
-            return $"{Prefix}{name} leads{EligibilityQualifier()}{Qualify()}, although its nodes diverge.";
-        if (NoVerdict.FindFlaw(result, decision, set) is { } flaw)
-            return $"{Prefix}{name} leads, but {Explain(flaw).Objection}.";
-        return $"{Prefix}{name} is best{EligibilityQualifier()}{Qualify()}.";
+        if (decision.Best.Contains(set)) return $"{Prefix}{name} is best{EligibilityQualifier()}{Qualify()}.";
+        NoVerdict flaw = NoVerdict.FindFlawOfWinner(result, decision, set)!;
+        return flaw.Reason is OpenReason.Diverges
+            ? $"{Prefix}{name} leads{EligibilityQualifier()}{Qualify()}, although {Explain(flaw).Objection}."
+            : $"{Prefix}{name} leads, but {Explain(flaw).Objection}.";
     }
-
-    private bool Diverges(string set) => RankingLeaders.OpensWithDivergedRuns(result)
-        && result.Divergence!.Arms.Any(arm => arm.Set == set && arm.RunsWithDivergence.Events > 0);
 
     private string SayQualifies()
     {

@@ -62,7 +62,7 @@ internal static class DecisionText
         Decision? inFlowGo =
             downtime.AsksAboutTodaysFlowGo && result.BestInFlowGo is { Ranking.Count: > 1 } best ? best : null;
         RankingWriter ranking = new(result, inFlowGo ?? decision) { IsInFlowGo = inFlowGo is not null };
-        bool hasComparablePair = result.Divergence is null || !RejoinText.LeavesNoPair(result, result.Sets);
+        bool hasComparablePair = !RankingLeaders.LeavesNoPair(result, result.Sets);
         return ranking.Write(new DrawbackSummary(result).Text()) + new AnswerContent
         {
             Verdict = [inFlowGo is null ? ranking.NameBestInFlowGo() : null, NameAlternative(result)],
@@ -81,7 +81,7 @@ internal static class DecisionText
     /// <summary>Names the first set without avoidable symptoms, if the leader has some.</summary>
     private static string? NameAlternative(ScenarioResult result)
     {
-        if (result.Decision is not { Outcome: DecisionOutcome.Winner, Leader: { } leader } decision) return null;
+        if (result.Decision is not { HasFrontrunner: true, Leader: { } leader } decision) return null;
         if (result.MayBeBest(leader)) return null;
         PlacedSet? next = decision.Ranking.FirstOrDefault(placed => placed.IsEligible && result.MayBeBest(placed.Set));
         if (next is null) return null;
@@ -111,9 +111,9 @@ internal static class DecisionText
     public static string ExplainNotMeasured(ScenarioResult result, string metric)
     {
         string opening = $"no run measured {metric}";
-        if (CompressionText.LeavesUnmeasured(result, metric))
+        if (result.LeavesUnmeasured(metric))
             return $"{opening}, as time is compressed; {CompressionText.Remedy}";
-        if (ScheduleDrift.IsDriftMetric(metric) && LacksSchedule(result))
+        if (ScheduleDrift.IsDriftMetric(metric) && result.LacksSchedule)
             return $"{opening}, as {BoundText.NoSchedule}; {OtherMetricAdvice}";
         if (RateMetrics.Find(metric) is { CountsOnlyExposed: false })
             return $"{opening}, as no node of its role had such a start; {OtherMetricAdvice}";
@@ -121,17 +121,14 @@ internal static class DecisionText
             + (PeriodMetrics.Find(metric) is null ? "remove it from 'decides'" : "name another period under 'decides'");
     }
 
-    public static bool LacksSchedule(ScenarioResult result) =>
-        result.Samples.SelectMany(sample => sample.Runs).Any(run => run.HasNoSchedule);
-
     /// <summary>Whether the winner wins by the exclusion of its rivals, and not by a gain.</summary>
-    public static bool WinsByExclusion(Decision decision) => decision.Winners.Count == 1
+    public static bool WinsByExclusion(Decision decision) => decision.Frontrunners.Count == 1
         && (UnconfirmedRivals(decision).Length > 0 || decision.SetsAt(SetPlace.Beaten).Count == 0
             || decision.Gains.Count == 0);
 
     /// <summary>Sets that beat the winner, but may break a limit.</summary>
     private static string[] UnconfirmedRivals(Decision decision) =>
-        [.. decision.SetsAt(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Winners[0]))];
+        [.. decision.SetsAt(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Frontrunners[0]))];
 
     private static IEnumerable<string> StallNote(ScenarioResult result) => result.Estimates
         .Any(estimate =>
@@ -147,7 +144,7 @@ internal static class DecisionText
         if (tested is not [] && result.Problems.All(problem => problem.Kind != ProblemKind.VerdictReversed))
             return [$"No verdict was reversed with {Capped(tested, "or")}."];
         bool hasUntestedWinner =
-            result is { Assumptions.Count: > 0, Challenges.Count: 0, Decision.Outcome: DecisionOutcome.Winner };
+            result is { Assumptions.Count: > 0, Challenges.Count: 0, Decision.HasFrontrunner: true };
         if (!hasUntestedWinner) return [];
         string command =
             result.IsUpgradeStudy ? "'flowsim sensitivity' varies the study's inputs and"

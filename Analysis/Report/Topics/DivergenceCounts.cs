@@ -161,5 +161,5 @@ internal sealed class DivergenceCounts(DivergenceResult rates, Func<DivergenceAr
 
     private static bool IsUnknown(DivergenceArm arm) => CountedRate.DivergedRuns.MayHideEvents(arm);
 
-    private static bool WasExposed(DivergenceArm arm) => UpgradeFindings.CountExposedButUndiverged(arm) > 0;
+    private static bool WasExposed(DivergenceArm arm) => UpgradeDetector.CountExposedButUndiverged(arm) > 0;
 }

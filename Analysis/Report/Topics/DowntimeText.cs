@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
@@ -116,11 +115,10 @@ internal sealed class DowntimeText(ScenarioResult result)
 
         // The note below is on counted outages, so it does not apply if every arm's risk is estimated from chunks.
         if (result.HaltRisk?.Arms.All(arm => arm.DirectBecause is null) == true) yield break;
-        Measurement[] runs =
-            [.. result.Samples.Where(sample => sample.Scope.Condition is null).SelectMany(sample => sample.Runs)];
+        (double seconds, bool wasSeen) = result.AssumedOutage;
         yield return "The intervals of expected downtime allow for an outage that no run showed. It is assumed to last "
-            + Say($"{FormattedValue.Duration(OutageLength.Unseen(runs))} (")
-            + (OutageLength.Seen(runs) is null ? "a recovery's expected length" : "the mean of those seen")
+            + Say($"{FormattedValue.Duration(seconds)} (")
+            + (wasSeen ? "the mean of those seen" : "a recovery's expected length")
             + "), or as long as the set's worst run. A rare outage that is much longer is not covered.";
     }
 

@@ -75,7 +75,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
     private IEnumerable<string> Leaders(Decision decision)
     {
         if (result.Tune is not null) return result.Drawbacks.Select(drawback => drawback.Contrast.Set);
-        IEnumerable<string> inFlowGo = result.BestInFlowGo?.Winners.Take(1) ?? [];
+        IEnumerable<string> inFlowGo = result.BestInFlowGo?.Frontrunners.Take(1) ?? [];
         // Beside a threshold, the costs of values that the runs give no reason to choose would only distract.
         bool hasNoChoice = result.Sweep is { Thresholds: [_, ..] } && decision.Standing.Candidate is null
             && decision.Outcome is DecisionOutcome.Equivalent or DecisionOutcome.Inconclusive;

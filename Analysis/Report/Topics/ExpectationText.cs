@@ -9,11 +9,12 @@ namespace FlowSim.Analysis.Report;
 /// and value.</summary>
 internal static class ExpectationText
 {
-    /// <summary>The sentence is the verdict, unless all expectations are met and a metric has a verdict of its
-    /// own.</summary>
-    public static AnswerContent Describe(ScenarioResult result) => result.JudgesMetrics && !Misses(result).Any()
-        ? new() { Evidence = [Sentence(result)] }
-        : new() { Verdict = [Sentence(result)] };
+    /// <summary>The sentence is the verdict, unless the scenario passes and a metric has a verdict of its own.
+    /// </summary>
+    public static AnswerContent Describe(ScenarioResult result) =>
+        result.JudgesMetrics && !Misses(result).Any() && DescribeFailure(result) is null
+            ? new() { Evidence = [Sentence(result)] }
+            : new() { Verdict = [Sentence(result)] };
 
     /// <summary>Null without expectations.</summary>
     private static RichText? Sentence(ScenarioResult result)
@@ -25,10 +26,25 @@ internal static class ExpectationText
         int met = result.Expectations.Count(expectation => expectation.Runs > 0),
             skipped = result.Expectations.Count - met;
         if (met == 0) return "No expectation applies to the runs that were asked for.";
+        if (DescribeFailure(result) is { } failure)
+            return $"The scenario fails, as {failure}, although its expectation{(met == 1 ? " is" : "s are")} met.";
         if (skipped == 0) return met == 1 ? "The expectation is met." : Invariant($"All {met} expectations are met.");
         return Invariant($"{Count(met, "expectation")} {(met == 1 ? "is" : "are")} met, and {skipped} ")
             + $"{(skipped == 1 ? "was" : "were")} skipped.";
     }
+
+    /// <summary>What broke the chain in a way that the scenario does not allow; null for nothing.</summary>
+    private static string? DescribeFailure(ScenarioResult result) => result.Problems
+        .Where(problem => problem is { Status: ResultStatus.CheckFailed, IsOutsideSelection: false })
+        .Select(problem => problem.Kind switch
+        {
+            ProblemKind.ProtocolViolation => "an invariant was violated",
+            ProblemKind.Fork => "the chain forked",
+            ProblemKind.IncorrectSeal => "an incorrect result was sealed",
+            ProblemKind.Halt or ProblemKind.Stall => "finalization halted",
+            ProblemKind.SealingStall => "sealing halted",
+            _ => null,
+        }).FirstOrDefault(failure => failure is not null);
 
     private static IEnumerable<ResultProblem> Misses(ScenarioResult result) =>
         ProblemFindings.ProblemsOfKind(result, ProblemKind.ExpectationMissed);

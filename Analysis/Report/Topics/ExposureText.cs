@@ -49,7 +49,7 @@ internal static class ExposureText
     {
         RiskCurve[] curves = RiskCurve.Compute(rates);
         if (curves.Length == 0) return null;
-        double[] times = [.. curves.SelectMany(curve => curve.Starts).Select(start => start.SecondsBehind)];
+        double[] times = [.. curves.SelectMany(curve => curve.SecondsBehind)];
         RichText[] timeRange = [Time(times.Min()), Time(times.Max())];
         RichText range = RichText.Join(" to ", timeRange.Distinct());
         return Say($"Exposed starts were {range} behind")

@@ -29,9 +29,7 @@ internal sealed class FrequencyText(DivergenceResult result, CountedRate rate)
     public static string RolesNote(DivergenceArm arm)
     {
         Role[] roles = [.. arm.Roles.Where(role => role.Nodes.Events > 0).Select(role => role.Role)];
-        int runsWithExecutionNodes = arm.Cases
-            .Where(windowed => windowed is { DivergedInWindow: true, Case.Role: Role.Execution })
-            .DistinctBy(windowed => windowed.Run).Count();
+        int runsWithExecutionNodes = arm.RunsWithDivergedExecutors;
         if (roles is [] || runsWithExecutionNodes == arm.RunsWithDivergence.Events) return "";
         return runsWithExecutionNodes > 0
             ? FormattableString.Invariant($" (execution nodes in {runsWithExecutionNodes})")

@@ -19,7 +19,7 @@ internal static class ImpactText
         DivergenceArm[] arms = ArmsOf(scenario);
         bool namesArms = result.Arms.Count > 1;
         // A verdict on latency compares the sets itself.
-        bool hasLatencyVerdict = scenario.Subject is not AnswerSubject.Impact && ShortRuns.AnswerNeedsPeriods(scenario);
+        bool hasLatencyVerdict = scenario.Subject is not AnswerSubject.Impact && MissingPeriods.AreNeeded(scenario);
         DivergenceArm[] measured = hasLatencyVerdict ? [] : [.. arms.Where(arm => arm.Impact!.Measures.Count > 0)];
         string[] latencies = measured is [] ? [] : LatencySubject.ImpactLatencies(scenario);
 

@@ -11,7 +11,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     private const int MaxLines = 4;
 
     private readonly ResultCells cells = new(result);
-    private readonly MetricLead[] leads = [.. RankingLeaders.SelectLeads(result, decision)];
+    private readonly MetricLead[] leads = [.. ReportedLeads.List(result, decision)];
     private readonly string[] leaders = RankingLeaders.InAnswerOrder(result, decision);
 
     /// <summary>The codes of the problems whose counts open the Answer.</summary>

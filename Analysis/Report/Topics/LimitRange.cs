@@ -115,7 +115,8 @@ internal sealed class LimitRange(ScenarioResult result)
     private string? NameHarm(Point point)
     {
         if (result.Problems.Any(problem => problem.IsHalt && problem.Set == point.Set)) return "a halt";
-        ScopedSymptom? mostSevere = SymptomLabel.WithoutConsequences(result.SymptomsOf(point.Set)).FirstOrDefault();
+        ScopedSymptom? mostSevere =
+            SymptomLabel.WithoutConsequences(result.SymptomsNotAvoidedBy(point.Set)).FirstOrDefault();
         return mostSevere is null ? null : SymptomLabel.NounOf(mostSevere.Symptom);
     }
 

@@ -1,5 +1,3 @@
-using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
@@ -15,20 +13,9 @@ internal static class ModelText
         bool needsRelease = result is { Sets: [var only], RareCause: null, RuleRollouts: null }
             && !result.IsInFlowGo(only);
 
-        // Only a run without execution and sealing stores FinalizedBlocks.
-        bool isConsensusOnly = result.Samples.Count > 0
-            && result.Samples.All(sample => sample.Runs.All(run => run.FinalizedBlocks is not null));
-        bool hasNoTransactions = result.Samples.Count > 0 && result.Samples.All(sample => sample.Runs.All(run =>
-            run is { FinalizedBlocks: null, Health.UnsealedShare: null }
-            && Symptoms.CanShow(run, SymptomKind.UnsealedTransactions) && !LossText.HasLoss(run)));
-
-        bool dependsOnCapacity = result.Samples.SelectMany(sample => sample.Runs).Any(DependsOnCapacity);
-
         // Only sensitivity and robustness need this row. The other kinds of study name the period above their Results.
         FaultPeriod[] periods = result is { Sensitivity: null, Robustness: null } ? []
             : [.. result.RankingMetrics.SelectMany(metric => PeriodText.FindFaultPeriods(result, metric))];
-        bool skipsDkg =
-            !isConsensusOnly && result.Samples.Take(1).SelectMany(scope => scope.Runs.Take(1)).Any(SkipsDkg);
         return new AnswerContent
         {
             Reasons =
@@ -49,14 +36,14 @@ internal static class ModelText
             [
                 .. result.AssumptionRows.Where(assumption => !assumption.IsStatedInFile)
                     .Select(assumption => (assumption.Label, (RichText?)assumption.Text)),
-                ("network", isConsensusOnly && result.AssumptionRows is [] ? "Only consensus was simulated." : null),
+                ("network",
+                    result.IsConsensusOnly && result.AssumptionRows is [] ? "Only consensus was simulated." : null),
                 ("release", result is { AssumptionRows: [], Divergence.Assumptions: [var rules] } ? rules : null),
-                ("epochs", !skipsDkg ? null
-                    : "Epochs switch without a DKG, and so cannot fail; 'protocol' simulates it."),
-                ("load", hasNoTransactions ? "No transaction was measured, so the outcomes cover only blocks." : null),
+                ("load", !result.HasNoTransactions ? null
+                    : "No transaction was measured, so the outcomes cover only blocks."),
                 ("period", periods is [] ? null : $"Latencies hold only for runs of {PeriodText.Length(periods)}."),
                 ("time", CompressionText.Assumption(result)),
-                ("capacity", !dependsOnCapacity ? null
+                ("capacity", !result.DependsOnCapacity ? null
                     : "Capacities follow from assumed processing times; put measured ones under 'processing'."),
                 .. JoinerText.Lines(joinersByIsFarOff[true]).Select(text => ("nodes", (RichText?)text)),
             ],
@@ -70,17 +57,8 @@ internal static class ModelText
         };
     }
 
-    /// <summary>Whether a run has a switchover, but no protocol state with epoch phases.</summary>
-    private static bool SkipsDkg(Measurement run) => RecordedTimeline.Of(run.PackedTimeline)?.Events is { } events
-        && events.Exists(entry => entry.Kind is TimelineEventKind.Switchover)
-        && !events.Exists(entry => entry.Kind is TimelineEventKind.Phase);
-
-    private static bool DependsOnCapacity(Measurement run) => run.Health is { } health && (health.Load is not null
-        || health.PoolDrops is not null
-        || health.Overloads.Any(overload => overload.Cause is StallCause.SlowExecution or StallCause.SlowVerification));
-
     private static bool MayCompressionBias(ScenarioResult result) => result.TimeCompression is { } compression
         && (compression.ExceedsRule || (result.Divergence is { } rates && AnswerSubjects.HasOnlyImpact(rates))
-            || result.PrimaryMetrics.Any(metric => !CompressionText.LeavesUnmeasured(result, metric)
+            || result.PrimaryMetrics.Any(metric => !result.LeavesUnmeasured(metric)
                 && Qualification.IsBiased(compression, MetricCatalogue.Named(metric))));
 }

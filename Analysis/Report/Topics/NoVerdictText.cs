@@ -1,6 +1,6 @@
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.OpenReason;
+using static FlowSim.Analysis.Result.OpenReason;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -96,7 +96,7 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
         MissingRuns => ($"{NamedSets} lacks some of the runs that other sets have", "repeat the command"),
         StuckRollout or HeldUp => ($"the rollout of {NamedSets} waits for a node that does not catch up", null),
         CutRollout => ($"runs of {NamedSets} ended before the rollout did", null),
-        TooShort => (ShortRuns.ExplainNoWinner(result)!, null),
+        TooShort => (ShortRuns.Clause(result, MissingPeriods.FindAll(result)), null),
         Unmeasured => (DecisionText.ExplainNotMeasured(result, why.Metric), null),
         UnconfirmedLimit => ($"{(why.Sets is [] ? "no set is" : $"{NamedSets} is not")} shown to meet the limits",
             LimitText.Advice(result)),
@@ -119,6 +119,7 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
         LosesMore => ("loses more transactions than another set", null),
         AvoidableProblem => (DescribeAvoidable(result.AvoidableSymptomsOf(why.Sets[0]).First()), null),
         IncompletePlan => ("did not complete its plan in every run", null),
+        Diverges => ("its nodes diverge", null),
         EndlessLeader => ("loses too many transactions for a full comparison", null),
         CensoredLeader => ("its runs ended too early for a full comparison", null),
         SettlesLater => ("takes longer to settle", null),

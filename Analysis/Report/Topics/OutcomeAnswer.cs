@@ -1,4 +1,4 @@
-using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.MetricFormatter;
@@ -37,8 +37,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
             yield return $"Returning nodes caught up{FateText.DescribeCatchUp([0, longest])}.";
         }
 
-        foreach (string metric in result.Divergence is null ? [] : result.RankingMetricsAsWritten)
-            yield return new RankingCounts(result, names).DescribeCalculatedRisk(metric);
+        foreach (RichText? risk in new RankingCounts(result, names).DescribeCalculatedRisks()) yield return risk;
         if (absences.ListDenials(lines.HasReportedStall).ToArray() is [_, ..] absent)
             yield return $"{Capitalized(Strings.Listed(absent))}.";
         yield return names.DescribeUnmarkedSets();
@@ -103,7 +102,7 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
     {
         // A fact without a finding is a stall. If a stall is a symptom in any set, all stalls of over half a minute are
         // reported too.
-        null => fact.Size!.Value > RunStall.OutageSeconds / 2
+        null => fact.Size!.Value > Stall.OutageSeconds / 2
             && outcomes.All.Any(finding => finding.Rule.Rank is OutcomeRank.Stall),
         { Code: LossFindings.Code } => result.RareCause is null && result.Sets.Any(BearsOnVerdict),
         var finding => finding.Rule.Mention is not Mention.Never,
@@ -115,7 +114,8 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, IReadOnlyList<string> rec
     /// <summary>Whether a set's refused and lost transactions could change how the verdict is read.</summary>
     private bool BearsOnVerdict(string set)
     {
-        if (!result.SamplesOf(set).SelectMany(sample => sample.Runs).Any(LossText.HasLoss)) return false;
+        if (!outcomes.All.Where(finding => finding.Code is LossFindings.Code).SelectMany(finding => finding.Occurrences)
+            .Any(loss => loss.Scope.Set == set)) return false;
         if (recommendedSets.Contains(set) && result.MayLoseMore(set)) return true;
 
         // A study of one kind of loss must not hide the other.

@@ -14,7 +14,7 @@ internal static class PeriodCosts
     /// <summary>The drawbacks of all sets, the largest first.</summary>
     public static IEnumerable<Drawback> FindAll(ScenarioResult result)
     {
-        if (result.Subject is AnswerSubject.Impact || !ShortRuns.AnswerNeedsPeriods(result)) return [];
+        if (result.Subject is AnswerSubject.Impact || !MissingPeriods.AreNeeded(result)) return [];
         string[] metrics = [.. LatencySubject.PrimaryLatencies(result), RunPeriods.RecoveryLength];
         return from change in result.Estimates.Select(estimate => estimate.VersusBaseline).OfType<Contrast>()
                where metrics.Contains(PeriodMetrics.WithoutPeriod(change.Metric))

@@ -24,7 +24,7 @@ internal static class PeriodTopic
         }
 
         if (SamplePeriods.FindAll(result) is not [_, ..] samples) return content;
-        if (!result.AsksVerdict || !ShortRuns.AnswerNeedsPeriods(result))
+        if (!result.AsksVerdict || !MissingPeriods.AreNeeded(result))
             return content with { Tables = result.Subject.IsUpgrade() ? PeriodTable.Build(result, samples) : [] };
         return content + new AnswerContent
         {
@@ -112,10 +112,8 @@ internal static class PeriodTopic
 
     private static RichText? DescribeUnjudgedSchedule(ScenarioResult result)
     {
-        string[] sets = [.. result.Samples.Where(sample => sample.Runs.Any(ScheduleDrift.IsUnjudged))
-            .Select(sample => sample.Scope.Set!).Distinct()];
+        (string[] sets, bool areAll) = result.UnjudgedSchedules;
         if (sets is []) return null;
-        bool areAll = sets.SelectMany(result.SamplesOf).All(sample => sample.Runs.All(ScheduleDrift.IsUnjudged));
         string ofSets = result.Sets.Count > 1 ? $" of {OverrideText.JoinAtMostFour(sets)}" : "";
         return $"{(areAll ? "The" : "Some")} runs{ofSets} "
             + "end too soon after the last change of parameters to judge the schedule. Give them a longer 'duration'.";

@@ -31,6 +31,11 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
             + (result.Sets.SelectMany(result.SymptomsOf).Any() ? " within the observed period." : ".");
     }
 
+    /// <summary>The calculated risks of the deciding metrics or, without any, that of an exposed start.</summary>
+    public IEnumerable<RichText?> DescribeCalculatedRisks() => result.Divergence is null ? []
+        : result.RankingMetricsAsWritten.DefaultIfEmpty(ExposureMetrics.DivergedPerUpgrade.Name)
+            .Select(DescribeCalculatedRisk);
+
     /// <summary>The calculated risks that Results has beside a deciding metric; null for none.</summary>
     public RichText? DescribeCalculatedRisk(string metric)
     {
@@ -61,7 +66,8 @@ internal sealed class RankingCounts(ScenarioResult result, DisplayNames names)
         if (result.RankingMetricsAsWritten.Append(metric).Any(name => RateMetrics.Find(name) is not null))
             return RateMetrics.Find(metric);
         bool hasStarts = ReportedMetrics.OfUpgrade(result).Select(RateMetrics.Find).Contains(RateMetrics.ExposedStart);
-        return hasStarts && metric == result.RankingMetricsAsWritten[0] ? RateMetrics.ExposedStart : null;
+        bool isFirst = result.RankingMetricsAsWritten.Take(1).All(first => first == metric);
+        return hasStarts && isFirst ? RateMetrics.ExposedStart : null;
     }
 
     /// <summary>Names the window if starts recur at random, as a longer one adds harmless starts to the total.

@@ -10,7 +10,7 @@ namespace FlowSim.Analysis.Report;
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class RankingWriter(ScenarioResult result, Decision decision)
 {
-    private readonly MetricLead[] leads = [.. RankingLeaders.SelectLeads(result, decision)];
+    private readonly MetricLead[] leads = [.. ReportedLeads.List(result, decision)];
 
     public DisplayNames Names { get; } = new(result) { MustNameFactor = !new LimitRange(result).Applies };
 
@@ -36,8 +36,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
             lines.Add(counts?.Text() ?? DivergenceText.Conclusion(UpgradeEvidence.RatesNamedBySet(result)));
 
         // Without a divergence, only the calculated risk says how often to expect one.
-        if (counts is null) lines
-            .AddRange(result.RankingMetricsAsWritten.Select(new RankingCounts(result, Names).DescribeCalculatedRisk));
+        if (counts is null) lines.AddRange(new RankingCounts(result, Names).DescribeCalculatedRisks());
         if (!IsDecisionImpliedBy(counts))
             lines.Add(new DecisionLine(result, decision, Names) { IsInFlowGo = IsInFlowGo }.Text());
         LeaderGains gains = new(result, decision) { CountedProblems = counts?.ReportedProblems ?? [] };
@@ -95,7 +94,7 @@ internal sealed class RankingWriter(ScenarioResult result, Decision decision)
     {
         if (counts is null) return false;
         string[] leaders = RankingLeaders.Leaders(result, decision);
-        bool isSettled = decision.Outcome is DecisionOutcome.Winner || IsTieOfCleanSets();
+        bool isSettled = decision.HasFrontrunner || IsTieOfCleanSets();
         return isSettled && leaders.ToHashSet().SetEquals(counts.Unaffected) && leaders.All(result.MayBeBest);
 
         // The counts also say all if the sets without divergence tie, and each of them beats some other set.

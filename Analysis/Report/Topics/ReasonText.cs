@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using static System.FormattableString;
@@ -55,10 +54,9 @@ internal static class ReasonText
     /// <summary>The cause that some sets share, with its count if they also have other divergences.</summary>
     private static string Clause(CommonestCause[] sets)
     {
-        (int cases, int total) = (sets.Sum(cause => cause.Cases.Count), sets.Sum(cause => cause.Total));
+        (int cases, int total) = (sets.Sum(cause => cause.Count), sets.Sum(cause => cause.Total));
         string share = cases == total ? "" : Invariant($" ({cases} of {total} divergences)");
-        bool areRestores = sets.SelectMany(cause => cause.Cases)
-            .All(windowed => windowed.Case.Kind is CaseKind.Restore);
+        bool areRestores = sets.All(cause => cause.FollowsRestores);
         return (areRestores ? "after a restore from a backup, " : "") + Wording(sets[0].Cause, sets[0].Role) + share;
     }
 

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Analysis.Result;
 using static FlowSim.Analysis.Report.Strings;
 
 namespace FlowSim.Analysis.Report;
@@ -8,15 +7,6 @@ namespace FlowSim.Analysis.Report;
 /// times the outages by the planned activation. A rolling upgrade has none, so its rejoins are mistimed.</summary>
 internal static class RejoinText
 {
-    /// <summary>Whether a metric counts such rejoins, and the set's are mistimed under every condition.</summary>
-    public static bool IsUnranked(ScenarioResult result, string set, string metric) => TimedRejoins.AreCountedIn(metric)
-        && result.Conditions.All(
-            condition => PrintedRates.ArmOf(result, set, condition)?.TimedReturns is { IsMistimed: true });
-
-    /// <summary>Whether fewer than two of some sets are ranked by any primary metric.</summary>
-    public static bool LeavesNoPair(ScenarioResult result, IEnumerable<string> sets) =>
-        sets.Count(set => !result.PrimaryMetrics.All(metric => IsUnranked(result, set, metric))) < 2;
-
     /// <summary>The reason, with the old blocks that the nodes missed; null without such sets.</summary>
     public static RichText? Describe(DivergenceResult result)
     {

@@ -41,7 +41,7 @@ internal static class RobustnessTopic
         {
             Verdict = [isNothingCompared ? null
                 : UnchangedText.SayNothingTested(result)
-                    ?? Answer(markedResult, robustness.Unbeaten.All(result.MayBeBest))],
+                    ?? Answer(markedResult)],
             Recommended = robustness.Robust,
             Assumptions = [DecisionText.DefaultMetric(result)],
             Evidence =
@@ -54,7 +54,7 @@ internal static class RobustnessTopic
     }
 
     /// <summary>The report's conclusion.</summary>
-    private static RichText Answer(ScenarioResult result, bool mayBeBest)
+    private static RichText Answer(ScenarioResult result)
     {
         (RobustnessResult robustness, Decision? decision, int seeds) =
             (result.Robustness!, result.Decision, result.Seeds);
@@ -88,9 +88,9 @@ internal static class RobustnessTopic
                 + $"No set beats {sets[0]} in the rest.";
         }
 
-        if (decision.Outcome is DecisionOutcome.Winner)
+        if (decision.HasFrontrunner)
         {
-            string best = mayBeBest ? "best" : "first";
+            string best = sets.All(decision.Winners.Contains) ? "best" : "first";
             if (decision.Gains is [var gain, ..]) best += ContrastText.InTypicalRuns(gain);
             if (sets.Count > 1 && decision.NotRuledOut.Count > 0)
                 return $"Robust: no set beats {sets[0]} in any of {cases}. Others are not yet ruled out.";

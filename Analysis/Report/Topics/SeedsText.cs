@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -31,5 +32,5 @@ internal static class SeedsText
     private static bool MayReportAbsence(ScenarioResult result) => !result.AsksVerdict
         || result.RuleRollouts is not null
         || (result.Subject.IsUpgrade()
-            && result.Divergence!.Arms.Any(arm => arm.RunsWithDivergence.Events == 0 || arm.Halts is []));
+            && result.Divergence!.Arms.Any(arm => arm.RunsWithDivergence.Events == 0 || arm.HaltCount == 0));
 }

@@ -171,10 +171,10 @@ internal static class SensitivityTopic
     {
         Decision? decision = result.Decision;
         VariantDecision[] others = [.. sensitivity.Decisions.Where(variantDecision => variantDecision.Winners.Count > 0
-            && !variantDecision.Winners.Intersect(decision?.Winners ?? []).Any())];
-        if (decision is not { Winners.Count: > 0 } || others.Length == 0) yield break;
+            && !variantDecision.Winners.Intersect(decision?.Frontrunners ?? []).Any())];
+        if (decision is not { HasFrontrunner: true } || others.Length == 0) yield break;
         RichText instead = JoinFirstFew(others, entry => $"{Joined(entry.Winners, "and")} with {entry.Variant}");
-        yield return $"Leading as assumed: {Joined(decision.Winners, "and")}. Leading instead: {instead}.";
+        yield return $"Leading as assumed: {Joined(decision.Frontrunners, "and")}. Leading instead: {instead}.";
     }
 
     private static string NameAssumption(VariantEffect variant) =>

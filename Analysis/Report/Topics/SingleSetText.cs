@@ -161,7 +161,7 @@ internal static class SingleSetText
         if (IsUnreached(result, metric)) return $"No run measured {metric}.";
         if (metric != ScheduleDrift.Drift.Name)
             return $"No run measured {metric}; name another metric under 'decides'.";
-        return DecisionText.LacksSchedule(result) ? $"{MetricFormatter.Capitalized(BoundText.NoSchedule)}."
+        return result.LacksSchedule ? $"{MetricFormatter.Capitalized(BoundText.NoSchedule)}."
             : "The runs are too short to judge the schedule.";
     }
 

@@ -44,7 +44,7 @@ internal static class SweepOpening
 
     private static string[] Leaders(Decision decision) => decision.Outcome switch
     {
-        DecisionOutcome.Winner => [.. decision.Best],
+        DecisionOutcome.Winner or DecisionOutcome.Leads => [.. decision.Frontrunners.Except(decision.NotRuledOut)],
         DecisionOutcome.Inconclusive when decision.Standing.Candidate is { } candidate => [candidate],
         _ => [],
     };

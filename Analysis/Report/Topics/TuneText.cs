@@ -265,8 +265,8 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
     {
         if (choice.Set is null) yield break;
         ProposedSet set = tune.Find(choice.Set);
-        string[] ties = [.. choice.Decision.Winners.Where(winner => winner != set.Set)];
-        if (ties.Length > 0 && ties.Length < choice.Decision.Winners.Count)
+        string[] ties = [.. choice.Decision.Frontrunners.Where(winner => winner != set.Set)];
+        if (ties.Length > 0 && ties.Length < choice.Decision.Frontrunners.Count)
         {
             yield return choice.Decision.AreEquivalent ? $"{set.Set} is equivalent to {Joined(ties, "and")}."
                 : $"{set.Set} is not yet separated from {Joined(ties, "or")}.";

@@ -136,6 +136,8 @@ internal sealed record FormattedValue(double Value, Notation Notation, Censoring
         seconds.Value, Notation.ForDuration(seconds.Value), seconds.Censoring is CensoringKind.None
             ? CensoringKind.None : CensoringKind.AtLeast);
 
+    public static FormattedValue Count(CensoredValue count) => new(count.Value, Notation.Count, count.Censoring);
+
     /// <summary>The longest of some durations, such as the stalls of several runs.</summary>
     public static FormattedValue Longest(IEnumerable<CensoredValue> seconds) => Largest(seconds.Select(Duration));
 

@@ -33,7 +33,8 @@ internal static class DivergenceEvaluation
         int[] namingParts =
             scenario.Grid is null ? [] : [StrategyPart, .. new[] { CasePart, SensitivityPart }.Where(Varies)];
         ArmRuns[] arms = [.. distinctArms.Select(CreateArm)];
-        var result = DivergenceResult.Of(scenario.Name, PlannedWindow.Compute(planned), scenario.Nodes, arms) with
+        DivergenceWindow window = PlannedWindow.Compute(planned).ClosedBy(arms.SelectMany(arm => arm.Runs));
+        var result = DivergenceResult.Of(scenario.Name, window, scenario.Nodes, arms) with
         {
             MainRole = scenario.Grid?.Grid.Role ?? Role.Execution,
             ComparesStrategies = namingParts is [StrategyPart],

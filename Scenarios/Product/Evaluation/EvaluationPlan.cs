@@ -28,7 +28,9 @@ internal sealed record EvaluationPlan
     public EvaluationPlan(Scenario scenario, Func<IEnumerable<PlannedRun>> planRuns)
     {
         Scenario = scenario;
-        HasWindowMetrics = scenario.ReportedArms.Count > 0 || scenario.NamedMetrics.Any(metric => metric.IsWindowMetric)
+        bool namesWindowMetric = scenario.NamedMetrics.Any(metric => metric.IsWindowMetric)
+            && scenario.Sets.Any(set => (set.Upgrade ?? scenario.Upgrade) is not null);
+        HasWindowMetrics = scenario.ReportedArms.Count > 0 || namesWindowMetric
             || scenario.Upgrade?.CountsCriticalChunks == true || scenario.MeasuresLiveness;
         Lazy<PlannedRun[]> runs = new(() => [.. planRuns()]);
         window = new(() => PlannedWindow.Compute(runs.Value));

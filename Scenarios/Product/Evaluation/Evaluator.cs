@@ -71,7 +71,7 @@ internal static class Evaluator
             HaltRisk = HaltRiskResult.Of(result, comparison),
             DivergedRuns = DivergedRuns.Of(result, comparison),
         };
-        result = SweepEvaluation.AddTo(result, runs, comparison);
+        result = DecisionReview.Apply(SweepEvaluation.AddTo(result, runs, comparison));
         // An upgrade study's main report is divergence.md, so that report gets the whole result.
         if (runs.IsStudy) common = common with { DivergenceReport = (result, common.Runs) };
         return common with
@@ -184,7 +184,7 @@ internal static class Evaluator
             FaultPeriods = FaultPeriods.FindAll(conditions.Zip(runsByCondition)),
             Problems = ProblemSearch.FindAll(runs, bounds),
             Samples = [.. runs.Samples],
-            Control = runs.Control is { } control ? EvaluateControl(control) : null,
+            Control = runs.Control is { } control ? EvaluateControl(control, runs) : null,
             OverriddenConditions = [.. runs.OverriddenConditions],
             Unchanged = UnchangedSearch.Detect(runs),
             Caveats = PlanCaveats.FindAll(runsByCondition.Concat(runs.SelectVariants(scenario.Challenge))
@@ -223,7 +223,7 @@ internal static class Evaluator
 
     /// <summary>Evaluates the control: the same seeds without the scenario's faults. Its problems never fail the
     /// command. It cannot end before a fault or a late action, as those were removed.</summary>
-    private static ControlResult EvaluateControl(ScenarioRuns runs)
+    private static ControlResult EvaluateControl(ScenarioRuns runs, ScenarioRuns ofSet)
     {
         (Scenario scenario, int count) = (runs.Scenario, runs.Completed.Count);
         ScenarioResult result = new()
@@ -237,12 +237,15 @@ internal static class Evaluator
             Sets = [scenario.Sets[0].Name],
             Samples = [.. runs.Samples],
             Divergence = runs.Divergence,
+            TimeCompression = scenario.Compression,
             Problems = [.. ProblemSearch.FindAll(runs)
                 .Where(problem => problem.Kind is not (ProblemKind.FaultNotReached or ProblemKind.ActionTooLate))
                 .Select(problem => problem with { Set = scenario.Sets[0].Name, Status = ResultStatus.Ok })],
         };
         Mishap[] removed = [.. runs.Completed.SelectMany(run => run.Run.RemovedMishaps!).Distinct().Order()];
-        return new(removed) { Result = result };
+        int runsWithMishap =
+            ofSet.Completed.Count(run => Controls.MayHaveMishap(run.Run, new SimTime(run.Record.EndedAtNanoseconds)));
+        return new(removed, runsWithMishap) { Result = result };
     }
 
     /// <summary>The seeds whose runs reached a random outage; null without outages, or with screened seeds.</summary>

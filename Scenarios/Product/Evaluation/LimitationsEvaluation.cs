@@ -122,9 +122,10 @@ internal sealed class LimitationsEvaluation(GridStudy grid, string mechanismName
     private static CriterionResult Combine(int number, params CriterionResult[] parts) =>
         parts.MinBy(part => part.IsMet switch { false => 0, null => 1, true => 2 })! with { Number = number };
 
-    private static double ExecutionPauseSeconds(Measurement run) => Outage.Total(
-        Outage.Union(run.Upgrade!.Stages.Single(layer => layer.Name is "execution").Stalls),
-        run.Upgrade.End).Value;
+    private static double ExecutionPauseSeconds(Measurement run) => RunStalls.FindAll(run)
+        .Select(stall => stall.Simulated)
+        .Where(stall => stall.Stage is StalledStage.Execution && stall.Length > Stall.ShortestReported)
+        .Sum(stall => stall.Length.TotalSeconds);
 
     private static RunExample ToExample(Measurement run, string? node = null) => new(run.Key.Set, run.Key.Seed, node);
 

@@ -145,7 +145,7 @@ internal static class ProblemSearch
             .. chainFailures.Where(problem => !IsHaltOfArm(problem)),
         ];
 
-        // An arm reports its set's halts itself. It detects more, such as a stall that began during a rollout.
+        // An arm reports its set's halts itself. It knows which of them are within the window.
         bool IsHaltOfArm(ResultProblem problem) =>
             problem.Kind is not (ProblemKind.ProtocolViolation or ProblemKind.Fork or ProblemKind.IncorrectSeal)
             && arms.Any(arm => problem.Set is null || arm.Set == problem.Set);
@@ -223,7 +223,7 @@ internal static class ProblemSearch
         HaltKind.ExecutionFork or HaltKind.SealPoolOverflow or HaltKind.Finalization => ProblemKind.Halt,
         HaltKind.FinalizationMayResume => ProblemKind.Stall,
         HaltKind.Sealing => ProblemKind.SealingStall,
-        HaltKind.Resumed or HaltKind.Recovered => ProblemKind.ResumedHalt,
+        HaltKind.Recovered => ProblemKind.ResumedHalt,
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
@@ -241,7 +241,7 @@ internal static class ProblemSearch
     private static IEnumerable<(ProblemKind Kind, SimTime Since, Measurement Run)> FindHalts(Measurement run)
     {
         if (run.ForkedSince is { } forked) return [(ProblemKind.Fork, RunClock.RealTime(run, forked), run)];
-        return RunStalls.FindAll(run).Where(RunStalls.CensorsMetrics)
+        return RunStalls.FindAll(run).Where(stall => stall.EndsRun)
             .Select(halt => (KindOf(RunHalt.KindOf(halt)), halt.Start!.Value, run));
     }
 

@@ -111,7 +111,7 @@ internal static class HealthMigration
 
         double meanOutageSeconds = (run[RecoveryMetrics.OutageTime.Name] ?? 0) / count;
         // Take the sealing stalls closest to the runbook's mean outage, or else the longest.
-        return MergedStalls.Merge(run).Where(stall => stall is { Stage: StalledStage.Sealing, From: not null })
+        return StallMigration.Merge(run).Where(stall => stall is { Stage: StalledStage.Sealing, From: not null })
             .OrderBy(stall => outages > 0 ? Math.Abs(stall.Length.TotalSeconds - meanOutageSeconds)
                 : -stall.Length.TotalSeconds)
             .Take(count).Select(stall => stall.During!.Value);
@@ -133,7 +133,7 @@ internal static class HealthMigration
         Health health = HealthIndicators.FromMetrics(run) with { End = end };
         if (run.Disruptions is null && run.Find(EpochMetrics.FallbackTime.Name) is { Value: > 0 } fallback)
             health = health with { FallbackSeconds = fallback };
-        List<Stall> datedStalls = MergedStalls.Merge(run with { Health = health });
+        List<Stall> datedStalls = StallMigration.Merge(run with { Health = health });
         return health with
         {
             Stalls = [.. FindLongestStalls(run).Where(stall => stall.Length >= EndedOutages.Shortest)

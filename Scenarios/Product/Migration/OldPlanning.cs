@@ -85,6 +85,12 @@ internal static class OldPlanning
     /// </summary>
     public static bool RequiresApprovalsEverywhere => IsBefore0_14;
 
+    /// <summary>Every set's random restarts and restores began with the run.</summary>
+    public static bool SharesRandomEventsStart => IsBefore0_14;
+
+    /// <summary>A run without a <c>duration</c> lasted for the planner's estimate.</summary>
+    public static bool EndsAtEstimate => IsBefore0_14;
+
     /// <summary>Whether a release had defaults that this one has changed.</summary>
     public static bool HadOtherDefaults(Version release) => release < new Version(0, 14, 0);
 

@@ -11,41 +11,49 @@ namespace FlowSim.Scenarios;
 /// member tell which release wrote a record.</remarks>
 internal static class RecordMigration
 {
-    /// <summary>The formats of shard files with the rows of record formats 3 and 4.</summary>
-    public const string ShardFormat1 = "flowsim-shard/1", ShardFormat2 = "flowsim-shard/2";
+    /// <summary>The formats of shard files with the rows of record formats 3, 4 and 5.</summary>
+    public const string ShardFormat1 = "flowsim-shard/1", ShardFormat2 = "flowsim-shard/2",
+        ShardFormat3 = "flowsim-shard/3";
 
-    private const string Format1 = "flowsim-run/1", Format3 = "flowsim-run/3", Format4 = "flowsim-run/4";
+    private const string Format1 = "flowsim-run/1", Format3 = "flowsim-run/3", Format4 = "flowsim-run/4",
+        Format5 = "flowsim-run/5";
 
     /// <summary>Parses a record file.</summary>
     /// <param name="key">The scenario, set and seed for a record that does not store its own.</param>
     /// <exception cref="InvalidDataException">The bytes are damaged or of an unknown format.</exception>
     public static RunRecord Read(byte[] bytes, RunKey key) => RecordText.Read(bytes, key, format => format switch
     {
-        Format1 => Complete(FirstRecord.Read(JsonNode.Parse(bytes)!.AsObject())),
-        Format3 or Format4 => Complete(
-            MigrateRows(JsonNode.Parse(bytes)!, format).Deserialize(RecordJson.Default.RunJson)!.ToRecord(key)),
+        Format1 => Complete(FirstRecord.Read(JsonNode.Parse(bytes)!.AsObject()), format),
+        Format3 or Format4 or Format5 => Complete(
+            MigrateRows(JsonNode.Parse(bytes)!, format).Deserialize(RecordJson.Default.RunJson)!.ToRecord(key), format),
         _ => null,
     });
 
     /// <summary>Decodes a run of a shard file.</summary>
     public static RunRecord Read(StoredRun run, RunKey key)
     {
-        if (run.FileFormat is not (ShardFormat1 or ShardFormat2)) return run.Decoder.Read(run.Id, run.Packed, key);
-        JsonNode json = MigrateRows(
-            JsonNode.Parse(PackedRun.Decompress(run.Packed))!, run.FileFormat is ShardFormat1 ? Format3 : Format4);
-        return Complete(run.Decoder.Read(run.Id, json.Deserialize(RecordJson.Default.JsonElement), key));
+        string? format = run.FileFormat switch
+        {
+            ShardFormat1 => Format3,
+            ShardFormat2 => Format4,
+            ShardFormat3 => Format5,
+            _ => null,
+        };
+        if (format is null) return run.Decoder.Read(run.Id, run.Packed, key);
+        JsonNode json = MigrateRows(JsonNode.Parse(PackedRun.Decompress(run.Packed))!, format);
+        return Complete(run.Decoder.Read(run.Id, json.Deserialize(RecordJson.Default.JsonElement), key), format);
     }
 
     /// <summary>The text of a record with today's rows, so that it can be compared with one of this build.</summary>
     public static string MigrateText(string record)
     {
         JsonNode json = JsonNode.Parse(record)!;
-        return (string?)json["format"] is (Format3 or Format4) and var format
+        return (string?)json["format"] is (Format3 or Format4 or Format5) and var format
             ? MigrateRows(json, format).ToJsonString()
             : record;
     }
 
-    /// <summary>Gives a run of an earlier format today's values and health, and lists its gaps.</summary>
+    /// <summary>Gives a run of a format before 5 today's values and health, and lists its gaps.</summary>
     public static Measurement Complete(Measurement stored, SimTime end)
     {
         Measurement run = stored;
@@ -53,22 +61,41 @@ internal static class RecordMigration
         if (run[ScheduleDrift.OffSchedule.Name] is 0 && run[ScheduleDrift.Drift.Name] is null)
             run = run with { Values = [.. run.Values.Where(value => value.Name != ScheduleDrift.OffSchedule.Name)] };
         run = run.WithUnobservedZerosCensored();
-        return run with
+        return NodeMigration.Migrate(StallMigration.Migrate(run with
         {
             Health = HealthMigration.Migrate(run, end),
             NotStoredParts = [.. FindGaps(run), .. HealthMigration.FindGaps(run)],
-        };
+        }));
     }
 
-    private static RunRecord Complete(RunRecord record) =>
-        record with { Measurement = Complete(record.Measurement, new SimTime(record.EndedAtNanoseconds)) };
+    private static RunRecord Complete(RunRecord record, string format) => format is Format5
+        ? record with
+        {
+            Measurement = NodeMigration.Migrate(WithoutClientWaits(StallMigration.Migrate(record.Measurement))),
+        }
+        : record with { Measurement = Complete(record.Measurement, new SimTime(record.EndedAtNanoseconds)) };
+
+    /// <summary>0.13.0 ended a wait when the chain sealed it, although its client could learn that much later, and
+    /// counted no refused or lost transaction as slow.</summary>
+    private static Measurement WithoutClientWaits(Measurement run) => run.Health?.LongestWaits is null
+        ? run
+        : run with { NotStoredParts = [.. run.NotStoredParts, NotStored.LongestWaits] };
 
     private static JsonNode MigrateRows(JsonNode run, string format)
     {
         if (format is Format3) MigrateToFormat4(run);
-        // Today's row of periods ends with one more list.
+        if (format is Format3 or Format4) MigrateToFormat5(run);
+        StallMigration.MigrateRows(run);
+        // The longest waits gained the flag for one that is still open.
+        (run["health"]?["longestWaits"] as JsonArray)?.Add((JsonNode)false);
+        return run;
+    }
+
+    private static void MigrateToFormat5(JsonNode run)
+    {
+        // The row of periods gained a final list.
         (run["periods"] as JsonArray)?.Add((JsonNode)new JsonArray());
-        if (run["health"] is not JsonObject health || health["worstLoss"] is not JsonArray loss) return run;
+        if (run["health"] is not JsonObject health || health["worstLoss"] is not JsonArray loss) return;
 
         // These formats stored the worst two minutes as their first second, and their failed and submitted
         // transactions.
@@ -76,7 +103,6 @@ internal static class RecordMigration
         health["worstLoss"] = failed == 0 ? new JsonArray((JsonNode)0.0) : new JsonArray(failed / (double)submitted,
             SimTime.FromSeconds(fromSecond).Nanoseconds,
             SimTime.FromSeconds(fromSecond + SecondRange.WindowSeconds).Nanoseconds);
-        return run;
     }
 
     private static void MigrateToFormat4(JsonNode run)

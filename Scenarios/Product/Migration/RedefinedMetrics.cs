@@ -18,15 +18,48 @@ internal static class RedefinedMetrics
         DivergenceMetrics.ExecutionRecoveryTime, WindowMetrics.Downtime,
     ];
 
+    /// <summary>Before 0.14.0, the clients' warm-up lasted until a block was finalized, and extremes left out the
+    /// warm-up.</summary>
+    private static readonly HashSet<string> MetricsWithNewWarmUp =
+    [
+        .. ((MetricDefinition[])
+        [
+            .. PeriodMetrics.Latencies.Where(latency => PeriodMetrics.KindOf(latency.Name)
+                is >= LatencyKind.TxSubmission and <= LatencyKind.SealAfterExecution),
+            .. StageLoads.All, PipelineMetrics.Unsealed, PipelineMetrics.Refused, PipelineMetrics.Throughput,
+            FinalizedChain.LongestGap, FinalityLag.Max, PipelineMetrics.SealingLagMax, ControllerErrors.Max,
+            ControllerErrors.Min,
+        ]).Select(metric => metric.Name),
+    ];
+
+    /// <summary>Before 0.14.0, a stall at the window's end was a halt, execution followed its fastest node, and
+    /// recurring stalls were no symptom.</summary>
+    private static readonly MetricDefinition[] MetricsOfStalls =
+    [
+        HealthObserver.Symptoms, WindowMetrics.Halted, WindowMetrics.HaltRisk, WindowMetrics.HaltOrIncorrectSeal,
+        WindowMetrics.ExecutionPause,
+    ];
+
     /// <summary>Whether a metric was redefined, for this run, since the release of
     /// <paramref name="baseline"/>.</summary>
     public static bool WasRedefined(string metric, BaselineRun baseline, BaselineRun current)
     {
-        if (!IsBeforeRelease(minor: 13)) return false;
-        if (WasUnobservedZero(metric, baseline, current) || WasFalselyOffSchedule(metric, baseline, current))
+        // Refused and lost transactions were not slow, and a joiner without a snapshot was not late.
+        if (IsBeforeRelease(minor: 14) && MetricIsAmong([TransactionHarm.Slow, EpochMetrics.LateJoiners])) return true;
+        // Fates had their own definition of "caught up", and a lasting fault counted as a recovery of 0 s.
+        if (IsBeforeRelease(minor: 14) && (MetricIsAmong([FateObserver.CatchUpTime])
+            || (MetricIsAmong([PeriodMetrics.RecoveryLength, Recovery.Time]) && ValueOf(baseline, metric) == 0
+                && !current.MetricValues.ContainsKey(metric)))) return true;
+        if (IsBeforeRelease(minor: 14) && baseline.Digest == current.Digest
+            && (MetricsWithNewWarmUp.Contains(PeriodMetrics.WithoutPeriod(metric)) || WasExactTotal(metric, current)))
             return true;
-        if (WasBiased(metric, baseline, current)) return true;
-        if (MetricIsAmong([TransactionHarm.Slow]) || WasLossCountedDifferently(metric, baseline, current)) return true;
+        if (IsBeforeRelease(minor: 14) && baseline.Digest == current.Digest && MetricIsAmong(MetricsOfStalls))
+            return true;
+        if (!IsBeforeRelease(minor: 13)) return false;
+        if (WasUnobservedZero(metric, baseline, current) || WasBiased(metric, baseline, current)) return true;
+        // A profile without a schedule had a drift.
+        if (ScheduleDrift.IsDriftMetric(metric) && current.Planned is { HasSchedule: false }) return true;
+        if (WasLossCountedDifferently(metric, baseline, current)) return true;
 
         // Clients polled at a fixed phase.
         if (IsBeforeRelease(minor: 5)
@@ -60,33 +93,30 @@ internal static class RedefinedMetrics
         bool MetricIsAmong(MetricDefinition[] metrics) => metrics.Any(candidate => candidate.Name == metric);
     }
 
+    /// <summary>Before 0.14.0, a compressed run had exact counts of blocks, chunks and stalls.</summary>
+    private static bool WasExactTotal(string metric, BaselineRun current) =>
+        current.Planned is { Scenario.Compression: { } compression, Spec.Upgrade: var upgrade }
+        && CompressionBias.Find(compression, upgrade?.Operators).Understates(metric, ValueOf(current, metric));
+
     /// <summary>A run's value of a metric; 0 if it has none.</summary>
     private static double ValueOf(BaselineRun run, string metric) => run.MetricValues.GetValueOrDefault(metric).Value;
 
-    /// <summary>Before 0.13.0, a compressed run had exact values of what compression biases, and unsealed transactions
-    /// were one of its symptoms.</summary>
+    /// <summary>Before 0.13.0, a compressed run had exact values of what compression biases.</summary>
     private static bool WasBiased(string metric, BaselineRun baseline, BaselineRun current)
     {
         if (current.Planned is not { Scenario.Compression: { } compression } planned) return false;
         BiasedMetrics biased = CompressionBias.Find(compression, planned.Spec.Upgrade?.Operators);
         if (biased.Unmeasured.Contains(metric)) return true;
-        // The remaining causes excuse a difference only if the run itself, and so its digest, is unchanged.
-        if (baseline.Digest != current.Digest) return false;
-        double oldValue = ValueOf(baseline, metric);
-        return biased.Understates(metric, oldValue)
-            || (metric == HealthObserver.Symptoms.Name && oldValue - ValueOf(current, metric) is 1);
+        return baseline.Digest == current.Digest && biased.Understates(metric, ValueOf(baseline, metric));
     }
 
-    /// <summary>Before 0.13.0, <c>tx-lost</c> left out refusals, late transactions were a symptom only as a share of
-    /// the whole run, and failed scripts were none.</summary>
+    /// <summary>Before 0.13.0, <c>tx-lost</c> left out refusals.</summary>
     private static bool WasLossCountedDifferently(string metric, BaselineRun baseline, BaselineRun current)
     {
         if (baseline.Digest != current.Digest) return false;
         if (metric == LossMetrics.Lost.Name) return IsAboveZero(PipelineMetrics.Refused);
         // A script that failed again after its access node's return counted twice.
-        if (metric == DivergenceMetrics.ScriptsRefused.Name) return IsAboveZero(DivergenceMetrics.ScriptsRefused);
-        return metric == HealthObserver.Symptoms.Name && (IsAboveZero(LossMetrics.Lost)
-            || IsAboveZero(TransactionHarm.Slow) || IsAboveZero(DivergenceMetrics.ScriptsRefused));
+        return metric == DivergenceMetrics.ScriptsRefused.Name && IsAboveZero(DivergenceMetrics.ScriptsRefused);
 
         bool IsAboveZero(MetricDefinition count) => ValueOf(current, count.Name) > 0;
     }
@@ -100,19 +130,6 @@ internal static class RedefinedMetrics
         yield return Recovery.Time;
         yield return Recovery.Unrecovered;
         yield return Recovery.Overshoot;
-    }
-
-    /// <summary>Before 0.10.0, a temporary delay was a symptom, and a profile without a schedule had a drift.</summary>
-    private static bool WasFalselyOffSchedule(string metric, BaselineRun baseline, BaselineRun current)
-    {
-        bool hasNoSchedule = current.Planned is { HasSchedule: false };
-        if (ScheduleDrift.IsDriftMetric(metric)) return hasNoSchedule;
-        if (metric != HealthObserver.Symptoms.Name || baseline.Digest != current.Digest) return false;
-        if (!baseline.MetricValues.TryGetValue(metric, out CensoredValue oldValue)
-            || !current.MetricValues.TryGetValue(metric, out CensoredValue value))
-            return false;
-        bool hadDrift = ValueOf(baseline, ScheduleDrift.Drift.Name) != 0;
-        return oldValue.Value - value.Value is 1 && (hasNoSchedule || !hadDrift);
     }
 
     /// <summary>Whether the baseline has a 0, as before 0.9.0, for what is now unmeasured or censored.</summary>

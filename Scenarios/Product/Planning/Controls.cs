@@ -20,25 +20,35 @@ internal static class Controls
            select control,
     ];
 
-    /// <summary>The controls that a report simulates. A study that needed shards is too large to repeat.</summary>
-    public static PlannedRun[] ListToSimulate(IEnumerable<PlannedRun> runs,
-        Func<PlannedRun, bool> wasSimulatedInShard) =>
-        Derive(runs.GroupBy(run => run.Scenario).Where(scenarioRuns => !scenarioRuns.Any(wasSimulatedInShard))
-            .SelectMany(scenarioRuns => scenarioRuns));
-
     /// <summary>A run without its faults and mishaps. If its seed drew none, that is the same run.</summary>
     public static PlannedRun Derive(PlannedRun run)
     {
         RunSpec spec = WithoutTwins(run);
-        bool hadTwins = spec.Nodes.Count < run.Spec.Nodes.Count;
-        SortedSet<Mishap> removed = hadTwins ? [Mishap.ByzantineNodes] : [];
+        SortedSet<Mishap> removed = HasTwins(run.Spec) ? [Mishap.ByzantineNodes] : [];
         removed.UnionWith(Mishaps.FindIn(run.Spec));
-        return new PlannedRun(run.Scenario, run.Set, Mishaps.Remove(spec), run.ChecksInvariants)
+        bool dependsOnEnd = removed.Count > 0 && (EndsItself(run.Spec) || !MayHaveMishap(run, run.End));
+        return new PlannedRun(
+            run.Scenario, run.Set, Mishaps.Remove(spec), run.ChecksInvariants, dependsOnEnd ? run : null)
         {
             RepresentedRuns = run.RepresentedRuns,
             RemovedMishaps = [.. removed],
         };
     }
+
+    /// <summary>Whether a mishap can have happened in a run that ended at this time. If not, the run is its own
+    /// control.</summary>
+    public static bool MayHaveMishap(PlannedRun run, SimTime end) =>
+        HasTwins(run.Spec) || Mishaps.MayHappenBy(run.Spec, end);
+
+    /// <summary>The inputs of a control whose run ended at this time.</summary>
+    public static RunSpec EndAt(RunSpec control, SimTime end) =>
+        EndsItself(control) ? control with { Stop = control.Stop with { FixedEnd = end } } : control;
+
+    private static bool EndsItself(RunSpec spec) => spec.Stop is not { Open: null, Awaited: null }
+        || (spec.Upgrade is { } upgrade
+            && (upgrade.Runbook is not null || upgrade.Rollouts.Any(rollout => rollout.Procedure is not null)));
+
+    private static bool HasTwins(RunSpec spec) => spec.Nodes.Any(node => node.TwinOf is not null);
 
     /// <summary>Whether a scenario has one set, and neither compares it with anything nor judges it.</summary>
     private static bool AsksWhatHappens(Scenario scenario) => scenario is
@@ -51,7 +61,7 @@ internal static class Controls
     /// is resolved again.</summary>
     private static RunSpec WithoutTwins(PlannedRun run)
     {
-        if (run.Spec.Nodes.All(node => node.TwinOf is null)) return run.Spec;
+        if (!HasTwins(run.Spec)) return run.Spec;
         Scenario honest = run.EffectiveScenario with { Liars = [], Faults = [] };
         return Plan.CreateSpec(honest, run.Set, run.Spec.Seed, ResolvedScenario.ForSeed(honest, run.Spec.Seed));
     }

@@ -1,5 +1,4 @@
 using FlowSim.Faults;
-using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Planning;
@@ -7,22 +6,16 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>Estimates by how much faults delay the heights that the steps of a scripted upgrade wait for.</summary>
 internal static class HeightDelay
 {
-    /// <summary>The delay, if the chain stalls throughout each fault of consensus nodes that begins before the last
-    /// such height.</summary>
-    /// <exception cref="ScenarioException">Such a fault never ends, so only a run can tell.</exception>
-    public static SimDuration Estimate(PlannedRun run, SourcePosition scenarioPosition)
+    /// <summary>The delay, if the chain stalls throughout each temporary fault of consensus nodes that begins before
+    /// the last such height.</summary>
+    public static SimDuration Estimate(PlannedRun run)
     {
         SimTime planned = PlannedWindow.EndOfHeights(run);
         SimDuration delay = SimDuration.Zero;
-        foreach (Window fault in PeriodsThatMayStall(run.Spec).Distinct().OrderBy(window => window.From))
+        foreach (Window fault in FaultsOfConsensus(run.Spec).Distinct().OrderBy(window => window.From))
         {
             if (fault.From >= planned + delay) break;
-            if (fault.Until == SimTime.Never)
-                throw scenarioPosition
-                    .Error("this scenario needs a 'duration': a step waits for a height or view, which "
-                    + $"lasting faults of consensus nodes may delay beyond {PlannedLength.Format(planned)} in set "
-                    + $"'{run.Set.Name}'; write an ample one, and check that no run has a 'plan-deviation'");
-            delay += fault.Until - fault.From;
+            if (fault.Until != SimTime.Never) delay += fault.Until - fault.From;
         }
 
         return delay;
@@ -38,12 +31,4 @@ internal static class HeightDelay
 
     public static bool IncludesConsensusNode(RunSpec spec, NodeSet nodes) =>
         nodes.Members.ToArray().Any(node => spec.Nodes[node].Role == Role.Consensus);
-
-    /// <summary>The faults of consensus nodes, or the whole run if some are Byzantine or have random outages.</summary>
-    private static IEnumerable<Window> PeriodsThatMayStall(RunSpec spec)
-    {
-        bool lastsAllRun = spec.Liars.Any(behaviour => IncludesConsensusNode(spec, behaviour.Nodes))
-            || (spec.Outages is { } outages && IncludesConsensusNode(spec, outages.Nodes));
-        return lastsAllRun ? [new Window(SimTime.Zero, SimTime.Never)] : FaultsOfConsensus(spec);
-    }
 }

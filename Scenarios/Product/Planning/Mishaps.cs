@@ -16,7 +16,8 @@ internal static class Mishaps
     [
         new(Mishap.Faults, spec => spec.LinkFaults.Count + spec.NodeFaults.Count > 0,
             spec => spec with { LinkFaults = [], NodeFaults = [], Protocol = WithoutRecovery(spec.Protocol) }),
-        new(Mishap.Outages, spec => spec.Outages is not null, spec => spec with { Outages = null }),
+        new(Mishap.Outages, spec => spec.Outages is not null, spec => spec with { Outages = null })
+        { MayHappenBy = (spec, end) => EventScreen.FirstOutage(spec) <= end },
         new(Mishap.ByzantineNodes, spec => spec.Liars is not [], spec => spec with { Liars = [] }),
         new(Mishap.DeviatingNodes, spec => spec.Pipeline?.Deviations is [_, ..],
             spec => WithPipeline(spec, pipeline => pipeline with { Deviations = [] })),
@@ -31,9 +32,15 @@ internal static class Mishaps
         RolloutRule(Mishap.Mistakes, rollout => rollout.WrongPerMillion > 0,
             rollout => rollout with { WrongPerMillion = 0, WrongImage = 0 }),
         UpgradeRule(Mishap.Restarts, upgrade => upgrade.Operators is not { Crashes: [], Restarts: null },
-            upgrade => upgrade with { Operators = upgrade.Operators with { Crashes = [], Restarts = null } }),
+            upgrade => upgrade with { Operators = upgrade.Operators with { Crashes = [], Restarts = null } }) with
+        {
+            MayHappenBy = (spec, end) => spec.Upgrade!.Operators
+                is { Restarts.Lasting: not null } or { Restarts: not null, Crashes: not [] }
+                || IsDue(EventScreen.OfCrashes, spec, end),
+        },
         UpgradeRule(Mishap.Restores, upgrade => upgrade.Operators.Restores is not null,
-            upgrade => upgrade with { Operators = upgrade.Operators with { Restores = null } }),
+            upgrade => upgrade with { Operators = upgrade.Operators with { Restores = null } }) with
+        { MayHappenBy = (spec, end) => IsDue(EventScreen.OfRestores, spec, end) },
         UpgradeRule(Mishap.Bugs, upgrade => upgrade.Images.Any(image => image.Bugs is not []),
             upgrade => upgrade with { Images = [.. upgrade.Images.Select(image => image with { Bugs = [] })] }),
         // A rollout that no node follows is intended, as a control that does not upgrade.
@@ -54,8 +61,16 @@ internal static class Mishaps
     public static IEnumerable<Mishap> FindIn(RunSpec spec) =>
         Rules.Where(rule => rule.IsIn(spec)).Select(rule => rule.Kind);
 
+    /// <summary>False if all mishaps are random events, and the run's seed draws none until a time.</summary>
+    public static bool MayHappenBy(RunSpec spec, SimTime end) =>
+        Rules.Any(rule => rule.IsIn(spec) && rule.MayHappenBy(spec, end));
+
     public static RunSpec Remove(RunSpec spec) =>
         Rules.Aggregate(spec, (remaining, rule) => rule.IsIn(remaining) ? rule.Remove(remaining) : remaining);
+
+    private static bool IsDue(Func<RunSpec, Role, Window, EventScreen?> screen, RunSpec spec, SimTime end) =>
+        Enum.GetValues<Role>().Any(role =>
+            screen(spec, role, new Window(SimTime.Zero, end + new SimDuration(1)))?.IsDueUnder(spec.Seed) is true);
 
     /// <summary>Changes the run-wide pipeline, and the copy that each node with switches of its own has.</summary>
     private static RunSpec WithPipeline(RunSpec spec, Func<PipelineSpec, PipelineSpec> change) => spec with
@@ -142,5 +157,8 @@ internal static class Mishaps
     }
 
     /// <summary>How to detect one kind of mishap in a run's inputs, and how to remove it.</summary>
-    private sealed record Rule(Mishap Kind, Predicate<RunSpec> IsIn, Func<RunSpec, RunSpec> Remove);
+    private sealed record Rule(Mishap Kind, Predicate<RunSpec> IsIn, Func<RunSpec, RunSpec> Remove)
+    {
+        public Func<RunSpec, SimTime, bool> MayHappenBy { get; init; } = (_, _) => true;
+    }
 }

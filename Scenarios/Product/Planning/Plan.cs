@@ -116,7 +116,7 @@ public static class Plan
         unseeded.DependsOnSeed ? ResolvedScenario.ForSeed(unseeded.Scenario, seed) : unseeded;
 
     internal static RunSpec CreateSpec(Scenario scenario, ParameterSet set, ulong seed, ResolvedScenario resolved) =>
-        WithoutUnusedFailover(scenario, new RunSpec
+        WithoutUnusedFailover(scenario, OpenEnds.AddTo(new RunSpec
         {
             Seed = seed,
             Nodes = resolved.Nodes,
@@ -140,7 +140,7 @@ public static class Plan
             Outages = resolved.Outages,
             Liars = resolved.Liars,
             LiveChanges = resolved.LiveChanges,
-        });
+        }, scenario, set));
 
     /// <summary>A set's stop condition. With a last height in the divergence window, the run also awaits that
     /// block.</summary>

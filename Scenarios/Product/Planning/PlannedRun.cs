@@ -12,12 +12,13 @@ public sealed record PlannedRun
     private readonly Lazy<string> thirdReleaseHash;
     private readonly Lazy<string?> hashWithWrittenTimeout;
 
-    internal PlannedRun(Scenario scenario, ParameterSet set, RunSpec spec, bool checksInvariants)
+    internal PlannedRun(
+        Scenario scenario, ParameterSet set, RunSpec spec, bool checksInvariants, PlannedRun? endsWith = null)
     {
-        (Scenario, Set, Spec, ChecksInvariants) = (scenario, set, spec, checksInvariants);
+        (Scenario, Set, Spec, ChecksInvariants, EndsWith) = (scenario, set, spec, checksInvariants, endsWith);
         hashes = new(() =>
         {
-            string inputs = RunId.HashInputs(spec, scenario.WarmupViews);
+            string inputs = RunId.HashInputs(spec, scenario.WarmupViews) + endsWith?.InputHash;
             return (inputs, RunId.CacheKey(inputs, checksInvariants));
         });
         thirdReleaseHash = new(() => RunId.HashAsThirdRelease(spec, scenario.WarmupViews));
@@ -49,6 +50,7 @@ public sealed record PlannedRun
         get
         {
             yield return InputHash;
+            if (EndsWith is not null) yield return RunId.HashInputs(Spec, Scenario.WarmupViews);
             if (hashWithWrittenTimeout.Value is { } written) yield return written;
             yield return thirdReleaseHash.Value;
         }
@@ -62,6 +64,9 @@ public sealed record PlannedRun
 
     /// <summary>What was removed to make this run a <see cref="Controls">control</see>; null for any other.</summary>
     internal IReadOnlyList<Analysis.Result.Mishap>? RemovedMishaps { get; init; }
+
+    /// <summary>For a control that depends on when its run ends, that run; otherwise null.</summary>
+    internal PlannedRun? EndsWith { get; }
 
     internal bool IsControl => RemovedMishaps is not null;
 

@@ -10,7 +10,7 @@ namespace FlowSim.Scenarios.Planning;
 /// <summary>A scenario's observation window for divergence: explicit in the file, or derived from the planned upgrade
 /// steps. Each step, such as a rollout, an operator action or an activation, gets a pessimistic period, with 99th
 /// percentiles for all random delays. The window spans them all.</summary>
-/// <remarks>The window is the same for all sets, and independent of run duration and outcomes.</remarks>
+/// <remarks>The planned window is the same for all sets, and independent of run duration and outcomes.</remarks>
 internal static class PlannedWindow
 {
     /// <summary>
@@ -37,6 +37,15 @@ internal static class PlannedWindow
     public static DivergenceWindow Compute(IReadOnlyList<PlannedRun> runs)
     {
         if (runs[0].Scenario.DivergenceWindow is { } written) return written;
+        // A longer window would hold more random events, so only a window without them may follow its run.
+        return Estimate(runs) with
+        {
+            ClosesWithRun = runs.All(run => run.Spec.Stop.Open is not null && !OpenEnds.HasRandomEvents(run.Spec)),
+        };
+    }
+
+    private static DivergenceWindow Estimate(IReadOnlyList<PlannedRun> runs)
+    {
         if (runs[0].Scenario.StoredWindows is var (ownWindow, sharedWindow))
             return runs.All(run => ReferenceEquals(run.Scenario, runs[0].Scenario)) ? ownWindow : sharedWindow;
         if (runs.Select(run => run.Scenario.ScriptWindow)

@@ -1,15 +1,17 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
+using FlowSim.Upgrades;
 
 namespace FlowSim.Scenarios.Planning;
 
-/// <summary>Derives the default <c>duration</c> of a script, a scenario with an <c>upgrade</c> and no study, from its
-/// planned steps. All sets, conditions and seeds get the same length.</summary>
+/// <summary>Estimates the length of a script, a scenario with an <c>upgrade</c> and no study, from its planned steps.
+/// All sets, conditions and seeds get the same estimate, and the same earliest end.</summary>
 internal static class ScriptLength
 {
     /// <summary>Draws the nodes for planning, so that the scenario's seeds cannot change a run's length.</summary>
@@ -38,14 +40,23 @@ internal static class ScriptLength
         ]);
         DivergenceWindow window = PlannedWindow.Compute(runs);
         SimTime lastEvent = SimTime.Max(window.Until, PlannedWindow.WindowEndAfter(runs.SelectMany(OtherEvents).Max()));
-        SimDuration delay =
-            runs.Max(run => PlannedWindow.RecoveryTime(run.Spec) + HeightDelay.Estimate(run, written.At));
+        SimDuration delay = runs.Max(run => PlannedWindow.RecoveryTime(run.Spec) + HeightDelay.Estimate(run));
         SimTime end = lastEvent + delay;
-        SimTime scheduleJudgedAt = ScheduleJudgedAt(runs, end - DivergenceWindow.FollowUp, written.At);
+        SimTime scheduleJudgedAt = ScheduleJudgedAt(runs, end - DivergenceWindow.FollowUp);
         end = RoundedUp(SimTime.Max(end, written.DivergenceWindow?.ObservedUntil ?? end));
         SimTime settled = runs.Any(NeedsToSettle) ? end + TimeToSettle : end;
         SimDuration length = SimTime.Max(settled, RoundedUp(scheduleJudgedAt)) - SimTime.Zero;
         RunLength duration = new(Epochs: null, Views: null, length);
+        if (!OldPlanning.EndsAtEstimate)
+        {
+            SimDuration timeToJudge = SimTime.Zero + length - end;
+            duration = duration with
+            {
+                Earliest = runs.All(run => EndsWithSteps(run, end)) ? EarliestEnd(runs, written) : length,
+                FollowUp = timeToJudge > DivergenceWindow.FollowUp ? timeToJudge : null,
+            };
+        }
+
         return written with { Length = duration, ScriptWindow = window with { Until = end } };
     }
 
@@ -56,7 +67,7 @@ internal static class ScriptLength
 
     /// <summary>A scenario's keys with its default length, for commands that change its sets.</summary>
     public static YamlMapping WithDurationKey(YamlMapping keys, Scenario scenario) =>
-        scenario.ScriptWindow is null ? keys : keys.With("duration", Yaml.Mapping(("time", scenario.Length.Time)));
+        scenario.ScriptWindow is null ? keys : keys.With("duration", LengthFormat.ToYaml(scenario.Length));
 
     /// <summary>The plan's line on a default length, or on a written one that is too short; otherwise null.</summary>
     /// <remarks>This is not a note of <see cref="PlanRules"/>, because a report judges the length from the runs
@@ -65,8 +76,7 @@ internal static class ScriptLength
     {
         PlannedRun[] sets = [.. runs.DistinctBy(run => run.Set)];
         Scenario scenario = sets[0].Scenario;
-        if (scenario.ScriptWindow is not null)
-            return $"duration: {PlannedLength.Format(sets[0].End)}, from the planned steps";
+        if (scenario.Length.Earliest is not null) return OpenEnds.Describe(sets[0].End, scenario.Compression);
         if (scenario.Expansion is not null || sets.All(run => run.Spec.Upgrade is null)) return null;
         SimTime end = sets.Min(run => run.End);
         SimTime needed = SimTime.Max(PlannedWindow.Compute(sets).Until, sets.Max(PlannedWindow.EndOfRollouts));
@@ -78,12 +88,11 @@ internal static class ScriptLength
     private static SimTime RoundedUp(SimTime time) => SimTime.FromSeconds((long)Math.Ceiling(time.TotalSeconds));
 
     /// <summary>When the bounds on the schedule can be judged in all runs; zero if none needs time for that.</summary>
-    private static SimTime ScheduleJudgedAt(PlannedRun[] runs, SimTime stepsEnd, SourcePosition scenarioPosition)
+    private static SimTime ScheduleJudgedAt(PlannedRun[] runs, SimTime stepsEnd)
     {
         if (OldPlanning.EndsScriptsEarly) return SimTime.Zero;
         return runs.Where(ScheduleVerdictTime.IsNeeded)
-            .Select(run => new ScheduleVerdictTime(run).Estimate(stepsEnd)
-                + HeightDelay.Estimate(run, scenarioPosition))
+            .Select(run => new ScheduleVerdictTime(run).Estimate(stepsEnd) + HeightDelay.Estimate(run))
             .DefaultIfEmpty(SimTime.Zero).Max();
     }
 
@@ -96,6 +105,52 @@ internal static class ScriptLength
             || metric.Name is RunPeriods.RecoveryLength
             || PeriodMetrics.Find(metric.Name) is { Period: Period.Recovery or Period.After or Period.Worst });
     }
+
+    /// <summary>Whether a run in which all went well has nothing more to show after its steps. Otherwise what it shows
+    /// depends on its length, which must then be that of the other runs.</summary>
+    private static bool EndsWithSteps(PlannedRun run, SimTime estimate) =>
+        run.Spec.Upgrade is { } upgrade && OpenEnds.TimedEvents(run.Spec).Any() && !IsJudgedByWholeRun(run.Scenario)
+        && !HasLastingRisk(run.Spec, upgrade) && !HasProtocolEventBefore(estimate, run);
+
+    private static bool IsJudgedByWholeRun(Scenario scenario) =>
+        (scenario is { Sets.Count: > 1, ComparesSets: true, Criteria.Decides: [] })
+        || scenario.NamedMetrics.Any(metric => !metric.IsWindowMetric && metric != HealthObserver.Symptoms);
+
+    /// <summary>Whether any block may do harm, however well the steps went.</summary>
+    private static bool HasLastingRisk(RunSpec spec, UpgradeSpec upgrade)
+    {
+        if (OpenEnds.HasRandomEvents(spec) || spec.MayChangeSpeed) return true;
+        if (spec is not { Liars: [], ImageParameters: [], LiveChanges: [] }) return true;
+        bool hasLastingChange = spec.NodeFaults.Select(fault => fault.During)
+            .Concat(spec.LinkFaults.Select(fault => fault.During))
+            .Concat(spec.Pipeline?.Workload.Steps.Select(step => step.During) ?? [])
+            .Any(period => period.Until == SimTime.Never);
+        if (hasLastingChange || upgrade.Images.Any(image => image.Bugs.Count > 0)) return true;
+        // The run itself checks that all nodes have the last image's rules, so these must be the correct ones.
+        return upgrade.Images.Any(image => image.Behaviours.Count > 0)
+            && (Specification.Of(spec).Changes.LastOrDefault()?.Image != upgrade.Images.Count - 1
+                || spec.Pipeline?.Workload.ScriptsPerMillion > 0);
+    }
+
+    /// <summary>Whether an epoch changes its phase, or governance does something that takes effect at an unknown time.
+    /// </summary>
+    private static bool HasProtocolEventBefore(SimTime estimate, PlannedRun run)
+    {
+        ProtocolSpec? protocol = run.Spec.Protocol;
+        if (PlannedLength.TimeOf(protocol?.StakingViewsOf(0) ?? run.Spec.Epochs[0].FinalView.Value, run.Set) < estimate)
+            return true;
+        return protocol is not null && (protocol.BeginsInFallback || protocol.BeginsCommitted
+            || run.Spec.Upgrade!.Strategy is WhenReadyUpgrade || !protocol.Governance.All(HasKnownHeight));
+
+        static bool HasKnownHeight(GovernanceAct act) => !act.AwaitsRollouts && act.Call
+            is ContractCall.SetBoundary or ContractCall.DeleteBoundary or ContractCall.SetFreezePeriod
+            or ContractCall.Emit { Event: ServiceEvent.Activation };
+    }
+
+    /// <summary>A minute after the last step with a fixed time, and after a written warm-up.</summary>
+    private static SimDuration EarliestEnd(PlannedRun[] runs, WrittenScenario written) => RoundedUp(runs.Max(run =>
+        OpenEnds.TimedEvents(run.Spec).Append(PlannedLength.TimeOf(written.WarmupViews ?? 0, run.Set)).Max()))
+        + DivergenceWindow.FollowUp - SimTime.Zero;
 
     /// <summary>Plans with the first trial length that is valid.</summary>
     private static PlannedRun[] PlanWithTrialLength(WrittenScenario written, Func<WrittenScenario, PlannedRun[]> plan)

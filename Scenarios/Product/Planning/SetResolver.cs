@@ -12,7 +12,7 @@ internal sealed class SetResolver
     private readonly ProfileLayers layers;
     private readonly SourceFiles files;
 
-    /// <summary>By how much a runbook or a user's procedure may lengthen a run, for which it needs spare
+    /// <summary>By how much an open end, a runbook or a user's procedure may lengthen a run, for which it needs spare
     /// epochs.</summary>
     private readonly SimDuration maxRunExtension;
 
@@ -24,7 +24,8 @@ internal sealed class SetResolver
         (this.scenario, this.profile, this.layers, this.files) = (scenario, profile, layers, files);
         bool mayExtend =
             RunbookFormat.MayBeUsedIn(scenario.Source) || OwnProcedureFormat.IsSelectedAnywhere(scenario.Source);
-        maxRunExtension = mayExtend ? Upgrades.Runbook.LongestExtension : SimDuration.Zero;
+        maxRunExtension = (mayExtend ? Upgrades.Runbook.LongestExtension : SimDuration.Zero)
+            + (scenario.Length.Earliest is null ? SimDuration.Zero : Specs.OpenEnd.LongestExtension);
         Nodes = layers.Read(NodesFormat.Shape, ModelFormat.Nodes);
         NodeList = Nodes.List is { } path ? NodeList.Include(files, path, scenario) : null;
         WrittenSets = scenario.Map is { VariesInput: true } map

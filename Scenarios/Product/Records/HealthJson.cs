@@ -13,10 +13,10 @@ internal static class HealthJson
         Waits = "waits", Fallback = "fallback_s", Unsealed = "unsealedShare", Stuck = "stuck", Behind = "behind",
         Drift = "drift", Error = "scheduleError", Awaited = "awaited", Actions = "unsealedActions_ns",
         Repairs = "repairs_ns", RealTime = "realTimeBlocks_ns", Late = "lateShare", Crashes = "crashes",
-        Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
+        StuckCauses = "stuckCauses", Keyless = "keyless", Overloads = "overloads", Load = "load", Drops = "drops",
         ErrorSeconds = "scheduleError_s", Clocks = "wrongClocks", Fates = "fates", Held = "heldRollouts",
         WorstLoss = "worstLoss", WorstScripts = "worstScripts", Nodes = "nodes", KeylessNames = "keylessNodes",
-        Longest = "longestWaits", ShortStalls = "shortStalls";
+        Longest = "longestWaits";
 
     public static JsonObject? ToJson(Health? health)
     {
@@ -27,7 +27,6 @@ internal static class HealthJson
                 : new JsonArray(health.HasIncorrectSeal, health.IncorrectSeals)),
             (Unverified, health.UnverifiedSeals == 0 ? null : health.UnverifiedSeals),
             (Stalls, ToRows(health.Stalls, ToRow)),
-            (ShortStalls, ToRows(health.ShortStalls, ToRow)),
             (Waits, ToRows(health.OperatorWaits, wait => new JsonArray(wait.Stage.ToString(), wait.Kind.ToString(),
                 wait.Effect.ToString(), wait.From.Nanoseconds, wait.Until.Nanoseconds))),
             (Fallback, health.FallbackSeconds is { } time ? new JsonArray(time.Value, time.Censoring.ToString())
@@ -46,10 +45,13 @@ internal static class HealthJson
             (Drops, health.PoolDrops is not { } drops ? null
                 : new JsonArray(drops.Submitted, drops.ByTransactionPools, drops.ByGuaranteePools)),
             (Fates, health.Fates is { } fates ? FatesJson.ToJson(fates) : null),
-            (Longest, health.LongestWaits is { } waits ? new JsonArray(waits.Seconds, waits.Overdue) : null),
+            (Longest, health.LongestWaits is { } waits
+                ? new JsonArray(waits.Seconds, waits.Overdue, waits.IsOpen) : null),
             (WorstLoss, ToRow(health.WorstTransactionLoss)),
             (WorstScripts, ToRow(health.WorstScriptLoss)),
             (Stuck, ToRows(health.StuckNodes, name => name)),
+            (StuckCauses, ToRows(health.StuckCauses,
+                node => new JsonArray(node.Node, node.Cause.ToString(), node.After?.ToString(), node.Image))),
             (Behind,
                 ToRows(health.LaggingNodes, node => new JsonArray(node.Name, node.Blocks, node.IsWholeRoleBehind))),
             (Held, ToRows(health.HeldRollouts,
@@ -84,7 +86,6 @@ internal static class HealthJson
                 Member(Incorrect)?[1] is { ValueKind: JsonValueKind.Number } count ? count.GetInt32() : null,
             UnverifiedSeals = Member(Unverified)?.GetInt32() ?? 0,
             Stalls = ReadList(Stalls, ReadStall),
-            ShortStalls = ReadList(ShortStalls, ReadStall),
             OperatorWaits =
                 ReadList(Waits, row => new OperatorWait(ParseEnum<StalledStage>(row[0]), ParseEnum<WaitKind>(row[1]),
                 ParseEnum<WaitEffect>(row[2]), ReadTime(row[3]), ReadTime(row[4]))),
@@ -106,10 +107,14 @@ internal static class HealthJson
                 ? new PoolDrops(submitted, transactions, guaranteed)
                 : null,
             Fates = Member(Fates) is { } fates ? FatesJson.Read(fates) : null,
-            LongestWaits = Member(Longest) is { } waits ? new(waits[0].GetDouble(), waits[1].GetInt64()) : null,
+            LongestWaits = Member(Longest) is { } waits
+                ? new(waits[0].GetDouble(), waits[1].GetInt64(), waits[2].GetBoolean()) : null,
             WorstTransactionLoss = ReadLossWindow(Member(WorstLoss)),
             WorstScriptLoss = ReadLossWindow(Member(WorstScripts)),
             StuckNodes = ReadList(Stuck, name => string.Intern(name.GetString()!)),
+            StuckCauses = ReadList(StuckCauses, row => new StuckNode(
+                string.Intern(row[0].GetString()!), ParseEnum<StuckCause>(row[1]),
+                row[2].GetString() is null ? null : ParseEnum<CaseKind>(row[2]), row[3].GetString())),
             LaggingNodes = ReadList(Behind, row =>
                 new LaggingNode(string.Intern(row[0].GetString()!), row[1].GetInt64(), row[2].GetBoolean())),
             HeldRollouts = ReadList(Held, row => new HeldRollout(
@@ -135,13 +140,14 @@ internal static class HealthJson
     private static JsonArray? ToRows<T>(IReadOnlyList<T> items, Func<T, JsonNode?> row) =>
         items.Count == 0 ? null : new JsonArray([.. items.Select(row)]);
 
-    /// <summary>Four fields, and three more if the stall was planned.</summary>
+    /// <summary>Four fields, three more if the stall was planned, and last its cluster if it has one.</summary>
     private static JsonArray ToRow(Stall stall) => new(
     [
         stall.Stage.ToString(), stall.From!.Value.Nanoseconds, stall.Length.Nanoseconds, stall.IsOpen,
         .. stall.Planned is { } plan
             ? (JsonNode?[])[plan.Kind.ToString(), plan.Wait.Nanoseconds, plan.FixedPart.Nanoseconds]
             : [],
+        .. stall.Cluster is { } cluster ? (JsonNode?[])[cluster] : [],
     ]);
 
     /// <summary>The share, followed by the period if it has one that has ended.</summary>
@@ -162,7 +168,8 @@ internal static class HealthJson
     private static Stall ReadStall(JsonElement row) =>
         new(ParseEnum<StalledStage>(row[0]), ReadTime(row[1]), ReadDuration(row[2]), row[3].GetBoolean())
         {
-            Planned = row.GetArrayLength() == 4 ? null
+            Cluster = row.GetArrayLength() is (5 or 8) and var length ? row[length - 1].GetInt32() : null,
+            Planned = row.GetArrayLength() < 7 ? null
                 : new PauseBudget(ParseEnum<WaitKind>(row[4]), ReadDuration(row[5]), ReadDuration(row[6])),
         };
 

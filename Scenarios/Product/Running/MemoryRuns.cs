@@ -52,12 +52,14 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
         Evict();
         // Simulate a run only once if several parameter sets share it.
         IGrouping<string, PlannedRun>[] runsById = [.. runs.GroupBy(run => run.Id)];
+        PendingRuns pending = new(runs);
         // Each array element is one thread's slot, which needs no state. A task returns whether its slot stays usable.
         WorkerPool.Distribute(new int[threads], runsById.Length, (_, i, taskCancel) =>
         {
             PlannedRun first = runsById[i].First();
             bool isCached = entries.ContainsKey(first.Id) || store?.Find(first) is not null;
-            Failure? failure = isCached ? FailureOf(first) : Simulate(first, taskCancel);
+            Failure? failure = isCached ? FailureOf(first) : Simulate(first, pending, taskCancel);
+            pending.MarkFinished(first);
             foreach (PlannedRun run in runsById[i]) onFinished(new FinishedRun(run, Deliveries: 0, failure, isCached));
             return true;
         }, cancel);
@@ -74,10 +76,13 @@ internal sealed class MemoryRuns(int threads = 1, RecordStore? store = null) : I
         }
     }
 
-    private Failure? Simulate(PlannedRun run, CancellationToken cancel)
+    private Failure? Simulate(PlannedRun run, PendingRuns pending, CancellationToken cancel)
     {
+        (long? end, byte[]? ofItsRun, Failure? runFailed) = pending.Await(run, Find, cancel);
+        if (ofItsRun is not null) entries[run.Id] = MarkUsed(new Entry(ofItsRun, Failure: null));
+        if (ofItsRun is not null || runFailed is not null) return runFailed;
         // Do what a worker process would: the reply has the serialized record or the failure.
-        var reply = Reply.Of(new RunWork([run], run.ChecksInvariants), RunWork.EncodeTask(run), cancel);
+        var reply = Reply.Of(new RunWork([run], run.ChecksInvariants), RunWork.EncodeTask(run, end: end), cancel);
         // A failure in a user's rule is an input error, which ends the command.
         reply.Failure?.ThrowIfUserRuleFailed(run.Name);
         Interlocked.Increment(ref simulatedCount);

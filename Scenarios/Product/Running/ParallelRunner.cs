@@ -70,9 +70,11 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
         WorkOrder order = RunWork.CreateOrder(file, checksInvariants) with { IsLong = IsLong(toSimulate, workers) };
         RunWork localWork = new(runs, checksInvariants, onProgress);
         using WorkerPool pool = new(order, localWork, Math.Clamp(toSimulate.Length, 1, workers));
+        PendingRuns pending = new(runs);
         pool.Distribute(runsById.Length, (slot, i, stop) =>
         {
-            FinishedRun done = LoadOrSimulate(runsById[i].First(), slot, stop);
+            FinishedRun done = LoadOrSimulate(runsById[i].First(), pending, slot, stop);
+            pending.MarkFinished(done.Run);
             lock (gate)
             {
                 onFinished(done);
@@ -92,19 +94,22 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
     internal static bool IsLong(IEnumerable<PlannedRun> runs, int workers) =>
         LikelyTime.Seconds(runs) > ProfilingPaysOffSeconds * workers;
 
-    private FinishedRun LoadOrSimulate(PlannedRun run, WorkSlot slot, CancellationToken cancel)
+    private FinishedRun LoadOrSimulate(PlannedRun run, PendingRuns pending, WorkSlot slot, CancellationToken cancel)
     {
         // The evaluation parses the records, so here it is enough to know that one is intact.
         if (!isFresh && !isCrossChecked && store.HasIntact(run.Id))
             return new FinishedRun(run, Deliveries: 0, Failure: null, IsReused: true);
         RunRecord? cached = isFresh ? null : store.Find(run);
-        (byte[]? wheelRecord, Failure? failure) = cached is null ? Simulate(run, QueueKind.Wheel, slot, cancel)
+        (long? end, byte[]? ofItsRun, Failure? runFailed) = pending.Await(run, store.Find, cancel);
+        if (ofItsRun is not null || runFailed is not null)
+            return new FinishedRun(run, Deliveries: 0, runFailed ?? Publish(run, ofItsRun!, cancel), IsReused: true);
+        (byte[]? wheelRecord, Failure? failure) = cached is null ? Simulate(run, QueueKind.Wheel, end, slot, cancel)
             : (null, null);
         if (wheelRecord is not null) failure = Publish(run, wheelRecord, cancel);
         byte[]? repeated = null;
         if (isCrossChecked && failure is null)
         {
-            (repeated, failure) = Simulate(run, engine, slot, cancel);
+            (repeated, failure) = Simulate(run, engine, end, slot, cancel);
             if (repeated is not null)
             {
                 RunRecord[] both =
@@ -120,9 +125,9 @@ internal sealed class ParallelRunner(RecordStore store, ScenarioFile file, int w
 
     /// <summary>Returns the serialized record, or the failure.</summary>
     private static (byte[]? Record, Failure? Failure) Simulate(
-        PlannedRun run, QueueKind queue, WorkSlot slot, CancellationToken cancel)
+        PlannedRun run, QueueKind queue, long? end, WorkSlot slot, CancellationToken cancel)
     {
-        Reply reply = slot.Do(RunWork.EncodeTask(run, queue), run.Name, cancel);
+        Reply reply = slot.Do(RunWork.EncodeTask(run, queue, end), run.Name, cancel);
         // A failure in a user's rule is an input error, which ends the command.
         reply.Failure?.ThrowIfUserRuleFailed(run.Name);
         return (reply.Result is { } text ? Encoding.ASCII.GetBytes(text + "\n") : null, reply.Failure);

@@ -7,6 +7,7 @@ using FlowSim.Scenarios.Planning;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Scenarios.Records;
 using FlowSim.Scenarios.Workers;
+using FlowSim.Specs;
 
 namespace FlowSim.Scenarios.Running;
 
@@ -44,22 +45,26 @@ internal sealed partial class RunWork(
         return new RunWork([], source.IsWatched) { File = file };
     }
 
-    /// <summary>Encodes a run and its event queue as a task: "ID ENGINE SEED SCENARIO SET".</summary>
-    public static string EncodeTask(PlannedRun run, QueueKind engine = QueueKind.Wheel) =>
-        FormattableString.Invariant($"{run.Id} {engine} {run.Spec.Seed} ")
+    /// <summary>Encodes a run and its event queue as a task: "ID ENGINE END SEED SCENARIO SET".</summary>
+    /// <param name="end">When the run of a control ended, in nanoseconds; null if the task does not depend on it.
+    /// </param>
+    public static string EncodeTask(PlannedRun run, QueueKind engine = QueueKind.Wheel, long? end = null) =>
+        FormattableString.Invariant($"{run.Id} {engine} {end} {run.Spec.Seed} ")
         + $"{Uri.EscapeDataString(run.Scenario.Name)} {Uri.EscapeDataString(run.Set.Name)}";
 
     public string Do(string piece, CancellationToken cancel)
     {
         string[] words = piece.Split(' ');
-        PlannedRun run = File is not null && words is [var id, _, var seed, var scenario, var set]
+        PlannedRun run = File is not null && words is [var id, _, _, var seed, var scenario, var set]
             ? PlanRun(File, id, new RunKey(Uri.UnescapeDataString(scenario), Uri.UnescapeDataString(set),
                 ulong.Parse(seed, CultureInfo.InvariantCulture)))
             : byId[words[0]];
         IProbe[] probes = onProgress is null ? [] : [new RunProgressProbe(run, onProgress)];
         QueueKind engine = Enum.Parse<QueueKind>(words[1]);
-        RunRecord record =
-            RecorderOf(run).Simulate(run.Key, checksInvariants, probes, TestHooks.WithQueue(engine), cancel);
+        RunSpec spec = words[2] is "" ? run.Spec
+            : Controls.EndAt(run.Spec, new SimTime(long.Parse(words[2], CultureInfo.InvariantCulture)));
+        RunRecord record = new RunRecorder(run.Id, spec, run.Scenario.WarmupViews)
+            .Simulate(run.Key, checksInvariants, probes, TestHooks.WithQueue(engine), cancel);
         return Encoding.ASCII.GetString(RecordText.Write(record)).TrimEnd();
     }
 
@@ -70,9 +75,8 @@ internal sealed partial class RunWork(
     /// </exception>
     public static RunRecord Simulate(
         PlannedRun run, IReadOnlyList<IProbe> extraProbes, TestHooks hooks, CancellationToken cancel) =>
-        RecorderOf(run).Simulate(run.Key, checksInvariants: false, extraProbes, hooks, cancel);
-
-    private static RunRecorder RecorderOf(PlannedRun run) => new(run.Id, run.Spec, run.Scenario.WarmupViews);
+        new RunRecorder(run.Id, run.Spec, run.Scenario.WarmupViews)
+            .Simulate(run.Key, checksInvariants: false, extraProbes, hooks, cancel);
 
     private PlannedRun PlanRun(ScenarioFile file, string id, RunKey key)
     {

@@ -1,3 +1,6 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+
 namespace FlowSim.Tests.Architecture;
 
 /// <summary>The tree in ARCHITECTURE.md is true: a folder uses only the layers below its own.</summary>
@@ -26,6 +29,12 @@ public sealed class LayerTests
     /// <summary>The folders whose subfolders have layers of their own.</summary>
     private static readonly string[] Containers =
         ["Simulator", "Analysis", "Report", "Scenarios", "Product", "Tools", "Evidence"];
+
+    private static readonly string[] AnswerFolders =
+    [
+        "Values", "Phrases", "Layout", "Labels", "Subjects", "Tables", "Blocks", "Findings", "Outcomes", "Topics",
+        "Answers", "Writers",
+    ];
 
     private static readonly Dictionary<string, (int Layer, string Entry)> Places =
         (from layer in Layers.Index()
@@ -64,6 +73,25 @@ public sealed class LayerTests
             && use.Type != typeof(IRunSource) && use.Type != typeof(FinishedRun)), Is.Empty);
     }
 
+    /// <summary>The Answer and its tables word what the result has judged. Their code, and any story's that they use,
+    /// never has a run in hand: no variable is one, and no member that it calls takes or returns one.</summary>
+    [Test]
+    public void The_answer_and_its_tables_reach_no_run()
+    {
+        List<MethodBase> methods = [.. SourceMap.Methods.Where(user => AnswerFolders.Contains(FolderOf(user.File)))
+            .Select(user => user.Method)];
+        Assert.That(methods.Select(method => FolderOf(SourceMap.FileOf(method)!)).Distinct(),
+            Is.EquivalentTo(AnswerFolders));
+        HashSet<MethodBase> reached = [.. methods];
+        for (int i = 0; i < methods.Count; i++) methods.AddRange(ListStoryCalls(methods[i]).Where(reached.Add));
+
+        Assert.That(
+            (from method in methods
+             from type in References.HandledBy(method)
+             where IsRun(type)
+             select $"{SourceMap.FileOf(method)} has a {type.Name}").Distinct(), Is.Empty);
+    }
+
     [Test]
     public void A_namespace_is_that_of_the_folder_or_of_one_above_it() => Assert.That(
         from type in SourceMap.Types
@@ -88,6 +116,23 @@ public sealed class LayerTests
             }
         }
     }
+
+    /// <summary>The methods of the stories that a method calls. An iterator's code is in a class of its own.</summary>
+    private static IEnumerable<MethodBase> ListStoryCalls(MethodBase method) =>
+        References.MembersOf(method).OfType<MethodBase>()
+            .Concat(method.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType
+                .GetMethods(BindingFlags.Instance | BindingFlags.NonPublic) ?? [])
+            .Where(called => SourceMap.FileOf(called) is { } file && FolderOf(file) is "Stories");
+
+    /// <summary>A run's measurement, its cases of divergence, or what has one of these as a member, as a stall has its
+    /// run. A set's sample is none: its runs are out of reach, as the member that lists them returns runs.</summary>
+    private static bool IsRun(Type type) => IsRun(type, []);
+
+    private static bool IsRun(Type type, HashSet<Type> seen) =>
+        type == typeof(Measurement) || type == typeof(CountedRun) || type == typeof(WindowedCase)
+        || (SourceMap.IsOwn(type) && seen.Add(type)
+            && type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+                .Any(field => IsRun(field.FieldType, seen)));
 
     private static bool IsMigration(string file) => FolderOf(file) is "Migration";
 

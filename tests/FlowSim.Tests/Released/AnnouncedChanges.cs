@@ -11,6 +11,14 @@ internal static class AnnouncedChanges
     [
         // An arm's drawback names every mechanism that flow-go lacks, also in scripts.
         @"\.json: \S*\.drawback: ""\S+[^""]* is not implemented in flow-go",
+
+        // Execution stalls while too few nodes execute to seal, collection only while transactions wait, and a planned
+        // pause is given however short it is.
+        @"\.json: \S*\.stalls\[\d+\]\.(startSeconds|seconds|cause): ",
+        @"\.json: \S*\.stalls\[\d+\], \d+,collection #\d+, is missing",
+        @"^studies/late/result\.json: \S*\.symptoms\[1\]\.size: 130\.2",
+        @"^scripts/spork/result\.json: \S*\.symptoms\[1\]\.size: 120\.19",
+        @"\.json: \S*\.plannedPauseSeconds: [\d.]+ instead of $",
     ];
 
     public static bool Has(string change) =>

@@ -13,7 +13,10 @@ public sealed class FilesOf0100Tests
         using Release then = new(Release.Twelfth);
         Assert.That(then.Call("unpack", then.PathOf("nightly.zip"), "--to", then.PathOf("un")).Code, Is.Zero);
         foreach (string file in Directory.GetFiles(then.PathOf("un"))) File.Delete(file);
-        AssertReleasedReports(then, "nightly/packets", Opened(then, "un/results", Build0100));
+        string folder = Opened(then, "un/results", Build0100);
+        AssertReleasedReports(then, "nightly/packets", folder);
+        Assert.That(Column(Path.Combine(folder, "packets"), "runs.csv", "recovery-length [s]"),
+            Has.Length.EqualTo(16).And.All.Empty, "the packet loss never ends, so there is no recovery to measure");
     }
 
     [Test, Long]

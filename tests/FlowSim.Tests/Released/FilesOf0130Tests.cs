@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using static FlowSim.Tests.Released.FilesOf0120Tests;
 using static FlowSim.Tests.Released.StoredStudyTests;
 
@@ -13,6 +14,18 @@ public sealed class FilesOf0130Tests
 
     /// <summary>How a result differs if it comes from shards, which had no control and no views.</summary>
     private static readonly string[] LackingInShards = [".control is missing", "views is not stored"];
+
+    /// <summary>0.13.0 did not wait for a collection node's cluster or a verifier's queue. So <c>catch-up-time</c>
+    /// keeps its value as a lower bound in these studies, and the cap on it is unknown.</summary>
+    private static readonly string[] CensoredCatchUp =
+    [
+        @"^(nightly/losses|defaults/lead-in)/runs\.csv: .*, catch-up-time \[s\]: '>=(?<s>.+)' instead of '\k<s>'",
+        @"^(nightly/losses|defaults/lead-in)/all-runs\.csv: .*: 'catch-up-time (?<rest>.+)' instead of '\k<rest>'",
+        @"^nightly/losses/estimates\.csv: .*,catch-up-time #1, qualifiers: 'lower-bound' instead of ''",
+        @"^nightly/losses/result\.json: \.estimates\[7\]\.estimate\.(censoring: ""at-least""|censoredRuns: 2) ",
+        @"^nightly/losses/result\.json: \.bounds\[3\]\.(verdict|cause|censoring): ""(unknown|censored|at-least)""",
+        @"^nightly/losses/result\.json: \.(expectations\[3\]\.missed: 2|status: ""check-failed"") ",
+    ];
 
     [Test]
     public void The_build_and_its_plans_each_name_the_release()
@@ -133,9 +146,12 @@ public sealed class FilesOf0130Tests
                where !isSharded || !LackingInShards.Contains(change)
                select $"{scenario}/{name}: {change}",
         ];
-        string[] unannounced = [.. changes.Where(change => !AnnouncedChanges.Has(change)).Take(30)];
+        string[] unannounced = [.. changes.Where(change => !IsAnnounced(change)).Take(30)];
         Assert.That(unannounced, Is.Empty, string.Join('\n', unannounced));
     }
+
+    private static bool IsAnnounced(string change) => AnnouncedChanges.Has(change)
+        || CensoredCatchUp.Any(pattern => Regex.IsMatch(change, pattern, RegexOptions.None, TimeSpan.FromMinutes(1)));
 
     private static IEnumerable<string> ChangesIn(string released, string today)
     {

@@ -59,7 +59,8 @@ public sealed class FilesOf060Tests
         string[] rates = ["set", "metric", "value", "low", "high", "events", "total"];
         Assert.That(Column(now, "estimates.csv", rates),
             Is.SupersetOf(Column(released, "estimates.csv", rates)).And.Some.Contains("diverged-per-rejoin,0.125,"));
-        Assert.That(Kept.JsonChanges(Health(released), Health(now)), Is.Empty);
+        Assert.That(Kept.JsonChanges(Health(released), Health(now))
+            .Where(change => !AnnouncedChanges.Has($"result.json: {change}")), Is.Empty);
 
         static JsonNode Health(string folder) => Scenario(folder)["health"] ?? throw new KeyNotFoundException("health");
     }

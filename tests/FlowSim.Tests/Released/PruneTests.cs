@@ -24,11 +24,11 @@ public sealed class PruneTests
         Assert.That(Directory.GetFiles(results, "*.plan", SearchOption.AllDirectories), Is.Empty);
     }
 
-    [TestCase("records/1-of-1.shard", "flowsim-shard/4 ID another-checksum\n")]
+    [TestCase("records/1-of-1.shard", "flowsim-shard/5 ID another-checksum\n")]
     [TestCase("records/1-of-1.shard", "flowsim-shard/10\n")]
-    [TestCase("records/aa/ID.json", """{"format":"flowsim-run/6","build":"ID"}""")]
-    [TestCase("records/aa/ID.json", """{"format":"flowsim-run/6"}""")]
-    [TestCase("records/aa/ID.json.other.1", """{"format":"flowsim-run/6"}""")]
+    [TestCase("records/aa/ID.json", """{"format":"flowsim-run/7","build":"ID"}""")]
+    [TestCase("records/aa/ID.json", """{"format":"flowsim-run/7"}""")]
+    [TestCase("records/aa/ID.json.other.1", """{"format":"flowsim-run/7"}""")]
     [TestCase("records/aa/ID.violation.json", """{ "format": "flowsim-violation/2", "build": "ID" }""")]
     [TestCase(".names/BUILD-0.names", "flowsim-names/2 own\n")]
     [TestCase(".plans/BUILD-0.plan", "flowsim-plan/3 {}\n")]

@@ -5,7 +5,8 @@ using System.Xml.Linq;
 namespace FlowSim.Tests.Released;
 
 /// <summary>A program that follows the manual of 0.13.0 keeps working: the commands of its archive give the same exit
-/// codes, files, columns, fields and values, apart from the <see cref="AnnouncedChanges"/>.</summary>
+/// codes, files, columns, fields and values, apart from the <see cref="AnnouncedChanges"/> and the
+/// <see cref="RemeasuredValues"/>.</summary>
 [Long]
 public sealed class RepeatedCommandTests
 {
@@ -68,7 +69,8 @@ public sealed class RepeatedCommandTests
 
     private static void AssertKept(IEnumerable<string> changes)
     {
-        string[] unannounced = [.. changes.Where(change => !AnnouncedChanges.Has(change)).Take(30)];
+        string[] unannounced =
+            [.. changes.Where(change => !AnnouncedChanges.Has(change) && !RemeasuredValues.Has(change)).Take(30)];
         Assert.That(unannounced, Is.Empty, string.Join('\n', unannounced));
     }
 
@@ -99,7 +101,13 @@ public sealed class RepeatedCommandTests
 
     private string Text(string name) => File.ReadAllText(then.PathOf(name));
 
-    /// <summary>A JSON file without the paths in its replay commands.</summary>
-    private JsonNode Json(string name) => JsonNode.Parse(Regex.Replace(Text(name),
-        "(?<=flowsim replay ).*(?= --scenario)|(?<= --out ).*(?=\")", "", RegexOptions.None, TimeSpan.FromMinutes(1)))!;
+    /// <summary>A JSON file without the paths in its replay commands, and without the remeasured values.</summary>
+    private JsonNode Json(string name)
+    {
+        const string Paths = "(?<=flowsim replay ).*(?= --scenario)|(?<= --out ).*(?=\")";
+        JsonNode json =
+            JsonNode.Parse(Regex.Replace(Text(name), Paths, "", RegexOptions.None, TimeSpan.FromMinutes(1)))!;
+        RemeasuredValues.Mask(json);
+        return json;
+    }
 }

@@ -33,7 +33,7 @@ public sealed class StoredLayoutTests
         byte[] text = Encoding.UTF8.GetBytes(string.Join(' ', members.Order(StringComparer.Ordinal)));
 
         Assert.That((RecordText.Format, ShardFile.Format, Convert.ToHexStringLower(SHA256.HashData(text))[..12]),
-            Is.EqualTo(("flowsim-run/5", "flowsim-shard/3", "c0db65925615")), Advice);
+            Is.EqualTo(("flowsim-run/6", "flowsim-shard/4", "7892e544b58f")), Advice);
     }
 
     /// <summary>A new cell in a row shows as a difference from the stored rows, until the migration adds it.</summary>
@@ -54,6 +54,8 @@ public sealed class StoredLayoutTests
         static JsonNode Content(JsonNode record)
         {
             foreach (string name in (string[])["format", "check"]) record.AsObject().Remove(name);
+            // The migration makes it a lower bound where 0.13.0 may have understated it.
+            record["metrics"]!.AsObject().Remove("catch-up-time");
             return record;
         }
     }
@@ -62,7 +64,7 @@ public sealed class StoredLayoutTests
     public void A_record_of_an_older_build_is_compared_in_todays_layout()
     {
         const string Older = """{"format":"flowsim-run/3","periods":[[],9,0,[],null,null,true,"a+b="]}""";
-        byte[] newer = """{"format":"flowsim-run/5","periods":[[],9,0,[],null,null,"a+b=",null,[]]}"""u8.ToArray();
+        byte[] newer = """{"format":"flowsim-run/6","periods":[[],9,0,[],null,null,"a+b=",null,[]]}"""u8.ToArray();
 
         Assert.That(ChangedRecordField.CompareKnownFields(RecordMigration.MigrateText(Older), newer), Is.Empty);
     }

@@ -43,8 +43,13 @@ public sealed class StoredRunsTests
             bool isUnjudged = released["metrics"]!["schedule-drift"] is null || released["haltedSince_ns"] is not null;
             JsonNode today = MigratedRecord.Written(MigratedRecord.Read(file));
             Assert.That(Kept.JsonChanges(released, today, "format", "check")
-                .Where(change => !isUnjudged || !Kept.IsOfSchedule(change)), Is.Empty);
+                .Where(change => !isUnjudged || !Kept.IsOfSchedule(change))
+                .Where(change => !IsCatchUpAsLowerBound(change)), Is.Empty);
         }
+
+        // A correction: 0.13.0 ignored a cluster, a queue of chunks, and a node that stayed offline.
+        static bool IsCatchUpAsLowerBound(string change) => System.Text.RegularExpressions.Regex.IsMatch(
+            change, @"^\.metrics\.catch-up-time: \{""atLeast"":(?<value>[\d.]+)\} instead of \k<value>$");
     }
 
     [TestCase("protocol")]

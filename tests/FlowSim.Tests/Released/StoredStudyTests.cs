@@ -308,10 +308,16 @@ public sealed class StoredStudyTests
                 "censoredRuns"];
         foreach (string table in files.Where(name => name.EndsWith(".csv", StringComparison.Ordinal)))
         {
-            // In this table, 0.9.0 did not name the recovery's lower bounds among the censored metrics.
-            string[] completed = (scenario, table) is ("studies/risks", "all-runs.csv") ? ["censored"] : [];
-            AssertSame(released, now, table,
-                [.. table is "arms.csv" ? corrected : [], .. completed, .. Kept.Narrowed(scenario)]);
+            string[] changed = (scenario, table) switch
+            {
+                (_, "arms.csv") => corrected,
+                // 0.9.0 did not name the recovery's lower bounds among the censored metrics.
+                ("studies/risks", "all-runs.csv") => ["censored"],
+                // 0.10.0 gave a recovery of 0 s under a fault that lasts throughout.
+                ("nightly/packets", "runs.csv") => ["recovery-length [s]"],
+                _ => [],
+            };
+            AssertSame(released, now, table, [.. changed, .. Kept.Narrowed(scenario)]);
         }
 
         // No node can diverge in any set of this study, so no number of seeds separates them.
@@ -319,8 +325,7 @@ public sealed class StoredStudyTests
         // 0.6.0 answered this study of late operators with its halts, and not with its stalls.
         string[] reworded = scenario is "studies/late" ? ["answer", "claims"] : ["answer"];
         Assert.That(Kept.JsonChanges(Scenario(released), Scenario(now), reworded).Where(change =>
-            !Kept.IsRewording(change) && !Kept.IsNarrowed(scenario, change)
-            && !IsAnnounced(scenario, change)
+            !Kept.IsRewording(change) && !Kept.IsNarrowed(scenario, change) && !IsAnnounced(scenario, change)
             && !corrected.Any(name => change.Contains($".{name}: "))).Take(5),
             Is.Empty, scenario);
         Assert.That(GapsIn(now, "").Except(["transaction-fates", "unfinished-waits"]),

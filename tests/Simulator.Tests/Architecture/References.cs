@@ -29,6 +29,21 @@ internal static class References
         return into;
     }
 
+    /// <summary>The types of which a method can have a value: those that it mentions, and those that the members which
+    /// it calls take or return.</summary>
+    public static HashSet<Type> HandledBy(MethodBase method)
+    {
+        HashSet<Type> into = Of(method);
+        foreach (MemberInfo member in MembersOf(method))
+        {
+            Add((member as FieldInfo)?.FieldType ?? (member as MethodInfo)?.ReturnType, into);
+            foreach (ParameterInfo parameter in (member as MethodBase)?.GetParameters() ?? [])
+                Add(parameter.ParameterType, into);
+        }
+
+        return into;
+    }
+
     private static void AddUsesOf(Type type, HashSet<Type> into)
     {
         Add(type.BaseType, into);

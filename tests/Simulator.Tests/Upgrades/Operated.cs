@@ -6,6 +6,8 @@ internal sealed class Operated
     private readonly PriorityQueue<Action, (SimTime At, int Order)> agenda = new();
     private readonly Operations operations;
     private readonly List<Notice> notices = [];
+    private readonly NodeStatus status;
+    private SimTime now;
     private int order;
 
     /// <param name="spec">What they mean to do.</param>
@@ -16,7 +18,8 @@ internal sealed class Operated
     {
         Installations = new Installations(spec.Images, spec.Initial, nodes.Count);
         var luck = new KeyedRandom(seed);
-        operations = new Operations(spec, nodes, Installations, _ => chain, node => Faults.GetValueOrDefault(node),
+        status = new NodeStatus(nodes, _ => chain, () => now);
+        operations = new Operations(spec, nodes, Installations, status, node => Faults.GetValueOrDefault(node),
             (_, _) => true, luck, Give, (_, _, notice) => notices.Add(notice));
         for (int node = 0; node < nodes.Count; node++) Start(SimTime.Zero, node);
         operations.Begin();
@@ -50,6 +53,7 @@ internal sealed class Operated
         while (agenda.TryPeek(out Action? act, out (SimTime At, int Order) due) && due.At <= end)
         {
             agenda.Dequeue();
+            now = due.At;
             act();
         }
 
@@ -78,12 +82,14 @@ internal sealed class Operated
     {
         Installations.RecordStart(node);
         Starts.Add((at, node, Installations.Running(node)));
+        status.OnStarted(at, node);
         operations.OnStarted(at, node);
     }
 
     private void Stop(SimTime at, int node, StopCause cause)
     {
         Stops.Add((at, node, cause));
+        status.OnStopped(at, node);
         operations.OnStopped(at, node, cause);
     }
 }

@@ -12,6 +12,7 @@ const timelineKeys = run => {
     [run.all.some(node => node.states?.some(state => state[1] & outsideFlags)), 'not a member',
       (x, y) => shape('g', {}, box('old')(x, y), box('faded')(x, y))],
     [run.layers.some(layer => layer.still.length > 0), 'stall', box('still')],
+    [run.layers.some(layer => layer.paused.length > 0), 'planned pause', box('period')],
     [run.layers.some(layer => layer.out.length > 0), 'slow', box('out')],
     [Boolean(run.events?.divergences.length), 'first wrong block', (x, y) => firstWrongSign(x, y, 7)],
     [some(one => one.wrong.length > 0), 'incorrect results', (x, y) => stripes(x - 8, y - 6, 16, 12)],

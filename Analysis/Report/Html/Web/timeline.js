@@ -3,7 +3,7 @@
 /**
  * @typedef {[number, number | null]} Span An open end lasts until the end of the run.
  * @typedef {{ label: string, story: string, from: number, until: number, isBad: boolean, narrow?: string }} Period
- * @typedef {{ name: string, still: Span[], out: Span[] }} Layer
+ * @typedef {{ name: string, still: Span[], paused: Span[], out: Span[] }} Layer
  * @typedef {{ image: number, from: number, until: number | null, came: string, ended: string, works: number | null,
  *   wrong: number[][], found: { by: string, node: string, at: number }[] }} Process
  * @typedef {{ name: string, role: string, processes: Process[], states?: NodeMoment[] }} NodeHistory
@@ -142,9 +142,10 @@ const layerRow = (run, layer, isWithheld) => {
   const label = layer.name === 'finality' ? 'finalization' : layer.name, stalls = layer.still.length;
   const isOpen = layer.still.at(-1)?.[1] === null, longest = secondsText(Math.max(...lengths(layer.still)));
   // Only runs with an upgrade measure slow periods.
-  const hasSlow = run.images.length > 0, out = hasSlow ? layer.out : layer.still;
+  const hasSlow = run.images.length > 0, out = [...layer.still, ...layer.paused, ...layer.out];
   const short = out.length === 0 ? (hasSlow ? 'normal' : 'no stall') : isOpen ? 'stalled to the end'
     : isWithheld ? 'length withheld (time compression)'
+    : stalls === 0 && layer.paused.length > 0 ? `${total(layer.paused)} planned pause`
     : stalls === 0 ? `slow for ${total(layer.out)}` : stalls === 1 ? `${longest} stall` : `longest stall ${longest}`;
   const long = short
     + (isOpen || isWithheld || stalls === 0 ? ''
@@ -165,7 +166,7 @@ const layerRow = (run, layer, isWithheld) => {
       const covered = [...layer.out, ...layer.still].map(([from, until]) => [x.at(from), x.at(until ?? run.seconds)]);
       const place = labelPlace([long, short], own, covered, x, stalls > 0);
       return [shape('path', { d: `M${x.from} ${y + tall / 2}H${x.to}`, class: 'grid' }),
-        ...bars(layer.out, 'out'), ...bars(layer.still, 'still'),
+        ...bars(layer.out, 'out'), ...bars(layer.paused, 'period'), ...bars(layer.still, 'still'),
         // A bar that carries its label fills the row.
         ...place?.isInside
           ? [shape('rect', { x: own.from, y, width: own.to - own.from, height: tall - 0.5, class: 'still' })] : [],

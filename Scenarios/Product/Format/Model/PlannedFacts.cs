@@ -68,6 +68,7 @@ internal sealed class PlannedFacts(Scenario scenario, RunSpec spec, WrittenStudy
                 return (ulong)(time.TotalSeconds / spec.Epochs[0].TargetViewTimeSeconds);
             }
 
+            if (spec.Stop.Open is not null) time += OpenEnd.LongestExtension;
             // A leader that has not seen the parent block arrive publishes at once, so allow for twice the view rate.
             long shortestViewNanoseconds = ParametersWith(image: null).Select(parameters => parameters.CruiseControl)
                 .Min(config => config.Enabled

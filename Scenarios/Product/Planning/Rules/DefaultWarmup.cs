@@ -5,7 +5,7 @@ using FlowSim.Scenarios.Format;
 namespace FlowSim.Scenarios.Planning;
 
 /// <summary>The default warm-up: initial views excluded from means.</summary>
-/// <remarks>Controllers start without history, which distorts maxima at any run length. Faults and upgrades must still
+/// <remarks>Controllers start without history, which distorts the first views. Faults and upgrades must still
 /// be measured, and views may be slower than planned, so the warm-up covers at most half the views planned before the
 /// first such event. Otherwise a halt during the warm-up would go unnoticed.</remarks>
 internal static class DefaultWarmup

@@ -16,7 +16,7 @@ namespace FlowSim.Scenarios.Planning;
 /// smallest factor that any of them allows. A long time offline, or an old backup, also calls for compression. A short
 /// time offline does not prevent it. The constructor chooses k, <see cref="Compress"/> applies it to a study, and the
 /// other members convert between real and simulated time or explain the choice.</remarks>
-internal sealed class StudyClock
+internal sealed partial class StudyClock
 {
     /// <summary>After compression, each interval, such as a wave, must last this many times the slowest of divergence
     /// detection, a restart and an image swap. Derived from Library/Studies/time-compression.yaml.</summary>
@@ -40,7 +40,7 @@ internal sealed class StudyClock
     /// <summary>The edits that the study needs before a time offline or a lateness can be compressed.</summary>
     private readonly IEnumerable<string> editsToCompress;
 
-    private readonly SimDuration longestRollout;
+    private SimDuration longestRollout;
 
     /// <param name="variants">The study in each set, in real time.</param>
     /// <exception cref="ScenarioException">The requested compression factor is not feasible.</exception>
@@ -51,7 +51,6 @@ internal sealed class StudyClock
             (FloorOf(InputList.FindByName("downtime")!), FloorOf(InputList.FindByName("swap-delay")!));
         editsToCompress = WaitRules.EditsToCompress(text, variants);
         longestRollout = variants.Max(variant => variant.Waves.Length);
-        HasLongRollout = longestRollout >= ShortestCompressedTime;
         string? realTimeKey = FindUncompressibleKey(text);
         if (realTimeKey is not null && writtenFactor is { Factor: > 1, At: var at })
             throw at.Error(
@@ -84,7 +83,7 @@ internal sealed class StudyClock
     public int Factor { get; }
 
     /// <summary>Whether the longest rollout lasts an hour or more. DKG phases then near their real length.</summary>
-    public bool HasLongRollout { get; }
+    public bool HasLongRollout => longestRollout >= ShortestCompressedTime;
 
     /// <summary>Whether the rollout, a time offline or a backup's age calls for compression.</summary>
     public bool HasLongTimes { get; }
@@ -154,7 +153,16 @@ internal sealed class StudyClock
     }
 
     /// <summary>The real time that the window stays open after activation, for restores of older backups.</summary>
-    public SimDuration RestoreTail { get; }
+    public SimDuration RestoreTail { get; private set; }
+
+    /// <summary>The clock for a schedule of one set alone, at the same factor.</summary>
+    public StudyClock ForOnly(StudyVariant real)
+    {
+        var own = (StudyClock)MemberwiseClone();
+        own.longestRollout = real.Waves.Length;
+        own.RestoreTail = BackupAges.LongestSimulatedAge([real], real.Waves.Length, Factor);
+        return own;
+    }
 
     /// <summary>The simulated length of a real duration, in whole milliseconds.</summary>
     public SimDuration Simulated(SimDuration real) =>
@@ -279,54 +287,6 @@ internal sealed class StudyClock
 
     private IEnumerable<CompressionLimit> ListLimits(StudyVariant variant) =>
         new CompressionLimits(variant, longestRollout, minDowntime, minSwapDelay).All();
-
-    /// <summary>The limit if the longest time offline calls for compression, and whether the rollout is kept.</summary>
-    /// <exception cref="ScenarioException">Other keys would leave over an hour offline to simulate.</exception>
-    private (CompressionLimit, bool) ChooseForLongOutages(CompressionLimit[] limits)
-    {
-        SimDuration longest = StudyOutages.LongestTimeOffline(variants);
-        CompressionLimit outageLimit = CompressionLimit.Of(
-            ("the longest time offline", longest), Separation, ("detection", DivergenceWindow.FollowUp));
-        CompressionLimit[] oneBlockLimits =
-            [.. variants.Select(StudyOutages.LimitToOneBlock).OfType<CompressionLimit>()];
-        bool isRolloutIrrelevant = variants.All(StudyOutages.IsRolloutIncidental);
-        CompressionLimit[] binding = [.. limits.Where(candidate => !(isRolloutIrrelevant && candidate.LimitsRollout))];
-        int wanted = oneBlockLimits.Append(outageLimit).Min(block => block.Factor);
-        // The factor that brings the longest outage down to an hour suffices, though `wanted` is preferred.
-        long needed = long.Min(wanted, (longest.Nanoseconds - 1) / ShortestCompressedTime.Nanoseconds + 1);
-        if (writtenFactor is null && binding.Where(candidate => candidate.Factor < needed)
-            .MinBy(candidate => candidate.Factor) is { } strictest)
-        {
-            IEnumerable<string> remedies =
-                CompressionLimit.Remedies([.. binding.Where(candidate => candidate.Factor < wanted)], wanted)
-                    .Concat(editsToCompress);
-            int allowed = editsToCompress.Any() ? 1 : strictest.Factor;
-            throw variants.First(variant => variant.Study.Restarts?.For == longest).Study.Restarts!.At.Error(
-                $"{StudyText.Interval(longest)} offline is slow to simulate without time compression, and "
-                + $"{strictest.Why}. To compress it, {string.Join(", and ", remedies)}. To wait for long runs "
-                + Invariant($"instead, write 'time-compression: {allowed}'"));
-        }
-
-        CompressionLimit chosen = binding.Append(outageLimit).MinBy(candidate => candidate.Factor)!;
-        CompressionLimit withRolloutLimits = limits.MinBy(candidate => candidate.Factor)!;
-        bool keepsRollout = isRolloutIrrelevant
-            && limits.Any(candidate => candidate.LimitsRollout
-                && candidate.Factor < (writtenFactor?.Factor ?? chosen.Factor));
-        return (keepsRollout || !HasLongRollout ? chosen : withRolloutLimits, keepsRollout);
-    }
-
-    /// <summary>The limit if old backups need more compression, and whether the rollout is kept; else null.</summary>
-    private (CompressionLimit, bool)? ChooseForOldBackups(CompressionLimit[] limits)
-    {
-        bool isRolloutIrrelevant = variants.All(StudyOutages.IsRolloutIncidental);
-        CompressionLimit chosen = limits.Where(candidate => !(isRolloutIrrelevant && candidate.LimitsRollout))
-            .MinBy(candidate => candidate.Factor)
-            ?? limits[0];
-        int withRolloutLimits = limits.Min(candidate => candidate.Factor);
-        if (!BackupAges.NeedFactor(chosen.Factor, HasLongRollout ? withRolloutLimits : 1, variants, longestRollout))
-            return null;
-        return (chosen, isRolloutIrrelevant && withRolloutLimits < (writtenFactor?.Factor ?? chosen.Factor));
-    }
 
     /// <summary>How to shorten runs that wait long for late operators.</summary>
     private string RemedyForLateness(SimDuration lateness)

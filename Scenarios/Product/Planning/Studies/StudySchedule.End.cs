@@ -10,8 +10,8 @@ internal sealed partial class StudySchedule
     /// <summary>The longest time that nodes need to return from their time offline; zero without one.</summary>
     public SimDuration Overtime => variants.Max(StudyOutages.Overtime);
 
-    /// <summary>How long runs wait for the last restarted or restored node to load its state, plus 25 % to catch
-    /// up.</summary>
+    /// <summary>How long a run may have to wait for the last restarted or restored node to load its state, plus 25 %
+    /// to catch up.</summary>
     public SimDuration ReloadWait => RoundUpToSeconds(variants.Max(ExtraLoadTime).Times(5, 4));
 
     /// <summary>Whether a random restart makes a node load its state for longer than runs follow a window.</summary>
@@ -28,7 +28,7 @@ internal sealed partial class StudySchedule
             : windowEnd + StudyOutages.Overtime(variant);
     });
 
-    /// <summary>The earliest end of a run whose window closes at a time.</summary>
+    /// <summary>The estimated end of a run whose window closes at a time, and that has to wait for a load.</summary>
     public SimDuration EndAfter(SimDuration windowEnd) =>
         RoundUpToSeconds(WithOvertime(windowEnd) + ReloadWait + SporkPause + TimeOf(LongestBugMemory)
             + DivergenceWindow.FollowUp);

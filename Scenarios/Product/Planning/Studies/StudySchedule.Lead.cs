@@ -11,6 +11,15 @@ namespace FlowSim.Scenarios.Planning;
 /// it.</remarks>
 internal sealed partial class StudySchedule
 {
+    /// <summary>When a set's random restarts and restores begin: as long before the activation as they would without
+    /// the other sets. In a longer lead, more of its nodes would be loading or stuck by the activation.</summary>
+    public SimDuration RandomEventsStart(StudyVariant variant)
+    {
+        if (variants.Count == 1 || OldPlanning.SharesRandomEventsStart) return SimDuration.Zero;
+        SimDuration alone = new StudySchedule([variant], clock.ForOnly(variant.Real)).ActivationTime;
+        return SimDuration.Max(SimDuration.Zero, ActivationTime - alone);
+    }
+
     /// <summary>The real time for backups to age, so that the first node with the new image can restore the oldest.
     /// </summary>
     /// <remarks>Old releases allowed none for a rollout of under an hour.</remarks>

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
@@ -98,7 +99,7 @@ internal sealed class BlockRateForecast
     private bool KeepsUp(SimDuration minViewDuration) => ViewSecondsWith(minViewDuration) < targetViewSeconds;
 
     private bool IsTooFast(SimDuration minViewDuration) =>
-        targetViewSeconds / ViewSecondsWith(minViewDuration) > Forecast.SurgeFactor;
+        targetViewSeconds / ViewSecondsWith(minViewDuration) > BlockRateSurge.Factor;
 
     private double ViewSecondsWith(SimDuration minViewDuration, bool isOneOffline = false) =>
         viewSeconds[(minViewDuration == ConfiguredMinimum ? MinViewScenario.ConfiguredSet

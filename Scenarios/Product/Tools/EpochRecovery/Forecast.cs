@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.HotStuff;
 using FlowSim.Scenarios.Runbooks;
 
@@ -12,9 +13,6 @@ namespace FlowSim.Scenarios.EpochRecovery;
 internal sealed record Forecast(
     double PeakRate, (long From, long Until)? Surge, bool EndsOnTarget, IReadOnlyList<long> LoweringTimes)
 {
-    /// <summary>A surge is a view rate above this multiple of the target.</summary>
-    public const double SurgeFactor = 1.5;
-
     /// <summary>How long the rate must be on target before the minimum view duration is lowered.</summary>
     public const int SettledMinutes = 10;
 
@@ -58,7 +56,8 @@ internal sealed record Forecast(
 
             double rate = (view - firstView) / (now - begin).TotalSeconds;
             peakRate = Math.Max(peakRate, rate);
-            if (rate > SurgeFactor * targetRate) surge = (surge?.From ?? minute, minute + SecondsPerMinute);
+            if (rate > BlockRateSurge.Factor * targetRate)
+                surge = (surge?.From ?? minute, minute + SecondsPerMinute);
             bool isOnTarget = Math.Abs(rate / targetRate - 1) < OnTargetTolerance;
             minutesOnTarget = isOnTarget && firstView >= recovery.FirstView ? minutesOnTarget + 1 : 0;
             endsOnTarget = isOnTarget;

@@ -82,7 +82,7 @@ internal sealed record BaselineRun(RunKey Key, string InputHash, string Digest, 
         {
             Planned = run,
             Counts = measured.Counts,
-            EndsHalted = RunStalls.FindAll(measured).Any(stall => stall is { IsHalt: true, IsOpen: true }),
+            EndsHalted = RunStalls.FindAll(measured).Any(stall => stall.EndsRun),
             UnexpectedSymptoms = failsBySymptom ? Symptoms.InSet(measured) : [],
         };
     }

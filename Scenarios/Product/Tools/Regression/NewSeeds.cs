@@ -275,7 +275,9 @@ internal sealed record NewSeedRun(RunKey Key, HistoryEntry.Run HistoryRecord, st
         List<string> reported = [Harm.IncorrectSeal.Code, Harm.CalledOff.Code];
         if (CrashLoops.SymptomOf(measured) is { FollowsDivergence: true } crashLoop)
             reported.Add(crashLoop.Kind.Row().Code);
-        foreach (ResultFinding finding in RunFindings.Detect(measured)
+        ScenarioResult alone = FindingCatalogue.EmptyResult([measured.Key.Set]) with
+        { Samples = [.. ScopedRuns.Group([measured], condition: null)] };
+        foreach (ResultFinding finding in FindingCatalogue.List(alone)
             .Where(resultFinding => !reported.Contains(resultFinding.Code)))
         {
             // A warning such as lost transactions, which most restarts have, is no adverse event.

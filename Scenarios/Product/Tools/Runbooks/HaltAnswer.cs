@@ -37,7 +37,7 @@ internal sealed class HaltAnswer(RunbookResult planned, bool stopsAllNodes, stri
 
     /// <summary>The runs whose stall is long enough to be a symptom.</summary>
     private int RunsWithLongStall =>
-        stallSeconds.Count(seconds => seconds >= Analysis.Comparison.RunStall.OutageSeconds);
+        stallSeconds.Count(seconds => seconds >= Analysis.Measures.Stall.OutageSeconds);
 
     /// <summary>The answer for a planned stop from which the network returned; null if no run measured it.</summary>
     internal static string? DescribePlannedStop(IReadOnlyList<double> stallSeconds)

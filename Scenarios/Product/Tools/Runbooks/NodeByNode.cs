@@ -126,8 +126,12 @@ internal class NodeByNode(string name = "rolling") : StrategyRunbook(name, "the 
             planned,
             .. plan.IsDowngrade ? RollingDowngrade.Variants(request, planned, plan, StartTime)
                 : BugVariants(request, KeepFirstTurns(planned, plan)),
-            RolloutScenario(request,
-                SlowDowntime) with { Name = "slow-starts", Condition = "If a restart takes 10 min instead of 2" },
+            RolloutScenario(request, SlowDowntime) with
+            {
+                Name = "slow-starts",
+                Condition = "If a restart takes 10 min instead of 2",
+                EarliestEnd = StartTime + plan.End,
+            },
         ];
     }
 

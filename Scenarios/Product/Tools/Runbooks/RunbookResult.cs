@@ -82,7 +82,7 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
 
     /// <summary>Whether a run ended forked, or with finalization or sealing halted.</summary>
     public static bool IsStuck(Measurement run) =>
-        run.ForkedSince is not null || RunStalls.FindAll(run).Any(RunStalls.EndsRun);
+        run.ForkedSince is not null || Harm.EndsHalted(run);
 
     /// <summary>Whether a run is stuck, or had a halt that operators repaired.</summary>
     internal static bool HasHalted(Measurement run) => IsStuck(run) || RunStalls.HasHalt(run);
@@ -108,7 +108,7 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
     }
 
     private static bool EndsWithoutFinalization(Measurement run) => run.ForkedSince is not null
-        || RunStalls.FindAll(run).Any(stall => stall.Stage is StalledStage.Finalization && RunStalls.EndsRun(stall));
+        || run.Halted is not null;
 
     /// <summary>The seconds of a run's longest stall of finalization; null without one.</summary>
     /// <remarks>A measurement from a user's program has no stalls, only the metric of lost time, which leaves out a

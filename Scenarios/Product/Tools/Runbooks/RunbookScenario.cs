@@ -50,6 +50,9 @@ internal sealed record RunbookScenario(string Name, string Condition)
 
     public required SimDuration Length { get; init; }
 
+    /// <summary>If set, a run ends when its outcome is known, and <see cref="Length"/> is an estimate.</summary>
+    internal SimDuration? EarliestEnd { get; init; }
+
     internal static RunbookScenario AsPlanned(UpgradePlan upgrade, SimDuration length) =>
         new("as-planned", "") { Upgrade = upgrade, Length = length };
 
@@ -104,8 +107,9 @@ internal sealed record RunbookScenario(string Name, string Condition)
             ("protocol", Mapping(("staking-views", stakingViews), ("governance", Upgrade.Governance))),
             ("upgrade", UpgradeSection(request.Plan, request.IsRollingDowngrade)),
             ("seeds", Seed is { } seed ? List(seed) : FormattableString.Invariant($"1..{seedCount}")),
-            ("duration", Mapping(("time", FormatSeconds(Length)))), ("sets", List(Mapping(("name", "base")))),
-            ("may-halt", true));
+            ("duration", Mapping(("time", FormatSeconds(Length)),
+                ("earliest", EarliestEnd is { } earliest ? FormatSeconds(earliest) : null))),
+            ("sets", List(Mapping(("name", "base")))), ("may-halt", true));
     }
 
     /// <summary>

@@ -68,6 +68,7 @@ internal static class ShrinkInput
         if (run.Spec.Upgrade is null || scenario.DivergenceWindow is not null) return yaml;
         if (!scenario.Expectations.Any(expectation => expectation.Limit.Metric.IsWindowMetric)) return yaml;
         DivergenceWindow shared = EvaluationPlan.For(scenario).Window;
+        if (shared.ClosesWithRun) return yaml;
         // The file gets a written duration, and so no longer has the window of a script's default length.
         bool derivesSameAlone =
             shared == PlannedWindow.Compute([run with { Scenario = scenario with { ScriptWindow = null } }]);

@@ -47,7 +47,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
 {
     private readonly PlannedRun[][] runsBySeed =
     [
-        .. draft.Plan.Concat(Controls.ListToSimulate(draft.Plan, run => records.Store?.IsPacked(run.Id) is true))
+        .. draft.Plan.Concat(Controls.Derive(draft.Plan))
             .GroupBy(run => run.Spec.Seed).Select(runs => runs.ToArray()),
     ];
 

@@ -149,7 +149,7 @@ public sealed class PlantedCauseTests
         Told told = new(keys, nodes, seconds: 130);
 
         told.AssertTold(told.Run.Disruptions!.Single(disruption => disruption.Stage is StalledStage.Epochs),
-            "epoch-fallback",
+            "failed-dkg",
             told.Chain.First(entry => entry.Block.View.Value + 20 >= told.FinalView).Block.Height, nodes);
         Told healthy = new(keys, "consensus-001", seconds: 130);
         Assert.That(healthy.Run.Disruptions, Is.Empty);

@@ -59,7 +59,7 @@ public sealed class UpgradeCauseTests
         TransactionFates fates = new(97, 0, [new(Enum.Parse<LossReason>(reason), 3)]);
         Measurement run = new(default, [], null!, null!) { Health = new() { Fates = fates } };
 
-        Assert.That(LossText.Clause([run]), Does.Contain("assumption reference-block"));
+        Assert.That(LossText.Clause([AffectedRun.Of(run)]), Does.Contain("assumption reference-block"));
     }
 
     private static RestartedNetwork Hcu(string keys, string late) => new(Network,

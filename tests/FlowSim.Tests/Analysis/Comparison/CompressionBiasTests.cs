@@ -56,11 +56,10 @@ public sealed class CompressionBiasTests
     public void What_keeps_its_real_length_is_measured()
     {
         using Tiny tiny = Study(Hcu, Expect(
-            ("symptoms", 0), ("execution-paused", 100), ("sealing-lost", 100), ("tx-seal-p50:after", 60)));
+            ("halted", 0), ("execution-paused", 100), ("sealing-lost", 100), ("tx-seal-p50:after", 60)));
 
         Assert.That(tiny.Run().Code, Is.EqualTo(ExitCode.Ok));
         Assert.That(tiny.LastResult!.TimeCompression, Is.Not.Null);
-        Assert.That(BoundText.Value(tiny.LastResult.Bounds[0]), Does.Contain("hides late, refused and lost"));
     }
 
     [Test]
@@ -82,6 +81,7 @@ public sealed class CompressionBiasTests
         let biased = CompressionBias.Find(scenario.Compression!, operators)
         from metric in scenario.NamedMetrics
         where biased.Unmeasured.Contains(metric.Name) || biased.Understated.Contains(metric.Name)
+            || metric.Name is "symptoms"
         select $"{path}: {scenario.Name}: {metric.Name}", Is.Empty);
 
     private static string Expect(params (string Metric, int Max)[] bounds)

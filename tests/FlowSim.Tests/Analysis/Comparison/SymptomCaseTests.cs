@@ -108,7 +108,7 @@ public sealed class SymptomCaseTests
             "protocol: { staking-views: 100, dkg-phase-views: 40, safety-threshold: 30, extension-views: 200 }",
             "faults: [ { crash: { role: access }, during: 90s..215s } ]");
         Assert.That(Own(result).Single(symptom => symptom.Kind is EpochFallback).Worst.Cause!.Cause,
-            Is.EqualTo(StallCause.EpochFallback));
+            Is.EqualTo(StallCause.FailedDkg));
     }
 
     [TestCase(Small)]

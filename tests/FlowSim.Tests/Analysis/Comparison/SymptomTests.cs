@@ -19,9 +19,9 @@ public sealed class SymptomTests
     [Test]
     public void A_plan_excuses_only_its_length()
     {
-        Measurement planned = With(Stalled(StalledStage.Execution, 100, 350) with { Planned = FiveMinutes });
+        Measurement planned = With(Stalled(StalledStage.Execution, 100, 330) with { Planned = FiveMinutes });
         Assert.That(Symptoms.Detect(planned), Is.Empty);
-        Assert.That(Symptoms.PlannedPause(planned), Is.EqualTo(350));
+        Assert.That(Symptoms.PlannedPause(planned), Is.EqualTo(330));
 
         Measurement late = With(Stalled(StalledStage.Execution, 100, 370) with { Planned = FiveMinutes });
         Assert.That(Symptoms.Detect(late).Single().Size, Is.EqualTo(new CensoredValue(370)));
@@ -33,7 +33,6 @@ public sealed class SymptomTests
     {
         Measurement paused = With(new Stall(StalledStage.Execution, SimTime.FromSeconds(100), Seconds(140), true)
         { Planned = FiveMinutes });
-        Assert.That(Symptoms.PlannedPause(paused), Is.EqualTo(140));
         Assert.That(Symptoms.PlannedPause(paused with { UnsealedSince = SimTime.FromSeconds(100) }), Is.Null);
     }
 

@@ -122,13 +122,14 @@ public sealed class ChanceTests
     public void The_table_has_a_row_per_set_and_class()
     {
         using var text = new StringWriter();
-        RatesTable.Build([Run("a", 1, false), Run("a", 2, true), Run("b", 1, false)])!.WriteText(text);
+        RatesTable.Build(StartRates.FindAll([Run("a", 1, false), Run("a", 2, true), Run("b", 1, false)]))!
+            .WriteText(text);
         Assert.That(text.ToString(), Does.Match(
             @"\| a +\| returned-upgraded +\| 2 in 2 runs \| 2 of 2 \(100%; 95% CI 16 to 100%\) +"
             + @"\| 1 of 2 \(50%; 95% CI 9\.5 to 90\.5%\) +"
             + @"\| 0\.25 \(n=2, identical in all runs\) +\| 1 of 1 \(100%; 95% CI 2\.5 to 100%\)"));
         Assert.That(text.ToString(), Does.Match(@"\| b +\| returned-upgraded +\| 1 in 1 run "));
-        Assert.That(RatesTable.Build([Run("a", 1, false) with { Starts = [] }]), Is.Null);
+        Assert.That(RatesTable.Build(StartRates.FindAll([Run("a", 1, false) with { Starts = [] }])), Is.Null);
         using var csv = new StringWriter();
         DivergenceCsv.Write(csv, [Run("a", 2, true)]);
         Assert.That(csv.ToString(), Does.Contain(

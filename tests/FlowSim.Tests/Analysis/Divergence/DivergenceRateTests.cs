@@ -83,7 +83,7 @@ public sealed class DivergenceRateTests
         DivergenceResult result = Simulated(Restored.But(("sensitivity: 1 }", $"sensitivity: {share} }}"))).Result;
         RoleDivergence executors = result.Arms[0].Find(Role.Execution)!;
         Assert.That((executors.Nodes.Events, executors.Exposed.Events), Is.EqualTo((0, 2)));
-        Assert.That(UpgradeFindings.CountExposedButUndiverged(result.Arms[0]), Is.EqualTo(isNamed ? 2 : 0));
+        Assert.That(UpgradeDetector.CountExposedButUndiverged(result.Arms[0]), Is.EqualTo(isNamed ? 2 : 0));
         Assert.That(DivergenceText.Answer(result).Contains("ran the wrong"), Is.EqualTo(isNamed));
     }
 

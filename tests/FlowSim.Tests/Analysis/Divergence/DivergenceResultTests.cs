@@ -51,8 +51,11 @@ internal sealed class DivergenceResultTests
         {
             Values = [new("recovered-outages", outages), new("outage-time", 140 * outages),
                 new(DivergenceMetrics.SealingDowntime.Name, 140 * outages)],
-            Upgrade = new UpgradeTimeline(At(500), [], [new StageTimeline("sealing", stalls, stalls)]),
-            Health = new Health { Repairs = stalls },
+            Health = new Health
+            {
+                Stalls = outages == 0 ? [] : [new(StalledStage.Sealing, At(300), At(440) - At(300), IsOpen: false)],
+                Repairs = stalls,
+            },
         });
         Assert.That(DivergenceText.Failures(result, isShort: true),
             Has.Exactly(warns ? 1 : 0).EndsWith("[outside-window]"));
@@ -92,14 +95,12 @@ internal sealed class DivergenceResultTests
     }
 
     [Test]
-    public void A_halt_that_ends_after_the_window_counts_as_it_would_in_a_shorter_run()
+    public void A_stall_that_ends_by_itself_after_the_window_is_no_halt()
     {
-        Outage[] stall = [new Outage(At(300), At(450))];
-        DivergenceArm arm = Result(Run([]) with
-        {
-            Upgrade = new UpgradeTimeline(At(500), [], [new StageTimeline("finality", stall, stall)]),
-        }).Arms[0];
-        Assert.That((arm.RunsHalted.Events, arm.Halts.Single().Kind), Is.EqualTo((1, HaltKind.Resumed)));
+        Stall stall = new(StalledStage.Finalization, At(300), At(450) - At(300), IsOpen: false);
+        DivergenceArm arm = Result(Run([]) with { Health = new Health { Stalls = [stall] } }).Arms[0];
+        Assert.That((arm.RunsHalted.Events, arm.Halts.Count), Is.EqualTo((0, 0)));
+        Assert.That(arm.CountedRuns.Single().IsCutShort);
     }
 
     [Test]

@@ -262,6 +262,7 @@ public sealed class ExposureTests
     {
         ArmExposure exposure = Answered.Of(Network + """
                 faults: [ { crash: { role: execution, count: 1 }, during: 30s..10m } ]
+                duration: 7m
                 upgrade-study: { strategies: [hcu], rollout: { over: 90s }, change: { chunks-affected: 100% } }
             """, "--seeds", "2").Arm("hcu").Exposure!;
         Assert.That((exposure.DivergedPerUpgrade.Censoring, exposure.Risk),

@@ -101,7 +101,7 @@ public sealed class PairedMeanTests
         StudyComparison comparison = Judge(Arm("today", Enumerable.Repeat((0.75, 0.0), 20)),
             Arm("safe", Enumerable.Range(0, 20).Select(i => (0.0, i == 0 ? 1.0 : 0))));
         ScenarioResult result = SetEvaluation.Evaluate(comparison);
-        Assert.That(result.Decision!.Winners, Is.EqualTo((string[])["safe"]));
+        Assert.That(result.Decision!.SetsAt(SetPlace.Leads), Is.EqualTo((string[])["safe"]));
         Assert.That(result.Drawbacks.Select(drawback => drawback.Contrast.Metric), Is.EqualTo((string[])["halted"]));
         Assert.That(comparison.NextSeeds(500), Is.Null);
     }

@@ -45,7 +45,9 @@ public sealed class StudyVerdictTests
         JsonElement result = tiny.Result();
         Assert.That(result.Texts("sets"), Is.EqualTo((string[])[Hcu, Versions]));
         Assert.That(result.GetProperty("decision").Texts("winners"), Is.EqualTo((string[])[Versions]));
-        Assert.That(result.GetProperty("bestInFlowGo").Texts("winners"), Is.EqualTo((string[])[Hcu]));
+        Assert.That(
+            result.GetProperty("bestInFlowGo").All("ranking").Select(set => (set.Text("set"), set.Text("place"))),
+            Does.Contain((Hcu, "leads")), "its nodes diverge");
         JsonElement gain = result.All("contrasts").First(json => json.Text("metric") is "diverged-execution-share");
         JsonElement nodes = result.GetProperty("divergenceRates").All("arms").First().All("roles")
             .First(role => role.Text("role") is "execution").GetProperty("diverged").GetProperty("share");

@@ -92,14 +92,14 @@ public sealed class ChainMetricTests
     public void AGapRunsFromOneNewBlockToTheNextAtAnyNode()
     {
         var run = new ObservedRun(warmup: 2);
-        run.EnterAll(1, 1);
-        run.EnterAll(50, 3);
-        run.Finalize(0, 51, 1);
-        run.Finalize(1, 53, 1);
-        run.Finalize(1, 53.5, 3);
-        run.Finalize(2, 54.9, 3);
-        // 50 → 51 → 53.5 → end.
-        Assert.That(run.End(55)["longest-finality-gap"], Is.EqualTo(2.5).Within(1e-9));
+        run.EnterAll(0.5, 1);
+        run.EnterAll(1, 3);
+        run.Finalize(0, 2, 1);
+        run.Finalize(1, 4, 1);
+        run.Finalize(1, 4.5, 3);
+        run.Finalize(2, 5.9, 3);
+        // 0 → 2 → 4.5 → end.
+        Assert.That(run.End(6)["longest-finality-gap"], Is.EqualTo(2.5).Within(1e-9));
     }
 
     [Test]

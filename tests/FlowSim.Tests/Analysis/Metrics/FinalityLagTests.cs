@@ -27,13 +27,14 @@ public sealed class FinalityLagTests
     }
 
     [Test]
-    public void TheWarmUpDoesNotCount()
+    public void TheWarmUpCountsOnlyForTheMaximum()
     {
         var run = new ObservedRun(warmup: 10);
         run.Enter(0, 1, 9, 1);
         run.Finalize(0, 5, 9);
         run.Enter(0, 5, 11, 9);
         run.Finalize(0, 6, 10);
-        Assert.That(run.End(7)["finality-lag-max"], Is.EqualTo(2));
+        var measured = run.End(7);
+        Assert.That((measured["finality-lag-p50"], measured["finality-lag-max"]), Is.EqualTo((1, 9)));
     }
 }

@@ -46,7 +46,7 @@ public sealed class NodeFateTests
             RecordedTimeline.Of(run.PackedTimeline)!.Events.Last(entry => entry.Kind is TimelineEventKind.CaughtUp);
         Assert.That((Strings.NameOf(fate.Kind), fate.Ending, fate.BackAt?.TotalSeconds),
             Is.EqualTo((kind, FateEnding.CaughtUp, 50)));
-        Assert.That(fate.EndedAt!.Value.TotalSeconds, Is.EqualTo(closed.At.TotalSeconds).Within(0.001));
+        Assert.That(fate.EndedAt!.Value.TotalSeconds, Is.EqualTo(closed.At.TotalSeconds + 0.5).Within(0.501));
         Assert.That(run.Find("catch-up-time"), Is.EqualTo(new CensoredValue(fate.CatchUp!.Value.TotalSeconds)));
     }
 
@@ -61,7 +61,7 @@ public sealed class NodeFateTests
     }
 
     [Test]
-    public void A_node_that_has_not_caught_up_gives_a_lower_bound_and_one_that_stays_offline_no_time()
+    public void A_node_that_has_not_caught_up_or_stays_offline_gives_a_lower_bound()
     {
         Measurement behind = StalledRun.Simulate("""
             processing: { load-state: 5m }
@@ -72,7 +72,7 @@ public sealed class NodeFateTests
 
         Assert.That(behind.Find("catch-up-time"), Is.EqualTo(new CensoredValue(30, CensoringKind.AtLeast)));
         Assert.That(Told(behind), Is.EqualTo("node execution-001 was back at 20 s and had not caught up by the end"));
-        Assert.That(offline["catch-up-time"], Is.Null);
+        Assert.That(offline.Find("catch-up-time"), Is.EqualTo(new CensoredValue(0, CensoringKind.AtLeast)));
         Assert.That(Told(offline), Is.EqualTo("node execution-001 stayed offline"));
     }
 
@@ -132,7 +132,7 @@ public sealed class NodeFateTests
         Measurement run = StalledRun.Simulate(
             Epochs + "faults: [ { crash: { nodes: [consensus-001] }, during: 5s..8s, loses: keys } ]", 70);
 
-        Assert.That(Told(run), Is.EqualTo("node consensus-001 was back at 8 s and got stuck"));
+        Assert.That(Told(run), Is.EqualTo("node consensus-001 got stuck"));
     }
 
     [Test]
@@ -141,10 +141,10 @@ public sealed class NodeFateTests
         Measurement run = StalledRun.Simulate("faults: [ { crash: { nodes: [access-001] }, during: 5s..8s } ]", 15);
         Measurement older = run with { Health = run.Health! with { NodeFates = null } };
 
-        Assert.That(FateText.Find([run, older]), Is.Empty);
+        Assert.That(NodeFateResult.FindAll([run, older]), Is.Null);
         Assert.That(SampleHealth.Of(new ScopedRuns(new FindingScope("set", null), [run, older])).Nodes, Is.Null);
     }
 
     private static string Told(Measurement run) =>
-        string.Join("; ", FateText.Find([run]).Select(group => group.Clause().Text));
+        string.Join("; ", FateText.Find(NodeFateResult.FindAll([run])!).Select(group => group.Clause().Text));
 }

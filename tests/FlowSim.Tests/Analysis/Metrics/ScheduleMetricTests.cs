@@ -81,7 +81,7 @@ public sealed class ScheduleMetricTests
         using (Assert.EnterMultipleScope())
         {
             Assert.That(measured["controller-iae"], Is.EqualTo(0.5 * 1 + 1 * 2.5 + 2 * 0.5).Within(1e-9));
-            Assert.That(measured["controller-error-max"], Is.EqualTo(7).Within(1e-9));
+            Assert.That(measured["controller-error-max"], Is.EqualTo(100).Within(1e-9), "in the warm-up");
             Assert.That(measured["controller-error-min"], Is.EqualTo(-1).Within(1e-9));
             Assert.That(measured["controller-error-spread"], Is.EqualTo(0.2).Within(1e-9));
             Assert.That(measured.Views.Rows[2].ErrorSeconds, Is.EqualTo(-1).Within(1e-9));

@@ -15,9 +15,10 @@ internal static class LoadedNetwork
     public static string Load(string workload, string switches = "") =>
         $"pipeline: {{ clusters: 1, workload: {{ {workload} }}, switches: {{ {switches} }} }}";
 
-    /// <summary>The scenario, with some keys of its own.</summary>
+    /// <summary>The scenario, with some keys of its own. A key without a value is left out.</summary>
     public static string Text(params string[] keys) => "format: 2\nscenarios:\n  - name: tiny\n    question: Why?\n    "
-        + string.Join("\n    ", keys.Concat(Usual).DistinctBy(line => line.Split(':')[0]));
+        + string.Join("\n    ", keys.Concat(Usual).DistinctBy(line => line.Split(':')[0])
+            .Where(line => !line.EndsWith(':')));
 
     public static IReadOnlyList<PlannedRun> Planned(params string[] keys) =>
         Plan.Of(ScenarioFile.Of("s.yaml", Text(keys)));

@@ -16,7 +16,7 @@ public sealed class LossVerdictTests
             $"sets: [ {Lossy}, {{ name: waits, faults: [ {{ crash: {{ role: access }}, during: 20s..100s }} ] }} ]",
             "expect: [ { metric: 'tx-seal-p99:during', set: lossy, min: 300s }, "
             + "{ metric: 'tx-seal-p99:during', set: waits, than: lossy, max: 0s } ]");
-        Assert.That(result.Decision!.Winners, Is.EqualTo(["waits"]));
+        Assert.That(result.Decision!.Frontrunners, Is.EqualTo(["waits"]));
         Assert.That(result.Bounds.Select(bound => bound.Cause), Is.All.EqualTo(UnknownCause.LostTransactions));
         Assert.That(result.Bounds.Select(BoundText.Value), Has.One.Null.And.One.StartsWith("never: "));
     }

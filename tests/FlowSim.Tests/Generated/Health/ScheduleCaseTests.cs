@@ -58,7 +58,7 @@ public sealed class ScheduleCaseTests
         ScenarioResult result =
             Result("faults: [ { clock-skew: 40s, of: { role: consensus }, during: 0s.. } ]; duration: 200s");
         Assert.That(result.Samples[0].Runs[0]["schedule-drift"], Is.Zero);
-        Assert.That(result.Answer, Does.Match(@"epoch ran (39|40|41)(\.\d)? s early").And.Not.Contain("rate"));
+        Assert.That(result.Answer, Does.Match(@"epoch ran (39|40|41)(\.\d)? s early").And.Not.Contain("%"));
     }
 
     [TestCase(0.0, false, false)]
@@ -148,18 +148,15 @@ public sealed class ScheduleCaseTests
         Result($"{Partition}20s..60s }} ]; duration: 80s; expect: [ {{ metric: recovery-length, max: 10m }} ]")
             .Bounds.Single().Cause, Is.EqualTo(UnknownCause.Censored));
 
-    [TestCase(1, 0, "same", 0, true)]
-    [TestCase(1, 0, "other", 0, false)]
-    [TestCase(1, 0, "same", 0.2, false)]
-    [TestCase(0, 1, "same", 0, false)]
-    public void A_check_overlooks_only_a_dropped_error(int before, int now, string digest, double drift, bool isSo)
+    [TestCase("same", true)]
+    [TestCase("other", false)]
+    public void A_check_overlooks_other_symptoms_only_of_the_same_run(string digest, bool isSo)
     {
-        Assert.That(RedefinedMetrics.WasRedefined("symptoms", Line("same", before), Line(digest, now)),
-            Is.EqualTo(isSo));
+        Assert.That(RedefinedMetrics.WasRedefined("symptoms", Line("same", 1), Line(digest, 0)), Is.EqualTo(isSo));
 
-        BaselineRun Line(string of, int symptoms) => new(default, "", of, [], [],
-            new Dictionary<string, CensoredValue> { ["symptoms"] = symptoms, ["schedule-drift"] = drift }, [])
-        { Release = new(0, 9, 0) };
+        static BaselineRun Line(string of, int symptoms) =>
+            new(default, "", of, [], [], new Dictionary<string, CensoredValue> { ["symptoms"] = symptoms }, [])
+            { Release = new(0, 9, 0) };
     }
 
     private static string Text(string keys) => ConditionCases.File(

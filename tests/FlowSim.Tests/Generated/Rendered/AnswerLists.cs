@@ -20,7 +20,8 @@ internal sealed class AnswerLists(RenderedStudy study)
 
     private static readonly (string Words, string Outcome)[] Decisions =
     [
-        (@"^(?<sets>.*) (is best|share the lead|leads\b)|^only (?<sets>.*) qualifies", "winner"),
+        (@"^(?<sets>.*) is best|^only (?<sets>.*) qualifies", "winner"),
+        (@"^(?<sets>.*) (share the lead|leads\b)", "leads"),
         ("^it is a trade-off between (?<sets>.*)", "trade-off"), ("^no set qualifies", "none-eligible"),
         ("^(?!.* lead|the values)(?<sets>.*) are equivalent|^the values that qualify are equivalent", "equivalent"),
         ("^no set is shown to beat|^(?<sets>[^;]*) is ahead of [^;]*, but the gain", "inconclusive"),
@@ -108,7 +109,8 @@ internal sealed class AnswerLists(RenderedStudy study)
         string[] clauses = line.Split("In today's flow-go, ");
         if (data.Result.At(clauses is [_] ? "decision" : "bestInFlowGo") is not { } decision) return [];
         string[] behind = [.. decision.Items("ranking")
-            .Where(json => json.Text("place") is not ("winner" or "unbeaten")).Select(json => json.Text("set")!)];
+            .Where(json => json.Text("place") is not ("winner" or "leads" or "unbeaten"))
+            .Select(json => json.Text("set")!)];
         return from known in Decisions
                from told in Pattern(known.Words).Matches(clauses[^1])
                let named = told.Groups["sets"] is { Success: true } sets ? data.NamedBy(sets.Value) : []

@@ -76,8 +76,9 @@ internal sealed class BlockFigures(RenderedStudy study)
     private bool HasChange(ShownCell cell, JsonElement contrast, double scale)
     {
         BlockRow row = cell.InBlock!;
-        if (row.Change.Says("%")) scale = 1 / BaselineOf(cell, contrast) ?? double.NaN;
-        var change = Datum.Of(contrast.At("difference") ?? contrast, scale);
+        Datum change = row.Change.Says("%")
+            ? Datum.Of(contrast.At("relativeDifference") ?? contrast, 1)
+            : Datum.Of(contrast.At("difference") ?? contrast, scale);
         string text = $"{row.Change} ({row.ChangeInterval})";
         return !FigureCaveats.Value(cell with { Text = text }, [change]).Any();
     }

@@ -16,7 +16,7 @@ internal sealed record KnownHarm(string Code, string Words, params string[] Colu
             "symptom-finalization-stall", "symptom-execution-stall", "symptom-sealing-stall"),
         new("collection-outage", "collection stalled", "symptom-collection-stall"),
         new("epoch-fallback", @"epoch fallback|\bEFM", "symptom-epoch-fallback", "fallback-run"),
-        new(RunFindings.UnapprovedSeals, "sealed unverified", "symptom-unverified-seals"),
+        new(FindingCodes.UnapprovedSeals, "sealed unverified", "symptom-unverified-seals"),
         new("unsealed-transactions", "transactions were(?! lost| refused| dropped)", "symptom-unsealed-transactions"),
         new(DropFindings.Code, "were dropped|pools were full", "tx-dropped"),
         new("overload", "overloaded"),

@@ -43,11 +43,11 @@ internal sealed class OutcomeCells(RenderedStudy study)
         return [.. Stalls(sample, cells), .. Losses(FatesOf(sample), cells), .. Waits(sample, cells)];
     }
 
+    private static string[] Stages => ["collection", "finalization", "execution", "sealing"];
+
     private static IEnumerable<string> Stalls(DataSample sample, (KeyRow Row, string Text)[] cells)
     {
-        // An upgrade's course also has short stalls without a cause, which result.json leaves out.
-        bool listsAll = sample.Runs.All(run => run.FindNumber("restarts") is null);
-        foreach (string stage in sample.Findings.Contains("fork") ? [] : (string[])["finalization", "sealing"])
+        foreach (string stage in sample.Findings.Contains("fork") ? [] : Stages)
         {
             JsonElement[] stalls =
                 [.. sample.Stalls.Where(stall => stall.Text("stage") == stage && stall.Number("seconds") > 10)];
@@ -55,11 +55,13 @@ internal sealed class OutcomeCells(RenderedStudy study)
                 .Where(entry => entry.Row.Label.Says($"^(Longest stall|Planned pause) of {stage}"))
                 .Select(entry => entry.Text).Where(text => PrintedNumber.In(text) is not [])];
             double? longest = stalls.Max(stall => stall.Number("seconds"));
-            if (longest is null ? listsAll && shown is not []
-                : (listsAll || longest > 60) && !shown.Any(text => PrintedNumber.In(text)[0].Is(longest)))
+            if (longest is null ? shown is not [] : !shown.Any(text => PrintedNumber.In(text)[0].Is(longest)))
                 yield return $"the longest stall of {stage} is {longest} s, not {string.Join(" or ", shown)}";
-            int runs = stalls.DistinctBy(stall => stall.Number("seed")).Count();
-            if (listsAll && shown is [var cell]
+            if (stalls is []) continue;
+            string? cause = stalls.MaxBy(stall => stall.Number("seconds")).Text("cause");
+            int runs = stalls.Where(stall => stall.Is("isPlanned") || stall.Text("cause") == cause)
+                .DistinctBy(stall => stall.Number("seed")).Count();
+            if (shown is [var cell]
                 && (runs < sample.Runs.Length ? !cell.Says($@"\({runs} of ") : cell.Says(" of ")))
                 yield return $"{stage} stalled in {runs} runs, not {cell}";
         }

@@ -54,16 +54,15 @@ internal sealed class UntabledFigures(RenderedStudy study)
     {
         JsonElement[] stalls = [.. sample.Stalls
             .Where(stall => Same(stall.Text("stage"), told.Groups["stage"].Value) && stall.Number("seconds") > 10)];
-        int listed = stalls.DistinctBy(stall => stall.Word("seed")).Count();
-        int grave = stalls.Where(stall => stall.Is("isSymptom")).DistinctBy(stall => stall.Word("seed")).Count();
+        if (told.Groups["verb"].Value is not "stalled")
+            return told.Whole("m") == sample.Runs.Length && told.Whole("n") is > 0 and var n && n <= sample.Runs.Length;
 
-        // result.json leaves out an upgrade's short stalls without a cause, and does not say which were planned.
-        // Nor does it say whether transactions waited for a short obstacle to collection.
-        bool hasUpgrade = sample.Runs.Any(run => run.FindNumber("restarts") is not null);
-        int least = told.Groups["verb"].Value is not "stalled" ? 1
-            : hasUpgrade || Same(told.Groups["stage"].Value, "collection") ? grave : listed;
-        return told.Whole("m") == sample.Runs.Length && told.Whole("n") >= least
-            && told.Whole("n") <= (hasUpgrade ? sample.Runs.Length : listed);
+        // The Answer counts the runs whose stall has the cause of the longest.
+        JsonElement[] unplanned = [.. stalls.Where(stall => !stall.Is("isPlanned"))];
+        string? cause = unplanned.OrderByDescending(stall => stall.Number("seconds"))
+            .Select(stall => stall.Text("cause")).FirstOrDefault();
+        return told.Whole("m") == sample.Runs.Length && told.Whole("n")
+            == unplanned.Where(stall => stall.Text("cause") == cause).DistinctBy(stall => stall.Word("seed")).Count();
     }
 
     private static double? Largest(DataSample sample, string column) =>

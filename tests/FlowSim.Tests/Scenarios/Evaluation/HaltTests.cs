@@ -58,7 +58,8 @@ public sealed class HaltTests
     [TestCase("loss: 100%, during: 60s..62s", "600s", Hour, "3600", TestName = "An hour after two seconds")]
     [TestCase("crash: { role: consensus, count: 3 }, during: 60s..150s", "200s", Hour, "3600",
         TestName = "An hour after an outage")]
-    [TestCase("loss: 100%, during: 60s..62s", "90s", Hour, "3600", TestName = "The last third of a run")]
+    [TestCase("loss: 100%, during: 60s..62s", "90s", Hour, "3600",
+        TestName = "An hour of which the run sees half a minute")]
     public void A_chain_that_waits_to_the_end_is_told_first(string fault, string time, string set, string timeout)
     {
         using Tiny tiny = Of(fault, time, set);

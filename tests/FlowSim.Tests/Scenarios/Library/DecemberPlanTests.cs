@@ -24,6 +24,10 @@ internal sealed class DecemberPlanTests
         string study = Path.Combine(Library, "Studies", "december-mishaps.yaml");
         string unchanged = File.ReadAllText(study).Split("\nscenarios:\n")[0].Replace("../", $"{Library}/")
             + "\nscenarios: [ { <<: *plan, name: copy, question: Is it the plan, sets: [ { name: base } ] } ]";
-        Assert.That(Plan.Of(Written.Load(unchanged))[0].Id, Is.EqualTo(FirstRun.Id));
+        Assert.That(HashWithoutOpenEnd(Plan.Of(Written.Load(unchanged))[0]), Is.EqualTo(HashWithoutOpenEnd(FirstRun)));
+
+        // How early a run may end depends on the metrics that its scenario names.
+        static string HashWithoutOpenEnd(PlannedRun run) =>
+            RunId.HashInputs(run.Spec with { Stop = run.Spec.Stop with { Open = null } }, run.Scenario.WarmupViews);
     }
 }

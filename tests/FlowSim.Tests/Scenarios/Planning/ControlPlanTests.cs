@@ -20,7 +20,7 @@ public sealed class ControlPlanTests
     {
         PlannedRun control = Controls.Derive(Runs(Roles, "warmup-views: 5", keys)).Single();
         Assert.That(ControlText.Names(control.RemovedMishaps!), Is.EqualTo(names));
-        Assert.That(control.Id, Is.EqualTo(Ids(Roles, "warmup-views: 5").Single()));
+        Assert.That(control.InputHashesOfAllReleases, Does.Contain(Runs(Roles, "warmup-views: 5").Single().InputHash));
     }
 
     [Test]
@@ -62,6 +62,23 @@ public sealed class ControlPlanTests
 
         var expansion = ScenarioFile.Of("s.yaml", ExpandedFile.TextOf(study, study.Scenarios));
         Assert.That(Controls.Derive(Plan.Of(expansion)).Single().Id, Is.EqualTo(control.Id));
+    }
+
+    [TestCase("restores: { every: 30d }", 1)]
+    [TestCase("restarts: { every: 30d }", 1)]
+    [TestCase("restores: { every: 2m, backup-age: 20s }", 2)]
+    [TestCase("restarts: { every: 5m }", 2)]
+    [TestCase("outdated: { execution: 1 }", 2)]
+    public void It_has_its_runs_length_and_is_simulated_only_if_a_mishap_happened(string mishap, int simulated)
+    {
+        ScenarioFile file = Load(Roles, "processing: { load-state: 8s }", $"upgrade-study: {{ {Hcu}, {mishap} }}");
+        MemoryRuns source = new(threads: 2);
+        var runs = ScenarioRuns.Simulate(file, file.Scenarios[0], source, default);
+        RunRecord run = runs.Completed.Single().Record, control = runs.Control!.Completed.Single().Record;
+
+        Assert.That(source.SimulatedCount, Is.EqualTo(simulated));
+        Assert.That(control.EndedAtNanoseconds, Is.EqualTo(run.EndedAtNanoseconds));
+        Assert.That(control.Digest == run.Digest, Is.EqualTo(simulated == 1));
     }
 
     [TestCase("early: { execution: 2, verification: 1 }")]

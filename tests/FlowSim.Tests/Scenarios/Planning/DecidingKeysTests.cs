@@ -67,6 +67,8 @@ public sealed class DecidingKeysTests
                 if (key is "scenarios[]/upgrade-study/rare-cause") continue;
                 // They need a program that registers a procedure; ProcedureFormatTests tries them.
                 if (key.Split('/').Any(part => part is "procedure" or "procedure-settings")) continue;
+                // Only FlowSim writes them; OpenEndTests tries them.
+                if (key is "scenarios[]/duration/earliest" or "scenarios[]/duration/follow-up") continue;
                 // It needs several clusters, which the worlds lack; ClusterSelectorTests tries it.
                 if (key.Split('/')[^1] is "cluster") continue;
                 // No world's study has a spork; SporkStudyTests tries it.

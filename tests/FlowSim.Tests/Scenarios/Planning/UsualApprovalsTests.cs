@@ -170,12 +170,12 @@ public sealed class UsualApprovalsTests
 
     [Long]
     [TestCase($"{{ name: first, {AllRequire} }}, {{ name: fast }}", false)]
-    [TestCase("{ name: first }, { name: fast, pipeline: { without-approvals: 100% } }", false)]
+    [TestCase("{ name: first }, { name: fast, pipeline: { without-approvals: 100% } }", true)]
     [TestCase($"{{ name: first, {RequireFromStart} }}, {{ name: fast }}", false)]
     [TestCase("{ name: first, pipeline: { without-approvals: 100%, node-switches: [ { of: { count: 1 }, switches: "
-        + $"{{ {Required}: 0 }} }} ] }} }}, {{ name: fast, pipeline: {{ without-approvals: 100% }} }}", false)]
+        + $"{{ {Required}: 0 }} }} ] }} }}, {{ name: fast, pipeline: {{ without-approvals: 100% }} }}", true)]
     [TestCase($"{{ name: fast }}, {{ name: strict, {AllRequire} }}", true)]
-    public void A_set_that_skips_more_approvals_than_its_baseline_only_leads(string sets, bool mayBeBest)
+    public void A_set_with_clearly_more_unverified_seals_than_its_baseline_only_leads(string sets, bool mayBeBest)
     {
         ScenarioResult result = Result(Text($"sets: [ {sets} ]\n    decides: [tx-seal-p50]\n"
             + "    processing: { verify-chunk: 4s }\n    pipeline: { switches: { chunk-workers: 50 } }", nodes: 4,

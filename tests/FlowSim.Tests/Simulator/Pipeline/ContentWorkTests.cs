@@ -78,7 +78,7 @@ public sealed class ContentWorkTests
                 network: { broadcast: gossip }
                 processing: { verify-chunk: {{verify}} }
                 epoch: { views: 4000, target-view-time: 500ms }
-                seeds: 1..{{Sizes.Of(1, full: 3)}}
+                seeds: 1..3
                 duration: { views: 1000 }
                 warmup-views: 50
             """)).Average(run => Measured(run)["tx-seal-p99"]!.Value);

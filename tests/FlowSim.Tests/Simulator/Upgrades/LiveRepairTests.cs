@@ -39,7 +39,9 @@ public sealed class LiveRepairTests
 
         Assert.That(repaired, Has.Length.AtLeast(2));
         Assert.That(repaired.Select(world => world.Measured["recovered-outages"]), Has.All.Zero);
-        Assert.That(repaired.SelectMany(world => Stalls(world, StalledStage.Sealing)), Is.Empty);
+        Assert.That(repaired.SelectMany(world => Stalls(world, StalledStage.Sealing))
+            .Where(stall => stall.Obstacle.Cause is not StallCause.TimeoutBackOff), Is.Empty,
+            "only the rollout's restarts of consensus nodes hold up sealing");
     }
 
     [Test, Long]

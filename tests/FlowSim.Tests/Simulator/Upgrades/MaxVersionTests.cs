@@ -131,7 +131,7 @@ public sealed class MaxVersionTests
             RestoreRate restores = upgrade.Operators.Restores! with { During = new Window(SimTime.Zero, end) };
             RunSpec spec = run.Spec with
             {
-                Stop = run.Spec.Stop with { Time = end + SimDuration.FromSeconds(150) },
+                Stop = run.Spec.Stop with { Time = end + SimDuration.FromSeconds(150), Open = null },
                 Upgrade = upgrade with { Operators = upgrade.Operators with { Restores = restores } },
             };
             RunObserver observer = new(run.Key, spec, run.Scenario.WarmupViews);

@@ -138,8 +138,15 @@ internal static class LeaderFormat
         mapping: null);
 }
 
-/// <summary>The length of a run; exactly one field is set.</summary>
-internal sealed record RunLength(long? Epochs, long? Views, SimDuration? Time);
+/// <summary>The length of a run; exactly one of the three is set.</summary>
+internal sealed record RunLength(long? Epochs, long? Views, SimDuration? Time)
+{
+    /// <summary>If set, a run ends when its outcome is known, and the time is only an estimate.</summary>
+    public SimDuration? Earliest { get; init; }
+
+    /// <summary>How long such a run continues after its last step; null for the default.</summary>
+    public SimDuration? FollowUp { get; init; }
+}
 
 /// <summary>The <c>duration</c> section.</summary>
 internal static class LengthFormat
@@ -150,16 +157,20 @@ internal static class LengthFormat
     private static readonly Field<long> Views = new("views", Applies.Always, Scalars.WholeNumberIn(1, 1_000_000_000),
         "Number of views to complete, however long they take.");
 
-    private static readonly Field<SimDuration> Time = new("time", Applies.Always,
-        Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400)),
-            "Simulated time.");
+    private static readonly YamlShape<SimDuration> Span =
+        Scalars.Duration(SimDuration.FromSeconds(1), SimDuration.FromSeconds(366 * 86_400));
 
-    public static readonly Section<RunLength> Section = new("duration", [Epochs, Views, Time],
-        section => new RunLength(
-            Epochs: section.Has(Epochs) ? section.Get(Epochs) : null,
-            Views: section.Has(Views) ? section.Get(Views) : null,
-            Time: section.Has(Time) ? section.Get(Time) : null),
-        exactlyOne: [Epochs, Views, Time])
+    private static readonly Field<SimDuration> Time = new("time", Applies.Always, Span, "Simulated time.");
+
+    private static readonly Field<SimDuration> Earliest = new("earliest", Applies.Always, Span,
+        "Written by FlowSim for a scenario without a 'duration'. A run then ends when its outcome is known, but not "
+            + "before this time, and 'time' is an estimate.");
+
+    private static readonly Field<SimDuration> FollowUp = new("follow-up", Applies.Always, Span,
+        "With 'earliest', how long a run continues after its last step.", defaultText: "1m");
+
+    public static readonly Section<RunLength> Section = new("duration", [Epochs, Views, Time, Earliest, FollowUp],
+        Build, exactlyOne: [Epochs, Views, Time])
     {
         Advice = node => node is YamlScalar { Text: var count } && Epochs.Shape.Accepts(node)
             ? $"write '{count}s', '{{ epochs: {count} }}' or '{{ views: {count} }}'"
@@ -176,6 +187,26 @@ internal static class LengthFormat
         scalar: new MappedShape<string, RunLength>(ShortForm,
             (_, node) => Section.Read(ExpandShortForm((YamlScalar)node))),
         list: null, mapping: Section);
+
+    /// <summary>A length in time as the value of <c>duration</c>.</summary>
+    public static YamlMapping ToYaml(RunLength length) =>
+        Yaml.Mapping((Time.Key, length.Time), (Earliest.Key, length.Earliest), (FollowUp.Key, length.FollowUp));
+
+    private static RunLength Build(SectionReader section)
+    {
+        if (section.Has(Earliest) && !section.Has(Time))
+            throw section.Error("'earliest' needs a 'time'; write one, or remove the key", Earliest);
+        if (section.Has(FollowUp) && !section.Has(Earliest))
+            throw section.Error("'follow-up' needs 'earliest'; write that, or remove the key", FollowUp);
+        return new RunLength(
+            Epochs: section.Has(Epochs) ? section.Get(Epochs) : null,
+            Views: section.Has(Views) ? section.Get(Views) : null,
+            Time: section.Has(Time) ? section.Get(Time) : null)
+        {
+            Earliest = section.Has(Earliest) ? section.Get(Earliest) : null,
+            FollowUp = section.Has(FollowUp) ? section.Get(FollowUp) : null,
+        };
+    }
 
     /// <summary>
     /// Expands a short form such as <c>2m</c> into a mapping. A bare number is kept, so that the error lists its

@@ -51,9 +51,8 @@ internal static class RolloutFormat
     internal static readonly Field<bool> WaitFor = new("wait-for", Applies.WithWaves,
         Choices.Define("a state of a node", [(Started, false), (CaughtUp, true)]),
         "When a restarted node is back, for 'max-offline', the gate and the start of the soak time. started: its "
-        + "process runs. caught-up: it has also loaded its state, and is within 2 blocks of the network's finalized "
-        + "and executed heights. A collection node has also caught up with its cluster. With 'max-offline' and no "
-        + "gate, only the limit waits.")
+        + "process runs. caught-up: it can also do its role's work, with its blocks, its cluster and its queue of "
+        + "chunks. With 'max-offline' and no gate, only the limit waits.")
     {
         DefaultInWords = "caught-up if 'max-offline' or a gate is written, and otherwise started",
         Alias = "wait-for",

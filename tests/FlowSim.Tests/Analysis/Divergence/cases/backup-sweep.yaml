@@ -7,7 +7,7 @@ scenarios:
     processing: { load-state: 8s }
     pipeline: { workload: { rate: 1.6 }, switches: { required-construction-seal-approvals: 1 } }
     seeds: 1..6
-    sweep: { backup-age: [30s, 4m] }
+    sweep: { backup-age: [1m, 4m] }
     decides: [diverged-per-upgrade]
     upgrade-study:
       strategies: [hcu]

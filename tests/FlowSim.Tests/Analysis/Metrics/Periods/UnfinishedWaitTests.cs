@@ -31,7 +31,7 @@ public sealed class UnfinishedWaitTests
     public void A_mean_shows_where_a_run_drops_out()
     {
         (int seconds, TimelinePoint[] points) =
-            LatencyTimeline.Of("wait-to-finality-p50").MeanOf([Measured(Halt), Measured()])!.Value;
+            LatencyTimeline.Of("wait-to-finality-p50").Combine([Measured(Halt), Measured()])!.Value;
         Assert.That(points[40 / seconds], Is.EqualTo(new TimelinePoint(points[40 / seconds].Value, 0)));
         Assert.That(points[100 / seconds] is { Value: < 5, Unfinished: 0.5, DroppedRuns: 1 });
     }

@@ -203,7 +203,7 @@ public sealed class DecisionLineTests
             Arms = [new("today", "today", "hcu"), new("a", "a", "hcu")],
             Divergence = MadeUpRuns.Result(runs),
         };
-        return result with { DivergedRuns = DivergedRuns.Of(result, comparison) };
+        return DecisionReview.Apply(result with { DivergedRuns = DivergedRuns.Of(result, comparison) });
     }
 
     private static IEnumerable<Measurement> Arm(string set, int divergedRuns)

@@ -82,6 +82,19 @@ public sealed partial class EveryFindingTests
             arm => arm with { HasHarmfulExposure = true }),
         ["plan-deviation"] = () => Upgrade(Run([]) with { Values = [new(SkippedActions.Count.Name, 1)] }),
         ["procedure-overrun"] = () => Plain(run => run with { Values = [.. run.Values, new("procedure-overrun", 9)] }),
+        ["held-rollout"] = () => Plain(run => run with { Health = new() { HeldRollouts = [new("new", 1, 3, true)] } }),
+        ["unfinished-rollout"] = () => Plain(run => run with
+        {
+            Periods = new([new(DisturbanceKind.Rollout, At(10), At(200), false)], At(100), Settling.TooShort, []),
+        }),
+        ["lasting-fallback"] = () => Plain(run => run with
+        {
+            Health = new(),
+            Values = [.. run.Values, new("fallback-time", 90, CensoringKind.AtLeast)],
+        }),
+        ["missed-epoch"] = () => WithValue(WindowMetrics.MissedEpoch.Name, 1),
+        ["refused-scripts"] = () => WithValue(DivergenceMetrics.ScriptsRefused.Name, 3),
+        ["block-rate-surge"] = () => WithValue("peak-block-rate", 4),
         ["message-too-large"] = () => With(ProblemKind.MessageTooLarge),
         ["partial-change"] = () => With(ProblemKind.ChangeUndone),
         ["split-mesh"] = () => With(ProblemKind.MeshSplit),
@@ -191,6 +204,9 @@ public sealed partial class EveryFindingTests
                 [new VariantRuns("calm", runs)]),
         });
     }
+
+    private static ScenarioResult WithValue(string metric, double value) =>
+        Plain(run => run with { Values = [.. run.Values, new(metric, value)] });
 
     private static ScenarioResult WithRisk(ArmHaltRisk arm) => Plain() with { HaltRisk = new([arm], []) };
 

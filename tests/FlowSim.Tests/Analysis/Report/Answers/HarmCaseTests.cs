@@ -174,7 +174,8 @@ public sealed class HarmCaseTests
     {
         ScenarioResult result = Result(Text(Roles, faults,
             $"upgrade-study: {{ strategies: [hcu], change: {{ chunks-affected: 0% }}, {study} }}"));
-        Assert.That(result.Samples[0].Runs[0].Outages?.Sealing.TotalSeconds, Is.GreaterThan(200));
+        Assert.That(result.Health[0].Stalls.Where(stall => stall.Stage is StalledStage.Sealing)
+            .Max(stall => stall.Seconds), Is.GreaterThan(200));
         Assert.That(result.Findings.Any(finding => finding.Code is "outage"),
             Is.EqualTo(faults.Length > 0), "unless planned");
         Assert.That(Harm.FindAll(result.Samples[0].Runs), Is.Empty);

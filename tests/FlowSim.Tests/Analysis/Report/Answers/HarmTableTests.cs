@@ -107,7 +107,7 @@ public sealed class HarmTableTests
 
     /// <summary>The p-value of n equal signs is 2^-n, which first falls below 5% at n = 5. A copy of the set, as a
     /// further rival, changes nothing.</summary>
-    [TestCase(4UL, SetPlace.Winner)]
+    [TestCase(4UL, SetPlace.Leads)]
     [TestCase(5UL, SetPlace.SealsIncorrectly)]
     public void Significantly_more_incorrect_seals_disqualify(ulong seeds, SetPlace place) => Assert.That(
         Evaluator.Evaluate(new Planted("incorrect-seal") { Seeds = seeds }.Of(Length, Decides,

@@ -121,8 +121,9 @@ public sealed partial class QualifiedAnswerTests
         using Tiny tiny = Case("six-candidates");
         string output = Flat(tiny.Run().Output);
         JsonElement decision = tiny.Result().GetProperty("decision");
-        Assert.That(decision.Texts("best"), Is.EqualTo(["650ms+KI=0.06"]));
-        Assert.That(decision.Texts("winners"), Is.EqualTo([.. decision.Texts("best"), .. decision.Texts("notRuledOut")])
+        Assert.That(decision.Texts("best"), Is.Empty);
+        Assert.That(decision.GetProperty("reason").GetString(), Is.EqualTo("needs-seeds"));
+        Assert.That(decision.Texts("winners"), Is.EqualTo(["650ms+KI=0.06", .. decision.Texts("notRuledOut")])
             .And.Length.EqualTo(6));
         Assert.That(output, Does.Match(@" beats \S+; it is .* 5 other sets also beat ").And.Not.Contain("is best")
             .And.Match(@"decide flowsim .* --(until-decided|seeds) \d+"));

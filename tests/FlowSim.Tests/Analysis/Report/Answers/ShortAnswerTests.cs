@@ -51,8 +51,8 @@ public sealed class ShortAnswerTests
             Assert.That(cells, Has.One.Match(@"^-2\.00(?! to)").And.None.StartsWith("-1.00"));
         string said = Printed(result);
         Assert.That(said, Does.Contain("10 seeds can miss events that occur in under 26% of the runs."));
-        Assert.That(said, Does.Contain("-33%").And.Not.Contain("17%").And.Not.Contain("1.00 s"));
-        Assert.That(result.PartsShown().Results!.Blocks[0].Rows[1].Change, Is.EqualTo("-33%"));
+        Assert.That(said, Does.Contain("-25%").And.Not.Contain("17%").And.Not.Contain("1.00 s"));
+        Assert.That(result.PartsShown().Results!.Blocks[0].Rows[1].Change, Is.EqualTo("-25%"));
     }
 
     [Test]

@@ -41,14 +41,11 @@ public sealed class StallCaseTests
     }
 
     [Test]
-    public void A_stall_that_counts_as_halted_has_its_length_cause_and_ending()
+    public void A_stall_that_outlasts_the_window_and_then_ends_is_no_halt()
     {
         ScenarioResult result = Case("halted-without-symptom");
-        Assert.That(result.Samples[0].Runs.Select(run => (run["halted"], run["symptoms"])), Is.All.EqualTo((1, 0)));
-        string[] labels = result.PartsShown().LabelsOfProblem("halt");
-        Assert.That(labels[0], Does.Contain("stalled beyond the observed period"));
-        Assert.That(ResultText.Of(result).ListSentences(Section.Outcomes),
-            Has.One.Match(@"ended by itself after 4\d s.*quorum"));
+        Assert.That(result.Samples[0].Runs.Select(run => (run["halted"], run["symptoms"])), Is.All.EqualTo((0, 0)));
+        Assert.That(result.Findings.Select(finding => finding.Code), Has.No.Member("halt"));
     }
 
     [Test]

@@ -43,7 +43,8 @@ public sealed class SymptomAnswerTests
     public void A_winner_with_a_symptom_that_its_rival_lacks_only_leads(string file, string code)
     {
         ScenarioResult result = Case(file);
-        Assert.That(result.Decision!.Best, Is.EqualTo(["fast"]));
+        Assert.That((result.Decision!.Outcome, result.Decision.Leader), Is.EqualTo((DecisionOutcome.Leads, "fast")));
+        Assert.That(result.Decision.Best, Is.Empty);
         Assert.That(result.Claims[0].Sets, Does.Contain("fast"));
         PageAnswer answer = result.PartsShown();
         Assert.That(answer.Answer[0], Does.Match(@"^fast leads, but has a problem that \S+ avoids: \w"));

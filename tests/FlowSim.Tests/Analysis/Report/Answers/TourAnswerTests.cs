@@ -69,9 +69,9 @@ public sealed class TourAnswerTests
                   rollouts: [ { image: b, from: {{from}}, window: 1m, max-offline: 15% } ]
             """).Contains("The next epoch started", StringComparison.Ordinal), Is.EqualTo(isTold));
 
-    [TestCase(1000, "up to 26 of 225 transactions per run were lost; up to 66 transactions stayed unsealed in 2 of 3 "
+    [TestCase(1000, "up to 26 of 243 transactions per run were lost; up to 84 transactions stayed unsealed in 2 of 3 "
         + "runs 1000: no halt and no node diverged; nodes")]
-    [TestCase(12, "up to 18 of 225 transactions per run were lost")]
+    [TestCase(12, "up to 18 of 243 transactions per run were lost")]
     public void Lost_transactions_are_told_level_by_level(int limit, string named) => Assert.That(
         Printed(SomeStudy.Text("strategies: hcu, rollout: { roles: execution-and-verification }",
             $"sweep: {{ guarantee-limit: [1, 2, 3, 4, 5, {limit}] }}", "seeds: 1..3",

@@ -24,28 +24,36 @@ public sealed class ControlPropertyTests
             .. seed % 2 == 0 ? [] : (string[])[Script(draw)],
         ];
         string yaml = AnyStudy.FileOf([.. plan, $"faults: [{Fault(draw)}]"]);
-        using Tiny paired = new(yaml), alone = new(yaml), calm = new(AnyStudy.FileOf(plan));
-        (int code, string terminal, _) = paired.AsTyped("run");
-        string context = $"{terminal}\nSeed {Text(seed)}: {yaml}";
+        using Tiny paired = new(yaml), sharded = new(yaml), calm = new(AnyStudy.FileOf(plan));
+        string context = $"{paired.AsTyped("run").Output}\nSeed {Text(seed)}: {yaml}";
         calm.AsTyped("run");
-        // A study from shards has no control.
-        alone.AsTyped("run", "--shard", "1/1");
-        Assert.That(alone.AsTyped("run").Code, Is.EqualTo(code), context);
-        Assert.That(paired.LastResult!.Findings.Select(finding => finding.Message),
-            Is.EqualTo(alone.LastResult!.Findings.Select(finding => finding.Message)), context);
-        foreach (string file in (string[])["runs.csv", "estimates.csv"])
-            Assert.That(paired.DerivedFiles()[file], Is.EqualTo(alone.DerivedFiles()[file]), $"{file}: {context}");
+        sharded.AsTyped("run", "--shard", "1/1");
+        Assert.That(sharded.AsTyped("run").Output, Does.Contain("0 controls simulated, 2 cached"), context);
+        (ScenarioResult both, ScenarioResult alone) = (paired.LastResult!, WithoutControl(yaml, paired));
 
-        Assert.That(Column(paired, 0), Is.SupersetOf(Column(alone, 0)), context);
-        Assert.That(Column(paired, 1), Is.SupersetOf(Column(calm, 0)), context);
-        if (!paired.LastResult.Answer.StartsWith("No clear harm", StringComparison.Ordinal)) return;
-        Assert.That(Harms(alone), Is.SubsetOf(Harms(calm)), context);
+        Assert.That(Column(sharded.LastResult!, 1), Is.EqualTo(Column(both, 1)), context);
+        Assert.That(both.Status, Is.EqualTo(alone.Status), context);
+        Assert.That(both.Findings.Select(finding => finding.Message),
+            Is.EqualTo(ResultText.FindingsOf(alone).Select(finding => finding.Message)), context);
+        Assert.That(both.Estimates.Select(estimate => (estimate.Metric, estimate.Estimate)),
+            Is.EqualTo(alone.Estimates.Select(estimate => (estimate.Metric, estimate.Estimate))), context);
+        Assert.That(Column(both, 0), Is.SupersetOf(Column(alone, 0)), context);
+        Assert.That(Column(both, 1), Is.SupersetOf(Column(calm.LastResult!, 0)), context);
+        if (!both.Answer.StartsWith("No clear harm", StringComparison.Ordinal)) return;
+        Assert.That(Harms(alone), Is.SubsetOf(Harms(calm.LastResult!)), context);
+    }
+
+    private static ScenarioResult WithoutControl(string yaml, Tiny job)
+    {
+        var file = ScenarioFile.Of("s.yaml", yaml);
+        return Evaluator.Evaluate(ScenarioRuns.LoadWithVariants(file.Scenarios[0], [], Plan.Of(file),
+            RecordStore.In(job.Results, Assert.Fail).Find, finished: [], requested: null)).Result;
     }
 
     /// <summary>The rows that are no part of another, as a part may be listed only for the other column.</summary>
-    private static string[] Column(Tiny job, int column)
+    private static string[] Column(ScenarioResult result, int column)
     {
-        KeyTable table = ResultText.Of(job.LastResult!).Parts.Problems!;
+        KeyTable table = ResultText.Of(result).Parts.Problems!;
         return [.. table.Rows.Zip(table.Columns[column].Cells).Where(pair => !pair.First.IsSubRow)
             .Select(pair => $"{KeyOf(pair.First)}: {pair.Second.Text}")];
 
@@ -53,8 +61,8 @@ public sealed class ControlPropertyTests
         static string KeyOf(KeyRow row) => ProblemCounts.CodeIn(row.Label) is not "" and var code ? code : row.Label;
     }
 
-    private static IEnumerable<SymptomKind> Harms(Tiny job) =>
-        job.LastResult!.Samples[0].Symptoms.Select(symptom => symptom.Kind);
+    private static IEnumerable<SymptomKind> Harms(ScenarioResult result) =>
+        result.Samples[0].Symptoms.Select(symptom => symptom.Kind);
 
     private static string Fault(Choices draw) => Map(
         $"{draw.Pick("crash", "pause")}: {{ role: {draw.Pick(Roles)}, {draw.Pick("count: 1", "share: 100%")} }}",

@@ -47,11 +47,11 @@ public sealed class OutcomePropertyTests
     /// <summary>The stalls and pauses of their own whose length is not in their run's story, even if that halts or
     /// omits events.</summary>
     private static IEnumerable<string> UntoldStalls(Tiny tiny, ScenarioResult result) =>
-        from stage in result.Samples.SelectMany(StageStalls.Find)
-        where stage.HasOwnCause
-        let run = stage.Longest.Run.Key
+        from stage in result.Samples.SelectMany(StageStalls.FindAll)
+        where stage.Longest.IsIndependent
+        let run = stage.Longest.Run
         let story = Explain(tiny, "--set", run.Set, "--seed", Text((int)run.Seed))
-        let length = FormattedValue.Duration(stage.Longest.Length.Seconds).Amount.Text
+        let length = FormattedValue.Duration(stage.Longest.Length).Amount.Text
         where !story.Says($"(for|after|another) (at least )?{length}")
             || (stage.IsPlanned && !story.Says("pause|planned"))
         select $"{stage.Stage} for {length}: {story}";

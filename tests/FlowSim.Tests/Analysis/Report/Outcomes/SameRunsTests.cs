@@ -97,7 +97,7 @@ public sealed class SameRunsTests
                 seeds: [1]
             """).Scenarios[0].PartsShown();
 
-        Assert.That(answer.CellsOf("Longest stall of sealing").Values, Is.EqualTo(["as finalization", "none"]));
+        Assert.That(answer.CellsOf("Longest stall of sealing").Values.First(), Does.Match(@"^3\d s$"));
         Assert.That(answer.CellsOf("Longest stall of execution").Values.First(), Does.Match(@"^3\d s$"));
     }
 }

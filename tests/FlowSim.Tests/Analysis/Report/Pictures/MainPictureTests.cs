@@ -235,7 +235,8 @@ public sealed class MainPictureTests
     {
         Tiny tiny = Named(OneUpgrade);
         JsonElement[] strips = PictureOf(tiny).GetProperty("progress").All("strips");
-        IEnumerable<string> lengths = strips.Single(strip => strip.Text("label") is "sealing stalls").All("bands")
+        IEnumerable<string> lengths = strips.Where(strip => strip.Text("label") is "sealing pauses" or "sealing stalls")
+            .SelectMany(strip => strip.All("bands")).OrderBy(stall => stall.GetProperty("from").GetDouble())
             .Select(stall => stall.GetProperty("until").GetDouble() - stall.GetProperty("from").GetDouble())
             .Select(seconds => Invariant($"{seconds:0}"));
         Match told = Regex.Match(Regex.Replace(tiny.Call("explain").Output, @"\s+", " "),
@@ -258,7 +259,7 @@ public sealed class MainPictureTests
         double from = band.GetProperty("from").GetDouble(), length = band.GetProperty("until").GetDouble() - from;
 
         Assert.That(Regex.Replace(tiny.Call("explain").Output, @"\s+", " "),
-            Does.Match(Invariant($@"\b{from:0} s Collection stops [\w ]*for {length:0} s")));
+            Does.Match(Invariant($@"Collection stalled for {length:0} s.* {from:0} s Collection stops")));
     }
 
     /// <summary>A shard file has neither a run's timeline nor its views.</summary>

@@ -82,7 +82,8 @@ public sealed class MeasuredCauseTests
         string story = Wording.Flat(tiny.AsTyped("explain").Output);
 
         RunKey slowest = runs.MaxBy(run => run["catch-up-time"])!.Key;
-        Assert.That(story, Does.Contain(LossText.DescribeWorstRun([runs.MaxBy(run => run.Health!.Fates!.Failed)!])));
+        Assert.That(story, Does.Contain(
+            LossText.DescribeWorstRun([AffectedRun.Of(runs.MaxBy(run => run.Health!.Fates!.Failed)!)])));
         Assert.That(story, Does.Match($"In another run, a node caught up in .* --set executor --seed {slowest.Seed}"));
     }
 
@@ -152,7 +153,8 @@ public sealed class MeasuredCauseTests
             """);
         tiny.Run();
 
-        Assert.That(tiny.LastResult!.Answer, Does.Match(@"access-down: .*time to seal reached (1\d\d s|2\S* min)"));
+        Assert.That(tiny.LastResult!.Answer,
+            Does.Match(@"access-down: .*time to seal of the sealed transactions reached (1\d\d s|2\S* min)"));
     }
 
     [Test]
@@ -257,11 +259,12 @@ public sealed class MeasuredCauseTests
             """);
         tiny.Run();
         ScopedRuns sample = tiny.LastResult!.Samples[0];
-        FormattedValue longest = new ClientWaits(tiny.LastResult).ReadTail(sample)!.WithoutUpTo();
+        FormattedValue longest = tiny.LastResult.Outcomes[0][OutcomeValue.LongestTimeToSeal]!.Format().WithoutUpTo();
         string story = Wording.Flat(tiny.AsTyped("explain").Output);
 
         Assert.That(story, Does.Contain($"time to seal reached {longest}")
-            .And.Contain($"{sample.Runs.Max(run => run[TransactionHarm.Slow.Name])} transactions took over 30 s")
+            .And.Contain(
+                $"{sample.Runs.Max(run => run[TransactionHarm.Slow.Name])} transactions were not sealed within 30 s")
             .And.Contain($"{sample.Runs.Max(run => run["lost-views"]) / 10:0}% of views were lost")
             .And.Contain("60 s access-001 is back").And.Contain("90 s consensus-001 is back"));
     }

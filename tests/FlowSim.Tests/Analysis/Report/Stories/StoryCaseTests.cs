@@ -30,7 +30,8 @@ public sealed class StoryCaseTests
             + "outages: { of: { nodes: [consensus-001, consensus-002, consensus-003] }, every: 20s, for: 20s }");
 
         Assert.That(told.Story.Headline, Does.Contain(
-            FormattableString.Invariant($"inalization stalled for {told.Run["longest-finality-gap"]:0} s")));
+            FormattableString.Invariant($"stalled repeatedly, for up to {told.Run["longest-finality-gap"]:0} s")));
+        Assert.That(told.Text, Does.Not.Contain("not identified"));
         Assert.That(told.Text, Does.Contain("go offline at random").And.Contain("has not caught up with the main"));
     }
 

@@ -93,7 +93,8 @@ public sealed class BoundPropertyTests
         {
             SetCheck limited = BoundJudge.ForLimits.Judge(limit, "b", variant);
             Assert.That(limited.Verdict, Is.EqualTo(BoundVerdict.Unknown), metric.Name);
-            Assert.That(BoundText.Remedy(limited.Cause!.Value), Does.Not.Contain("seeds"), metric.Name);
+            Assert.That(BoundText.Remedy(limited.Cause!.Value, limited.Bound.Limit),
+                Does.Not.Contain("seeds"), metric.Name);
         }
     }
 

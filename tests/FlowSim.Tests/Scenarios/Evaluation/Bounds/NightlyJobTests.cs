@@ -131,7 +131,7 @@ public sealed class NightlyJobTests
     [Test]
     public void A_selection_keeps_the_violations_of_other_runs([Values] bool isDamaged)
     {
-        using Tiny job = Job.Of(Job.Committee, "seeds: 1..2", "duration: 2m", Job.Twins);
+        using Tiny job = Job.Of(Job.Committee, "seeds: 1..2", "duration: 2m", "may-halt: true", Job.Twins);
         Assert.That(job.Run().Code, Is.EqualTo(1));
         string table = Path.Combine(job.Derived, "all-runs.csv"), whole = File.ReadAllText(table);
         string stored = Directory.GetFiles(job.Results, "*.violation.json", SearchOption.AllDirectories).Single();

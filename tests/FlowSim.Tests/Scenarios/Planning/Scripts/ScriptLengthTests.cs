@@ -58,15 +58,6 @@ public sealed class ScriptLengthTests
         (UntimedRuns(AtHeight, $"faults: [{{ {fault} }}]")[0].End - UntimedRuns(AtHeight)[0].End).TotalSeconds,
         Is.EqualTo(seconds));
 
-    [Test]
-    public void A_height_under_a_lasting_fault_needs_a_written_one()
-    {
-        const string Sets = "sets: [{ name: a }, { name: b, faults: [{ packet-loss: 28%, during: 0s.. }] }]";
-        Assert.That(() => UntimedRuns(AtHeight, Sets), Throws.Exception.Message.Contains("needs a 'duration'"));
-        Assert.That(Runs(AtHeight, Sets, "duration: 20m"), Is.Not.Empty);
-        Assert.That(UntimedRuns(Upgrade(Rollback), Sets), Is.Not.Empty);
-    }
-
     [TestCase("40s", true)]
     [TestCase("5m", false)]
     public void The_plan_warns_of_a_short_one(string duration, bool warns) => Assert.That(

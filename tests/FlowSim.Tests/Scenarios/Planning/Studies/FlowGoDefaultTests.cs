@@ -134,8 +134,8 @@ public sealed class FlowGoDefaultTests
         Measurement run = Measure(Runs("mainnet-2025", Tiny, "pipeline: { clusters: 1, workload: { rate: 0.1 } }",
             "processing: { load-state: 90s }", Script(
                 $"rollouts: [ {{ image: new, of: {{ role: execution }}, from: 30s, max-offline: 34%{wait} }} ]"))[0]);
-        Assert.That(run.Health!.Stalls.Count(stall => stall.Stage is StalledStage.Sealing), Is.EqualTo(stalls));
-        Assert.That(run.Health.AwaitedNodes, Is.Empty, "the default length covers the rollout");
+        Assert.That(RunStalls.Outages(run).Count(stall => stall.Stage is StalledStage.Sealing), Is.EqualTo(stalls));
+        Assert.That(run.Health!.AwaitedNodes, Is.Empty, "the default length covers the rollout");
     }
 
     [TestCase("mistakes: [ { act: restore-backup, of: TWO, at: 1m, backup: 30s } ]", null)]

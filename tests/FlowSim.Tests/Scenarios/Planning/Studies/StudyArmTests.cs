@@ -163,7 +163,7 @@ public sealed class StudyArmTests
         PlannedRun run = Runs($"strategies: [protocol-version], change: {{ bug: {bug} }}, rollout: {{ canary: 1 }}",
             LightLoad)[0];
         SimTime end = run.Scenario.StudyActivation!.Value - SimDuration.FromSeconds(10);
-        RunSpec spec = run.Spec with { Stop = run.Spec.Stop with { Time = end, Awaited = null } };
+        RunSpec spec = run.Spec with { Stop = run.Spec.Stop with { FixedEnd = end } };
         RunObserver observer = new(run.Key, spec, 0);
         StrategyWorld.Run(spec, observer);
         Assert.That(observer.Measure().Starts.Where(start => start.Image is "new").Select(start => start.Node)
@@ -241,7 +241,7 @@ public sealed class StudyArmTests
         PlannedRun run = Runs("strategies: [when-ready], rollout: { waves: 1 }", LightLoad)[0];
         RunSpec spec = run.Spec with
         {
-            Stop = run.Spec.Stop with { Time = run.Scenario.DivergenceWindow!.Until, Awaited = null },
+            Stop = run.Spec.Stop with { Time = run.Scenario.DivergenceWindow!.Until, Awaited = null, Open = null },
         };
         RunObserver observer = new(run.Key, spec, 0);
         StrategyWorld.Run(spec, observer);

@@ -17,14 +17,22 @@ public sealed class StudyLoadingTests
             Is.EqualTo([BoundVerdict.Missed, BoundVerdict.Unknown]));
     }
 
-    [Test]
+    [Test, Long]
     public void A_rollout_that_a_written_factor_cuts_short_meets_no_bound()
     {
-        ScenarioResult result = Simulate.Yaml(Text("mainnet-2025", Nodes(4), Light,
+        string[] keys =
+        [
+            Nodes(4), Light, "expect: [ { metric: diverged-nodes, max: 0 } ]",
             Study("strategies: rolling, change: { chunks-affected: 0% }, rollout: { over: 3m, max-offline: 25% }, "
                 + "time-compression: 5"),
-            "expect: [ { metric: diverged-nodes, max: 0 } ]")).Scenarios[0];
-        Assert.That(result.Bounds.Single().Cause, Is.EqualTo(UnknownCause.UnfinishedRollout));
+        ];
+        SimDuration estimate = Runs("mainnet-2025", keys)[0].End - SimTime.Zero;
+        Assert.That(CauseWith([.. keys, $"duration: {GoDuration.Format(estimate.Times(5))}"]),
+            Is.EqualTo(UnknownCause.UnfinishedRollout));
+        Assert.That(CauseWith(keys), Is.Null, "without a duration, the run waits for the rollout");
+
+        static UnknownCause? CauseWith(string[] all) =>
+            Simulate.Yaml(Text("mainnet-2025", all)).Scenarios[0].Bounds.Single().Cause;
     }
 
     [TestCase("restarts: { every: 30m }")]

@@ -90,7 +90,7 @@ public sealed class TimeCompressionTests
     {
         string study = Text("strategies: hcu, rollout: { waves: 1, over: 1d }, restores: { every: 1d, backup-age: 1d }",
             Sizes.Of("pipeline: { workload: { rate: 0 } }", full: LightLoad), window);
-        Assert.That(DivergenceText.LacksLateRestores(Simulate.Yaml(study).Scenarios[0].Divergence!), Is.EqualTo(warns));
+        Assert.That(Simulate.Yaml(study).Scenarios[0].Divergence!.LacksLateRestores, Is.EqualTo(warns));
     }
 
     [Test]

@@ -61,7 +61,7 @@ public sealed class UnfinishedObservationTests
     [Test]
     public void The_files_have_the_censoring_and_the_exit_code_stays()
     {
-        string text = Text(Staged, Nodes, Crash,
+        string text = WithFixedLength(Staged, Nodes, Crash,
             $"expect: [ {{ metric: {Share}, max: 0 }}, {{ metric: diverged-per-upgrade, max: 0 }} ]");
         using Tiny tiny = new(text.Replace("name: study", "name: tiny"));
         Assert.That(tiny.Run().Code, Is.Zero);
@@ -186,7 +186,16 @@ public sealed class UnfinishedObservationTests
         result.Findings.SingleOrDefault(finding => finding.Code is "early-end");
 
     private static ScenarioResult Result(string study, params string[] keys) =>
-        Simulate.Yaml(Text(study, [Nodes, .. keys, LightLoad])).Scenarios.Single();
+        Simulate.Yaml(WithFixedLength(study, [Nodes, .. keys, LightLoad])).Scenarios.Single();
+
+    /// <summary>A study that has its estimate as its <c>duration</c>, unless it has another.</summary>
+    private static string WithFixedLength(string study, params string[] keys)
+    {
+        if (keys.Any(key => key.StartsWith("duration", StringComparison.Ordinal))) return Text(study, keys);
+        Scenario planned = ScenarioFile.Of("s.yaml", Text(study, keys)).Scenarios[0];
+        SimDuration estimate = planned.Length.Time!.Value.Times(planned.Compression?.Factor ?? 1);
+        return Text(study, [.. keys, $"duration: {GoDuration.Format(estimate)}"]);
+    }
 
     private static ScenarioResult Plain(string keys, int seconds) => Simulate.Yaml(
         "format: 2\nscenarios:\n  - name: plain\n    question: Why?\n    profile: mainnet-2026\n    seeds: [1]\n"

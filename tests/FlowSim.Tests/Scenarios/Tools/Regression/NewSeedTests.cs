@@ -38,7 +38,7 @@ public sealed class NewSeedTests
         string[] late = [.. Regex.Matches(tiny.Run().Error, @"seed (\d+) is").Select(found => found.Groups[1].Value)];
         Assert.That(late, Has.Length.InRange(1, 9));
         Assert.That(output, Does.Contain("New seeds 20261227001..20261227010")
-            .And.EndWith($"with new seeds, 1 had an outage that ended, {late.Length} missed an expectation\n"));
+            .And.EndWith($"with new seeds, 2 had an outage that ended, {late.Length} missed an expectation\n"));
         JsonNode[] found = [.. Json(folder, "newSeeds").Where(run => run["finding"] is not null)];
         Assert.That(found.Select(run => run["seed"]!.ToString()), Is.EqualTo(late));
         var junit = XDocument.Load(Path.Combine(folder, "check.xml"));

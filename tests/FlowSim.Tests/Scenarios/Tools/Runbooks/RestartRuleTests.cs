@@ -36,7 +36,7 @@ public sealed class RestartRuleTests
         Assert.That(trace.Most, Is.EquivalentTo(fleet.PrintedLimits.Append(new(Role.Execution, 1))));
         Assert.That((trace.Returns, outcome.ActivatedRunCount), Is.EqualTo((counts.Sum(), activates ? 1 : 0)));
         Assert.That(trace.ReturnsAtAnnouncement, Is.EqualTo(activates ? counts.Sum() : null));
-        Assert.That(longest, Is.LessThan(RunStall.OutageSeconds), symptoms);
+        Assert.That(longest, Is.LessThan(Stall.OutageSeconds), symptoms);
         // A client waits for its own access node, whose restart can take over two minutes.
         Assert.That(outcome.OtherSymptoms.SelectMany(symptom => symptom.ByRun).Select(symptom =>
             (symptom.Kind, symptom.Cause?.Cause)), Is.All.EqualTo(
@@ -64,7 +64,7 @@ public sealed class RestartRuleTests
         Assert.That(others.Where(reading => reading.Stops), Is.Empty);
         Assert.That(operators.Passes, Is.EqualTo(fleet.Order.Inventory.OlderNodes.Count()));
         Assert.That(new RunbookResult(planned, [measured]).StoppedRolloutCount, Is.Zero);
-        Assert.That(longest, Is.LessThan(RunStall.OutageSeconds));
+        Assert.That(longest, Is.LessThan(Stall.OutageSeconds));
     }
 
     /// <summary>25 restarts of 2 min do not fit into the window, and 15% of 94 nodes are 14.</summary>
@@ -167,7 +167,7 @@ public sealed class RestartRuleTests
         const string Act = "{ at: 9s, protocol-version: { version: 3, view: 1050 }, after-rollouts: true }";
         var (outcome, _) = fleet.Run(Governed(fleet.Scenario(), Act) with { Length = SimDuration.FromSeconds(900) });
         Assert.That(RecordedTimeline.Of(outcome.Runs[0].PackedTimeline)!.Texts,
-            Has.One.EndsWith("the activation at view 1050"));
+            Has.One.EndsWith("at view 1050: its seal comes too late for the safety threshold"));
     }
 
     [Test, Long]
@@ -176,7 +176,7 @@ public sealed class RestartRuleTests
         using RunbookFleet fleet = new("protocol-version", 10, [1, 1, 2, 3, 1], edit: Upgraded("(?!access)"));
         Assert.That(new LateNodes(fleet.Order, 1).Verdict, Is.EqualTo("No. First upgrade 1 more access node."));
         Assert.That(fleet.Run(fleet.Scenario("today")).Outcome.MedianTimeToNormal!.Value,
-            Is.GreaterThan(RunStall.OutageSeconds));
+            Is.GreaterThan(Stall.OutageSeconds));
     }
 
     [Test, Long]

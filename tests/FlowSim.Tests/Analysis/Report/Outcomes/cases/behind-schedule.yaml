@@ -1,5 +1,5 @@
-# opens: The return to schedule took longest at behind schedule 30s and above
-# says: 90s: the epoch's schedule had not recovered by the end.* missed its target end \(1\d s early\)
+# opens: The block rate surged at behind schedule 30s and above
+# says: 10s: the return to schedule took .* 90s: the block rate surged [^;]*; the epoch's schedule had not recovered by the end
 # never: at least
 format: 2
 scenarios:

@@ -1,6 +1,6 @@
 # opens: Collection stalled
 # says: one-at-a-time: (?:(?!lost|refused).)* quarter
-# says: quarter and all-at-once: .* were refused or lost
+# says: quarter: .* were refused or lost.* all-at-once: .* were refused or lost
 format: 2
 scenarios:
 - name: collector-waves

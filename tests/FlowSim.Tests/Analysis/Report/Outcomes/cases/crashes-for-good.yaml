@@ -1,5 +1,5 @@
-# opens: Finalization or sealing halted at 3 offline nodes and above
-# says: 0: .* 1: .* 1\d% of views were lost 2: .* 3: .* 4: finalization halted in 3 of 3 runs, because consensus lost
+# opens: Finalization halted in 3 of 3 runs at 4 offline nodes, because consensus lost
+# says: 0: .* 1: .* 1\d% of views were lost 2: .* 3: no halt; finalization stalled for [^;]* or more.* 4: 
 # says: 4: .* transactions stayed unsealed
 # never: [34]: .*time to seal
 format: 2

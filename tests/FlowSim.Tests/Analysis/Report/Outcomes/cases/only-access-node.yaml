@@ -1,4 +1,4 @@
-# opens: Time to seal reached [^.]*because access nodes were unavailable
+# opens: Collection stalled [^.]*because access nodes were unavailable
 # says: Node access-001 was back
 # says: Time to seal reached 6[45] s
 format: 2

@@ -1,5 +1,5 @@
 # opens: [^:]* missed-wave share
-# says: 50%: [^.]*paused for (up to )?\d+ s[^;]*, as planned
+# says: Sealing stalled longest .* 50%: for up to \d+ s
 # says: late nodes were back
 # never: miss their wave|never=
 format: 2

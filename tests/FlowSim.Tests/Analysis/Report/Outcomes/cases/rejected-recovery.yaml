@@ -1,5 +1,5 @@
 # opens: Epoch fallback mode did not end[^.]*rejected
-# says: accepted: the next epoch started
+# says: accepted: epoch fallback mode ended at 1\d s; the next epoch started
 format: 2
 scenarios:
 - name: rejected-recovery

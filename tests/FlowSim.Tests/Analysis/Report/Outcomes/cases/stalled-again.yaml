@@ -1,4 +1,4 @@
-# opens: Collection stalled [^.]*stalled at the end of a run
+# opens: Collection stalled .*stalled at the end of a run
 # never: [Ee]very stall ended
 format: 2
 scenarios:

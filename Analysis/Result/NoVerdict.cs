@@ -1,14 +1,13 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static FlowSim.Analysis.Report.OpenReason;
+using static FlowSim.Analysis.Result.OpenReason;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Result;
 
-/// <summary>Why the runs give no verdict. Of several reasons, the first in this order is told. The groups are tested as
-/// ranges, and <see cref="NoVerdictText"/> has each reason's words.</summary>
+/// <summary>Why the runs give no verdict. Of several reasons, the first in this order is told. Each group is one
+/// <see cref="DecisionReason"/>, and is tested as a range.</summary>
 internal enum OpenReason : byte
 {
     // The study cannot rank its sets.
@@ -21,7 +20,7 @@ internal enum OpenReason : byte
     CannotDiffer,
 
     // Something speaks against the set that is ahead.
-    StallsLonger, SuspectedLoss, FailsMore, LosesMore, AvoidableProblem, IncompletePlan,
+    StallsLonger, SuspectedLoss, FailsMore, LosesMore, AvoidableProblem, IncompletePlan, Diverges,
     EndlessLeader, CensoredLeader, SettlesLater,
 
     // Only the speed of the networks differs.
@@ -32,7 +31,7 @@ internal enum OpenReason : byte
 }
 
 /// <summary>The main reason why no set is called best, such as too few seeds or censored runs. This finds it for every
-/// kind of study, and <see cref="NoVerdictText"/> words it.</summary>
+/// kind of study.</summary>
 /// <param name="Change">The comparison that shows it; null if none does.</param>
 /// <param name="Sets">The sets that the reason is about, if no comparison names them.</param>
 internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params string[] Sets)
@@ -41,9 +40,19 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     /// open.</summary>
     public bool IsObstacle => Reason <= UnconfirmedLimit;
 
-    public bool IsCensored => Reason is >= NoCases and <= EndedFirst;
+    public DecisionReason Code => Reason switch
+    {
+        < NoCases => DecisionReason.CannotRank,
+        < CannotDiffer => DecisionReason.Censored,
+        CannotDiffer => DecisionReason.CannotDiffer,
+        < SlowerNetwork => DecisionReason.LeaderHasProblem,
+        SlowerNetwork => DecisionReason.SlowerNetwork,
+        _ => DecisionReason.NeedsSeeds,
+    };
 
-    public bool NeedsSeeds => Reason >= SmallSoFar;
+    public bool IsCensored => Code is DecisionReason.Censored;
+
+    public bool NeedsSeeds => Code is DecisionReason.NeedsSeeds;
 
     /// <summary>Why a decision is open.</summary>
     /// <param name="comparisons">The comparisons of one set with its reference; null for the leader's
@@ -51,7 +60,7 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     public static NoVerdict Find(ScenarioResult result, Decision decision, IEnumerable<Contrast>? comparisons = null)
     {
         if (FindObstacle(result, decision) is { } obstacle) return obstacle;
-        if (RejoinText.LeavesNoPair(result, RankingLeaders.Leaders(result, decision)))
+        if (RankingLeaders.LeavesNoPair(result, RankingLeaders.Leaders(result, decision)))
             return new(MistimedRejoins, null);
         Contrast[] contrasts = [.. comparisons ?? decision.Gains.Concat(decision.Open)];
         Contrast[] undecided =
@@ -82,7 +91,7 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
             return new(StuckRollout, null, stuck);
         if (decision.SetsWithUnfinishedRollout.Intersect(unbeaten).ToArray() is [_, ..] cut)
             return new(CutRollout, null, cut);
-        if (ShortRuns.ExplainNoWinner(result) is not null) return new(TooShort, null);
+        if (MissingPeriods.PreventWinner(result)) return new(TooShort, null);
         if (decision.Unmeasured is [var metric, ..]) return new(Unmeasured, null) { Metric = metric };
         return decision.Leader is null ? new(UnconfirmedLimit, null) : null;
     }
@@ -90,7 +99,14 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
     /// <summary>The metric that no run measured.</summary>
     public string Metric { get; private init; } = "";
 
-    /// <summary>Why a set that beats its rivals is not called best; null if it is.</summary>
+    /// <summary>Why a set that wins by the primary metrics only leads; null if it may be best.</summary>
+    public static NoVerdict? FindFlawOfWinner(ScenarioResult result, Decision decision, string set) =>
+        RankingLeaders.OpensWithDivergedRuns(result)
+        && result.Divergence!.Arms.Any(arm => arm.Set == set && arm.RunsWithDivergence.Events > 0)
+            ? new(Diverges, null, set)
+            : FindFlaw(result, decision, set);
+
+    /// <summary>What speaks against a set that is ahead of its rivals; null for nothing.</summary>
     public static NoVerdict? FindFlaw(ScenarioResult result, Decision decision, string set)
     {
         if (result.LosesMore(set)) return new(LosesMore, null, set);
@@ -113,13 +129,25 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
             && result.PrimaryMetrics.Contains(contrast.Metric)
             && decision.Ranking.Any(rival => rival.IsEligible && rival.Set == contrast.Reference));
 
+    /// <summary>The set of a comparison that has no start for a rate to count; null if both have.</summary>
+    public static string? SetWithoutCases(Contrast change) =>
+        RateMetrics.Find(change.Metric) is null && change.Metric != ExposureMetrics.ExposedStarts.Name
+            ? null
+            : SetWithoutValue(change);
+
+    private static string? SetWithoutValue(Contrast change)
+    {
+        if (change.SetValue is null) return change.Set;
+        return change.ReferenceValue is null ? change.Reference : null;
+    }
+
     private static NoVerdict WhyCensored(ScenarioResult result, Contrast change)
     {
         string[] bothSets = [change.Set, change.Reference];
         Period? period = PeriodMetrics.Find(change.Metric)?.Period;
-        if (ContrastText.SetWithoutCases(change) is { } setWithoutCases) return new(NoCases, change, setWithoutCases);
-        if (CompressionText.ExplainLowerBound(result, change.Metric) is not null) return new(Compressed, change);
-        if (UnfinishedFindings.MayHideDivergence(result)) return new(CutWindow, change);
+        if (SetWithoutCases(change) is { } setWithoutCases) return new(NoCases, change, setWithoutCases);
+        if (result.MayUnderstate(change.Metric)) return new(Compressed, change);
+        if (result.Problems.Any(problem => problem.MayHideDivergence)) return new(CutWindow, change);
         if (bothSets.Any(HasHalt)) return new(Halts, change);
         if (Array.FindAll(bothSets, set => RunsOf(set).Any(run => run.HeldRollouts is not [])) is [_, ..] held)
             return new(HeldUp, change, held);
@@ -127,11 +155,11 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
             return new(Endless, change);
         if (bothSets.Select(RunsOf).Any(NeverSettle)) return new(Unsettled, change);
         if (period is Period.After) return new(ShortPeriod, change);
-        if (period is not null && ContrastText.SetWithoutValue(change) is { } setWithoutValue)
+        if (period is not null && SetWithoutValue(change) is { } setWithoutValue)
             return new(NoPeriod, change, setWithoutValue);
         return new(EndedFirst, change);
 
-        Measurement[] RunsOf(string set) => KeyMetricText.RunsOf(result, set, change.Condition);
+        Measurement[] RunsOf(string set) => result.RunsOf(set, change.Condition);
 
         bool NeverSettle(Measurement[] runs) =>
             runs is not [] && 2 * runs.Count(run => Recovery.NeverEnds(change.Metric, run)) >= runs.Length;

@@ -1,11 +1,10 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 using static FlowSim.Analysis.Comparison.LivenessValues;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Result;
 
 /// <summary>The runs of one set under one condition, in an upgrade study that asks whether finalization stalls: one
 /// with late operators, or in a chosen phase of the epoch.</summary>
@@ -24,6 +23,14 @@ internal sealed record LivenessRow(string Set, Measurement[] Runs)
         let runs = sample.Runs.Where(run => run[WindowMetrics.FinalizationStall.Name] is not null).ToArray()
         where runs.Length > 0
         select new LivenessRow(sample.Scope.Set!, runs);
+
+    /// <summary>The least and most of a metric in the runs that had late operators; null if none had.</summary>
+    public static (double Least, double Most)? RangeAmongLate(ScenarioResult result, MetricDefinition metric)
+    {
+        double[] values = [.. List(result).SelectMany(row => row.Runs)
+            .Where(run => run[WindowMetrics.LateNodes.Name] > 0).Select(run => run[metric.Name] ?? 0)];
+        return values is [] ? null : (values.Min(), values.Max());
+    }
 
     /// <summary>A run's stall of finalization in seconds: the metric's value, or a stall that never ended if that is
     /// longer.</summary>

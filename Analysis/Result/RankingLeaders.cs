@@ -1,12 +1,11 @@
+using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Divergence;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Metrics;
-using FlowSim.Analysis.Result;
 
-namespace FlowSim.Analysis.Report;
+namespace FlowSim.Analysis.Result;
 
-/// <summary>Finds the leading sets of a decision, and the leads that the Answer reports. A lead says which set is ahead
-/// in one metric under one condition.</summary>
+/// <summary>Finds the leading sets of a decision.</summary>
 internal static class RankingLeaders
 {
     /// <summary>Whether the answer begins with the runs in which nodes diverged.</summary>
@@ -37,7 +36,7 @@ internal static class RankingLeaders
     /// <summary>Whether the answer begins with how the leaders stand against the baseline, as none wins alone.
     /// </summary>
     public static bool StartsFromBaseline(ScenarioResult result, Decision decision) => !OpensWithDivergedRuns(result)
-        && decision is { Outcome: DecisionOutcome.Inconclusive, Leader: not null } or { Winners.Count: > 1 };
+        && decision is { Outcome: DecisionOutcome.Inconclusive, Leader: not null } or { Frontrunners.Count: > 1 };
 
     /// <summary>The leaders, beginning with the set that the answer opens with.</summary>
     public static string[] InAnswerOrder(ScenarioResult result, Decision decision) =>
@@ -45,25 +44,9 @@ internal static class RankingLeaders
             ? [.. Leaders(result, decision).Prepend(candidate).Distinct()]
             : Leaders(result, decision);
 
-    /// <summary>Whether a metric counts diverged nodes, starts or runs. Only such rates have no finding's
-    /// code.</summary>
+    /// <summary>Whether a metric counts diverged nodes, starts or runs.</summary>
     public static bool IsDivergenceMetric(string metric) =>
-        CountsDivergence(metric) || CountedRate.Of(metric) is { Code: null };
-
-    /// <summary>The leads in the number of diverged runs, and then the decision's in the order of
-    /// <c>decides</c>.</summary>
-    public static IEnumerable<MetricLead> SelectLeads(ScenarioResult result, Decision? decision)
-    {
-        if (decision is null) return [];
-        string[] decidingMetrics = ReportedMetrics.Deciding(result);
-
-        // Within a metric, the whole run and the period after the recovery come first.
-        IEnumerable<MetricLead> deciding = decision.MetricLeads.Value.Where(lead => IsReported(result, lead))
-            .OrderBy(lead => Array.IndexOf(decidingMetrics, PeriodMetrics.WithoutPeriod(lead.Metric)))
-            .ThenByDescending(lead => PeriodMetrics.Find(lead.Metric)?.Period is null or Period.After);
-        return deciding.Concat(DivergedRunLeads(result, decision)).DistinctBy(lead => (lead.Metric, lead.Condition))
-            .OrderBy(lead => lead.Metric != CountedRate.DivergedRuns.Metric);
-    }
+        CountsDivergence(metric) || RateMetrics.Find(metric) is not null || metric == RateMetrics.DivergedRun.Name;
 
     /// <summary>The unbeaten sets, best first. Diverged runs need not rank the sets, but a set does not lead if it has
     /// significantly more of them than another unbeaten one.</summary>
@@ -79,43 +62,22 @@ internal static class RankingLeaders
             result.Conditions.Any(condition => result.DivergedRuns.Between(set, other, condition) is { IsCost: true });
     }
 
-    /// <summary>A sum over conditions is reported once, and a period after the recovery only if the runs reach
-    /// it.</summary>
-    private static bool IsReported(ScenarioResult result, MetricLead lead)
+    /// <summary>Whether mistimed rejoins leave fewer than two of some sets ranked. A rolling upgrade has no planned
+    /// activation by which to time them.</summary>
+    public static bool LeavesNoPair(ScenarioResult result, IReadOnlyList<string> sets)
     {
-        if (MetricFormatter.IsWeightedOverConditions(result, lead.Metric))
-            return lead.Condition == result.Conditions[0];
-        return PeriodMetrics.Find(lead.Metric)?.Period is not Period.After
-            || SamplePeriods.Of(result, lead.Set, lead.Condition) is not { LacksPeriodAfterRecovery: true };
-    }
+        int unranked = result.PrimaryMetrics.All(TimedRejoins.AreCountedIn) ? sets.Count(IsMistimed) : 0;
+        return unranked > 0 && sets.Count - unranked < 2;
 
-    private static IEnumerable<MetricLead> DivergedRunLeads(ScenarioResult result, Decision decision)
-    {
-        if (!OpensWithDivergedRuns(result)) return [];
-
-        // If no set is eligible, all compete.
-        bool hasEligible = decision.Ranking.Any(set => set.IsEligible);
-        ILookup<bool, string> setsByEligibility =
-            decision.Ranking.ToLookup(set => set.IsEligible || !hasEligible, placedSet => placedSet.Set);
-        return result.Conditions.Select(FindLead).OfType<MetricLead>();
-
-        MetricLead? FindLead(string condition)
-        {
-            string[] safestFirst = [.. setsByEligibility[true].OrderBy(set => MaxDivergedRuns(set, condition))];
-            return MetricLead.Of([.. safestFirst], [.. setsByEligibility[false]], result.Sets[0],
-                (set, other) => result.DivergedRuns.Between(set, other, condition));
-        }
-
-        int MaxDivergedRuns(string set, string condition) =>
-            PrintedRates.ArmOf(result, set, condition)?.RunsWithDivergence is { } runs ? runs.Events + runs.Censored
-                : int.MaxValue;
+        bool IsMistimed(string set) => result.Conditions.All(
+            condition => PrintedRates.ArmOf(result, set, condition)?.TimedReturns is { IsMistimed: true });
     }
 
     /// <summary>The sets that the report's conclusion names as better or best.</summary>
     public static string[] Recommended(ScenarioResult result, Decision decision) =>
     [
-        .. (FindLargestGain(result, decision) is { } gain ? decision.Winners.Prepend(gain.Set) : decision.Winners)
-            .Distinct(),
+        .. (FindLargestGain(result, decision) is { } gain ? decision.Frontrunners.Prepend(gain.Set)
+            : decision.Frontrunners).Distinct(),
     ];
 
     /// <summary>
