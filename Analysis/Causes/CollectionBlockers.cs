@@ -169,7 +169,7 @@ internal sealed class CollectionBlockers(
     /// in the load shows nothing.</summary>
     private void EndRefusals(SimTime at, SimTime? until)
     {
-        if (lastRefusal - refusalPeriod!.During.From > StageProgress.Tolerance)
+        if (lastRefusal - refusalPeriod!.During.From > StageGaps.Tolerance)
             RecordIfLongEnough(refusalPeriod, at, until);
         refusalPeriod = null;
     }
@@ -179,7 +179,7 @@ internal sealed class CollectionBlockers(
         SimDuration length = at - disruption.During.From;
         // Under time compression, an access node's downtime of a few seconds can stand for a long one.
         bool isOfAccessNodes = disruption.Obstacle.Cause is StallCause.UnavailableAccessNodes;
-        SimDuration minLength = isOfAccessNodes ? StallTracker.Onset : StageProgress.Tolerance;
+        SimDuration minLength = isOfAccessNodes ? StallTracker.Onset : StageGaps.Tolerance;
         if (length > minLength)
             disruptions.Add(disruption with { During = disruption.During with { Until = until }, Held = length });
     }

@@ -33,9 +33,9 @@ internal sealed class ForwardingStalls(RunSpec spec, NodeConditions nodes, Final
     {
         (unforwardedSince, excludedSince) = (unforwardedSince ?? at, excludedSince ?? at);
         // A partition makes the access nodes absent, which is the more exact cause.
-        if (at - unforwardedSince.Value > StageProgress.Tolerance)
+        if (at - unforwardedSince.Value > StageGaps.Tolerance)
             faults |= ActiveFaults.Affecting(spec, at, AccessNodes, Role.Collection) & ~FaultKinds.Partition;
-        if (formatBlocker is not null || at - excludedSince.Value <= StageProgress.Tolerance) return;
+        if (formatBlocker is not null || at - excludedSince.Value <= StageGaps.Tolerance) return;
         if (nodes.Formats.Explain(NotForwarded, at, Collectors, Role.Access, Role.Collection, Role.Consensus)
             is { Cause: StallCause.MessageFormat } unreadable) formatBlocker = unreadable;
     }

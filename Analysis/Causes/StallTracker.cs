@@ -14,7 +14,7 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> f
     private const int SamplesPerAge = 20;
 
     /// <summary>How long a stall lasts before its first sample. A healthy run is never examined.</summary>
-    public static readonly SimDuration Onset = SimDuration.FromSeconds(5);
+    public static readonly SimDuration Onset = StageGaps.Shortest;
 
     private readonly List<StallSample> samples = [];
 
@@ -46,9 +46,9 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> f
     /// <summary>Handles progress of the stage, which ends any stall.</summary>
     public void OnProgress(SimTime at, View newest)
     {
-        if (samples.Count > 0 && samples.TotalDuration() + (at - sampledAt) > StageProgress.Tolerance)
+        if (samples.Count > 0 && samples.TotalDuration() + (at - sampledAt) > StageGaps.Tolerance)
             AddDisruption(at, StallSamples.CauseOfEndedStall(samples));
-        else if (upstreamSamples.Count > 0 && at - LastProgressAt > StageProgress.Tolerance && !IsAccountedFor())
+        else if (upstreamSamples.Count > 0 && at - LastProgressAt > StageGaps.Tolerance && !IsAccountedFor())
             AddDisruption(at, StallSamples.CauseOfEndedStall(upstreamSamples));
         samples.Clear();
         upstreamSamples.Clear();
@@ -73,9 +73,9 @@ internal sealed class StallTracker(StalledStage stage, Func<SimTime, Blocker?> f
     /// <param name="isHalted">Whether the run counts as halted, however short the stall is.</param>
     public void End(SimTime at, bool isHalted, NodeConditions nodes)
     {
-        if (!isHalted && at - LastProgressAt <= StageProgress.Tolerance) return;
+        if (!isHalted && at - LastProgressAt <= StageGaps.Tolerance) return;
         Sample(at);
-        if (samples.Count == 0 || (!isHalted && samples.TotalDuration() <= StageProgress.Tolerance)) return;
+        if (samples.Count == 0 || (!isHalted && samples.TotalDuration() <= StageGaps.Tolerance)) return;
         AddDisruption(until: null, StallSamples.CauseOfOpenStall(samples, nodes, at));
     }
 

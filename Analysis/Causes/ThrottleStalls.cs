@@ -33,7 +33,7 @@ internal sealed class ThrottleStalls(FinalityBlockers chain, List<Disruption> di
     /// <param name="until">The period's end; null if it lasts to the end of the run.</param>
     public void End(SimTime at, SimTime? until)
     {
-        if (currentStall is { During.From: var from } && at - from > StageProgress.Tolerance)
+        if (currentStall is { During.From: var from } && at - from > StageGaps.Tolerance)
             disruptions.Add(currentStall with { During = new Outage(from, until), Held = at - from });
         currentStall = null;
         emptyBlocks.Clear();
@@ -44,7 +44,7 @@ internal sealed class ThrottleStalls(FinalityBlockers chain, List<Disruption> di
     private void OnUnthrottledBlock(Block block, bool isEmpty, SimTime at)
     {
         bool isOfThrottledCluster = emptyBlocks.Contains(block.ParentId);
-        if (at - lastThrottledAt > StageProgress.Tolerance) End(lastThrottledAt, lastThrottledAt);
+        if (at - lastThrottledAt > StageGaps.Tolerance) End(lastThrottledAt, lastThrottledAt);
         else if (isOfThrottledCluster && isEmpty) emptyBlocks.Add(block.Id);
         else if (isOfThrottledCluster) End(at, at);
     }

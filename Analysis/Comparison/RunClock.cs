@@ -92,7 +92,7 @@ internal sealed class RunClock
                              let stall = new Stall(disruption.Stage, wait.From, wait.Until - wait.From, IsOpen: false)
                              select (wait.During, RealLengths.Compute(run, stall).Seconds.Value));
             // What the end of a stall sets off follows at once, so the next seconds are not stretched.
-            periods.Add(InRealTime(until, until + StageProgress.Tolerance));
+            periods.Add(InRealTime(until, until + StageGaps.Tolerance));
         }
 
         RealTimeBlocks? blocks = run.Health?.RealTimeBlocks;

@@ -96,7 +96,7 @@ internal sealed record RunHalt(ulong Seed, HaltKind Kind, SimTime Since)
     private static HaltKind KindAtEnd(RunStall halt)
     {
         if (halt.Stage is not StalledStage.Finalization) return KindOf(halt);
-        double earliestDetection = halt.Simulated.From!.Value.TotalSeconds - StageProgress.Tolerance.TotalSeconds;
+        double earliestDetection = halt.Simulated.From!.Value.TotalSeconds - StageGaps.Tolerance.TotalSeconds;
         // The suppressor is the part of a consensus node that detects two conflicting seals.
         bool hasFork = halt.Run.Starts.SelectMany(start => start.Detections)
             .Any(found => found.By == Detector.Suppressor && found.AtSeconds >= earliestDetection);

@@ -139,7 +139,6 @@ internal sealed class ObservedState
     internal void OnFinalized(Block block, SimTime at)
     {
         (FinalizedHeight, FinalState) = (block.Height, block.State);
-        Availability.Finality.Reach(block.Height, at);
         specification.OnFinalized(block);
         RecordFirstHeights(block);
         foreach (SpecifiedChange change in specification.Changes)
@@ -148,14 +147,13 @@ internal sealed class ObservedState
         }
     }
 
-    /// <summary>Handles a spork. Its root block is final by definition, and does not count as progress.</summary>
+    /// <summary>Handles a spork, whose root block is final by definition.</summary>
     internal void OnSpork(Notice.Sporked spork)
     {
         SporkRoot = spork.Root;
         FinalizedHeight = spork.Root.Height;
         Sealed = ((Payload.Main)spork.Root.Payload!).LastSeal.Height;
         specification.RecordSpork(spork.FirstExecuted);
-        Availability.OnSpork(spork.FirstExecuted);
         RecordFirstHeights(spork.Root);
     }
 
@@ -176,7 +174,6 @@ internal sealed class ObservedState
     internal void OnSealFinalized(Seal seal, Block sealingBlock, SimTime at)
     {
         Sealed = seal.Height;
-        Availability.Sealing.Reach(seal.Height, at);
         foreach (ServiceEvent serviceEvent in seal.Result.ServiceEvents)
         {
             if (serviceEvent is ServiceEvent.VersionBeacon beacon) Boundaries = beacon.Boundaries;

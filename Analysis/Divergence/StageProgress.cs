@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Measures;
-using FlowSim.Analysis.Statistics;
 
 namespace FlowSim.Analysis.Divergence;
 
@@ -15,14 +14,8 @@ namespace FlowSim.Analysis.Divergence;
 /// end degraded, and a long outage never becomes the norm.</para>
 /// </remarks>
 /// <param name="finality">The stage that execution and sealing follow; null for finalization.</param>
-internal sealed class StageProgress(StageProgress? finality = null)
+internal sealed class StageProgress(StageProgress? finality = null) : StageGaps
 {
-    /// <summary>
-    /// The longest delay that counts as healthy. The assumption is that no healthy stage exceeds its normal latency by
-    /// ten views of about a second.
-    /// </summary>
-    public static readonly SimDuration Tolerance = SimDuration.FromMilliseconds(StepSeries.StallMilliseconds);
-
     /// <summary>Blocks over which the finalization rate is measured.</summary>
     private const int RateBlocks = 10;
 
@@ -35,30 +28,11 @@ internal sealed class StageProgress(StageProgress? finality = null)
     /// <summary>When each height was reached, from the root on.</summary>
     private readonly List<SimTime> reachedAt = [SimTime.Zero];
 
-    /// <summary>Records that a height and all lower ones were reached.</summary>
-    public void Reach(Height height, SimTime at)
+    public override void Reach(Height height, SimTime at)
     {
+        base.Reach(height, at);
         while ((ulong)reachedAt.Count <= height.Value) reachedAt.Add(at);
     }
-
-    public bool IsStalled(SimTime at) => at > reachedAt[^1] + Tolerance;
-
-    /// <summary>The stalls: gaps between heights that exceed the tolerance.</summary>
-    public IEnumerable<Outage> Stalls(SimTime end)
-    {
-        for (int height = 1; height < reachedAt.Count; height++)
-        {
-            if (reachedAt[height] > reachedAt[height - 1] + Tolerance)
-                yield return new Outage(reachedAt[height - 1], reachedAt[height]);
-        }
-
-        if (IsStalled(end)) yield return new Outage(reachedAt[^1], null);
-    }
-
-    /// <summary>Seconds stalled, minus the tolerance per stall; a censored value if still stalled at the end.</summary>
-    public CensoredValue Downtime(SimTime end) => new(
-        Stalls(end).Sum(stall => ((stall.Until ?? end) - stall.From - Tolerance).TotalSeconds),
-        IsStalled(end) ? CensoringKind.AtLeast : CensoringKind.None);
 
     /// <summary>The degraded periods.</summary>
     public IReadOnlyList<Outage> DegradedPeriods(SimTime end) => Outage.Union([.. Stalls(end), .. SlowPeriods(end)]);
@@ -102,22 +76,19 @@ internal sealed class StageProgress(StageProgress? finality = null)
 /// <summary>What an upgrade costs clients: the progress of each stage, and incorrect script answers.</summary>
 internal sealed class Availability
 {
-    private readonly SealableHeight executed;
+    private readonly StageHeights heights;
 
     public Availability(int requiredExecutors)
     {
-        executed = new SealableHeight(requiredExecutors);
         Execution = new StageProgress(Finality);
         Sealing = new StageProgress(Finality);
+        heights = new StageHeights(requiredExecutors, Finality, Execution, Sealing);
     }
 
-    /// <summary>Heights that any node has finalized.</summary>
     public StageProgress Finality { get; } = new();
 
-    /// <summary>Heights that enough nodes have executed for a seal.</summary>
     public StageProgress Execution { get; }
 
-    /// <summary>Heights whose seal any node has finalized.</summary>
     public StageProgress Sealing { get; }
 
     /// <summary>Scripts with an incorrect answer.</summary>
@@ -136,12 +107,7 @@ internal sealed class Availability
         ? [Finality.Timeline("finality", end), Execution.Timeline("execution", end), Sealing.Timeline("sealing", end)]
         : [Finality.Timeline("finality", end)];
 
-    public void RecordExecution(int node, Height height, SimTime at)
-    {
-        if (executed.Advance(node, height)) Execution.Reach(executed.Value, at);
-    }
-
-    public void OnSpork(Height firstExecuted) => executed.OnSpork(firstExecuted);
+    public void On(int node, Notice notice, SimTime at) => heights.On(node, notice, at);
 
     public void RecordScriptAnswer(Commitment? answer, Commitment? correctAnswer) =>
         IncorrectScripts += answer is not null && correctAnswer is not null && answer != correctAnswer ? 1 : 0;

@@ -111,7 +111,7 @@ internal sealed class CriticalChunks(RunSpec spec) : IMeter
 
     private sealed class SealingProbe : IProbe
     {
-        private readonly StageProgress sealing = new();
+        private readonly StageGaps sealing = new();
         private bool isRepaired;
 
         public bool HasChunkFault { get; private set; }

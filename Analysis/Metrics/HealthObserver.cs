@@ -25,9 +25,8 @@ internal sealed class HealthObserver : IMeter
     private const int MaxWaitsPerStage = 16;
 
     private readonly RunSpec spec;
-    private readonly List<Stall> stalls = [];
-    private readonly StageTracker finalization, execution, sealing;
-    private readonly SealableHeight sealable;
+    private readonly StageGaps finalization = new(), execution = new(), sealing = new();
+    private readonly StageHeights heights;
     private readonly OfflineNodes offline;
     private readonly PlannedPauses pauses;
     private readonly ScriptFailures scripts;
@@ -36,15 +35,12 @@ internal sealed class HealthObserver : IMeter
     private readonly CrashWatch crashes;
     private ScheduleWatch schedule = null!;
     private PipelineObserver? pipeline;
-    private Height finalizedHeight, sealedHeight;
+    private Height finalizedHeight;
 
     private HealthObserver(RunSpec spec)
     {
         this.spec = spec;
-        finalization = new StageTracker(StalledStage.Finalization, stalls);
-        execution = new StageTracker(StalledStage.Execution, stalls);
-        sealing = new StageTracker(StalledStage.Sealing, stalls);
-        sealable = new SealableHeight(spec);
+        heights = new StageHeights(spec.Pipeline?.Sealing.RequiredExecutors ?? 1, finalization, execution, sealing);
         offline = new OfflineNodes(spec);
         pauses = new PlannedPauses(spec, offline);
         scripts = new ScriptFailures(pauses);
@@ -69,13 +65,13 @@ internal sealed class HealthObserver : IMeter
 
     public void On(in TraceEvent entry)
     {
+        heights.On(entry.Node.Index, entry.Notice, entry.At);
         switch (entry.Notice)
         {
             case Notice.Finalized { Block: var block }:
                 if (block.Height > finalizedHeight) OnFinalized(entry.Node.Index, block, entry.At);
                 break;
             case Notice.Executed executed:
-                if (sealable.Advance(entry.Node.Index, executed.Result.Height)) execution.Advance(entry.At);
                 offline.On(entry.Node.Index, executed, entry.At);
                 Backlogs?.OnExecuted(entry.Node.Index, executed.Result.Height, entry.At);
                 break;
@@ -91,7 +87,6 @@ internal sealed class HealthObserver : IMeter
             case Notice.Published: // Frequent, and of no use to the watches below.
                 break;
             default:
-                if (entry.Notice is Notice.Sporked spork) sealable.OnSpork(spork.FirstExecuted);
                 offline.On(entry.Node.Index, entry.Notice, entry.At);
                 crashes.On(entry.Node.Index, entry.Notice, entry.At);
                 pauses.On(entry.Node.Index, entry.Notice, entry.At);
@@ -212,43 +207,25 @@ internal sealed class HealthObserver : IMeter
                 disruption.Stage is not StalledStage.Epochs && wait.Affects(disruption.Stage, disruption.During));
     }
 
+    /// <summary>The gaps of the chain's stages in the order of their ends, and then those of collection.</summary>
     private IEnumerable<Stall> ListStalls(SimTime end)
     {
-        StageTracker[] stages = pipeline is null ? [finalization] : [finalization, execution, sealing];
-        IEnumerable<Stall> open = stages.Select(stage => stage.OpenAt(end)).OfType<Stall>();
-        return [.. stalls, .. open, .. pipeline?.CollectionStalls ?? []];
+        IEnumerable<Stall> finalizing = ListGaps(StalledStage.Finalization, finalization);
+        if (pipeline is null) return finalizing;
+        return finalizing.Concat(ListGaps(StalledStage.Execution, execution))
+            .Concat(ListGaps(StalledStage.Sealing, sealing))
+            .OrderBy(stall => stall.From + stall.Length).Concat(pipeline.CollectionStalls);
+
+        IEnumerable<Stall> ListGaps(StalledStage stage, StageGaps progress) => progress.Gaps(end)
+            .Select(gap => new Stall(stage, gap.From, (gap.Until ?? end) - gap.From, IsOpen: gap.Until is null));
     }
 
     private void OnFinalized(int node, Block block, SimTime at)
     {
         if (spec.Nodes[node].Role is not Role.Consensus) return;
         finalizedHeight = block.Height;
-        finalization.Advance(at);
         if (pipeline is not null && block.Payload is Payload.Main payload)
-        {
-            if (payload.LastSeal.Height > sealedHeight) sealing.Advance(at);
-            sealedHeight = payload.LastSeal.Height;
             Backlogs!.OnFinalized(block.Height, payload, at);
-        }
-
         lags.Sample(at);
-    }
-
-    /// <summary>Adds the gaps in one stage's progress to a list.</summary>
-    private sealed class StageTracker(StalledStage stage, List<Stall> stalls)
-    {
-        /// <summary>The time of the last progress.</summary>
-        public SimTime LastProgressAt { get; private set; }
-
-        public void Advance(SimTime at)
-        {
-            SimDuration gap = at - LastProgressAt;
-            if (gap >= StallTracker.Onset) stalls.Add(new Stall(stage, LastProgressAt, gap, IsOpen: false));
-            LastProgressAt = at;
-        }
-
-        public Stall? OpenAt(SimTime end) =>
-            end - LastProgressAt >= StallTracker.Onset
-                ? new Stall(stage, LastProgressAt, end - LastProgressAt, IsOpen: true) : null;
     }
 }

@@ -132,7 +132,7 @@ internal sealed class OfflineNodes(RunSpec spec)
         const ulong MedianDraw = 1UL << 63;
         if (spec.Nodes[node].Role is not Role.Execution) return false;
         return spec.CompressionOf(StateReload.NewDisk) > 1 && spec.LongestLoadTime(MedianDraw, StateReload.RollBack)
-            > SimDuration.Max(Divergence.StageProgress.Tolerance, LoadTime(MedianDraw));
+            > SimDuration.Max(Divergence.StageGaps.Tolerance, LoadTime(MedianDraw));
     }
 
     private bool AwaitsLateOperator(int node) =>

@@ -19,7 +19,7 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
     /// <summary>When operators found a cause that does not end with a fault, or sporked.</summary>
     private readonly List<SimTime> lastingCauseTimes = [];
 
-    private readonly StageProgress sealing = new();
+    private readonly StageGaps sealing = new();
 
     /// <summary>The times at which an operators' diagnosis found the network down.</summary>
     private readonly List<SimTime> diagnosisTimes = [];
@@ -84,7 +84,7 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
         bool hasLastingCause = lastingCauseTimes.Exists(at => stall.From < at && at < stall.Until);
         return !hasLastingCause && faults.Any(fault => Explains(fault) && !HasStepAfter(fault));
 
-        bool Explains(Window fault) => fault.From <= stall.From + StageProgress.Tolerance
+        bool Explains(Window fault) => fault.From <= stall.From + StageGaps.Tolerance
             && stall.From < fault.Until && fault.Until <= stall.Until;
         bool HasStepAfter(Window fault) => stepTimes.Exists(step => fault.Until <= step && step < stall.Until);
     }
@@ -98,7 +98,7 @@ internal sealed class RecoveryObserver(RunSpec spec) : IMeter
         return stepTimes.Exists(step => (stall.Until is null || step < stall.Until) && WasNoticedBy(step));
 
         bool WasNoticedBy(SimTime step) => stall.From + alertDelay < step
-            || diagnosisTimes.Exists(diagnosedAt => stall.From + StageProgress.Tolerance < diagnosedAt
+            || diagnosisTimes.Exists(diagnosedAt => stall.From + StageGaps.Tolerance < diagnosedAt
                 && diagnosedAt <= step);
     }
 }

@@ -19,7 +19,7 @@ internal sealed class ScriptedRecoveries(SimDuration alertAfter) : IMeter
             NeededFrequentNotices = [typeof(Notice.Finalized)],
         };
 
-    private readonly StageProgress sealing = new();
+    private readonly StageGaps sealing = new();
     private readonly List<SimTime> repairTimes = [];
 
     public void On(in TraceEvent entry)

@@ -128,7 +128,7 @@ internal sealed class NodeEvents(RunSpec spec, Measurement run, RecordedTimeline
         }
 
         string lastTimeNote =
-            last - first.At < Divergence.StageProgress.Tolerance ? "" : $" (the last at {words.Time(last)})";
+            last - first.At < Divergence.StageGaps.Tolerance ? "" : $" (the last at {words.Time(last)})";
         // Restarts matter most at the nodes that execute or verify.
         bool isMinor = step.Kind is StoryEventKind.Plan && spec.Pipeline is not null
             && !same.Any(pair => spec.Nodes[pair.Entry.Node].Role is Role.Execution or Role.Verification);

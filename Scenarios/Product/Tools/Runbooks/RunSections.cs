@@ -245,5 +245,5 @@ internal sealed class RunSections(RunbookRequest request, IReadOnlyList<RunbookR
 
     private static bool IsLonger((bool IsOver, double Seconds) recovery, (bool IsOver, double Seconds) other) =>
         recovery.IsOver == other.IsOver
-            ? recovery.Seconds > other.Seconds + StageProgress.Tolerance.TotalSeconds : other.IsOver;
+            ? recovery.Seconds > other.Seconds + StageGaps.Tolerance.TotalSeconds : other.IsOver;
 }

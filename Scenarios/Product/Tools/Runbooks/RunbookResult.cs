@@ -117,7 +117,7 @@ internal sealed record RunbookResult(RunbookScenario Scenario, IReadOnlyList<Mea
     {
         if (LongestStall([run], StalledStage.Finalization) is { } stall) return stall.Length.Seconds.Value;
         double? lostSeconds = run[DivergenceMetrics.FinalityDowntime.Name];
-        return lostSeconds > 0 ? lostSeconds + StageProgress.Tolerance.TotalSeconds : null;
+        return lostSeconds > 0 ? lostSeconds + StageGaps.Tolerance.TotalSeconds : null;
     }
 
     private static RunStall? LongestStall(IEnumerable<Measurement> runs, StalledStage stage) =>
