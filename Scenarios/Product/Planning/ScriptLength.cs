@@ -44,7 +44,7 @@ internal static class ScriptLength
         SimTime end = lastEvent + delay;
         SimTime scheduleJudgedAt = ScheduleJudgedAt(runs, end - DivergenceWindow.FollowUp);
         end = RoundedUp(SimTime.Max(end, written.DivergenceWindow?.ObservedUntil ?? end));
-        SimTime settled = runs.Any(NeedsToSettle) ? end + TimeToSettle : end;
+        SimTime settled = end + runs.Max(EstimateSettling);
         SimDuration length = SimTime.Max(settled, RoundedUp(scheduleJudgedAt)) - SimTime.Zero;
         RunLength duration = new(Epochs: null, Views: null, length);
         if (!OldPlanning.EndsAtEstimate)
@@ -94,6 +94,22 @@ internal static class ScriptLength
         return runs.Where(ScheduleVerdictTime.IsNeeded)
             .Select(run => new ScheduleVerdictTime(run).Estimate(stepsEnd) + HeightDelay.Estimate(run))
             .DefaultIfEmpty(SimTime.Zero).Max();
+    }
+
+    /// <summary>How long a run must last after its steps for the recovery from them to be judged.</summary>
+    private static SimDuration EstimateSettling(PlannedRun run)
+    {
+        SimDuration settling = NeedsToSettle(run) ? TimeToSettle : SimDuration.Zero;
+        if (OldPlanning.EndsAtEstimate) return settling;
+        if (run.Scenario.NamedMetrics.Any(metric => Recovery.IsRecoveryMetric(metric.Name))) settling = TimeToSettle;
+        // A run that ends sooner than a cap allows the recovery to take can neither meet nor miss that cap.
+        double holdSeconds = Recovery.HoldViews * run.Spec.Epochs[0].TargetViewTimeSeconds;
+        return run.Scenario.Bounds
+            .Where(bound => bound is { Max: not null, Metric.Name: var metric }
+                && (metric is RunPeriods.RecoveryLength || metric == Recovery.Time.Name))
+            .Select(bound => Math.Min(bound.Max!.Value + holdSeconds, OpenEnd.LongestExtension.TotalSeconds))
+            .Select(seconds => SimDuration.FromSeconds((long)Math.Ceiling(seconds)))
+            .Append(settling).Max();
     }
 
     /// <summary>Whether the answer may rest on the recovery from the last step, or on the time after it.</summary>

@@ -359,10 +359,11 @@ public sealed record Scenario
     internal IEnumerable<MetricDefinition> NamedMetrics => Criteria.Decides.Select(MetricCatalogue.Named)
         .Concat(BoundedMetrics).Concat(Map is null ? [] : [Map.Map.Outcome.Metric]);
 
-    /// <summary>The metrics of <c>expect</c> and <c>limits</c>.</summary>
-    internal IEnumerable<MetricDefinition> BoundedMetrics => Expectations
-        .Select(expectation => MetricCatalogue.Named(expectation.Metric))
-        .Concat(Limits.Select(limit => limit.Limit.Metric));
+    /// <summary>The bounds of <c>expect</c> and <c>limits</c>.</summary>
+    internal IEnumerable<Limit> Bounds =>
+        Expectations.Select(expectation => expectation.Limit).Concat(Limits.Select(limit => limit.Limit));
+
+    internal IEnumerable<MetricDefinition> BoundedMetrics => Bounds.Select(bound => bound.Metric);
 
     private static string SealingLostName => Analysis.Divergence.DivergenceMetrics.SealingDowntime.Name;
 

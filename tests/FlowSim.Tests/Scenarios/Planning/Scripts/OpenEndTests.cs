@@ -49,6 +49,16 @@ public sealed class OpenEndTests
         Assert.That(Harm.EndsHalted(Measure(run)), Is.True);
     }
 
+    [TestCase(120)]
+    [TestCase(1_200)]
+    public void A_script_lasts_until_its_cap_on_the_recovery_can_be_judged(int cap)
+    {
+        PlannedRun run = Planned($"upgrade: {{ {Images}, operators: {{ downtime: 5s }}, {OneRestart} }}",
+            "faults: [{ crash: { role: consensus, count: 2 }, during: 20s..40s }]",
+            $"expect: [{{ metric: recovery-time, max: {cap} }}]");
+        Assert.That(run.Spec.Stop.Open!.Earliest.TotalSeconds, Is.GreaterThan(40 + cap + 60));
+    }
+
     [Test]
     public void Outages_during_a_halt_do_not_extend_the_run()
     {
