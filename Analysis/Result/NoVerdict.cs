@@ -42,6 +42,8 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
 
     public DecisionReason Code => Reason switch
     {
+        UnconfirmedLimit when LimitCause is UnknownCause.FewSeeds or UnknownCause.WideInterval =>
+            DecisionReason.NeedsSeeds,
         < NoCases => DecisionReason.CannotRank,
         < CannotDiffer => DecisionReason.Censored,
         CannotDiffer => DecisionReason.CannotDiffer,
@@ -52,7 +54,10 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
 
     public bool IsCensored => Code is DecisionReason.Censored;
 
-    public bool NeedsSeeds => Code is DecisionReason.NeedsSeeds;
+    /// <summary>Whether only the noise of a comparison leaves it open.</summary>
+    public bool NeedsSeeds => !IsObstacle && Code is DecisionReason.NeedsSeeds;
+
+    private UnknownCause? LimitCause { get; init; }
 
     /// <summary>Why a decision is open.</summary>
     /// <param name="comparisons">The comparisons of one set with its reference; null for the leader's
@@ -93,8 +98,16 @@ internal sealed record NoVerdict(OpenReason Reason, Contrast? Change, params str
             return new(CutRollout, null, cut);
         if (MissingPeriods.PreventWinner(result)) return new(TooShort, null);
         if (decision.Unmeasured is [var metric, ..]) return new(Unmeasured, null) { Metric = metric };
-        return decision.Leader is null ? new(UnconfirmedLimit, null) : null;
+        if (decision.Leader is not null) return null;
+        return new(UnconfirmedLimit, null) { LimitCause = FindOpenLimit(result)?.Cause };
     }
+
+    /// <summary>The hardest of the unconfirmed limits of the set that is easiest to confirm; null for none.</summary>
+    /// <remarks><see cref="UnknownCause"/> lists obstacles such as a halt first, and what more seeds cure last.
+    /// </remarks>
+    public static BoundResult? FindOpenLimit(ScenarioResult result) =>
+        result.Bounds.Where(bound => bound is { Key: BoundKey.Limits, Cause: not null })
+            .GroupBy(bound => bound.Set).Select(set => set.MinBy(bound => bound.Cause)!).MaxBy(bound => bound.Cause);
 
     /// <summary>The metric that no run measured.</summary>
     public string Metric { get; private init; } = "";

@@ -79,15 +79,8 @@ internal static class LimitText
     }
 
     /// <summary>Advice on how to confirm the limits.</summary>
-    public static string Advice(ScenarioResult result)
-    {
-        // UnknownCause lists obstacles such as a halt first, and the causes that more seeds cure last. So MinBy finds
-        // each set's hardest obstacle, and MaxBy the set that is easiest to confirm. If A halts and has too few seeds,
-        // and B only has too few seeds, the advice is to add seeds.
-        BoundResult? open = result.Bounds.Where(bound => bound is { Key: BoundKey.Limits, Cause: not null })
-            .GroupBy(bound => bound.Set).Select(set => set.MinBy(bound => bound.Cause)!).MaxBy(bound => bound.Cause);
-        return open is null ? "add seeds, or lengthen the runs" : BoundText.Remedy(open);
-    }
+    public static string Advice(ScenarioResult result) =>
+        NoVerdict.FindOpenLimit(result) is { } open ? BoundText.Remedy(open) : "add seeds, or lengthen the runs";
 
     /// <summary>The limits that a set breaks, may break, or breaks only in some runs, in that order.</summary>
     public static IEnumerable<LimitResult> LimitsOf(ScenarioResult result, string set) =>

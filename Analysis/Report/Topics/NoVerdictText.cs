@@ -47,7 +47,8 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
         if (why.IsObstacle || decision.Forecast.LimitingContrast is not { } contrast)
         {
             if (!isOpen) return null;
-            return why.NeedsSeeds ? "More seeds narrow the intervals." : "More seeds cannot rank the sets.";
+            return why.Code is DecisionReason.NeedsSeeds ? "More seeds narrow the intervals."
+                : "More seeds cannot rank the sets.";
         }
 
         if (result.Seeds < decision.FewestSeeds)

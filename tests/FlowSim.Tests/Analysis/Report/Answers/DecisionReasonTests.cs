@@ -30,6 +30,18 @@ public sealed class DecisionReasonTests
         Decide(Set("today", ("local-timeouts", 3)), Set("other", ("local-timeouts", 2))).Reason,
         Is.EqualTo(DecisionReason.CannotRank));
 
+    [Test]
+    public void A_limit_that_more_seeds_would_confirm_needs_seeds()
+    {
+        ScenarioResult result = Simulate.Yaml(Scenario($$"""
+            {{ConsensusOnly}}
+                decides: [{{P50}}]
+                limits: [ { metric: {{P50}}, max: 60s } ]
+                sets: [ { name: a }, { name: b, network.jitter: 20% } ]
+            """)).Scenarios[0];
+        Assert.That(result.Decision!.Reason, Is.EqualTo(DecisionReason.NeedsSeeds));
+    }
+
     [Test, Long]
     public void A_set_that_only_leads_is_neither_winner_nor_best_in_the_JSON()
     {
