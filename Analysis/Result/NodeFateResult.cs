@@ -33,9 +33,9 @@ internal sealed record NodeFateResult(ulong Seed, string Node, Role Role, FateKi
 
     private static IEnumerable<NodeFateResult> FindAll(Measurement run) =>
         from fate in run.Health!.NodeFates!
+        let isCompressed = run.Clock is not null
         // A fate has an end time only if the node caught up or diverged.
         let divergedAt = fate.CatchUp is null ? fate.EndedAt : null
-        let isCompressed = run.Clock is not null
         select new NodeFateResult(run.Key.Seed, fate.Node, fate.Role, fate.Kind, fate.Ending, fate.IsRandom,
             RealSeconds(run, fate.BackAt), isCompressed ? null : fate.CatchUp?.TotalSeconds,
             RealSeconds(run, divergedAt), RealSeconds(run, fate.SwitchedAt))
