@@ -233,7 +233,7 @@ function rollout(s) {
 /** @param {Section} s */
 function catchingUp(s) {
   s.table(['Cluster size', 'Restarts set the flag', 'Wait before the next restart',
-    'Runs in which collection stalled for 1 min or more'], () => [
+    'Runs in which collection stalled'], () => [
     ['no-pause', 'restarts-only', '7', 'no', 'none'],
     ['no-pause', 'rollout', '7', 'yes', 'none'],
     ['no-pause', 'flag-already-set', '7', 'no, all nodes already have it', 'none'],

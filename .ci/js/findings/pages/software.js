@@ -106,9 +106,11 @@ function longOutage(s) {
     ['shipped', 'proposed'].every(set => one.symptom('finalization-stall', set).value === one.seeds));
   s.claim('While 25% of the consensus nodes stay offline, stalls dominate and the gain is inconclusive',
     isInconclusive(change) && one.symptom('finalization-stall', 'proposed').value === one.seeds);
-  s.fill`change of the median is ${tenths(change.value)} s (90% CI ${tenths(change.low)} to ${tenths(change.high)})`;
+  s.fill`change of the median is ${tenths(change.value)} s, which`;
+  s.fill`its 90% CI begins at ${tenths(change.low)} s`;
+  s.claim('has no upper end', !Number.isFinite(change.high));
   s.fill`was slower in ${change.pairs - change.lower} of ${change.pairs} runs`;
-  s.claim('both of which ended in a stall', one.symptom('halt', 'proposed').value === change.pairs - change.lower);
+  s.fill`and ${one.symptom('halt', 'proposed').value} of its runs ended in a halt`;
   const [usual, changed] = ['shipped', 'proposed'].map(set => one.values('longest-finality-gap', { set }));
   s.claim('equally long with both settings', usual.every((gap, i) => Math.abs(gap - changed[i]) < 1));
   s.fill`lasted up to ${tenths(most(usual) / 60)} min`;
