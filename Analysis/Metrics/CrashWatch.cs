@@ -25,7 +25,7 @@ internal sealed class CrashWatch(RunSpec spec)
         StuckCause cause = failure is null || failure.Value.At < start?.Idle?.From
             ? StuckCause.NoProgress : failure.Value.Cause;
         // A refused start opens no case.
-        if (cause is StuckCause.SchemaTooNew)
+        if (cause is StuckCause.SchemaTooNew or StuckCause.BrokenImage)
             start = log?.NextStarts.FirstOrDefault(next => next.Node == name) ?? start;
         return new StuckNode(name, cause, start?.Kind, start?.Image);
     }
@@ -62,7 +62,7 @@ internal sealed class CrashWatch(RunSpec spec)
 
     private StuckCause? FindFailure(int node, Notice notice) => notice switch
     {
-        Notice.RefusedToStart => StuckCause.SchemaTooNew,
+        Notice.RefusedToStart start => start.IsBroken ? StuckCause.BrokenImage : StuckCause.SchemaTooNew,
         Notice.Ending { Cause: StopCause.Outdated } => StuckCause.Outdated,
         Notice.Ending { Cause: StopCause.Failure } => ErrorOf(node),
         // Without an upgrade, nothing restarts a node, so one that is stuck has exited at its last stop.
