@@ -144,7 +144,8 @@ public sealed class RequestedPeriodTests
     [Test]
     public void A_period_without_transactions_has_no_count_of_them() => Assert.That(
         LoadedNetwork.Simulated(Expect("tx-slow:1m.."),
-            LoadedNetwork.Load("rate: 1, steps: [ { rate: 0, during: 30s.. } ]")).Bounds.Single().Cause, Is.EqualTo(UnknownCause.NotMeasured));
+            LoadedNetwork.Load("rate: 1, steps: [ { rate: 0, during: 30s.. } ]"))
+            .Bounds.Single().Cause, Is.EqualTo(UnknownCause.NotMeasured));
 
     [Test]
     public void Under_time_compression_only_the_quiet_periods_are_measured()
