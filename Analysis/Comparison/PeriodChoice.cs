@@ -86,11 +86,10 @@ internal sealed class PeriodChoice(StudyComparison wholeRuns)
     /// <see cref="StallGuard"/> applies; otherwise the metric itself.</summary>
     public static MetricDefinition WithStalls(MetricDefinition metric, SetSample set, SetSample other)
     {
-        bool hasPeriod = PeriodMetrics.Find(metric.Name) is not null || RequestedPeriods.Contains(metric.Name);
-        if (!hasPeriod) return metric;
-        bool hasSettled = MetricPeriod.Of(metric.Name)?.Named is Period.After
+        if (PeriodMetrics.Find(metric.Name) is not { } periodMetric) return metric;
+        bool hasSettled = periodMetric.Period is Period.After
             && set.Runs.Concat(other.Runs).All(run => run.Periods?.Settling is Settling.Settled);
-        return hasSettled ? metric : RequestedPeriods.WholeRunOf(metric.Name)!;
+        return hasSettled ? metric : periodMetric.Latency;
     }
 
     private static string? DisturbancePlanOf(SetSample set) =>

@@ -54,8 +54,6 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             ?.Connect(pipeline!.Account, meters.OfType<LoadObserver>().SingleOrDefault(), causes.Recorder);
         meters.OfType<PeriodObserver>().Single().Connect(consensus, pipeline, divergence);
         health.Connect(consensus, pipeline, causes.Recorder);
-        if (meters.OfType<PeriodObserver>().Single().Samples is not { } samples) return;
-        foreach (IMeter meter in meters) meter.SampleInto(samples);
     }
 
     internal ulong HighestView => consensus.HighestView;
@@ -123,7 +121,6 @@ public sealed class RunObserver : IProbe, IHasStageProbes
             Change = change?.Summarize(run, consensus.ParameterChangeTimes, end),
             Periods = meters.OfType<PeriodObserver>().Single().Periods(run, end),
         };
-        run = health.WithHealth(run.WithUnobservedZerosCensored(), end, result, meters);
-        return meters.OfType<PeriodObserver>().Single().WithRequestedValues(run, consensus.HaltEndedRun);
+        return health.WithHealth(run.WithUnobservedZerosCensored(), end, result, meters);
     }
 }

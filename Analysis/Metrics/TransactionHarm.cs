@@ -24,7 +24,6 @@ internal sealed class TransactionHarm(TransactionAccount account)
 
     private SimDuration longestWait;
     private bool hasOpenSlowWait;
-    private SampleLog? slowSamples, refusedSamples;
 
     /// <summary>The longest time to seal in about the last 30 s in which any transaction was sealed.</summary>
     private (SimTime At, SimDuration Took)? slowestRecentSeal;
@@ -42,16 +41,6 @@ internal sealed class TransactionHarm(TransactionAccount account)
     public IEnumerable<(MetricDefinition Metric, TimedShares Counts)> Shares =>
         [(PipelineMetrics.Unsealed, unsealedShares), (PipelineMetrics.Refused, refusedShares),
             (LossMetrics.Lost, failedShares)];
-
-    public void SampleInto(PeriodSamples samples)
-    {
-        slowSamples = samples.Open(Slow, (log, period) => log.Sum(period));
-        refusedSamples = samples.Open(PipelineMetrics.Refused);
-        samples.Define(SymptomSigns.TransactionLoss, period => SymptomSigns.FindWorstLoss(harmedShares, period));
-    }
-
-    /// <summary>The share of all transactions of a period that were refused; null without any.</summary>
-    public CensoredValue? RefusedShareIn(TimeSpans period) => refusedSamples!.Mean(period);
 
     public LossWindow FindWorstWindow(SimTime end) => LossWindows.FindWorst(harmedShares, end);
 
@@ -75,30 +64,24 @@ internal sealed class TransactionHarm(TransactionAccount account)
 
         harmedShares.Count(record.SubmittedAt, isHarmed);
         failedShares.Count(record.SubmittedAt, hasFailed);
-        bool isRefused = record.Refusal is not null || fate is Fate.Refused;
-        refusedShares.Count(record.SubmittedAt, isRefused);
-        refusedSamples?.Add(
-            record.ToSample(now, isRefused, isRefused || record.IsCallOver ? SampleState.Final : SampleState.MayRise));
+        refusedShares.Count(record.SubmittedAt, record.Refusal is not null || fate is Fate.Refused);
         unsealedShares.Count(record.SubmittedAt, hasFailed || took > unsealedLimit);
         if (isHarmed || isSealed) withOutcome++;
         if (isHarmed) harmed++;
         if (isHarmed && isSealed) sealedLate++;
-        bool isSlow = hasFailed || CountWait(record, now, isSealed);
-        if (isSlow) slow++;
-        slowSamples?.Add(
-            record.ToSample(now, isSlow, isSlow && !hasFailed && !isSealed ? SampleState.Open : SampleState.Final));
+        if (hasFailed) slow++;
+        else CountWait(record, now, isSealed);
     }
 
     /// <summary>Counts the time to seal that the latencies have: until the client's access node reports it.</summary>
-    /// <returns>Whether the transaction is slow.</returns>
-    private bool CountWait(TransactionRecord record, SimTime now, bool isSealed)
+    private void CountWait(TransactionRecord record, SimTime now, bool isSealed)
     {
         SimDuration waited = record.TimeToSeal ?? now - record.SubmittedAt;
         longestWait = SimDuration.Max(longestWait, waited);
-        if (waited <= TransactionTimes.Horizon) return false;
+        if (waited <= TransactionTimes.Horizon) return;
+        slow++;
         hasOpenSlowWait |= record.TimeToSeal is null;
         if (!isSealed) overdue++;
-        return true;
     }
 
     /// <summary>The share of all transactions that were refused; null without any.</summary>

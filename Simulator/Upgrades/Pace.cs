@@ -32,9 +32,6 @@ internal abstract record Pace
     {
         private const long Million = 1_000_000;
 
-        /// <summary>Who would upgrade later than this never does; null for no deadline.</summary>
-        internal SimDuration? Deadline { get; init; }
-
         public override SimDuration? Everybody => null;
 
         public override SimDuration? After(ulong deciderKey, KeyedRandom.Purpose lots, KeyedRandom.Purpose delays)
@@ -43,11 +40,7 @@ internal abstract record Pace
             foreach (AdoptionClass adoption in Shares)
             {
                 if (lot < adoption.SharePerMillion)
-                {
-                    SimDuration delay = new(adoption.Delay.Value(delays.Draw(deciderKey)));
-                    return delay > Deadline ? null : delay;
-                }
-
+                    return new SimDuration(adoption.Delay.Value(delays.Draw(deciderKey)));
                 lot -= adoption.SharePerMillion;
             }
 

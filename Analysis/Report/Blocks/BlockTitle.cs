@@ -48,7 +48,9 @@ internal static class BlockTitle
     /// <summary>The period, after a space; empty if the runs have only one.</summary>
     public static string PeriodSuffix(ScenarioResult result, string metric, string condition)
     {
-        if (result.DescribePeriodOf(metric) is { } period) return $" {period}";
+        if (PeriodMetrics.Find(metric) is { } periodMetric)
+            return SamplePeriods.AreWholeRuns(result) ? " over the whole run"
+                : $" {PeriodMetrics.PeriodPhrase(periodMetric.Period)}";
         return MetricCatalogue.Named(metric).IsWindowMetric ? "" : PeriodText.Over(result, metric, condition);
     }
 

@@ -165,7 +165,7 @@ internal static class Evaluator
                 [.. runsByCondition
                     .SelectMany(variant => LateSelection.FindLargeOperators(variant.Completed.Select(run => run.Run)))],
             AssumptionRows = ListAssumptions(runs),
-            Levels = SimulatedLevels.List(scenario, [.. runsByCondition.Skip(1).Select(variant => variant.Scenario)]),
+            Levels = SimulatedLevels.List(scenario),
             NameParts = SweepFactors.NamePartsIn(scenario),
             PlannedSubject = scenario.Subject?.Value,
             IsUpgradeStudy = scenario.IsStudy,

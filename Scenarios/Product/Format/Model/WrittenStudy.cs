@@ -37,8 +37,7 @@ internal sealed record WrittenStudy(
     /// </summary>
     public bool OldImageStopsLate { get; init; }
 
-    /// <summary>Under <c>beacon-flag</c>, when the new rules apply unless a <see cref="StudyOverlay"/> says.
-    /// </summary>
+    /// <summary>Under <c>beacon-flag</c>, when the new rules apply.</summary>
     public Upgrades.FlagFlip Flips { get; init; }
 
     /// <summary>Whether time may be compressed everywhere but around the verifiers' restarts.</summary>

@@ -110,7 +110,6 @@ internal static class StudyRolloutFormat
             ], Build)
         {
             Advice = KeyHints.ForEmptySection,
-            KeyAdvice = entry => entry.Key.Text is "habits" ? KeyHints.InStudy(entry) : null,
         },
         "How nodes get the new image before activation.");
 
