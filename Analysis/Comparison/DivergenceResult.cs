@@ -24,12 +24,6 @@ internal sealed record DivergenceResult(
     /// <summary>What the scenario assumes, in sentences.</summary>
     public IReadOnlyList<string> Assumptions { get; init; } = [];
 
-    /// <summary>Those of the <see cref="Assumptions"/> that the answer itself lists.</summary>
-    internal IReadOnlyList<string> SummarizedAssumptions { get; init; } = [];
-
-    /// <summary>The other assumptions, for the details.</summary>
-    internal IEnumerable<string> OtherAssumptions => Assumptions.Except(SummarizedAssumptions);
-
     /// <summary>When the new rules are planned to take effect; null unless the scenario is an upgrade study.</summary>
     public SimTime? PlannedActivation { get; init; }
 

@@ -9,16 +9,14 @@ internal static class Composer
     public static AnswerParts PartsOf(ComposedAnswer answer)
     {
         ScenarioResult source = SourceOf(answer), result = new ArmLabels(source).Labelled();
-        IEnumerable<LabelledLine> assumptions = answer.ClaimsIn(Section.Assumptions).GroupBy(claim => claim.Label!)
-            .Select(row => new LabelledLine(row.Key, string.Join(' ', row.Select(claim => claim.Sentence))));
         Outcomes outcomes = new(result, answer.Findings);
         KeyTable? results = KeyLegend.AddTo(ResultsTable.Build(result, answer, new SetDescriptions(source)));
         IEnumerable<string> errors = answer.Findings.Where(finding => finding.Severity is FindingSeverity.Error)
             .Select(finding => finding.Line);
         return new AnswerParts(answer.Title, [.. errors], answer.Lines,
             Results: ShowsResultsTable(answer, result) ? results : null,
-            Problems: new OutcomeTable(outcomes.WithControl()).Build(), [.. assumptions],
-            Next: [.. NextSteps.List(result, answer, outcomes)])
+            Problems: new OutcomeTable(outcomes.WithControl()).Build(), AssumedText.Summarize(result),
+            Next: [new("Next", NextSteps.Command(result, answer))])
         {
             Sets = results?.Sets ?? [],
             Bounds = [.. BoundLines.List(result)],
@@ -37,7 +35,8 @@ internal static class Composer
             Tables: [.. plainTables.Select(table => table with { Notes = [] })],
             Findings: [.. answer.Findings.Select(finding => ProblemScopes.SplitBySet(result, finding))
                 .SelectMany(finding => finding.LinesByScope(result))],
-            Notes: [.. answer.Tables.SelectMany(table => table.Notes).Union(notes)])
+            Notes: [.. answer.Tables.SelectMany(table => table.Notes).Union(notes), .. AssumedText.Details(result),
+                .. NextSteps.Hints(result, answer)])
         {
             Blocks = [.. answer.Tables.SelectMany(table => table.Blocks)],
             Caption = answer.Tables.FirstOrDefault(table => table.Blocks is not [])?.Title,

@@ -56,7 +56,7 @@ internal static class NeededDuration
     {
         if (ShortTailText.FindAll(result) is []) return null;
         if (ShortTailText.NeededSeconds(result) is null)
-            return "some runs stalled, so longer runs will show longer waits";
-        return $"write {FormatKey(result)} in the scenario";
+            return "Some runs stalled, so longer runs will show longer waits.";
+        return $"For the slowest transactions, write {FormatKey(result)} in the scenario.";
     }
 }

@@ -12,9 +12,6 @@ namespace FlowSim.Analysis.Report;
 /// <summary>Phrases for the comparison of two sets in one metric.</summary>
 internal static class ContrastText
 {
-    /// <summary>The label of the row on seeds in Assumptions.</summary>
-    public const string SeedsLabel = "seeds";
-
     public const string NotTested = "not tested", Unpaired = "unpaired";
 
     /// <summary>The one word for a comparison's verdict, in Results, charts, cards and sentences.</summary>
@@ -102,24 +99,20 @@ internal static class ContrastText
         return $"paired {format.Cell(difference, isSigned: true)}{(interval is null ? "" : Say($", {interval}"))}";
     }
 
-    /// <summary>Whether a verdict holds only for typical runs, or some pairs contradict it.</summary>
-    public static bool IsLimitedBySeeds(Contrast? contrast) =>
-        contrast is { IsOfMostRuns: true } or { Lower: > 0, Higher: > 0 };
-
     /// <summary>
     /// Says how many paired runs contradict a verdict, with an upper confidence limit on their share. If none or all
     /// do, says how common an outcome can be and still be missed with this many seeds.
     /// </summary>
     /// <param name="contrast">The comparison behind the report's conclusion; null for none.</param>
-    public static (string Label, RichText Text) DescribeSeedEvidence(Contrast? contrast, int seeds)
+    public static RichText DescribeSeedEvidence(Contrast? contrast, int seeds)
     {
-        if (seeds == 1) return (SeedsLabel, "One seed shows what can happen, but not how often.");
+        if (seeds == 1) return "One seed shows what can happen, but not how often.";
         if (contrast is { IsOfMostRuns: true, IsMeanUnknown: true })
         {
             int unconfirmingPairs = contrast.Pairs - (IsHigher(contrast) ? contrast.Higher : contrast.Lower);
-            return (SeedsLabel, Invariant($"{unconfirmingPairs} of {contrast.Pairs} seeds did not confirm the verdict ")
+            return Invariant($"{unconfirmingPairs} of {contrast.Pairs} seeds did not confirm the verdict ")
                 + Say($"{UpperBound(unconfirmingPairs, contrast.Pairs)}. A run that ended before its value was known ")
-                + "counts against it, and leaves no verdict on means.");
+                + "counts against it, and leaves no verdict on means.";
         }
 
         string noteOnMeans = contrast is { IsOfMostRuns: true }
@@ -128,9 +121,9 @@ internal static class ContrastText
         int contraryPairs = 0;
         if (contrast is not null) contraryPairs = IsHigher(contrast) ? contrast.Lower : contrast.Higher;
         if (contraryPairs == 0 || contraryPairs == contrast!.Pairs)
-            return (SeedsLabel, $"{MetricFormatter.Capitalized(ZeroEventBound.Text(seeds))}.{noteOnMeans}");
-        return (SeedsLabel, Invariant($"{contraryPairs} of {contrast.Pairs} seeds went the other way ")
-            + Say($"{UpperBound(contraryPairs, contrast.Pairs)}.{noteOnMeans}"));
+            return $"{MetricFormatter.Capitalized(ZeroEventBound.Text(seeds))}.{noteOnMeans}";
+        return Invariant($"{contraryPairs} of {contrast.Pairs} seeds went the other way ")
+            + Say($"{UpperBound(contraryPairs, contrast.Pairs)}.{noteOnMeans}");
     }
 
     /// <summary>The one-sided Clopper-Pearson limit on a share of pairs, in parentheses.</summary>

@@ -3,7 +3,7 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>One or a few sentences of an answer, with the measured values in them.</summary>
-/// <param name="Label">The label of its row in Assumptions; null for other claims.</param>
+/// <param name="Label">The key that changes an assumption; null for other claims.</param>
 internal sealed record AnswerClaim(Section Section, RichText Content, string? Label = null)
 {
     public string Sentence => Content.Text;
@@ -20,8 +20,6 @@ internal sealed record AnswerContent
     public IEnumerable<RichText?> Outcomes { get; init; } = [];
 
     public IEnumerable<RichText?> Reasons { get; init; } = [];
-
-    public IEnumerable<(string Label, RichText? Text)> Assumptions { get; init; } = [];
 
     public IEnumerable<RichText?> Details { get; init; } = [];
 
@@ -56,7 +54,6 @@ internal sealed record AnswerContent
         Evidence = [.. first.Evidence, .. second.Evidence],
         Outcomes = [.. first.Outcomes, .. second.Outcomes],
         Reasons = [.. first.Reasons, .. second.Reasons],
-        Assumptions = [.. first.Assumptions, .. second.Assumptions],
         Details = [.. first.Details, .. second.Details],
         Drawbacks = [.. first.Drawbacks, .. second.Drawbacks],
         Notes = [.. first.Notes, .. second.Notes],
@@ -74,12 +71,10 @@ internal sealed record AnswerContent
         .. ClaimsIn(Section.Verdict, Verdict), .. ClaimsIn(Section.Evidence, Evidence),
         .. ClaimsIn(Section.Outcomes, Outcomes),
         .. ClaimsIn(Section.Reasons, Reasons),
-        .. Assumptions.SelectMany(row => ClaimsIn(Section.Assumptions, [row.Text], row.Label)),
         .. ClaimsIn(Section.Details, Details), .. ClaimsIn(Section.Drawbacks, Drawbacks),
         .. ClaimsIn(Section.Notes, Notes),
     ];
 
-    private static IEnumerable<AnswerClaim> ClaimsIn(Section section,
-        IEnumerable<RichText?> sentences, string? label = null) =>
-        sentences.Where(sentence => sentence?.Text is [_, ..]).Select(text => new AnswerClaim(section, text!, label));
+    private static IEnumerable<AnswerClaim> ClaimsIn(Section section, IEnumerable<RichText?> sentences) =>
+        sentences.Where(sentence => sentence?.Text is [_, ..]).Select(text => new AnswerClaim(section, text!));
 }

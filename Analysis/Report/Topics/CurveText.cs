@@ -33,7 +33,7 @@ internal sealed class CurveText(ScenarioResult result)
         {
             Reasons = [new UnjudgedLevels(result).Describe()],
             Drawbacks = curve.Levels.SelectMany(level => DrawbackText.Lines(level.Result, level.Result.Drawbacks)),
-            Assumptions = [("levels", RoundingNote()), ("levels", result.JudgesMetrics ? PairingNote(curve) : null)],
+            Details = [RoundingNote(), result.JudgesMetrics ? PairingNote(curve) : null],
         };
 
     /// <summary>Sets that differ in a node count.</summary>
@@ -42,8 +42,8 @@ internal sealed class CurveText(ScenarioResult result)
         {
             Recommended =
                 [.. committees.Where(committee => committee.Exclusion is null).Select(committee => committee.Set)],
-            Assumptions = [("limits", SizeAdvice(result, committees))],
-            Details = LimitText.Exclusions(result, [.. committees.Select(committee => committee.AsPlacedSet)]),
+            Details = [SizeAdvice(result, committees),
+                .. LimitText.Exclusions(result, [.. committees.Select(committee => committee.AsPlacedSet)])],
             Notes = ["Networks of different sizes have different leaders or assignments. Their runs are not paired, "
                 + "so no size wins."],
         };
@@ -61,7 +61,7 @@ internal sealed class CurveText(ScenarioResult result)
                 .. RankingWriter.ListExcluded(result, result.Decision!, new(result)),
             ],
             Recommended = SweepTrend.Recommended(result),
-            Assumptions = [("seeds", NoVerdictText.AdviseOnSeeds(result, gap ?? trend.Steepest))],
+            Notes = [NoVerdictText.AdviseOnSeeds(result, gap ?? trend.Steepest)],
             Details = LimitText.Exclusions(result, result.Decision!.Ranking),
         };
     }

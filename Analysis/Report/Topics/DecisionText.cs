@@ -27,7 +27,7 @@ internal static class DecisionText
         return content + (result.HasDefaultMetric ? JudgeLimits(result, markedResult) : Rank(result))
             + new AnswerContent
             {
-                Assumptions = [DefaultMetric(result)],
+                Notes = [DefaultMetric(result)],
                 Details = LimitText.Exclusions(result, decision.Ranking),
             };
     }
@@ -73,8 +73,7 @@ internal static class DecisionText
             ],
             Details = [inFlowGo is null && downtime.AsksAboutTodaysFlowGo ? downtime.BestChange() : null],
             Recommended = hasComparablePair ? Recommended(result, inFlowGo ?? decision) : [],
-            Assumptions =
-                [("seeds", hasComparablePair ? NoVerdictText.AdviseOnSeeds(result, inFlowGo ?? decision) : null)],
+            Notes = [hasComparablePair ? NoVerdictText.AdviseOnSeeds(result, inFlowGo ?? decision) : null],
         };
     }
 
@@ -90,11 +89,9 @@ internal static class DecisionText
         return $"{next.Set} is the next choice if you cannot accept the problem of {leader} ({problem}).";
     }
 
-    /// <summary>A row of Assumptions on the metric that ranks the sets. Its text is null if the scenario names
-    /// one.</summary>
-    public static (string Label, RichText? Text) DefaultMetric(ScenarioResult result) =>
-        ("ranking", !result.HasDefaultMetric ? null
-            : $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.");
+    /// <summary>Names the metric that ranks the sets; null if the scenario names one.</summary>
+    public static string? DefaultMetric(ScenarioResult result) => !result.HasDefaultMetric ? null
+        : $"Ranked by {result.PrimaryMetrics[0]}, because the scenario has no 'decides'.";
 
     /// <summary>The sets that the decision's sentence may call better, ahead, best or equivalent.</summary>
     public static string[] Recommended(ScenarioResult result, Decision decision) =>

@@ -20,22 +20,10 @@ internal static class ExposureText
         RichText[] sentences =
             [.. new[] { DescribeTimeBehind(rates), ExplainNoExposure(arms), BugNote(arms) }.OfType<RichText>()];
         RichText?[] riskText = sentences.Length == 0 ? [] : [RichText.Join(" ", sentences)];
-        bool isRequested = IsRequested(result) && result.Runs > 1;
-        bool hasDiverged = arms.Any(arm => arm is { GrowsWithWindow: true, DivergedPerUpgrade.Value: > 0 });
-        bool reportsPeriod = result.Runs > 1 && (isRequested || hasDiverged);
-        bool isInResults = ReportedMetrics.ShowsExposure(result);
-        string[] periodCaveats = [.. ListPeriodCaveats(rates, arms)];
         ExposureTable table = new(result);
         return new AnswerContent
         {
-            // What the scenario asks about goes into Assumptions, and otherwise into the details and notes.
-            Assumptions =
-            [
-                .. periodCaveats.Where(_ => reportsPeriod).Select(text => ("period", (RichText?)text)),
-                .. riskText.Where(_ => isRequested && isInResults).Select(risk => ("exposure", risk)),
-            ],
-            Details = isRequested && isInResults ? [] : riskText,
-            Notes = reportsPeriod ? [] : [.. periodCaveats],
+            Details = [.. riskText, .. ListPeriodCaveats(rates, arms)],
             Tables = result.Runs > 1 ? [table.BuildTable(), .. table.ByTimeBehind()] : [],
         };
     }

@@ -21,7 +21,7 @@ internal static class HaltRiskText
         {
             Verdict = [only is null ? null : Answer(only.AsWritten!)],
             Reasons = [Basis(result), .. DescribeSafest(result, arms)],
-            Assumptions = risk.BreakEvens.Select(breakEven => ("release", (RichText?)Text(breakEven))),
+            Details = risk.BreakEvens.Select(Text),
             Tables = [table],
             KeyTableSource = only is null ? null : WithWrittenShare(table, arms),
         };

@@ -33,7 +33,7 @@ internal static class ImpactText
             Verdict = isVerdict ? summary : [],
             Reasons = isVerdict || !scenario.AsksVerdict ? [] : summary,
             Details = scenario.AsksVerdict ? [] : summary,
-            Assumptions = DescribeOmittedRuns(arms, namesArms).Select(text => ("impact", (RichText?)text)),
+            Notes = [.. DescribeOmittedRuns(arms, namesArms)],
             Tables = PeriodChanges.BuildTable(scenario),
             Values = isVerdict ? [] : [.. reported.SelectMany(CoursesOf).Distinct()],
         };

@@ -33,10 +33,9 @@ internal static class InputTopic
             Reasons = isVerdict ? [] : comparisons,
             Tables = [.. ranked.Select(EstimateTopic.Table)],
             KeyTableSource = isVerdict ? KeyTableOf(ranked) : null,
-            Assumptions = [("estimates", ranked.Length > 0 ? OneAtATimeNote : null),
-                .. inputs.Skipped.Select(skippedVariant =>
-                    ("variants", (RichText?)$"Skipped {skippedVariant.Variant}: {skippedVariant.Reason}."))],
-            Notes = [.. Notes(inputs, ranked.Length > 0)],
+            Notes = [ranked.Length > 0 ? OneAtATimeNote : null,
+                .. inputs.Skipped.Select(variant => $"Skipped {variant.Variant}: {variant.Reason}."),
+                .. Notes(inputs, ranked.Length > 0)],
         };
     }
 

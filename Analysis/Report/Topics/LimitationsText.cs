@@ -31,7 +31,7 @@ internal static class LimitationsText
             Notes =
             [
                 $"Goals: {string.Join("; ", Goals.Select(goal => $"({goal.Number}) {goal.Text}"))}.",
-                .. result.OtherAssumptions,
+                .. result.Assumptions,
             ],
         };
     }

@@ -23,7 +23,7 @@ internal sealed class LowestCellText(ScenarioResult result, LowestCell lowest)
         // Beside a decision or the outcomes, the lowest cell is a ranking that nobody asked for.
         return new AnswerContent
         {
-            Assumptions = [("baseline", isBaselineOwnValues ? "The baseline is the scenario's own values." : null)],
+            Notes = [isBaselineOwnValues ? "The baseline is the scenario's own values." : null],
             Details = [DescribeDifference(), text],
         };
     }

@@ -32,14 +32,12 @@ internal sealed class OrderingRiskText(RareCauseResult result)
             Size = $"{NetworkText.Size(first)}, {strategies}{Count(seeds, "seed")}{strata}"
                 + CompressionText.SizeSuffix(first),
             Evidence = Strategies.Select(DescribeIncorrectSeals),
-            Assumptions =
-                [.. Strategies.SelectMany(DescribeStrata).Select(text => ("strata", (RichText?)text)),
-                    ("period", TruncationNote)],
             Tables = [.. Strategies.Select(StrataTable)],
             KeyTableSource = TotalsTable(),
-            Details = [.. RareCauseText.ExplainNoGain(screening)],
+            Details = [.. Strategies.SelectMany(DescribeStrata), TruncationNote,
+                .. RareCauseText.ExplainNoGain(screening)],
             Drawbacks = [.. Drawbacks(first)],
-            Notes = [.. Notes(), .. RareCauseTopic.CommonNotes(result), .. first.OtherAssumptions],
+            Notes = [.. Notes(), .. RareCauseTopic.CommonNotes(result), .. first.Assumptions],
         };
     }
 

@@ -35,14 +35,13 @@ internal static class RareCauseTopic
             Verdict = [Answer(result, strategies)],
             Size = $"{NetworkText.Size(first)}, {strategyCount}{Joined(seedCounts, "and")}"
                 + CompressionText.SizeSuffix(first),
-            Assumptions = DescribePrecision(result).Select(text => ("seeds", (RichText?)text)),
-            Details = [.. DescribeDivergenceWithoutCause(result, strategies)],
+            Details = [.. DescribePrecision(result), .. DescribeDivergenceWithoutCause(result, strategies)],
             Evidence = [.. DescribeOtherCauses(result)],
             KeyTableSource = result.Risks.Count == 0 ? null : KeyTable(result, strategies),
             Tables = [.. Enum.GetValues<Stratum>().Where(stratum => result.Risks.Any(risk => risk.Stratum == stratum))
                 .Select(stratum => Table(result, stratum, strategies))],
             Drawbacks = [.. Drawbacks(first)],
-            Notes = [.. Notes(result), .. first.OtherAssumptions],
+            Notes = [.. Notes(result), .. first.Assumptions],
         };
     }
 

@@ -27,7 +27,7 @@ internal static class RobustnessTopic
         content = content with
         {
             Drawbacks = DrawbackText.Lines(result, result.Drawbacks),
-            Assumptions = SensitivityTopic.ListNotVaried(robustness.NotVaried, robustness.UnfitVariants),
+            Details = SensitivityTopic.ListNotVaried(robustness.NotVaried, robustness.UnfitVariants),
             Notes = ["A case is a condition with one model variant. A set loses a case if another beats it there, or "
                 + "it breaks a limit or halts."],
         };
@@ -43,7 +43,7 @@ internal static class RobustnessTopic
                 : UnchangedText.SayNothingTested(result)
                     ?? Answer(markedResult)],
             Recommended = robustness.Robust,
-            Assumptions = [DecisionText.DefaultMetric(result)],
+            Notes = [DecisionText.DefaultMetric(result)],
             Evidence =
             [
                 result.Drawbacks is [] ? null : new DrawbackSummary(result).Text(),

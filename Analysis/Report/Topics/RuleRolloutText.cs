@@ -21,7 +21,7 @@ internal static class RuleRolloutText
         RuleRollout[] nodeByNode = [.. rollouts.Where(rollout => rollout.IsNodeByNode)];
         AnswerContent content = new()
         {
-            Assumptions = [("messages", nodeByNode.Any(rollout => rollout.AddsMessage) ? UnknownMessageCaveat : null)],
+            Notes = [nodeByNode.Any(rollout => rollout.AddsMessage) ? UnknownMessageCaveat : null],
         };
         bool hasSeveralOfOneKind = nodeByNode.Length > 1 || rollouts.Count > nodeByNode.Length + 1;
         if (!result.Subject.IsUpgrade() || hasSeveralOfOneKind)

@@ -31,7 +31,7 @@ internal static class SensitivityTopic
 
         content = content with
         {
-            Assumptions = ListNotVaried(sensitivity.NotVaried, sensitivity.UnfitVariants),
+            Details = ListNotVaried(sensitivity.NotVaried, sensitivity.UnfitVariants),
             Notes =
             [
                 (result.IsArmStudy ? "Shift: the mean of the per-seed changes from the assumed model."
@@ -72,10 +72,10 @@ internal static class SensitivityTopic
         .ThenByDescending(
             answer => answer.Assumed.Verdict is VerdictKind.Better or VerdictKind.Worse or VerdictKind.Differs)];
 
-    public static IEnumerable<(string, RichText?)> ListNotVaried(IEnumerable<string> all, IEnumerable<string> unfit) =>
+    public static IEnumerable<RichText> ListNotVaried(IEnumerable<string> all, IEnumerable<string> unfit) =>
         from names in all.GroupBy(name => unfit.Contains(name))
         let why = names.Key ? "they do not fit this network" : "the scenario sets or does not use them"
-        select ("variants", (RichText?)$"Not varied, because {why}: {string.Join(", ", names)}.");
+        select (RichText)$"Not varied, because {why}: {string.Join(", ", names)}.";
 
     /// <summary>How the model's assumptions affect one metric of one set.</summary>
     public static RichText Answer(SensitivityAnswer answer)

@@ -25,8 +25,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
         content = content with
         {
-            Assumptions = [.. AdvisedSets.SelectMany(Weaknesses).Select(text => ("robustness", (RichText?)text)),
-                .. WarnOfRangeEnds().Select(text => ("search", (RichText?)text))],
+            Details = [.. AdvisedSets.SelectMany(Weaknesses), .. WarnOfRangeEnds()],
             Drawbacks =
                 [.. DrawbackText.Lines(result, result.Drawbacks), .. tune.Chosen.SelectMany(Weaknesses)],
             Notes =
@@ -43,7 +42,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             Verdict = [Answer()],
             Recommended = [.. new[] { advised, InterimSet }.OfType<string>()],
             Evidence = [.. ListEvidence(), result.Drawbacks is [] ? null : new DrawbackSummary(result).Text()],
-            Assumptions = [DecisionText.DefaultMetric(result)],
+            Notes = [DecisionText.DefaultMetric(result)],
             Details =
             [
                 .. DescribeChoice(tune.Overall), .. HasSeparateFlagsAdvice && tune.FlagsOnly is { } flags

@@ -27,7 +27,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
     {
         AnswerContent common = new()
         {
-            Assumptions = ListUnobservedRisks(rates).Select(gap => ("period", (RichText?)gap)),
+            Details = [.. ListUnobservedRisks(rates)],
             Drawbacks = [.. Drawbacks(rates)],
             Values = RecoveryText.Values(result),
         };
@@ -46,13 +46,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         return common + new AnswerContent
         {
             Size = isCompared ? Size(rates, setCount) : Size(rates),
-            Assumptions =
-            [
-                ("divergence", !AnswerSubjects.HasNoRisk(result) ? null
-                    : $"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds."),
-                ("rejoins", isCompared ? RejoinText.Describe(RatesNamedBySet(result)) : null),
-                .. downtime.BreakEvens().Select(text => ("chances", (RichText?)text)),
-            ],
+            Details = [isCompared ? RejoinText.Describe(RatesNamedBySet(result)) : null, .. downtime.BreakEvens()],
             Evidence = [.. downtime.LeftOut()],
             KeyTableSource = sweep?.BuildKeyTable(),
             Tables = [.. sweep?.BuildAll() ?? ListTables(showsKinds)],

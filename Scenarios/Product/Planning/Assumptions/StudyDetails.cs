@@ -1,5 +1,5 @@
 using FlowSim.Scenarios.Format;
-using static FlowSim.Scenarios.Planning.StudyText;
+using static FlowSim.Scenarios.Format.StudyText;
 
 namespace FlowSim.Scenarios.Planning;
 
@@ -185,7 +185,8 @@ internal static class StudyDetails
         string clusters = count < network.ClustersInProfile
             ? FormattableString.Invariant($", and {count} of {network.ClustersInProfile} clusters")
             : "";
-        yield return $"Reduced network: {string.Join(", ", reducedCounts)} nodes{clusters}.";
+        yield return $"Reduced network: {string.Join(", ", reducedCounts)} nodes{clusters}. That is too small to "
+            + "judge quorum loss, DKG failure, halt times or lost transactions.";
     }
 
     private static IEnumerable<string> DescribeClock(UncompressedStudy uncompressed)

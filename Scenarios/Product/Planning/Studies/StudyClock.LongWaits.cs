@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Comparison;
+using FlowSim.Scenarios.Format;
 using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;

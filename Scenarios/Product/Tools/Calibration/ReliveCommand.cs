@@ -85,9 +85,8 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
                 ResultText.Of(flags is null ? commonResult : outcome.Result, batch.Terminal.Context);
             if (flags is not null) effectOfFlags = [composed.Answer, .. composed.Details, .. composed.Drawbacks];
             AnswerParts answer = text.AddTo(composed.Parts, runs);
-            string details = $"{CommandHint.Executable} run {CommandHint.Arguments(options)} --details";
             output.Write("\n");
-            batch.Terminal.Print(commonResult, answer with { Next = [.. answer.Next, new("details", details)] });
+            batch.Terminal.Print(commonResult, answer);
             batch.Page.Add(outcome);
         }
 

@@ -322,5 +322,5 @@ public sealed class ExposureTests
     }
 
     private static string PeriodOf(Answered answer) =>
-        answer.Parts.Assumptions.Single(row => row.Label is "period").Text;
+        string.Join(' ', answer.Result.InDetails());
 }

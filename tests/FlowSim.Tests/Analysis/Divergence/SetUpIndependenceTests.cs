@@ -49,8 +49,8 @@ public sealed class SetUpIndependenceTests
         Assert.That(both[1].Result.Divergence!.Window.Until, Is.GreaterThan(both[0].Result.Divergence!.Window.Until));
         Assert.That(Moved(both[0], both[1]), Is.Empty);
         Assert.That(both.Select(answered => answered.Text), Has.None.Contain("rejoin"));
-        Assert.That(both.Select(answered => answered.Parts.Assumptions.Single(row => row.Label is "period").Text),
-            Has.All.Match(@"^The observation ends [\d.]+ \w+ after the \w+\.$"), "no figure is limited to a period");
+        Assert.That(both.Select(answered => answered.Result.InDetails()),
+            Has.All.One.Match(@"^The observation ends [\d.]+ \w+ after the \w+\.$"));
     }
 
     [Test]

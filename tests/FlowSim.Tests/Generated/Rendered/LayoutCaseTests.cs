@@ -34,7 +34,7 @@ public sealed class LayoutCaseTests
                 .Union(["halt", "unsealed-transactions", "divergence"])));
         Assert.That(ResultText.Of(answer.Result).DetailParts.Blocks.RowsOf("diverged-execution-share")[1].Value,
             Does.StartWith("≥"));
-        Assert.That(parts.Assumptions.Select(row => row.Label), Does.Contain("release"));
+        Assert.That(parts.Assumptions.Single().Text, Does.Contain("no bug"));
     }
 
     [Test]
@@ -88,8 +88,8 @@ public sealed class LayoutCaseTests
             answer.Result.Contrasts.Where(contrast => contrast.Set.Names(rolling) || contrast.Reference.Names(rolling))
             .Select(contrast => contrast.Metric), Is.Not.Empty.And.All.EqualTo("diverged-per-node-upgrade"));
         Assert.That(answer.Result.Contrasts.Select(contrast => contrast.Metric), Has.Member("diverged-per-rejoin"));
-        Assert.That(answer.Parts.Assumptions.Single(row => row.Label is "rejoins").Text,
-            Does.Match(@"not ranked.*a median of \d+ old blocks?, vs .*7\d old blocks"));
+        Assert.That(answer.Result.InDetails(),
+            Has.One.Match(@"not ranked.*a median of \d+ old blocks?, vs .*7\d old blocks"));
         Assert.That(answer.Table.Blocks.RowsOf("diverged-per-rejoin")[^1].Value, Does.Match(@"\d of \d"));
     }
 
@@ -186,7 +186,8 @@ public sealed class LayoutCaseTests
 
         Assert.That(Details(answer).Findings.Single(line => line.Names("[nodes-behind]")), Does.Contain("3 nodes"));
         Assert.That(Details(answer).Findings, Has.One.Contains("per second reached it"));
-        Assert.That(answer.Result.AssumptionRows.Single(row => row.Label is "load").Text, Does.Contain(" 3 "));
+        Assert.That(answer.Result.AssumedValues.Single(value => value.Key is "pipeline.workload.rate").Clause,
+            Does.Contain(" 3 "));
     }
 
     [Test]

@@ -22,8 +22,8 @@ internal sealed record ExpandedStudy(
     /// <summary>What converts the stalls of each set to real time; null without time compression.</summary>
     public IReadOnlyDictionary<string, Analysis.Measures.RealClock>? Clocks { get; init; }
 
-    /// <summary>What the study assumes, sentence by sentence.</summary>
-    public IReadOnlyList<Analysis.Result.AssumptionRow> Assumptions { get; init; } = [];
+    /// <summary>Whether it has fewer nodes than the profile in a role with quorums.</summary>
+    public bool IsScaledDown { get; init; }
 
     /// <summary>Whether the release changes consensus rules but no execution result.</summary>
     public bool ChangesOnlyRules { get; init; }

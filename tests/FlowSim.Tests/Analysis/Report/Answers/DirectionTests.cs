@@ -46,7 +46,7 @@ public sealed class DirectionTests
         AnswerParts parts = Parts(comparison);
 
         Assert.That(parts.Answer[0], Is.EqualTo("a is ahead of today, but the gain may be negligible."));
-        Assert.That(parts.Next.Single().Text, Does.EndWith("about as large as the margin"));
+        Assert.That(parts.Next.Single().Text, Does.EndWith(" --details"), "more seeds would not help");
         Assert.That(comparison.NextSeeds(500), Is.Null);
         Assert.That(Decision.Of(comparison).Forecast.SeedsUntilDecided, Is.Null);
     }

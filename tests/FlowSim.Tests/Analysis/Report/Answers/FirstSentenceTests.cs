@@ -89,8 +89,7 @@ public sealed class FirstSentenceTests
     {
         ComposedAnswer said = Said(Judged([P50], Runs("today", seeds, _ => [(P50, 3)]),
             Runs("a", seeds, seed => [(P50, 2 + 0.001 * seed)])));
-        Assert.That(said.Parts.Assumptions.Select(row => row.Text),
-            Has.Exactly(isTypical ? 1 : 0).Contains("not only on typical runs"));
+        Assert.That(said.InDetails(), Has.Exactly(isTypical ? 1 : 0).Contains("not only on typical runs"));
     }
 
     [Test]
@@ -126,8 +125,7 @@ public sealed class FirstSentenceTests
         string seeds = FormattableString.Invariant($"about {open.SeedsNeeded} seeds should decide");
         ComposedAnswer said = ResultText.Of(result);
         Assert.That(said.Answer, Does.StartWith("No set is shown to beat today. 10 seeds cannot separate the sets."));
-        Assert.That(said.Parts.Assumptions.Single(row => row.Label is "seeds").Text,
-            Does.Contain("0.050 s margin").And.Contain(seeds));
+        Assert.That(said.InDetails().Single(text => text.Contains(seeds)), Does.Contain("0.050 s margin"));
         Assert.That(said.DetailParts.Blocks[0].Notes, Has.Some.EndsWith($" {open.SeedsNeeded} with a"));
         Assert.That(said.DetailParts.Blocks[0].Margin, Is.EqualTo("0.050 s"));
         Assert.That(MarginRow.Of(comparison.Metrics[0]).Cells[0].Label, Does.Contain(seeds));

@@ -103,7 +103,8 @@ public sealed class KeyTableTests
         Assert.That(answer.ProblemsShown().Where(problem => problem is { Code: "halt", Place: "hcu" })
             .Select(problem => problem.Label),
             Has.Some.StartWith("cause: "));
-        Assert.That(tiny.LastResult!.AssumptionRows.Select(row => row.Text), Has.One.Contain("within 20 s"));
+        Assert.That(tiny.LastResult!.AssumedValues.Select(value => value.Clause),
+            Has.One.Contain("within 20 s"));
     }
 
     [Test, Long]

@@ -102,7 +102,7 @@ public sealed class ShortAnswerTests
         Assert.That(rows[1].Bar!.Low, Is.Positive);
         Assert.That(all.AffectedBy("halt").Single(), Does.Match("^rolling: [1-3]$"));
         Assert.That(all.LabelsOfProblem("halt"), Has.Some.StartWith("cause: "));
-        Assert.That(string.Join(' ', tiny.LastResult!.AssumptionRows.Select(row => row.Text)),
+        Assert.That(string.Join(' ', tiny.LastResult!.AssumedValues.Select(value => value.Clause)),
             Does.Contain("100% of chunks").And.Contain("no bug"));
         Assert.That(notes, Does.Not.Contain("not implemented"));
     }

@@ -44,7 +44,7 @@ public sealed class ShortTailTests
             ((BoundKey, UnknownCause?)[])[(BoundKey.Expect, null), (BoundKey.Limits, UnknownCause.ShortTail)]));
         Assert.That(Noted(result), Is.EqualTo([P99]));
 
-        string advice = ResultText.Of(result).Parts.Next.Single(line => line.Label is "lengthen").Text;
+        string advice = NextSteps.Hints(result, ResultText.Of(result)).First();
         ScenarioResult longer = Run(Offline, Bounds, advice.Split('\'')[1]);
         Assert.That(longer.Bounds.Select(bound => bound.Verdict), Is.All.EqualTo(BoundVerdict.Met));
         Assert.That(Noted(longer), Is.Empty);

@@ -119,8 +119,7 @@ public sealed class StallCaseTests
         Assert.That(loop.Size?.Value, Is.EqualTo(run.Starts.Count(start => start.EndedBy is StopCause.Failure)));
         Assert.That(result.Problems.Select(problem => problem.Kind), Does.Contain(ProblemKind.ExpectationMissed));
         Assert.That(result.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(["1"]));
-        Assert.That(result.PartsShown().Assumptions.Select(row => row.Text),
-            Has.One.Contain("of chunks on 1 execution node ("));
+        Assert.That(result.InDetails(), Has.One.Contain("of chunks on 1 execution node ("));
     }
 
     [Test]

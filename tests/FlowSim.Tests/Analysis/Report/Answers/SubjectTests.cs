@@ -80,8 +80,8 @@ public sealed class SubjectTests
     public void A_bug_is_described_once_with_its_effect(string bug, string sets, string words)
     {
         string keys = $"{ByVersion}change: {{ bug: {{ chunks-affected: 1%, {bug} }} }}\n  {Short}{sets}";
-        Assert.That(ScenarioFile.Of("s.yaml", File(keys, 1)).Scenarios[0].StudyAssumptionRows
-            .Single(assumption => assumption.Label is "bug").Text, Does.StartWith($"A bug {words}"));
+        Assert.That(ScenarioFile.Of("s.yaml", File(keys, 1)).Scenarios[0].StudyAssumptions,
+            Has.One.Contains($"A bug {words}"));
     }
 
     private static string File(string keys, int seeds) => "format: 2\nscenarios:\n  - " + FormattableString.Invariant(

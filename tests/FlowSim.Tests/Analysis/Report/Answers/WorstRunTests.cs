@@ -40,10 +40,10 @@ public sealed class WorstRunTests
         Assert.That(AgreedRun(tiny, Answered.Of(tiny)), Does.StartWith("--scenario tiny@long "));
     }
 
-    /// <summary>The options of "see why", which must select the run that <c>explain</c> takes without any.</summary>
+    /// <summary>The options of the next command, which must select the run that <c>explain</c> takes without any.</summary>
     private static string AgreedRun(Tiny tiny, Answered answer)
     {
-        string options = Selection(answer.Parts.Next.Single(line => line.Label is "see why").Text);
+        string options = Selection(answer.Parts.Next.Single().Text);
         Assert.That(options, Is.EqualTo(Selection(tiny.Call("explain").Output)));
         return options;
 

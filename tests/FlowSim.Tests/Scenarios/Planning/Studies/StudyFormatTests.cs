@@ -140,14 +140,14 @@ public sealed class StudyFormatTests
         Assert.That(plan.ToString(), Does.Contain(", 1 cluster\n").And.Contain("3 strategies × 1 case\n"));
     }
 
-    [TestCase("24h", "A backup is 24 h old.")]
-    [TestCase("1m..24h", "A backup is 1 min to 24 h old.")]
-    [TestCase("6m", "A backup is 6 min old.")]
+    [TestCase("24h", "a backup is 24 h old")]
+    [TestCase("1m..24h", "a backup is 1 min to 24 h old")]
+    [TestCase("6m", "a backup is 6 min old")]
     public void A_backup_has_its_written_age(string age, string assumption)
     {
         IReadOnlyList<PlannedRun> runs = Runs($"restores: {{ backup-age: {age} }}", QuickRestores);
         Assert.That(Warnings(runs), Is.Empty);
-        Assert.That(runs[0].Scenario.StudyAssumptions, Has.One.Contains(assumption));
+        Assert.That(AssumedValues.Sentences(runs), Has.One.Contains(assumption));
     }
 
     [TestCase("chunks-affected: 0.1%", null)]

@@ -239,8 +239,7 @@ public sealed class RateMetricTests
         Assert.That(ruledOut.Conclusion, Does.Contain("in 0 of 3 runs at every level"));
         ComposedAnswer rising = Of(study, "[5s, 90s]");
         Assert.That(rising.Conclusion, Does.Contain("(change not significant)."));
-        Assert.That(rising.ListSentences(Section.Assumptions),
-            Has.Some.Match(@"about \d+ seeds should decide\.$"));
+        Assert.That(rising.InDetails(), Has.Some.Match(@"about \d+ seeds should decide\.$"));
 
         static ComposedAnswer Of(string text, string ages) =>
             ResultText.Of(Simulate.Yaml($"{text}    sweep: {{ backup-age: {ages} }}\n").Scenarios.Single());

@@ -1,9 +1,8 @@
 using FlowSim.Analysis.Report;
-using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
 
-namespace FlowSim.Scenarios.Planning;
+namespace FlowSim.Scenarios.Format;
 
 /// <summary>Formats an upgrade study's values.</summary>
 internal static class StudyText
@@ -45,7 +44,8 @@ internal static class StudyText
             (drain.MissedChanges, $"operator is unaware {Changed}", $"operators are unaware {Changed}"),
         ];
         return mishaps.Where(mishap => mishap.Count > 0)
-            .Select(entry => Words.Count(entry.Count, entry.One, entry.Many));
+            .Select(entry =>
+                FormattableString.Invariant($"{entry.Count} {(entry.Count == 1 ? entry.One : entry.Many)}"));
     }
 
     /// <summary>The mean time between a node's restarts if all nodes restart with the usual downtime; otherwise
@@ -54,7 +54,7 @@ internal static class StudyText
         study.Restarts is { IsLikeCrashEvery: true, Every: var every } ? every : null;
 
     /// <summary>Lists the roles that have nodes, as in "1 execution node and 2 verification nodes".</summary>
-    public static string FormatNodeCounts(NodeCounts counts) => Words
-        .List([.. NodeCounts.Roles.Where(role => counts.Get(role) > 0)
-        .Select(role => Words.Count(counts.Get(role), $"{NodesFormat.NameOf(role)} node"))]);
+    public static string FormatNodeCounts(NodeCounts counts) => Strings.Joined(
+        NodeCounts.Roles.Where(role => counts.Get(role) > 0)
+            .Select(role => Strings.Count(counts.Get(role), $"{NodesFormat.NameOf(role)} node")), "and");
 }
