@@ -32,6 +32,7 @@ public sealed class BeginningTests
         PlannedRun first = Plan.Of(ShippedFile.Load($"Scenarios/Templates/{kind}.yaml"))[0];
         (code, string answer, error) = Call(["run", path, "--out", files.PathOf("results"), .. PartOf(kind, first)]);
         Assert.That((code, WithoutFlowGoNotes(error)), Is.EqualTo((ExitCode.Ok, "")));
+        OneScreen.AssertFits(answer, path, files.PathOf("results"));
         Assert.That(FindingCatalogue.All.Select(rule => rule.Code), Is.SupersetOf(OfSetUp));
         Assert.That(OfSetUp.Where(one => answer.Contains($"[{one}]", StringComparison.Ordinal)),
             kind is "load" ? Is.EqualTo(["overload"]) : Is.Empty, answer);
