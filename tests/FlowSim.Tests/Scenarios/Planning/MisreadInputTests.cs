@@ -62,7 +62,7 @@ public sealed class MisreadInputTests
         ModelVariants varied = new(file, file.Scenarios[0]);
         Assert.That(varied.Names, Is.EqualTo(
             ["emergency-sealing=on", "build-collection=grows-with-load", "build-collection=700ms"]));
-        (_, RichText? skipped) = SensitivityTopic.ListNotVaried(varied.NotVaried, varied.NotApplicable).Single();
-        Assert.That(skipped?.Text, Does.EndWith("do not fit this network: emergency-sealing=fifth."));
+        RichText skipped = SensitivityTopic.ListNotVaried(varied.NotVaried, varied.NotApplicable).Single();
+        Assert.That(skipped.Text, Does.EndWith("do not fit this network: emergency-sealing=fifth."));
     }
 }
