@@ -1,6 +1,5 @@
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
-using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
 
@@ -61,7 +60,7 @@ internal static class TopicCatalogue
         AnswerSubject.Sensitivity => SensitivityTopic.Describe(result, marked),
         AnswerSubject.Robustness => RobustnessTopic.Describe(result, marked),
         _ when result.Estimates.Count == 0 => DescribeScores(result.Scoreboard),
-        _ => new AnswerContent { Tables = [ResultBlocks.Details(result)] } + JudgeSets(result, marked),
+        _ => JudgeSets(result, marked),
     };
 
     /// <summary>The verdict on a result's sets; null if the file asks for none, or the sets cannot be
@@ -81,17 +80,11 @@ internal static class TopicCatalogue
     private static AnswerContent DescribeScores(IReadOnlyList<ScoreResult> scores)
     {
         if (scores.Count == 0) return new AnswerContent();
-        string[] header = ["", .. scores.Select(score => score.Strategy).Distinct()];
-        IEnumerable<string[]> rows = scores.GroupBy(score => score.Criterion)
-            .Select(criterion => (string[])[criterion.Key, .. criterion.Select(CellOf)]);
-        SummaryTable table = new("Seeds that meet each criterion", header, [.. rows], []);
         IEnumerable<string> clauses = scores.GroupBy(score => score.Strategy)
             .GroupBy(strategy => NameMetCriteria([.. strategy]), strategy => strategy.Key)
             .Select(strategies => $"{strategies.Key} with {Strings.Joined(strategies, "and")}");
         string summary = $"Criteria met in every seed: {string.Join("; ", clauses)}.";
-        return new AnswerContent { Verdict = [summary], Tables = [table], KeyTableSource = table };
-
-        static string CellOf(ScoreResult score) => Invariant($"{score.Met}/{score.Seeds} {score.Verdict}");
+        return new AnswerContent { Verdict = [summary] };
     }
 
     /// <summary>Names the criteria that a strategy meets, or those that it misses if they are fewer.</summary>

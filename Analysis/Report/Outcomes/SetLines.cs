@@ -80,7 +80,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places, Abse
         List<FindingScope>[] chosen = [.. allLines.Intersect(ChooseLines(allLines, facts))];
         List<RichText> lines = [Capitalized(opening) + ".", .. chosen.Select(line => WriteLine(line, facts))];
         int others = allLines.Except(chosen).Sum(line => line.Count);
-        if (others > 0) lines.Add($"and {Strings.Count(others, "more case")}, under {OutcomeTable.Name}");
+        if (others > 0) lines.Add($"and {Strings.Count(others, "more case")}, in the table");
         return RichText.Join($"\n{AnswerLines.Indent}", lines);
     }
 

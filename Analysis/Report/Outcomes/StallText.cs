@@ -22,7 +22,7 @@ internal static class StallText
             "or")
         + (alike[0].IsPlanned ? " paused" : " stalled");
 
-    /// <summary>The <see cref="KeyCell.Event"/> of a stage's longest stall or pause.</summary>
+    /// <summary>The <see cref="Cell.Event"/> of a stage's longest stall or pause.</summary>
     public static string NameEvent(StalledStage stage, bool isPlanned) => $"{(isPlanned ? "pause" : "stall")}:{stage}";
 
     /// <summary>The general cause, after a comma; empty if it is planned or unknown.</summary>

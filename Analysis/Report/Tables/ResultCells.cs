@@ -7,7 +7,7 @@ using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Formats the value of each metric, set and condition. Results prints these cells, and the Answer quotes
+/// <summary>Formats the value of each metric, set and condition. The table prints these cells, and the Answer quotes
 /// them.</summary>
 /// <param name="result">The result, with the labels of its arms.</param>
 internal sealed class ResultCells(ScenarioResult result)
@@ -64,7 +64,8 @@ internal sealed class ResultCells(ScenarioResult result)
         RichText interval = share.Ends(UnitAt.Last, "-") is { } ends ? Say($" ({ends})") : "";
         RichText words = (count.Censored > 0 ? "at least " : "") + counts;
         if (count is { Events: 0, Censored: > 0 }) words = $"an unknown number of {count.Total}";
-        return new KeyCell(isZeroByConstruction ? counts + DivergenceRows.ZeroMark : share.MarkBound(counts) + interval)
+        return new KeyCell(isZeroByConstruction ? Say($"{counts} {RowLines.ByDesign}")
+            : share.MarkBound(counts) + interval)
         {
             Value = share,
             IsZeroByConstruction = isZeroByConstruction,

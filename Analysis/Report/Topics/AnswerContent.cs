@@ -36,17 +36,13 @@ internal sealed record AnswerContent
 
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
-    /// <summary>The source of the <see cref="KeyTable"/>; null for the usual one.</summary>
-    public SummaryTable? KeyTableSource { get; init; }
-
-    /// <summary>Extra lines for Results with values that the sentences quote, if its table is about something
-    /// else.</summary>
+    /// <summary>Lines for the details, with values that the table lacks.</summary>
     public IReadOnlyList<RichText> Values { get; init; } = [];
 
     /// <summary>The size of the study; null for the usual wording.</summary>
     public string? Size { get; init; }
 
-    /// <summary>Concatenates two contents, section by section. The recommended sets, the key table and the size are not
+    /// <summary>Concatenates two contents, section by section. The recommended sets and the size are not
     /// concatenated: each comes from the first content that has it.</summary>
     public static AnswerContent operator +(AnswerContent first, AnswerContent? second) => second is null ? first : new()
     {
@@ -60,7 +56,6 @@ internal sealed record AnswerContent
         Recommended = first.Recommended is [] ? second.Recommended : first.Recommended,
         CountedProblems = [.. first.CountedProblems, .. second.CountedProblems],
         Tables = [.. first.Tables, .. second.Tables],
-        KeyTableSource = first.KeyTableSource ?? second.KeyTableSource,
         Values = [.. first.Values, .. second.Values],
         Size = first.Size ?? second.Size,
     };

@@ -24,8 +24,7 @@ internal static class LimitationsText
                 + Invariant($"{Ordering.All.Count} orderings x {Strings.Count(scenario.Seeds, "seed")}"),
             Evidence = [.. ListEvidence(result)],
             Details = [.. Counts(result)],
-            KeyTableSource = Table(result, "", [.. SummaryRows(result).Where(row => !row.IsDetail)]),
-            Tables = [Table(result, "", SummaryRows(result)), .. orderingTables.Where(table => table.Rows.Count > 0)],
+            Tables = [.. orderingTables.Where(table => table.Rows.Count > 0)],
             Drawbacks = [.. result.Mechanisms.Where(mechanism => mechanism.Assumes.Count > 0).Select(mechanism =>
                 $"{mechanism.Name}: unlike in flow-go, {string.Join(", and ", mechanism.Assumes)}.")],
             Notes =

@@ -33,7 +33,6 @@ internal sealed class OrderingRiskText(RareCauseResult result)
                 + CompressionText.SizeSuffix(first),
             Evidence = Strategies.Select(DescribeIncorrectSeals),
             Tables = [.. Strategies.Select(StrataTable)],
-            KeyTableSource = TotalsTable(),
             Details = [.. Strategies.SelectMany(DescribeStrata), TruncationNote,
                 .. RareCauseText.ExplainNoGain(screening)],
             Drawbacks = [.. Drawbacks(first)],
@@ -151,13 +150,6 @@ internal sealed class OrderingRiskText(RareCauseResult result)
         static RichText Cell(StratumRisk? risk) =>
             risk is null ? "no run" : Say($"{risk.Events}/{risk.Runs}: {WithInterval(risk)}");
     }
-
-    private SummaryTable TotalsTable() => new("Total risk per upgrade (95% CI)",
-        ["", "halted", "incorrect seal"],
-        [
-            .. Strategies.Select(strategy => (RichText[])[RareCauseTopic.NameWithFlowGoMark(result, strategy),
-                TotalCell(Total(strategy, RiskOutcome.Halt)), TotalCell(Total(strategy, RiskOutcome.IncorrectSeal))]),
-        ], []);
 
     private RichText TotalCell(StratumRisk total) =>
         total.Events > 0 && HasOnlyUpperBound(total) ? FormatInterval(total) : WithInterval(total);

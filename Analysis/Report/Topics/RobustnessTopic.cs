@@ -19,8 +19,6 @@ internal static class RobustnessTopic
         {
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
                 + $"{Count(robustness.DistinctCases, "case")} x {Count(result.Seeds, "seed")}",
-            Tables = [.. Tables(robustness)],
-            KeyTableSource = Tables(robustness).FirstOrDefault(),
         };
         if (result.Unchanged.NoSetCanDiffer) return content;
 
@@ -102,29 +100,6 @@ internal static class RobustnessTopic
 
         string unbeaten = $"{(sets.Count == 1 ? "is" : "are")} unbeaten in all {cases}.";
         return $"No winner: {names} {unbeaten}";
-    }
-
-    /// <summary>
-    /// A table per primary metric: each set in the base case, and under its worst condition and variant.
-    /// </summary>
-    public static IEnumerable<SummaryTable> Tables(RobustnessResult robustness)
-    {
-        RobustnessCase baseCase = robustness.Cases[0];
-        foreach (var metric in robustness.WorstCases.GroupBy(worst => worst.Metric))
-        {
-            MetricFormatter format = new(metric.Key, metric.Select(worst => worst.Estimate?.Value));
-            string statistic = format.IsWindowMetric ? "means" : "medians unless marked";
-            IEnumerable<RichText[]> rows = metric.Select(worst => (RichText[])
-            [
-                worst.Set, Invariant($"{robustness.CountCasesLostBy(worst.Set)}/{robustness.DistinctCases}"),
-                format.Cell(EstimateIn(baseCase, worst.Metric, worst.Set)),
-                worst.HaltedRuns > 0 ? Invariant($"halts in {worst.HaltedRuns}/{worst.Runs}")
-                    : format.Cell(worst.Estimate),
-                MetricFormatter.Heading(worst.Case),
-            ]);
-            yield return new SummaryTable($"{MetricFormatter.Capitalized(format.Label)}: {statistic}",
-                ["", "cases lost", "as assumed", "worst case", "where"], [.. rows], []);
-        }
     }
 
     /// <summary>A table with a row per condition and model variant, and a column per metric and set.</summary>

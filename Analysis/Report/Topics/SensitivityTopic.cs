@@ -24,8 +24,6 @@ internal static class SensitivityTopic
         {
             Size = $"{NetworkText.Size(result)}, {Count(result.Sets.Count, "set")} x "
                 + $"{Count(testedVariants + 1, "model variant")} x {Count(result.Seeds, "seed")}",
-            Tables = [.. answers.Select(Table)],
-            KeyTableSource = Table(answers[0]),
         };
         if (result.Unchanged.NoSetCanDiffer) return content;
 
@@ -108,34 +106,6 @@ internal static class SensitivityTopic
         if (answer.Variants.FirstOrDefault(effect => effect.IsUntested) is { } untested)
             return $"{claim} as assumed; {untested.Name} is {ContrastText.NotTested}{influenceSentence}";
         return $"{claim}; no model variant is shown to reverse that{influenceSentence}";
-    }
-
-    /// <summary>A row per model variant, the most influential assumption first.</summary>
-    public static SummaryTable Table(SensitivityAnswer answer)
-    {
-        MetricFormatter format = FormatterOf(answer);
-        VariantEffect[] rows = [answer.Assumed, .. answer.Variants];
-        bool isDifference = answer.Reference is not null;
-        string level =
-            rows.Max(effect => effect.Shift?.Level) is { } confidence ? Invariant($" ({100 * confidence:0}% CI)") : "";
-        string difference = isDifference ? $", {answer.Set} minus {answer.Reference}" : "";
-        bool areMeans = answer.Assumed.Estimate?.Statistic is Statistic.Mean or Statistic.Share;
-        string title = $"{MetricFormatter.Capitalized(format.Label)}{difference}: {(areMeans ? "means" : "medians")}";
-        string[] header = isDifference
-            ? ["", "difference", $"paired shift{level}", "verdict"]
-            : ["", "value", $"paired shift{level}"];
-        return new SummaryTable(title, header, [.. rows.Select(CellsOf)], [])
-        { Tones = [.. rows.Select(effect => effect.Reverses ? Tone.Bad : Tone.Plain)] };
-
-        RichText[] CellsOf(VariantEffect effect)
-        {
-            // Only the assumed model's value has its interval.
-            RichText value = effect == answer.Assumed && effect.Estimate is { } assumed
-                ? format.Format(assumed, isDifference).Wide
-                : format.Cell(effect.Estimate, isDifference);
-            RichText shift = effect.Shift is null ? "" : format.Paired(effect.Shift);
-            return isDifference ? [effect.Name, value, shift, Verdict(effect)] : [effect.Name, value, shift];
-        }
     }
 
     /// <summary>The value as assumed, and its range; null if it was not measured.</summary>

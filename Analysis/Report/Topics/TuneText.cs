@@ -16,11 +16,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     public AnswerContent Describe()
     {
-        AnswerContent content = new()
-        {
-            Tables = [.. ParameterTables(), .. result.Estimates.Count > 0 ? [ResultBlocks.Details(result)]
-                : (SummaryTable[])[]],
-        };
+        AnswerContent content = new() { Tables = [.. ParameterTables()] };
         if (result.Unchanged.NoSetCanDiffer) return content;
 
         content = content with

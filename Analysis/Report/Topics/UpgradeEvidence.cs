@@ -35,8 +35,6 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
             return common with { Tables = [DivergenceTable.Build(rates)], Notes = [.. ListCaveats(rates)] };
 
         bool isCompared = result.Decision is not null || result.Curve is not null;
-        SweepTable? sweep =
-            isCompared && result.IsArmStudy && SweepTrend.IsReportedAsTrend(result) ? new(result) : null;
 
         // A study shows the rates by kind of start only under one condition, and only if any comparison is of
         // strategies.
@@ -48,9 +46,8 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
             Size = isCompared ? Size(rates, setCount) : Size(rates),
             Details = [isCompared ? RejoinText.Describe(RatesNamedBySet(result)) : null, .. downtime.BreakEvens()],
             Evidence = [.. downtime.LeftOut()],
-            KeyTableSource = sweep?.BuildKeyTable(),
-            Tables = [.. sweep?.BuildAll() ?? ListTables(showsKinds)],
-            Notes = [.. isCompared ? Notes(sweep) : downtime.Notes(), .. ListCaveats(rates, showsKinds)],
+            Tables = [.. ListTables(showsKinds)],
+            Notes = [.. isCompared ? Notes() : downtime.Notes(), .. ListCaveats(rates, showsKinds)],
         };
     }
 
@@ -62,20 +59,12 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         return result.Downtime is null ? tables : tables.Prepend(DowntimeTable.Build(result));
     }
 
-    private IEnumerable<RichText> Notes(SweepTable? sweep)
+    private IEnumerable<RichText> Notes()
     {
-        if (sweep is null)
-        {
-            yield return "Execution pause: the longest stall of execution that ended. A node that gets the new image "
-                + "too early does not pause. Operator actions: image swaps, restarts, restores and repairs.";
-        }
-        else if (sweep is { HasLowerBounds: true })
-        {
-            yield return DivergenceTable.CensoredNote
-                + (CompressionText.ExplainLowerBound(result, ReportedMetrics.MainMetric(result)) is { } why
-                    ? $" Also, {why}." : "");
-        }
-
+        yield return "Execution pause: the longest stall of execution that ended. A node that gets the new image too "
+            + "early does not pause. Operator actions: image swaps, restarts, restores and repairs.";
+        if (result.RankingMetrics is [var main, ..] && CompressionText.ExplainLowerBound(result, main) is { } why)
+            yield return $"Values with ≥ are lower bounds. One reason is that {why}.";
         if (result.RankingMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
             && result.Estimates.Any(metricEstimate => IsPause(metricEstimate.Metric)
                 && metricEstimate.Estimate?.Value == 0))

@@ -84,9 +84,9 @@ internal sealed class ReliveCommand(IReadOnlyList<string> files, (string Name, I
             ComposedAnswer composed =
                 ResultText.Of(flags is null ? commonResult : outcome.Result, batch.Terminal.Context);
             if (flags is not null) effectOfFlags = [composed.Answer, .. composed.Details, .. composed.Drawbacks];
-            AnswerParts answer = text.AddTo(composed.Parts, runs);
+            AnswerParts answer = text.AddTo(Composer.PartsOf(composed), runs);
             output.Write("\n");
-            batch.Terminal.Print(commonResult, answer);
+            batch.Terminal.Print(commonResult, ScreenFit.Fit(answer, story: null));
             batch.Page.Add(outcome);
         }
 

@@ -3,13 +3,12 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Names a metric with its period and condition, in the same words for Results and the Answer.</summary>
+/// <summary>Names a metric with its period and condition, in the same words for the table and the Answer.</summary>
 internal static class BlockTitle
 {
-    /// <summary>A block's title, such as <c>median finality after the recovery (outage)</c>.</summary>
-    /// <param name="unit">Text to put between the period and the condition.</param>
-    public static string Format(ScenarioResult result, string metric, string condition, string unit = "") =>
-        Name(result, PeriodMetrics.WithoutPeriod(metric)) + PeriodSuffix(result, metric, condition) + unit
+    /// <summary>For instance <c>median finality latency after the recovery (outage)</c>.</summary>
+    public static string Format(ScenarioResult result, string metric, string condition) =>
+        Name(result, PeriodMetrics.WithoutPeriod(metric)) + PeriodSuffix(result, metric, condition)
         + ConditionSuffix(result, metric, condition);
 
     /// <summary>The title's first part, which names a metric. That must be given without a period.</summary>
@@ -20,15 +19,6 @@ internal static class BlockTitle
         if (CountedRate.Of(metric) is { Rate: not null } rate) return $"{rate.NameCases(0)} that diverged";
         if (metric == ScheduleDrift.Drift.Name) return "epoch schedule";
         string clockSuffix = CompressionText.SimulatedSuffix(result, metric);
-        bool isFinality = metric == ArrivalObserver.FinalP50.Name || metric == ArrivalObserver.FinalP99.Name;
-        // Beside a client's time to finality, the short name would be ambiguous.
-        if (isFinality && !result.KeyMetrics.Any(ClientLatencies.IsClientLatency))
-            return KeyMetricText.Heading(metric) + clockSuffix;
-        // Unless a client latency is a key metric, the clients' finality is shown only to explain the blocks' finality,
-        // and its title must tell the two apart.
-        bool isExplaining = result.LatencyCauses is not [] && !result.KeyMetrics.Any(ClientLatencies.IsClientLatency);
-        if (isExplaining && metric == ClientLatencies.MedianTxFinality.Name)
-            return "clients' median time to finality" + clockSuffix;
         MetricFormatter formatter = new(result.LabelledMetric(ExposureValues.ForDisplay(result, metric)), []);
         return (ResultTables.IsShownAsAbsolute(result, metric) ? formatter.AbsolutePrefix : "") + formatter.DisplayName
             + clockSuffix;
@@ -39,7 +29,7 @@ internal static class BlockTitle
     {
         if (ReportedMetrics.IsAboutNodes(metric) && ExposureValues.CommonNodeCount(result.Divergence) is { } nodes)
             return FormattableString.Invariant($", of {nodes}");
-        if (RateMetrics.Find(metric) is { Role: Role.Execution }) return ", among execution nodes";
+        if (RateMetrics.Find(metric) is { Role: Role.Execution }) return " (execution)";
         MetricFormatter formatter = new(metric, []);
         // A label is the display name, followed by the unit.
         return metric == ScheduleDrift.Drift.Name ? "" : formatter.Label[formatter.DisplayName.Length..];

@@ -19,23 +19,32 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         if (answer.Answer.Count > 0) WriteHeading("Answer");
         foreach ((int i, string fact) in answer.Answer.Index()) WriteAnswerLine(fact, i == 0 ? Tone.Strong
             : Tone.Plain);
-        WriteRows(text, "Sets", answer.Sets, width);
-        WriteTable("Results", answer.Results);
-        WriteTable(OutcomeTable.Name, answer.Problems);
-        WriteRows(text, "Bounds", answer.Bounds, width);
-        WriteRows(text, "Assumptions", answer.Assumptions, width);
+        if (answer.Timeline.Count > 0) text.Write("\n");
+        WriteTimeline(answer.Timeline);
+        if (answer.Table is { } table)
+        {
+            text.Write("\n");
+            TableWriter.Write(text, TableLayout.Of(table), width);
+        }
+
+        string[] closing =
+            [.. answer.Warnings, answer.Absent, .. answer.Assumptions.Select(assumption => assumption.InOneText)];
+        if (closing.Any(line => line is not "") || answer.Next.Count > 0) text.Write("\n");
+        foreach (string line in closing) WriteLine(line);
 
         // A command stays on one line, so that it can be pasted.
-        WriteRows(ProseWriter.Verbatim(text), "Next", answer.Next, int.MaxValue);
+        foreach (LabelledLine next in answer.Next) ProseWriter.Verbatim(text).Write($"{next.InOneText}\n");
     }
 
     public void Write(AnswerDetails details)
     {
         WriteHeading("Details");
         WriteParagraph(details.Sentences);
-        foreach (ResultBlock block in details.Blocks)
+        WriteTimeline(details.Timeline);
+        if (details.Timeline.Count > 0) text.Write("\n");
+        if (details.Table is { } whole)
         {
-            BlockWriter.Write(text, [block], width);
+            TableWriter.Write(text, TableLayout.Of(whole), width);
             text.Write("\n");
         }
 
@@ -61,27 +70,12 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
     private void WriteAnswerLine(string line, Tone tone, string margin = "") =>
         TerminalLines.WriteLine(text, margin + Indent + line, tone, width, margin + Indent + Indent + Indent);
 
-    private void WriteTable(string name, KeyTable? table)
+    private void WriteTimeline(IReadOnlyList<LabelledLine> events)
     {
-        if (table is null) return;
-        WriteHeading(table.Heading(name));
-        BlockWriter.Write(text, table.Blocks, width);
-        new KeyTableWriter(table, columns ?? width).Write(text);
-        foreach (string line in table.Sentences.Concat(table.Notes))
-            TerminalLines.WriteLine(text, Indent + line, Tone.Plain, width, Indent + Indent);
-    }
-
-    private void WriteRows(TextWriter output, string name, IReadOnlyList<LabelledLine> rows, int maxWidth)
-    {
-        if (rows.Count == 0) return;
-        WriteHeading(name);
-        int labelWidth = Math.Min(rows.Max(row => row.Label.Length), width / 3);
-        foreach ((string label, string words) in rows)
-        {
-            string indent = new(' ', labelWidth + 2 * Indent.Length);
-            TerminalLines.WriteLine(output, Indent + label.PadRight(labelWidth) + Indent
-                + words, Tone.Plain, maxWidth, indent);
-        }
+        int timeWidth = Indent.Length + events.Select(entry => entry.Label.Length).DefaultIfEmpty().Max();
+        string indent = new(' ', timeWidth + Indent.Length);
+        foreach ((string time, string words) in events)
+            TerminalLines.WriteLine(text, time.PadLeft(timeWidth) + Indent + words, Tone.Plain, width, indent);
     }
 
     private void WriteHeading(string line)

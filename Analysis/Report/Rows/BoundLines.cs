@@ -2,8 +2,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Builds the section Bounds of an answer. Each expectation or limit has a row for each verdict that some set
-/// has, the worst verdict first.</summary>
+/// <summary>Words the evidence on bounds for the details. Each expectation or limit has a line
+/// for each verdict that some set has, the worst verdict first.</summary>
 internal static class BoundLines
 {
     /// <param name="result">The result, with the labels of its arms.</param>
@@ -17,7 +17,7 @@ internal static class BoundLines
         select new LabelledLine(Strings.NameOf(sameVerdict.Key.Verdict), DescribeRow(result, [.. sameVerdict]));
 
     /// <summary>The check with the worst verdict and, among those, the value furthest beyond the bound.</summary>
-    private static BoundResult Worst(IEnumerable<BoundResult> bounds) =>
+    public static BoundResult Worst(IEnumerable<BoundResult> bounds) =>
         bounds.MaxBy(bound => (bound.Verdict, ExcessOf(bound)))!;
 
     private static double ExcessOf(BoundResult bound) =>

@@ -1,0 +1,121 @@
+namespace FlowSim.Analysis.Report;
+
+/// <summary>Cuts and arranges a table so that it fits some lines of a terminal.</summary>
+/// <remarks>The missed bounds, the first row that was asked for and the gravest harm always stay. Then it keeps as many
+/// columns as it can, and then as many rows.</remarks>
+internal sealed class TableFit
+{
+    /// <summary>So many rows that were asked for, or have harm, are worth more than the intervals.</summary>
+    private const int RowsBeforeIntervals = 4;
+
+    private readonly Table whole;
+    private readonly int lines, requiredRows;
+
+    /// <summary>The rows and the places of the columns, the last of which is cut first.</summary>
+    private readonly Row[] rows;
+
+    private readonly int[] columns;
+
+    private TableFit(Table whole, Row[] wanted, int lines)
+    {
+        (this.whole, this.lines) = (whole, lines);
+        Row?[] firsts = [wanted.FirstOrDefault(row => row.Kind is RowKind.Asked),
+            wanted.Where(row => row.Gravity is not null).MinBy(row => row.Gravity)];
+        Row[] required = [.. wanted.Where(row => row.Kind is RowKind.MissedBound).Union(firsts.OfType<Row>())];
+        rows = [.. required.Union(wanted.OrderBy(row => row.Kind))];
+        requiredRows = Math.Max(1, required.Length);
+        columns = OrderColumns(required);
+    }
+
+    /// <summary>The table for the screen; null if only the details have rows.</summary>
+    public static Table? Fit(Table whole, int lines)
+    {
+        Row[] wanted = [.. whole.Rows.Where(row => row.Kind is not RowKind.Detail)];
+        return wanted is [] ? null : new TableFit(whole, wanted, lines).Choose();
+    }
+
+    /// <summary>The worst column of each required row, the baseline and the leader, and then the gravest.</summary>
+    private int[] OrderColumns(Row[] required)
+    {
+        IEnumerable<int> all = Enumerable.Range(0, whole.Columns.Count);
+        IOrderedEnumerable<int> byHarm = all.OrderBy(_ => 0);
+        foreach (Row row in rows.Where(row => row.Kind is RowKind.MissedBound || row.Gravity is not null)
+            .OrderBy(row => row.Gravity ?? int.MinValue))
+        {
+            // Small differences in harm must not push the best sets of a ranking out.
+            byHarm = byHarm.ThenByDescending(
+                i => whole.Columns[i].Place is null ? row.Cells[i].Severity : Math.Sign(row.Cells[i].Severity));
+        }
+
+        int[] gravest = [.. byHarm.ThenBy(i => whole.Columns[i].Place)];
+        IEnumerable<int> worst = required.Where(row => row.Cells.Any(cell => cell.Severity > 0))
+            .Select(row => gravest.MaxBy(i => row.Cells[i].Severity));
+        IEnumerable<int> references = gravest.Where(i => whole.Columns[i].IsBaseline).Take(1)
+            .Concat(gravest.Where(i => whole.Columns[i].Place is 0).Take(1));
+        return [.. worst.Union(references).Union(gravest)];
+    }
+
+    private Table Choose()
+    {
+        int essential = rows.Count(row => row.Kind <= RowKind.Harm);
+        bool isGrid = whole.Columns.DistinctBy(column => column.Group).Count() > 1
+            && whole.Columns.DistinctBy(column => (column.Group, column.Heading)).Count() == whole.Columns.Count;
+        IEnumerable<Table?> candidates =
+            from arrangement in Enum.GetValues<Arrangement>()
+            where isGrid || arrangement <= Arrangement.RowsAcross
+            from notes in (TableNotes[])[TableNotes.Remarks, TableNotes.Intervals, TableNotes.None]
+            select Fill(whole with { Arrangement = arrangement, Notes = notes });
+        return candidates.OfType<Table>().MaxBy(Worth) ?? Cut(whole with { Notes = TableNotes.None }, requiredRows, 1);
+
+        (int, int, bool, int, bool, int) Worth(Table table) => (
+            table.Columns.Count, Math.Min(table.Rows.Count, Math.Min(essential, RowsBeforeIntervals)),
+            table.Notes > TableNotes.None, Math.Min(table.Rows.Count, essential),
+            table.Arrangement is Arrangement.ColumnsAcross, table.Rows.Count);
+    }
+
+    /// <summary>The most that fits in a form; null if even the required rows of one column do not.</summary>
+    private Table? Fill(Table form)
+    {
+        int columnCount = FindMost(0, columns.Length, count => Fits(Cut(form, requiredRows, count)));
+        if (columnCount == 0) return null;
+        return Cut(form, FindMost(requiredRows, rows.Length, count => Fits(Cut(form, count, columnCount))), columnCount);
+    }
+
+    /// <summary>The largest count that fits, or else the lowest.</summary>
+    private static int FindMost(int low, int high, Func<int, bool> fits)
+    {
+        if (low == high || fits(high)) return high;
+        while (high - low > 1)
+        {
+            int middle = (low + high) / 2;
+            (low, high) = fits(middle) ? (middle, high) : (low, middle);
+        }
+
+        return low;
+    }
+
+    private bool Fits(Table table) => TableLayout.Of(table) is { Lines.Count: > 0 } layout
+        && layout.Lines.Count < lines && TableWriter.HeightOf(layout, TerminalLines.MaxColumns) <= lines;
+
+    private Table Cut(Table form, int rowCount, int columnCount)
+    {
+        int[] kept = [.. columns.Take(columnCount).Order()];
+        if (form.Arrangement > Arrangement.RowsAcross)
+        {
+            // A grid has no holes.
+            HashSet<string> groups = [.. kept.Select(i => whole.Columns[i].Group)];
+            HashSet<string> headings = [.. kept.Select(i => whole.Columns[i].Heading)];
+            kept = [.. columns.Where(i => groups.Contains(whole.Columns[i].Group))
+                .Where(i => headings.Contains(whole.Columns[i].Heading)).Order()];
+        }
+
+        return form with
+        {
+            Columns = [.. kept.Select(i => whole.Columns[i])],
+            Rows = [.. whole.Rows.Intersect(rows.Take(rowCount))
+                .Select(row => row with { Cells = [.. kept.Select(i => row.Cells[i])] })],
+            CutRows = rows.Length - rowCount,
+            CutColumns = columns.Length - kept.Length,
+        };
+    }
+}

@@ -1,0 +1,106 @@
+using FlowSim.Analysis.Metrics;
+using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
+using static FlowSim.Analysis.Report.MetricFormatter;
+using static FlowSim.Analysis.Result.OutcomeValue;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The rows that every study has without asking: clients' transactions, latencies, views and the plan's
+/// steps.</summary>
+internal sealed class MeasureRows(ScenarioResult result, ColumnSource[] columns)
+{
+    /// <summary>The <see cref="Cell.Event"/> of each row on transactions.</summary>
+    public const string SlowEvent = "unsealed-transactions", OverdueEvent = "overdue", RefusedEvent = "refused",
+        LostEvent = "lost";
+
+    /// <param name="shownMetrics">The metrics that other rows show, without their periods.</param>
+    public IEnumerable<Row> List(IReadOnlySet<string> shownMetrics)
+    {
+        Row?[] counts =
+        [
+            CountRow("Transactions unsealed after 30 s", SlowEvent, SlowTransactions),
+            CountRow("Transactions unsealed at the end", OverdueEvent, OverdueTransactions),
+            CountRow("Refused transactions", RefusedEvent, RefusedTransactions),
+            CountRow("Lost transactions", LostEvent, LostTransactions),
+        ];
+
+        // A column that pools several samples has no typical value.
+        if (columns.Any(column => column.Scopes.Length != 1)) return counts.OfType<Row>();
+        return counts.Concat(ListMeasures().Select(measure => MeasureRow(measure.Name, measure.Label, shownMetrics)))
+            .OfType<Row>();
+    }
+
+    private Row? CountRow(string label, string eventName, OutcomeValue name)
+    {
+        if (!result.Outcomes.Any(sample => sample[name]?.Value > 0)) return null;
+        return new Row(Strings.NameOf(name), result.Seeds > 1 ? $"{label}, worst run" : label, RowKind.Harm,
+            HarmRows.WorstCells(columns, scope => result.OutcomesOf(scope)?[name] switch
+            {
+                { Value: > 0 } count => Cell.Of(count.Format()) with
+                { Severity = count.Value, Tone = Tone.Bad, Run = count.WorstRun, Event = eventName },
+                { Bound: CensoringKind.None } none => Cell.Of(none.Format()),
+                _ => Cell.Unknown,
+            }))
+        { Gravity = (int)OutcomeRank.Losses };
+    }
+
+    private IEnumerable<(OutcomeValue Name, string Label)> ListMeasures()
+    {
+        SampleWaits waits = new(result);
+        if (waits.Median is { } median)
+        {
+            yield return (MedianLatency, Capitalized(median.DisplayName));
+            if (result.Outcomes.Any(HasLastingChange))
+                yield return (MedianLatencyAfter, $"{Capitalized(median.DisplayName)} after the disturbance");
+            yield return (LongestTimeToSeal, "Longest time to seal");
+            yield return (HighestP99Latency, $"Highest {waits.Tail!.DisplayName}");
+        }
+
+        if (waits.Finality is { } finality) yield return (MedianFinality, Capitalized(finality.DisplayName));
+        yield return (CatchUp, "Longest time to catch up");
+        yield return (RolloutLength, "Length of the rollout");
+        yield return (Activation, "Time of the activation");
+        yield return (FallbackEnd, "End of epoch fallback mode");
+        yield return (EpochEndError, "Epoch's end, vs its target");
+        if (PlanSteps.HasScheduleRecovery(result)) yield return (ScheduleRecovery, "Return to the epoch's schedule");
+        yield return (OutcomeValue.BurstRecovery, "Recovery from the burst");
+        if (result.Outcomes.Any(sample => sample[PeakBlockRate]?.Value > BlockRateSurge.Factor))
+            yield return (PeakBlockRate, "Peak block rate, vs its target");
+        yield return (LostViews, "Lost views");
+        yield return (LocalTimeouts, "Views with a local timeout");
+        yield return (SealingLag, "Largest sealing lag, in blocks");
+
+        static bool HasLastingChange(SampleOutcomes sample) =>
+            sample[MedianLatencyBefore] is { } before && sample[MedianLatencyAfter]?.ReadsLongerThan(before) is true;
+    }
+
+    private Row? MeasureRow(OutcomeValue name, string label, IReadOnlySet<string> shownMetrics)
+    {
+        SampleValue?[] values = Array.ConvertAll(columns, column => result.OutcomesOf(column.Scopes[0])?[name]);
+        if (values.OfType<SampleValue>().FirstOrDefault() is not { } first) return null;
+        bool isRepeated = first is { Statistic: SampleStatistic.Median, Metric: { } metric }
+            && shownMetrics.Contains(PeriodMetrics.WithoutPeriod(metric));
+        Cell[] cells = [.. values.Zip(columns, CellOf)];
+        bool isShown = !isRepeated && (IsWorthShowing(name, values) || cells.Any(cell => cell.Text is "never"));
+        return new Row(Strings.NameOf(name), label, isShown ? RowKind.Differing : RowKind.Detail, cells);
+
+        static Cell CellOf(SampleValue? value, ColumnSource column)
+        {
+            if (value is not null) return Cell.Of(value.Format() with { EndlessWaits = value.Never });
+            return column.Column.HasHalt ? Cell.Halted : Cell.Empty;
+        }
+    }
+
+    /// <summary>Whether the columns differ. A lone one shows what is not 0, and a step of the plan differs from none.
+    /// Without a verdict, the typical latency says what clients had in any case.</summary>
+    private bool IsWorthShowing(OutcomeValue name, SampleValue?[] values)
+    {
+        SampleValue[] known = [.. values.OfType<SampleValue>().OrderBy(value => value.Value)];
+        bool isZero = known.All(value => value.Format().Number.Text.AsSpan().IndexOfAnyExcept("0.") < 0);
+        if (isZero) return false;
+        if (known[^1].ReadsLongerThan(known[0]) || (name is MedianLatency && !result.AsksVerdict)) return true;
+        bool isStep = name is >= RolloutLength and <= CatchUp, isMinor = name is LocalTimeouts or SealingLag;
+        return columns.Length == 1 ? !isMinor : isStep && (known.Length < values.Length || !result.AsksVerdict);
+    }
+}
