@@ -39,7 +39,7 @@ internal sealed class Scale
 
     private bool IsSigned { get; }
 
-    public static string TextOf(double value) => Html.LevelAxis.TextOf(value);
+    public static string TextOf(double value) => value.ToString("0.#########", CultureInfo.InvariantCulture);
 
     /// <summary>The pixel of a value, clamped to the axis.</summary>
     public double At(double value) => From + (To - From) * Math.Clamp((Transform(value) - low) / (high - low), 0, 1);

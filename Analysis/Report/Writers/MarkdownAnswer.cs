@@ -35,10 +35,7 @@ internal static class MarkdownAnswer
     {
         // The fence must be longer than any run of backticks inside it.
         string fence = new('`', 3 + winner.Lines.Count('`'));
-        string release = winner.NeedsRelease
-            ? "This set needs a flow-go release. Its results may not hold for its flags alone."
-            : "These changes need no flow-go release.";
-        return [$"## Flags of {Escape(winner.Set)}", release, $"{fence}\n{winner.Lines}{fence}"];
+        return [$"## Flags of {Escape(winner.Set)}", winner.Release, $"{fence}\n{winner.Lines}{fence}"];
     }
 
     private static string FormatAnswerLine(string line, int index)

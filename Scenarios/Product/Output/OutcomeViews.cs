@@ -1,4 +1,5 @@
 using FlowSim.Analysis.Report;
+using FlowSim.Analysis.Report.Html;
 using FlowSim.Analysis.Result;
 using FlowSim.Scenarios.Evaluation;
 
@@ -27,6 +28,11 @@ internal static class OutcomeViews
             CruiseMetrics.ShowsSchedule(outcome.Result) && outcome.Source is { HasViews: true } runs
                 ? new CruiseCharts(runs, outcome.Result.Sets)
                 : null;
+
+        /// <summary>The charts of the answer's whole table, and of the runs over time.</summary>
+        /// <param name="subject">A set that must be drawn however many there are; null for none.</param>
+        public StudyCharts ChooseCharts(ComposedAnswer answer, string? subject = null) => new(outcome.Result,
+            answer.DetailParts.Table ?? new Table("", Columns: [], Rows: []), outcome.Cruise?.CreateOverlay(subject));
 
         /// <summary>The story of the only run, if that is what the scenario asks for; otherwise null.</summary>
         public RunStory? Story => outcome.Source is not null && outcome.Result.IsSingleUpgradeRun

@@ -224,12 +224,9 @@ const marker = (colour, x, y, isHollow = false, r = 5) => shape('path', {
 const seriesKey = (scenario, { name, colour }, room) => ({ text: described(scenario, name, room),
   symbol: (x, y) => shape('g', { class: colourClass(colour) }, marker(colour, x, y)) });
 
-/** @type {Record<string, string>} */
-const keyShapes = { fault: 'm-9 -6h18v12h-18z', timeout: 'm5 -5v10' };
-
-/** The key of a line or area with some classes. @type {(text: string, style: string) => Key} */
+/** The key of a line with some classes. @type {(text: string, style: string) => Key} */
 const styleKey = (text, style) =>
-  ({ text, symbol: (x, y) => shape('path', { d: `M${x} ${y}${keyShapes[style] ?? 'm-9 0h18'}`, class: style }) });
+  ({ text, symbol: (x, y) => shape('path', { d: `M${x - 9} ${y}h18`, class: style }) });
 
 /**
  * A legend in as many lines as it needs.

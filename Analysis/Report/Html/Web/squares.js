@@ -3,7 +3,7 @@
 /**
  * @typedef {{ hasDiverged: boolean, isHalted: boolean, hasIncorrectSeal: boolean, isUnknown: boolean,
  *   hasDivergedOutside: boolean, text: string }} RunOutcome
- * @typedef {{ label: string, scenario: string, set: string, text: string,
+ * @typedef {{ label: string, scenario: string, set: string | null, text: string,
  *   squares: ({ name: string, set: string, seed: number, outcome: RunOutcome } | null)[],
  *   parts: { outcome: RunOutcome, runs: number }[] }} SeedRow
  * @typedef {{ title: string, groups: { title: string, rows: SeedRow[] }[], keys: RunOutcome[],
@@ -72,8 +72,9 @@ kinds.divergencepicture = (panel, scenario) => {
       if (!square) return [];
       const story = `${row.label}, ${square.name}: ${square.outcome.text}`;
       const [x, y] = [left + (i % across) * cell, top + Math.floor(i / across) * cell];
-      return [pressable('square', story, () => openSquare(scenario, { ...square, scenario: row.scenario }, story),
-        outcomeShape(square.outcome, x, y, cell - 2, cell - 2))];
+      const open = () => row.set === null ? tell(`${story}.`, '')
+        : openSquare(scenario, { ...square, scenario: row.scenario }, story);
+      return [pressable('square', story, open, outcomeShape(square.outcome, x, y, cell - 2, cell - 2))];
     }));
   };
 
@@ -109,7 +110,7 @@ kinds.divergencepicture = (panel, scenario) => {
       top += (titleSize + 4) * Math.max(...titles.map(lines => lines.length));
       for (const set of new Set(groups.flatMap(group => group.rows.map(row => row.set)))) {
         const own = groups.map(group => group.rows.find(row => row.set === set)), middle = top + cell / 2 + 3;
-        const name = linesOf(own.find(Boolean)?.label ?? set, labels - gap, size).map(line => line.trimEnd());
+        const name = linesOf(own.find(Boolean)?.label ?? '', labels - gap, size).map(line => line.trimEnd());
         const counts = own.map(row => row && columns > 0 && hasCounts ? linesOf(row.text, column - 4, 12) : []);
         shapes.push(textBlock({ x: labels - gap + 2, y: middle, 'text-anchor': 'end', class: font }, name, 0, size),
           ...own.flatMap((row, i) => !row ? [] : [
@@ -125,7 +126,7 @@ kinds.divergencepicture = (panel, scenario) => {
 
   /**
    * The first layout that fits a height, or else the lowest. Many conditions fit only without their counts, which
-   * Results has too.
+   * the table has too.
    * @param {number} width
    * @param {number} aim The height that leaves the panes their share.
    * @param {number} limit The height beyond which the picture leaves the screen.

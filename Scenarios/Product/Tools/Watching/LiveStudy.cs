@@ -182,7 +182,7 @@ internal sealed class LiveStudy(LiveScenario scenario, LiveDraft draft, MemoryRu
             ? CommandHint.CreatePageCommand(options)
             : new PageCommand(Quote.Argument(scenario.FileName), ""))
         {
-            // Show the edited set's numbers, even if another set is better.
+            // Tell what the edit did, even if another set is better.
             Subject = scenario.ShownSetName(draft),
             Unedited = scenario.UneditedSetName(draft),
             FreshSeeds = draft.Confirmation?.SeedRange,

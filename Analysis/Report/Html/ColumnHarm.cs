@@ -1,0 +1,22 @@
+namespace FlowSim.Analysis.Report.Html;
+
+/// <summary>A harm that a table shows in a column's runs.</summary>
+/// <param name="Name">Its row's label, as a part of a sentence.</param>
+/// <param name="Count">Its cell's text.</param>
+internal sealed record ColumnHarm(string Code, string Name, string Count)
+{
+    public string Text => $"{Name} {Count}";
+
+    /// <summary>The harms of a column, the gravest first.</summary>
+    public static IEnumerable<ColumnHarm> List(Table table, Column column)
+    {
+        int index = table.Columns.TakeWhile(other => !ReferenceEquals(other, column)).Count();
+        return from row in table.Rows
+               where row.Kind is RowKind.Harm && row.Cells[index].Tone is Tone.Bad
+               select new ColumnHarm(row.Code, MetricFormatter.InLowerCase(row.Label), row.Cells[index].Text);
+    }
+
+    /// <summary>The gravest harm that tells a column apart from the others of its chart; empty for none.</summary>
+    public static string DescribeOwn(Table table, Column column, IReadOnlyList<Column> all) => List(table, column)
+        .FirstOrDefault(harm => all.Count == 1 || !all.All(other => List(table, other).Contains(harm)))?.Text ?? "";
+}
