@@ -19,7 +19,7 @@ internal static class TableNotesText
                 ? $"The control has the same seeds, {ControlText.Without(removed)}." : null,
             result.Seeds == 1 ? null : "Values are medians over runs, except for counts, shares, extremes and the "
                 + "metrics of an upgrade's window, which are means or those of the worst run.",
-            result.Seeds is > 1 and < Median.MinRuns
+            result.Seeds > 1 && result.Seeds < Median.MinRuns
                 ? $"A confidence interval of a median needs {Strings.Count(Median.MinRuns, "seed")}." : null,
             compared is [] ? null : PairedChange.Definition,
             .. compared.Where(row => row is { Kind: RowKind.Asked, Margin: not null }).Select(row =>

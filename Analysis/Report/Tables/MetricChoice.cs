@@ -33,7 +33,7 @@ internal sealed class MetricChoice(ScenarioResult result)
     public string[] ListRelated() => ForDisplay(
     [
         .. requested.SelectMany(InRankingPeriods), .. requested.SelectMany(InDisturbance),
-        .. requested.SelectMany(result.Sets.Count == 1 ? InAllPeriods : InRankingPeriods),
+        .. requested.Where(_ => result.Sets.Count == 1).SelectMany(InAllPeriods),
         .. requested.Any(IsShownByPeriod) && !requested.Contains(Recovery.Time.Name)
             ? [RunPeriods.RecoveryLength] : (string[])[],
         .. Explaining.SelectMany(InRankingPeriods), .. Explaining.SelectMany(InDisturbance),

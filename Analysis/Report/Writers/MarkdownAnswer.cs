@@ -72,5 +72,5 @@ internal static class MarkdownAnswer
     private static string FormatBullets(IEnumerable<string> items) =>
         string.Join('\n', items.Select(item => $"- {Escape(item)}"));
 
-    private static string Escape(string text) => Quote.Markdown(text);
+    public static string Escape(string text) => Quote.Markdown(text);
 }

@@ -27,7 +27,7 @@ internal sealed record LiveScreen(ScenarioResult Result, PageBlock[] Blocks, int
     /// <summary>What all tabs compare the sets with; null without a comparison.</summary>
     public string? BaselineName { get; } = Result is { Sets.Count: > 1, Map: null, RareCause: null }
         && Result.Estimates.Any(estimate => estimate.VersusBaseline is not null)
-            ? ResultBlocks.NameBaseline(new ArmLabels(Result).Labelled())
+            ? AnswerTable.Build(Result)?.Baseline
             : null;
 }
 
