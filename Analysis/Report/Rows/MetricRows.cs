@@ -77,8 +77,8 @@ internal sealed class MetricRows(ScenarioResult result, ColumnSource[] columns)
             && high.Value - low.Value > MinChange * Math.Abs(low.Value);
     }
 
-    /// <summary>A row, and what its values would hide or lack: a calculated risk, a mean that rare runs skew, and how
-    /// many runs they come from.</summary>
+    /// <summary>A row, and what its values would hide or lack: their caveats, a calculated risk, a mean that rare
+    /// runs skew, and the runs with any failure.</summary>
     private IEnumerable<Row> ListWithSideRows(Row row)
     {
         string metric = row.Code;
@@ -87,10 +87,9 @@ internal sealed class MetricRows(ScenarioResult result, ColumnSource[] columns)
         RowKind besideAsked = row.Kind is RowKind.Asked ? RowKind.Differing : RowKind.Detail;
         yield return row with
         {
-            RemarkLabel = "runs with a value",
-            Cells = [.. row.Cells.Zip(columns, (cell, column) =>
-                isOfRuns && cell.Value is not null && Find(column)?.Estimate is { } own && own.Runs < result.Seeds
-                    ? cell with { Remark = Invariant($"{own.Runs} of {result.Seeds}") } : cell)],
+            RemarkLabel = "caveat",
+            Cells = [.. row.Cells.Zip(columns,
+                (cell, column) => isOfRuns && cell.Value is not null ? cell with { Remark = CaveatOf(column) } : cell)],
         };
 
         Row?[] sides =
@@ -108,6 +107,17 @@ internal sealed class MetricRows(ScenarioResult result, ColumnSource[] columns)
 
         MetricEstimate? Find(ColumnSource column) =>
             values.Find(choice.Under(metric, column.Condition), column.Set, column.Condition);
+
+        string CaveatOf(ColumnSource column)
+        {
+            string own = choice.Under(metric, column.Condition);
+            var periods = SamplePeriods.Of(result, column.Set, column.Condition);
+            if (periods?.FindShortTail(own) is not null) return "runs too short";
+            if (periods is { UnsteadyRuns: > 0 } && PeriodMetrics.Find(own)?.Period is Period.After)
+                return Invariant($"{periods.UnsteadyRuns} never settle");
+            return Find(column)?.Estimate?.Runs is { } runs && runs < result.Seeds
+                ? $"from {Strings.Count(runs, "run")}" : "";
+        }
 
         Row? Side(string code, string label, RowKind kind, Func<ColumnSource, Cell?> cellOf)
         {

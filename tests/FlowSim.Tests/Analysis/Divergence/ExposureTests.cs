@@ -61,7 +61,7 @@ public sealed class ExposureTests
             Is.EqualTo((string[])["restores", "joins", "other starts"]));
         Assert.That(kinds.Rows.Skip(1).Sum(row => double.Parse(row[1].TrimStart('≥'),
             CultureInfo.InvariantCulture)), Is.EqualTo(diverged / 4.0).Within(0.11), "the rows add up");
-        Assert.That(answer.Table.Blocks.RowsOf(ExposureMetrics.Risk.Metric.Name)[0].Value,
+        Assert.That(answer.Table.RowOf(ExposureMetrics.Risk.Metric.Name).Cells[0].Text,
             Does.Contain(RichText.Say($"{risk * exposed.Length:0} of {exposed.Length}").Text));
         Assert.That(answer.Text, Does.Not.Contain("rejoin"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "risk-per-start.svg")),
@@ -284,7 +284,7 @@ public sealed class ExposureTests
         Assert.That(answer.Arm("hcu").RunsWithWrongSeal.Events, Is.Positive);
         Assert.That(answer.Arm("protocol-version").RunsWithWrongSeal.Events, Is.Zero);
         Assert.That(answer.Result.Decision!.Ranking[0].Set, Does.StartWith("protocol-version"));
-        Assert.That(answer.Parts.Problems!.Rows[0].Label, Does.EndWith("[incorrect-seal]"));
+        Assert.That(answer.Table.Rows.First(row => row.Kind is RowKind.Harm).Code, Is.EqualTo("incorrect-seal"));
         Assert.That(answer.Metrics, Has.None.EqualTo(ExposureMetrics.Risk.Metric.Name));
         Assert.That(answer.Details.Sentences, Has.Some.Contains("The risk under a bug leaves out starts"));
     }

@@ -71,10 +71,10 @@ public sealed class SetUpIndependenceTests
     {
         bool namesPeriod = second.Table.Caption.Contains($"for {PeriodText.Length(second.Result.Divergence!)}");
         IEnumerable<string> headings =
-            from block in second.Table.Blocks
-            let row = block.Rows[0]
-            where row.Bar is not null && !(namesPeriod && PeriodText.Over(second.Result, row.Key!.Metric) is not "")
-            select MetricCatalogue.Named(ExposureValues.ForDisplay(second.Result, row.Key!.Metric)).DisplayName;
+            from row in second.Table.MetricRows()
+            where row.Cells[0].Value is not null
+                && !(namesPeriod && PeriodText.Over(second.Result, row.Code) is not "")
+            select MetricCatalogue.Named(ExposureValues.ForDisplay(second.Result, row.Code)).DisplayName;
 
         // Under a bug, only the details print the risk.
         return headings.Union([ExposureTable.RiskHeading])

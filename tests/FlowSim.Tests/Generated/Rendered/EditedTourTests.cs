@@ -65,7 +65,7 @@ public sealed class EditedTourTests
             + "{ name: halts, upgrade-study: { strategies: [rolling], change: { chunks-affected: 100% } } }]");
 
         Assert.That(answer.Parts.Answer, Has.One.Match("often[^:]*: nodes diverged in 3 of 3 runs"));
-        Assert.That(answer.Table.Blocks.Single(block => block.Title.Says("^sealing")).Statistic, Is.EqualTo("median"));
+        Assert.That(answer.Table.RowOf("sealing-lost").Kind, Is.EqualTo(RowKind.Asked));
     }
 
     [Test]
@@ -92,5 +92,5 @@ public sealed class EditedTourTests
     ]));
 
     private static string[] Schedules(Answered answer) =>
-        [.. ResultText.Of(answer.Result).DetailParts.Blocks.RowsOf("schedule-drift").Select(row => row.Value)];
+        answer.Table.RowOf("schedule-drift").Texts();
 }

@@ -17,11 +17,11 @@ public sealed class HaltCountTests
     ])));
 
     [Test]
-    public void Problems_counts_the_halts_of_the_window_and_the_later_ones_apart()
+    public void The_table_counts_the_halts_of_the_window_and_the_later_ones_apart()
     {
         int counted = Study.Value.Arm("rolling").RunsHalted.Events;
         var isLate = Study.Value.Result.PartsShown().ProblemsShown()
-            .Where(problem => problem is { Code: "halt", IsPart: false })
+            .Where(problem => problem is { Code: "halt" })
             .ToLookup(problem => problem.Label.Says("^After the counted period"),
                 problem => (problem.Place, problem.Runs));
 

@@ -18,8 +18,8 @@ public sealed class OtherCommandTests
 
         """;
 
-    [TestCase("robustness", "x 2 cases x", @"(?m)^  base +0/2 ")]
-    [TestCase("sensitivity", "x 2 model variants x", @"(?m)^  jitter=none ")]
+    [TestCase("robustness", "x 2 cases x", @"breaks a limit +0 of 2 ")]
+    [TestCase("sensitivity", "x 2 model variants x", @"  jitter=none\b")]
     public void A_variant_that_changed_no_run_is_not_counted(string verb, string size, string row)
     {
         using Tiny tiny = new(Study + """
@@ -30,7 +30,7 @@ public sealed class OtherCommandTests
                   - { name: idle, because: unknown, instead: [ { name: slow, processing: { execute-block: 1s } } ] }
             """);
         (_, string output, string error) = tiny.Call(verb);
-        Assert.That(output, Does.Match(size).And.Match(row).And.Not.Match("(?m)^ *idle=slow  "), error);
+        Assert.That(output, Does.Match(size).And.Match(row).And.Not.Match("  idle=slow( {2}|\\n)"), error);
     }
 
     [Test, Long]

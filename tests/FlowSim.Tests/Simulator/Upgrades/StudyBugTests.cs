@@ -144,12 +144,11 @@ public sealed class StudyBugTests
             """);
         ComposedAnswer answer = ResultText.Of(result);
 
-        ResultBlock[] blocks =
-            [.. answer.Parts.Results!.Blocks.Where(block => block.Rows[0].Key!.Metric is "halt-or-incorrect-seal")];
-        Assert.That(blocks[0].Rows.Select(row => row.Label), Is.EqualTo(["plain", "canary"]));
-        Assert.That(blocks.Select(block => block.Title.Split('(', ')')[1]), Is.EqualTo(["no bug", "change", "cache"]));
-        Assert.That(blocks.Select(block => block.Rows[0].Bar!.Value), Is.EqualTo([0, 1, 1]));
-        Assert.That(blocks.Select(block => block.Rows[1].Bar!.Value), Is.All.Zero);
+        Table table = answer.DetailParts.Table!;
+        Assert.That(table.Places(), Is.EqualTo(
+            ["plain no bug", "canary no bug", "plain change", "canary change", "plain cache", "canary cache"]));
+        Assert.That(table.RowOf("halt-or-incorrect-seal").Cells.Select(cell => cell.Value!.Value),
+            Is.EqualTo([0, 0, 1, 0, 1, 0]));
         Assert.That(result.Divergence!.Arms.Where(arm => arm.Set is "canary")
             .Select(arm => arm.Exposure!.DivergedPerUpgrade.Value), Is.EqualTo([0, 1, 1]));
         Assert.That(new BugOverview(result).Chart.Cells.Select(cell => cell.Text), Is.SupersetOf(["2 of 2", "0 of 2"]));

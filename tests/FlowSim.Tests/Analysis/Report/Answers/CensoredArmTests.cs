@@ -26,8 +26,8 @@ public sealed class CensoredArmTests
         Assert.That(Statistics(tiny, "tx-seal-p50", "censoring").Select(value => value.GetString()),
             Is.EqualTo(["at-least", "at-least"]));
         Assert.That(output, Does.Match(@"\n    a +≥[\d.]+ s"));
-        ResultBlock wholeRun = tiny.PartsShown().Results!.Blocks.Single(block => block.Title.Contains("whole run"));
-        Assert.That(wholeRun.Rows.Select(row => row.Value), Has.Exactly(2).Match(@"^≥[\d.]+ s"));
+        Row wholeRun = tiny.LastResult!.Whole().Rows.First(row => row.Label.Contains("whole run"));
+        Assert.That(wholeRun.Texts(), Has.Exactly(2).Match(@"^(≥[\d.]+ s|halted)$"));
     }
 
     /// <summary>Sealing halts after 30 s, as a seal needs two execution nodes.</summary>

@@ -8,7 +8,7 @@ public sealed class DirectionTests
     /// <summary>Its margin is 0.05 s.</summary>
     private const string P50 = "wait-to-finality-p50", P99 = "wait-to-finality-p99";
 
-    [TestCase(-0.05, "ahead"), TestCase(0.05, "behind")]
+    [TestCase(-0.05, "inconclusive"), TestCase(0.05, "inconclusive")]
     public void A_change_at_the_margin_has_a_direction_in_every_format(double change, string word)
     {
         StudyComparison comparison = Study(change, spread: 0.02);
@@ -31,12 +31,12 @@ public sealed class DirectionTests
     }
 
     [Test]
-    public void Results_has_the_interval_and_the_margin_of_a_change()
+    public void The_table_has_the_interval_and_the_margin_of_a_change()
     {
-        ResultBlock block = Parts(Study(-0.05, spread: 0.02)).Results!.Blocks[0];
+        Row row = Parts(Study(-0.05, spread: 0.02)).Table!.Rows[0];
 
-        Assert.That(block.Caption, Is.EqualTo("Median finality (margin 2.5%)"));
-        Assert.That(block.Rows[1].Cells, Is.EqualTo(["1.95 s", "", "-2.5%", "-2.9 to -2.1", "ahead"]));
+        Assert.That((row.Cells[1].Text, row.Margin), Is.EqualTo(("1.95 s", 0.05)));
+        Assert.That(row.Cells[1].RelativeChange!.Wide.Text, Is.EqualTo("-2.5% (-2.9 to -2.1)"));
     }
 
     [Test]
@@ -126,9 +126,7 @@ public sealed class DirectionTests
 
     private static string[] Words(ScenarioResult result, StudyComparison comparison) =>
     [
-        ResultText.Of(result).Parts.Results!.Blocks[0].Rows[1].Verdict,
-        DifferenceChart.Build(result, "Differences", [P50])!.Facets[0].Rows[^1].Badge,
-        MarginRow.Of(comparison.Metrics[0]).Cells[0].Label,
+        result.Screen().Rows[0].Verdicts()[1],
         CompareTable.VerdictText(comparison.Metrics[0], comparison.Metrics[0].Others[0]),
     ];
 }

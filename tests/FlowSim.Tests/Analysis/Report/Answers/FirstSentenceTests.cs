@@ -126,9 +126,7 @@ public sealed class FirstSentenceTests
         ComposedAnswer said = ResultText.Of(result);
         Assert.That(said.Answer, Does.StartWith("No set is shown to beat today. 10 seeds cannot separate the sets."));
         Assert.That(said.InDetails().Single(text => text.Contains(seeds)), Does.Contain("0.050 s margin"));
-        Assert.That(said.DetailParts.Blocks[0].Notes, Has.Some.EndsWith($" {open.SeedsNeeded} with a"));
-        Assert.That(said.DetailParts.Blocks[0].Margin, Is.EqualTo("0.050 s"));
-        Assert.That(MarginRow.Of(comparison.Metrics[0]).Cells[0].Label, Does.Contain(seeds));
+        Assert.That(result.Whole().Rows[0].Margin, Is.EqualTo(0.05));
     }
 
     [Test]

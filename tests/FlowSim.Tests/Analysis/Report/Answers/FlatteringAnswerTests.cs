@@ -52,8 +52,8 @@ public sealed class FlatteringAnswerTests
     {
         ScenarioResult result = Run(Median, "duration: 1m",
             "sets: [{ name: safe }, { name: risky, faults: [{ crash: { count: 2 }, during: 35s.. }] }]");
-        Assert.That(ResultText.Of(result).Parts.Results!.Blocks.Max(block =>
-            block.Title.StartsWith("Median", StringComparison.Ordinal) ? block.Rows[1].Bar?.Value : 0), Is.AtLeast(10));
+        Assert.That(result.Screen().Rows.Where(row => row.Label.StartsWith("Median", StringComparison.Ordinal))
+            .Max(row => row.Cells[1].Value?.Value), Is.AtLeast(10));
     }
 
     private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios.Single();

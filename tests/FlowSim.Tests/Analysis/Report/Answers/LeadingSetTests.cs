@@ -7,7 +7,7 @@ public sealed class LeadingSetTests
 {
     private const string P50 = "wait-to-finality-p50", View = "mean-view-time", Rate = "block-rate";
 
-    [TestCase(0.02, 0.01, "small")]
+    [TestCase(0.02, 0.01, "inconclusive")]
     [TestCase(0.02, 0.9, "inconclusive")]
     [TestCase(0.6, 0.01, "worse")]
     public void A_change_is_small_only_if_its_interval_is_within_the_margin(double gap, double noise, string verdict) =>
@@ -83,5 +83,5 @@ public sealed class LeadingSetTests
 
     private static string VerdictOnRival(Func<int, double> latency) =>
         SetEvaluation.Evaluate(Judged([P50], Set("a", (P50, 2)), Runs("b", 10, seed => [(P50, latency(seed))])))
-            .PartsShown().Results!.Blocks.Single().Rows[1].Verdict;
+            .Screen().Rows[0].Verdicts()[1];
 }

@@ -18,7 +18,7 @@ public sealed class ReadoutTests
         Assert.That(parts.Answer.Skip(1).Chunk(2).Take(2).Select(list => list[0] + list[1]), Is.EquivalentTo([
             "For a:  median finality: 1.00 s, vs 4.00 s with today",
             "For b:  p99 finality: 6.00 s, vs 8.00 s with today"]));
-        Assert.That(parts.Results!.Blocks.Metrics(), Is.EqualTo(InOrder(P50, P99)));
+        Assert.That(parts.Table!.Metrics(), Is.EqualTo(InOrder(P50, P99)));
 
         string[] InOrder(string first, string second) => isReversed ? [second, first] : [first, second];
     }
@@ -26,9 +26,9 @@ public sealed class ReadoutTests
     [Test]
     public void Results_gives_each_change_with_its_verdict()
     {
-        KeyTable results = PartsOf(Judged([P50, P99], TradeOff)).Results!;
+        Row row = PartsOf(Judged([P50, P99], TradeOff)).Table!.Rows[0];
 
-        Assert.That(results.Blocks[0].Rows.Select(row => (row.Change, row.Verdict)),
+        Assert.That(row.Cells.Select(cell => cell.RelativeChange?.Narrow.Text ?? "").Zip(row.Verdicts()),
             Is.EqualTo([("", ""), ("-75%", "better"), ("-50%", "better")]));
     }
 
@@ -67,8 +67,7 @@ public sealed class ReadoutTests
 
         Assert.That(parts.Answer[0], Does.StartWith("a is best among the sets that qualify"));
         Assert.That(parts.Answer[^1], Is.EqualTo("Ruled out: fast (limit on local timeouts)"));
-        Assert.That(parts.Results!.Blocks[0].Rows.Select(row => row.Label),
-            Is.EqualTo(["today", "a", "fast (ruled out)"]));
+        Assert.That(parts.Table!.RowOf("limits:0").Texts(), Has.One.EndsWith("missed"));
     }
 
     [TestCase(30, "Only today qualifies.", "a")]
@@ -111,8 +110,8 @@ public sealed class ReadoutTests
 
         Assert.That(said.Parts.Answer.TakeLast(2),
             Is.EqualTo(["Against a:", "  local timeouts: 300 per 1000, vs 100 per 1000 with today"]));
-        BlockRow cost = said.DetailParts.Blocks.RowsOf(Timeouts)[1];
-        Assert.That((cost.Value, cost.Change, cost.Verdict), Is.EqualTo(("300", "+200", "worse")));
+        Cell cost = said.DetailParts.Table!.RowOf(Timeouts).Cells[1];
+        Assert.That((cost.Text, cost.Change!.Narrow.Text, cost.Verdict), Is.EqualTo(("300", "+200", CellVerdict.Worse)));
         Assert.That(said.Drawbacks, Has.One.Contains("block finalization time"));
     }
 

@@ -49,10 +49,8 @@ public sealed class RepetitionTests
     [Test, Long]
     public void Without_a_metric_the_details_have_the_blocks_and_the_table_has_the_count()
     {
-        Assert.That(Diverging.Value.Parts.Results, Is.Null);
-        Assert.That(Diverging.Value.Details.Blocks.RowsOf("diverged-run").Select(row => row.Value),
-            Is.EqualTo(["2 of 2", "0 of 2"]));
-        Assert.That(PageAnswer.Of(Diverging.Value.Parts).AffectedBy("divergence"), Is.EqualTo(["loose: 2"]));
+        Assert.That(Diverging.Value.Parts.Table!.Rows.Where(row => row.Code is "diverged-run" or "divergence")
+            .Single().Texts(), Is.EqualTo(["2 of 2", "0 of 2"]));
     }
 
     [Test]
@@ -66,7 +64,7 @@ public sealed class RepetitionTests
                 .Select(match => match.Value), Is.EqualTo(["Answer", "Sets", "shorter views", "Results"]));
         }
 
-        Assert.That(tiny.PartsShown().Sets, Is.EqualTo([new LabelledLine("fast", "shorter views")]));
+        Assert.That(ResultText.Of(tiny.LastResult!).DetailParts.Notes, Has.One.EqualTo("fast: shorter views"));
     }
 
     [Test]

@@ -80,8 +80,8 @@ public sealed class ShortTailTests
             .Select(run => run with { Periods = new([], SimTime.FromSeconds(seconds), Settling.Settled, []) }),
     ];
 
-    private static IEnumerable<string> Noted(ScenarioResult result) => ResultText.Of(result).Parts.Results!.Blocks
-        .Where(block => block.Notes.Any(note => note.Contains("too short"))).Select(block => block.Rows[0].Key!.Metric);
+    private static IEnumerable<string> Noted(ScenarioResult result) => result.Whole().MetricRows()
+        .Where(row => row.Cells.Any(cell => cell.Remark is "runs too short")).Select(row => row.Code);
 
     private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text([Asked, .. keys])).Scenarios[0];
 }

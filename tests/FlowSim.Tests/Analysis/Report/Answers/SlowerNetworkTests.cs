@@ -156,7 +156,7 @@ public sealed class SlowerNetworkTests
     }
 
     private static IEnumerable<string> Shown(ScenarioResult result) =>
-        ResultText.Of(result).Parts.Results!.Blocks.Select(block => block.Rows[0].Key!.Metric);
+        new MetricChoice(result).ListRelated();
 
     private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
 }

@@ -54,7 +54,7 @@ public sealed class StallCaseTests
         ScenarioResult result = Case("crash-loop-is-healthy");
         Assert.That(result.Findings.Select(finding => finding.Code), Has.Member("crash-loop"));
         Assert.That(result.PartsShown().Answer, Has.Some.Contains("crashed"));
-        Assert.That(result.PartsShown().LabelsOfProblem("crash-loop"), Has.Some.Contain("bug"));
+        Assert.That(result.Whole().RowOf("crash-loop").Label, Does.Contain("bug"));
         Assert.That(result.PartsShown().AffectedBy("crash-loop"), Is.EqualTo(["2"]));
         Assert.That(result.Problems.Single(problem => problem.Kind is ProblemKind.ExpectationMissed).Status,
             Is.EqualTo(ResultStatus.CheckFailed));
@@ -79,8 +79,9 @@ public sealed class StallCaseTests
     public void The_cause_of_a_halt_names_the_crashes()
     {
         PageAnswer answer = Case("crash-untold").PartsShown();
-        Assert.That(answer.LabelsOfProblem("halt"), Has.One.EndWith("too few execution nodes after crashes"));
-        Assert.That(answer.LabelsOfProblem("crash-loop"), Has.One.Contain("bug"));
+        Assert.That(ResultText.Of(Case("crash-untold")).DetailParts.Findings,
+            Has.Some.Match(@"execution nodes.*\[halt\]"));
+        Assert.That(answer.ProblemsShown().First(problem => problem.Code is "crash-loop").Label, Does.Contain("bug"));
     }
 
     [Test]
@@ -140,9 +141,9 @@ public sealed class StallCaseTests
     {
         using Tiny tiny = new(AnswerCases.Text("one-run-with-metric"));
         tiny.AsTyped("run");
-        string[] timeline = [.. tiny.PartsShown().Results!.Rows.Select(row => row.Cells[0].Text)];
+        string[] timeline = [.. tiny.PartsShown().Timeline.Select(entry => entry.Text)];
         Assert.That(timeline, Has.One.StartWith("Sealing stops, as planned"));
-        Assert.That(timeline[^1], Does.Match(@"^Execution pause: \d+ s"));
+        Assert.That(tiny.LastResult!.Screen().RowOf("gap:sealing").Cells[0].Text, Does.Match(@"^\d+ s, planned$"));
     }
 
     [Test]
@@ -150,7 +151,7 @@ public sealed class StallCaseTests
     {
         ScenarioResult result = Case("scripted-repair");
         double seconds = RunStalls.HaltOf(result.Samples[0].Runs[0])!.Length.Seconds.Value;
-        Assert.That(result.PartsShown().LabelsOfProblem("halt")[0], Does.Contain("repaired"));
+        Assert.That(result.Whole().RowOf("halt").Label, Does.Contain("repaired"));
         Assert.That(ResultText.Of(result).Conclusion, Does.Contain($"{FormattedValue.Duration(seconds)}"));
         Assert.That(PeriodText.Length(result.Divergence!), Is.EqualTo("10 min"));
     }

@@ -48,8 +48,7 @@ public sealed class WholeAnswerTests
             + "restarts: { every: upgrade, for: 30s, of: { role: execution, count: 1 } } }",
             "sets: [{ name: safe }, { name: risky, returns-with: new-image }]");
         Assert.That(parts.Answer, Has.One.Contains("safe has no start").And.None.Contains("ended first"));
-        Assert.That(parts.Results!.Blocks.SelectMany(block => block.Rows).Select(row => row.Verdict),
-            Has.None.EqualTo("censored"));
+        Assert.That(parts.Table!.Rows.SelectMany(row => row.Verdicts()), Has.None.EqualTo("unknown"));
     }
 
     private static AnswerParts PartsOf(params string[] keys) =>

@@ -52,7 +52,7 @@ public sealed class ControlAnswerTests
             .Select(yaml => Simulate.Yaml(yaml).Scenarios[0])];
         Assert.That(both.Select(result => result.Answer.Split('\n')[0]),
             Is.All.EqualTo("Nodes diverged (1 of 3 execution nodes; none without early nodes)."));
-        Assert.That(both.Select(result => ResultText.Of(result).Parts.Problems!.Columns[^1].Heading),
+        Assert.That(both.Select(result => result.Screen().Columns[^1].Heading),
             Is.All.EqualTo("without early nodes"));
     }
 
@@ -61,8 +61,8 @@ public sealed class ControlAnswerTests
     {
         using Tiny job = new(Text(Roles, Rollout, Harmless));
         job.Run();
-        IReadOnlyList<KeyColumn> columns = ResultText.Of(job.LastResult!).Parts.Problems!.Columns;
-        Assert.That(columns.Select(column => (column.Heading, column.Cells.Any(cell => cell.Run is not null))),
+        Table table = job.LastResult!.Whole();
+        Assert.That(table.Places().Select((name, i) => (name, table.Rows.Any(row => row.Cells[i].Run is not null))),
             Is.EqualTo([("as written", true), ("without faults", false)]));
     }
 

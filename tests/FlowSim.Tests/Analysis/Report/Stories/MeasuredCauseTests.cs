@@ -172,8 +172,7 @@ public sealed class MeasuredCauseTests
             """);
         tiny.Run();
 
-        Assert.That(tiny.PartsShown().Results!.Blocks.Select(block => block.Title),
-            Has.Some.StartWith("Node upgrades"));
+        Assert.That(tiny.LastResult!.Screen().Metrics(), Has.Member("diverged-per-node-upgrade"));
     }
 
     [Test]

@@ -26,7 +26,7 @@ public sealed class PairedBoundTests
             string verdict = expected.Split(' ')[1];
             Assert.That(job.Bounds().Fields("set", "verdict"), Is.EqualTo(new[] { expected }));
             Assert.That(code, Is.EqualTo((key, verdict) is ("expect", "missed") ? 1 : 0));
-            Assert.That(output, Does.Match($@"\nBounds\n  {verdict} .*mean-view-time.*: .*\d"));
+            Assert.That(output, Does.Match($@"\n  Expect .*mean-view-time[\s\S]*\d.*, {verdict}"));
         }
     }
 

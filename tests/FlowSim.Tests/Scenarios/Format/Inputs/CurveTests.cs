@@ -21,7 +21,7 @@ public sealed class CurveTests
         Assert.That(ComposedAnswerWriter.Markdown(answer), Does.Not.Match("better|best").And.Contain("is no gain"));
         Assert.That(answer.Claims[0].Content.Values.Select(value => value.Value),
             Is.EqualTo(Values("wait-to-finality-p50")));
-        Assert.That(answer.Parts.Results!.Blocks[^1].Rows.Select(row => row.Bar!.Value),
+        Assert.That(answer.Parts.Table!.RowOf("protocol-runtime").Cells.Select(cell => cell.Value!.Value),
             Is.EqualTo(Values("protocol-runtime")));
 
         double[] Values(string metric) => [.. result.Sets.Select(set => result.Find(metric, set)!.Estimate!.Value)];
@@ -80,8 +80,8 @@ public sealed class CurveTests
         ScenarioResult result = Run(Asked, "sweep: { target-view-time: [900ms, 800ms, 700ms] }");
         AnswerParts parts = ResultText.Of(result).Parts;
         Assert.That(parts.Answer, Has.One.EndsWith("more blocks to execute than with 800ms"));
-        Assert.That(parts.Results!.Caption, Does.EndWith("vs 800ms"));
-        Assert.That(parts.Results.Blocks[0].Rows.Select(row => (row.Label, row.Verdict)),
+        Assert.That(parts.Table!.Baseline, Is.EqualTo("800ms"));
+        Assert.That(parts.Table.Places().Zip(parts.Table.Rows[0].Verdicts()),
             Is.EqualTo([("900ms", "worse"), ("800ms", ""), ("700ms", "better")]));
         Assert.That((result.Sets[0], result.Decision!.Reference), Is.EqualTo(("800ms", "800ms")));
         Assert.That(result.Estimates.Select(estimate => estimate.VersusBaseline?.Reference).OfType<string>().Distinct(),
@@ -113,7 +113,7 @@ public sealed class CurveTests
     {
         string[] causes = ["publication-delay-p50", "finality-p50"], runtime = ["protocol-runtime"];
         ScenarioResult result = Run("decides: [wait-to-finality-p50]", keys);
-        Assert.That(ResultText.Of(result).Parts.Results!.Blocks.Select(block => block.Rows[0].Key!.Metric)
+        Assert.That(new MetricChoice(result).ListRelated()
             .Select(PeriodMetrics.WithoutPeriod).Intersect([.. causes, .. runtime]),
             Is.EqualTo(areShown ? runtime : []));
         if (!areShown) return;

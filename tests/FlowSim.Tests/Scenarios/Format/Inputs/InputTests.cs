@@ -85,8 +85,8 @@ public sealed class InputTests
     [Long]
     public void A_sweep_of_words_marks_the_level_that_flow_go_lacks() => Assert.That(
         ResultText.Of(Simulate.Yaml(Study("sweep: { upgrade-study.verifiers: [by-operator, like-execution] }")
-            .Replace("1..2", "[1]")).Scenarios[0]).DetailParts.Blocks[0].Rows.Select(row => row.Label),
-        Is.EqualTo(["verifiers=by-operator", "verifiers=like-execution°"]));
+            .Replace("1..2", "[1]")).Scenarios[0]).Parts.Table!.Columns.Select(column => column.IsInFlowGo),
+        Is.EqualTo([true, false]));
 
     [Test]
     [Long]

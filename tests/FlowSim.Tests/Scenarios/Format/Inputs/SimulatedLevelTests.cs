@@ -45,7 +45,7 @@ public sealed class SimulatedLevelTests
     {
         ScenarioResult result = Run(Ten, faults, "sets: [{ name: base }]", $"map: {{ x: {{ name: offline, {axis} }}, "
             + "y: { name: set, sets: [base] }, outcome: { metric: lost-views, max: 0 } }");
-        Assert.That(ResultText.Of(result).Parts.Results!.Columns.Skip(1).Select(column => column.Heading),
+        Assert.That(result.Whole().Columns.Select(column => column.Heading).Distinct().Skip(1),
             Is.EqualTo(["1 of 10 nodes (10%)", "3 of 10 nodes (30%)"]));
         Assert.That(result.Map!.Cells[^1].X, Does.StartWith("34"));
     }

@@ -19,7 +19,7 @@ public sealed class SweepAnswerTests
         ComposedAnswer said = ResultText.Of(Simulate.Yaml(Text(keys)).Scenarios[0]);
         AnswerParts parts = said.Parts;
         string[] printed =
-            [.. Latencies(said.DetailParts.Blocks.SelectMany(block => block.Rows, (_, row) => row.Value))];
+            [.. Latencies(said.DetailParts.Table!.Rows.SelectMany(row => row.Texts()))];
         Assert.That(Latencies(parts.Answer).ToArray(), Is.Not.Empty.And.Unique.And.SubsetOf(printed));
         Assert.That(Regex.Count(string.Join(' ', parts.Answer), "lowest"), Is.AtMost(1));
     }

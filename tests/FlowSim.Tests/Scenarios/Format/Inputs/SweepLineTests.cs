@@ -45,13 +45,12 @@ public sealed class SweepLineTests
     }
 
     [Test, Long]
-    public void The_grid_names_a_metric_above_its_rows_and_not_beside_them()
+    public void The_table_has_each_strategy_at_each_level()
     {
-        SummaryTable grid = ResultText.Of(Strategies.Value).KeyTable!;
-        Assert.That(grid.Header, Is.EqualTo(["", "90%", "100%"]));
-        Assert.That(grid.Groups.Take(4),
-            Is.EqualTo(["Runs with a divergence", "Runs with a divergence", "Diverged execution nodes",
-                "Diverged execution nodes"]));
+        Table table = Strategies.Value.Whole();
+        Assert.That(table.Columns.Select(column => column.Group).Distinct(), Is.EqualTo(["90%", "100%"]));
+        Assert.That(table.Columns.Select(column => column.Heading).Distinct(), Has.Exactly(2).Items);
+        Assert.That(table.Rows[0].Code, Is.EqualTo("diverged-run"));
     }
 
     [Test]

@@ -113,10 +113,9 @@ public sealed class AllRunsTests
                 sweep: { hotstuff-min-timeout: [2s, 3s, 4s, 5s, 6s, 7s, 8s, 9s], processing.persist: [1ms, 2ms, 3ms] }
 
             """);
-        ResultBlock block = Divergence.Answered.Of(tiny).Table.Blocks[0];
-        Assert.That(block.Title, Does.Contain("by min timeout").And.Contain("persist"));
-        Assert.That(block.Rows.Select(row => row.Label).ToArray(),
-            Has.Length.EqualTo(8 * 3).And.Unique.And.All.Match(@"^\ds, \dms$"));
+        Table table = Divergence.Answered.Of(tiny).Table;
+        Assert.That(table.Axis + table.Columns[0].Group, Does.Contain("min timeout").And.Contain("persist"));
+        Assert.That(table.Places(), Has.Length.EqualTo(8 * 3).And.Unique.And.All.Match(@"^\dm?s .* \dm?s$"));
     }
 
     [Test]

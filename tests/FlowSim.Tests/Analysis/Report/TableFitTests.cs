@@ -1,0 +1,71 @@
+using FlowSim.Tests.Answers;
+using static FlowSim.Tests.Generated.Choices;
+
+namespace FlowSim.Tests.Report;
+
+/// <summary>A table is cut and arranged to fit its lines, whatever its shape.</summary>
+public sealed class TableFitTests
+{
+    [Test]
+    public void Any_table_fits_and_keeps_its_missed_bound_and_gravest_harm([Range(0, 29)] int seed)
+    {
+        Random draw = new(seed);
+        (int groups, int sets, int lines) = (draw.Next(1, 12), draw.Next(1, 9), draw.Next(8, 18));
+        (int missed, int halted) = (draw.Next(groups * sets), draw.Next(groups * sets));
+        Table whole = Grid(groups, sets,
+        [
+            ("asked", RowKind.Asked, null, null), ("bound", RowKind.MissedBound, null, missed),
+            ("halt", RowKind.Harm, 1, halted),
+            .. Enumerable.Range(2, draw.Next(9)).Select(i => ($"harm{Text(i)}", RowKind.Harm, (int?)i, (int?)0)),
+            ("calm", RowKind.Differing, null, null), ("detail", RowKind.Detail, null, null),
+        ]);
+        Table fitted = TableFit.Fit(whole, lines)!;
+        string[] printed = Printed(fitted, 100).Split('\n')[..^1];
+
+        Assert.That(printed, Has.Length.AtMost(lines).And.All.Length.AtMost(100));
+        foreach (string code in (string[])["bound", "halt"])
+            Assert.That(fitted.RowOf(code).Cells.Select(cell => cell.Severity), Has.One.Positive, code);
+        Assert.That(fitted.Rows[0].Code, Is.EqualTo("asked"));
+        Assert.That(fitted.Rows.Any(row => row.Code is "calm"), Is.EqualTo(fitted.CutRows == 0));
+        Assert.That((fitted.CutRows, fitted.CutColumns),
+            Is.EqualTo((whole.Rows.Count - 1 - fitted.Rows.Count, groups * sets - fitted.Columns.Count)));
+        Assert.That(printed[0].Contains("--details"), Is.EqualTo(fitted.CutRows + fitted.CutColumns > 0));
+    }
+
+    [TestCase(1, 4, "ColumnsAcross"), TestCase(1, 11, "RowsAcross"), TestCase(5, 3, "GroupsAcross")]
+    public void A_table_turns_or_folds_before_it_loses_a_column(int groups, int sets, string arrangement)
+    {
+        Table fitted = TableFit.Fit(Grid(groups, sets, [("asked", RowKind.Asked, null, null)]), 13)!;
+
+        Assert.That((fitted.Arrangement.ToString(), fitted.CutColumns), Is.EqualTo((arrangement, 0)));
+    }
+
+    [Test]
+    public void A_narrow_terminal_gets_every_cell_whole_beside_its_label([Values(48, 64, 80)] int width)
+    {
+        Table whole = Grid(2, 4, [("asked", RowKind.Asked, null, null), ("halt", RowKind.Harm, 1, 0)]);
+        string[] lines = Printed(whole, width).Split('\n');
+
+        Assert.That(lines, Has.All.Length.AtMost(width));
+        foreach (Row row in whole.Rows)
+        {
+            foreach (Cell cell in row.Cells) Assert.That(lines, Has.One.Match($@"\[{row.Code}\].*  {cell.Text}"));
+        }
+    }
+
+    private static Table Grid(int groups, int sets, (string Code, RowKind Kind, int? Gravity, int? Worst)[] rows)
+    {
+        Column[] columns = [.. Enumerable.Range(0, groups * sets).Select(i =>
+            new Column($"set-{Text(i % sets)}") { Group = groups == 1 ? "" : $"level {Text(i / sets)}" })];
+        return new Table("10 runs each", columns, [.. rows.Select(row => new Row(row.Code, $"The {row.Code}", row.Kind,
+            [.. columns.Select((_, i) => new Cell($"{Text(100 + i)} of 999") { Severity = i == row.Worst ? 1 : 0 })])
+        { Gravity = row.Gravity })]);
+    }
+
+    private static string Printed(Table table, int width)
+    {
+        using StringWriter text = new();
+        TableWriter.Write(text, TableLayout.Of(table), width);
+        return text.ToString();
+    }
+}
