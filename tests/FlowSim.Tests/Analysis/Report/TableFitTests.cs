@@ -1,7 +1,6 @@
-using FlowSim.Tests.Answers;
 using static FlowSim.Tests.Generated.Choices;
 
-namespace FlowSim.Tests.Report;
+namespace FlowSim.Tests.Answers;
 
 /// <summary>A table is cut and arranged to fit its lines, whatever its shape.</summary>
 public sealed class TableFitTests

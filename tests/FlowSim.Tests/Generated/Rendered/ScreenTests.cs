@@ -1,5 +1,3 @@
-using FlowSim.Tests.Answers;
-
 namespace FlowSim.Tests.Generated;
 
 /// <summary>Generated studies of every kind fit one screen, which keeps their errors, missed bounds and gravest

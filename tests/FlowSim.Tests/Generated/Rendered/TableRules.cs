@@ -1,5 +1,3 @@
-using FlowSim.Tests.Answers;
-
 namespace FlowSim.Tests.Generated;
 
 /// <summary>What holds for every answer: it fits a screen, keeps what matters most, and its cells are the result's

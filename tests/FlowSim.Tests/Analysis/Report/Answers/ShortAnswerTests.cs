@@ -43,11 +43,9 @@ public sealed class ShortAnswerTests
         StudyComparison comparison = Judged([P50], Runs("today", 10, seed => [(P50, before[seed])]),
             Runs("new", 10, seed => [(P50, after[seed])]));
         ScenarioResult result = SetEvaluation.Evaluate(comparison);
-        SummaryTable[] tables =
-            [StackedTable.Build(comparison, _ => true),
-                CompareTable.Build(comparison, _ => true)];
+        SummaryTable[] tables = [StackedTable.Build(comparison, _ => true), CompareTable.Build(comparison, _ => true)];
         foreach (string[] cells in tables.Select(table => table.Rows.SelectMany(row => row).ToArray())
-            .Append([MarginRow.Of(comparison.Metrics.First(compared => compared.Metric.Name is P50)).Cells[0].Text]))
+            .Append([result.Whole().RowOf(P50).Cells[1].Change!.Narrow.Text]))
             Assert.That(cells, Has.One.Match(@"^-2\.00(?! to)").And.None.StartsWith("-1.00"));
         string said = Printed(result);
         Assert.That(said, Does.Contain("10 seeds can miss events that occur in under 26% of the runs."));
