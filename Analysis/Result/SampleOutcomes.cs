@@ -5,7 +5,7 @@ using FlowSim.Analysis.Comparison;
 namespace FlowSim.Analysis.Result;
 
 /// <summary>What happened in the runs of one set and condition, besides its findings, as plain data. The Answer and the
-/// table "What happened" word this. Its public properties are the fields of <c>outcomes</c> in result.json.</summary>
+/// table word this. Its public properties are the fields of <c>outcomes</c> in result.json.</summary>
 internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
 {
     /// <summary>As a field of a result, the outcomes would be stale in a copy with other samples.</summary>

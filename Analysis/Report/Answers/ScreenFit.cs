@@ -6,7 +6,7 @@ namespace FlowSim.Analysis.Report;
 /// warnings, a run's timeline and the table share the rest, and count what they leave out.</summary>
 internal static class ScreenFit
 {
-    /// <summary>The lines that an answer may fill. The command's own lines, such as the report's path, make 30.</summary>
+    /// <summary>The lines that an answer may fill. With the command's own, such as a path, they make 30.</summary>
     public const int MaxLines = 27;
 
     /// <summary>Further warnings, and a timeline, leave the table so many lines.</summary>

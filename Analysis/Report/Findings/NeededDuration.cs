@@ -50,7 +50,7 @@ internal static class NeededDuration
         result.Decision is not { SetsWithUnfinishedRollout: [_, ..] sets } ? []
             : SamplePeriods.FindAll(result).Where(sample => sample.HasUnfinishedRollout && sets.Contains(sample.Set));
 
-    /// <summary>The advice if runs are too short for a high quantile in Results or in a limit; otherwise
+    /// <summary>The advice if runs are too short for a high quantile in the table or in a limit; otherwise
     /// null.</summary>
     public static string? AdviceOnTails(ScenarioResult result)
     {

@@ -78,7 +78,8 @@ internal sealed class TableFit
     {
         int columnCount = FindMost(0, columns.Length, count => Fits(Cut(form, requiredRows, count)));
         if (columnCount == 0) return null;
-        return Cut(form, FindMost(requiredRows, rows.Length, count => Fits(Cut(form, count, columnCount))), columnCount);
+        int rowCount = FindMost(requiredRows, rows.Length, count => Fits(Cut(form, count, columnCount)));
+        return Cut(form, rowCount, columnCount);
     }
 
     /// <summary>The largest count that fits, or else the lowest.</summary>

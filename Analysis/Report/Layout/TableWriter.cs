@@ -49,7 +49,8 @@ internal sealed partial class TableWriter
             foreach (Piece[] line in Block(first, count).ListLines()) WriteLine(text, line);
         }
 
-        TableWriter Block(int first, int count) => Lowest(layout, [.. labels, .. Enumerable.Range(first, count)], width);
+        TableWriter Block(int first, int count) =>
+            Lowest(layout, [.. labels, .. Enumerable.Range(first, count)], width);
     }
 
     /// <summary>The way to wrap the headings that needs the fewest lines, preferring those that fit.</summary>

@@ -4,7 +4,7 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words the line on what no run had. It names a harm only if every run's record would have shown it.</summary>
+/// <summary>Words the line on what no run had. It names a harm only if every run would have shown it.</summary>
 internal sealed class AbsenceLine(Outcomes outcomes)
 {
     private readonly ScenarioResult result = outcomes.Result;
@@ -23,7 +23,8 @@ internal sealed class AbsenceLine(Outcomes outcomes)
             HasNoFallback() ? "epoch fallback mode" : null,
             result.Outcomes.All(HasNoLoss) ? "a lost transaction" : null,
         ];
-        return absent.Any(harm => harm is not null) ? $"No run had {Strings.Joined(absent.OfType<string>(), "or")}." : "";
+        string[] known = [.. absent.OfType<string>()];
+        return known is [] ? "" : $"No run had {Strings.Joined(known, "or")}.";
     }
 
     /// <summary>A stall that lasted until the end of its run may be a halt.</summary>

@@ -54,7 +54,8 @@ internal static class AnswerTable
             _ => (int)row.Kind,
         })
         .ThenBy(row => row.Kind is RowKind.Harm ? row.Gravity : 0)
-        .ThenByDescending(row => row.Kind is RowKind.Differing && row.Code.StartsWith("gap:", StringComparison.Ordinal));
+        .ThenByDescending(row =>
+            row.Kind is RowKind.Differing && row.Code.StartsWith("gap:", StringComparison.Ordinal));
 
     /// <summary>The columns of a study that is about its own strategies or variants, and what each pools; null for a
     /// column per set and condition.</summary>
@@ -94,7 +95,7 @@ internal static class AnswerTable
     {
         string? metric = FindingCatalogue.All.FirstOrDefault(rule => rule.Code == harm.Code)?.Rate?.Metric;
         int index = rows.FindIndex(row => row.Code == metric && row.Kind is not RowKind.Detail
-            && row.Cells.Zip(harm.Cells).All(pair => (pair.First.Value?.Value ?? 0) == (pair.Second.Value?.Value ?? 0)));
+            && row.Cells.Zip(harm.Cells).All(pair => ShareIn(pair.First) == ShareIn(pair.Second)));
         if (index < 0)
         {
             rows.Add(harm);
@@ -110,6 +111,8 @@ internal static class AnswerTable
             Cells = [.. same.Cells.Zip(harm.Cells, (own, cell) => cell.Severity == 0 ? own
                 : own with { Severity = cell.Severity, Tone = cell.Tone, Run = cell.Run, Event = cell.Event })],
         };
+
+        static double ShareIn(Cell cell) => cell.Value?.Value ?? 0;
     }
 
     private static string Describe(ScenarioResult result, List<Row> rows, int columns)
@@ -123,7 +126,8 @@ internal static class AnswerTable
         };
         if (runs is not [] && (columns > 1 || result.Outcomes.Count > 1)) counts += " each";
         bool countsWindow = result.Divergence is not null && rows.Any(row => row.Kind is not RowKind.Detail
-            && (row.Code is "divergence" || CountedRate.Of(row.Code) is not null || ReportedMetrics.IsAboutNodes(row.Code)));
+            && (row.Code is "divergence" || CountedRate.Of(row.Code) is not null
+                || ReportedMetrics.IsAboutNodes(row.Code)));
         return (result.Nodes > 0 ? $"{NetworkText.Size(result)}, " : "") + counts
             + (countsWindow ? $", observed for {PeriodText.Length(result.Divergence!)}" : "");
     }

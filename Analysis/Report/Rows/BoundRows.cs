@@ -14,7 +14,8 @@ internal static class BoundRows
     private static Row RowOf(BoundResult[] checks, ScenarioResult result, ColumnSource[] columns)
     {
         BoundResult worst = BoundLines.Worst(checks);
-        ILookup<(string?, string), BoundResult> byScope = checks.ToLookup(check => ((string?)check.Set, check.Condition));
+        ILookup<(string?, string), BoundResult> byScope =
+            checks.ToLookup(check => ((string?)check.Set, check.Condition));
         Cell[] cells = HarmRows.WorstCells(columns, scope =>
             byScope[(scope.Set, scope.Condition ?? result.Conditions[0])].Select(CellOf).FirstOrDefault(Cell.Empty));
         string label = MetricFormatter.Capitalized(BoundText.Name(worst));

@@ -26,15 +26,16 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
     public static Cell[] WorstCells(ColumnSource[] columns, Func<FindingScope, Cell> cellOf) =>
         Array.ConvertAll(columns, column =>
         {
-            Cell worst = column.Scopes.Select(cellOf).MaxBy(cell => (cell.Severity, cell == Cell.Unknown)) ?? Cell.Empty;
+            Cell worst =
+                column.Scopes.Select(cellOf).MaxBy(cell => (cell.Severity, cell == Cell.Unknown)) ?? Cell.Empty;
             return column.Column.IsControl ? worst with { Run = null } : worst;
         });
 
     private Row CountRuns(FindingGroup finding)
     {
         Dictionary<FindingScope, RunCount> counts = ProblemRows.CountByScope(result, finding.Occurrences);
-        ILookup<FindingScope, FormattedValue?> sizes =
-            finding.Occurrences.ToLookup(found => result.ScopeInSamples(found.Scope), found => finding.Rule.Size?.Read(found));
+        ILookup<FindingScope, FormattedValue?> sizes = finding.Occurrences
+            .ToLookup(found => result.ScopeInSamples(found.Scope), found => finding.Rule.Size?.Read(found));
         string label = ProblemLabels.NameWithoutSize(finding, [.. finding.Occurrences]);
         int? gravity = GravityOf(finding);
         return new Row(finding.Code, finding.IsLate ? LateFindings.Label(label) : label,

@@ -77,7 +77,8 @@ internal sealed class MetricCells(ScenarioResult result, MetricChoice choice)
         bool isCutShort = isWait && column.Column.HasHalt && number.Censoring is not CensoringKind.None;
         if (isCutShort || number.Censoring is CensoringKind.InPart) return Cell.Halted;
         if (number.EndlessWaits is not null) return Cell.Of(number);
-        return new Cell(value.Amount.Text) { Value = number, IsByDesign = value.IsZeroByConstruction, Tone = value.Tone };
+        return new Cell(value.Amount.Text)
+        { Value = number, IsByDesign = value.IsZeroByConstruction, Tone = value.Tone };
     }
 
     /// <summary>The words that replace a misleading value; null to print the value.</summary>
@@ -95,7 +96,8 @@ internal sealed class MetricCells(ScenarioResult result, MetricChoice choice)
     /// come from the divergence result.</summary>
     private KeyCell? Format(string metric, ColumnSource column)
     {
-        if (column.Column.IsControl) return new ResultCells(control!).Format(metric, control!.Sets[0], column.Condition);
+        if (column.Column.IsControl)
+            return new ResultCells(control!).Format(metric, control!.Sets[0], column.Condition);
         bool isWeighted = MetricFormatter.IsWeightedOverConditions(result, metric);
         if (isWeighted && column.Condition != result.Conditions[0]) return null;
         if (PrintedRates.ArmOf(result, column.Set, column.Condition) is not { } arm)
@@ -119,8 +121,8 @@ internal sealed class MetricCells(ScenarioResult result, MetricChoice choice)
 
         // The change of a latency that pools its periods could contradict the verdict.
         bool isPooled = PeriodText.OverWholeRun(result, metric, column.Condition) is not "";
-        if (isPooled && result.RankingMetrics.Any(RunPeriods.IsMetricByPeriod) && !result.RankingMetrics.Contains(metric))
-            return null;
+        if (isPooled && result.RankingMetrics.Any(RunPeriods.IsMetricByPeriod)
+            && !result.RankingMetrics.Contains(metric)) return null;
         Contrast? change = result.Find(metric, column.Set, column.Condition)?.VersusBaseline;
         if (metric == CountedRate.DivergedRuns.Metric && result.Curve is null)
             change ??= result.DivergedRuns.Between(column.Set, result.Sets[0], column.Condition);

@@ -34,14 +34,15 @@ internal sealed class MetricRows(ScenarioResult result, ColumnSource[] columns)
         {
             Row row = cells.Fill(metric, columns);
             bool isAsked = asked.Contains(metric);
-            if (row.Cells.All(cell => cell == Cell.Empty) && !(isAsked && result.RankingMetrics.Contains(metric))) continue;
+            bool isNamed = isAsked && result.RankingMetrics.Contains(metric);
+            if (!isNamed && row.Cells.All(cell => cell == Cell.Empty)) continue;
             RowKind kind = candidates.Contains(metric) && Differs(row) ? RowKind.Differing : RowKind.Detail;
             row = row with { Label = LabelOf(metric), Kind = isAsked ? RowKind.Asked : kind, Range = RangeOf(metric) };
             foreach (Row next in ListWithSideRows(row)) yield return next;
         }
     }
 
-    /// <summary>Without a verdict, only a study of an upgrade's risk asks for anything: how often nodes diverge.</summary>
+    /// <summary>Without a verdict, a study of an upgrade's risk still asks how often nodes diverge.</summary>
     private string[] ListAsked()
     {
         if (result.Subject is AnswerSubject.Rules && !result.JudgesMetrics) return [];

@@ -84,7 +84,8 @@ internal sealed class StudyRows(ScenarioResult result, ColumnSource[] columns)
         ArmHaltRisk? ArmOf(ColumnSource column) =>
             Array.Find(arms, arm => (arm.Set, arm.Condition) == (column.Set, column.Condition));
 
-        Row[] AtShare(string code, string suffix, RowKind ofRisk, RowKind ofDowntime, Func<ArmHaltRisk, ShareRisk?> at) =>
+        Row[] AtShare(
+            string code, string suffix, RowKind ofRisk, RowKind ofDowntime, Func<ArmHaltRisk, ShareRisk?> at) =>
         [
             RowOf($"halt-risk:{code}", $"estimated halt risk{suffix}", ofRisk,
                 column => ArmOf(column) is { } arm ? CellOf(at(arm)?.Risk, Notation.Risk) : null),

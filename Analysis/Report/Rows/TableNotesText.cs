@@ -22,9 +22,7 @@ internal static class TableNotesText
             result.Seeds > 1 && result.Seeds < Median.MinRuns
                 ? $"A confidence interval of a median needs {Strings.Count(Median.MinRuns, "seed")}." : null,
             compared is [] ? null : PairedChange.Definition,
-            .. compared.Where(row => row is { Kind: RowKind.Asked, Margin: not null }).Select(row =>
-                $"{row.Label}: the equivalence margin is "
-                + $"{row.Cells.Select(cell => cell.Change).OfType<FormattedValue>().First().Notation.Text(row.Margin!.Value)}."),
+            .. compared.Where(row => row is { Kind: RowKind.Asked, Margin: not null }).Select(DescribeMargin),
             result is { Limits.Count: > 0, IsArmStudy: false } ? LimitText.Rule(result) : null,
             ShortTailText.Caption(result),
             CanBeLoweredBySlowness(result) ? NetworkText.SlowerIsNoGain : null,
@@ -38,6 +36,12 @@ internal static class TableNotesText
                 ? "The exit code ignores the cached runs that this command did not select." : null,
         ];
         return notes.OfType<string>();
+    }
+
+    private static string DescribeMargin(Row row)
+    {
+        Notation notation = row.Cells.First(cell => cell.Change is not null).Change!.Notation;
+        return $"{row.Label}: the equivalence margin is {notation.Text(row.Margin!.Value)}.";
     }
 
     private static bool CanBeLoweredBySlowness(ScenarioResult result) =>

@@ -9,9 +9,6 @@ namespace FlowSim.Analysis.Report;
 /// rank.</summary>
 internal static class ResultTables
 {
-    /// <summary>The most metrics that a table shows without the scenario asking for them.</summary>
-    public const int MaxExtraMetrics = 9;
-
     /// <summary>The heading of an effect, which every table gives as the paired difference alone.</summary>
     public const string ChangeHeading = "paired change";
 

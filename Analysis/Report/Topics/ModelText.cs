@@ -12,7 +12,7 @@ internal static class ModelText
         bool needsRelease = result is { Sets: [var only], RareCause: null, RuleRollouts: null }
             && !result.IsInFlowGo(only);
 
-        // Only sensitivity and robustness need this sentence. The other kinds of study name the period above their Results.
+        // Only sensitivity and robustness need this sentence. Other tables name the period.
         FaultPeriod[] periods = result is { Sensitivity: null, Robustness: null } ? []
             : [.. result.RankingMetrics.SelectMany(metric => PeriodText.FindFaultPeriods(result, metric))];
         return new AnswerContent

@@ -44,7 +44,8 @@ internal static class TableRules
         }
 
         int? gravest = wanted.Min(row => row.Gravity);
-        if (gravest is not null && !shown.Any(row => row.Gravity == gravest && row.Cells.Any(cell => cell.Severity > 0)))
+        if (gravest is not null
+            && !shown.Any(row => row.Gravity == gravest && row.Cells.Any(cell => cell.Severity > 0)))
             yield return "the gravest harm is cut";
         if (cut.Any(row => row.Kind is RowKind.Harm) && shown.Any(row => row.Kind > RowKind.Harm))
             yield return "a harmless row has the line of a harm";
@@ -70,7 +71,8 @@ internal static class TableRules
         if (own?.Estimate is not { } estimate || result.RankedAs(PeriodMetrics.WithoutPeriod(code)) == code
             && code.Contains(':') && sample is { IsDisturbed: false }) return null;
         if (cell.Verdict is CellVerdict.Better or CellVerdict.Worse
-            && own.VersusBaseline is { } change && $"{change.Verdict}" != $"{cell.Verdict}") return "the verdict differs";
+            && own.VersusBaseline is { } change && $"{change.Verdict}" != $"{cell.Verdict}")
+            return "the verdict differs";
         if (cell.Value is not { } value || ReportedMetrics.IsAboutNodes(code)) return null;
         if (estimate.Censoring is CensoringKind.InPart) return "the chain halted";
         if (value.Censoring is CensoringKind.AtLeast != cell.Text.StartsWith('≥')) return "its mark is wrong";

@@ -111,7 +111,8 @@ public sealed class ReadoutTests
         Assert.That(said.Parts.Answer.TakeLast(2),
             Is.EqualTo(["Against a:", "  local timeouts: 300 per 1000, vs 100 per 1000 with today"]));
         Cell cost = said.DetailParts.Table!.RowOf(Timeouts).Cells[1];
-        Assert.That((cost.Text, cost.Change!.Narrow.Text, cost.Verdict), Is.EqualTo(("300", "+200", CellVerdict.Worse)));
+        Assert.That((cost.Text, cost.Change!.Narrow.Text, cost.Verdict),
+            Is.EqualTo(("300", "+200", CellVerdict.Worse)));
         Assert.That(said.Drawbacks, Has.One.Contains("block finalization time"));
     }
 
