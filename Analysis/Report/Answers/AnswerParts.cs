@@ -18,6 +18,9 @@ internal sealed record AnswerParts(string Question, IReadOnlyList<string> Errors
     /// <summary>The line on what no run had, which follows those; empty for none.</summary>
     public string Absent { get; init; } = "";
 
+    /// <summary>Whether a terminal gives the table the empty lines between the parts.</summary>
+    public bool IsCompact { get; init; }
+
     /// <summary>The Answer without its evidence, which a terminal's <see cref="Screen"/> repeats at its end.</summary>
     public IReadOnlyList<string> ClosingLines { get; init; } = [];
 }

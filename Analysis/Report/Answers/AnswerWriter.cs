@@ -16,20 +16,26 @@ internal sealed class AnswerWriter(TextWriter text, int? columns)
         Screen.Behind(text)?.Remember(answer);
         WriteLine(answer.Question);
         foreach (string error in answer.Errors) WriteLine(error, Tone.Bad);
-        if (answer.Answer.Count > 0) WriteHeading("Answer");
+        string gap = answer.IsCompact ? "" : "\n";
+        if (answer.Answer.Count > 0)
+        {
+            text.Write(gap);
+            WriteLine("Answer", Tone.Strong);
+        }
+
         foreach ((int i, string fact) in answer.Answer.Index()) WriteAnswerLine(fact, i == 0 ? Tone.Strong
             : Tone.Plain);
-        if (answer.Timeline.Count > 0) text.Write("\n");
+        if (answer.Timeline.Count > 0) text.Write(gap);
         WriteTimeline(answer.Timeline);
         if (answer.Table is { } table)
         {
-            text.Write("\n");
+            text.Write(gap);
             TableWriter.Write(text, TableLayout.Of(table), width);
         }
 
         string[] closing =
             [.. answer.Warnings, answer.Absent, .. answer.Assumptions.Select(assumption => assumption.InOneText)];
-        if (closing.Any(line => line is not "") || answer.Next.Count > 0) text.Write("\n");
+        if (closing.Any(line => line is not "") || answer.Next.Count > 0) text.Write(gap);
         foreach (string line in closing) WriteLine(line);
 
         // A command stays on one line, so that it can be pasted.

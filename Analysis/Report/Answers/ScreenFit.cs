@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 internal static class ScreenFit
 {
     /// <summary>The lines that an answer may fill. With the command's own, such as a path, they make 30.</summary>
-    public const int MaxLines = 27;
+    public const int MaxLines = 26;
 
     /// <summary>Further warnings, and a timeline, leave the table so many lines.</summary>
     private const int MinTableLines = 8;
@@ -16,8 +16,23 @@ internal static class ScreenFit
     /// <param name="story">The story of the only run; null for none.</param>
     public static AnswerParts Fit(AnswerParts answer, RunStory? story)
     {
+        AnswerParts spaced = Cut(answer, story);
+        if (spaced.Table is not { } table || (table.CutRows + table.CutColumns == 0 && HeightOf(spaced) <= MaxLines))
+            return spaced;
+
+        // The empty lines are worth more than rows that only differ.
+        AnswerParts compact = Cut(answer with { IsCompact = true }, story);
+        return HeightOf(spaced) > MaxLines || Worth(compact.Table!).CompareTo(Worth(table)) > 0 ? compact : spaced;
+
+        static (int, int, bool) Worth(Table table) =>
+            (table.Columns.Count, table.Rows.Count(row => row.Kind <= RowKind.Harm), table.Notes > TableNotes.None);
+    }
+
+    private static AnswerParts Cut(AnswerParts answer, RunStory? story)
+    {
+        int gap = answer.IsCompact ? 0 : 1;
         Table? whole = answer.Table;
-        int reserved = whole is null ? 0 : 1 + HeightOf(TableFit.Fit(whole, MinTableLines));
+        int reserved = whole is null ? 0 : gap + HeightOf(TableFit.Fit(whole, MinTableLines));
         AnswerParts rest = answer with { Table = null };
         for (int count = answer.Warnings.Count - 1; count > 0 && HeightOf(rest) + reserved > MaxLines; count--)
         {
@@ -31,8 +46,7 @@ internal static class ScreenFit
             if (HeightOf(told) + reserved <= MaxLines) rest = told;
         }
 
-        // An empty line precedes the table.
-        return rest with { Table = whole is null ? null : TableFit.Fit(whole, MaxLines - HeightOf(rest) - 1) };
+        return rest with { Table = whole is null ? null : TableFit.Fit(whole, MaxLines - HeightOf(rest) - gap) };
     }
 
     /// <summary>So many of a story's most important events, in their order.</summary>

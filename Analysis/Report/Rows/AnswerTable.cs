@@ -32,6 +32,11 @@ internal static class AnswerTable
         foreach (Row harm in new HarmRows(outcomes, columns).List()) AddHarm(rows, harm);
         rows.AddRange([.. BoundRows.List(result, columns), .. new MeasureRows(outcomes.Result, columns).List(shown)]);
         if (rows is []) return null;
+
+        // If nothing happened and nothing differs, the typical latency still says what clients had.
+        int typical = rows.FindIndex(row => row.Code == Strings.NameOf(OutcomeValue.MedianLatency));
+        if (typical >= 0 && rows.All(row => row.Kind is RowKind.Detail))
+            rows[typical] = rows[typical] with { Kind = RowKind.Differing };
         string caption = Describe(outcomes.Result, rows, columns.Length);
         if (columns.Any(column => column.Scopes.Length > 1) && rows.Any(row => row.Gravity is not null))
             caption += $"; harms are those of the worst {pool}";
@@ -53,9 +58,7 @@ internal static class AnswerTable
             RowKind.MissedBound or RowKind.MetBound => 1,
             _ => (int)row.Kind,
         })
-        .ThenBy(row => row.Kind is RowKind.Harm ? row.Gravity : 0)
-        .ThenByDescending(row =>
-            row.Kind is RowKind.Differing && row.Code.StartsWith("gap:", StringComparison.Ordinal));
+        .ThenBy(row => row.Kind is RowKind.Harm ? row.Gravity : 0);
 
     /// <summary>The columns of a study that is about its own strategies or variants, and what each pools; null for a
     /// column per set and condition.</summary>

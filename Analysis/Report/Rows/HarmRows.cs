@@ -20,7 +20,8 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
     /// gaps give their lengths instead.</summary>
     public IEnumerable<Row> List() => outcomes.All
         .Where(finding => finding is { HasRunCounts: true, Rule.Rank: not OutcomeRank.Stall }).Select(CountRuns)
-        .Concat(StageStalls.Stages.Select(ListGaps).OfType<Row>());
+        .Concat(StageStalls.Stages.Select(ListGaps).OfType<Row>()
+            .OrderByDescending(row => row.Cells.Max(cell => cell.Severity)));
 
     /// <summary>Each column's worst cell. No command opens a control's run, which has the key of the set's.</summary>
     public static Cell[] WorstCells(ColumnSource[] columns, Func<FindingScope, Cell> cellOf) =>
@@ -96,11 +97,9 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
     private Row? ListGaps(StalledStage stage)
     {
         if (!result.Outcomes.Any(sample => sample.Stalls.Any(stalls => stalls.Stage == stage))) return null;
-        Cell[] cells = WorstCells(columns, scope => GapOf(result.OutcomesOf(scope), stage));
-        bool isHarm = cells.Any(cell => cell.Tone is Tone.Bad);
-        return new Row($"gap:{Strings.NameOf(stage)}", $"Longest gap in {Strings.NameOf(stage)}",
-            isHarm ? RowKind.Harm : RowKind.Differing, cells)
-        { Gravity = isHarm ? (int)OutcomeRank.Stall : null, RemarkLabel = "runs with over 10 s" };
+        return new Row($"gap:{Strings.NameOf(stage)}", $"Longest gap in {Strings.NameOf(stage)}", RowKind.Harm,
+            WorstCells(columns, scope => GapOf(result.OutcomesOf(scope), stage)))
+        { Gravity = (int)OutcomeRank.Stall, RemarkLabel = "runs with over 10 s" };
     }
 
     private static Cell GapOf(SampleOutcomes? sample, StalledStage stage)
@@ -127,7 +126,7 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
         {
             Text = cell.Text + planned,
             Remark = runs < sample!.Runs ? Invariant($"{runs} of {sample.Runs}") : "",
-            Severity = longest.IsPlanned ? 0 : longest.Seconds,
+            Severity = longest.Seconds,
             Tone = longest.IsPlanned ? Tone.Plain : Tone.Bad,
             Run = longest.Run,
             Event = StallText.NameEvent(stage, own.IsPlanned),

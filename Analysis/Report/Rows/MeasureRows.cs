@@ -92,15 +92,16 @@ internal sealed class MeasureRows(ScenarioResult result, ColumnSource[] columns)
         }
     }
 
-    /// <summary>Whether the columns differ. A lone one shows what is not 0, and a step of the plan differs from none.
-    /// Without a verdict, the typical latency says what clients had in any case.</summary>
+    /// <summary>Whether the columns differ. A lone one shows what is not 0, and a step of the plan differs from
+    /// none.</summary>
     private bool IsWorthShowing(OutcomeValue name, SampleValue?[] values)
     {
         SampleValue[] known = [.. values.OfType<SampleValue>().OrderBy(value => value.Value)];
         bool isZero = known.All(value => value.Format().Number.Text.AsSpan().IndexOfAnyExcept("0.") < 0);
         if (isZero) return false;
-        if (known[^1].ReadsLongerThan(known[0]) || (name is MedianLatency && !result.AsksVerdict)) return true;
+        if (known[^1].ReadsLongerThan(known[0])) return true;
         bool isStep = name is >= RolloutLength and <= CatchUp, isMinor = name is LocalTimeouts or SealingLag;
-        return columns.Length == 1 ? !isMinor : isStep && (known.Length < values.Length || !result.AsksVerdict);
+        return columns.Length == 1 ? !isMinor
+            : isStep && columns.Zip(values).Any(pair => pair is ({ Column.HasHalt: false }, null));
     }
 }

@@ -13,7 +13,7 @@ internal sealed record ColumnSource(Column Column, string Set, string Condition,
 internal sealed class TableColumns(Outcomes outcomes, ArmLabels labels)
 {
     private readonly ScenarioResult result = outcomes.Result;
-    private readonly Dictionary<(string Factor, string Text), FactorLevel> commonLevels = [];
+    private readonly Dictionary<(string Factor, string Text), string> levelNames = [];
 
     /// <summary>A set whose runs all failed has no sample, but a finding or a bound.</summary>
     private FindingScope[] Scopes => field ??= [.. outcomes.Scopes.Union(AffectedScopes).Union(result.Bounds.Select(
@@ -116,7 +116,7 @@ internal sealed class TableColumns(Outcomes outcomes, ArmLabels labels)
         IEnumerable<string> series = result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series)
             .Concat(result.LevelsOf(set).Where(level => level.Kind is FactorKind.Series).Select(level => level.Text));
         return (string.Join(", ", series.Distinct()), Array.ConvertAll(axes, level =>
-            new ColumnLevel(LevelNames.NameFactor(level), SweepLabels.Brief(InCommon(level)), level.Position)));
+            new ColumnLevel(LevelNames.NameFactor(level), NameOf(level), level.Position)));
     }
 
     private FactorLevel[] AxesOf(string set) =>
@@ -125,12 +125,10 @@ internal sealed class TableColumns(Outcomes outcomes, ArmLabels labels)
             .OrderByDescending(level => level.Factor == result.Curve?.Axis),
     ];
 
-    /// <summary>A level as all its sets name it. It counts whole nodes if that tells it from the others.</summary>
-    private FactorLevel InCommon(FactorLevel level)
+    /// <summary>A level's value as all its sets name it.</summary>
+    private string NameOf(FactorLevel level)
     {
-        if (commonLevels.TryGetValue((level.Factor, level.Text), out FactorLevel? known)) return known;
-        bool isUnique = result.Levels.Select(entry => entry.Level).Where(other => other.Factor == level.Factor)
-            .All(other => other.Text == level.Text == (SweepLabels.Brief(other) == SweepLabels.Brief(level)));
-        return commonLevels[(level.Factor, level.Text)] = isUnique ? level : SweepLabels.ForAllSets(result, level);
+        if (levelNames.TryGetValue((level.Factor, level.Text), out string? known)) return known;
+        return levelNames[(level.Factor, level.Text)] = SweepLabels.ForAllSets(result, level).Text;
     }
 }

@@ -24,8 +24,18 @@ internal sealed class MetricChoice(ScenarioResult result)
             ? rate.Metric != ExposureMetrics.Risk.Metric.Name || deciding.Contains(metric)
             : deciding.Contains(ExposureValues.ForDisplay(result, metric)));
         IEnumerable<string> asked = named.Any() ? named : requested.Take(1);
-        return ForDisplay(asked.SelectMany(metric =>
-            InRankingPeriods(metric).Union(InDisturbance(metric).Intersect(result.RankingMetrics))));
+        return ForDisplay(asked.SelectMany(InAskedPeriods));
+
+        // A period that no run reached answers nothing, if another one ranks the sets.
+        IEnumerable<string> InAskedPeriods(string metric)
+        {
+            string[] ranking = [.. InRankingPeriods(metric).Union(InDisturbance(metric))
+                .Intersect(result.RankingMetrics).Where(IsEstimated)];
+            return ranking is [] ? InRankingPeriods(metric).OrderByDescending(IsEstimated) : ranking;
+        }
+
+        bool IsEstimated(string metric) =>
+            result.Estimates.Any(estimate => estimate.Metric == metric && estimate.Estimate is not null);
     }
 
     /// <summary>The metrics of the question, of the disturbance and its recovery, and those that explain a
