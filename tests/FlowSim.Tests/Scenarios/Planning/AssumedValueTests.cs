@@ -77,6 +77,17 @@ public sealed class AssumedValueTests
             Does.EndWith("1 min"));
     }
 
+    [TestCase("strategies: beacon-flag", "0.13.0", Flips, "at the height")]
+    [TestCase("strategies: hcu, restores: {}", "0.12.0", LoadState, null)]
+    [TestCase("strategies: hcu", "0.13.0", "pipeline.without-approvals", null)]
+    public void Stored_runs_have_the_defaults_of_their_release(string study, string release, string key, string? value)
+    {
+        string? Read() => Assumed(Runs(study), key);
+        string? then = StoredReading.ReadAs("", Read, new Version(release));
+        Assert.That(then, value is null ? Is.Null : Does.Contain(value));
+        Assert.That(Read(), Is.Not.Null.And.Not.EqualTo(then));
+    }
+
     [Test]
     public void The_assumed_limit_is_the_one_of_the_waves()
     {
