@@ -11,21 +11,21 @@ internal static class MarkdownAnswer
         AnswerDetails details = composed.DetailParts;
         return FormatAnswer(answer, WinnerFlags.List(composed)) + JoinBlocks(
         [
-            .. FormatLabelledLines("Next", answer.Next),
+            .. answer.Next.Select(line => Escape(line.InOneText)),
             .. FormatSection("Details", [.. details.Sentences.Select(Escape), FormatTimeline(details.Timeline),
                 .. FormatTable(details.Table), .. details.Tables.Select(FormatTable),
                 FormatBullets(details.Findings.Concat(details.Notes))]),
         ]);
     }
 
-    /// <summary>The answer without the next commands and the details, for pasting into a proposal.</summary>
+    /// <summary>The answer without the next command and the details, for pasting into a proposal.</summary>
     public static string FormatAnswer(AnswerParts answer, IEnumerable<WinnerFlags> winners) => JoinBlocks(
     [
         Escape(answer.Question), .. answer.Errors.Select(Escape),
         .. FormatSection("Answer", string.Concat(answer.Answer.Select(FormatAnswerLine))),
         FormatTimeline(answer.Timeline), .. FormatTable(answer.Table), .. answer.Warnings.Select(Escape),
         Escape(answer.Absent), .. winners.SelectMany(FormatFlags),
-        .. FormatLabelledLines("Assumptions", answer.Assumptions),
+        .. answer.Assumptions.Select(line => Escape(line.InOneText)),
     ]);
 
     private static string JoinBlocks(string[] blocks) =>
@@ -46,9 +46,6 @@ internal static class MarkdownAnswer
 
     private static string[] FormatSection(string name, params string[] blocks) =>
         blocks.All(block => block is "") ? [] : [$"## {name}", .. blocks];
-
-    private static string[] FormatLabelledLines(string name, IEnumerable<LabelledLine> rows) =>
-        FormatSection(name, FormatBullets(rows.Select(row => row.InOneText)));
 
     private static string FormatTimeline(IEnumerable<LabelledLine> events) =>
         FormatBullets(events.Select(entry => entry.Label is "" ? entry.Text : entry.InOneText));

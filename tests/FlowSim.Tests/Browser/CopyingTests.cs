@@ -45,7 +45,7 @@ public sealed class CopyingTests
         string copied = await Copy(report, ".of-answer");
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain(copied));
         Assert.That(copied, Does.StartWith(@"tiny: Which \<b\>timeout").And.Contain("## Answer\n\n**fast")
-            .And.Match(@"\n\| fast +\|").And.Contain("## Assumptions").And.Not.Contain("## Details"));
+            .And.Match(@"\n\| fast +\|").And.Contain("Assumed: ").And.Not.Contain("## Details"));
         Assert.That(copied, Does.Contain("## Flags of fast").And.Contain("\n--hotstuff-min-timeout=1500ms\n")
             .And.Contain(release));
         Assert.That(copied.Contains("This set needs a flow-go release."), Is.EqualTo(change is not ""));

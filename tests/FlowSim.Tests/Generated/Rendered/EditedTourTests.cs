@@ -18,7 +18,7 @@ public sealed class EditedTourTests
 
         Assert.That(answer.Parts.Answer[0], Does.StartWith(hasRecovered ? "fast is best" : "No verdict"));
         Assert.That(answer.Parts.Answer, Has.Exactly(hasRecovered ? 0 : 1).Match("too early.*after the recovery"));
-        Assert.That(answer.Text.Names("compare means"), Is.EqualTo(hasRecovered));
+        Assert.That(answer.Parts.Next.Single().Text.Contains(" --seeds 40"), Is.EqualTo(hasRecovered));
         Assert.That(Schedules(answer), Is.All.EqualTo(hasRecovered ? "on time" : "unrecovered in 10 of 10"));
     }
 

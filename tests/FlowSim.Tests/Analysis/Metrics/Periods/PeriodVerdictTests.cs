@@ -48,7 +48,7 @@ public sealed class PeriodVerdictTests
     public void Runs_that_end_in_the_recovery_name_no_winner()
     {
         ScenarioResult result = Result($"{Wide}; duration: 2m; decides: [{P50}]");
-        string duration = result.Parts().Next.Single(step => step.Label is "lengthen").Text.Split('\'')[1];
+        string duration = NextSteps.Hints(result, ResultText.Of(result)).First().Split('\'')[1];
 
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(result.Titles(), Has.One.StartsWith("Median finality latency over"));

@@ -30,7 +30,7 @@ public sealed class CensoredRunTests
         JsonElement contrast = tiny.Result().All("contrasts").First(json => json.Text("set") is "longer");
         Assert.That(contrast.Text("verdict"), Is.EqualTo("worse"));
         Assert.That(contrast.GetProperty("higher").GetInt32(), Is.EqualTo(19));
-        Assert.That(output, Does.Contain("1 of 20 seeds did not confirm").And.Not.Contain("compare means"));
+        Assert.That(output, Does.Contain("1 of 20 seeds did not confirm").And.Not.Contain(" --seeds 40"));
     }
 
     [Test]
@@ -51,8 +51,8 @@ public sealed class CensoredRunTests
         string output = tooShort.Run().Output;
         Assert.That(output, Does.Contain(Unrecovered).And.Contain("lengthen  write 'duration"));
 
-        using Tiny longer = new($"{Outage}\n    {output.Split("lengthen  write '")[1].Split('\'')[0]}");
-        Assert.That(longer.Run().Output, Does.Not.Contain(Unrecovered).And.Not.Contain("lengthen"));
+        using Tiny longer = new($"{Outage}\n    {output.Split("too short: write '")[1].Split('\'')[0]}");
+        Assert.That(longer.Run().Output, Does.Not.Contain(Unrecovered).And.Not.Contain("too short"));
     }
 
     /// <summary>The crash leaves transactions unsealed. With one of the seeds, it also halts sealing.</summary>

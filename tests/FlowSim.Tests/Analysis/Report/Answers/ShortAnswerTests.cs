@@ -72,7 +72,8 @@ public sealed class ShortAnswerTests
         string said = Printed(
             result with { Descriptions = new Dictionary<string, string>() { ["sa"] = text } },
             columns);
-        Assert.That(said.Split('\n').TakeWhile(line => line is not "Next"), Has.All.Length.AtMost(columns));
+        Assert.That(said.Split('\n').TakeWhile(line => !line.StartsWith("Next: ", StringComparison.Ordinal)),
+            Has.All.Length.AtMost(columns));
         Assert.That(Flat(said), Does.Contain($"Sets sa {text}"));
         foreach (string set in result.Sets.TakeLast(9).Append("sa")) Assert.That(said, Does.Match($@"\n +{set}\s\s"));
         Assert.That(said, Does.Contain("The details have 5 more sets."));

@@ -29,8 +29,7 @@ public sealed class TourAnswerTests
     [TestCase("roles: execution-and-verification", "The upgrade activated at")]
     public void A_successful_upgrade_says_what_it_achieved(string rollout, string achieved) => Assert.That(
         Printed(SomeStudy.Text($"strategies: hcu, rollout: {{ {rollout} }}")),
-        Does.Contain(achieved).And.Contain("One seed shows what can happen")
-            .And.Contain("Verification nodes restart within 20 s after the height."));
+        Does.Contain(achieved).And.Match(@"the\s+release\s+has\s+no\s+bug"));
 
     [Test]
     public void Nodes_that_end_on_different_images_have_not_all_switched() => Assert.That(Printed($$"""

@@ -107,8 +107,8 @@ public sealed class ReliveTests
         Assert.That(Answers.Wording.Flat(output), Does.Match(
             @"not match the recorded period in blocks per second: 0\.41\d recorded, \d\.\d{3} "
             + @"simulated.*\. So the effect of the other flags is unreliable"));
-        Assert.That(Regex.Matches(output, "(?m)^(Answer|Results|What happened|Assumptions|Next|Details)")
-            .Select(part => part.Value), Is.EqualTo(["Answer", "Results", "What happened", "Assumptions", "Next"]));
+        Assert.That(Regex.Matches(output, "(?m)^(Answer|Assumed|Next|Details)")
+            .Select(part => part.Value), Is.EqualTo(["Answer", "Assumed", "Next"]));
         Assert.That(File.ReadAllText(files.PathOf("results/slow-relived/relive.html")),
             Does.Contain("<p>The effect of the other flags is unreliable"));
     }
