@@ -18,6 +18,9 @@ public sealed record ComposedAnswer
     /// <summary>The Answer as the reports print it.</summary>
     internal string[] Lines => ListLines(AnswerSections);
 
+    /// <summary>The outcomes that the Answer tells.</summary>
+    internal IReadOnlyList<Fact> Facts { get; init; } = [];
+
     /// <summary>The scenario and its question.</summary>
     internal string Title { get; init; } = "";
 
@@ -59,7 +62,7 @@ public sealed record ComposedAnswer
         Claims.Where(claim => sections.Contains(claim.Section));
 
     internal string[] ListLines(params Section[] sections) =>
-        [.. ClaimsIn(sections).SelectMany(claim => AnswerLines.Split(claim.Sentence))];
+        [.. ClaimsIn(sections).SelectMany(claim => claim.Sentence.Split('\n'))];
 
     internal string[] ListSentences(params Section[] sections) =>
         [.. ClaimsIn(sections).Select(claim => AnswerLines.InOneLine(claim.Sentence))];

@@ -11,11 +11,12 @@ internal static class TopicCatalogue
     /// <param name="result">The result, with the labels of its arms.</param>
     /// <param name="marked">The result with a mark on the name of each set that flow-go lacks. A verdict uses these
     /// names, as it may be quoted alone.</param>
-    public static AnswerContent Collect(ScenarioResult result, ScenarioResult marked, FindingGroup[] findings)
+    public static AnswerContent Collect(ScenarioResult result, ScenarioResult marked, Outcomes outcomes)
     {
         bool isEstimatedWithoutRuns = result is { PlannedRuns: 0, Sensitivity.Inputs: not null };
         if (isEstimatedWithoutRuns) return InputTopic.Describe(result)!;
-        if (result.Runs == 0) return new() { Verdict = ["No run has a result."] };
+        AnswerContent status = new() { Opening = StatusText.Describe(result, outcomes.All) };
+        if (result.Runs == 0) return status with { Verdict = ["No run has a result."] };
         if (result is { Estimates.Count: 0, NotStored: [NotStored.ScenarioFile, ..] })
             return new() { Verdict = ["These runs have no answer without their scenario file."] };
         AnswerContent?[] topics =
@@ -28,12 +29,10 @@ internal static class TopicCatalogue
             ImpactText.Describe(result),
             InputTopic.Describe(result),
             SweepOpening.Describe(result),
-            LowestCellText.Describe(result),
             SeedsText.Describe(result),
             DescribeStudy(result, marked),
-            SweepOpening.DescribeLeadingThresholds(result),
+            SweepOpening.DescribeCosts(result),
             UpgradeEvidence.Describe(result),
-            ExpectationText.Describe(result),
             SymptomTopic.Describe(result),
             LivenessText.Describe(result),
             EstimateTopic.Describe(result),
@@ -44,11 +43,10 @@ internal static class TopicCatalogue
             PeriodTopic.Describe(result),
             OutageText.Describe(result),
         ];
-        AnswerContent combined = topics.Aggregate(new AnswerContent(), (sum, topic) => sum + topic);
+        AnswerContent combined = topics.Aggregate(status, (sum, topic) => sum + topic);
 
         // What happened comes last, as it depends on the sets that the topics recommend and on what they have counted.
-        return combined
-            + new OutcomeAnswer(new Outcomes(result, findings), combined.Recommended, combined.CountedProblems).Write();
+        return combined + new OutcomeAnswer(outcomes, combined).Write();
     }
 
     private static AnswerContent? DescribeStudy(ScenarioResult result, ScenarioResult marked) => result.Subject switch

@@ -13,11 +13,17 @@ internal sealed record AnswerClaim(Section Section, RichText Content, string? La
 /// skipped.</summary>
 internal sealed record AnswerContent
 {
+    /// <summary>Whether the scenario passes or fails.</summary>
+    public RichText? Opening { get; init; }
+
     public IEnumerable<RichText?> Verdict { get; init; } = [];
 
     public IEnumerable<RichText?> Evidence { get; init; } = [];
 
-    public IEnumerable<RichText?> Outcomes { get; init; } = [];
+    /// <summary>Further evidence, which is the first to be cut.</summary>
+    public IEnumerable<RichText?> Extras { get; init; } = [];
+
+    public IReadOnlyList<OutcomeLine> Outcomes { get; init; } = [];
 
     public IEnumerable<RichText?> Reasons { get; init; } = [];
 
@@ -34,6 +40,9 @@ internal sealed record AnswerContent
     /// </summary>
     public IReadOnlyList<string> CountedProblems { get; init; } = [];
 
+    /// <summary>Whether the verdict says in which sets nodes diverged.</summary>
+    public bool NamesDivergedSets { get; init; }
+
     public IReadOnlyList<SummaryTable> Tables { get; init; } = [];
 
     /// <summary>Lines for the details, with values that the table lacks.</summary>
@@ -46,26 +55,26 @@ internal sealed record AnswerContent
     /// concatenated: each comes from the first content that has it.</summary>
     public static AnswerContent operator +(AnswerContent first, AnswerContent? second) => second is null ? first : new()
     {
+        Opening = first.Opening ?? second.Opening,
         Verdict = [.. first.Verdict, .. second.Verdict],
         Evidence = [.. first.Evidence, .. second.Evidence],
+        Extras = [.. first.Extras, .. second.Extras],
         Outcomes = [.. first.Outcomes, .. second.Outcomes],
         Reasons = [.. first.Reasons, .. second.Reasons],
         Details = [.. first.Details, .. second.Details],
         Drawbacks = [.. first.Drawbacks, .. second.Drawbacks],
         Notes = [.. first.Notes, .. second.Notes],
         Recommended = first.Recommended is [] ? second.Recommended : first.Recommended,
+        NamesDivergedSets = first.NamesDivergedSets || second.NamesDivergedSets,
         CountedProblems = [.. first.CountedProblems, .. second.CountedProblems],
         Tables = [.. first.Tables, .. second.Tables],
         Values = [.. first.Values, .. second.Values],
         Size = first.Size ?? second.Size,
     };
 
-    /// <summary>Every sentence, in the order of the sections.</summary>
-    public IEnumerable<AnswerClaim> ListClaims() =>
+    /// <summary>The sentences that are no part of the Answer, in the order of the sections.</summary>
+    public IEnumerable<AnswerClaim> ListOtherClaims() =>
     [
-        .. ClaimsIn(Section.Verdict, Verdict), .. ClaimsIn(Section.Evidence, Evidence),
-        .. ClaimsIn(Section.Outcomes, Outcomes),
-        .. ClaimsIn(Section.Reasons, Reasons),
         .. ClaimsIn(Section.Details, Details), .. ClaimsIn(Section.Drawbacks, Drawbacks),
         .. ClaimsIn(Section.Notes, Notes),
     ];

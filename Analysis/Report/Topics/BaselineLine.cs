@@ -21,19 +21,11 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     /// <param name="explained">The sets to leave out, as the next sentence compares them with the candidate.</param>
     public string DescribeCandidate(string candidate, string[] explained)
     {
-        bool beats = standing.Improvers.Contains(candidate);
-        string first = beats ? DescribeWin(candidate, explained) : DescribeLead(candidate);
-        string[] others =
-            [.. (beats ? standing.Improvers.Intersect(leaders) : standing.AheadOfBaseline).Except([candidate])];
-        if (others is []) return first;
-        string verb = (beats, isOne: others.Length == 1) switch
-        {
-            (true, true) => "also beats",
-            (true, false) => "also beat",
-            (false, true) => "is also ahead of",
-            (false, false) => "are also ahead of",
-        };
-        return $"{first} {NameOthers(others)} {verb} {Baseline}{DescribeFlaws(others)}.";
+        if (!standing.Improvers.Contains(candidate)) return DescribeLead(candidate);
+        string win = DescribeWin(candidate, explained);
+        string[] others = [.. standing.Improvers.Intersect(leaders).Except([candidate])];
+        if (others is []) return win;
+        return $"{win} {NameOthers(others)} also {(others is [_] ? "beats" : "beat")} {Baseline}{DescribeFlaws(others)}.";
     }
 
     /// <summary>What the runs suggest if no set is ahead of the baseline; null for nothing.</summary>
@@ -52,7 +44,7 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
                 + $"{Objection(new(OpenReason.OnlyLikely, mostDecidable))}.";
         }
 
-        return standing.Trailing is [] ? null : $"{Baseline} is ahead of {names.Sets(standing.Trailing)}.";
+        return null;
     }
 
     private string DescribeWin(string set, string[] explained)
@@ -72,10 +64,9 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
             return $"is beaten by {names.Sets(better)}";
         (string Relation, IEnumerable<string> Sets)[] groups =
         [
-            ("ahead of", standing.Trailing),
             ("equivalent to", standing.EquivalentToCandidate),
-            ("not separated from",
-                leaders.Except([set, .. standing.Trailing, .. standing.EquivalentToCandidate, .. explained])),
+            ("not shown to be better than",
+                leaders.Except([set,  .. standing.EquivalentToCandidate, .. explained])),
         ];
         string[] clauses =
             [.. groups.Where(group => group.Sets.Any())
@@ -86,8 +77,8 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     private string NameOthers(string[] sets) =>
         sets.Length > MaxNamed ? Strings.Count(sets.Length, "other set") : names.Sets(sets);
 
-    private string DescribeLead(string set) =>
-        $"{names.Set(set)} is ahead of {Baseline}{(OutageText.AreRare(result) ? " in typical runs" : "")}, but "
+    private string DescribeLead(string set) => $"Inconclusive: {names.Set(set)} has a gain over {Baseline}"
+        + $"{(OutageText.AreRare(result) ? " in typical runs" : "")}, but "
         + $"{Objection(NoVerdict.Find(result, decision, standing.ContrastsOf(set)))}.";
 
     private string Objection(NoVerdict why) => new NoVerdictText(result, why, names.Set).Objection;
@@ -108,7 +99,7 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
         Contrast? gain = Array.Find(contrasts, contrast => contrast.IsAhead),
             loss = Array.Find(contrasts, contrast => contrast.IsBehind);
         if (gain is null || loss is null) return null;
-        return $"{names.Set(set)} is ahead in {BlockTitle.Format(result, gain.Metric, gain.Condition)}, but behind in "
+        return $"{names.Set(set)} gains in {BlockTitle.Format(result, gain.Metric, gain.Condition)}, but loses in "
             + $"{BlockTitle.Format(result, loss.Metric, loss.Condition)}.";
     }
 

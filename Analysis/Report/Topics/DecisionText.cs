@@ -46,11 +46,7 @@ internal static class DecisionText
         }
 
         // The sweep's opening has the verdict.
-        return content with
-        {
-            Evidence =
-                [.. new CurveText(result).Sentences, .. RankingWriter.ListExcluded(result, decision, new(result))],
-        };
+        return content with { Extras = [.. RankingWriter.ListExcluded(result, decision, new(result))] };
     }
 
     private static AnswerContent Rank(ScenarioResult result)

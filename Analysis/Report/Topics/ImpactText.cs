@@ -31,7 +31,7 @@ internal static class ImpactText
         return new AnswerContent
         {
             Verdict = isVerdict ? summary : [],
-            Reasons = isVerdict || !scenario.AsksVerdict ? [] : summary,
+            Extras = isVerdict || !scenario.AsksVerdict ? [] : summary,
             Details = scenario.AsksVerdict ? [] : summary,
             Notes = [.. DescribeOmittedRuns(arms, namesArms)],
             Tables = PeriodChanges.BuildTable(scenario),

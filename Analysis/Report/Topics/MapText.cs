@@ -12,8 +12,6 @@ internal static class MapText
     /// <summary>The share of a cell's runs that must meet the outcome for it to hold there.</summary>
     public const double MinShareToHold = 0.9;
 
-    private const int MaxFurtherLines = 3;
-
     public static AnswerContent Describe(ScenarioResult result)
     {
         MapResult map = result.Map!.ForDisplay;
@@ -23,9 +21,8 @@ internal static class MapText
         IGrouping<string, MapCellResult>[] lines = Lines(map);
         if (!lines.SelectMany(line => line).All(OutcomeHolds))
         {
-            foreach (IGrouping<string, MapCellResult> line in lines.Skip(1).Take(MaxFurtherLines))
-                verdict.Add($"With {NameOf(map, line)}, that holds {DescribeBoundary(map, line)}.");
-            if (lines.Length > 1 + MaxFurtherLines) verdict.Add("Results has the other cases.");
+            verdict.AddRange(lines.Skip(1).Select(line =>
+                Say($"With {NameOf(map, line)}, that holds {DescribeBoundary(map, line)}.")));
         }
 
         return notes with

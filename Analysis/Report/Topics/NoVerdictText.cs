@@ -80,14 +80,13 @@ internal sealed class NoVerdictText(ScenarioResult result, NoVerdict why, Func<s
     {
         if (why.IsCensored) return $"{CapitalizeIfFirst("the runs")} cannot separate {Rivals()}, because {Objection}";
 
-        // These reasons are whole statements. The others object to a set that is ahead.
+        // These reasons are whole statements. The others object to a set that has a gain.
         if (why.Change is not { } pair || why.Reason is CannotDiffer or SlowerNetwork or WithinMargin or Noise)
             return why.Reason is NoMetric or MistimedRejoins ? CapitalizeIfFirst(Objection) : Objection;
         string relation = why.Reason switch
         {
-            StallsLonger => "looks better than",
             OnlyLikely => "is likely better than",
-            _ => "is ahead of",
+            _ => "has a gain over",
         };
         return $"{nameSet(pair.Set)} {relation} {nameSet(pair.Reference)}, but {Objection}";
     }

@@ -33,7 +33,7 @@ internal static class RobustnessTopic
         string[] losers = robustness.Unbeaten.Count == 0 ? [] : [.. robustness.Tested.Except(robustness.Unbeaten)];
         RichText? assumedModelText = result.Decision is not { } decision ? null
             : "With the assumed model: "
-                + Join("\n", new RankingWriter(result, decision).Write().ListClaims().Select(claim => claim.Content));
+                + Join("\n", new RankingWriter(result, decision).Write().Verdict.OfType<RichText>());
         bool isNothingCompared = result.Unchanged.NoSetDiffers && robustness.Unbeaten.Count > 0;
         return content + new AnswerContent
         {

@@ -40,6 +40,8 @@ internal static class SingleSetText
         {
             Verdict = !RankingLeaders.OpensWithDivergedRuns(result) ? [.. values, downtime, divergence]
                 : [downtime, divergence, .. values, .. risks],
+            Reasons = [.. CommonestCause.FindBySet(rates)
+                .Select(cause =>  $"Nodes diverged{CauseOfDivergence.Because(cause)[1..]}.")],
             CountedProblems = ["divergence", .. reportsEachMetric ? counts.CountedProblems : []],
         };
 

@@ -21,7 +21,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 
         content = content with
         {
-            Details = [.. AdvisedSets.SelectMany(Weaknesses), .. WarnOfRangeEnds()],
+            Extras = [.. AdvisedSets.SelectMany(Weaknesses), .. WarnOfRangeEnds()],
             Drawbacks =
                 [.. DrawbackText.Lines(result, result.Drawbacks), .. tune.Chosen.SelectMany(Weaknesses)],
             Notes =

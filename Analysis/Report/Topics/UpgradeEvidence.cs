@@ -27,7 +27,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
     {
         AnswerContent common = new()
         {
-            Details = [.. ListUnobservedRisks(rates)],
+            Reasons = [.. ListUnobservedRisks(rates)],
             Drawbacks = [.. Drawbacks(rates)],
             Values = RecoveryText.Values(result),
         };

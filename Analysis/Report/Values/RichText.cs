@@ -58,6 +58,20 @@ internal sealed class RichText : IEquatable<RichText>
             : [new RichText(pieces[..markIndex]).Text, .. new RichText(pieces[(markIndex + 1)..]).SplitAt(mark)];
     }
 
+    /// <summary>Splits the text at its line breaks.</summary>
+    public IEnumerable<RichText> SplitLines()
+    {
+        List<List<Piece>> lines = [[]];
+        foreach (Piece piece in pieces)
+        {
+            string[] parts = piece.Words.Split('\n');
+            lines[^1].Add(piece with { Words = parts[0] });
+            lines.AddRange(parts.Skip(1).Select(words => (List<Piece>)[new Piece(words)]));
+        }
+
+        return lines.Select(line => new RichText(line));
+    }
+
     public bool ContainsMark(RichText mark) => SplitAt(mark) is not [_];
 
     public void AppendLiteral(string words) => pieces.Add(new Piece(words));

@@ -1,0 +1,81 @@
+using FlowSim.Analysis.Comparison;
+using FlowSim.Analysis.Result;
+using static FlowSim.Analysis.Report.Strings;
+using static System.FormattableString;
+
+namespace FlowSim.Analysis.Report;
+
+/// <summary>The Answer's first sentence: whether the scenario passes or fails, and why.</summary>
+internal static class StatusText
+{
+    /// <summary>Null for a scenario that has no expectation and does not fail.</summary>
+    public static string? Describe(ScenarioResult result, IEnumerable<FindingGroup> findings)
+    {
+        ResultProblem[] misses = [.. ProblemFindings.ProblemsOfKind(result, ProblemKind.ExpectationMissed)];
+        bool fails = result.SelectedStatus is not ResultStatus.Ok;
+        string? failure = fails ? DescribeFailure(result) ?? NameFailedCheck(findings) : null;
+        if (misses is not [])
+        {
+            string missed = DescribeMisses(result, misses);
+            return fails ? $"The scenario fails, as {missed}{(failure is null ? "" : $", and {failure}")}."
+                : $"Not as expected: {missed}.";
+        }
+
+        // None was missed, so every expectation with runs is met.
+        int met = result.Expectations.Count(expectation => expectation.Runs > 0), all = result.Expectations.Count;
+        if (fails)
+        {
+            string although = met == 0 ? "" : $", although its expectation{(met == 1 ? " is" : "s are")} met";
+            return $"The scenario fails{(failure is null ? "" : $", as {failure}")}{although}.";
+        }
+
+        if (all == 0) return null;
+        if (met == 0) return "No expectation applies to the runs that were asked for.";
+        if (all == 1) return "The scenario passes: its expectation is met.";
+        if (met == all) return Invariant($"The scenario passes: all {met} expectations are met.");
+        return Invariant($"The scenario passes: {Count(met, "expectation")} {(met == 1 ? "is" : "are")} met, and ")
+            + Invariant($"{all - met} {(all - met == 1 ? "was" : "were")} skipped.");
+    }
+
+    /// <summary>The first other finding that affects the exit code; null for none.</summary>
+    private static string? NameFailedCheck(IEnumerable<FindingGroup> findings) => findings
+        .Where(finding => finding is { FailsCheck: true, Code: not FindingCatalogue.MissedExpectation })
+        .Select(finding => finding.Rule.Label switch
+        {
+            null when finding.Code is "not-robust" => "a model variant reverses or may reverse the verdict",
+            null => null,
+            var label => label.StartsWith("FlowSim", StringComparison.Ordinal) ? label : MetricFormatter.InLowerCase(label),
+        }).FirstOrDefault(failure => failure is not null);
+
+    /// <summary>What broke the chain in a way that the scenario does not allow; null for nothing.</summary>
+    private static string? DescribeFailure(ScenarioResult result) => result.Problems
+        .Where(problem => problem is { Status: ResultStatus.CheckFailed, IsOutsideSelection: false })
+        .Select(problem => problem.Kind switch
+        {
+            ProblemKind.ProtocolViolation => "an invariant was violated",
+            ProblemKind.Fork => "the chain forked",
+            ProblemKind.IncorrectSeal => "an incorrect result was sealed",
+            ProblemKind.Halt or ProblemKind.Stall => "finalization halted",
+            ProblemKind.SealingStall => "sealing halted",
+            _ => null,
+        }).FirstOrDefault(failure => failure is not null);
+
+    /// <summary>Names the first bound that is missed, or else one that could not be judged, and counts the others.
+    /// </summary>
+    private static string DescribeMisses(ScenarioResult result, ResultProblem[] misses)
+    {
+        IGrouping<(string Bound, bool IsUnknown), ResultProblem>[] bounds = [.. misses
+            .GroupBy(problem =>
+                (ProblemFindings.BoundTextOf(problem), IsUnknown: problem.Bound?.Verdict is BoundVerdict.Unknown))
+            .OrderBy(same => same.Key.IsUnknown)];
+        string where = new Places(result, new DisplayNames(result, marksNotInFlowGo: false))
+            .Locate([.. bounds[0].Select(problem => new FindingScope(problem.Set, problem.Condition))]);
+        int unknown = bounds.Skip(1).Count(same => same.Key.IsUnknown), missed = bounds.Length - 1 - unknown;
+        string othersNote = "";
+        if (missed > 0) othersNote += Invariant($", and {missed} more did not hold");
+        if (unknown > 0) othersNote += Invariant($", and {unknown} more could not be judged");
+        return bounds[0].Key.IsUnknown
+            ? $"the expectation {bounds[0].Key.Bound} could not be judged{where}{othersNote}"
+            : $"{bounds[0].Key.Bound} was missed{where}{othersNote}";
+    }
+}
