@@ -36,10 +36,6 @@ internal sealed class SampleWaits(ScenarioResult result)
     public bool HasLongestWait { get; } =
         result.Samples.Any(sample => sample.Runs.Any(RunWaits.HasLongest));
 
-    /// <summary>Whether <see cref="Median"/> and the longest wait describe the same wait. A short run has the longest
-    /// time to seal, but no median of it.</summary>
-    public bool HasMedianOfTail => !HasLongestWait || latencyName == Latencies[0];
-
     /// <summary>A sample's values, with null for each that was not measured.</summary>
     public IEnumerable<SampleValue?> Measure(ScopedRuns sample)
     {

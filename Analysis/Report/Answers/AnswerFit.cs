@@ -50,8 +50,10 @@ internal sealed class AnswerFit
         foreach (IGrouping<object, Line> claim in lines.Where(kept.Contains).GroupBy(line => line.Claim))
             yield return new(claim.First().Section, Join(claim));
         if (DescribeCut() is { } cut) yield return new(Section.Reasons, cut);
-        foreach (IGrouping<object, Line> claim in lines.GroupBy(line => line.Claim).Where(all => !all.All(kept.Contains)))
-            yield return new(Section.Details, Join(claim));
+        foreach (IGrouping<object, Line> claim in lines.GroupBy(line => line.Claim))
+        {
+            if (!claim.All(kept.Contains)) yield return new(Section.Details, Join(claim));
+        }
 
         static RichText Join(IEnumerable<Line> lines) => RichText.Join("\n", lines.Select(line => line.Text));
     }

@@ -8,8 +8,7 @@ using static FlowSim.Analysis.Report.RichText;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Lists the harms of each sample (the runs of one set and condition) as facts. They come from the findings
-/// about the network, the unsealed transactions and the stalls. Facts of similar size get the same grade.
-/// </summary>
+/// about the network, the unsealed transactions and the stalls. Facts of similar size get the same grade.</summary>
 internal sealed class HarmFacts(Outcomes outcomes)
 {
     private const string StallTopic = "the chain was interrupted";
@@ -28,10 +27,11 @@ internal sealed class HarmFacts(Outcomes outcomes)
 
     /// <summary>All harms, the most severe first. Running the wrong rules is none, unless nodes diverge.</summary>
     public IEnumerable<Fact> List() => outcomes.Reported.Where(finding => finding.Rule.Concern is not Concern.Exposure)
-        .SelectMany(ListFacts).Concat(ListUnsealed())
-        .Concat(Fact.AssignGrades(result.Outcomes.SelectMany(sample => ChooseStalls([.. sample.Stalls])).Select(Describe),
-            HarmFindings.DistinctSizeRatio))
-        .OrderBy(fact => fact.Rank);
+        .SelectMany(ListFacts).Concat(ListUnsealed()).Concat(ListStalls()).OrderBy(fact => fact.Rank);
+
+    private IEnumerable<Fact> ListStalls() => Fact.AssignGrades(
+        result.Outcomes.SelectMany(sample => ChooseStalls([.. sample.Stalls])).Select(Describe),
+        HarmFindings.DistinctSizeRatio);
 
     /// <summary>Counts the transactions that stayed unsealed, unless a finding does or the Answer gives a verdict. A
     /// finding on a halt or an overload explains such transactions, but does not count them.</summary>
@@ -97,7 +97,8 @@ internal sealed class HarmFacts(Outcomes outcomes)
     /// <summary>Adds why nodes diverged, and how many: of the starts whose rate decides, or else per run.</summary>
     private Fact WithDivergedNodes(Fact fact)
     {
-        if (fact.Finding!.IsLate || result.FindArm(fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm) return fact;
+        if (fact.Finding!.IsLate || result.FindArm(fact.Scope) is not { RunsWithDivergence.Events: > 0 } arm)
+            return fact;
         RoleDivergence role = FindRoleHarmedByMishaps(arm) ?? DivergenceValues.LeadingRole(result.Divergence!, arm);
         FormattedValue nodes = DivergenceValues.PerUpgrade(arm, role);
         string[] starts = [.. result.RankingMetricsAsWritten.Select(CountedRate.Of)
@@ -128,16 +129,6 @@ internal sealed class HarmFacts(Outcomes outcomes)
             .Where(role =>
                 role.Nodes.Events > HarmFindings.DistinctSizeRatio * (without?.Find(role.Role)?.Nodes.Events ?? 0))
             .Take(1).Select(role => arm.Find(role.Role)).FirstOrDefault(role => role?.Nodes.Events > 0);
-    }
-
-    /// <summary>The rate of diverged rejoins, if it is worth reporting: some diverged, and there are more rejoins than
-    /// runs. Null also if the study reports the risk per exposed start instead, which does not depend on the
-    /// window.</summary>
-    public static CountedRate? FindRejoins(ScenarioResult result, DivergenceArm arm)
-    {
-        CountedRate rejoins = CountedRate.Of(RateMetrics.Rejoin.Metric.Name)!;
-        if (rejoins.CountIn(arm) is not { Events: > 0 } count || count.Total <= arm.Runs) return null;
-        return ReportedMetrics.OfUpgrade(result).Contains(rejoins.Metric) ? rejoins : null;
     }
 
     /// <summary>A sample's stalls to report, the longest first: its longest unplanned stall, its longest planned pause,
@@ -188,5 +179,6 @@ internal sealed class HarmFacts(Outcomes outcomes)
 
     /// <summary>For instance <c> in 3 of 10 runs</c>; empty for the only run.</summary>
     private string NameRuns(RunCount count) => result.RareCause is null && count.OfRuns == 1 ? ""
-        : Say($" in {(count.IsLowerBound ? "at least " : "")}{count.Runs} of {Strings.Count(count.OfRuns, "run")}").Text;
+        : Say($" in {(count.IsLowerBound ? "at least " : "")}{count.Runs} of {Strings.Count(count.OfRuns, "run")}")
+            .Text;
 }

@@ -60,12 +60,13 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
 
     private IEnumerable<TypicalTime> Times(OutcomeValue name) => TypicalTime.List(result, name);
 
-    /// <summary>The times to return to the epoch's schedule. One that ended is minor if it was short, or if client
-    /// latencies were measured.</summary>
+    /// <summary>The times to return to the epoch's schedule, unless a stall explains them. One that ended is minor if
+    /// it was short, or if client latencies were measured.</summary>
     private IEnumerable<Fact> ListScheduleRecoveries() => TypicalTime.ToFacts(
             PlanSteps.HasScheduleRecovery(result) ? Times(ScheduleRecovery) : [],
             "the return to schedule",
             time => Say($"the return to schedule took {time}"))
+        .Where(fact => !harms.Any(harm => harm.Scope == fact.Scope && harm.Rank is OutcomeRank.Stall))
         .Select(fact => fact.Size!.Censoring is not Statistics.CensoringKind.None ? MarkAsUnfinished(fact) : fact with
         {
             IsMinor = fact.Size.Value <= PlanSteps.MinRecoverySeconds || waits.Finality is not null,
@@ -117,7 +118,8 @@ internal sealed class MeasureFacts(ScenarioResult result, Fact[] harms)
         where size is not null
         let topic = waits.HasLongestWait ? NameLongestWait() : waits.Tail!.DisplayName
         let isTypical = IsTypical(sample, size)
-        select new Fact(sample.Scope, topic, Say($"{topic} {(isTypical ? "stayed within" : "reached")} {size.WithoutUpTo()}"))
+        let verb = isTypical ? "stayed within" : "reached"
+        select new Fact(sample.Scope, topic, Say($"{topic} {verb} {size.WithoutUpTo()}"))
         {
             Size = size,
             Metric = NameMetric(size),

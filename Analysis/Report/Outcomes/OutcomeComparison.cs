@@ -28,9 +28,6 @@ internal sealed class OutcomeComparison
     /// <summary>The other facts, the gravest first.</summary>
     public Fact[] Differing { get; }
 
-    /// <summary>The facts on the gravest topic that differs; empty for none.</summary>
-    public Fact[] Leading => Array.FindAll(Differing, fact => fact.Topic == Differing[0].Topic);
-
     /// <summary>The metric under which <c>decides</c> would judge what differs; null if none does.</summary>
     public string? DifferingMetric => Differing
         .Where(fact => Scopes.Any(other => other.Set != fact.Scope.Set))

@@ -18,8 +18,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places)
         .. comparison.All.Where(fact => !fact.IsMeasure && !fact.IsStep)
             .GroupBy(fact => fact.Tell(), (_, same) => same.ToArray())
             .Where(same => same.Length == comparison.Scopes.Length),
-        .. comparison.Common.Where(alike => alike[0].IsStep).Select(alike => alike.All(step =>
-            step.Clause.Equals(alike[0].Clause)) ? alike : [.. alike.Select(step => step with { Clause = step.Topic })]),
+        .. comparison.Common.Where(alike => alike[0].IsStep).Select(WithCommonClause),
     ];
 
     /// <summary>The measures that differ clearly, and the times of steps that every set reached, by topic.</summary>
@@ -58,6 +57,9 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places)
             yield return DescribeRange(range);
     }
 
+    private static Fact[] WithCommonClause(Fact[] steps) => steps.DistinctBy(step => step.Clause).Count() == 1 ? steps
+        : [.. steps.Select(step => step with { Clause = step.Topic })];
+
     private Fact[] FactsOf(FindingScope scope) => Array.FindAll(comparison.All, fact => fact.Scope == scope);
 
     private IEnumerable<OutcomeLine> DescribeSets(bool hasHeading)
@@ -73,9 +75,10 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places)
             }
             else
             {
-                string cause = leading.DistinctBy(fact => (fact.Label, fact.Cause)).Count() == 1 ? leading[0].Cause : "";
+                bool sharesCause = leading.DistinctBy(fact => (fact.Label, fact.Cause)).Count() == 1;
+                string cause = sharesCause ? leading[0].Cause : "";
                 yield return OutcomeLine.Sentence(Summarize(leading) + cause, leading) with { IsHeading = true };
-                if (cause is not "") facts = [.. facts.Select(fact => leading.Contains(fact) ? fact.WithoutCause : fact)];
+                facts = [.. facts.Select(fact => sharesCause && leading.Contains(fact) ? fact.WithoutCause : fact)];
             }
         }
 

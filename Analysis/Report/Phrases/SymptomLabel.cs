@@ -19,16 +19,6 @@ internal static class SymptomLabel
     public static IEnumerable<ScopedSymptom> WithoutConsequences(IEnumerable<ScopedSymptom> symptoms) =>
         symptoms.Where(scopedSymptom => !scopedSymptom.Symptom.IsImplied);
 
-    /// <summary>The symptoms of the runs behind an estimate. A weighted sum has the symptoms of all conditions that it
-    /// weights.</summary>
-    public static string FormatForEstimate(ScenarioResult result, string metric, string set, string condition)
-    {
-        if (condition is not VariantComparison.BaseCase || !MetricFormatter.IsWeightedOverConditions(result, metric))
-            return FormatForCondition(result, set, condition);
-        return Format(result.SymptomsOf(set)
-            .Where(symptom => result.Downtime!.Chances.Any(chance => OccursUnder(result, symptom, chance.Condition))));
-    }
-
     /// <summary>A set's symptoms under one condition, which the label does not name.</summary>
     public static string FormatForCondition(ScenarioResult result, string set, string condition) =>
         Format(SelectUnder(result, set, condition));

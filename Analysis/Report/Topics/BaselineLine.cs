@@ -25,7 +25,8 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
         string win = DescribeWin(candidate, explained);
         string[] others = [.. standing.Improvers.Intersect(leaders).Except([candidate])];
         if (others is []) return win;
-        return $"{win} {NameOthers(others)} also {(others is [_] ? "beats" : "beat")} {Baseline}{DescribeFlaws(others)}.";
+        string verb = others is [_] ? "beats" : "beat";
+        return $"{win} {NameOthers(others)} also {verb} {Baseline}{DescribeFlaws(others)}.";
     }
 
     /// <summary>What the runs suggest if no set is ahead of the baseline; null for nothing.</summary>
@@ -33,18 +34,15 @@ internal sealed class BaselineLine(ScenarioResult result, Decision decision, Dis
     {
         string[] rivals = [.. leaders.Except([standing.Baseline])];
         if (rivals.Select(DescribeGainAndLoss).FirstOrDefault(text => text is not null) is { } mixed) return mixed;
-        if (Array.FindAll(rivals, IsLikelyBetter) is [_, ..] likely)
-        {
-            // Prefer a comparison that more seeds can decide: only then does the text ask for them, as the section Next
-            // does.
-            Contrast mostDecidable = likely.SelectMany(standing.ContrastsOf)
-                .Where(contrast => contrast.IsLikelyBeyondMargin)
-                .MaxBy(contrast => contrast.SeedsToDecide is not null)!;
-            return $"{names.Sets(likely)} {(likely is [_] ? "is" : "are")} likely better than {Baseline}, but "
-                + $"{Objection(new(OpenReason.OnlyLikely, mostDecidable))}.";
-        }
+        if (Array.FindAll(rivals, IsLikelyBetter) is not [_, ..] likely) return null;
 
-        return null;
+        // Prefer a comparison that more seeds can decide: only then does the text ask for them, as the next command
+        // does.
+        Contrast mostDecidable = likely.SelectMany(standing.ContrastsOf)
+            .Where(contrast => contrast.IsLikelyBeyondMargin)
+            .MaxBy(contrast => contrast.SeedsToDecide is not null)!;
+        return $"{names.Sets(likely)} {(likely is [_] ? "is" : "are")} likely better than {Baseline}, but "
+            + $"{Objection(new(OpenReason.OnlyLikely, mostDecidable))}.";
     }
 
     private string DescribeWin(string set, string[] explained)

@@ -74,7 +74,8 @@ internal sealed class CurveText(ScenarioResult result)
     private AnswerContent WithTrends(RichText? verdicts)
     {
         if (!result.JudgesMetrics) return new();
-        if (verdicts is not null || (limitRange.Applies && result.HasDefaultMetric)) return new() { Verdict = [verdicts] };
+        if (verdicts is not null || (limitRange.Applies && result.HasDefaultMetric))
+            return new() { Verdict = [verdicts] };
         bool isNamed = result.NamesMetric && CurveLine.FindNumericFactor(result) is not null;
         IEnumerable<string> metrics = ReportedMetrics.OfCurve(result)
             .OrderBy(metric => isNamed && !result.RankingMetricsAsWritten.Contains(metric));

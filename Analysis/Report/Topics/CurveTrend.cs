@@ -18,7 +18,8 @@ internal sealed class CurveTrend(ScenarioResult result, CurveLine[] lines, strin
     /// <summary>Null for a share of runs with a harm, as the outcomes count those level by level.</summary>
     public RichText? Describe()
     {
-        string[] conditions = [.. result.Conditions.Where(condition => result.Sets.Any(set => HasValue(set, condition)))];
+        string[] conditions =
+            [.. result.Conditions.Where(condition => result.Sets.Any(set => HasValue(set, condition)))];
         if (conditions is [])
         {
             return result.RankingMetricsAsWritten is []
@@ -39,7 +40,8 @@ internal sealed class CurveTrend(ScenarioResult result, CurveLine[] lines, strin
             .Where(line => !line.Points.Any(point => result.OverridesCondition(point.Set, condition)))
             .GroupBy(line => DescribeCourse(line, condition) + DescribeChange(line, condition))];
         if (courses is [var only] && only.Count() == lines.Length) return $"{title}: {only.Key}.";
-        return AnswerLines.List(title, courses.Select(same => RichText.Say($"{CurveLine.JoinNames(same)}: {same.Key}")));
+        return AnswerLines.List(title,
+            courses.Select(same => RichText.Say($"{CurveLine.JoinNames(same)}: {same.Key}")));
     }
 
     /// <summary>A metric of the period "during" has no value in runs without a temporary disturbance.</summary>
@@ -61,8 +63,9 @@ internal sealed class CurveTrend(ScenarioResult result, CurveLine[] lines, strin
         if (points is [_]) return At(first);
         if (points.DistinctBy(Words).Count() == 1)
             return $"{Words(first)} from {SweepLabels.Brief(first.Level)} to {SweepLabels.Brief(last.Level)}";
+        (string Name, Point Point)[] ends = [("lowest", points.MinBy(Value)), ("highest", points.MaxBy(Value))];
         IEnumerable<RichText> extremes =
-            from extreme in ((string Name, Point Point)[])[("lowest", points.MinBy(Value)), ("highest", points.MaxBy(Value))]
+            from extreme in ends
             where !Words(extreme.Point).Equals(Words(first)) && !Words(extreme.Point).Equals(Words(last))
             select RichText.Say($" ({extreme.Name}: {At(extreme.Point)})");
         return $"from {At(first)} to {At(last)}{RichText.Concat(extremes)}";

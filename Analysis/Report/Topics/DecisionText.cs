@@ -114,15 +114,6 @@ internal static class DecisionText
             + (PeriodMetrics.Find(metric) is null ? "remove it from 'decides'" : "name another period under 'decides'");
     }
 
-    /// <summary>Whether the winner wins by the exclusion of its rivals, and not by a gain.</summary>
-    public static bool WinsByExclusion(Decision decision) => decision.Frontrunners.Count == 1
-        && (UnconfirmedRivals(decision).Length > 0 || decision.SetsAt(SetPlace.Beaten).Count == 0
-            || decision.Gains.Count == 0);
-
-    /// <summary>Sets that beat the winner, but may break a limit.</summary>
-    private static string[] UnconfirmedRivals(Decision decision) =>
-        [.. decision.SetsAt(SetPlace.LimitUnconfirmed).Where(set => decision.Beats(set, decision.Frontrunners[0]))];
-
     private static IEnumerable<string> StallNote(ScenarioResult result) => result.Estimates
         .Any(estimate =>
             estimate.VersusBaseline is

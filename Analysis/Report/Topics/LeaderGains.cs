@@ -3,8 +3,8 @@ using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>Words the leading sets' gains for the Answer, one for each primary metric. A gain is a comparison in which a
-/// set is better, and a lead holds the best set's comparisons in one metric under one condition.</summary>
+/// <summary>Words the leading sets' gains for the Answer, one for each primary metric. A gain is a comparison in which
+/// a set is better, and a lead holds the best set's comparisons in one metric under one condition.</summary>
 internal sealed class LeaderGains(ScenarioResult result, Decision decision)
 {
     private const int MaxGains = 4;
@@ -113,6 +113,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     private bool IsUnreported(Contrast gain)
     {
         if (!RankingLeaders.OpensWithDivergedRuns(result)) return true;
-        return CountedRate.Of(gain.Metric) is null && (!RankingLeaders.IsDivergenceMetric(gain.Metric) || gain.SetValue > 0);
+        return CountedRate.Of(gain.Metric) is null
+            && (!RankingLeaders.IsDivergenceMetric(gain.Metric) || gain.SetValue > 0);
     }
 }

@@ -40,19 +40,22 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, AnswerContent verdict)
         if (comparison is { Scopes.Length: > 1, Differing: [] } && !result.Unchanged.NoSetDiffers)
             yield return OutcomeLine.Sentence("no outcome differs clearly");
         foreach (OutcomeLine line in Describe(comparison)) yield return line;
-        Fact[] returns = Array.FindAll(comparison.All, fact => fact.IsQuickReturn);
-        if (comparison.Scopes.Length == 1 || returns is []) yield break;
+        if (comparison.Scopes.Length > 1 && DescribeQuickReturns(comparison.All) is { } returns) yield return returns;
+    }
 
-        // Other nodes fared worse, so the sentence must say in which sets these did not.
-        bool areAll = comparison.All.All(fact => fact.IsQuickReturn || !(fact.IsRequested || fact.IsFatal
-            || fact.Rank is OutcomeRank.LostNodes));
-        string where = areAll ? "" : new Places(result, names).Locate([.. returns.Select(fact => fact.Scope)
-            .Where(scope => comparison.All.All(fact => fact.Scope != scope || fact.IsQuickReturn || !fact.IsRequested))]);
-        if (!areAll && where is "") yield break;
+    /// <summary>One sentence for the sets whose returning nodes all caught up quickly; null for none.</summary>
+    private OutcomeLine? DescribeQuickReturns(Fact[] facts)
+    {
+        FindingScope[] faredWorse = [.. facts.Where(fact => !fact.IsQuickReturn
+            && (fact.IsRequested || fact.IsFatal || fact.Rank is OutcomeRank.LostNodes)).Select(fact => fact.Scope)];
+        Fact[] returns = Array.FindAll(facts, fact => fact.IsQuickReturn && !faredWorse.Contains(fact.Scope));
+        if (returns is []) return null;
+        string where =
+            faredWorse is [] ? "" : new Places(result, names).Locate([.. returns.Select(fact => fact.Scope)]);
 
         // With a range from 0, the text says "within".
         RichText time = FateText.DescribeCatchUp([0, returns.Max(fate => fate.Size!.Value)]);
-        yield return OutcomeLine.Sentence($"returning nodes caught up{time}{where}", returns);
+        return OutcomeLine.Sentence($"returning nodes caught up{time}{where}", returns);
     }
 
     private IEnumerable<OutcomeLine> Describe(OutcomeComparison comparison)

@@ -44,7 +44,8 @@ internal static class StatusText
         {
             null when finding.Code is "not-robust" => "a model variant reverses or may reverse the verdict",
             null => null,
-            var label => label.StartsWith("FlowSim", StringComparison.Ordinal) ? label : MetricFormatter.InLowerCase(label),
+            var label when label.StartsWith("FlowSim", StringComparison.Ordinal) => label,
+            var label => MetricFormatter.InLowerCase(label),
         }).FirstOrDefault(failure => failure is not null);
 
     /// <summary>What broke the chain in a way that the scenario does not allow; null for nothing.</summary>

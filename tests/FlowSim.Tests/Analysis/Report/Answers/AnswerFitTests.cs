@@ -38,7 +38,8 @@ public sealed class AnswerFitTests
     [Test]
     public void A_set_that_diverged_is_named_even_if_its_line_is_cut()
     {
-        string[] lines = LinesOf(Fit(new() { Outcomes = [.. Sets.Select(set => LineOf(set, OutcomeRank.Divergence))] }));
+        string[] lines =
+            LinesOf(Fit(new() { Outcomes = [.. Sets.Select(set => LineOf(set, OutcomeRank.Divergence))] }));
         Assert.That(lines.Sum(AnswerFit.CountRows), Is.EqualTo(AnswerFit.MaxLines));
         foreach (string set in Sets) Assert.That(lines, Has.Exactly(1).Contains(set));
     }
