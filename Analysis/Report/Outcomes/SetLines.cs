@@ -9,6 +9,9 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places)
     /// <summary>Beyond so many clauses, a line has only those that the Answer always tells.</summary>
     private const int MaxClauses = 2;
 
+    /// <summary>So many measures that differ follow the gravest outcome. The table has the others.</summary>
+    private const int MaxRanges = 2;
+
     /// <summary>The worst runs of alike sets may be that far apart by chance.</summary>
     private const double ChanceFactor = 1.5;
 
@@ -53,7 +56,7 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places)
 
         // Beside a halt or a divergence, nobody asks for a latency.
         if (comparison.All.Any(fact => fact.IsFatal)) yield break;
-        foreach (Fact[] range in Ranges.Where(same => !same[0].IsMinor).Except(Ranges.Take(hasOwnHarm ? 0 : 1)).Take(1))
+        foreach (Fact[] range in Ranges.Skip(hasOwnHarm ? 0 : 1).Where(same => !same[0].IsMinor).Take(MaxRanges))
             yield return DescribeRange(range);
     }
 
