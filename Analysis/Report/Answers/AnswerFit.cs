@@ -47,30 +47,31 @@ internal sealed class AnswerFit
     /// <summary>The claims of the Answer, and then those that the details repeat.</summary>
     public IEnumerable<AnswerClaim> ListClaims()
     {
-        foreach (IGrouping<object, Line> claim in lines.Where(kept.Contains).GroupBy(line => line.Claim))
-            yield return new(claim.First().Section, Join(claim));
-        if (DescribeCut() is { } cut) yield return new(Section.Reasons, cut);
-        foreach (IGrouping<object, Line> claim in lines.GroupBy(line => line.Claim))
+        IGrouping<RichText, Line>[] claims = [.. lines.GroupBy(line => line.Claim)];
+        foreach (IGrouping<RichText, Line> claim in claims.Where(claim => claim.Any(kept.Contains)))
         {
-            if (!claim.All(kept.Contains)) yield return new(Section.Details, Join(claim));
+            yield return new(claim.First().Section, claim.All(kept.Contains) ? claim.Key
+                : RichText.Join("\n", claim.Where(kept.Contains).Select(line => line.Text)));
         }
 
-        static RichText Join(IEnumerable<Line> lines) => RichText.Join("\n", lines.Select(line => line.Text));
+        if (DescribeCut() is { } cut) yield return new(Section.Reasons, cut);
+        foreach (IGrouping<RichText, Line> claim in claims.Where(claim => !claim.All(kept.Contains)))
+            yield return new(Section.Details, claim.Key);
     }
 
     private static IEnumerable<Line> Split(Section section, IEnumerable<RichText?> claims, Tier tier) =>
         from claim in claims.OfType<RichText>().Where(text => text.Text is not "").Distinct()
-        let identity = new object()
-        from text in claim.SplitLines()
-        select new Line(section, identity, text, tier);
+        from text in AnswerLines.SplitWithValues(claim)
+        select new Line(section, claim, text, tier);
 
     private IEnumerable<Line> ListOutcomes()
     {
         OutcomeLine[] gravestFirst = [.. content.Outcomes.OrderBy(line => line.Gravity)];
-        object claim = new();
+        List<List<OutcomeLine>> lists =
+            Outcomes.GroupNeighbours(content.Outcomes, (_, next) => !AnswerLines.IsItem(next.Text.Text));
         foreach (OutcomeLine line in content.Outcomes)
         {
-            if (!AnswerLines.IsItem(line.Text.Text)) claim = new();
+            var claim = RichText.Join("\n", lists.First(list => list.Contains(line)).Select(item => item.Text));
             int place = Array.IndexOf(gravestFirst, line);
 
             // A heading has no counts, so the gravest of its lines stays with it.
@@ -106,11 +107,13 @@ internal sealed class AnswerFit
 
     private bool TryKeep(Line line)
     {
-        Line heading = lines.First(other => other.Claim == line.Claim);
-        Line[] items = [.. lines.Where(other => other.Claim == line.Claim).Skip(1)];
+        // An item needs its heading, and a heading that is no sentence needs an item.
+        Line[] claim = Array.FindAll(lines, other => other.Claim.Equals(line.Claim));
+        int index = Array.IndexOf(claim, line);
         List<Line> added = [line];
-        if (AnswerLines.IsItem(line.Text.Text)) added.Add(heading);
-        else if (line.Text.Text.EndsWith(':')) added.AddRange(items.Take(1));
+        if (AnswerLines.IsItem(line.Text.Text))
+            added.AddRange(claim[..index].Where(other => !AnswerLines.IsItem(other.Text.Text)).TakeLast(1));
+        else if (line.Text.Text.EndsWith(':')) added.AddRange(claim.Skip(index + 1).Take(1));
         added.RemoveAll(kept.Contains);
         kept.UnionWith(added);
         if (CountPrinted() <= MaxLines) return true;
@@ -119,7 +122,8 @@ internal sealed class AnswerFit
     }
 
     private int CountPrinted() =>
-        kept.Select(line => line.Text.Text).Append(DescribeCut()).OfType<string>().Sum(CountRows);
+        kept.Select(line => line.Text.Text).Append(DescribeCut()).OfType<string>()
+            .SelectMany(AnswerLines.Split).Sum(CountRows);
 
     /// <summary>The Answer's last line; null if nothing was cut.</summary>
     private string? DescribeCut()
@@ -132,12 +136,20 @@ internal sealed class AnswerFit
             .Where(fact => !content.NamesDivergedSets || fact.DivergedRole is null).OrderBy(fact => fact.Rank)
             .GroupBy(fact => fact.Topic, (topic, same) => topic + places.Locate([.. same.Select(fact => fact.Scope)]));
         string count = $"--details has {Strings.Count(lines.Length - kept.Count, "more line")}.";
-        return harms.Any() ? $"Also, {string.Join("; ", harms)}. {count}" : count;
+        return string.Join("; ", harms) is [_, ..] also ? $"Also, {also}; {count}" : count;
     }
 
-    /// <param name="Claim">Identifies the claim that it is a line of.</param>
-    private sealed record Line(Section Section, object Claim, RichText Text, Tier Tier)
+    /// <param name="claim">The whole claim that it is a line of.</param>
+    private sealed class Line(Section section, RichText claim, RichText text, Tier tier)
     {
+        public Section Section => section;
+
+        public RichText Claim => claim;
+
+        public RichText Text => text;
+
+        public Tier Tier => tier;
+
         public IReadOnlyList<Fact> Facts { get; init; } = [];
 
         /// <summary>Orders the lines of a tier.</summary>

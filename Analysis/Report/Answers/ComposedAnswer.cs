@@ -62,7 +62,7 @@ public sealed record ComposedAnswer
         Claims.Where(claim => sections.Contains(claim.Section));
 
     internal string[] ListLines(params Section[] sections) =>
-        [.. ClaimsIn(sections).SelectMany(claim => claim.Sentence.Split('\n'))];
+        [.. ClaimsIn(sections).SelectMany(claim => AnswerLines.Split(claim.Sentence))];
 
     internal string[] ListSentences(params Section[] sections) =>
         [.. ClaimsIn(sections).Select(claim => AnswerLines.InOneLine(claim.Sentence))];

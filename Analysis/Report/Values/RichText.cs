@@ -58,18 +58,20 @@ internal sealed class RichText : IEquatable<RichText>
             : [new RichText(pieces[..markIndex]).Text, .. new RichText(pieces[(markIndex + 1)..]).SplitAt(mark)];
     }
 
-    /// <summary>Splits the text at its line breaks.</summary>
-    public IEnumerable<RichText> SplitLines()
+    /// <summary>The part of the text between two positions, neither of which is inside a number.</summary>
+    public RichText Slice(int start, int end)
     {
-        List<List<Piece>> lines = [[]];
+        List<Piece> slice = [];
+        int position = 0;
         foreach (Piece piece in pieces)
         {
-            string[] parts = piece.Words.Split('\n');
-            lines[^1].Add(piece with { Words = parts[0] });
-            lines.AddRange(parts.Skip(1).Select(words => (List<Piece>)[new Piece(words)]));
+            int length = (piece.Value?.Print(piece.Part) ?? piece.Words).Length;
+            (int from, int to) = (Math.Max(start - position, 0), Math.Min(end - position, length));
+            if (from < to) slice.Add(piece.Value is null ? new Piece(piece.Words[from..to]) : piece);
+            position += length;
         }
 
-        return lines.Select(line => new RichText(line));
+        return new RichText(slice);
     }
 
     public bool ContainsMark(RichText mark) => SplitAt(mark) is not [_];
