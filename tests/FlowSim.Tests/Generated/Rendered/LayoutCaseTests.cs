@@ -202,7 +202,7 @@ public sealed class LayoutCaseTests
             "expect: [{ metric: wait-to-finality-p50, min: 2.4 }]");
 
         Assert.That(answer.Result.Decision!.Winners, Is.EqualTo((string[])["fast"]));
-        Assert.That(answer.Parts.Answer, Has.One.Match("^Not as expected: .* with fast"));
+        Assert.That(answer.Parts.Answer, Has.One.Match("^The scenario fails, as .* with fast"));
     }
 
     [Test]

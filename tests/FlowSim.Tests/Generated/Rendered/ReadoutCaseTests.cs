@@ -14,9 +14,11 @@ public sealed class ReadoutCaseTests
     {
         Answered answer = Rejoin("50%", seeds: 12);
 
-        Assert.That(answer.Parts.Answer[0], Is.EqualTo("Nodes diverged with upgrade-first:"));
-        Assert.That(answer.Parts.Answer[1], Does.StartWith("  upgrade-first: 12 of 12 rejoins"));
-        Assert.That(answer.Parts.Answer[2], Is.EqualTo("No node diverged with catch-up-first, in 12 runs."));
+        Assert.That(answer.Parts.Answer[0],
+            Is.EqualTo("Nodes diverged with upgrade-first, but not with catch-up-first."));
+        Assert.That(answer.Parts.Answer[1],
+            Does.StartWith("upgrade-first: nodes diverged in 12 of 12 runs (12 of 12 rejoins)"));
+
         Assert.That(answer.Table.RowOf("diverged-per-rejoin").Verdicts()[1], Is.EqualTo("worse"));
         Assert.That(answer.Parts.Answer, Has.None.Match("halted|cannot separate"));
     }

@@ -75,7 +75,7 @@ public sealed class TableCaseTests
         Answered study = Run(Nodes(4), "seeds: 1..12", "duration: 40s", "warmup-views: 5", $"decides: [{P50}]",
             "sweep: { target-view-time: [800ms, 600ms], KD: [3, 2.9, 2.8, 2.7, 2.6, 2.5] }");
 
-        Assert.That(study.Parts.Answer[0], Does.Match("600 ?ms.* beats .*; it is not separated from 5 other sets"));
+        Assert.That(study.Parts.Answer[0], Does.Match("600 ?ms.* beats .* not shown to be better than 5 other sets"));
         Assert.That(study.Parts.Table!.Columns, Has.Count.EqualTo(12));
     }
 

@@ -45,7 +45,8 @@ public sealed class DirectionTests
         StudyComparison comparison = Study(-0.051, spread: 0.04, seeds);
         AnswerParts parts = Parts(comparison);
 
-        Assert.That(parts.Answer[0], Is.EqualTo("a is ahead of today, but the gain may be negligible."));
+        Assert.That(parts.Answer[0],
+            Is.EqualTo("Inconclusive: a has a gain over today, but the gain may be negligible."));
         Assert.That(parts.Next.Single().Text, Does.EndWith(" --details"), "more seeds would not help");
         Assert.That(comparison.NextSeeds(500), Is.Null);
         Assert.That(Decision.Of(comparison).Forecast.SeedsUntilDecided, Is.Null);
@@ -79,7 +80,7 @@ public sealed class DirectionTests
         AnswerParts parts = Parts(Judged([P50, P99], Runs("today", 10, _ => [(P50, 2), (P99, 5)]),
             Runs("a", 10, _ => [(P50, 1.97), (P99, 5.05)])));
         Assert.That(parts.Answer.Take(2), Is.EqualTo(
-            ["No set is shown to beat today.", "a is ahead in median finality, but behind in p99 finality."]));
+            ["No set is shown to beat today.", "a gains in median finality, but loses in p99 finality."]));
     }
 
     [TestCase(0, true), TestCase(200, false)]

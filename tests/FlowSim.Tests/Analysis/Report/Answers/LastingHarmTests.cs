@@ -13,7 +13,7 @@ public sealed class LastingHarmTests
         ComposedAnswer answer = ResultText.Of(ResultOf(Run([Diverged(1), Diverged(2), Back(1), .. repaired])));
         Assert.That(answer.Answer, Does.Contain("did not repair"));
         Assert.That(answer.Details, Has.One.Match("in 1 of 1 run, .* stayed diverged"));
-        Assert.That(RollbackText.Describe(ResultOf(Run([Diverged(2), .. repaired]))).ListClaims(), Is.Empty);
+        Assert.That(RollbackText.Describe(ResultOf(Run([Diverged(2), .. repaired]))).Reasons, Is.Empty);
 
         static DivergenceCase Diverged(int node) => Case(CaseKind.Upgrade, 200, 210, node);
 

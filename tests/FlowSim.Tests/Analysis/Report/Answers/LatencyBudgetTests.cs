@@ -100,7 +100,7 @@ public sealed class LatencyBudgetTests
     }
 
     private static string Said(ScenarioResult result) =>
-        string.Concat(StageBudget.Describe(result)!.ListClaims().Select(claim => claim.Sentence));
+        string.Concat(StageBudget.Describe(result)!.ListOtherClaims().Select(claim => claim.Sentence));
 
     private static ScenarioResult With(Func<Measurement, LatencyBudget?> budget) => Compared.Value with
     {

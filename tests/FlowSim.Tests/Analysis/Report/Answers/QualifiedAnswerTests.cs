@@ -81,7 +81,7 @@ public sealed partial class QualifiedAnswerTests
         using Tiny tiny = Case("better-under-a-condition");
         _ = tiny.Run();
         Assert.That(tiny.Result().Text("answer"),
-            Does.StartWith("short is best").And.Match(@"For short:\n  p99 finality.* \(away\): "));
+            Does.StartWith("short is best").And.Match(@"For short: p99 finality.* \(away\)  "));
         Assert.That(Qualifiers(tiny.Result(), "wait-to-finality-p99").Count(texts => texts is ["condition"]),
             Is.EqualTo(2));
     }

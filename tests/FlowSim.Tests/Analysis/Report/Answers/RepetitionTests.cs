@@ -94,7 +94,8 @@ public sealed class RepetitionTests
         AnswerContent content =
             new() { Verdict = ["a is best.", "b is the next choice."], Evidence = ["a was run twice."] };
 
-        Assert.That(Composer.PartsOf(new ComposedAnswer { Claims = [.. content.ListClaims()] }).ClosingLines,
+        AnswerFit fit = new(FindingCatalogue.EmptyResult([]), content);
+        Assert.That(Composer.PartsOf(new ComposedAnswer { Claims = [.. fit.ListClaims()] }).ClosingLines,
             Is.EqualTo(["a is best.", "b is the next choice."]));
     }
 

@@ -99,7 +99,7 @@ public sealed class TopicPairTests
                 })],
         }, "by stage is not stored"),
         [Topic.Expectations] = (result => result with { Expectations = [new("halted", null, null, 0, 2, 0)] },
-            "The expectation is met"),
+            "its expectation is met"),
         [Topic.Outages] = (result => result with { SeedsWithOutage = 1 }, "had node outages"),
         [Topic.Model] = (result => result with { TimeCompression = new(900) { ExceedsRule = true } },
             "Compression may bias this"),

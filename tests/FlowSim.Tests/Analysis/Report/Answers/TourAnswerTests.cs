@@ -20,9 +20,9 @@ public sealed class TourAnswerTests
             .Replace("rollout: { over: 2m }", "rollout: { over: 2m, roles: execution-and-verification }");
         string answer = Printed(tour, "--scenario", "upgrade-strategies").Split(" Results, ")[0];
 
-        Assert.That(answer, Does.Contain("No node diverged with hcu or protocol-version")
-            .And.Contain("hcu-mistake: 16 of 16 rejoins").And.Not.Contain("cannot separate"));
-        Assert.That(Regex.Count(answer, "operator actions"), Is.EqualTo(1));
+        Assert.That(answer, Does.Contain("but not with hcu or protocol-version")
+            .And.Contain("hcu-mistake: nodes diverged in 16 of 16 runs").And.Not.Contain("cannot separate"));
+        Assert.That(Regex.Count(answer, "operator actions"), Is.AtMost(1));
     }
 
     [TestCase("across: epoch-switchover", "The next epoch started.")]

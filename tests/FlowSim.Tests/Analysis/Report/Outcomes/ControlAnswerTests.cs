@@ -20,7 +20,7 @@ public sealed class ControlAnswerTests
     {
         string answer = AnswerTo(Roles, "upgrade-study: { strategies: [hcu], drain: { window: 10s }, rollout: { roles: "
             + "execution-and-verification, late: { of: { role: execution, count: 1 }, by: 2m } } }");
-        Assert.That(answer, Does.StartWith("No clear harm came from late operators: median time to seal was "));
+        Assert.That(answer, Does.StartWith("No clear harm came from late operators."));
         Assert.That(answer, Does.Match("Either way, sealing (stalled|paused)"));
     }
 

@@ -203,7 +203,7 @@ public sealed class MainPictureTests
 
         Assert.That(label.Texts("rows"),
             Is.EqualTo(["restores a backup,", Invariant($"goes back to block {restored}")]));
-        Assert.That(tiny.Result().Text("answer"), Does.Contain("Why nodes diverged: after a restore from a backup, "));
+        Assert.That(tiny.Result().Text("answer"), Does.Contain("of the old rules, after a restore"));
     }
 
     [Test]

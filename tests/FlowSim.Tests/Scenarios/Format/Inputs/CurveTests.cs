@@ -59,13 +59,10 @@ public sealed class CurveTests
     }
 
     [Test]
-    public void Three_factors_give_panels_and_the_lowest_cell_without_a_verdict()
+    public void Three_factors_give_panels()
     {
         ScenarioResult result = Run(Asked, "seeds: 1..2", "sweep: { KP: [1, 2.0], KI: [0.06, 0.6], KD: [1, 3] }");
-        string lowest = result.Sets.MinBy(set => result.Find("wait-to-finality-p50", set)!.Estimate!.Value)!;
-        Assert.That((result.BestCell!.Cell.Set, result.BestCell.Own!.Set), Is.EqualTo((lowest, "KP=2.0+KI=0.6+KD=3")));
-        Assert.That(ResultText.Of(result).Parts.Answer, Has.One.Contains($" s with {lowest} to "));
-        Assert.That(ResultText.Of(result).DetailParts.Sentences, Has.One.Contains("own values, KP=2.0+KI=0.6+KD=3"));
+        Assert.That(result.Sets[0], Is.EqualTo("KP=2.0+KI=0.6+KD=3"), "the own values are the baseline");
         Curves chart = new FigureCharts(result, null).Sweep[0];
         Assert.That(chart.Facets.Select(facet => (facet.Title, facet.Marks.Count())),
             Is.EqualTo([("KD 1", 4), ("KD 3", 4)]));

@@ -15,7 +15,7 @@ public sealed class LeadingOutcomeTests
         (string[] answer, string title, double[] drawn) = Run(Outages);
 
         Assert.That(answer[0], Does.StartWith("Finalization stalled").And.Contain("at outage length 20s and above"));
-        Assert.That(answer, Has.One.Match(@"^  70s: finalization stalled for 7\d s").And.One.StartWith("  5s: "));
+        Assert.That(answer, Has.One.Match(@"^  70s: finalization stalled for 7\d s").And.None.StartWith("  5s: finalization"));
         Assert.That(title, Does.StartWith("Longest stall or pause"));
         Assert.That(drawn, Is.EqualTo([0, 20, 70]).Within(3));
     }
@@ -36,7 +36,7 @@ public sealed class LeadingOutcomeTests
     {
         (string[] answer, string title, double[] drawn) = Run("sweep: { target-view-time: [800ms, 400ms] }");
 
-        Assert.That(answer[0], Is.EqualTo("Median finality latency was longest at target view time 800ms."));
+        Assert.That(answer[0], Does.Match("^Median finality latency was .* at target view time 800ms, vs .* at 400ms"));
         Assert.That(title, Does.StartWith("Median finality latency"));
         Assert.That(drawn[1], Is.GreaterThan(1.5 * drawn[0]));
     }
@@ -46,7 +46,7 @@ public sealed class LeadingOutcomeTests
     {
         (string[] answer, string title, _) = Run(Outages, "decides: [longest-finality-gap]");
 
-        Assert.That(answer[0], Does.Match("^Longest finalization stall is .* at outage length 5s, .* at 20s and"));
+        Assert.That(answer[0], Does.Match("^Longest finalization stall.*, by outage length: from .* at 5s to .* at 70s"));
         Assert.That(answer[1], Does.Match("^Finalization stalled .* 70s"));
         Assert.That(title, Does.StartWith("Longest finalization stall"));
     }

@@ -55,8 +55,8 @@ public sealed class SimulatedLevelTests
     {
         ScenarioResult result = Run("faults: [{ crash: { role: consensus }, during: 60s..90s }], duration: 8m",
             "decides: [longest-finality-gap], sweep: { crash.during: [60s..360s, 60s..70s, 60s..150s] }");
-        Assert.That(result.Answer, Does.Match(@"at outage length 10s, .* at 90s and .* at 300s\.")
-            .And.Contain("at 90s and above"));
+        Assert.That(result.Answer, Does.Match(@"by outage length: from .* at 10s to .* at 300s")
+            .And.Contain("90s and above"));
         Assert.That(Stops(result), Is.EqualTo(["10s", "90s", "300s"]));
         Assert.That(result.Levels.Select(entry => entry.Level.Value), Is.All.Null);
     }
