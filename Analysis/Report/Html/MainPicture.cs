@@ -54,7 +54,10 @@ internal sealed class MainPicture(ScenarioResult result, StudyCharts charts, Rec
         bool isChanged = result.Samples.Where(sample => sample.Scope.Condition is null)
             .SelectMany(sample => sample.Runs)
             .Any(run => run.Change is not null || (run.IsDisturbed && MissingPeriods.AreNeeded(result)));
-        return isChanged && LatencySubject.IsAboutLatency(result) ? charts.Latency : null;
+        // A scenario that names a period although its runs are undisturbed is asking about their switchovers.
+        bool isOfSwitchovers = !result.IsDisturbed && result.PrimaryMetrics.Any(RunPeriods.IsMetricByPeriod)
+            && charts.Latency is { Conditions: [{ Bands: not [] }, ..] };
+        return isOfSwitchovers || (isChanged && LatencySubject.IsAboutLatency(result)) ? charts.Latency : null;
     }
 
     /// <summary>A trade-off, or the first row of the table. A lone set's stages say more than its one value.</summary>
