@@ -20,8 +20,8 @@ internal static class ChangeChart
         TimeChart[] charts = [.. TimeCharts
             .DrawInGroups(result, table.Columns, columns => ChartOf(result, table, columns, onlyLatency))
             .Take(MaxCharts)];
-        return charts is [] ? null
-            : new("Latency", "Latency over time, over all runs", [.. charts.OrderBy(chart => chart.Bands is [])]);
+        string title = $"Latency over time{TableCharts.NameAxis(table)}, over all runs";
+        return charts is [] ? null : new("Latency", title, [.. charts.OrderBy(chart => chart.Bands is [])]);
     }
 
     /// <summary>A pane for each latency, and below it one for its unfinished waits.</summary>
@@ -38,10 +38,10 @@ internal static class ChangeChart
         panes = Array.ConvertAll(panes, pane => pane with { Until = end, Bands = bands, TimeAxis = axis });
         List<string> notes = ["A point covers the finished waits that began in a few seconds."];
         if (panes.Any(pane => pane.Callouts is not [])) notes.Add("At a marker, runs drop out.");
-        foreach (Column column in columns.Where(column => !panes[0].Lines.Any(line => line.Name == column.Heading)))
+        foreach (string name in columns.Select(TableCharts.NameOf).Except(panes[0].Lines.Select(line => line.Name)))
         {
-            bool isTested = lines.Any(line => line.Line.Name == column.Heading);
-            notes.Add($"{column.Heading}: {(isTested ? "no wait finished" : ContrastText.NotTested)}.");
+            bool isTested = lines.Any(line => line.Line.Name == name);
+            notes.Add($"{name}: {(isTested ? "no wait finished" : ContrastText.NotTested)}.");
         }
 
         return panes[0] with { Below = panes[1..], Notes = notes };

@@ -12,7 +12,8 @@ internal sealed record ColumnHarm(string Code, string Name, string Count)
     {
         int index = table.Columns.TakeWhile(other => !ReferenceEquals(other, column)).Count();
         return from row in table.Rows
-               where row.Kind is RowKind.Harm && row.Cells[index].Tone is Tone.Bad
+               where row.Gravity is not null && row.Cells[index].Tone is Tone.Bad
+               orderby row.Gravity
                select new ColumnHarm(row.Code, MetricFormatter.InLowerCase(row.Label), row.Cells[index].Text);
     }
 

@@ -27,8 +27,9 @@ internal sealed record ColumnRuns(ScopedRuns Sample, TimeLine Line)
 
     /// <summary>A line without points, labelled with its column's heading and any harm that the others lack.</summary>
     public static TimeLine StartLine(Table table, Column column, Column[] all) =>
-        new(column.Heading, Pen.OfSet(Series.Of(table, column)), Points: [])
+        new(TableCharts.NameOf(column), Pen.OfSet(Series.Of(table, column)), Points: [])
         {
-            Label = Array.FindAll([column.Heading, ColumnHarm.DescribeOwn(table, column, all)], row => row is not ""),
+            Label = Array.FindAll([TableCharts.NameOf(column), ColumnHarm.DescribeOwn(table, column, all)],
+                row => row is not ""),
         };
 }

@@ -13,7 +13,8 @@ internal sealed class LevelAxis
     /// <param name="columns">The number of panels side by side, which share the width.</param>
     public LevelAxis(IEnumerable<ColumnLevel> levels, int columns)
     {
-        Stops = [.. levels.DistinctBy(level => level.Label).OrderBy(level => level.Position ?? double.PositiveInfinity)];
+        Stops = [.. levels.DistinctBy(level => level.Label)
+            .OrderBy(level => level.Position ?? double.PositiveInfinity)];
         (Positions, string scale) = PlaceLevels([.. Stops.Select(stop => stop.Position).OfType<double>()], columns);
         Title = MetricFormatter.InLowerCase(Stops[0].Factor) + (scale is "" ? "" : $" ({scale})");
     }

@@ -64,8 +64,11 @@ internal sealed class MainPicture(ScenarioResult result, StudyCharts charts, Rec
     private Chart? DrawSets()
     {
         if (result.Decision?.Outcome is DecisionOutcome.TradeOff && charts.TradeOffs is [var first, ..]) return first;
-        if (charts.Table.Columns is [_] && StageBudget.IsRequested(result) && charts.Stages is { } stages) return stages;
-        return charts.Drawing.DrawIntervals(charts.TellingRows.Take(1)) ?? (Chart?)charts.Latency;
+        if (charts.Table.Columns is [_] && StageBudget.IsRequested(result) && charts.Stages is { } stages)
+            return stages;
+        // A value under a study's assumptions needs its worst case beside it.
+        IEnumerable<Row> rows = charts.TellingRows.Take(result.Robustness is null ? 1 : 2);
+        return charts.Drawing.DrawIntervals(rows) ?? (Chart?)charts.Latency;
     }
 
     /// <summary>Whether a chart may be the main one: it draws a primary metric, or the scenario file names

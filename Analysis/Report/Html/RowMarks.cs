@@ -49,7 +49,7 @@ internal sealed class RowMarks(Table table, Row row, bool isOfChanges = false)
         if (isOfChanges) band = margin > 0 ? new Zone("equivalence margin", -margin, margin) : null;
         return new Facet(title, Unit is "" ? quantity : $"{quantity} ({Unit})", [.. rows])
         {
-            IsDifference = isOfChanges,
+            IsDifference = Values.Any(value => value.IsDifference),
             Band = band,
             // Without 0, a negligible difference would fill the axis.
             Spans = [0],
@@ -63,7 +63,7 @@ internal sealed class RowMarks(Table table, Row row, bool isOfChanges = false)
         Mark? mark = BuildMark(index, Series.Of(table, column).Colour);
         string text = !isOfChanges ? cell.Text : cell.Change?.Narrow.Text ?? (column.IsBaseline ? "baseline" : "-");
         ColumnHarm? harm = ColumnHarm.List(table, column).FirstOrDefault();
-        return new ChartRow(column.Heading, text, mark is null ? [] : [mark])
+        return new ChartRow(TableCharts.NameOf(column), text, mark is null ? [] : [mark])
         {
             Badge = cell.Verdict?.Word() ?? "",
             Tone = cell.Verdict switch
@@ -89,8 +89,8 @@ internal sealed class RowMarks(Table table, Row row, bool isOfChanges = false)
             IsHalted = column.HasHalt,
             IsOffAxis = isOffAxis,
             Harm = column.HasHalt ? "" : harms.FirstOrDefault()?.Name ?? "",
-            // No command runs the control alone.
-            Set = column is { IsControl: false, Set: not "" } ? column.Set : null,
+            // No command runs the control alone, or a column that pools several conditions.
+            Set = column is { IsControl: false, Set: not "", Condition: not "" } ? column.Set : null,
             Condition = column.Condition is "" or VariantComparison.BaseCase ? null : column.Condition,
         };
         return isOffAxis ? mark : mark with
@@ -126,6 +126,11 @@ internal sealed class RowMarks(Table table, Row row, bool isOfChanges = false)
 
     /// <summary>After a halt, a censored time grows with the length of the run, and would flatten all others. Shares
     /// and counts have their own bounds.</summary>
-    private bool IsOffAxis(int column) =>
-        table.Columns[column].HasHalt && IsTime && ValueOf(column) is not { Censoring: CensoringKind.None };
+    private bool IsOffAxis(int column)
+    {
+        if (!table.Columns[column].HasHalt || !IsTime) return false;
+        Cell cell = row.Cells[column];
+        return cell.Value is { } value ? value.Censoring is CensoringKind.AtLeast or CensoringKind.InPart
+            : row.Kind is RowKind.Asked || cell.Text.StartsWith(Cell.Halted.Text, StringComparison.Ordinal);
+    }
 }

@@ -10,7 +10,7 @@ internal sealed record Series(string Name, int Colour)
 {
     /// <summary>The series of a table's column. Columns with the same heading, as under several conditions, share it.
     /// </summary>
-    public static Series Of(Table table, Column column) => new(column.Heading, table.Columns
+    public static Series Of(Table table, Column column) => new(TableCharts.NameOf(column), table.Columns
         .OrderByDescending(other => other.IsControl).Select(other => other.Heading).Distinct()
         .TakeWhile(heading => heading != column.Heading).Count());
 

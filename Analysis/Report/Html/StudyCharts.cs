@@ -57,9 +57,10 @@ internal sealed class StudyCharts(ScenarioResult result, Table table, Overlay? s
     /// <summary>The heat map of a map, or of a grid's criteria; null for other studies.</summary>
     public Heatmap? Heatmap => (result.Subject, AskedRows) switch
     {
-        (AnswerSubject.Map, [var shares, .. var others]) =>
-            Drawing.DrawHeatmap(shares, others.FirstOrDefault(), MapText.MinShareToHold),
-        (AnswerSubject.Scores, var criteria) => Drawing.DrawHeatmap("Seeds that meet each criterion", criteria),
+        (AnswerSubject.Map, [var shares, ..]) =>
+            Drawing.DrawHeatmap(shares, RowsOf([result.Map!.Metric]).FirstOrDefault(), MapText.MinShareToHold),
+        (AnswerSubject.Scores, var rows) =>
+            Drawing.DrawHeatmap("The criteria of each strategy", Array.FindAll(rows, row => row.Kind is RowKind.Asked)),
         _ => null,
     };
 

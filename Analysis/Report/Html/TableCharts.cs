@@ -18,9 +18,14 @@ internal sealed class TableCharts(Table table)
     private IEnumerable<IGrouping<string, int>> Groups =>
         table.Columns.Index().GroupBy(column => column.Item.Group, column => column.Index);
 
+    /// <summary>A column's heading. A table's only column has none.</summary>
+    public static string NameOf(Column column) => column.Heading is "" ? column.Set : column.Heading;
+
     /// <summary>A column's heading with its condition or level.</summary>
-    public static string NameInFull(Column column) =>
-        column.Group is "" ? column.Heading : $"{column.Heading}, {column.Group}";
+    public static string NameInFull(Column column) => NameOf(column) + (column.Group is "" ? "" : $", {column.Group}");
+
+    /// <summary>For a title: the factor whose bare levels name the columns, after "by"; empty for none.</summary>
+    public static string NameAxis(Table table) => table.Axis is "" ? "" : $" by {table.Axis}";
 
     /// <summary>A facet for each row and group, with a line for each column.</summary>
     /// <param name="isOfChanges">Whether to draw the paired changes from the baseline instead of the values.</param>
@@ -37,18 +42,19 @@ internal sealed class TableCharts(Table table)
             select marks.BuildFacet(columns.Key, lines);
         string levels = drawn.DistinctBy(marks => marks.IntervalSuffix).Count() == 1 ? drawn[0].IntervalSuffix : "";
         string subject = drawn is [var only] ? only.Label : "Each set";
-        return new Intervals((isOfChanges ? "Change from the baseline, paired by seed" : subject) + levels,
-            [.. facets]);
+        if (isOfChanges) subject = $"Paired change from {table.Baseline}";
+        return new Intervals(subject + NameAxis(table) + levels, [.. facets]);
     }
 
-    /// <summary>A row against a sweep's first factor. Each set is a line, and each condition and combination of the
-    /// other factors is a panel.</summary>
+    /// <summary>A row against a sweep's first factor. Each set is a line, or with one set each level of the second
+    /// factor. Each condition and combination of the other factors is a panel.</summary>
     public Curves? DrawCurves(Row row)
     {
         RowMarks marks = new(table, row);
         (int Index, Column Column)[] points = [.. table.Columns.Index().Where(column => column.Item.Levels is not [])];
         if (marks.IsEmpty || points.DistinctBy(point => point.Column.Levels[0].Label).Count() < 2) return null;
-        List<string> lines = [.. points.Select(point => point.Column.Series).Distinct()];
+        int lineLevels = points.All(point => point.Column.Series == points[0].Column.Series) ? 1 : 0;
+        List<string> lines = [.. points.Select(point => NameLine(point.Column)).Distinct()];
         bool hasConditions = points.Any(point => point.Column.Condition != points[0].Column.Condition);
         Facet[] facets = [.. points.GroupBy(point => NamePanel(point.Column)).Select(FacetOf)
             .Where(facet => facet.Marks.Any())];
@@ -57,13 +63,17 @@ internal sealed class TableCharts(Table table)
             [.. facets.Take(MaxPanels)])
         { Levels = [.. points.Select(point => point.Column.Levels[0])] };
 
-        string NamePanel(Column column) => string.Join(", ", column.Levels.Skip(1)
-            .Select(level => $"{MetricFormatter.InLowerCase(level.Factor)} {level.Label}")
+        string NameLine(Column column) => string.Join(", ", column.Levels.Skip(1).Take(lineLevels).Select(NameLevel)
+            .Prepend(column.Series).Where(name => name is not ""));
+
+        string NamePanel(Column column) => string.Join(", ", column.Levels.Skip(1 + lineLevels).Select(NameLevel)
             .Concat(hasConditions ? [MetricFormatter.Heading(column.Condition)] : []));
+
+        static string NameLevel(ColumnLevel level) => $"{level.Factor} {level.Label}";
 
         Facet FacetOf(IGrouping<string, (int Index, Column Column)> panel) => marks.BuildFacet(panel.Key,
             from point in panel
-            let mark = marks.BuildMark(point.Index, lines.IndexOf(point.Column.Series))
+            let mark = marks.BuildMark(point.Index, lines.IndexOf(NameLine(point.Column)))
             where mark is not null
             orderby point.Column.Levels[0].Position ?? double.PositiveInfinity
             group mark by point.Column.Levels[0].Label into level
@@ -130,7 +140,8 @@ internal sealed class TableCharts(Table table)
     private static Facet ChooseScale(Facet facet)
     {
         facet = facet with { Spans = [] };
-        bool isWide = facet is { Rows.Count: > 2, Extent: [> 0 and var min, var max] } && max > MinRatioForLogAxis * min;
+        bool isWide = facet is { Rows.Count: > 2, Extent: [> 0 and var min, var max] }
+            && max > MinRatioForLogAxis * min;
         return isWide ? facet with { IsLog = true, Axis = $"{facet.Axis}, log scale" } : facet;
     }
 

@@ -35,8 +35,8 @@ internal sealed record Distribution(string Title, IReadOnlyList<double> Shares, 
     private static double[] ListQuantiles(IEnumerable<Measurement> sample)
     {
         // Skip runs without a finality latency, as the estimates do.
-        IReadOnlyList<int>[] runs =
-            [.. sample.Where(run => run[ArrivalObserver.FinalP50.Name] is not null).Select(run => run.LatencyQuantiles)];
+        IReadOnlyList<int>[] runs = [.. sample.Where(run => run[ArrivalObserver.FinalP50.Name] is not null)
+            .Select(run => run.LatencyQuantiles)];
         return runs is [] ? []
             : [.. Measurement.LatencyShares.Select((_, index) => MedianAt(index)).TakeWhile(double.IsFinite)];
 

@@ -59,7 +59,8 @@ internal sealed class PlayedRuns
         RunKey[] keys = [.. runsWorstFirst.Select(run => run.Key)];
         RunKey[] worstOfEachSet = [.. keys.DistinctBy(key => key.Set)];
         ulong[] healthySeeds = [.. keys.Select(key => key.Seed).Distinct().Order().Take(HealthySeeds)];
-        Dictionary<string, string> baselines = sets.ToDictionary(set => set, set => FindBaseline(table, set) ?? sets[0]);
+        Dictionary<string, string> baselines =
+            sets.ToDictionary(set => set, set => FindBaseline(table, set) ?? sets[0]);
         OrderedDictionary<RunKey, PlayedRun> shown = [];
         long totalBytes = 0;
         RunKey first = keys[0];

@@ -63,7 +63,8 @@ public sealed class DescribedChartsTests
             tiny.Call("check", "--workers", "1", "--new-seeds", "1", "--night", "2026-12-27");
             tiny.Call("check", "--workers", "1", "--new-seeds", "1", "--night", "2026-12-28");
             await Walk();
-            Assert.That(charts.Select(chart => chart.Where), Is.SupersetOf(["Over time", "By set", "Replay", "History"]));
+            Assert.That(charts.Select(chart => chart.Where),
+                Is.SupersetOf(["Over time", "By set", "Replay", "History"]));
         }
 
         var named = (from chart in charts

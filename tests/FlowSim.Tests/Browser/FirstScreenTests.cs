@@ -93,7 +93,8 @@ public sealed class FirstScreenTests
         await using OpenReport report = await Open("halt");
         string[] headings = await report.Texts("#table thead tr > * + *");
         Assert.That(await report.Texts("#table tr:has(.bad)"), Has.Some.EndWith("10 of 10" + "0 of 10"));
-        Assert.That(await report.Texts(".main svg :is(text, tspan)"), Is.SupersetOf(headings).And.Some.Contain("halted"));
+        Assert.That(await report.Texts(".main svg :is(text, tspan)"),
+            Is.SupersetOf(headings).And.Some.Contain("halted"));
         Assert.That(headings, Has.Length.EqualTo(2));
     }
 
@@ -134,7 +135,8 @@ public sealed class FirstScreenTests
         JsonElement change = tune.All("proposals").Single(json => json.Text("set")
             == tune.GetProperty("overall").Text("set")).All("changes")[0];
         await using OpenReport report = await Open("tune");
-        Assert.That(await report.Texts(".adoption pre"), Has.Some.Contain($"--hotstuff-min-timeout={change.Text("value")}"));
+        Assert.That(await report.Texts(".adoption pre"),
+            Has.Some.Contain($"--hotstuff-min-timeout={change.Text("value")}"));
     }
 
     [TestCase("wait-to-finality-p50", 0.5), TestCase("wait-to-finality-p99", 0.99)]

@@ -108,5 +108,6 @@ internal static class SomePage
     }
 
     private static Heatmap SomeMap() => new(Hostile, "offline", "gain", ["0%", "10%"], ["low"],
-        [new HeatCell(1, "10 of 10", Hostile), new HeatCell(0.2, "2 of 10", Hostile) { Problem = "halts" }], Holds: 0.9);
+        [new HeatCell(1, "10 of 10", Hostile), new HeatCell(0.2, "2 of 10", Hostile) { Problem = "halts" }],
+        Holds: 0.9);
 }

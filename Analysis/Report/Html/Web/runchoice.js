@@ -55,8 +55,8 @@ const runButton = (scenario, run, event, content) => button(() => openRun(scenar
   { title: replayOf(scenario, run) ? 'Replay such a run' : 'Show the command that explains such a run' }, ...content);
 
 /**
- * The selected run if the report has it, the other sets' runs of its seed, and the one of them beside it: by default the
- * baseline, or beside the baseline a set that fares otherwise.
+ * The selected run if the report has it, the other sets' runs of its seed, and the one of them beside it: by default
+ * the baseline, or beside the baseline a set that fares otherwise.
  * @param {RunPanel} panel
  * @param {TimelineState} state
  */

@@ -60,8 +60,8 @@ public sealed class SymptomPageTests
                 upgrade-study: { strategies: {{strategies}}, rollout: { over: 1m } }
             """).Scenarios.Single();
         Assert.That(result.Picture(), Is.Not.Null.And.Not.InstanceOf<DivergencePicture>());
-        Assert.That(result.Page().Pages.SelectMany(page => page.Charts).OfType<Intervals>().Select(chart => chart.Title),
-            Has.None.Match("(?i)diverged"));
+        Assert.That(result.Page().Pages.SelectMany(page => page.Charts).OfType<Intervals>()
+            .Select(chart => chart.Title), Has.None.Match("(?i)diverged"));
     }
 
     [Test]

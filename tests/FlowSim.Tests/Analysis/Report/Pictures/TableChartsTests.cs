@@ -58,7 +58,8 @@ public sealed class TableChartsTests
     [Test]
     public void The_control_has_its_heading_and_the_grey_and_no_command()
     {
-        Table table = new("", [new("as written") { Set = "base" }, new("control") { Set = "base", IsControl = true }],
+        Column written = new("as written") { Set = "base", Condition = VariantComparison.BaseCase };
+        Table table = new("", [written, written with { Heading = "control", IsControl = true }],
             [new Row("latency", "Latency", RowKind.Asked, [Time(9), Time(3)])]);
         IReadOnlyList<ChartRow> rows = new TableCharts(table).DrawIntervals(table.Rows)!.Facets.Single().Rows;
         Assert.That(rows.Select(row => (row.Label, row.Text, row.Marks[0].Colour, row.Marks[0].Set)),
@@ -97,8 +98,8 @@ public sealed class TableChartsTests
         })],
         [
             new Row("latency", "Latency", RowKind.Asked, latencies),
-            new Row("halt", "Halted runs", RowKind.Harm, [Runs(0), Runs(0), Runs(8)]),
-            new Row("off-schedule", "Late runs", RowKind.Harm, [Runs(0), Runs(8), Runs(8)]),
+            new Row("halt", "Halted runs", RowKind.Harm, [Runs(0), Runs(0), Runs(8)]) { Gravity = 0 },
+            new Row("off-schedule", "Late runs", RowKind.Harm, [Runs(0), Runs(8), Runs(8)]) { Gravity = 1 },
         ]);
 
     private static Cell Time(double seconds, CensoringKind censoring = CensoringKind.None)
