@@ -21,6 +21,9 @@ internal sealed class StudyCharts(ScenarioResult result, Table table, Overlay? s
 
     public Table Table => table;
 
+    /// <summary>The cells of a map, which also have the medians of its metric; null for other studies.</summary>
+    public MapStudy? Map { get; init; }
+
     public TableCharts Drawing => field ??= new(table) { ListRuns = ListRuns };
 
     /// <summary>The rows that the file asks for, or else those that differ or show harm.</summary>
@@ -58,7 +61,7 @@ internal sealed class StudyCharts(ScenarioResult result, Table table, Overlay? s
     public Heatmap? Heatmap => (result.Subject, AskedRows) switch
     {
         (AnswerSubject.Map, [var shares, ..]) =>
-            Drawing.DrawHeatmap(shares, RowsOf([result.Map!.Metric]).FirstOrDefault(), MapText.MinShareToHold),
+            Drawing.DrawHeatmap(shares, ListMedians(), MapText.MinShareToHold),
         (AnswerSubject.Scores, var rows) =>
             Drawing.DrawHeatmap("The criteria of each strategy", Array.FindAll(rows, row => row.Kind is RowKind.Asked)),
         _ => null,
@@ -105,6 +108,18 @@ internal sealed class StudyCharts(ScenarioResult result, Table table, Overlay? s
         ];
         return (kinds.FirstOrDefault(kind => kind.Charts.Any(chart => chart is not null)).Title ?? "",
             kinds.SelectMany(kind => kind.Charts));
+    }
+
+    /// <summary>The medians of a map's metric, which say by how much a cell meets or misses its outcome.</summary>
+    private Row? ListMedians()
+    {
+        if (Map is not { Outcome.Metric: var metric }) return null;
+        var medians = Map.Cells.Zip(result.Sets).ToDictionary(cell => cell.Second, cell => cell.First.Median);
+        return new Row(metric.Name, $"The median of {Map.Outcome.MeasuredText}", RowKind.Detail,
+        [
+            .. table.Columns.Select(column => medians.GetValueOrDefault(column.Set) is { } median
+                ? new Cell(MetricFormatter.FormatAlone(median, metric)) : new Cell("")),
+        ]);
     }
 
     /// <summary>Whether a row shows a metric. A study may give its share of diverged nodes as their number.</summary>

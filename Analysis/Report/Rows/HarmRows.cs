@@ -1,6 +1,7 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Measures;
 using FlowSim.Analysis.Result;
+using FlowSim.Analysis.Statistics;
 using static System.FormattableString;
 
 namespace FlowSim.Analysis.Report;
@@ -108,7 +109,7 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
         if (gaps.MaxBy(stalls => stalls.Longest.Seconds) is not { Longest: var longest } own)
         {
             return sample is not { ShowsStalls: true } ? Cell.Unknown
-                : new Cell($"≤{Notation.Seconds.Text(Stall.ShortestReported.TotalSeconds)}");
+                : Cell.Of(new(Stall.ShortestReported.TotalSeconds, Notation.Seconds, CensoringKind.AtMost));
         }
 
         // A shorter gap that was still open might have become the longest.

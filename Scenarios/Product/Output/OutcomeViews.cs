@@ -32,7 +32,8 @@ internal static class OutcomeViews
         /// <summary>The charts of the answer's whole table, and of the runs over time.</summary>
         /// <param name="subject">A set that must be drawn however many there are; null for none.</param>
         public StudyCharts ChooseCharts(ComposedAnswer answer, string? subject = null) => new(outcome.Result,
-            answer.DetailParts.Table ?? new Table("", Columns: [], Rows: []), outcome.Cruise?.CreateOverlay(subject));
+            answer.DetailParts.Table ?? new Table("", Columns: [], Rows: []), outcome.Cruise?.CreateOverlay(subject))
+        { Map = outcome.Map };
 
         /// <summary>The story of the only run, if that is what the scenario asks for; otherwise null.</summary>
         public RunStory? Story => outcome.Source is not null && outcome.Result.IsSingleUpgradeRun
