@@ -30,19 +30,22 @@ internal static class Shorthands
 
     extension(ScenarioResult result)
     {
-        public StudyCharts Charts() => new ScenarioOutcome(result, Runs: []).ChooseCharts(ResultText.Of(result));
+        public StudyCharts Charts() => new ScenarioOutcome(result, Runs: []).ChooseCharts(AnswerTable.Build(result));
 
         public Chart? Picture() => new MainPicture(result, result.Charts(), RecordedRuns.None).Choose();
 
         public Curves[] SweepCharts() => result.Charts().DrawCurves(result.Charts().AskedRows);
 
         /// <summary>The result's page in the HTML report, without a replay.</summary>
-        public PageScenario Page(string file = "s.yaml") =>
-            PageScenario.Of(ResultText.Of(result, new AnswerContext(file)), new PageCommand(file, "")) with
+        public PageScenario Page(string file = "s.yaml")
+        {
+            ComposedAnswer answer = ResultText.Of(result, new AnswerContext(file));
+            return PageScenario.Of(answer, answer.Parts, answer.DetailParts, new PageCommand(file, "")) with
             {
                 Main = result.Picture(),
                 Pages = [.. result.Charts().ListPages()],
             };
+        }
     }
 
     extension(ComposedAnswer answer)

@@ -24,9 +24,16 @@ internal sealed class MainPicture(ScenarioResult result, StudyCharts charts, Rec
         return result.Sets is [_] ? charts.HaltRisk.FirstOrDefault() : null;
     }
 
-    private Curves? DrawSweep() => charts.Table.Columns.Any(column => column.Levels is [{ Position: not null }, ..])
-        ? charts.DrawCurves(charts.TellingRows).FirstOrDefault()
-        : null;
+    /// <summary>A sweep over numbers. A missed bound decides, unless it leaves several sets for a named metric to rank.
+    /// </summary>
+    private Curves? DrawSweep()
+    {
+        if (!charts.Table.Columns.Any(column => column.Levels is [{ Position: not null }, ..])) return null;
+        bool isRanked = result is { NamesMetric: true, HasDefaultMetric: false, Curve: null, Decision: { } decision }
+            && decision.Ranking.Count(set => set.IsEligible) > 1;
+        return charts.DrawCurves(charts.TellingRows
+            .OrderByDescending(row => !isRanked && row.Kind is RowKind.MissedBound)).FirstOrDefault();
+    }
 
     /// <summary>The runs by outcome, if nodes can diverge and the Answer is about that.</summary>
     private DivergencePicture? DrawDivergence()
@@ -68,7 +75,7 @@ internal sealed class MainPicture(ScenarioResult result, StudyCharts charts, Rec
             return stages;
         // A value under a study's assumptions needs its worst case beside it.
         IEnumerable<Row> rows = charts.TellingRows.Take(result.Robustness is null ? 1 : 2);
-        return charts.Drawing.DrawIntervals(rows) ?? (Chart?)charts.Latency;
+        return charts.Drawing.DrawIntervals(rows, only: charts.ScreenColumns) ?? (Chart?)charts.Latency;
     }
 
     /// <summary>Whether a chart may be the main one: it draws a primary metric, or the scenario file names

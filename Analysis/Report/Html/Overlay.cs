@@ -49,8 +49,8 @@ internal sealed record OverlaidCondition(
             {
                 RecoveryStart = CommonRecoveryStart(withViews.Where(entry => entry.Run.Key.Set == set.Name)),
             }),
-            .. SetSample.Group([.. control.Where(run => run.Views.Rows.Count > 0)])
-                .Select(set => OverlaidSet.Of(set, from, until) with { IsControl = true }),
+            .. control.Where(run => run.Views.Rows.Count > 0).GroupBy(run => run.Key.Set)
+                .Select(set => OverlaidSet.Of(new SetSample(set.Key, [.. set]), from, until) with { IsControl = true }),
         ]);
     }
 

@@ -39,9 +39,9 @@ internal sealed record PageScenario(string Name, string Question, PageCommand Re
     public IReadOnlyList<string> Sets { get; init; } = [];
 
     /// <summary>The page of an answer, without its charts and its replay.</summary>
-    public static PageScenario Of(ComposedAnswer answer, PageCommand repeat)
+    public static PageScenario Of(ComposedAnswer answer, AnswerParts parts, AnswerDetails details, PageCommand repeat)
     {
-        (ScenarioResult result, AnswerParts parts) = (answer.Source!, answer.Parts);
+        ScenarioResult result = answer.Source!;
         string[] recommended = [.. answer.Recommended.Select(new ArmLabels(result).SetOf).OfType<string>()];
         WinnerFlags[] winners = [.. WinnerFlags.List(answer)];
         SetDescriptions sets = new(result);
@@ -50,7 +50,7 @@ internal sealed record PageScenario(string Name, string Question, PageCommand Re
             Markdown = MarkdownAnswer.FormatAnswer(parts, winners),
             Codes = [.. ProblemRows.InOrder(answer.Findings).Select(finding => finding.Code)],
             Triage = Triage.Of(result, answer.Findings, recommended is [] ? result.Sets : recommended),
-            Details = PageDetails.Of(answer.DetailParts),
+            Details = PageDetails.Of(details),
             Divergences = (result.Divergence ?? result.RareCause?.RiskiestSample?.Result) is { } divergence
                 ? DivergenceList.Of(divergence)
                 : null,

@@ -24,6 +24,9 @@ internal sealed class StudyCharts(ScenarioResult result, Table table, Overlay? s
     /// <summary>The cells of a map, which also have the medians of its metric; null for other studies.</summary>
     public MapStudy? Map { get; init; }
 
+    /// <summary>The columns that fit the screen; null for all.</summary>
+    public IReadOnlyList<Column>? ScreenColumns { get; init; }
+
     public TableCharts Drawing => field ??= new(table) { ListRuns = ListRuns };
 
     /// <summary>The rows that the file asks for, or else those that differ or show harm.</summary>
@@ -31,17 +34,21 @@ internal sealed class StudyCharts(ScenarioResult result, Table table, Overlay? s
         table.Rows.Where(row => row.Kind is RowKind.MissedBound or RowKind.Asked or RowKind.MetBound).ToArray()
             is [_, ..] asked ? asked : [.. TellingRows.Take(MaxCharts)];
 
-    /// <summary>The rows that have something to draw. Those in which only the intervals differ from 0 come last.
-    /// </summary>
-    public Row[] TellingRows => field ??=
-    [
-        .. from row in table.Rows.Any(row => row.Kind is not RowKind.Detail)
-               ? table.Rows.Where(row => row.Kind is not RowKind.Detail) : table.Rows.Take(1)
-           let marks = new RowMarks(table, row)
-           where !marks.IsEmpty
-           orderby marks.HasOnlyZeros
-           select row,
-    ];
+    /// <summary>The screen's rows that have something to draw. Those in which only the intervals differ from 0 come
+    /// last. If the file names no metric and nothing happened, the first row of the details stands in.</summary>
+    public Row[] TellingRows
+    {
+        get
+        {
+            if (field is not null) return field;
+            IEnumerable<Row> rows = table.Rows.Where(row => row.Kind is not RowKind.Detail);
+            if (!result.NamesMetric && rows.All(HasOnlyZeros))
+                rows = rows.Concat(table.Rows.Where(row => !HasOnlyZeros(row)).Take(1));
+            return field = [.. rows.Where(row => !new RowMarks(table, row).IsEmpty).OrderBy(HasOnlyZeros)];
+
+            bool HasOnlyZeros(Row row) => new RowMarks(table, row).HasOnlyZeros;
+        }
+    }
 
     public TimeCharts? Schedule =>
         schedules is null ? null : field ??= new SchedulePicture(result, table, schedules).BuildCharts();

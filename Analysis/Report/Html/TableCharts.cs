@@ -29,21 +29,28 @@ internal sealed class TableCharts(Table table)
 
     /// <summary>A facet for each row and group, with a line for each column.</summary>
     /// <param name="isOfChanges">Whether to draw the paired changes from the baseline instead of the values.</param>
-    public Intervals? DrawIntervals(IEnumerable<Row> rows, bool isOfChanges = false)
+    /// <param name="only">The columns to draw; null for all.</param>
+    public Intervals? DrawIntervals(IEnumerable<Row> rows, bool isOfChanges = false, IReadOnlyList<Column>? only = null)
     {
         RowMarks[] drawn = [.. rows.Select(row => new RowMarks(table, row, isOfChanges) { ListRuns = ListRuns })
             .Where(marks => !marks.IsEmpty)];
-        if (drawn is []) return null;
-        IEnumerable<Facet> facets =
-            from marks in drawn
-            from columns in Groups
-            let lines = columns.Select(marks.BuildRow).ToArray()
-            where lines.Any(line => line.Marks is not [])
-            select marks.BuildFacet(columns.Key, lines);
+        Facet[] facets =
+        [
+            .. from marks in drawn
+               from columns in Groups
+               let lines = columns.Where(IsDrawn).Select(marks.BuildRow).ToArray()
+               where lines.Any(line => line.Marks is not [])
+               select marks.BuildFacet(columns.Key, lines),
+        ];
+        if (facets is []) return null;
         string levels = drawn.DistinctBy(marks => marks.IntervalSuffix).Count() == 1 ? drawn[0].IntervalSuffix : "";
         string subject = drawn is [var only] ? only.Label : "Each set";
         if (isOfChanges) subject = $"Paired change from {table.Baseline}";
-        return new Intervals(subject + NameAxis(table) + levels, [.. facets]);
+        string omitted =
+            only?.Count < table.Columns.Count ? Invariant($", {only.Count} of {table.Columns.Count} cases") : "";
+        return new Intervals(subject + NameAxis(table) + levels + omitted, facets);
+
+        bool IsDrawn(int column) => only?.Any(other => NameInFull(other) == NameInFull(table.Columns[column])) ?? true;
     }
 
     /// <summary>A row against a sweep's first factor. Each set is a line, or with one set each level of the second

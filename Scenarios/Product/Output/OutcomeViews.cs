@@ -29,11 +29,12 @@ internal static class OutcomeViews
                 ? new CruiseCharts(runs, outcome.Result.Sets)
                 : null;
 
-        /// <summary>The charts of the answer's whole table, and of the runs over time.</summary>
+        /// <summary>The charts of the table, and of the runs over time.</summary>
+        /// <param name="screen">The part of the whole table that fits the screen; null for all of it.</param>
         /// <param name="subject">A set that must be drawn however many there are; null for none.</param>
-        public StudyCharts ChooseCharts(ComposedAnswer answer, string? subject = null) => new(outcome.Result,
-            answer.DetailParts.Table ?? new Table("", Columns: [], Rows: []), outcome.Cruise?.CreateOverlay(subject))
-        { Map = outcome.Map };
+        public StudyCharts ChooseCharts(Table? whole, Table? screen = null, string? subject = null) =>
+            new(outcome.Result, whole ?? new Table("", Columns: [], Rows: []), outcome.Cruise?.CreateOverlay(subject))
+            { Map = outcome.Map, ScreenColumns = screen?.Columns };
 
         /// <summary>The story of the only run, if that is what the scenario asks for; otherwise null.</summary>
         public RunStory? Story => outcome.Source is not null && outcome.Result.IsSingleUpgradeRun

@@ -45,9 +45,8 @@ kinds.chancesliders = ({ chances, arms, contests, breakEvens }, scenario) => {
       // A fixed axis, so that a slider moves the marks and not the ticks.
       extent: [0, Math.max(...arms.flatMap(arm => arm.seconds)) / 60],
       rows: arms.map((arm, i) => ({ label: arm.label, text: textOf(arm), badge: '', tone: 0,
-        problem: arm.symptoms ?? '',
         marks: [{ colour: i, value: minutesOf(arm), story: `${arm.label}: ${textOf(arm)} per upgrade.`, low: null,
-          high: null, isCensored: arm.isCensored, runs: [], set: null }] })) }],
+          high: null, isCensored: arm.isCensored, harm: arm.symptoms, runs: [], set: null }] })) }],
   });
 
   const leaders = () => contests.map(({ point, isInFlowGo, arms: among }) => {

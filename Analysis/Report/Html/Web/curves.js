@@ -11,12 +11,8 @@ kinds.curves = (panel, scenario) => {
   const left = 50, gap = 14, titleHeight = panel.facets[0].title ? 21 : 0;
   const marks = panel.facets.flatMap(facet => facet.rows).flatMap(row => row.marks);
   const values = panel.facets.flatMap(facet => facet.extent);
-  const harms = [...new Set(marks.map(mark => mark.harm).filter(Boolean))];
   // A single facet has room to label its lines directly. Several share a legend.
   const hasOneFacet = panel.facets.length === 1;
-
-  /** @type {Key['symbol']} */
-  const harmRing = (cx, cy) => shape('circle', { cx, cy, r: 9, class: 'harmed' });
 
   /** A reader can infer a number between two others, but not a name. So crowded names alternate between two rows. */
   const labelRowsIn = (/** @type {number} */ width) => panel.stops.some(({ label, isNumber }) =>
@@ -91,7 +87,7 @@ kinds.curves = (panel, scenario) => {
           shape('circle', { cx: x, cy: at, r: radius + 2, class: 'field' }),
           ...hasInterval ? [shape('path', { class: 'whisker light', 'pointer-events': 'none',
             d: `M${x - 3} ${y.at(mark.low ?? -Infinity)}h6m-3 0V${y.at(mark.high ?? Infinity)}m-3 0h6` })] : [],
-          ...symbolOf(mark, x, at, radius), ...mark.harm ? [harmRing(x, at)] : []);
+          ...symbolOf(mark, x, at, radius));
       }), ...hasOneFacet ? lineLabels(points, scaleOf([], from, to), y) : []);
   };
 
@@ -102,8 +98,7 @@ kinds.curves = (panel, scenario) => {
     const lines = Math.ceil(count / Math.max(1, Math.floor((width - left + gap) / narrowest)));
     const across = Math.ceil(count / lines), legend = legendOf([
       ...panel.series.filter(series => series.name && !hasOneFacet).map(one => seriesKey(scenario, one, width - 22)),
-      ...bandKeys(facets), ...markKeys(marks),
-      ...harms.length > 0 ? [{ text: harms.join(', or '), symbol: harmRing }] : []], width);
+      ...bandKeys(facets), ...markKeys(marks)], width);
     const each = Math.max(200 + titleHeight, Math.floor((height - legend.height) / lines));
     const total = legend.height + each * lines;
     const column = (width - left + gap) / across, chart = chartOf(width, total, panel.title);

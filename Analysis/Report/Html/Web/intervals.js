@@ -4,7 +4,7 @@
  * @typedef {{ colour: number, value: number, story: string, low: number | null, high: number | null,
  *   isCensored: boolean, isHalted?: boolean, isOffAxis?: boolean, harm?: string, runs: number[], set: string | null,
  *   condition?: string | null }} Mark
- * @typedef {{ label: string, text: string, badge: string, tone: number, problem: string, marks: Mark[] }} ChartRow
+ * @typedef {{ label: string, text: string, badge: string, tone: number, problem?: string, marks: Mark[] }} ChartRow
  * @typedef {{ label: string, low: number | null, high: number | null }} Band
  * @typedef {{ title: string, axis: string, rows: ChartRow[], isDifference: boolean, band: Band | null,
  *   extent: number[], isLog?: boolean }} Facet
@@ -19,22 +19,26 @@ const bandKeys = facets => [...new Map(facets.flatMap(one => one.band ? [[one.ba
 /** @type {Key['symbol']} */
 const haltCross = (x, y) => shape('path', { class: 'wrong', d: `M${x - 7} ${y - 7}l14 14m0 -14l-14 14` });
 
-/** The keys of hollow and crossed marks, if there are any. @type {(marks: Mark[]) => Key[]} */
+/** @type {Key['symbol']} */
+const harmRing = (cx, cy) => shape('circle', { cx, cy, r: 9, class: 'harmed' });
+
+/** The keys of hollow, crossed and ringed marks, if there are any. @type {(marks: Mark[]) => Key[]} */
 const markKeys = marks => /** @type {[boolean, string, Key['symbol']][]} */ ([
   [marks.some(mark => mark.isCensored), 'only a bound', (x, y) => marker(1, x, y, true)],
   [marks.some(mark => mark.isHalted),
     marks.some(mark => mark.isOffAxis) ? 'runs halted (at the edge: no value)' : 'runs halted', haltCross],
+  [marks.some(mark => mark.harm), [...new Set(marks.map(mark => mark.harm))].filter(Boolean).join(', or '), harmRing],
 ]).filter(([isUsed]) => isUsed).map(([, text, symbol]) => ({ text, symbol }));
 
 /** A mark's place on a scale, which stops at its edge. @type {(mark: Mark, scale: Scale) => number} */
 const placeOf = (mark, scale) => scale.at(mark.isOffAxis ? Infinity : mark.value);
 
 /**
- * A mark's symbol, crossed out if its runs halted.
+ * A mark's symbol, crossed out if its runs halted, and ringed if they had another harm.
  * @type {(mark: Mark, x: number, y: number, r?: number) => SVGElement[]}
  */
-const symbolOf = (mark, x, y, r = 5) =>
-  [marker(mark.colour, x, y, mark.isCensored, r), ...mark.isHalted ? [haltCross(x, y)] : []];
+const symbolOf = (mark, x, y, r = 5) => [marker(mark.colour, x, y, mark.isCensored, r),
+  ...mark.isHalted ? [haltCross(x, y)] : [], ...mark.harm ? [harmRing(x, y)] : []];
 
 /** Shows a mark's story, and the command that repeats its runs. @type {(scenario: Scenario, mark: Mark) => void} */
 const tellMark = ({ name, repeat }, { story, set, condition }) =>
@@ -72,24 +76,14 @@ kinds.intervals = (panel, scenario) => {
   };
 
   /** @param {ChartRow} row */
-  const textWidth = row => widthOf(row.text, 14, true) + 18
-    + [row.badge, row.problem].reduce((sum, text) => sum + (text ? widthOf(` · ${text}`, 13, true) : 0), 0);
+  const textWidth = row => widthOf(row.text, 14, true) + 18 + (row.badge ? widthOf(` · ${row.badge}`, 13, true) : 0);
 
-  /**
-   * The lines of a row's label, and those of its problem if that needs lines of its own.
-   * @param {ChartRow} row
-   * @param {number} width The chart's.
-   * @param {boolean} isAbove
-   */
-  const textsOf = (row, width, isAbove) => {
-    const label = described(scenario, row.label, width * 0.4);
-    if (!isAbove || widthOf(label) + textWidth(row) < width) return { label: [label], problem: [] };
-    return { label: linesOf(label, width - textWidth({ ...row, problem: '' })),
-      problem: row.problem ? linesOf(row.problem, width - 10, 13, true) : [] };
-  };
+  /** The lines of a row's label. @type {(row: ChartRow, width: number, isAbove: boolean) => string[]} */
+  const labelOf = (row, width, isAbove) =>
+    linesOf(described(scenario, row.label, width * 0.4), isAbove ? width - textWidth(row) : Infinity);
 
   /** The height of a row's texts, if they go above its mark. @type {(row: ChartRow, width: number) => number} */
-  const headOf = (row, width) => textLine * Object.values(textsOf(row, width, true)).flat().length;
+  const headOf = (row, width) => textLine * labelOf(row, width, true).length;
 
   /**
    * @param {Facet} facet
@@ -98,21 +92,18 @@ kinds.intervals = (panel, scenario) => {
    */
   const drawFacet = (facet, { top, each, labels, texts, width, isAbove, isLast }) => {
     const x = scaleOf(facets.filter(one => one.axis === facet.axis).flatMap(one => one.extent),
-      (isAbove ? 4 : labels) + 6, width - (isAbove ? 8 : texts) - 6);
+      (isAbove ? 4 : labels) + 7, width - (isAbove ? 8 : texts) - 6);
     const first = top + (facet.title ? titleHeight : 0), group = shape('g');
     let bottom = first;
     for (const row of facet.rows) {
-      const { label, problem } = textsOf(row, width, isAbove), head = isAbove ? headOf(row, width) : 0;
+      const label = labelOf(row, width, isAbove), head = isAbove ? headOf(row, width) : 0;
       const line = isAbove ? bottom + 14 : bottom + each / 2 + 5, y = bottom + head;
-      const remarks = [[row.badge, toneOf(row.tone)], [problem.length > 0 ? '' : row.problem, 'bad']];
       group.append(
         textBlock({ x: isAbove ? 10 : labels - 10, y: line, 'text-anchor': isAbove ? 'start' : 'end',
           class: 'label halo' }, label),
-        ...problem.map((text, i) =>
-          shape('text', { x: 10, y: line + textLine * (label.length + i), class: 'bad halo' }, text)),
         shape('text', { y: line, x: isAbove ? width : x.to + 14, 'text-anchor': isAbove ? 'end' : 'start',
           class: 'halo' }, shape('tspan', { class: 'strong' }, row.text),
-          ...remarks.flatMap(([text, tone]) => text ? [' · ', shape('tspan', { class: tone }, text)] : [])),
+          ...row.badge ? [' · ', shape('tspan', { class: toneOf(row.tone) }, row.badge)] : []),
         ...row.marks.map(mark => pressable(colourClass(mark.colour), mark.story, () => tellMark(scenario, mark),
           shape('rect', { x: x.from, y, width: width - x.from, height: each, class: 'field' }),
           ...shapesOf(mark, x, y + each / 2, each))));
@@ -132,11 +123,11 @@ kinds.intervals = (panel, scenario) => {
   /** @param {HTMLElement} host */
   const draw = host => {
     const { width, height } = roomIn(host), legend = legendOf(keys, width);
-    const labels = 12 + Math.max(0, ...rows.map(row => widthOf(textsOf(row, width, false).label[0])));
-    const texts = Math.max(14, ...rows.map(textWidth)), isAbove = width - labels - texts < 140;
+    const labels = 12 + Math.max(0, ...rows.map(row => widthOf(labelOf(row, width, false)[0])));
+    const texts = Math.max(14, ...rows.map(textWidth)), isAbove = width - labels - texts < 120;
     const fixed = legend.height - gap + rows.reduce((sum, row) => sum + (isAbove ? headOf(row, width) : 0), 0)
       + facets.reduce((sum, one, i) => sum + (hasAxis(i) ? axisHeight + gap : 2) + (one.title ? titleHeight : 0), 0);
-    const each = Math.max(isAbove ? 16 : 19, Math.min(isAbove ? 40 : 56, (height - fixed) / rows.length));
+    const each = Math.max(isAbove ? 19 : 20, Math.min(isAbove ? 40 : 56, (height - fixed) / rows.length));
     const chart = chartOf(width, Math.floor(fixed + each * rows.length), panel.title);
     chart.append(legend.group);
     let top = legend.height;

@@ -51,7 +51,7 @@ kinds.tradeoff = (panel, scenario) => {
     });
     const taken = shown.map(({ cx, cy }) => ({ from: cx - 6, to: cx + 6, y: cy }));
     return shown.map(({ point, across, up, cx, cy }) => {
-      const name = (point.problem ? '⚠ ' : '') + point.label;
+      const name = point.label;
       const place = freePlace({ cx, cy, wide: widthOf(name, 14, true) }, x, y, taken);
       if (place) taken.push(place);
       const mark = { ...up, story: `${across.story} ${up.story}`, isCensored: across.isCensored || up.isCensored };

@@ -66,7 +66,7 @@ public sealed class ExposureTests
         Assert.That(answer.Text, Does.Not.Contain("rejoin"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "risk-per-start.svg")),
             Does.Contain("formula").And.Contain("1 min").And.Contain("1 d"));
-        Assert.That(tiny.Html().GetProperty("overview").All("charts").Select(chart => chart.Text("kind")),
+        Assert.That(tiny.Html().All("pages")[^1].All("charts").Select(chart => chart.Text("kind")),
             Does.Contain("riskchart"));
 
         CsvRow Row(MetricDefinition metric) => estimates.Single(row => row.Has("metric", metric.Name));

@@ -141,18 +141,6 @@ public sealed class CountReportTests
         Assert.That(stacked.Rows[2].Take(3), Is.EqualTo(new[] { "  b", "mean 2.20; 2/5 runs", "mean +2.00" }));
     }
 
-    [Test]
-    public void The_HTML_report_labels_counts_and_draws_no_interval_for_them()
-    {
-        HashSet<string> named = new([Count.Name]);
-        Assert.That(EffectSizeChart.Of(Judge(Runs("a", 0, 0, 3, 0)), named).Rows[0].Cells[0].Text,
-            Is.EqualTo("mean 0.75; 1/4 runs"));
-        MarginCell difference =
-            EffectSizeChart.Of(Judge([.. Runs("a", 0, 0), .. Runs("b", 0, 3)]), named).Rows[0].Cells[0];
-        Assert.That(difference.Text, Is.EqualTo("mean +1.50"));
-        Assert.That(difference.Place, Has.Length.EqualTo(3).And.All.EqualTo(150));
-    }
-
     private static StudyComparison Judge(Measurement[] runs) => StudyComparison.Of(runs, Criteria.Default);
 
     private static Measurement[] Runs(string set, params CensoredValue[] counts) =>

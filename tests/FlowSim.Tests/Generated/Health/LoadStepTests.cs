@@ -60,7 +60,7 @@ public sealed class LoadStepTests
         Measurement run = result.Samples[0].Runs[0];
         Assert.That(run["load-recovery"], Is.EqualTo(Backlog / Spare).Within(8), "within one time to seal");
         Assert.That((run.Find("load-recovery")?.Censoring, run["tx-expired"]), Is.EqualTo((CensoringKind.None, 0)));
-        Assert.That(LagChart.Build(result)!.Conditions[0].Lines[0].Points.Max(point => point[1]),
+        Assert.That(result.Charts().SealingLag!.Conditions[0].Lines[0].Points.Max(point => point[1]),
             Is.EqualTo(run["sealing-lag-max"]));
         Assert.That(ResultText.Of(result).Conclusion, Does.Contain("backlog outlasted the burst by"));
 

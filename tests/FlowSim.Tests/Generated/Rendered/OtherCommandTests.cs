@@ -42,10 +42,11 @@ public sealed class OtherCommandTests
             """);
         ChartAgreement.Request(tiny);
         var answer = Divergence.Answered.Of(tiny);
-        FigureCharts charts = new(answer.Result, null);
+        StudyCharts charts = answer.Result.Charts();
 
         Assert.That(charts.TradeOffs.Single().Views.Select(view => view.Title), Is.EqualTo(["outage"]));
-        Assert.That(charts.Values!.Facets.Select(facet => facet.Title), Is.EqualTo(["base case", "outage", "outage"]));
+        Assert.That(charts.Drawing.DrawIntervals(charts.RowsOf(answer.Result.RankingMetrics))!.Facets
+            .Select(facet => facet.Title), Is.EquivalentTo(["base case", "outage", "outage"]));
         Assert.That(ChartAgreement.Of(tiny, answer.Result).SelectMany(figure => figure.Faults()), Is.Empty);
         Assert.That(answer.Output, Does.Contain("estimates.csv; figures: decides.png and 1 more; --details"));
     }

@@ -151,7 +151,8 @@ public sealed class StudyBugTests
             Is.EqualTo([0, 0, 1, 0, 1, 0]));
         Assert.That(result.Divergence!.Arms.Where(arm => arm.Set is "canary")
             .Select(arm => arm.Exposure!.DivergedPerUpgrade.Value), Is.EqualTo([0, 1, 1]));
-        Assert.That(new BugOverview(result).Chart.Cells.Select(cell => cell.Text), Is.SupersetOf(["2 of 2", "0 of 2"]));
+        Assert.That(((DivergencePicture)result.Picture()!).Groups.Select(group => group.Rows.Count),
+            Is.EqualTo([2, 2, 2]));
         Assert.That(answer.Failures, Has.Some.Contain("so the health gate stopped the rollout in 2 of 2 runs"));
         Assert.That(result.InDetails(), Has.Some.Contains("7.2 s"));
     }
@@ -249,7 +250,6 @@ public sealed class StudyBugTests
 
         Assert.That(ResultText.Of(result).Parts.Assumptions.Single().Text, Does.Contain("no bug"));
         Assert.That(DivergenceTable.Build(result.Divergence!).Notes, Has.Some.Contain("assuming no bug"));
-        Assert.That(new DivergenceOverview(result).Chart.Notes, Has.One.EndWith("by construction, assuming no bug."));
     }
 
     private static string Study(

@@ -22,7 +22,7 @@ public sealed class PeriodVerdictTests
         Assert.That(result.Screen().Metrics()[0], Is.EqualTo($"{P99}:after"));
         Assert.That(result.Whole().Rows.Select(row => row.Code),
             Is.SupersetOf([$"{P99}:before", $"{P99}:during", $"{P99}:recovery", P99, RunPeriods.RecoveryLength]));
-        Assert.That(ChangeChart.Build(result)!.Conditions[0].Lines.Select(line => line.Name).Distinct(),
+        Assert.That(result.Charts().Latency!.Conditions[0].Lines.Select(line => line.Name).Distinct(),
             Is.EqualTo(["same", "new"]));
     }
 

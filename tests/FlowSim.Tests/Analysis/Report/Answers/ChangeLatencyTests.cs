@@ -79,7 +79,7 @@ public sealed class ChangeLatencyTests
     {
         ScenarioResult result = Result($"set-config: [ {{ at: 100s, values: {{ {Lower} }} }} ]");
 
-        TimeChart chart = ((TimeCharts)Overview.Of(result, null, []).Charts[0]).Conditions.Single();
+        TimeChart chart = ((TimeCharts)result.Picture()!).Conditions.Single();
         IReadOnlyList<double[]> latency = chart.Lines.Single().Points;
 
         Assert.That(chart.Bands.Single(), Is.EqualTo(new TimeBand(100, 100, "disturbance")));

@@ -255,8 +255,7 @@ public sealed partial class EveryFindingTests
         return text.ToString();
     }
 
-    private static JsonElement Page(ScenarioResult result) => Reported.Unpacked(PageBlock.Of(
-        new PageScenario("s", "", [], new PageCommand("s.yaml", ""), [], null).With(result), "").Data);
+    private static JsonElement Page(ScenarioResult result) => Reported.Unpacked(PageBlock.Of(result.Page(), "").Data);
 
     private static string[] CodesIn(string text) => [.. Code().Matches(text).Select(match => match.Groups[1].Value)];
 

@@ -24,16 +24,6 @@ public sealed class FirstSentenceTests
     }
 
     [Test]
-    public void The_key_numbers_describe_the_set_that_beats_the_baseline()
-    {
-        StudyComparison comparison = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)),
-            Runs("noisy", 10, seed => [(P50, seed < 6 ? 1 : 6)]));
-        ScenarioResult result = SetEvaluation.Evaluate(comparison);
-        Assert.That(result.Decision!.Leader, Is.EqualTo("noisy"));
-        Assert.That(new SetOverview(result, comparison).Subject, Is.EqualTo("a"));
-    }
-
-    [Test]
     public void A_baseline_that_may_break_a_limit_is_told_beside_the_open_tie()
     {
         Measurement[] runs =

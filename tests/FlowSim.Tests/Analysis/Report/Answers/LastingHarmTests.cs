@@ -31,8 +31,8 @@ public sealed class LastingHarmTests
         ScenarioResult result = ResultOf(
             Run([]) with { Health = new Health { HasIncorrectSeal = true } }, Run([], haltedAt: 200, seed: 2));
         result = result with { Arms = [new StudyArm("a", "a", "hcu")] };
-        Assert.That(new DivergenceOverview(result).Headline.Facets[0].Rows.Single(row => row.IsTotal).Problems,
-            Is.EqualTo("incorrect seals 1/2, halts 1/2"));
+        Assert.That(DivergencePicture.Draw(result, result.Whole(), RecordedRuns.None)!.Groups[0].Rows[0].Text,
+            Does.EndWith("1 halted, 1 sealed incorrectly"));
     }
 
     private static ScenarioResult ResultOf(params Measurement[] runs) => FindingCatalogue.EmptyResult(["a"]) with

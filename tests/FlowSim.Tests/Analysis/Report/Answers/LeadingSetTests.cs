@@ -46,10 +46,11 @@ public sealed class LeadingSetTests
     {
         StudyComparison calm = Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)));
         StudyComparison comparison = calm with { Conditions = [new VariantComparison("offline", calm)] };
-        Series[] all = [.. Overview.Of(SetEvaluation.Evaluate(comparison), comparison, []).Charts.OfType<Intervals>()
-            .SelectMany(chart => chart.Series).Distinct()];
-        Assert.That(all.Select(series => series.Name), Is.EquivalentTo(["today", "a"]));
-        Assert.That(all.Select(series => series.Colour), Is.Unique);
+        (string Name, int Colour)[] all = [.. SetEvaluation.Evaluate(comparison).Page().Pages
+            .SelectMany(page => page.Charts).OfType<Intervals>().SelectMany(chart => chart.Facets)
+            .SelectMany(facet => facet.Rows).SelectMany(row => row.Marks, (row, mark) => (row.Label, mark.Colour))
+            .Distinct()];
+        Assert.That(all, Is.EquivalentTo([("today", 0), ("a", 1)]));
     }
 
     [Test, Long]

@@ -33,7 +33,6 @@ public sealed class RareBreachTests
         Assert.That(result.Decision!.Winners, Is.Empty);
         Assert.That(result.PartsShown().AffectedBy("limit"), Is.EqualTo(["a: 2", "b: 2"]));
         Assert.That(ResultText.SummaryLine(result), Does.StartWith("limit; "));
-        Assert.That(LimitChart.BuildKeyNumber(result, comparison, P99, "a")!.Change, Is.EqualTo("2/20 past limit"));
     }
 
     [Test]

@@ -134,6 +134,5 @@ public sealed class RepetitionTests
         Assert.That(Replayed(tiny).Select(run => run.Text("scenario")), Is.EqualTo(["tiny@down", "tiny@down"]));
     }
 
-    private static IEnumerable<JsonElement> Replayed(Tiny tiny) => tiny.Html().All("pictures")
-        .Where(picture => picture.Text("kind") is "software").SelectMany(picture => picture.All("runs"));
+    private static IEnumerable<JsonElement> Replayed(Tiny tiny) => tiny.Html().Items("replay.runs");
 }

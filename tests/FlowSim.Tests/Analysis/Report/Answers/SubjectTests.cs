@@ -54,7 +54,7 @@ public sealed class SubjectTests
         Assert.That(ResultText.Of(result).Conclusion,
             Does.Match("60%: finalization stalled for .*, because .* lost its quorum"));
         Assert.That(Printed(result), Does.Not.Contain("halted runs").And.Not.Contain("More seeds"));
-        Assert.That(((Curves)Overview.Of(result, null, []).Charts[0]).Title, Does.StartWith("Finalization stall"));
+        Assert.That(((Curves)result.Picture()!).Title, Does.Contain("finalization").IgnoreCase);
     }
 
     [Long]

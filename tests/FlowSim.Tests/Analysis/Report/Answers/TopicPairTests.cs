@@ -187,8 +187,7 @@ public sealed class TopicPairTests
         using StringWriter brief = new(), details = new();
         new AnswerWriter(brief, null).Write(ResultText.Of(result).Parts);
         ComposedAnswerWriter.WriteTerminal(details, ResultText.Of(result), null);
-        JsonElement page = Reported.Unpacked(PageBlock.Of(
-            new PageScenario("s", "", [], new PageCommand("s.yaml", ""), [], null).With(result), "").Data);
+        JsonElement page = Reported.Unpacked(PageBlock.Of(result.Page(), "").Data);
         JsonElement json = JsonDocument.Parse(ResultJson.Of(new FileResult("s.yaml", "", [result]))).RootElement;
         return new (string Name, string Text)[]
         {

@@ -16,7 +16,7 @@ public sealed class WorstRunTests
         Assert.That(answer.Output, Does.Contain("[wrong-rules]"), "a milder warning is about the other set");
         Assert.That(AgreedRun(tiny, answer), Does.Contain("--set 4m "));
 
-        Assert.That(ChangeChart.Build(answer.Result)!.Conditions[0].Lines.DistinctBy(line => line.Pen.Colour),
+        Assert.That(answer.Result.Charts().Latency!.Conditions[0].Lines.DistinctBy(line => line.Pen.Colour),
             Has.Exactly(2).Items);
     }
 

@@ -291,7 +291,7 @@ public sealed class MainPictureTests
     {
         Tiny tiny = Named(Gains);
         Assert.That(tiny.Result().GetProperty("decision").Text("outcome"), Is.Not.EqualTo("trade-off"));
-        Assert.That(tiny.Html().All("pictures").Concat(tiny.Html().GetProperty("overview").All("charts"))
+        Assert.That(tiny.Html().All("pages").SelectMany(page => page.All("charts"))
             .Select(panel => panel.Text("kind")), Has.No.Member("tradeoff"));
         Assert.That(Path.Combine(tiny.Derived, "trade-off.png"), Does.Exist);
     }
@@ -302,8 +302,8 @@ public sealed class MainPictureTests
         using Tiny tiny = Run(Delayed("{ name: defaults }, { name: low-gain, constants: { KI: 0.06 } }", "[1]")
             .Replace("epoch: { behind-schedule: 20s }",
                 "faults: [ { crash: { role: consensus, count: 3 }, during: 10s..80s } ]"), "--figures");
-        Assert.That(PictureOf(tiny).GetRawText(), Does.Not.Contain("stalls"));
-        Assert.That(Regex.Count(ExportedFigure.Of(tiny, MainPicture.Name).Text, "stalls 1/1"), Is.EqualTo(1));
+        Assert.That(PictureOf(tiny).GetRawText(), Does.Not.Contain("gap in"));
+        Assert.That(Regex.Count(ExportedFigure.Of(tiny, MainPicture.Name).Text, "longest gap in finalization"), Is.EqualTo(1));
     }
 
     private static JsonElement PictureOf(Tiny tiny) => tiny.Html().GetProperty("main");

@@ -37,7 +37,7 @@ public sealed class CurveTests
         Assert.That(curve.Curve!.Levels.SelectMany(level => level.Decision.Winners), Is.EqualTo(["b+0s", "b+50ms"]));
         Assert.That(curve.Find("wait-to-finality-p50", "b+50ms")!.VersusBaseline! with { Set = "b", Reference = "a" },
             Is.EqualTo(alone.Find("wait-to-finality-p50", "b")!.VersusBaseline));
-        Assert.That(new FigureCharts(curve, null).Sweep[0].Series.Select(line => line.Name), Is.EqualTo(["a", "b"]));
+        Assert.That(curve.SweepCharts()[0].Series.Select(line => line.Name), Is.EqualTo(["a", "b"]));
     }
 
     [TestCase("crash.share: [60%, 0%, 40%]", "at 2 of 5 offline nodes (40%) and above")]
@@ -50,7 +50,7 @@ public sealed class CurveTests
     public void The_environment_is_the_axis_and_a_column_of_numbers()
     {
         ScenarioResult result = Run("sweep: { hotstuff-min-timeout: [2s, 3s], network.uplink: [100Mbps, 1Gbps] }");
-        Assert.That(new FigureCharts(result, null).Sweep[0].Levels.Select(level => level.Value).Distinct(),
+        Assert.That(result.SweepCharts()[0].Levels.Select(level => level.Position).Distinct(),
             Is.EqualTo((double?[])[1e8, 1e9]));
         using Tiny tiny = new(Text("sweep: { network.extra-rtt.eu-central-1: [50ms, 150ms] }"));
         tiny.Run();
@@ -63,12 +63,9 @@ public sealed class CurveTests
     {
         ScenarioResult result = Run(Asked, "seeds: 1..2", "sweep: { KP: [1, 2.0], KI: [0.06, 0.6], KD: [1, 3] }");
         Assert.That(result.Sets[0], Is.EqualTo("KP=2.0+KI=0.6+KD=3"), "the own values are the baseline");
-        Curves chart = new FigureCharts(result, null).Sweep[0];
+        Curves chart = result.SweepCharts()[0];
         Assert.That(chart.Facets.Select(facet => (facet.Title, facet.Marks.Count())),
             Is.EqualTo([("KD 1", 4), ("KD 3", 4)]));
-        Assert.That(Sliders.Of(result.Sets.Select(set => (set, (IReadOnlyList<FactorLevel>)[.. result.LevelsOf(set)])))!
-            .Points.Select(point => string.Concat(point.Place)),
-                Is.EqualTo("000 001 010 011 100 101 110 111".Split(' ')));
     }
 
     [Test]
@@ -98,7 +95,7 @@ public sealed class CurveTests
             Is.Not.Empty.And.All.Empty);
         Assert.That(result.Claims.Select(claim => claim.Sentence),
             Has.Some.Match("^Nodes diverged .* at every level of added link latency with rolling"));
-        Assert.That(new FigureCharts(result, null).Sweep[0].Levels.Select(level => level.Value).Distinct(),
+        Assert.That(result.SweepCharts()[0].Levels.Select(level => level.Position).Distinct(),
             Is.EqualTo((double?[])[0, 0.05]));
     }
 
@@ -129,7 +126,7 @@ public sealed class CurveTests
             .Where(claim => claim.Section <= Section.Evidence)
             .SelectMany(claim => claim.Content.Values).Select(value => value.Value);
         Assert.That(told, Is.EqualTo(Values("during").Concat(Values("after"))));
-        Assert.That(new FigureCharts(result, null).Sweep.Select(chart => chart.Facets[0].Marks.Count()),
+        Assert.That(result.SweepCharts().Select(chart => chart.Facets[0].Marks.Count()),
             Is.EqualTo([result.Sets.Count, result.Sets.Count]));
 
         IEnumerable<double> Values(string period) =>

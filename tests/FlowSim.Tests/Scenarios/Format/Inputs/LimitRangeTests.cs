@@ -93,7 +93,7 @@ public sealed partial class LimitRangeTests
     private static (string, double) Drawn(Tiny tiny)
     {
         System.Text.Json.JsonElement main = tiny.Html().GetProperty("main");
-        return (main.Text("name")!.ToLowerInvariant(),
+        return (main.Text("title")!.ToLowerInvariant().Split([" at most", " ≤", " (", ","], StringSplitOptions.None)[0],
             main.All("facets")[0].GetProperty("band").GetProperty("high").GetDouble());
     }
 

@@ -62,7 +62,7 @@ public sealed class SimulatedLevelTests
     }
 
     private static IEnumerable<string> Stops(ScenarioResult result) =>
-        new FigureCharts(result, null).Sweep[0].Stops.Select(stop => stop.Label);
+        result.SweepCharts()[0].Stops.Select(stop => stop.Label);
 
     private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
 }
