@@ -28,10 +28,6 @@ internal static class ExposureText
         };
     }
 
-    /// <summary>Whether the answer is about how often execution nodes diverge.</summary>
-    public static bool IsRequested(ScenarioResult result) =>
-        result.PrimaryMetrics is not [var main, ..] || RankingLeaders.CountsDivergence(main);
-
     /// <summary>How far behind the exposed starts were, which decides their risk.</summary>
     private static RichText? DescribeTimeBehind(DivergenceResult rates)
     {

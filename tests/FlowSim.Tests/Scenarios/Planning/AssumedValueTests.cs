@@ -11,7 +11,7 @@ public sealed class AssumedValueTests
     private const string Chunks = "upgrade-study.change.chunks-affected", Ledger = "pipeline.switches.ledger";
     private const string Crash = "faults: [{ crash: { role: execution, count: 1 }, during: 20s..30s";
 
-    private const string Script = "upgrade: { strategy: rolling, images: [{ name: old, version: 0.41.0 }, "
+    private const string Script = "upgrade: { strategy: { name: rolling }, images: [{ name: old, version: 0.41.0 }, "
         + "{ name: new, version: 0.42.0 }], rollouts: [{ image: new, of: { role: consensus }, from: 20s";
 
     [Test]
@@ -37,7 +37,8 @@ public sealed class AssumedValueTests
     [TestCase("strategies: hcu, operators: { swap-delay: 5m }", SwapDelay, null)]
     [TestCase("strategies: rolling", SwapDelay, null)]
     [TestCase("strategies: rolling", Downtime, "10 s")]
-    [TestCase($"strategies: hcu, rollout: {{ roles: execution-and-verification }}, {StoppingVerifiers}", Downtime, null)]
+    [TestCase($"strategies: hcu, rollout: {{ roles: execution-and-verification }}, {StoppingVerifiers}",
+        Downtime, null)]
     [TestCase("strategies: hcu", LoadState, null)]
     [TestCase("strategies: hcu, restores: {}", LoadState, "10 min")]
     [TestCase("strategies: hcu, restores: {}", "upgrade-study.restores.backup-age", "1 min to 6 min")]
@@ -82,7 +83,7 @@ public sealed class AssumedValueTests
     [TestCase("strategies: hcu", "0.13.0", "pipeline.without-approvals", null)]
     public void Stored_runs_have_the_defaults_of_their_release(string study, string release, string key, string? value)
     {
-        string? Read() => Assumed(Runs(study), key);
+        string? Read() => Assumed(Plan.Of(ScenarioFile.Of("s.yaml", Text(study).Replace("2025", "2026"))), key);
         string? then = StoredReading.ReadAs("", Read, new Version(release));
         Assert.That(then, value is null ? Is.Null : Does.Contain(value));
         Assert.That(Read(), Is.Not.Null.And.Not.EqualTo(then));

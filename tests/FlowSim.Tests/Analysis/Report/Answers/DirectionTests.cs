@@ -47,7 +47,8 @@ public sealed class DirectionTests
 
         Assert.That(parts.Answer[0],
             Is.EqualTo("Inconclusive: a has a gain over today, but the gain may be negligible."));
-        Assert.That(parts.Next.Single().Text, Does.EndWith(" --details"), "more seeds would not help");
+        Assert.That(parts.Next.Single().Text, Does.EndWith(" --details"));
+        Assert.That(SetEvaluation.Evaluate(comparison).InDetails(), Has.Some.EndsWith("about as large as the margin."));
         Assert.That(comparison.NextSeeds(500), Is.Null);
         Assert.That(Decision.Of(comparison).Forecast.SeedsUntilDecided, Is.Null);
     }
@@ -61,8 +62,12 @@ public sealed class DirectionTests
     }
 
     [Test]
-    public void Next_asks_for_no_seeds_if_the_forecast_is_too_large() =>
-        Assert.That(Parts(Study(-0.1, spread: 3)).Next.Single().Text, Does.EndWith("would take over 500"));
+    public void Next_asks_for_no_seeds_if_the_forecast_is_too_large()
+    {
+        ComposedAnswer answer = ResultText.Of(SetEvaluation.Evaluate(Study(-0.1, spread: 3)));
+        Assert.That(answer.Parts.Next.Single().Text, Does.EndWith(" --details"));
+        Assert.That(answer.InDetails(), Has.Some.EndsWith("would take over 500."));
+    }
 
     [Test]
     public void The_direction_orders_sets_whose_medians_say_otherwise()
