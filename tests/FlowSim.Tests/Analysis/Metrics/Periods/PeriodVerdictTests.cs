@@ -18,7 +18,7 @@ public sealed class PeriodVerdictTests
         Assert.That(result.Decision.Gains.Single().Metric, Is.EqualTo($"{P99}:after"));
         Assert.That(result.Change(P99, "new").Difference!.Value, Is.Positive);
         Assert.That(result.PrimaryMetrics, Is.EqualTo([P99]));
-        Assert.That(result.Parts().Answer, Has.One.StartsWith("Against new: p99 finality during"));
+        Assert.That(result.Parts().Answer, Has.One.StartsWith("Against new: p99 finality latency during"));
         Assert.That(result.Screen().Metrics()[0], Is.EqualTo($"{P99}:after"));
         Assert.That(result.Whole().Rows.Select(row => row.Code),
             Is.SupersetOf([$"{P99}:before", $"{P99}:during", $"{P99}:recovery", P99, RunPeriods.RecoveryLength]));

@@ -38,7 +38,7 @@ public sealed class DecisionLineTests
         Is.EqualTo(expected));
 
     [TestCase(6, "It is a trade-off between a and today.")]
-    [TestCase(60, "Inconclusive: a has a gain over today, but may be worse in p99 finality.")]
+    [TestCase(60, "Inconclusive: a has a gain over today, but may be worse in p99 finality latency.")]
     public void A_gain_with_a_loss(double firstP99, string expected) => Assert.That(
         FirstLine(Judged([P50, P99], Set("today", (P50, 3), (P99, 5)),
             Runs("a", 10, seed => [(P50, 1), (P99, seed == 0 ? firstP99 : 6)]))), Is.EqualTo(expected));

@@ -20,7 +20,7 @@ public sealed class FirstSentenceTests
         ComposedAnswer said = ResultText.Of(result);
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(said.Parts.Answer, Is.EqualTo(["a beats today; it is not shown to be better than noisy.",
-            "For a: median finality 2.01 s, vs 3.01 s with today."]));
+            "For a: median finality latency 2.01 s, vs 3.01 s with today."]));
     }
 
     [Test]
@@ -71,7 +71,7 @@ public sealed class FirstSentenceTests
         ComposedAnswer said = Said(Judged([P50], Set("today", (P50, 3)), Set("a", (P50, 2)), Set("b", (P50, 2.01))));
         Assert.That(said.Parts.Answer, Is.EqualTo(["a beats today; it is not shown to be better than b.",
             "b also beats today.",
-            "For a: median finality 2.01 s, vs 3.01 s with today."]));
+            "For a: median finality latency 2.01 s, vs 3.01 s with today."]));
     }
 
     [TestCase(39, true)]

@@ -81,7 +81,7 @@ public sealed partial class QualifiedAnswerTests
         using Tiny tiny = Case("better-under-a-condition");
         _ = tiny.Run();
         Assert.That(tiny.Result().Text("answer"),
-            Does.StartWith("short is best").And.Match(@"For short: p99 finality.* \(away\)  "));
+            Does.StartWith("short is best").And.Match(@"For short: p99 finality latency.* \(away\)  "));
         Assert.That(Qualifiers(tiny.Result(), "wait-to-finality-p99").Count(texts => texts is ["condition"]),
             Is.EqualTo(2));
     }
@@ -127,7 +127,7 @@ public sealed partial class QualifiedAnswerTests
             .And.Length.EqualTo(6));
         Assert.That(output, Does.Match(@" beats \S+; it is .* 5 other sets also beat ").And.Not.Contain("is best")
             .And.Match(@"decide flowsim .* --(until-decided|seeds) \d+"));
-        Assert.That(output, Does.Match(@"For \S+ median finality: ([\d.]+) s, vs .* Results, .* \1 s "));
+        Assert.That(output, Does.Match(@"For \S+ median finality latency: ([\d.]+) s, vs .* Results, .* \1 s "));
     }
 
     [Test]

@@ -16,8 +16,8 @@ public sealed class ReadoutTests
         AnswerParts parts = PartsOf(Judged(InOrder(P50, P99), TradeOff));
 
         Assert.That(parts.Answer.Skip(1).Take(2), Is.EquivalentTo([
-            "For a: median finality 1.00 s, vs 4.00 s with today.",
-            "For b: p99 finality 6.00 s, vs 8.00 s with today."]));
+            "For a: median finality latency 1.00 s, vs 4.00 s with today.",
+            "For b: p99 finality latency 6.00 s, vs 8.00 s with today."]));
         Assert.That(parts.Table!.Metrics(), Is.EqualTo(InOrder(P50, P99)));
 
         string[] InOrder(string first, string second) => isReversed ? [second, first] : [first, second];
@@ -88,7 +88,7 @@ public sealed class ReadoutTests
     }
 
     [TestCase(1)]
-    [TestCase(9, "For today: median finality (slow) 5.00 s, vs 9.00 s with a.")]
+    [TestCase(9, "For today: median finality latency (slow) 5.00 s, vs 9.00 s with a.")]
     public void A_condition_adds_a_line_only_if_it_has_another_leader(double slow, params string[] added)
     {
         StudyComparison comparison = Judged([P50], Exact("today", (P50, 3)), Exact("a", (P50, 2))) with
@@ -97,7 +97,7 @@ public sealed class ReadoutTests
         };
 
         Assert.That(PartsOf(comparison).Answer.Where(line => line.StartsWith("For ", StringComparison.Ordinal)),
-            Is.EquivalentTo(added.Append("For a: median finality (base case) 2.00 s, vs 3.00 s with today.")));
+            Is.EquivalentTo(added.Append("For a: median finality latency (base case) 2.00 s, vs 3.00 s with today.")));
     }
 
     [Test]

@@ -1,4 +1,4 @@
-# opens: Finalization stalled longest with window\. window: for 1[12] min, because consensus lost its quorum
+# opens: Finalization stalled longest with window\. window: finalization stalled for 1[12] min, because consensus lost its quorum
 # never: \d min with limited
 format: 2
 scenarios:

@@ -1,6 +1,6 @@
 # opens: Scripts failed with on-executors
 # says: local: 1\d\d scripts failed
-# says: failover: no script failed
+# never: failover[^.]*failed
 format: 2
 scenarios:
 - name: failed-scripts

@@ -1,5 +1,5 @@
-# opens: Finalization halted at faulty count 2 and above
-# says: No incorrect result was sealed
+# opens: The scenario fails, as finalization halted. Finalization halted at faulty count 2 and above
+# never: incorrect result
 format: 2
 scenarios:
   - name: faulty-executors

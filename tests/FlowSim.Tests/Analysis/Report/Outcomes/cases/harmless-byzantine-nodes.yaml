@@ -1,5 +1,5 @@
-# opens: Only the local timeouts differ
-# says: the chain did not fork
+# opens: Nodes timed out in \d+% of views with spam
+# never: fork|stalled|halted
 format: 2
 scenarios:
   - name: harmless-byzantine-nodes

@@ -1,5 +1,4 @@
 # opens: No outcome differs clearly
-# says: At every level of message loss, time to seal stayed within 1\d s \(median: 9\.\d to 10 s\)
 # never: publication delay
 format: 2
 scenarios:

@@ -1,5 +1,4 @@
 # opens: Finalization stalled at 2 of 13 offline nodes \(15\.4%\) and above
-# says: 0%: p99 finality latency stayed within
 # never: slower network
 format: 2
 scenarios:

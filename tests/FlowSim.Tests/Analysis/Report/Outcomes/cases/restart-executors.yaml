@@ -1,6 +1,5 @@
-# opens: Sealing stalled for (up to )?2\d s with together
-# says: stalled for up to \d\d s with together,
-# says: one-by-one: time to seal (reached|stayed within) 1\d s
+# opens: Sealing stalled for up to 2\d s in 2 of 2 runs with together,
+# never: one-by-one[^.]*stalled
 format: 2
 scenarios:
 - name: restart-executors

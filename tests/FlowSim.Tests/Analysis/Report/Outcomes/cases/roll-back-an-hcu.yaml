@@ -1,5 +1,5 @@
 # opens: Sealing halted in 2 of 2 runs, because too few execution nodes
-# says: No node diverged
+# never: odes diverged
 format: 2
 scenarios:
 - name: roll-back-an-hcu

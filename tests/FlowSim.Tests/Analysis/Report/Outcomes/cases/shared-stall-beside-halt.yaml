@@ -1,6 +1,6 @@
 # opens: Finalization halted
-# says: rolling: .*stayed unsealed.*hcu:
-# says: hcu: no halt and no node diverged.*finalization stalled.*protocol-version
+# tells: rolling divergence 3/3
+# says: hcu: sealing paused.*protocol-version[^:]*: finalization stalled
 # never: the rollout took
 format: 2
 scenarios:

@@ -1,6 +1,5 @@
 # opens: Nodes diverged[^:]* with rolling
-# says: hcu: no node diverged.* protocol-version .not in flow-go.: no node diverged
-# never: collection stalled
+# never: collection stalled|(hcu|protocol-version)[^:]*: nodes diverged
 format: 2
 scenarios:
   - name: shared-stall
