@@ -33,7 +33,7 @@ internal sealed record DivergencePicture(
         ulong[] seedsWithSquare = seeds.Length > MaxSquares ? [] : seeds;
         var byCondition = arms.ToLookup(arm => arm.Condition ?? result.Conditions[0]);
         SeedGroup[] groups = [.. byCondition.Select(same => new SeedGroup(
-            byCondition.Count > 1 ? MetricFormatter.Heading(same.Key) : "",
+            byCondition.Count > 1 ? BugTable.Heading(result, same.Key) : "",
             [.. same.Select(arm => SeedRow.Count(Series.LabelOf(result, arm.Set), arm, seedsWithSquare))]))];
         if (result.Control?.Result.Divergence?.Arms is [{ Runs: > 0 } control] && groups is [{ Rows: [var own] }])
         {

@@ -66,11 +66,6 @@ internal sealed class MetricFormatter
     /// <summary>Whether it is measured over an upgrade study's window, and so reported as a mean.</summary>
     public bool IsWindowMetric => metric.IsWindowMetric;
 
-    /// <summary>The statistic and interval that charts show.</summary>
-    public string Summary => IsWindowMetric ? $"{MeanOrRate}, 95% CI" : "median, 90% CI";
-
-    private string MeanOrRate => RateMetrics.Find(metric.Name) is null ? "mean" : "rate";
-
     internal bool IsShare => metric.Unit is "share";
 
     private bool IsUnitInName => DisplayName.Split(' ').Contains(metric.Unit);

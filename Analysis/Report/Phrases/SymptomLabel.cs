@@ -32,19 +32,6 @@ internal static class SymptomLabel
     public static string Remark(ScenarioResult result, string set, string condition) =>
         result.OverridesCondition(set, condition) ? ContrastText.NotTested : FormatForCondition(result, set, condition);
 
-    /// <summary>A set's <see cref="Remark"/> without what all sets share, which tells none of them apart.</summary>
-    public static string InLegend(ScenarioResult result, string set, string condition)
-    {
-        IEnumerable<string> parts = PartsOf(set);
-        if (result.Sets.Count > 1) parts =
-            parts.Where(part => !result.Sets.All(other => PartsOf(other).Contains(part)));
-        return string.Join(", ", parts);
-
-        IEnumerable<string> PartsOf(string name) =>
-            result.OverridesCondition(name, condition) ? [ContrastText.NotTested]
-                : Labels(SelectUnder(result, name, condition));
-    }
-
     public static bool GetsLabel(ScopedSymptom scopedSymptom) =>
         !scopedSymptom.Symptom.IsImplied || scopedSymptom.Symptom.Kind is SymptomKind.CrashLoop;
 

@@ -23,10 +23,6 @@ internal static class ArmTable
     public static RichText Difference(Contrast? contrast) =>
         contrast?.Difference is null ? "" : DifferenceOf(contrast).Wide + VerdictSuffix(contrast);
 
-    /// <summary>The paired difference, for instance <c>-32 pp</c>.</summary>
-    public static string DifferenceText(Contrast? contrast) =>
-        contrast?.Difference is null ? "" : DifferenceOf(contrast).Cell.Text;
-
     public static FormattedValue DifferenceOf(Contrast contrast)
     {
         IntervalEstimate difference = contrast.Difference!;

@@ -106,16 +106,6 @@ internal static class ImpactText
         }
     }
 
-    public static string Label(MeasureImpact measure) => measure.Name switch
-    {
-        RolloutImpact.Finality => "block finalization time",
-        RolloutImpact.TransactionFinality => "mean time to finality",
-        RolloutImpact.TransactionSeal => "mean time to seal",
-        _ => measure.Name.Replace('-', ' '),
-    };
-
-    public static int Decimals(string measure) => measure is RolloutImpact.SealingLag ? 1 : 3;
-
     /// <summary>A set and period that get a sentence.</summary>
     private sealed record SetPeriod(SamplePeriods Sample, string Where, Period Period);
 }
