@@ -44,7 +44,7 @@ internal sealed class TableCharts(Table table)
         ];
         if (facets is []) return null;
         string levels = drawn.DistinctBy(marks => marks.IntervalSuffix).Count() == 1 ? drawn[0].IntervalSuffix : "";
-        string subject = drawn is [var only] ? only.Label : "Each set";
+        string subject = drawn is [var single] ? single.Label : "Each set";
         if (isOfChanges) subject = $"Paired change from {table.Baseline}";
         string omitted =
             only?.Count < table.Columns.Count ? Invariant($", {only.Count} of {table.Columns.Count} cases") : "";
