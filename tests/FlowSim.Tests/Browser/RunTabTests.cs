@@ -297,7 +297,7 @@ public sealed class RunTabTests
     }
 
     private static byte[] PageOf(PlayedRun run) => SomePage.Of(
-        [SomePage.WithOnly("tiny", ReplayChart.Of([run], [run.Run.Key.Set], ["set"], set => [set]))]);
+        [SomePage.Empty("tiny") with { Replay = ReplayChart.Of([run], [run.Run.Key.Set], ["set"], set => [set]) }]);
 
     private async Task<OpenReport> Open(Tiny tiny, bool hasAxe = false)
     {

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using FlowSim.Tests.Divergence;
+using FlowSim.Tests.Generated;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Answers;
@@ -107,9 +108,9 @@ public sealed class RepetitionTests
     {
         using StringWriter text = new();
         using Screen screen = new(text, columns: 20, rows: 3);
-        screen.Remember(new AnswerParts("Which?", [], ["early"], null, null, [], []) { ClosingLines = ["early"] });
+        screen.Remember(new AnswerParts("Which?", [], ["early"], null, [], []) { ClosingLines = ["early"] });
         screen.Remember(
-            new AnswerParts("Which?", ["Error: x"], ["late"], null, null, [], []) { ClosingLines = ["late"] });
+            new AnswerParts("Which?", ["Error: x"], ["late"], null, [], []) { ClosingLines = ["late"] });
         screen.Sharing(TextWriter.Null).Write(notes);
         screen.EndWithDecisions();
         Assert.That(text.ToString(), Is.EqualTo(isFull ? "\nDecision\n  Which?\n    Error: x\n    late\n" : ""));

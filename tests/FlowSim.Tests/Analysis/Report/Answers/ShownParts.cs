@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using FlowSim.Tests.Generated;
 using FlowSim.Tests.Scenarios;
 
 namespace FlowSim.Tests.Answers;
