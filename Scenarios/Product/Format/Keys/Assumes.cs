@@ -164,14 +164,14 @@ internal static class Assumes
         Time(timeOf(run is { Scenario.Compression: not null, Study: { } study }
             ? OperatorFormat.Section.Read(study.Operators).Spec : run.Spec.Upgrade!.Operators));
 
-    private static string? Time(SimDuration? time) => time is { } known ? StudyText.Interval(known) : null;
+    private static string? Time(SimDuration? time) => time is { } known ? DurationWords.Interval(known) : null;
 
     /// <summary>Words a time that may be random, as in "10 s" or "a median of 2 min".</summary>
     private static string Time(Quantiles time)
     {
         bool varies = time.Value(0) != time.Value(ulong.MaxValue);
         double seconds = Math.Round(time.Value(Distributions.MedianDraw) / 1e9, digits: varies ? 0 : 3);
-        string median = StudyText.Interval(SimDuration.FromMilliseconds((long)Math.Round(seconds * 1e3)));
+        string median = DurationWords.Interval(SimDuration.FromMilliseconds((long)Math.Round(seconds * 1e3)));
         return varies ? $"a median of {median}" : median;
     }
 }

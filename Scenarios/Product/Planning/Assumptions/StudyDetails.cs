@@ -1,5 +1,5 @@
 using FlowSim.Scenarios.Format;
-using static FlowSim.Scenarios.Format.StudyText;
+using static FlowSim.Scenarios.Planning.StudyText;
 
 namespace FlowSim.Scenarios.Planning;
 

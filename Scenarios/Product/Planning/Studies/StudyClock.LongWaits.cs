@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Comparison;
-using FlowSim.Scenarios.Format;
 using static System.FormattableString;
 
 namespace FlowSim.Scenarios.Planning;

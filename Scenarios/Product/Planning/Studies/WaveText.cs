@@ -2,7 +2,7 @@ using FlowSim.Analysis.Report;
 using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using static System.FormattableString;
-using static FlowSim.Scenarios.Format.StudyText;
+using static FlowSim.Scenarios.Planning.StudyText;
 
 namespace FlowSim.Scenarios.Planning;
 

@@ -36,7 +36,8 @@ public sealed class ChangeLatencyTests
         ScenarioResult result = Result(Image(flag, at));
 
         Assert.That(KeyMetricText.DescribeSchedule(result, "base", "calm").Text, Is.EqualTo(schedule));
-        Assert.That(result.Claims.Any(claim => claim.Label is "schedule"), Is.EqualTo(schedule is not "on time"));
+        Assert.That(result.InDetails().Any(text => text.Contains("to judge the schedule")),
+            Is.EqualTo(schedule is not "on time"));
     }
 
     [Test]

@@ -29,7 +29,7 @@ public sealed class ShortAnswerTests
     {
         ComposedAnswer answer = ResultText.Of(result);
         string said = Flat(Printed(result));
-        foreach (AnswerClaim claim in answer.Claims.Where(claim => claim.Section < Section.Details))
+        foreach (AnswerClaim claim in answer.Claims.Where(claim => claim.Section < Section.Assumptions))
             Assert.That(said, Does.Contain(Flat(claim.Sentence)));
 
         foreach (FindingGroup finding in answer.Findings) Assert.That(said, Does.Contain($"[{finding.Code}]"));
@@ -48,7 +48,7 @@ public sealed class ShortAnswerTests
             .Append([result.Whole().RowOf(P50).Cells[1].Change!.Narrow.Text]))
             Assert.That(cells, Has.One.Match(@"^-2\.00(?! to)").And.None.StartsWith("-1.00"));
         string said = Printed(result);
-        Assert.That(said, Does.Contain("10 seeds can miss events that occur in under 26% of the runs."));
+        Assert.That(result.InDetails(), Has.One.StartsWith("10 seeds can miss events that occur in under 26%"));
         Assert.That(said, Does.Contain("-25%").And.Not.Contain("17%").And.Not.Contain("1.00 s"));
         Assert.That(result.Screen().Rows[0].Cells[1].RelativeChange!.Narrow.Text, Is.EqualTo("-25%"));
     }

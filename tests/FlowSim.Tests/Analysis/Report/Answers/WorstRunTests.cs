@@ -40,7 +40,7 @@ public sealed class WorstRunTests
         Assert.That(AgreedRun(tiny, Answered.Of(tiny)), Does.StartWith("--scenario tiny@long "));
     }
 
-    /// <summary>The options of the next command, which must select the run that <c>explain</c> takes without any.</summary>
+    /// <summary>The next command's options, which must select the run that a bare <c>explain</c> takes.</summary>
     private static string AgreedRun(Tiny tiny, Answered answer)
     {
         string options = Selection(answer.Parts.Next.Single().Text);

@@ -1,8 +1,8 @@
-using FlowSim.Analysis.Report;
+using FlowSim.Scenarios.Format;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Upgrades;
 
-namespace FlowSim.Scenarios.Format;
+namespace FlowSim.Scenarios.Planning;
 
 /// <summary>Formats an upgrade study's values.</summary>
 internal static class StudyText
@@ -10,19 +10,9 @@ internal static class StudyText
     /// <summary>A duration as users write it: <c>30m</c>, <c>5m24s</c>.</summary>
     public static string Format(SimDuration time) => Scalars.DropZeroUnits(GoDuration.Format(time));
 
-    /// <summary>A time as reports print it: <c>716 s</c>, <c>26.5 h</c>.</summary>
-    public static string Span(SimDuration time) => time < CompressionText.HoursFrom
-        ? FormattableString.Invariant($"{time.TotalSeconds:0.###} s")
-        : CompressionText.Time(SimTime.Zero + time);
+    public static string Span(SimDuration time) => DurationWords.Span(time);
 
-    /// <summary>Formats a duration in the largest unit that needs no fraction.</summary>
-    public static string Interval(SimDuration time) => time.TotalSeconds switch
-    {
-        > 86_400 and var seconds when seconds % 86_400 == 0 => FormattableString.Invariant($"{seconds / 86_400} d"),
-        > 0 and var seconds when seconds % 3_600 == 0 => FormattableString.Invariant($"{seconds / 3_600} h"),
-        > 0 and var seconds when seconds % 60 == 0 => FormattableString.Invariant($"{seconds / 60} min"),
-        _ => Span(time),
-    };
+    public static string Interval(SimDuration time) => DurationWords.Interval(time);
 
     /// <summary>Describes a drain, in which execution nodes wait for the verification nodes to upgrade, and its
     /// mishaps.</summary>
@@ -44,8 +34,7 @@ internal static class StudyText
             (drain.MissedChanges, $"operator is unaware {Changed}", $"operators are unaware {Changed}"),
         ];
         return mishaps.Where(mishap => mishap.Count > 0)
-            .Select(entry =>
-                FormattableString.Invariant($"{entry.Count} {(entry.Count == 1 ? entry.One : entry.Many)}"));
+            .Select(entry => Words.Count(entry.Count, entry.One, entry.Many));
     }
 
     /// <summary>The mean time between a node's restarts if all nodes restart with the usual downtime; otherwise
@@ -54,7 +43,7 @@ internal static class StudyText
         study.Restarts is { IsLikeCrashEvery: true, Every: var every } ? every : null;
 
     /// <summary>Lists the roles that have nodes, as in "1 execution node and 2 verification nodes".</summary>
-    public static string FormatNodeCounts(NodeCounts counts) => Strings.Joined(
-        NodeCounts.Roles.Where(role => counts.Get(role) > 0)
-            .Select(role => Strings.Count(counts.Get(role), $"{NodesFormat.NameOf(role)} node")), "and");
+    public static string FormatNodeCounts(NodeCounts counts) => Words
+        .List([.. NodeCounts.Roles.Where(role => counts.Get(role) > 0)
+        .Select(role => Words.Count(counts.Get(role), $"{NodesFormat.NameOf(role)} node"))]);
 }
