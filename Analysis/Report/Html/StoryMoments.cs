@@ -9,7 +9,7 @@ namespace FlowSim.Analysis.Report.Html;
 /// <param name="Node">The node whose history explains the moment; null if the story does.</param>
 internal sealed record StoryMoment(SimTime At, StoryEvent? StoryEvent = null, string? Node = null);
 
-/// <summary>Finds the moment of a run to which the Replay tab jumps when a cell of "What happened" is
+/// <summary>Finds the moment of a run to which the Replay tab jumps when a cell of the table is
 /// clicked.</summary>
 internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, RunStory story)
 {

@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
 
@@ -30,11 +31,29 @@ internal static class PairedChange
     /// <summary>The change in the metric's unit, with its interval.</summary>
     public static FormattedValue FormatAbsolute(Contrast change)
     {
-        if (change.IsWindowMetric) return ArmTable.DifferenceOf(change);
+        if (change.IsWindowMetric) return FormatOverWindow(change);
         return new MetricFormatter(change).Format(change.Difference!, isSigned: true) with
         {
             IsMeanPerRun = false,
             HasSignedEnds = true,
+        };
+    }
+
+    private static FormattedValue FormatOverWindow(Contrast contrast)
+    {
+        IntervalEstimate difference = contrast.Difference!;
+        Notation notation = MetricCatalogue.Named(contrast.Metric) switch
+        {
+            { Unit: "share" } => Notation.Points,
+            var metric when metric == WindowMetrics.Downtime => Notation.Downtime,
+            _ => new MetricFormatter(contrast).DifferenceNotation,
+        };
+        return FormattedValue.Of(difference, notation)
+            .WithInterval(difference is { Low: not null, High: not null }) with
+        {
+            IsDifference = true,
+            HasSignedEnds = true,
+            IsUnknown = difference.Censoring is CensoringKind.InPart && !contrast.IsSignificant,
         };
     }
 }

@@ -7,7 +7,7 @@ namespace FlowSim.Analysis.Report;
 internal static class BugTable
 {
     /// <summary>The conditions under which the release has a bug; empty if the base case has a bug too.</summary>
-    public static string[] ListBugConditions(ScenarioResult result) => HasBug(result, result.Conditions[0]) ? []
+    private static string[] ListBugConditions(ScenarioResult result) => HasBug(result, result.Conditions[0]) ? []
         : [.. result.Conditions.Where(condition => HasBug(result, condition))];
 
     /// <summary>A condition's heading. The base case is "no bug" if every other condition is a bug.</summary>

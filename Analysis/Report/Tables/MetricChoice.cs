@@ -82,7 +82,7 @@ internal sealed class MetricChoice(ScenarioResult result)
     private string[] InRankingPeriods(string metric)
     {
         string[] primaryNames = [.. result.PrimaryMetrics.Where(name => PeriodMetrics.WithoutPeriod(name) == metric)];
-        if (!IsShownByPeriod(metric)) return [primaryNames.FirstOrDefault(IsMeasured, metric)];
+        if (!IsShownByPeriod(metric)) return [.. primaryNames.Where(IsMeasured).DefaultIfEmpty(metric)];
         return [.. primaryNames.DefaultIfEmpty(metric).Select(result.RankedAs), .. InWholeRun(metric)];
 
         bool IsMeasured(string name) => result.Find(name, result.Sets[0])?.Estimate is not null;

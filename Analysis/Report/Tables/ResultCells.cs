@@ -36,13 +36,10 @@ internal sealed class ResultCells(ScenarioResult result)
         if (definition == ScheduleDrift.Drift) return new(KeyMetricText.DescribeSchedule(result, set, condition));
         if (definition.IsWindowMetric && result.Divergence is not null)
             return FormatUpgradeMetric(definition, set, condition);
-        MetricEstimate? metricEstimate = Find(metric, set, condition);
-        if (metricEstimate?.Estimate is not { } value) return null;
+        if (Find(metric, set, condition)?.Estimate is not { } value) return null;
         bool isDeciding = Deciding is [] || Deciding.Contains(PeriodMetrics.WithoutPeriod(metric));
-        // A rare harm to a deciding metric shows in its mean.
-        MetricEstimate shown = isDeciding ? metricEstimate : metricEstimate with { SkewedMean = null };
         MetricFormatter format = new(metric, [value.Value], isDeciding ? SmallestGap(metric) : null);
-        return new KeyCell(ResultTables.Cell(result, format, shown)) { Value = format.Format(value) };
+        return new KeyCell(format.Format(value));
     }
 
     public KeyCell? CalculatedRisk(RatePerCase rate, string set, string condition) =>

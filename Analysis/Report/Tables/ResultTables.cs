@@ -1,11 +1,9 @@
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static System.FormattableString;
-using static FlowSim.Analysis.Report.RichText;
 
 namespace FlowSim.Analysis.Report;
 
-/// <summary>The wording and formatting that the plain tables of parameter sets share.</summary>
+/// <summary>The wording and formatting that all tables of parameter sets share.</summary>
 internal static class ResultTables
 {
     /// <summary>The heading of an effect, which every table gives as the paired difference alone.</summary>
@@ -26,23 +24,6 @@ internal static class ResultTables
     {
         if (metricEstimate is null || metricEstimate.Compared == metricEstimate.Estimate) return metricEstimate;
         return metricEstimate with { Estimate = metricEstimate.Compared, SkewedMean = null };
-    }
-
-    /// <summary>An estimate with its interval. The runs with any failure follow, or else a mean that is far from the
-    /// median, and the number of runs if some lack the value.</summary>
-    public static RichText Cell(ScenarioResult result, MetricFormatter format, MetricEstimate? metricEstimate)
-    {
-        if (metricEstimate?.Estimate is not { } estimate) return "-";
-        FormattedValue value = format.Format(estimate);
-        RichText text = estimate.Low >= 0 ? value.Compact : value.Wide;
-        if (metricEstimate.RunsWithAny is { Share: { } share } any)
-        {
-            return Say($"{text}; {(any.Censored > 0 ? "≥ " : "")}{any.Events}/{any.Total} runs")
-                + Say($" ({FormattedValue.Of(share, Notation.WholePercent).Interval(UnitAt.Last)})");
-        }
-
-        if (metricEstimate.SkewedMean is { } mean) text += $", mean {format.Number(mean)}";
-        return text + (estimate.Runs == result.Seeds ? "" : Invariant($" (n={estimate.Runs})"));
     }
 
     public static string IntervalSuffix(ScenarioResult result) => result.Seeds < Median.MinRuns ? "" : " (90% CI)";

@@ -46,17 +46,19 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
             Size = isCompared ? Size(rates, setCount) : Size(rates),
             Details = [isCompared ? RejoinText.Describe(RatesNamedBySet(result)) : null, .. downtime.BreakEvens()],
             Evidence = [.. downtime.LeftOut()],
-            Tables = [.. ListTables(showsKinds)],
+            Tables = showsKinds ? [DivergenceTable.Build(rates)] : ListRecoveries(),
             Notes = [.. isCompared ? Notes() : downtime.Notes(), .. ListCaveats(rates, showsKinds)],
         };
     }
 
-    /// <param name="showsKinds">Whether to give the rates by kind of start. That table has the recoveries too.</param>
-    private IEnumerable<SummaryTable> ListTables(bool showsKinds)
+    /// <summary>The outages and repairs, with a row for each arm; no table without a recovery runbook.</summary>
+    private SummaryTable[] ListRecoveries()
     {
-        IEnumerable<SummaryTable> tables =
-            showsKinds ? [DivergenceTable.Build(rates)] : DowntimeTable.Recoveries(rates);
-        return result.Downtime is null ? tables : tables.Prepend(DowntimeTable.Build(result));
+        if (RecoveryText.ListColumns(rates.Arms).ToArray() is not [_, ..] columns) return [];
+        IEnumerable<RichText[]> rows = rates.Arms.Where(arm => arm.Recovery is not null).Select(arm =>
+            columns.Select(column => column.Cell(arm.Recovery!)).Prepend(arm.Name).ToArray());
+        string[] header = ["", .. columns.Select(column => column.Heading)];
+        return [new SummaryTable("Outages and recoveries", header, [.. rows], RecoveryText.Legend(rates.Arms))];
     }
 
     private IEnumerable<RichText> Notes()
