@@ -11,16 +11,18 @@ internal static class RowLines
     public static IEnumerable<LayoutLine> Of(Row row, Table table)
     {
         bool isWhole = table.Notes is TableNotes.Everything;
-        bool hasIntervals = isWhole || (table.Notes > TableNotes.None && row.Kind <= RowKind.Asked);
+        bool isAsked = row.Kind is <= RowKind.Asked or RowKind.MetBound;
+        bool hasIntervals = isWhole || (table.Notes > TableNotes.None && isAsked);
         string level = LevelOf(row.Cells.Select(cell => cell.Value));
         string versus = $"vs {table.Baseline}";
         List<LayoutLine> lines = [];
-        if (hasIntervals && row.Cells.Any(cell => cell.Change is not null) && (isWhole || row.ShowsChanges))
+        bool hasChanges =
+            hasIntervals && row.Cells.Any(cell => cell.Change is not null) && (isWhole || row.ShowsChanges);
+        if (hasChanges)
         {
             if (isWhole) lines.Add(Note(level, IntervalOf));
             string ofChange = LevelOf(row.Cells.Select(cell => cell.Change));
-            lines.Add(Note(ofChange is "" ? versus : $"{versus} ({ofChange})",
-                cell => Join(ChangeOf(cell, isWhole), cell.Verdict?.Word())));
+            lines.Add(Note(ofChange is "" ? versus : $"{versus} ({ofChange})", cell => ChangeOf(cell, isWhole)));
         }
         else if (hasIntervals && level is not "")
         {
@@ -37,7 +39,11 @@ internal static class RowLines
         {
             bool saysDesign = cell.IsByDesign && (!hasNote || (row.ShowsChanges && !isWhole));
             string text = saysDesign ? $"{cell.Text} {ByDesign}" : cell.Text;
-            return new(hasNote ? text : Join(text, cell.Verdict?.Word()))
+
+            // A change is too wide to share its cell. A row that nobody asked for only says which way it differs.
+            bool hasVerdict =
+                (hasChanges || !hasNote) && (isAsked || isWhole || cell.Verdict <= CellVerdict.LikelyWorse);
+            return new(hasVerdict ? Join(text, cell.Verdict?.Word()) : text)
             { Tone = cell.Tone, Run = cell.Run, Event = cell.Event };
         }
 

@@ -2,12 +2,9 @@ namespace FlowSim.Analysis.Report;
 
 /// <summary>Cuts and arranges a table so that it fits some lines of a terminal.</summary>
 /// <remarks>The missed bounds, the first row that was asked for and the gravest harm always stay. Then it keeps as many
-/// columns as it can, and then as many rows.</remarks>
+/// columns as it can, then the rows that were asked for, their intervals, and further rows.</remarks>
 internal sealed class TableFit
 {
-    /// <summary>So many rows that were asked for, or have harm, are worth more than the intervals.</summary>
-    private const int RowsBeforeIntervals = 4;
-
     private readonly Table whole;
     private readonly int lines, requiredRows;
 
@@ -58,6 +55,7 @@ internal sealed class TableFit
     private Table Choose()
     {
         int essential = rows.Count(row => row.Kind <= RowKind.Harm);
+        int asked = rows.Take(requiredRows).Union(rows.Where(row => row.Kind is RowKind.Asked)).Count();
         bool isGrid = whole.Columns.DistinctBy(column => column.Group).Count() > 1
             && whole.Columns.DistinctBy(column => (column.Group, column.Heading)).Count() == whole.Columns.Count;
         IEnumerable<Table?> candidates =
@@ -68,7 +66,7 @@ internal sealed class TableFit
         return candidates.OfType<Table>().MaxBy(Worth) ?? Cut(whole with { Notes = TableNotes.None }, requiredRows, 1);
 
         (int, int, bool, int, bool, int) Worth(Table table) => (
-            table.Columns.Count, Math.Min(table.Rows.Count, Math.Min(essential, RowsBeforeIntervals)),
+            table.Columns.Count, Math.Min(table.Rows.Count, asked),
             table.Notes > TableNotes.None, Math.Min(table.Rows.Count, essential),
             table.Arrangement is Arrangement.ColumnsAcross, table.Rows.Count);
     }

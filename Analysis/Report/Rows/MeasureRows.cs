@@ -66,7 +66,7 @@ internal sealed class MeasureRows(ScenarioResult result, ColumnSource[] columns)
         if (PlanSteps.HasScheduleRecovery(result)) yield return (ScheduleRecovery, "Return to the epoch's schedule");
         yield return (OutcomeValue.BurstRecovery, "Recovery from the burst");
         if (result.Outcomes.Any(sample => sample[PeakBlockRate]?.Value > BlockRateSurge.Factor))
-            yield return (PeakBlockRate, "Peak block rate, vs its target");
+            yield return (PeakBlockRate, "Peak block rate, of its target");
         yield return (LostViews, "Lost views");
         yield return (LocalTimeouts, "Views with a local timeout");
         yield return (SealingLag, "Largest sealing lag, in blocks");
@@ -79,14 +79,16 @@ internal sealed class MeasureRows(ScenarioResult result, ColumnSource[] columns)
     {
         SampleValue?[] values = Array.ConvertAll(columns, column => result.OutcomesOf(column.Scopes[0])?[name]);
         if (values.OfType<SampleValue>().FirstOrDefault() is not { } first) return null;
-        bool isRepeated = first is { Statistic: SampleStatistic.Median, Metric: { } metric }
-            && shownMetrics.Contains(PeriodMetrics.WithoutPeriod(metric));
+        bool isRepeated = first.Metric is { } metric && (shownMetrics.Contains(PeriodMetrics.WithoutPeriod(metric))
+            || result.Bounds.Any(bound => bound.Metric == metric && bound.Than is null));
         Cell[] cells = [.. values.Zip(columns, CellOf)];
         bool isShown = !isRepeated && (IsWorthShowing(name, values) || cells.Any(cell => cell.Text is "never"));
         return new Row(Strings.NameOf(name), label, isShown ? RowKind.Differing : RowKind.Detail, cells);
 
         static Cell CellOf(SampleValue? value, ColumnSource column)
         {
+            if (value is { Name: PeakBlockRate })
+                return Cell.Of(value.Format() with { Notation = Notation.WholePercent });
             if (value is not null) return Cell.Of(value.Format() with { EndlessWaits = value.Never });
             return column.Column.HasHalt ? Cell.Halted : Cell.Empty;
         }
@@ -99,9 +101,11 @@ internal sealed class MeasureRows(ScenarioResult result, ColumnSource[] columns)
         SampleValue[] known = [.. values.OfType<SampleValue>().OrderBy(value => value.Value)];
         bool isZero = known.All(value => value.Format().Number.Text.AsSpan().IndexOfAnyExcept("0.") < 0);
         if (isZero) return false;
-        if (known[^1].ReadsLongerThan(known[0])) return true;
-        bool isStep = name is >= RolloutLength and <= CatchUp, isMinor = name is LocalTimeouts or SealingLag;
-        return columns.Length == 1 ? !isMinor
-            : isStep && columns.Zip(values).Any(pair => pair is ({ Column.HasHalt: false }, null));
+
+        // Healthy runs have these too, and vary much in them.
+        if (name is LocalTimeouts or SealingLag) return known[^1].Value > 2 * known[0].Value;
+        if (columns.Length == 1 || known[^1].ReadsLongerThan(known[0])) return true;
+        return name is >= RolloutLength and <= CatchUp
+            && columns.Zip(values).Any(pair => pair is ({ Column.HasHalt: false }, null));
     }
 }

@@ -50,6 +50,10 @@ internal sealed class MetricCells(ScenarioResult result, MetricChoice choice)
             if (change is null) return cell;
             bool isSameCount = countsCases && change.SetValue == change.ReferenceValue;
             CellVerdict? verdict = ComparesLevels || isSameCount ? null : ContrastText.VerdictOf(change);
+            int reference = Array.FindIndex(columns, column =>
+                (column.Set, column.Condition) == (change.Reference, change.Condition));
+            bool isSame = reference >= 0 && cell.Value is not null && values[reference].Text == cell.Text;
+            if (isSame && verdict is CellVerdict.Inconclusive) verdict = null;
             cell = cell with { Verdict = verdict };
             if (cell.Tone is Tone.Plain && verdict is not null) cell = cell with { Tone = ContrastText.ToneOf(change) };
             return !HasSize(cell, change) ? cell : cell with
@@ -64,7 +68,7 @@ internal sealed class MetricCells(ScenarioResult result, MetricChoice choice)
     private static bool HasSize(Cell cell, Contrast? change) =>
         cell.Value is not null
         && change is { Difference.Censoring: not CensoringKind.InPart, InvolvesEndlessWait: false, AreTwins: false }
-            and not { Verdict: VerdictKind.Identical, IsEqual: true };
+            and not ({ Verdict: VerdictKind.Identical, IsEqual: true } or { Difference: { Low: 0, High: 0 } });
 
     private Cell ValueOf(string metric, ColumnSource column)
     {

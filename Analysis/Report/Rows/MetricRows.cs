@@ -46,6 +46,9 @@ internal sealed class MetricRows(ScenarioResult result, ColumnSource[] columns)
     private string[] ListAsked()
     {
         if (result.Subject is AnswerSubject.Rules && !result.JudgesMetrics) return [];
+
+        // A file that names only bounds asks for their rows.
+        if (result.Bounds.Count > 0 && (result.HasDefaultMetric || !result.NamesMetric)) return [];
         if (result.AsksVerdict) return choice.ListAsked();
         bool isAboutRisk = result is { Subject: AnswerSubject.Risk, IsArmStudy: true, Seeds: > 1 };
         return isAboutRisk ? [CountedRate.DivergedRuns.Metric] : [];
