@@ -27,7 +27,8 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
     {
         AnswerContent common = new()
         {
-            Reasons = [.. ListUnobservedRisks(rates)],
+            // These qualify rates, which only a verdict gives.
+            Reasons = result.JudgesMetrics ? [.. ListUnobservedRisks(rates)] : [],
             Drawbacks = [.. Drawbacks(rates)],
             Values = RecoveryText.Values(result),
         };

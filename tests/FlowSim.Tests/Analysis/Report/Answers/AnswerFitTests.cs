@@ -31,8 +31,8 @@ public sealed class AnswerFitTests
         Assert.That(lines[0], Is.EqualTo("It fails."));
         Assert.That(lines, Does.Contain($"{Sets[1]}: Halt").And.Contain("Compression may bias this."));
         Assert.That(lines[^1], Is.EqualTo("--details has 9 more lines."));
-        Assert.That(claims.Where(claim => claim.Section is Section.Details).Select(claim => claim.Sentence),
-            Has.Exactly(9).Items.And.Contain($"{Sets[0]}: Stall"));
+        string[] cut = new ComposedAnswer { Claims = claims }.ListLines(Section.Details);
+        Assert.That(cut, Has.Length.EqualTo(9).And.Contain($"{Sets[0]}: Stall"));
     }
 
     [Test]

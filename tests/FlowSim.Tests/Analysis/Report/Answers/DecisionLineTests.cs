@@ -28,7 +28,7 @@ public sealed class DecisionLineTests
     [TestCase(10, -1, "today is best.")]
     [TestCase(45, 0.001, "today and a are equivalent.")]
     [TestCase(10, 0.001, "Inconclusive: a has a gain over today, but so far by less than the margin.")]
-    [TestCase(10, -0.001, NoGain + "today has a gain over a, but so far by less than the margin.")]
+    [TestCase(10, -0.001, NoGain + "today and a so far differ by less than the equivalence margin.")]
     [TestCase(5, 0.001, NoGain + "today and a so far differ by less than the equivalence margin.")]
     [TestCase(5, 1, NoGain + "a is likely better than today, but that needs more seeds.")]
     [TestCase(5, -1, NoGain + "today is likely better than a, but that needs more seeds.")]

@@ -85,7 +85,8 @@ public sealed class DirectionTests
         AnswerParts parts = Parts(Judged([P50, P99], Runs("today", 10, _ => [(P50, 2), (P99, 5)]),
             Runs("a", 10, _ => [(P50, 1.97), (P99, 5.05)])));
         Assert.That(parts.Answer.Take(2), Is.EqualTo(
-            ["No set is shown to beat today.", "a gains in median finality latency, but loses in p99 finality latency."]));
+            ["No set is shown to beat today.",
+                "a gains in median finality latency, but loses in p99 finality latency."]));
     }
 
     [TestCase(0, true), TestCase(200, false)]

@@ -129,7 +129,7 @@ public sealed class FirstSentenceTests
         Assert.That(ResultText.Of(result).Answer,
             Does.StartWith("The scenario passes: its expectation is met. Median finality latency was 3"));
         ResultProblem miss = new(ProblemKind.ExpectationMissed, 3, 10)
-        { Set = "b", Metric = EndError, Min = -1, Max = 1, Value = 4 };
+        { Set = "b", Metric = EndError, Min = -1, Max = 1, Value = 4, Status = ResultStatus.CheckFailed };
         Assert.That(ResultText.Of(result with { Problems = [miss] }).Answer,
             Does.StartWith("The scenario fails, as |epoch-end-error| ≤ 1 s was missed with b."));
     }
@@ -172,11 +172,10 @@ public sealed class FirstSentenceTests
     [Test]
     public void An_arm_that_escaped_by_chance_has_a_finding_but_no_line()
     {
-        DivergenceResult rates = MadeUpRuns.Result(MadeUpRuns.Run([]));
-        DivergenceArm arm = rates.Arms[0];
-        RoleDivergence exposed = arm.Roles[0] with { Exposed = new(1, 1, Proportion.Exact(1, 1)) };
+        DivergenceResult rates = MadeUpRuns.Result(MadeUpRuns.Run(
+            [MadeUpRuns.Case(CaseKind.Restart, 150) with { Exposure = new(MadeUpRuns.At(150), MadeUpRuns.At(160)) }]));
         ComposedAnswer said = UpgradeEvidence.Of(
-            rates with { Arms = [arm with { HasHarmfulExposure = true, Roles = [exposed] }] }, isShort: true);
+            rates with { Arms = [rates.Arms[0] with { HasHarmfulExposure = true }] }, isShort: true);
         Assert.That(said.Findings.Select(finding => finding.Code), Does.Contain("wrong-rules"));
         Assert.That(said.Answer, Does.Not.Match("wrong rules|chance"));
     }

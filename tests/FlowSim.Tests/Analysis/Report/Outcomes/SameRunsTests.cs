@@ -77,7 +77,7 @@ public sealed class SameRunsTests
                 seeds: 1..6
             """).Scenarios[0].PartsShown();
 
-        Assert.That(answer.Answer[0], Does.Match(@"^Finalization stalled for (up to )?6\d s, because"));
+        Assert.That(answer.Answer[0], Does.Match(@"^Finalization stalled for (up to )?6\d s in 6 of 6 runs, because"));
         Assert.That(answer.CellsOf("gap:finalization").Values.First(), Does.Match(@"^6\d s$"));
         Assert.That(answer.AffectedBy("outage"), Is.Empty);
     }

@@ -15,7 +15,8 @@ public sealed class LeadingOutcomeTests
         (string[] answer, string title, double[] drawn) = Run(Outages);
 
         Assert.That(answer[0], Does.StartWith("Finalization stalled").And.Contain("at outage length 20s and above"));
-        Assert.That(answer, Has.One.Match(@"^  70s: finalization stalled for 7\d s").And.None.StartWith("  5s: finalization"));
+        Assert.That(answer,
+            Has.One.Match(@"^  70s: finalization stalled for 7\d s").And.None.StartWith("  5s: finalization"));
         Assert.That(title, Does.StartWith("Longest stall or pause"));
         Assert.That(drawn, Is.EqualTo([0, 20, 70]).Within(3));
     }
@@ -46,7 +47,8 @@ public sealed class LeadingOutcomeTests
     {
         (string[] answer, string title, _) = Run(Outages, "decides: [longest-finality-gap]");
 
-        Assert.That(answer[0], Does.Match("^Longest finalization stall.*, by outage length: from .* at 5s to .* at 70s"));
+        Assert.That(answer[0],
+            Does.Match("^Longest finalization stall.*, by outage length: from .* at 5s to .* at 70s"));
         Assert.That(answer[1], Does.Match("^Finalization stalled .* 70s"));
         Assert.That(title, Does.StartWith("Longest finalization stall"));
     }

@@ -60,12 +60,11 @@ scenarios:
       change: { chunks-affected: 100% }
       rollout: { over: 1m }
       restores: { every: 10h, backup-age: 2m }
-      rare-cause: restore
+      rare-cause: { event: restore }
 
   - name: orderings
     question: Which limitations does a height-coordinated upgrade have?
     profile: mainnet-2026
-    nodes: *roles
     seeds: [1]
     upgrade-study: { strategies: [hcu], orderings: all }
 

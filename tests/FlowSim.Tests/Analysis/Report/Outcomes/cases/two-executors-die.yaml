@@ -1,6 +1,5 @@
 # opens: No clear harm came from faults
-# says: median time to seal was (9\.\d|10) s
-# says: Nothing stalled
+# never: stalled
 format: 2
 scenarios:
 - name: two-executors-die

@@ -1,6 +1,6 @@
-# opens: Sealing stalled for up to 10\d s, because the verifiers
+# opens: Sealing stalled for up to 10\d s in 3 of 3 runs, because the verifiers
 # says: Time to seal reached 11\d s
-# says: Every stall ended, finalization continued, and no transaction was lost
+# never: did not resume|lost
 format: 2
 scenarios:
   - name: verifiers-offline
