@@ -16,7 +16,8 @@ internal static class Composer
         return new AnswerParts(answer.Title, [.. errors], answer.Lines, AnswerTable.Build(source, result, withControl),
             AssumedText.Summarize(result), Next: [new("Next", NextSteps.Command(result, answer))])
         {
-            Warnings = [.. outcomes.All.Where(IsAboutStudy).Select(finding => $"Warning: {finding.Text}")],
+            Warnings = [.. outcomes.All.Where(finding => IsAboutStudy(finding) && !IsInAnswer(finding, result))
+                .OrderBy(finding => finding.Severity).Select(finding => $"{finding.SeverityLabel}: {finding.Text}")],
             Absent = new AbsenceLine(withControl).Describe(),
             ClosingLines = answer.ListLines(Section.Verdict, Section.Outcomes, Section.Reasons),
         };
@@ -49,12 +50,17 @@ internal static class Composer
         };
     }
 
-    /// <summary>Whether a finding is a warning that has no row, as those with runs and bounds have.</summary>
+    /// <summary>Whether a finding is no error, and has no row, as those with runs and bounds have.</summary>
     private static bool IsAboutStudy(FindingGroup finding) => finding is
     {
-        HasRunCounts: false, Severity: not (FindingSeverity.Error or FindingSeverity.Note),
+        HasRunCounts: false, Severity: not FindingSeverity.Error,
         Code: not ("" or FindingCatalogue.MissedExpectation or "limit"),
     };
+
+    /// <summary>If all sets have the same runs, the Answer opens with that.</summary>
+    private static bool IsInAnswer(FindingGroup finding, ScenarioResult result) => finding.IsInAnswer
+        || (result.Unchanged.NoSetDiffers
+            && finding.Occurrences.All(found => found.UnchangedInput?.Kind is VariedKind.Set));
 
     /// <summary>The result behind an answer, or an empty one if it has none.</summary>
     private static ScenarioResult SourceOf(ComposedAnswer answer) => answer.Source ?? FindingCatalogue.EmptyResult([]);

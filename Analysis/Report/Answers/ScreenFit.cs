@@ -36,7 +36,7 @@ internal static class ScreenFit
         AnswerParts rest = answer with { Table = null };
         for (int count = answer.Warnings.Count - 1; count > 0 && HeightOf(rest) + reserved > MaxLines; count--)
         {
-            string more = $" (--details has {Strings.Count(answer.Warnings.Count - count, "more warning")})";
+            string more = $" (--details has {Strings.Count(answer.Warnings.Count - count, "more finding")})";
             rest = rest with { Warnings = [.. answer.Warnings.Take(count - 1), answer.Warnings[count - 1] + more] };
         }
 

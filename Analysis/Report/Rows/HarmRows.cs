@@ -80,6 +80,9 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
     private int? GravityOf(FindingGroup finding) => finding switch
     {
         { Severity: FindingSeverity.Error } => -1,
+        // A limit can be met although some runs break it.
+        { Code: "limit" } when !result.Bounds.Any(bound => bound.Verdict is BoundVerdict.Missed) =>
+            (int)OutcomeRank.Losses,
         { Rule.Rank: null } or { Code: LossFindings.Code } => null,
         { Rule.Rank: OutcomeRank.Losses } when !outcomes.Reported.Any(other => other.Code == finding.Code) => null,
         // Wrong rules without a divergence harmed nobody yet.

@@ -8,8 +8,8 @@ public sealed class DirectionTests
     /// <summary>Its margin is 0.05 s.</summary>
     private const string P50 = "wait-to-finality-p50", P99 = "wait-to-finality-p99";
 
-    [TestCase(-0.05, "inconclusive"), TestCase(0.05, "inconclusive")]
-    public void A_change_at_the_margin_has_a_direction_in_every_format(double change, string word)
+    [TestCase(-0.05, "ahead"), TestCase(0.05, "behind")]
+    public void A_change_at_the_margin_is_inconclusive_and_has_its_direction_in_the_data(double change, string word)
     {
         StudyComparison comparison = Study(change, spread: 0.02);
         ScenarioResult result = SetEvaluation.Evaluate(comparison);
@@ -19,7 +19,7 @@ public sealed class DirectionTests
 
         Assert.That(result.Find(P50, "a")!.VersusBaseline!.Verdict, Is.EqualTo(VerdictKind.Undecided));
         Assert.That(result.Decision!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
-        Assert.That(Words(result, comparison), Has.All.StartWith(word));
+        Assert.That(Words(result, comparison), Has.All.StartWith("inconclusive"));
         Assert.That(lines[2].Split(',')[lines[0].Split(',').IndexOf("direction")], Is.EqualTo(word));
     }
 

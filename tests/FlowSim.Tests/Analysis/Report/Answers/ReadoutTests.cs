@@ -67,7 +67,8 @@ public sealed class ReadoutTests
 
         Assert.That(parts.Answer[0], Does.StartWith("a is best among the sets that qualify"));
         Assert.That(parts.Answer[^1], Is.EqualTo("Ruled out: fast (limit on local timeouts)"));
-        Assert.That(parts.Table!.RowOf("limits:0").Texts(), Has.One.EndsWith("missed"));
+        Assert.That(parts.Table!.RowOf("limit").Cells.Select(cell => cell.Severity > 0),
+            Is.EqualTo([false, false, true]));
     }
 
     [TestCase(30, "Only today qualifies.", "a")]

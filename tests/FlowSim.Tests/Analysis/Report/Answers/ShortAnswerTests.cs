@@ -32,7 +32,10 @@ public sealed class ShortAnswerTests
         foreach (AnswerClaim claim in answer.Claims.Where(claim => claim.Section < Section.Assumptions))
             Assert.That(said, Does.Contain(Flat(claim.Sentence)));
 
-        foreach (FindingGroup finding in answer.Findings) Assert.That(said, Does.Contain($"[{finding.Code}]"));
+        if (answer.Findings is []) return;
+        IReadOnlyList<string> lines = answer.DetailParts.Findings;
+        foreach (FindingGroup finding in answer.Findings.Where(finding => finding.Code is not ""))
+            Assert.That(lines, Has.Some.EndsWith($"[{finding.Code}]"));
     }
 
     [Test]
@@ -64,7 +67,7 @@ public sealed class ShortAnswerTests
     }
 
     [Test]
-    public void Many_sets_and_long_descriptions_wrap_to_the_terminal([Values(40, 80, 100)] int columns)
+    public void Many_sets_fit_the_terminal_without_their_descriptions([Values(40, 80, 100)] int columns)
     {
         string text = string.Join(' ', Enumerable.Repeat("long", 30));
         ScenarioResult result = SetEvaluation.Evaluate(Judged([P50],
@@ -74,9 +77,8 @@ public sealed class ShortAnswerTests
             columns);
         Assert.That(said.Split('\n').TakeWhile(line => !line.StartsWith("Next: ", StringComparison.Ordinal)),
             Has.All.Length.AtMost(columns));
-        Assert.That(Flat(said), Does.Contain($"Sets sa {text}"));
-        foreach (string set in result.Sets.TakeLast(9).Append("sa")) Assert.That(said, Does.Match($@"\n +{set}\s\s"));
-        Assert.That(said, Does.Contain("The details have 5 more sets."));
+        Assert.That(said, Does.Not.Contain("long long"));
+        foreach (string set in result.Sets) Assert.That(said, Does.Match($@"\n +{set}\s\s"));
         Assert.That(result.Whole().Places(), Is.EqualTo(result.Sets));
     }
 
