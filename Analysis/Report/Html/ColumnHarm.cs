@@ -1,11 +1,11 @@
 namespace FlowSim.Analysis.Report.Html;
 
 /// <summary>A harm that a table shows in a column's runs.</summary>
-/// <param name="Name">Its row's label, as a part of a sentence.</param>
+/// <param name="Name">As a part of a sentence, such as <c>finalization halted</c>.</param>
 /// <param name="Count">Its cell's text.</param>
 internal sealed record ColumnHarm(string Code, string Name, string Count)
 {
-    public string Text => $"{Name} {Count}";
+    public string Text => $"{Name}: {Count}";
 
     /// <summary>The harms of a column, the gravest first.</summary>
     public static IEnumerable<ColumnHarm> List(Table table, Column column)
@@ -14,7 +14,11 @@ internal sealed record ColumnHarm(string Code, string Name, string Count)
         return from row in table.Rows
                where row.Gravity is not null && row.Cells[index].Tone is Tone.Bad
                orderby row.Gravity
-               select new ColumnHarm(row.Code, MetricFormatter.InLowerCase(row.Label), row.Cells[index].Text);
+               select new ColumnHarm(row.Code, NameOf(row), row.Cells[index].Text);
+
+        // Every column has a longest gap, but only some have a stall.
+        static string NameOf(Row row) =>
+            row.Code.Split(':') is ["gap", var stage] ? $"{stage} stalled" : MetricFormatter.InLowerCase(row.Label);
     }
 
     /// <summary>The gravest harm that tells a column apart from the others of its chart; empty for none.</summary>

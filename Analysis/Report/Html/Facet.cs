@@ -14,7 +14,7 @@ internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> 
     /// <summary>A shaded range; null for none.</summary>
     public Zone? Band { get; init; }
 
-    /// <summary>Whether a <see cref="TradeOff"/> draws it on a logarithmic axis.</summary>
+    /// <summary>Whether the axis is logarithmic.</summary>
     public bool IsLog { get; init; }
 
     /// <summary>The least and the greatest value that the axis must reach; empty without any.</summary>
@@ -27,8 +27,9 @@ internal sealed record Facet(string Title, string Axis, IReadOnlyList<ChartRow> 
                 .Where(double.IsFinite)];
             if (values is []) return [];
             (double min, double max) = (values.Min(), values.Max());
+            if (!Marks.Any(mark => mark.IsOffAxis)) return [min, max];
             double range = max > min ? max - min : Math.Abs(max);
-            return [min, Marks.Any(mark => mark.IsOffAxis) ? max + EdgeRoom * range : max];
+            return [min, IsLog ? max * Math.Pow(max / min, EdgeRoom) : max + EdgeRoom * range];
         }
     }
 

@@ -7,6 +7,9 @@ namespace FlowSim.Analysis.Report.Html;
 /// <summary>Puts one row of a table on an axis: its values, or their changes from the baseline.</summary>
 internal sealed class RowMarks(Table table, Row row, bool isOfChanges = false)
 {
+    /// <summary>Times get a logarithmic axis if the longest is this many times the shortest.</summary>
+    private const double MinRatioForLogAxis = 10;
+
     /// <summary>Gives the values of a column's single runs, in the unit of its cell's value.</summary>
     public Func<Row, int, IEnumerable<double>> ListRuns { get; init; } = (_, _) => [];
 
@@ -40,20 +43,40 @@ internal sealed class RowMarks(Table table, Row row, bool isOfChanges = false)
 
     private bool IsTime { get; } = row.Cells.Any(cell => cell.Value?.Notation.Unit is " s" or " min" or " h");
 
+    private bool IsDifference => Values.Any(value => value.IsDifference);
+
+    /// <summary>Whether the longest times would flatten the others on a linear axis.</summary>
+    private bool IsLog => IsTime && !IsDifference && Extent is [> 0 and var min, .., var max]
+        && max > MinRatioForLogAxis * min;
+
+    /// <summary>All that the axis must reach, in ascending order.</summary>
+    private double[] Extent => field ??= [.. table.Columns.SelectMany((_, column) => BuildMark(column, 0)?.Extent ?? [])
+        .Concat(((double?[])[row.Range?.Min * Scale, row.Range?.Max * Scale]).OfType<double>()).Order()];
+
     /// <summary>A panel with this row's axis, and with its bound or its equivalence margin shaded.</summary>
     public Facet BuildFacet(string title, IEnumerable<ChartRow> rows)
     {
         string quantity = (isOfChanges ? "change in " : "") + MetricFormatter.InLowerCase(Label);
+        string axis = (Unit is "" ? quantity : $"{quantity} ({Unit})") + (IsLog ? ", log scale" : "");
         double? margin = row.Margin * Scale;
         Zone? band = row.Range is { } range ? new("within the bound", range.Min * Scale, range.Max * Scale) : null;
         if (isOfChanges) band = margin > 0 ? new Zone("equivalence margin", -margin, margin) : null;
-        return new Facet(title, Unit is "" ? quantity : $"{quantity} ({Unit})", [.. rows])
+        return new Facet(title, axis, [.. rows])
         {
-            IsDifference = Values.Any(value => value.IsDifference),
+            IsDifference = IsDifference,
+            IsLog = IsLog,
             Band = band,
-            // Without 0, a negligible difference would fill the axis.
-            Spans = [0],
+            Spans = IsLog ? [] : ListSpans(),
         };
+    }
+
+    /// <summary>Keeps a negligible difference from filling the axis: a time gets an equivalence margin on either side,
+    /// and anything else begins at 0.</summary>
+    private double[] ListSpans()
+    {
+        if (!IsTime || IsDifference || Values is [] || row.Margin is not ({ } margin and > 0)) return [0];
+        double middle = (Values.Min(value => value.Value) + Values.Max(value => value.Value)) / 2;
+        return [Scale * (middle < 0 ? middle - margin : Math.Max(0, middle - margin)), Scale * (middle + margin)];
     }
 
     /// <summary>A column's value with its verdict, and with the gravest harm that the value does not count.</summary>

@@ -122,7 +122,7 @@ internal sealed class StudyCharts(ScenarioResult result, Table table, Overlay? s
     {
         if (Map is not { Outcome.Metric: var metric }) return null;
         var medians = Map.Cells.Zip(result.Sets).ToDictionary(cell => cell.Second, cell => cell.First.Median);
-        return new Row(metric.Name, $"The median of {Map.Outcome.MeasuredText}", RowKind.Detail,
+        return new Row(metric.Name, "The median", RowKind.Detail,
         [
             .. table.Columns.Select(column => medians.GetValueOrDefault(column.Set) is { } median
                 ? new Cell(MetricFormatter.FormatAlone(median, metric)) : new Cell("")),

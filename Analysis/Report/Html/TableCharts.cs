@@ -8,9 +8,6 @@ internal sealed class TableCharts(Table table)
 {
     private const int MaxPanels = 24;
 
-    /// <summary>A trade-off's axis is logarithmic if its largest value is this many times its smallest.</summary>
-    private const double MinRatioForLogAxis = 30;
-
     /// <inheritdoc cref="RowMarks.ListRuns"/>
     public Func<Row, int, IEnumerable<double>> ListRuns { get; init; } = (_, _) => [];
 
@@ -129,8 +126,8 @@ internal sealed class TableCharts(Table table)
 
         TradeView ViewOf(IGrouping<string, int> columns)
         {
-            Facet[] facets = Array.ConvertAll(axes,
-                marks => ChooseScale(marks.BuildFacet(columns.Key, columns.Select(marks.BuildRow))));
+            Facet[] facets =
+                Array.ConvertAll(axes, marks => marks.BuildFacet(columns.Key, columns.Select(marks.BuildRow)));
             IEnumerable<ChartRow> points = facets[0].Rows.Select((point, i) => new ChartRow(point.Label,
                 string.Join(", ", axes.Zip(facets, (marks, facet) => DescribeBound(marks, facet.Rows[i]))
                     .OfType<string>()), [])
@@ -141,15 +138,6 @@ internal sealed class TableCharts(Table table)
         static string? DescribeBound(RowMarks marks, ChartRow row) =>
             row.Marks is [{ IsCensored: false, IsOffAxis: false }] ? null
                 : $"{MetricFormatter.InLowerCase(marks.Label)} {row.Text}";
-    }
-
-    /// <summary>A trade-off is about the distances between its points, so its axes need not begin at 0.</summary>
-    private static Facet ChooseScale(Facet facet)
-    {
-        facet = facet with { Spans = [] };
-        bool isWide = facet is { Rows.Count: > 2, Extent: [> 0 and var min, var max] }
-            && max > MinRatioForLogAxis * min;
-        return isWide ? facet with { IsLog = true, Axis = $"{facet.Axis}, log scale" } : facet;
     }
 
     private HeatCell BuildCell(Row row, int column)

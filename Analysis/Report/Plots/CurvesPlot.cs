@@ -70,7 +70,7 @@ internal sealed record CurvesPlot(IReadOnlyList<Curves> Charts) : ChartImage
     private double DrawPanel(PlotCanvas canvas, Curves chart, Facet facet, double panelLeft, double top, double width)
     {
         Scale y = new(chart.Facets.SelectMany(candidate => candidate.Extent), top + (ColumnCount == 1 ? 560 : 400),
-            top, room: 0.08);
+            top, room: 0.08, facet.IsLog);
         double left = panelLeft + y.MarginFor(facet.Axis), right = panelLeft + width;
         LevelAxis levels = new(Charts.SelectMany(curves => curves.Levels), ColumnCount);
         Scale x = new([-0.5, levels.Stops.Length - 0.5], left, right, room: 0);

@@ -103,7 +103,8 @@ internal sealed record IntervalsPlot(Intervals Chart) : ChartImage
         if (boxes is []) return 0;
         double valueWidth =
             WidthOf(facets.SelectMany(facet => facet.Rows).Select(row => row.Text), MaxValueWidthFor(columnCount));
-        Scale x = new(facets.SelectMany(facet => facet.Extent), left, left + width - valueWidth - Gap - 12);
+        Scale x = new(facets.SelectMany(facet => facet.Extent), left, left + width - valueWidth - Gap - 12,
+            isLog: facets[0].IsLog);
 
         // The label is centred on the axis, and must reach neither the page's edges nor the next axis.
         double axisLabelWidth = Math.Min(columnCount == 1 ? 2 * (Width - PageMargin) - x.From - x.To

@@ -28,6 +28,10 @@ const answerLines = lines => {
 const timelineOf = lines => lines.length === 0 ? [] : [element('dl', { class: 'timeline' },
   ...lines.flatMap(({ label, text }) => [element('dt', {}, label), element('dd', {}, text)]))];
 
+/** A command whose lines do not break within the name of an option. @param {string} text */
+const commandCode = text => element('code', {},
+  ...text.split(/(--[\w-]+)/).map((part, i) => i % 2 === 1 ? element('span', { class: 'whole' }, part) : part));
+
 /** What a real network must change to run a recommended set. @param {Winner} winner */
 const adoptionOf = ({ set, lines, release }) => element('section', { class: 'card adoption' },
   element('div', { class: 'table-head' }, element('h2', {}, `To adopt ${set}`),
@@ -74,9 +78,9 @@ const answerTab = scenario => {
   const { errors, edit, answer, timeline, table, warnings, absent, assumptions, next, winners } = scenario.parts;
   /** @type {(texts: string[], attributes: Attributes) => HTMLElement} */
   const paragraphs = (texts, attributes) => element('div', attributes, ...answerLines(texts));
-  /** @type {(id: string, lines: LabelledLine[], tag: 'span' | 'code') => HTMLElement} */
-  const labelled = (id, lines, tag) => element('div', { id }, ...lines.map(({ label, text }) =>
-    element('p', {}, element('b', {}, `${label}: `), element(tag, {}, text))));
+  /** @type {(id: string, lines: LabelledLine[], contentOf: (text: string) => Content) => HTMLElement} */
+  const labelled = (id, lines, contentOf) => element('div', { id }, ...lines.map(({ label, text }) =>
+    element('p', {}, element('b', {}, `${label}: `), contentOf(text))));
   const pictures = mainPicture(scenario);
 
   /** @param {HTMLElement} host */
@@ -87,7 +91,7 @@ const answerTab = scenario => {
       element('div', { id: 'table', class: 'card' }, ...timelineOf(timeline),
         ...table ? [tableOf(table, scenario)] : []),
       paragraphs(warnings, { id: 'warnings', class: 'worse' }), paragraphs(absent ? [absent] : [], { id: 'absent' }),
-      labelled('assumed', assumptions, 'span'), labelled('next', next, 'code'));
+      labelled('assumed', assumptions, text => text), labelled('next', next, commandCode));
     const picture = element('div', { class: 'charts main' });
     const adoption = element('div', { id: 'adoption' }, ...winners.map(adoptionOf));
     const side = element('div', { class: 'side' }, picture, adoption);

@@ -58,7 +58,7 @@ kinds.curves = (panel, scenario) => {
   const drawFacet = (facet, { from, to, top, bottom: foot }) => {
     const bottom = foot - textLine * (labelRowsIn(to - from) - 1);
     // The highest line's label needs room above it.
-    const y = scaleOf(values, bottom - 7, top + titleHeight + 10,
+    const y = scaleKindOf(facet)(values, bottom - 7, top + titleHeight + 10,
       hasOneFacet && panel.series.length > 1 ? 0.1 : 0);
     const step = (to - from) / panel.stops.length, aside = Math.min(17, step * 0.7 / panel.series.length);
     /** @param {number} place */

@@ -30,6 +30,9 @@ const markKeys = marks => /** @type {[boolean, string, Key['symbol']][]} */ ([
   [marks.some(mark => mark.harm), [...new Set(marks.map(mark => mark.harm))].filter(Boolean).join(', or '), harmRing],
 ]).filter(([isUsed]) => isUsed).map(([, text, symbol]) => ({ text, symbol }));
 
+/** @type {(facet: Facet) => typeof logScaleOf} */
+const scaleKindOf = facet => facet.isLog ? logScaleOf : scaleOf;
+
 /** A mark's place on a scale, which stops at its edge. @type {(mark: Mark, scale: Scale) => number} */
 const placeOf = (mark, scale) => scale.at(mark.isOffAxis ? Infinity : mark.value);
 
@@ -80,7 +83,7 @@ kinds.intervals = (panel, scenario) => {
 
   /** The lines of a row's label. @type {(row: ChartRow, width: number, isAbove: boolean) => string[]} */
   const labelOf = (row, width, isAbove) =>
-    linesOf(described(scenario, row.label, width * 0.4), isAbove ? width - textWidth(row) : Infinity);
+    linesOf(described(scenario, row.label, width * 0.25), isAbove ? width - textWidth(row) : Infinity);
 
   /** The height of a row's texts, if they go above its mark. @type {(row: ChartRow, width: number) => number} */
   const headOf = (row, width) => textLine * labelOf(row, width, true).length;
@@ -91,7 +94,7 @@ kinds.intervals = (panel, scenario) => {
    *   isLast: boolean }} box `each` is the height of a mark's row.
    */
   const drawFacet = (facet, { top, each, labels, texts, width, isAbove, isLast }) => {
-    const x = scaleOf(facets.filter(one => one.axis === facet.axis).flatMap(one => one.extent),
+    const x = scaleKindOf(facet)(facets.filter(one => one.axis === facet.axis).flatMap(one => one.extent),
       (isAbove ? 4 : labels) + 7, width - (isAbove ? 8 : texts) - 6);
     const first = top + (facet.title ? titleHeight : 0), group = shape('g');
     let bottom = first;

@@ -12,8 +12,9 @@
  * @param {Scenario} scenario
  */
 kinds.heatmap = (panel, scenario) => {
-  /** A harm matters more than a second value. @param {HeatCell} cell */
-  const noteOf = cell => cell.problem || cell.note;
+  /** The lines below a cell's count. @type {(cell: HeatCell, width: number) => string[]} */
+  const notesOf = ({ note, problem }, width) =>
+    [note, problem].filter(Boolean).flatMap(text => linesOf(`${text} `, width, 12));
 
   /** @param {HeatCell} cell @returns {Attributes} */
   const fillOf = ({ share, problem }) => {
@@ -27,8 +28,8 @@ kinds.heatmap = (panel, scenario) => {
    * @param {{ x: number, y: number, width: number, height: number }} box
    */
   const cellOf = (cell, box) => {
-    const notes = linesOf(noteOf(cell), box.width - 4, 12), isLarge = box.width >= 130;
-    const x = box.x + box.width / 2, y = box.y + (box.height - (noteOf(cell) ? textLine * notes.length : 0)) / 2 + 6;
+    const notes = notesOf(cell, box.width - 4), isLarge = box.width >= 130;
+    const x = box.x + box.width / 2, y = box.y + (box.height - textLine * notes.length) / 2 + 6;
     const command = cell.set === null ? '' : commandOf(scenario, cell.set);
     return pressable('', cell.story, () => tell(cell.story, command),
       shape('rect', { ...box, rx: 4, ...fillOf(cell) }),
@@ -42,13 +43,13 @@ kinds.heatmap = (panel, scenario) => {
     const room = roomIn(host), { xs, ys } = panel;
     const names = ys.map(level => linesOf(level, room.width * 0.25));
     const left = 10 + Math.max(...[panel.yName, ...names.flat()].map(line => widthOf(line)));
-    const words = [...xs, ...panel.cells.map(noteOf)].flatMap(text => linesOf(text, 0));
+    const words = [...xs.flatMap(text => linesOf(text, 0)), ...panel.cells.flatMap(cell => notesOf(cell, 0))];
     const wide = Math.max((room.width - left) / xs.length, ...words.map(word => widthOf(word, 13) + 4),
       ...panel.cells.map(cell => widthOf(cell.text, 14, true) + 6));
     const heads = xs.map(level => linesOf(level, wide - 4, 13)), width = Math.floor(left + wide * xs.length);
     const top = 4 + textLine * (1 + Math.max(...heads.map(lines => lines.length)));
     const tall = 22 + textLine * Math.max(...names.map(lines => lines.length),
-      ...panel.cells.map(cell => 1 + linesOf(noteOf(cell), wide - 8, 12).length));
+      ...panel.cells.map(cell => 1 + notesOf(cell, wide - 8).length));
     const chart = chartOf(width, top + tall * ys.length, panel.title);
     chart.append(shape('text', { x: left - 8, y: top - 7, 'text-anchor': 'end', class: 'axis-label' }, panel.yName),
       shape('text', { x: (left + width) / 2, y: 13, 'text-anchor': 'middle', class: 'axis-label' }, panel.xName),

@@ -37,7 +37,7 @@ kinds.tradeoff = (panel, scenario) => {
   const chosen = scenario.state[`${panel.views[0].up.axis} ${conditions}`] ??= { there: widest };
 
   /** @type {(facet: Facet, from: number, to: number) => Scale} */
-  const scaleFor = (facet, from, to) => (facet.isLog ? logScaleOf : scaleOf)(facet.extent, from, to, 0.12);
+  const scaleFor = (facet, from, to) => scaleKindOf(facet)(facet.extent, from, to, 0.12);
 
   /** The pixels of a mark's interval. @type {(mark: Mark, scale: Scale) => number[]} */
   const endsOf = (mark, scale) => mark.low === null && mark.high === null

@@ -64,26 +64,27 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, Scenar
     private static IEnumerable<string> TextsOf(Facet facet) => [facet.Title, facet.Axis, facet.Band?.Label ?? ""];
 
     /// <summary>The marks of each panel in the order of drawing, with the axis along which they lie.</summary>
-    private IEnumerable<(Mark[] Across, Mark[] Up, TradeView? View)> Panels()
+    private IEnumerable<(Mark[] Across, Mark[] Up, Facet? X, Facet? Y)> Panels()
     {
         foreach (TradeView view in Charts.OfType<TradeOff>().SelectMany(chart => chart.Views)
             .GroupBy(view => view.Title).SelectMany(views => views))
         {
             var both = view.Across.Rows.Zip(view.Up.Rows, (x, y) => x.Marks.Zip(y.Marks))
                 .SelectMany(entries => entries).ToArray();
-            yield return ([.. both.Select(entry => entry.First)], [.. both.Select(entry => entry.Second)], view);
+            yield return ([.. both.Select(entry => entry.First)], [.. both.Select(entry => entry.Second)], view.Across,
+                view.Up);
         }
 
         Facet[] facets =
             [.. Charts.SelectMany(chart => (chart as Intervals)?.Facets ?? (chart as Curves)?.Facets ?? [])];
         if (Name is "sweep" or "halt-risk")
         {
-            foreach (Facet facet in facets) yield return ([], [.. facet.Marks], null);
+            foreach (Facet facet in facets) yield return ([], [.. facet.Marks], null, facet);
             yield break;
         }
 
         foreach (var axis in facets.GroupBy(facet => facet.Axis))
-            yield return ([.. axis.SelectMany(facet => facet.Marks)], [], null);
+            yield return ([.. axis.SelectMany(facet => facet.Marks)], [], axis.First(), null);
     }
 
     private IEnumerable<string> MisplacedMarks()
@@ -98,7 +99,7 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, Scenar
 
         List<string> faults = [];
         Queue<(double X, double Y)[]> whiskers = new(Figure.Whiskers);
-        foreach ((Mark[] across, Mark[] up, TradeView? view) in Panels())
+        foreach ((Mark[] across, Mark[] up, Facet? xAxis, Facet? yAxis) in Panels())
         {
             List<(double Value, double Pixel)> xs = [], ys = [];
             for (int i = 0; i < Math.Max(across.Length, up.Length); i++, drawn = drawn[1..])
@@ -109,7 +110,7 @@ internal sealed record ChartAgreement(string Name, ExportedFigure Figure, Scenar
                 Place(y, ys, at => -at.Y);
             }
 
-            if (!IsToScale(xs, view?.Across) || !IsToScale(ys, view?.Up)) faults.Add("misplaces a mark");
+            if (!IsToScale(xs, xAxis) || !IsToScale(ys, yAxis)) faults.Add("misplaces a mark");
         }
 
         return faults;

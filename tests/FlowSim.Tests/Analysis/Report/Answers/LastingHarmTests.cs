@@ -31,8 +31,9 @@ public sealed class LastingHarmTests
         ScenarioResult result = ResultOf(
             Run([]) with { Health = new Health { HasIncorrectSeal = true } }, Run([], haltedAt: 200, seed: 2));
         result = result with { Arms = [new StudyArm("a", "a", "hcu")] };
-        Assert.That(DivergencePicture.Draw(result, result.Whole(), RecordedRuns.None)!.Groups[0].Rows[0].Text,
-            Does.EndWith("1 halted, 1 sealed incorrectly"));
+        Table table = result.Whole();
+        Assert.That(ColumnHarm.List(table, table.Columns[0]).Select(harm => harm.Code),
+            Is.SupersetOf(["incorrect-seal", "halt"]));
     }
 
     private static ScenarioResult ResultOf(params Measurement[] runs) => FindingCatalogue.EmptyResult(["a"]) with

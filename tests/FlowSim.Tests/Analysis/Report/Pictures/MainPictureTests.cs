@@ -302,8 +302,8 @@ public sealed class MainPictureTests
         using Tiny tiny = Run(Delayed("{ name: defaults }, { name: low-gain, constants: { KI: 0.06 } }", "[1]")
             .Replace("epoch: { behind-schedule: 20s }",
                 "faults: [ { crash: { role: consensus, count: 3 }, during: 10s..80s } ]"), "--figures");
-        Assert.That(PictureOf(tiny).GetRawText(), Does.Not.Contain("gap in"));
-        Assert.That(Regex.Count(ExportedFigure.Of(tiny, MainPicture.Name).Text, "longest gap in finalization"), Is.EqualTo(1));
+        Assert.That(PictureOf(tiny).GetRawText(), Does.Not.Contain("stalled"));
+        Assert.That(Regex.Count(ExportedFigure.Of(tiny, MainPicture.Name).Text, "finalization stalled"), Is.EqualTo(1));
     }
 
     private static JsonElement PictureOf(Tiny tiny) => tiny.Html().GetProperty("main");

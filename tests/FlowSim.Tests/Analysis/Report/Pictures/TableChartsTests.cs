@@ -19,11 +19,21 @@ public sealed class TableChartsTests
     [Test]
     public void A_time_that_a_halt_did_not_censor_keeps_its_place()
     {
-        Table sweep = Sweep(Time(30), Time(60), Time(600));
+        Table sweep = Sweep(Time(90), Time(120), Time(600));
         Facet facet = new TableCharts(sweep).DrawCurves(sweep.Rows[0])!.Facets.Single();
 
         Assert.That(facet.Axis, Is.EqualTo("latency (min)"));
-        Assert.That(facet.Marks.Select(mark => mark.Position), Is.EqualTo([0.5, 1, 10]));
+        Assert.That(facet.Marks.Select(mark => mark.Position), Is.EqualTo([1.5, 2, 10]));
+    }
+
+    [Test]
+    public void Times_that_are_far_apart_get_a_logarithmic_axis()
+    {
+        Table sweep = Sweep(Time(2), Time(64), Censored);
+        Facet facet = new TableCharts(sweep).DrawCurves(sweep.Rows[0])!.Facets.Single();
+
+        Assert.That((facet.IsLog, facet.Axis), Is.EqualTo((true, "latency (s), log scale")));
+        Assert.That(facet.Extent, Is.EqualTo([2, 128]).Within(1e-9));
     }
 
     [Test]
@@ -73,7 +83,7 @@ public sealed class TableChartsTests
         Table sweep = Sweep(better, better, Censored);
         IReadOnlyList<ChartRow> rows = new TableCharts(sweep).DrawIntervals([sweep.Rows[0]])!.Facets.Single().Rows;
         Assert.That(rows.Select(row => (row.Tone, row.Problem)),
-            Is.EqualTo([(Tone.Good, ""), (Tone.Plain, "late runs 8 of 8"), (Tone.Plain, "halted runs 8 of 8")]));
+            Is.EqualTo([(Tone.Good, ""), (Tone.Plain, "late runs: 8 of 8"), (Tone.Plain, "halted runs: 8 of 8")]));
     }
 
     [Test]
