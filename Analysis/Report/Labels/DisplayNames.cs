@@ -18,9 +18,12 @@ internal sealed class DisplayNames(ScenarioResult result, bool marksNotInFlowGo 
     public bool MustNameFactor { get; set; }
 
     /// <summary>A set's name. On its first mention, "(not in flow-go)" follows if that applies.</summary>
-    public string Set(string set) =>
-        NameWithoutMark(set)
-            + (marksNotInFlowGo && namedSets.Add(set) && !result.IsInFlowGo(set) ? ArmLabels.NotInFlowGo : "");
+    public string Set(string set) => NameWithoutMark(set) + MarkOnce(set);
+
+    /// <summary>The names of some sets as the label of a line. A bare number says nothing without its factor.</summary>
+    public string Label(string[] sets) =>
+        sets is [var only] && Levels.LevelOf(only) is { } level && char.IsAsciiDigit(SweepLabels.Brief(level)[^1])
+            ? Levels.NameWithFactor(level) + MarkOnce(only) : List(sets, "and");
 
     /// <summary>The names of some sets, in the result's order.</summary>
     public string Sets(IEnumerable<string> sets) =>
@@ -34,7 +37,7 @@ internal sealed class DisplayNames(ScenarioResult result, bool marksNotInFlowGo 
             return Locate(sets).TrimStart();
         bool isRange = sets.Length >= 3 && Levels.LevelOf(sets[0]) is not null
             && result.Sets.SkipWhile(set => set != sets[0]).Take(sets.Length).SequenceEqual(sets);
-        return isRange ? $"{Set(sets[0])} to {Set(sets[^1])}" : List(sets, "and");
+        return isRange ? $"{Set(sets[0])} to {Set(sets[^1])}" : Label(sets);
     }
 
     /// <summary>Where something happened, after a space: with which sets, or at which levels of a sweep.</summary>
@@ -63,6 +66,9 @@ internal sealed class DisplayNames(ScenarioResult result, bool marksNotInFlowGo 
         MetricFormatter names = new(result.LabelledMetric(ExposureValues.ForDisplay(result, metric)), []);
         return (metric == ScheduleDrift.Drift.Name ? "" : names.AbsolutePrefix) + names.DisplayName;
     }
+
+    private string MarkOnce(string set) =>
+        marksNotInFlowGo && namedSets.Add(set) && !result.IsInFlowGo(set) ? ArmLabels.NotInFlowGo : "";
 
     private string List(string[] sets, string conjunction) =>
         sets.Sum(set => SweepLabels.InFull(result, set).Length + ", ".Length) > MaxNamesLength ? Sets(sets)

@@ -9,6 +9,8 @@ namespace FlowSim.Analysis.Report;
 /// <param name="outcomes">The outcomes of two samples: first the set, then its control.</param>
 internal sealed class ControlLines(Outcomes outcomes)
 {
+    private const int MaxMeasures = 3;
+
     private readonly ScopedRuns set = outcomes.Result.Samples[0], control = outcomes.Result.Samples[1];
     private readonly HarmFacts harms = new(outcomes);
     private readonly IReadOnlyList<Mishap> mishaps = outcomes.Result.Control!.Without;
@@ -42,10 +44,11 @@ internal sealed class ControlLines(Outcomes outcomes)
         if (failsAnyway) yield return DescribeShared(shared);
         else if (effects is [] && !changes.Intersect(measureFacts).Any()) yield return new(DescribeNoEffect(), []);
 
-        // The table has the control's value of every measure, so the first that changed stands for them.
+        // Beside a harm, the first measure that changed stands for the others, which the table has.
+        int measureCount = effects is [] ? MaxMeasures : 1;
         Fact[] told =
         [
-            .. effects, .. changes.Except(changes.Where(fact => fact.IsMeasure).Skip(1)),
+            .. effects, .. changes.Except(changes.Where(fact => fact.IsMeasure).Skip(measureCount)),
             .. FateFacts.List(outcomes.Result).Where(fate => fate.Scope == set.Scope), .. keptSteps,
         ];
         foreach (Fact fact in told.Where(fact => fact.MattersAmong(all)))

@@ -48,7 +48,7 @@ internal sealed class DrawbackSummary(ScenarioResult result)
         [
             .. from ofSet in drawbacks.GroupBy(drawback => drawback.Contrast.Set)
             group ofSet.Key by RichText.Join("; ", ListItems([.. ofSet])) into sets
-            select RichText.Say($"Against {names.Sets(sets)}: {sets.Key}."),
+            select RichText.Say($"Against {names.Label([.. sets])}: {sets.Key}."),
         ];
         return lines is [] ? null : RichText.Join("\n", lines);
     }

@@ -19,7 +19,7 @@ internal sealed class LeaderGains(ScenarioResult result, Decision decision)
     /// <summary>A line for each set.</summary>
     public IEnumerable<RichText> Describe(DisplayNames names) =>
         from gains in QuotedGains.GroupBy(gain => gain.Set)
-        let name = names.Set(gains.Key)
+        let name = names.Label([gains.Key])
         select RichText.Say($"For {name}: {RichText.Join("; ", gains.Select(gain => DescribeGain(gain, names)))}.");
 
     /// <summary>Both sets' values, as in <c>median finality 1.92 s, vs 2.66 s with defaults</c>.</summary>

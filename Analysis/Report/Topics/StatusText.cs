@@ -32,7 +32,8 @@ internal static class StatusText
         if (all == 0) return null;
         if (met == 0) return "No expectation applies to the runs that were asked for.";
         if (all == 1) return "The scenario passes: its expectation is met.";
-        if (met == all) return Invariant($"The scenario passes: all {met} expectations are met.");
+        if (met == all)
+            return $"The scenario passes: {(met == 2 ? "both" : Invariant($"all {met}"))} expectations are met.";
         return Invariant($"The scenario passes: {Count(met, "expectation")} {(met == 1 ? "is" : "are")} met, and ")
             + Invariant($"{all - met} {(all - met == 1 ? "was" : "were")} skipped.");
     }
@@ -61,22 +62,19 @@ internal static class StatusText
             _ => null,
         }).FirstOrDefault(failure => failure is not null);
 
-    /// <summary>Names the first bound that is missed, or else one that could not be judged, and counts the others.
-    /// </summary>
+    /// <summary>Names each bound that is missed, and then each that could not be judged.</summary>
     private static string DescribeMisses(ScenarioResult result, ResultProblem[] misses)
     {
-        IGrouping<(string Bound, bool IsUnknown), ResultProblem>[] bounds = [.. misses
-            .GroupBy(problem =>
-                (ProblemFindings.BoundTextOf(problem), IsUnknown: problem.Bound?.Verdict is BoundVerdict.Unknown))
-            .OrderBy(same => same.Key.IsUnknown)];
-        string where = new Places(result, new DisplayNames(result, marksNotInFlowGo: false))
-            .Locate([.. bounds[0].Select(problem => new FindingScope(problem.Set, problem.Condition))]);
-        int unknown = bounds.Skip(1).Count(same => same.Key.IsUnknown), missed = bounds.Length - 1 - unknown;
-        string othersNote = "";
-        if (missed > 0) othersNote += Invariant($", and {missed} more did not hold");
-        if (unknown > 0) othersNote += Invariant($", and {unknown} more could not be judged");
-        return bounds[0].Key.IsUnknown
-            ? $"the expectation {bounds[0].Key.Bound} could not be judged{where}{othersNote}"
-            : $"{bounds[0].Key.Bound} was missed{where}{othersNote}";
+        Places places = new(result, new DisplayNames(result, marksNotInFlowGo: false));
+        return Listed(
+        [
+            .. from miss in misses
+            group new FindingScope(miss.Set, miss.Condition)
+                by (Bound: ProblemFindings.BoundTextOf(miss), IsUnknown: miss.Bound?.Verdict is BoundVerdict.Unknown)
+            into same
+            orderby same.Key.IsUnknown
+            let verdict = same.Key.IsUnknown ? "could not be judged" : "was missed"
+            select $"{same.Key.Bound} {verdict}{places.Locate([.. same])}",
+        ]);
     }
 }

@@ -28,11 +28,11 @@ public sealed class ThresholdTests
 
     [Test]
     public void A_cost_that_is_only_likely_is_named() => Assert.That(
-        Parts("9 8 7 6!", seeds: 6).Answer, Has.One.Match(@"^Against 7: local timeouts 300\b.* \(likely worse\)"));
+        Parts("9 8 7 6!", seeds: 6).Answer, Has.One.Match(@"^Against KP=7: local timeouts 300\b.* \(likely worse\)"));
 
     [Test]
     public void The_costs_are_named_also_if_no_level_breaks_the_limit() =>
-        Assert.That(Parts("9 8 7").Answer, Has.One.StartsWith("Against 7"));
+        Assert.That(Parts("9 8 7").Answer, Has.One.StartsWith("Against KP=7"));
 
     [Test]
     public void A_metric_that_only_a_limit_names_has_the_limits_verdict() => Assert.That(
@@ -45,7 +45,7 @@ public sealed class ThresholdTests
         string[] answer = [.. Parts(levels).Answer];
 
         Assert.That(answer[1], Does.StartWith("7 is best"));
-        Assert.That(answer, Has.One.Match(@"^Against 7: local timeouts 300\b.*, vs 100\b.* with 9\.$"));
+        Assert.That(answer, Has.One.Match(@"^Against KP=7: local timeouts 300\b.*, vs 100\b.* with 9\.$"));
     }
 
     [TestCase("3 2 1", true), TestCase("3 2 1!", false)]

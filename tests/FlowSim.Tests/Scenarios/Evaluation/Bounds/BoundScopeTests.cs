@@ -92,7 +92,7 @@ public sealed class BoundScopeTests
         Assert.That(code, Is.EqualTo(expected.EndsWith("missed", StringComparison.Ordinal) ? 1 : 0));
     }
 
-    [TestCase(null, "The scenario passes: all 2 expectations are met.")]
+    [TestCase(null, "The scenario passes: both expectations are met.")]
     [TestCase("far", "The scenario passes: 1 expectation is met, and 1 was skipped.")]
     [TestCase("bad", "No expectation applies")]
     public void The_answer_counts_the_skipped_expectations(string? variant, string answer)

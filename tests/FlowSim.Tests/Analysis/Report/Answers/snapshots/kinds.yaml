@@ -44,7 +44,7 @@ scenarios:
     question: How likely is a halt?
     profile: mainnet-2026
     nodes: *roles
-    pipeline: *light
+    pipeline: { <<: *light, switches: { required-construction-seal-approvals: 1 } }
     seeds: 1..2
     upgrade-study: { strategies: [hcu], rollout: { over: 1m }, halt-risk: by-critical-chunks }
 

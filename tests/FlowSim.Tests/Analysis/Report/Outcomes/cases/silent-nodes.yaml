@@ -1,5 +1,6 @@
 # opens: .*limit
-# never: despite.*(today|tight).*despite|: met despite
+# says: 20%
+# never: despite
 format: 2
 scenarios:
   - name: silent
