@@ -65,7 +65,7 @@ internal static class AnswerTable
     private static (ColumnSource[]? Columns, string Pool) PoolColumns(ScenarioResult result, TableColumns names)
     {
         if (ShowsInputs(result)) return BySet(result.ScheduleEstimates!.Select(estimate => estimate.Set), "variant");
-        if (result.Robustness is { } robustness) return BySet(robustness.Tested, "case");
+        if (result.Robustness is { } robustness) return BySet(result.Sets.Intersect(robustness.Tested), "case");
         if (result.RareCause is { Risks: var risks })
         {
             return (names.ListPooled(risks.Select(risk => risk.Strategy),

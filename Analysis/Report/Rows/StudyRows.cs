@@ -149,7 +149,8 @@ internal sealed class StudyRows(ScenarioResult result, ColumnSource[] columns)
     private IEnumerable<Row> ListSensitivity()
     {
         if (result.Sensitivity is not { } study || AnswerTable.ShowsInputs(result)) yield break;
-        foreach ((int i, SensitivityAnswer answer) in SensitivityTopic.InOrder(study).Index())
+        foreach ((int i, SensitivityAnswer answer) in SensitivityTopic.InOrder(study)
+            .Where(answer => answer.Variants.Append(answer.Assumed).Any(effect => effect.Estimate is not null)).Index())
         {
             MetricFormatter format = SensitivityText.FormatterOf(answer);
             string label = format.Label + (answer.Reference is null ? "" : $", {answer.Set} minus {answer.Reference}");
@@ -189,7 +190,8 @@ internal sealed class StudyRows(ScenarioResult result, ColumnSource[] columns)
             yield return RowOf($"{metric.Key}:worst-case", $"{format.Label}, worst case", RowKind.Asked, column =>
                 Find(column) is { HaltedRuns: > 0 } ? Cell.Halted : CellOf(Find(column)?.Estimate, format.Notation));
             yield return RowOf($"{metric.Key}:where", "that worst case", RowKind.Asked,
-                column => Find(column) is { } worst ? new(Heading(worst.Case)) : null);
+                column => Find(column) is { } worst and ({ Estimate: not null } or { HaltedRuns: > 0 })
+                    ? new(Heading(worst.Case)) : null);
 
             WorstCase? Find(ColumnSource column) => metric.FirstOrDefault(worst => worst.Set == column.Set);
         }
