@@ -26,6 +26,10 @@ internal sealed class DecisiveDefault(int rank, string clause, Func<PlannedFacts
 /// </summary>
 internal static class Assumes
 {
+    /// <summary>The keys by which a file changes the nodes' work, and so may hold up approvals.</summary>
+    private static readonly string[] KeysOfWork =
+        ["processing", "pipeline.switches", "pipeline.node-switches", "pipeline.workload.steps"];
+
     public static readonly DecisiveDefault Flips = new(1, "beacon-flag flips {0}", run =>
         (run.Spec.Upgrade?.Strategy as BeaconFlagUpgrade)?.Flip switch
         {
@@ -54,8 +58,9 @@ internal static class Assumes
 
     public static readonly DecisiveDefault ChangedChunks = new(5, "the release changes {0} of chunks", ChangedShare);
 
-    public static readonly DecisiveDefault Bug = new(6, "the release has {0}", run =>
-        HasRelease(run) && run.Spec.Upgrade!.Images.All(image => image.Bugs.Count == 0) ? "no bug" : null);
+    public static readonly DecisiveDefault Bug = new(6, "the release {0}", run =>
+        !HasRelease(run) || run.Spec.Upgrade!.Images.Any(image => image.Bugs.Count > 0) ? null
+            : IsHarmlessScript(run) ? "changes no result and has no bug" : "has no bug");
 
     public static readonly DecisiveDefault SporkPreparation = new(7, "a spork's root is ready after {0}", run =>
         run.Spec.Upgrade?.Strategy.Spork is { } spork ? Time(run.Study?.SporkPreparation ?? spork.Preparation) : null);
@@ -93,13 +98,7 @@ internal static class Assumes
     public static readonly DecisiveDefault Downtime = new(15, "a restart takes {0}", run =>
         run.Spec.Upgrade is null ? null : OperatorsTime(run, spec => spec.Downtime));
 
-    public static readonly DecisiveDefault WithoutApprovals = new(16, "{0} consensus nodes seal without approvals",
-        run => HasVerifiers(run) && ApprovalsFormat.CountWithout(run.Spec) is > 0 and var count
-            ? Invariant($"{count} of {run.Spec.Nodes.Count(node => node.IsParticipant)}") : null);
-
-    public static readonly DecisiveDefault RequiredApprovals = new(17, "sealing requires {0}", run =>
-        HasVerifiers(run) && run.Spec.Pipeline!.Sealing.RequiredApprovals is var count
-            ? Invariant($"{count} approval{(count == 1 ? "" : "s")} per chunk") : null);
+    public static readonly DecisiveDefault Approvals = new(17, "a seal needs {0}", RequiredApprovals);
 
     public static readonly DecisiveDefault VerifierRestarts = new(18, "verifiers restart {0}", VerifierPeriod);
 
@@ -122,8 +121,26 @@ internal static class Assumes
 
     private static bool HasRelease(PlannedFacts run) => run.Spec is { Pipeline: not null, Upgrade.Images.Count: > 1 };
 
-    private static bool HasVerifiers(PlannedFacts run) =>
-        run.Spec.Pipeline is not null && run.CountOf(Role.Verification) > 0;
+    private static bool IsHarmlessScript(PlannedFacts run) => !run.Scenario.IsStudy
+        && run.Spec.Upgrade!.Images.All(image => image.Behaviours.Count == 0 && image.Bugs.Count == 0);
+
+    private static string? RequiredApprovals(PlannedFacts run)
+    {
+        if (run.Spec.Pipeline is not { } pipeline || run.CountOf(Role.Verification) == 0) return null;
+        if (!MayDependOnVerifiers(run)) return null;
+        (int required, int without) = (pipeline.Sealing.RequiredApprovals, ApprovalsFormat.CountWithout(run.Spec));
+        string approvals = Invariant($"{required} approval{(required == 1 ? "" : "s")}");
+        int committee = run.Spec.Nodes.Count(node => node.IsParticipant);
+        return without == 0 ? approvals : Invariant($"{approvals} (none on {without} of {committee} consensus nodes)");
+    }
+
+    /// <summary>Whether results may be incorrect or approvals late, or the file asks about seals.</summary>
+    private static bool MayDependOnVerifiers(PlannedFacts run) =>
+        run.Spec is not { Upgrade: null, Outages: null, Liars.Count: 0, LinkFaults.Count: 0, Pipeline.Deviations: [] }
+        || run.Spec.NodeFaults.Any(fault =>
+            run.IncludesRole(fault.Nodes, Role.Execution) || run.IncludesRole(fault.Nodes, Role.Verification))
+        || run.Scenario.NamedMetrics.Any(metric => metric.Name.Contains("seal", StringComparison.Ordinal))
+        || Array.Exists(KeysOfWork, run.IsWritten);
 
     private static Runbook? RunbookOf(PlannedFacts run) => run.Scenario.Upgrade?.Runbook?.Spec;
 
@@ -143,7 +160,7 @@ internal static class Assumes
     private static string? ChangedShare(PlannedFacts run)
     {
         bool isControl = run.Study?.Rollout.MissedWaveChance == StudyFormat.OneInMillionths;
-        if (!HasRelease(run) || isControl || run.Study?.Change.Log is not null) return null;
+        if (!HasRelease(run) || IsHarmlessScript(run) || isControl || run.Study?.Change.Log is not null) return null;
         long perBillion = run.Scenario.Upgrade!.WrittenImages.SelectMany(written => written.Image.Behaviours)
             .Select(entry => entry.Behaviour.SensitivityPerBillion).DefaultIfEmpty().Max();
         return Invariant($"{perBillion / 1e7:0.#######}%");

@@ -18,7 +18,7 @@ internal static class AssumedValues
     /// <param name="runs">Runs of a scenario and of its conditions.</param>
     public static IReadOnlyList<AssumedValue> In(IEnumerable<PlannedRun> runs)
     {
-        (LayeredRun Set, PlannedFacts[] Runs)[] sets = [.. runs.GroupBy(run => run.Scenario.Name).SelectMany(BySet)];
+        PlannedFacts[][] sets = [.. runs.GroupBy(run => run.Scenario.Name).SelectMany(BySet)];
         return sets is [] ? [] : [.. Keys.SelectMany(keys => Describe(keys, sets))];
     }
 
@@ -28,41 +28,39 @@ internal static class AssumedValues
         orderby values.Key
         select $"{(values.Key ? "As written" : "Assumed")}: {string.Join("; ", values.Select(value => value.Clause))}.";
 
-    private static IEnumerable<(LayeredRun, PlannedFacts[])> BySet(IEnumerable<PlannedRun> runsOfVariant)
+    private static IEnumerable<PlannedFacts[]> BySet(IEnumerable<PlannedRun> runsOfVariant)
     {
         Scenario scenario = runsOfVariant.First().Scenario;
         if (scenario.Inputs is not { } inputs) return [];
         ILookup<string, PlannedRun> runsBySet = runsOfVariant.ToLookup(run => run.Set.Name);
         return LayeredRun.AllOf(scenario, KeyLayer.Of(inputs.Text)).Where(set => runsBySet.Contains(set.Set))
-            .Select(set => (set, runsBySet[set.Set].Select(run => set.FactsOf(run.Spec)).ToArray()));
+            .Select(set => runsBySet[set.Set].Select(run => set.FactsOf(run.Spec)).ToArray());
     }
 
     private static IEnumerable<AssumedValue> Describe(IGrouping<DecisiveDefault, (string Path, Field Field)> keys,
-        (LayeredRun Set, PlannedFacts[] Runs)[] sets)
+        PlannedFacts[][] sets)
     {
-        Scenario scenario = sets[0].Runs[0].Scenario;
+        Scenario scenario = sets[0][0].Scenario;
         (string path, Field field) = keys.MaxBy(key => IsOfStudy(key.Path) == scenario.IsStudy);
         KeyNeed[] needs = [.. (field.Condition as RunCondition)?.Needs ?? []];
         ILookup<bool, string> valuesByIsWritten = (
-            from entry in sets
-            let value = entry.Runs.Select(ValueIn).FirstOrDefault(candidate => candidate is not null)
+            from runs in sets
+            let value = runs.Select(ValueIn).FirstOrDefault(candidate => candidate is not null)
             where value is not null
-            select (IsWritten: IsWrittenIn(entry.Set), Value: value)).ToLookup(set => set.IsWritten, set => set.Value);
+            select (IsWritten: IsWrittenIn(runs), Value: value)).ToLookup(own => own.IsWritten, own => own.Value);
 
         // Orderings fix their network and its times, and refuse the keys that would change them.
-        if (scenario.OrderingArms.Count > 0 && keys.Key != Assumes.RequiredApprovals)
-            path = StudyPrefix + OrderingFormat.Key.Key;
+        if (scenario.OrderingArms.Count > 0) path = StudyPrefix + OrderingFormat.Key.Key;
         if (valuesByIsWritten.Contains(false))
         {
-            string exception = sets.Any(entry => IsWrittenIn(entry.Set)) ? " unless varied" : "";
+            string exception = sets.Any(IsWrittenIn) ? " unless varied" : "";
             yield return new(path, keys.Key.Describe(valuesByIsWritten[false]) + exception, IsWritten: false);
         }
 
         if (valuesByIsWritten.Contains(true))
             yield return new(path, keys.Key.Describe(valuesByIsWritten[true]), IsWritten: true);
 
-        bool IsWrittenIn(LayeredRun set) =>
-            set.Layers.Any(layer => keys.Any(key => KeyPath.Values(layer.Keys, key.Path).Any()));
+        bool IsWrittenIn(PlannedFacts[] set) => keys.Any(key => set[0].IsWritten(key.Path));
 
         string? ValueIn(PlannedFacts run)
         {

@@ -27,7 +27,8 @@ internal sealed class LayeredRun(Scenario scenario, ParameterSet set,
         : null;
 
     /// <summary>What can happen in one of these runs.</summary>
-    public PlannedFacts FactsOf(RunSpec spec) => new(Effective, spec, Study);
+    public PlannedFacts FactsOf(RunSpec spec) =>
+        new(Effective, spec, Study) { WrittenLayers = layers.Select(layer => layer.Keys) };
 
     /// <summary>The runs of a scenario's sets.</summary>
     /// <param name="scenarioLayer">The scenario's own layer.</param>

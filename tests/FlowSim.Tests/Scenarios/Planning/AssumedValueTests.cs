@@ -9,6 +9,7 @@ public sealed class AssumedValueTests
     private const string SwapDelay = "upgrade-study.operators.swap-delay", Bug = "upgrade-study.change.bug";
     private const string Downtime = "upgrade-study.operators.downtime", Flips = "upgrade.strategy.flips";
     private const string Chunks = "upgrade-study.change.chunks-affected", Ledger = "pipeline.switches.ledger";
+    private const string Approvals = "pipeline.without-approvals";
     private const string Crash = "faults: [{ crash: { role: execution, count: 1 }, during: 20s..30s";
 
     private const string Script = "upgrade: { strategy: { name: rolling }, images: [{ name: old, version: 0.41.0 }, "
@@ -51,6 +52,10 @@ public sealed class AssumedValueTests
     [TestCase($"{Crash} }}]", LoadState, null)]
     [TestCase($"{Crash} }}]", Ledger, "a ledger service")]
     [TestCase("faults: []", Ledger, null)]
+    [TestCase($"{Crash} }}]", Approvals, "1 approval (none on ")]
+    [TestCase("faults: [{ crash: { role: access, count: 1 }, during: 20s..30s }]", Approvals, null)]
+    [TestCase("decides: [tx-seal-p50]", Approvals, "1 approval")]
+    [TestCase("processing: { verify-chunk: 5s }", Approvals, "1 approval")]
     [TestCase($"conditions: [{{ name: lost, {Crash}, loses: everything }}] }}]", LoadState, "10 min")]
     [TestCase("faults: [{ packet-loss: 1%, during: 0s.. }]", "network.sizes.proposal", " kB")]
     [TestCase("faults: [{ loss: 1%, during: 0s.. }]", "network.sizes.proposal", null)]
@@ -80,7 +85,7 @@ public sealed class AssumedValueTests
 
     [TestCase("strategies: beacon-flag", "0.13.0", Flips, "at the height")]
     [TestCase("strategies: hcu, restores: {}", "0.12.0", LoadState, null)]
-    [TestCase("strategies: hcu", "0.13.0", "pipeline.without-approvals", null)]
+    [TestCase("strategies: hcu", "0.13.0", Approvals, "1 approval")]
     public void Stored_runs_have_the_defaults_of_their_release(string study, string release, string key, string? value)
     {
         string? Read() => Assumed(Plan.Of(ScenarioFile.Of("s.yaml", Text(study).Replace("2025", "2026"))), key);

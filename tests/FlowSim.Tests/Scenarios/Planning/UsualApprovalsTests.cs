@@ -157,9 +157,9 @@ public sealed class UsualApprovalsTests
     [TestCase(AllRequire, false)]
     [TestCase($"sets: [ {{ name: a }}, {{ name: b, {AllRequire} }} ]", true)]
     public void The_assumptions_count_the_nodes(string keys, bool hasAny) => Assert.That(
-        AssumedValues.In(Plan.Of(Written.Load(Text(keys)))).Where(value => value.Key is "pipeline.without-approvals")
+        AssumedValues.In(Plan.Of(Written.Load(Text(keys) + "\n    decides: [tx-seal-p50]\n")))
             .Select(value => value.Clause),
-        hasAny ? Has.One.StartsWith("1 of 9 ") : Is.Empty);
+        Has.Exactly(hasAny ? 1 : 0).Contains("none on 1 of 9 "));
 
     [Test]
     public void Adopting_approvals_takes_their_flag()

@@ -14,7 +14,7 @@ internal static class ApprovalsFormat
         "The share of the consensus nodes that usually require no approvals, rounded to the nearest node, and at least "
         + "one unless it is 0%. Each seed draws them. Nodes that 'node-switches' sets to 0 replace them. Unverified "
         + "seals are no symptom unless more nodes than these require none.", defaultText: "0%")
-    { Assumption = Assumes.WithoutApprovals };
+    { Assumption = Assumes.Approvals };
 
     /// <summary>The approvals that a mapping of switches requires; null if it does not say.</summary>
     public static long? RequiredBy(YamlNode? switches) =>

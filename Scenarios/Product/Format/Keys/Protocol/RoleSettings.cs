@@ -36,7 +36,7 @@ internal static class RoleSettings
             "Approvals that each chunk needs for a seal; at most chunk-alpha. Any written value, even 1, overrides "
             + "'without-approvals'.",
             spec => spec.RequiredApprovals, (spec, value) => spec with { RequiredApprovals = (int)value },
-            Assumes.RequiredApprovals),
+            Assumes.Approvals),
         SealingSetting("max-seal-per-block", Applies.Always, Count, "Most seals in a block.",
             spec => spec.MaxSeals, (spec, value) => spec with { MaxSeals = (int)value }),
         SealingSetting("max-guarantee-per-block", Applies.Always, Count, "Most collection guarantees in a block.",
