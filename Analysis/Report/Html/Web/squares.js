@@ -165,17 +165,29 @@ kinds.divergencepicture = (panel, scenario) => {
     return { shapes, height: each * (isStacked ? panel.panes.length : 1) };
   };
 
+  let arePanesWanted = false;
+
   /** @param {HTMLElement} host */
   const draw = host => {
-    const { width, height } = roomIn(host), hasPanes = panel.panes.length > 0, zoom = zoomOf(host, scenario, 'panes');
+    const { width, height } = roomIn(host), zoom = zoomOf(host, scenario, 'panes');
+    // Panes that would push the table off the first screen are drawn on request.
+    const mayScroll = arePanesWanted || isNarrow() || isOnPaper();
+    const hasPanes = panel.panes.length > 0 && (mayScroll || panesIn(width, 0, zoom).height <= height);
+    const request = element('button', { type: 'button' }, 'Show how a node diverged');
+    request.addEventListener('click', () => {
+      arePanesWanted = true;
+      draw(host);
+    });
+    const isOffered = panel.panes.length > 0 && !hasPanes;
     const legend = legendOf(panel.keys.map(outcome =>
       ({ text: outcome.text, symbol: (x, y) => outcomeShape(outcome, x - 7, y - 7, 14, 14) })), width, 14);
-    const limit = height - legend.height - 4 - (hasPanes ? panesIn(width, 0, zoom).height + 4 : 0);
+    const limit = height - legend.height - 4 - (hasPanes ? panesIn(width, 0, zoom).height + 4 : isOffered ? 30 : 0);
     const squares = squaresIn(width, hasPanes ? Math.min(limit, 0.3 * height) : limit, limit);
     const top = squares.height + 4 + legend.height, panes = hasPanes ? panesIn(width, height - top - 4, zoom) : null;
     host.append(fill(chartOf(width, top + (panes ? panes.height + 4 : 0), panel.title), {}, [...squares.shapes,
       fill(legend.group, { transform: `translate(0 ${squares.height + 4})` }, []),
       shape('g', { transform: `translate(0 ${top + 4})` }, ...panes?.shapes ?? [])]));
+    if (isOffered) host.append(request);
   };
 
   return [{ title: 'Runs', heading: panel.title, draw,
