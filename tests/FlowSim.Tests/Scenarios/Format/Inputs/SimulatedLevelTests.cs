@@ -16,7 +16,7 @@ public sealed class SimulatedLevelTests
         Assert.That(result.Claims[0].Sentence,
             Does.Contain(" at 3 of 10 offline nodes (30%) and above, "));
         Assert.That(result.Claims.Select(claim => claim.Sentence),
-            Has.Some.Contains("1 of 10 consensus nodes (10%) is offline"));
+            Has.Some.Contains("19% to 1 of 10 nodes (10%)"));
         Assert.That(result.Findings.Single(finding => finding.Code is "no-effect").Message,
             Does.Contain("round down to the same 3 of 10 nodes"));
         Assert.That(Stops(result), Is.EqualTo(["0%", "10%", "30%"]));

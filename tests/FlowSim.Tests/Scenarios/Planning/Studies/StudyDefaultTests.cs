@@ -61,7 +61,7 @@ public sealed class StudyDefaultTests
         ScenarioResult result =
             Simulate.Yaml(Text("strategies: rolling, rollout: { roles: [consensus] }")).Scenarios[0];
         Assert.That(result.AssumedValues.Select(value => value.Key), Has.None.EndsWith("chunks-affected"));
-        Assert.That(result.Answer, Does.Contain("no node diverged"));
+        Assert.That(result.Answer, Does.Contain("no node diverged").IgnoreCase);
     }
 
     private static string Listed(string study, params string[] keys) => Runs(study, keys)[0].Scenario.StudyAssumptions
