@@ -50,11 +50,11 @@ internal static class Composer
         };
     }
 
-    /// <summary>Whether a finding is no error, and has no row, as those with runs and bounds have.</summary>
+    /// <summary>Whether a finding is no error, and has no row, as runs, bounds and reversed verdicts have.</summary>
     private static bool IsAboutStudy(FindingGroup finding) => finding is
     {
         HasRunCounts: false, Severity: not FindingSeverity.Error,
-        Code: not ("" or FindingCatalogue.MissedExpectation or "limit"),
+        Code: not ("" or FindingCatalogue.MissedExpectation or "limit" or "not-robust"),
     };
 
     /// <summary>If all sets have the same runs, the Answer opens with that.</summary>

@@ -167,7 +167,7 @@ internal sealed class StudyRows(ScenarioResult result, ColumnSource[] columns)
                 _ => null,
             });
             yield return RowOf($"{answer.Metric}:shift", "its shift by the variant",
-                i == 0 ? RowKind.Differing : RowKind.Detail,
+                i == 0 ? RowKind.Asked : RowKind.Detail,
                 column => Find(column)?.Shift is { } shift ? Cell.Of(format.Format(shift, isSigned: true)) : null);
 
             VariantEffect? Find(ColumnSource column) =>

@@ -26,11 +26,11 @@ internal sealed class MetricChoice(ScenarioResult result)
         IEnumerable<string> asked = named.Any() ? named : requested.Take(1);
         return ForDisplay(asked.SelectMany(InAskedPeriods));
 
-        // A period that no run reached answers nothing, if another one ranks the sets.
+        // A period that no run reached answers nothing, if another one ranks the sets or forms a curve.
         IEnumerable<string> InAskedPeriods(string metric)
         {
             string[] ranking = [.. InRankingPeriods(metric).Union(InDisturbance(metric))
-                .Intersect(result.RankingMetrics).Where(IsEstimated)];
+                .Where(name => result.Curve is not null || result.RankingMetrics.Contains(name)).Where(IsEstimated)];
             return ranking is [] ? InRankingPeriods(metric).OrderByDescending(IsEstimated) : ranking;
         }
 

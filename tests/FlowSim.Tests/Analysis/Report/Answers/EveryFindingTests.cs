@@ -135,7 +135,8 @@ public sealed class EveryFindingTests
         FindingGroup group = answer.Findings.Single();
         if (group is { HasRunCounts: true, Rule.Rank: not OutcomeRank.Stall })
             Assert.That(result.Whole().RowOf(code).Cells.Select(cell => cell.Severity), Has.Some.Positive);
-        else if (!group.HasRunCounts && !group.IsInAnswer && code is not ("missed-expectation" or "limit"))
+        else if (!group.HasRunCounts && !group.IsInAnswer
+            && code is not ("missed-expectation" or "limit" or "not-robust"))
             Assert.That(Flat(Short(result)), Does.Contain(sentence));
         Assert.That(parts.Texts("errors"),
             finding.Text("severity") is "error" ? Is.EqualTo([$"Error: {line}"]) : Is.Empty);

@@ -49,7 +49,7 @@ public sealed class ReliveTests
         Assert.That(found.Select(one => one.What), Is.EqualTo(hidden.Select(one => one.Item1)), written);
         foreach (((_, int from, int until), (_, int began, int ended)) in found.Zip(hidden))
             Assert.That(Math.Max(Math.Abs(from - began), Math.Abs(until - ended)), Is.LessThan(30), written);
-        Assert.That(output, Does.Match(@"\n    recorded +\d"));
+        Assert.That(output, Does.Match(@" recorded .*\n  Blocks per second \D+\d"));
 
         // The file runs as it is.
         Assert.That(Run(files, "run", files.PathOf("results/real-relived.yaml")).Output, Does.Contain(
