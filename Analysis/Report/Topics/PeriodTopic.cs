@@ -43,7 +43,7 @@ internal static class PeriodTopic
             .Where(metric => PeriodMetrics.Find(metric) is not null && SamplePeriods.AreWholeRuns(result)),
     ];
 
-    /// <summary>A latency in all its periods, as a row of Results; none if it was not measured.</summary>
+    /// <summary>A latency in all its periods, as a sentence; none if it was not measured.</summary>
     public static RichText[] DescribeByPeriod(SamplePeriods sample, string latency, string where = "")
     {
         RichText[] values =
