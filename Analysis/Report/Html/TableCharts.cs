@@ -65,7 +65,7 @@ internal sealed class TableCharts(Table table)
         string omitted = facets.Length > MaxPanels ? Invariant($", {MaxPanels} of {facets.Length} panels") : "";
         return new Curves(marks.Title + omitted, [.. lines.Select((name, i) => new Series(name, i))],
             [.. facets.Take(MaxPanels)])
-        { Levels = [.. points.Select(point => point.Column.Levels[0])] };
+        { Levels = [.. points.Select(point => point.Column.Levels[0] with { Label = point.Column.Levels[0].Stop })] };
 
         string NameLine(Column column) => string.Join(", ", column.Levels.Skip(1).Take(lineLevels).Select(NameLevel)
             .Prepend(column.Series).Where(name => name is not ""));
@@ -80,7 +80,7 @@ internal sealed class TableCharts(Table table)
             let mark = marks.BuildMark(point.Index, lines.IndexOf(NameLine(point.Column)))
             where mark is not null
             orderby point.Column.Levels[0].Position ?? double.PositiveInfinity
-            group mark by point.Column.Levels[0].Label into level
+            group mark by point.Column.Levels[0].Stop into level
             select new ChartRow(level.Key, "", [.. level]));
     }
 

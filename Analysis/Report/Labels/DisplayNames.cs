@@ -23,7 +23,8 @@ internal sealed class DisplayNames(ScenarioResult result, bool marksNotInFlowGo 
     /// <summary>The names of some sets as the label of a line. A bare number says nothing without its factor.</summary>
     public string Label(string[] sets) =>
         sets is [var only] && Levels.LevelOf(only) is { } level && char.IsAsciiDigit(SweepLabels.Brief(level)[^1])
-            ? Levels.NameWithFactor(level) + MarkOnce(only) : List(sets, "and");
+            ? Levels.NameWithFactor(level.ForDisplay with { Label = LevelNames.NameFactor(level) }) + MarkOnce(only)
+            : List(sets, "and");
 
     /// <summary>The names of some sets, in the result's order.</summary>
     public string Sets(IEnumerable<string> sets) =>

@@ -101,7 +101,8 @@ internal static class SweepLabels
             .Where(factorLevel => factorLevel.Factor == level.Factor)
             .ToLookup(factorLevel => factorLevel.Text == level.Text);
         string text = FindCommonText(byIsSameLevel[true]);
-        if (byIsSameLevel[false].Any(other => other.ForDisplay.Text == text)) text += $" (written {level.Text})";
+        if (text != level.Text && byIsSameLevel[false].Any(other => other.ForDisplay.Text == text))
+            text += $" (written {level.Text})";
         return simulated with { Text = text, Nodes = null };
     }
 

@@ -80,7 +80,11 @@ internal sealed record Column(string Heading)
 }
 
 /// <param name="Position">Null if the factor is no number.</param>
-internal sealed record ColumnLevel(string Factor, string Label, double? Position);
+internal sealed record ColumnLevel(string Factor, string Label, double? Position)
+{
+    /// <summary>Its name on an axis, which the levels that were simulated alike share.</summary>
+    public string Stop { get; init; } = Label;
+}
 
 /// <summary>Why a row is in the table. Rows are cut from the last kind upwards.</summary>
 internal enum RowKind : byte

@@ -13,7 +13,7 @@ internal sealed record ColumnSource(Column Column, string Set, string Condition,
 internal sealed class TableColumns(Outcomes outcomes, ArmLabels labels)
 {
     private readonly ScenarioResult result = outcomes.Result;
-    private readonly Dictionary<(string Factor, string Text), string> levelNames = [];
+    private readonly Dictionary<(string Factor, string Text), ColumnLevel> namedLevels = [];
 
     /// <summary>A set whose runs all failed has no sample, but a finding or a bound.</summary>
     private FindingScope[] Scopes => field ??= [.. outcomes.Scopes.Union(AffectedScopes).Union(result.Bounds.Select(
@@ -115,8 +115,8 @@ internal sealed class TableColumns(Outcomes outcomes, ArmLabels labels)
 
         IEnumerable<string> series = result.Arms.Where(arm => arm.Set == set).Select(arm => arm.Series)
             .Concat(result.LevelsOf(set).Where(level => level.Kind is FactorKind.Series).Select(level => level.Text));
-        return (string.Join(", ", series.Distinct()), Array.ConvertAll(axes, level =>
-            new ColumnLevel(LevelNames.NameFactor(level), NameOf(level), level.Position)));
+        return (string.Join(", ", series.Distinct()),
+            Array.ConvertAll(axes, level => Name(level) with { Position = level.Position }));
     }
 
     private FactorLevel[] AxesOf(string set) =>
@@ -125,10 +125,14 @@ internal sealed class TableColumns(Outcomes outcomes, ArmLabels labels)
             .OrderByDescending(level => level.Factor == result.Curve?.Axis),
     ];
 
-    /// <summary>A level's value as all its sets name it.</summary>
-    private string NameOf(FactorLevel level)
+    /// <summary>A level as all its sets name it.</summary>
+    private ColumnLevel Name(FactorLevel level)
     {
-        if (levelNames.TryGetValue((level.Factor, level.Text), out string? known)) return known;
-        return levelNames[(level.Factor, level.Text)] = SweepLabels.ForAllSets(result, level).Text;
+        if (namedLevels.TryGetValue((level.Factor, level.Text), out ColumnLevel? known)) return known;
+        IEnumerable<FactorLevel> equal = result.Levels.Select(entry => entry.Level)
+            .Where(other => (other.Factor, other.Text) == (level.Factor, level.Text));
+        return namedLevels[(level.Factor, level.Text)] =
+            new(LevelNames.NameFactor(level), SweepLabels.ForAllSets(result, level).Text, Position: null)
+            { Stop = SweepLabels.FindCommonText(equal.Prepend(level)) };
     }
 }

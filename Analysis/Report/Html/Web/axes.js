@@ -124,9 +124,9 @@ const logScaleOf = (values, from, to, room) => {
   const powers = scaleOf(values.map(Math.log10), from, to, room), { low, high } = powers;
   const decades = ticks(Math.floor(low), high, 8).filter(Number.isInteger);
   const round = decades.flatMap(power => (high - low < 2 ? [1, 2, 5] : high - low < 3 ? [1, 3] : [1])
-    .map(factor => factor * 10 ** power));
+    .map(factor => factor * 10 ** power)).filter(tick => tick >= 10 ** low && tick <= 10 ** high);
   return { ...powers, at: value => powers.at(Math.log10(Math.max(0, value))),
-    ticks: round.filter(tick => tick >= 10 ** low && tick <= 10 ** high) };
+    ticks: round.length > 1 ? round : ticks(10 ** low, 10 ** high, 5) };
 };
 
 /** Shades what meets the limits. @type {(x: Scale, y: Scale, ...bands: (Band | null)[]) => SVGElement[]} */
