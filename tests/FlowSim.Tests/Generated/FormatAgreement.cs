@@ -124,8 +124,7 @@ internal sealed partial class FormatAgreement
     [
         .. Missing(result.Text("answer")!, terminal,
             ("the HTML report's answer", Flat(string.Join('\n', html.Items("parts.answer"))))),
-        .. result.All("claims").Where(claim => claim.Text("section") is not ("details" or "drawbacks" or "notes"))
-            .SelectMany(claim => AnswerLines.Split(claim.Text("sentence")!))
+        .. result.All("claims").SelectMany(PrintedLinesOf)
             .SelectMany(line => Missing(line, terminal, markdown, report)),
         .. new[] { "parts.errors", "parts.answer", "details.sentences", "details.findings", "details.notes" }
             .SelectMany(path => html.At(path)!.Value.EnumerateArray())
@@ -140,6 +139,15 @@ internal sealed partial class FormatAgreement
             result.Items("findings").Select(json => json.Text("code")!), result.Text("answer")!.Split('\n')),
         .. Numerals(),
     ];
+
+    /// <summary>An assumption is printed as a clause with its key, so without its capital and its full stop.</summary>
+    private static IEnumerable<string> PrintedLinesOf(JsonElement claim)
+    {
+        string sentence = claim.Text("sentence")!;
+        if (claim.Text("section") is "assumptions") return [$"{sentence[1..^1]} ({claim.Text("label")})."];
+        if (claim.Text("section") is "details" or "drawbacks" or "notes") return [];
+        return AnswerLines.Split(sentence);
+    }
 
     /// <summary>Markdown has every number from the terminal's answer to its closing lines, except those in paths.
     /// </summary>

@@ -30,6 +30,11 @@ public sealed class SweepPlotTests
         Assert.That(axis.Ticks(50).Select(Scale.TextOf).ToArray(), Is.Unique.And.Length.InRange(3, 8));
     }
 
+    [TestCase(1.11, 2.76), TestCase(4, 40), TestCase(0.5, 900)]
+    public void A_logarithmic_axis_has_ticks_however_short_it_is(double low, double high) => Assert.That(
+        new Scale([low, high], 400, 0, isLog: true).Ticks(50),
+        Has.Length.AtLeast(2).And.All.InRange(low / 2, high * 2));
+
     [TestCase(0), TestCase(99)]
     public void No_tick_of_a_share_passes_100(double low) =>
         Assert.That(new Scale([low, 100], 1400, 0, room: 0.1).Ticks(50)[^1], Is.EqualTo(100).Within(1e-6));

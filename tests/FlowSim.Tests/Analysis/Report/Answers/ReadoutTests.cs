@@ -60,15 +60,16 @@ public sealed class ReadoutTests
             .. Exact("fast", (P50, 1), (Timeouts, 90)),
         ];
         SetLimit limit = new(new Limit(MetricCatalogue.Named(Timeouts), null, 30), null, []);
-        AnswerParts parts = PartsOf(Judged([P50], runs) with
-        {
-            Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]),
-        });
+        StudyComparison comparison =
+            Judged([P50], runs) with { Shortlist = Shortlist.Of([limit], [new VariantRuns("calm", runs)]) };
+        AnswerParts parts = PartsOf(comparison);
+        ScenarioResult result =
+            SetEvaluation.Evaluate(comparison) with { Bounds = [.. BoundResult.OfLimits(comparison)] };
 
         Assert.That(parts.Answer[0], Does.StartWith("a is best among the sets that qualify"));
         Assert.That(parts.Answer[^1], Is.EqualTo("Ruled out: fast (limit on local timeouts)"));
-        Assert.That(parts.Table!.RowOf("limit").Cells.Select(cell => cell.Severity > 0),
-            Is.EqualTo([false, false, true]));
+        Assert.That(result.Screen().RowOf("limits:0").Texts().Select(text => text.Split(", ")[^1]),
+            Is.EqualTo(["met", "met", "missed"]));
     }
 
     [TestCase(30, "Only today qualifies.", "a")]

@@ -55,14 +55,14 @@ public sealed class RepetitionTests
     }
 
     [Test]
-    public void A_set_is_described_once_between_the_Answer_and_Results()
+    public void A_set_is_described_once_in_the_details()
     {
         using Tiny tiny = new(Compared);
         string terminal = tiny.AsTyped("run", "--details").Output;
         foreach (string text in (string[])[terminal, File.ReadAllText(Path.Combine(tiny.Derived, "summary.md"))])
         {
-            Assert.That(Regex.Matches(text, "(?m)(?<=^(## )?)(Answer|Sets|Results(?=,))|shorter views")
-                .Select(match => match.Value), Is.EqualTo(["Answer", "Sets", "shorter views", "Results"]));
+            Assert.That(Regex.Matches(text, "(?m)(?<=^(## )?)(Answer|Details)$|shorter views")
+                .Select(match => match.Value), Is.EqualTo(["Answer", "Details", "shorter views"]));
         }
 
         Assert.That(ResultText.Of(tiny.LastResult!).DetailParts.Notes, Has.One.EqualTo("fast: shorter views"));

@@ -86,7 +86,7 @@ public sealed class SlowerNetworkTests
     {
         using Tiny tiny = new(Text("seeds: 1..8", sets));
 
-        Assert.That(tiny.Run().Output, Does.Contain($"{label}  write 'decides: [{Runtime}]'"));
+        Assert.That(tiny.Run().Output, Does.Contain($"{label}, write 'decides: [{Runtime}]'"));
         Assert.That(Run($"seeds: 1..8, decides: [{Runtime}]", sets).Answer, Does.Contain(answer));
     }
 

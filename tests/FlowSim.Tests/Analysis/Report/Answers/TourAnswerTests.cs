@@ -28,8 +28,10 @@ public sealed class TourAnswerTests
     [TestCase("across: epoch-switchover", "The next epoch started.")]
     [TestCase("roles: execution-and-verification", "The upgrade activated at")]
     public void A_successful_upgrade_says_what_it_achieved(string rollout, string achieved) => Assert.That(
-        Printed(SomeStudy.Text($"strategies: hcu, rollout: {{ {rollout} }}")),
-        Does.Contain(achieved).And.Match(@"the\s+release\s+has\s+no\s+bug"));
+        Printed(SomeStudy.Text($"strategies: hcu, rollout: {{ {rollout} }}"), "--details"),
+        Does.Match($"{Regex.Escape(achieved)}.* the release has no bug.* Next: ")
+            .And.Contain("One seed shows what can happen")
+            .And.Contain("Assumed: verifiers restart within 20 s after the height"));
 
     [Test]
     public void Nodes_that_end_on_different_images_have_not_all_switched() => Assert.That(Printed($$"""

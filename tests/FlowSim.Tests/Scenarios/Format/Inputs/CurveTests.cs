@@ -73,7 +73,7 @@ public sealed class CurveTests
     {
         ScenarioResult result = Run(Asked, "sweep: { target-view-time: [900ms, 800ms, 700ms] }");
         AnswerParts parts = ResultText.Of(result).Parts;
-        Assert.That(parts.Answer, Has.One.EndsWith("more blocks to execute than with 800ms"));
+        Assert.That(parts.Answer, Has.One.EndsWith("more blocks to execute than with 800ms."));
         Assert.That(parts.Table!.Baseline, Is.EqualTo("800ms"));
         Assert.That(parts.Table.Places().Zip(parts.Table.Rows[0].Verdicts()),
             Is.EqualTo([("900ms", "worse"), ("800ms", ""), ("700ms", "better")]));
@@ -116,16 +116,20 @@ public sealed class CurveTests
         Assert.That(csv.ToString(), Does.Contain($",{causes[0]},").And.Contain($",{causes[1]},"));
     }
 
-    [TestCase("decides: [wait-to-finality-p50]")]
-    [TestCase("decides: [wait-to-finality-p50], sets: [{ name: a }, { name: b, hotstuff-min-timeout: 2s }]")]
-    public void A_disturbed_curve_gives_during_and_after_and_no_pooled_latency(string keys)
+    [TestCase("decides: [wait-to-finality-p50]", false)]
+    [TestCase("decides: [wait-to-finality-p50], sets: [{ name: a }, { name: b, hotstuff-min-timeout: 2s }]", true)]
+    public void A_disturbed_curve_gives_during_and_after_and_no_pooled_latency(string keys, bool hasVerdict)
     {
         ScenarioResult result = Run(keys, "duration: 9m", "sweep: { crash.share: [0%, 20%] }",
             "faults: [{ crash: { role: consensus, share: 20% }, during: 1m..90s }]");
         IEnumerable<double> told = ResultText.Of(result).Claims
             .Where(claim => claim.Section <= Section.Evidence)
             .SelectMany(claim => claim.Content.Values).Select(value => value.Value);
-        Assert.That(told, Is.EqualTo(Values("during").Concat(Values("after"))));
+        Assert.That(told,
+            Is.EqualTo(hasVerdict ? Enumerable.Empty<double>() : Values("during").Concat(Values("after"))));
+        Row[] asked = [.. result.Screen().Rows.Where(row => row.Kind is RowKind.Asked)];
+        Assert.That(asked.SelectMany(row => row.Cells, (_, cell) => cell.Value!.Value),
+            Is.EquivalentTo(Values("during").Concat(Values("after"))));
         Assert.That(result.SweepCharts().Select(chart => chart.Facets[0].Marks.Count()),
             Is.EqualTo([result.Sets.Count, result.Sets.Count]));
 

@@ -17,8 +17,9 @@ public sealed class LeadingOutcomeTests
         Assert.That(answer[0], Does.StartWith("Finalization stalled").And.Contain("at outage length 20s and above"));
         Assert.That(answer,
             Has.One.Match(@"^  70s: finalization stalled for 7\d s").And.None.StartWith("  5s: finalization"));
-        Assert.That(title, Does.StartWith("Longest stall or pause"));
-        Assert.That(drawn, Is.EqualTo([0, 20, 70]).Within(3));
+        Assert.That(title, Does.StartWith("Longest gap in finalization"));
+        // Without a stall, the gap is drawn as its bound of 10 s.
+        Assert.That(drawn, Is.EqualTo([10, 20, 70]).Within(3));
     }
 
     [Test]

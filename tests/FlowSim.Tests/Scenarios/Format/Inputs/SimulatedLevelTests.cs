@@ -20,6 +20,7 @@ public sealed class SimulatedLevelTests
         Assert.That(result.Findings.Single(finding => finding.Code is "no-effect").Message,
             Does.Contain("round down to the same 3 of 10 nodes"));
         Assert.That(Stops(result), Is.EqualTo(["0%", "10%", "30%"]));
+        Assert.That(result.Whole().Places(), Is.EqualTo(["0%", "10%", "30%", "30% (written 34%)"]));
         Assert.That(result.LevelsOf("share=34%").Single().Value, Is.EqualTo(0.34));
     }
 

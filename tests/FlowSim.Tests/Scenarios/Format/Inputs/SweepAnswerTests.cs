@@ -20,7 +20,8 @@ public sealed class SweepAnswerTests
         AnswerParts parts = said.Parts;
         string[] printed =
             [.. Latencies(said.DetailParts.Table!.Rows.SelectMany(row => row.Texts()))];
-        Assert.That(Latencies(parts.Answer).ToArray(), Has.Length.AtMost(4).And.SubsetOf(printed));
+        Assert.That(Latencies(parts.Answer).ToArray(), Has.Length.AtMost(4).And.Unique.And.SubsetOf(printed));
+        Assert.That(Latencies(parts.Table!.Rows[0].Texts()).ToArray(), Has.Length.EqualTo(parts.Table.Columns.Count));
         Assert.That(Regex.Count(string.Join(' ', parts.Answer), "lowest"), Is.AtMost(1));
     }
 

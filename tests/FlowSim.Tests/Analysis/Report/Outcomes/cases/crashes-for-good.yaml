@@ -1,5 +1,9 @@
 # opens: The scenario fails, as finalization halted. Finalization halted in 3 of 3 runs at 4 offline nodes, because consensus lost
 # says: 3: finalization stalled for [^;]* or more in 3 of 3 runs
+# shows: halt: (0 of 3; ){4}3 of 3$
+# shows: overdue-transactions: (0; ){3}\d+; [1-9]\d*$
+# shows: details lost-views: 0%; 1\d%; 
+# shows: median-latency: (\d+ s; ){4}halted$
 # never: time to seal
 format: 2
 scenarios:

@@ -1,4 +1,5 @@
 # opens: The scenario fails, as finalization halted. Finalization halted at faulty count 2 and above
+# shows: No run had an incorrect seal
 # never: incorrect result
 format: 2
 scenarios:

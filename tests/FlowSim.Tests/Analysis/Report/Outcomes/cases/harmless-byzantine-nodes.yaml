@@ -1,4 +1,5 @@
 # opens: Nodes timed out in \d+% of views with spam
+# shows: No run had a fork or a stall
 # never: fork|stalled|halted
 format: 2
 scenarios:

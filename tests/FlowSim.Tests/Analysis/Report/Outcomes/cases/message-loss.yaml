@@ -1,4 +1,6 @@
 # opens: No outcome differs clearly
+# shows: median-latency: ((9\.\d|10) s(; |$)){5}
+# shows: details longest-time-to-seal: (1\d s(; |$)){5}
 # never: publication delay
 format: 2
 scenarios:

@@ -1,4 +1,6 @@
 # opens: Sealing stalled for up to 2\d s in 2 of 2 runs with together,
+# shows: gap:sealing: 2\d s; ≤10 s$
+# shows: longest-time-to-seal: \d\d s; 1\d s$
 # never: one-by-one[^.]*stalled
 format: 2
 scenarios:

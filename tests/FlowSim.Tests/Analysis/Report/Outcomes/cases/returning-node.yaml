@@ -2,6 +2,7 @@
 # says: calculated risk[^.]* 1\d%
 # says: [Ss]ealing paused for (up to )?\d\d s, as planned
 # says: No node diverged
+# shows: wrong-rules: yes; no$
 # never: wrong rules
 format: 2
 scenarios:

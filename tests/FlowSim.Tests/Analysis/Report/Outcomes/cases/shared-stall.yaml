@@ -1,4 +1,5 @@
 # opens: Nodes diverged[^:]* with rolling
+# shows: diverged-run: [1-3] of 3; 0 of 3; 0 of 3$
 # never: collection stalled|(hcu|protocol-version)[^:]*: nodes diverged
 format: 2
 scenarios:

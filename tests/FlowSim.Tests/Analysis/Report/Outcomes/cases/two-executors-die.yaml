@@ -1,4 +1,6 @@
 # opens: No clear harm came from faults
+# shows: No run had a stall
+# shows: median-latency: (9\.\d|10) s; 
 # never: stalled
 format: 2
 scenarios:
