@@ -12,6 +12,9 @@ internal static class ScreenFit
     /// <summary>Further warnings, and a timeline, leave the table so many lines.</summary>
     private const int MinTableLines = 8;
 
+    /// <summary>Fewer events of a longer story tell nothing that the Answer does not.</summary>
+    private const int MinEvents = 3;
+
     /// <param name="answer">With its whole table and all warnings.</param>
     /// <param name="story">The story of the only run; null for none.</param>
     public static AnswerParts Fit(AnswerParts answer, RunStory? story)
@@ -40,7 +43,8 @@ internal static class ScreenFit
             rest = rest with { Warnings = [.. answer.Warnings.Take(count - 1), answer.Warnings[count - 1] + more] };
         }
 
-        for (int count = story?.MainEvents.Count ?? 0; count > 0 && rest.Timeline is []; count--)
+        int events = story?.MainEvents.Count ?? 0;
+        for (int count = events; count >= Math.Clamp(events, 1, MinEvents) && rest.Timeline is []; count--)
         {
             AnswerParts told = rest with { Timeline = ListEvents(story!, count) };
             if (HeightOf(told) + reserved <= MaxLines) rest = told;

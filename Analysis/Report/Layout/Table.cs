@@ -28,6 +28,9 @@ internal enum Arrangement : byte
     ColumnsAcross,
     RowsAcross,
 
+    /// <summary>As before, but intervals and remarks stand below their values, and not beside them.</summary>
+    RowsAcrossStacked,
+
     /// <summary>Each row has a line per heading, as for the sets of a sweep.</summary>
     GroupsAcross,
 

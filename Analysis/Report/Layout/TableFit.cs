@@ -60,7 +60,7 @@ internal sealed class TableFit
             && whole.Columns.DistinctBy(column => (column.Group, column.Heading)).Count() == whole.Columns.Count;
         IEnumerable<Table?> candidates =
             from arrangement in Enum.GetValues<Arrangement>()
-            where isGrid || arrangement <= Arrangement.RowsAcross
+            where isGrid || arrangement < Arrangement.GroupsAcross
             from notes in (TableNotes[])[TableNotes.Remarks, TableNotes.Intervals, TableNotes.None]
             select Fill(whole with { Arrangement = arrangement, Notes = notes });
         return candidates.OfType<Table>().MaxBy(Worth) ?? Cut(whole with { Notes = TableNotes.None }, requiredRows, 1);
@@ -99,7 +99,7 @@ internal sealed class TableFit
     private Table Cut(Table form, int rowCount, int columnCount)
     {
         int[] kept = [.. columns.Take(columnCount).Order()];
-        if (form.Arrangement > Arrangement.RowsAcross)
+        if (form.Arrangement >= Arrangement.GroupsAcross)
         {
             // A grid has no holes.
             HashSet<string> groups = [.. kept.Select(i => whole.Columns[i].Group)];

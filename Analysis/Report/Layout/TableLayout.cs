@@ -28,9 +28,6 @@ internal sealed record TableLayout(
 {
     public string Corner { get; init; } = "";
 
-    /// <summary>Whether the table's columns run down.</summary>
-    public bool IsTurned { get; init; }
-
     /// <summary>Whether each line's first cell continues its label.</summary>
     public bool HasSecondLabel { get; init; }
 
@@ -45,11 +42,13 @@ internal sealed record TableLayout(
 
     public static TableLayout Of(Table table)
     {
-        LayoutLine[] lines = [.. table.Rows.SelectMany(row => RowLines.Of(row, table))];
+        LayoutLine[][] linesByRow = [.. table.Rows.Select(row => RowLines.Of(row, table).ToArray())];
+        LayoutLine[] lines = [.. linesByRow.SelectMany(row => row)];
         TableLayout layout = table.Arrangement switch
         {
             Arrangement.ColumnsAcross => new("", HeadingsOf(table.Columns), lines),
-            Arrangement.RowsAcross => Turn(table.Columns, lines),
+            Arrangement.RowsAcross => Turn(table.Columns, [.. lines.Chunk(1)]),
+            Arrangement.RowsAcrossStacked => Turn(table.Columns, linesByRow),
             Arrangement.GroupsAcross => Fold(table.Columns, lines, column => (column.Group, column.Heading)),
             _ => Fold(table.Columns, lines, column => (column.Heading, column.Group)),
         };
@@ -88,17 +87,28 @@ internal sealed record TableLayout(
     private static LayoutHeading[] Single(IEnumerable<string> texts) =>
         [.. texts.Select(text => new LayoutHeading(text, 1))];
 
-    private static TableLayout Turn(IReadOnlyList<Column> columns, LayoutLine[] lines)
+    /// <param name="stacks">The lines that share a heading: one of values, and any notes that go below it.</param>
+    private static TableLayout Turn(IReadOnlyList<Column> columns, LayoutLine[][] stacks)
     {
         bool hasGroups = columns.Any(column => column.Group is not "");
-        IEnumerable<string> headings = lines.Select(line => line.Label);
-        return new("", [Single(hasGroups ? headings.Prepend("") : headings)], [.. columns.Select(LineOf)])
-        { IsTurned = true, HasSecondLabel = hasGroups };
+        IEnumerable<string> headings = stacks.Select(stack => stack[0].Label);
+        string[] notes = [.. stacks.SelectMany(stack => stack.Skip(1)).Select(note => note.Label).Distinct()];
+        return new("", [Single(hasGroups ? headings.Prepend("") : headings)], [.. columns.SelectMany(LinesOf)])
+        { HasSecondLabel = hasGroups };
 
-        LayoutLine LineOf(Column column, int index)
+        IEnumerable<LayoutLine> LinesOf(Column column, int index)
         {
-            IEnumerable<LayoutCell> cells = lines.Select(line => line.Cells[index]);
-            return hasGroups ? new(column.Group, [new(column.Heading), .. cells]) : new(column.Heading, [.. cells]);
+            yield return Label(column.Heading, isNote: false, stacks.Select(stack => stack[0].Cells[index]));
+            foreach (string note in notes)
+            {
+                LayoutCell[] cells = Array.ConvertAll(stacks,
+                    stack => stack.Skip(1).FirstOrDefault(line => line.Label == note)?.Cells[index] ?? new(""));
+                if (cells.Any(cell => cell.Text is not "")) yield return Label(note, isNote: true, cells);
+            }
+
+            LayoutLine Label(string label, bool isNote, IEnumerable<LayoutCell> cells) => hasGroups
+                ? new(column.Group, [new(isNote ? $"  {label}" : label), .. cells])
+                : new(label, [.. cells]) { IsNote = isNote };
         }
     }
 

@@ -62,7 +62,10 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, AnswerContent verdict)
     {
         if (comparison.Scopes.Length > 1)
             return new SetLines(comparison, new Places(result, names)).Write(hasHeading: !verdict.NamesDivergedSets);
-        Fact[] facts = Array.FindAll(comparison.All, fact => !fact.IsMinor && fact.MattersAmong(comparison.All));
+
+        // A lone set has room to say whether its plan went through, even beside a fatal harm.
+        Fact[] facts = Array.FindAll(comparison.All,
+            fact => !fact.IsMinor && (fact.IsStep || fact.MattersAmong(comparison.All)));
         return facts.Except(facts.Where(fact => fact.IsMeasure).Skip(MaxMeasures))
             .Select(fact => OutcomeLine.Sentence(fact.Tell(), fact));
     }

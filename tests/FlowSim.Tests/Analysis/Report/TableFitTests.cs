@@ -40,6 +40,23 @@ public sealed class TableFitTests
     }
 
     [Test]
+    public void Intervals_that_fit_neither_way_go_below_the_values_of_a_turned_table()
+    {
+        IntervalEstimate estimate = new(10.5, Statistic.Median, 10) { Low = 9.5, High = 11.5, Level = 0.9 };
+        Cell cell = Cell.Of(FormattedValue.Of(estimate, Notation.Tenths)) with { Verdict = CellVerdict.Inconclusive };
+        Table whole = Grid(1, 5,
+            [("a", RowKind.Asked, null, null), ("b", RowKind.Asked, null, null), ("c", RowKind.Asked, null, null)]);
+        Table fitted = TableFit.Fit(
+            whole with { Rows = [.. whole.Rows.Select(row => row with { Cells = [.. row.Cells.Select(_ => cell)] })] },
+            13)!;
+
+        Assert.That((fitted.Arrangement, fitted.CutRows, fitted.CutColumns),
+            Is.EqualTo((Arrangement.RowsAcrossStacked, 0, 0)));
+        Assert.That(TableLayout.Of(fitted).Lines.Where(line => line.IsNote).SelectMany(line => line.Cells)
+            .Select(note => note.Text), Has.Exactly(15).EndsWith(", inconclusive"));
+    }
+
+    [Test]
     public void A_narrow_terminal_gets_every_cell_whole_beside_its_label([Values(48, 64, 80)] int width)
     {
         Table whole = Grid(2, 4, [("asked", RowKind.Asked, null, null), ("halt", RowKind.Harm, 1, 0)]);
