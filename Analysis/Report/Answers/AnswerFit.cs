@@ -3,8 +3,8 @@ using FlowSim.Analysis.Result;
 namespace FlowSim.Analysis.Report;
 
 /// <summary>Fits an Answer into eight printed lines. A claim that loses lines is repeated whole in the details, and the
-/// last line counts what was cut. That line also names every set with a fork, a halt or a divergence that no other
-/// line does.</summary>
+/// last line counts what was cut. That line also names every fork, halt and divergence that no other line does, and
+/// every such harm of a set that the verdict offers.</summary>
 internal sealed class AnswerFit
 {
     public const int MaxLines = 8;
@@ -77,9 +77,7 @@ internal sealed class AnswerFit
             // A heading has no counts, so the gravest of its lines stays with it.
             bool isGravest = place == 0 || (place == 1 && gravestFirst[0].IsHeading && line.Facts is [var first, ..]
                 && first.Topic == gravestFirst[0].Facts[0].Topic);
-            bool isGrave = line.IsHeading || line.Facts.Any(fact =>
-                fact.IsFatal || (fact.Rank is not null && content.Recommended.Contains(fact.Scope.Set)));
-            Tier tier = isGrave ? Tier.GraveOutcome : Tier.Outcome;
+            Tier tier = line.IsHeading || line.Facts.Any(IsGrave) ? Tier.GraveOutcome : Tier.Outcome;
             yield return new(Section.Outcomes, claim, line.Text, isGravest ? Tier.GravestOutcome : tier)
             { Facts = line.Facts, Place = place };
         }
@@ -129,15 +127,22 @@ internal sealed class AnswerFit
     private string? DescribeCut()
     {
         if (kept.Count == lines.Length) return null;
-        HashSet<(string, FindingScope)> told = [.. Facts.Select(fact => (fact.Topic, fact.Scope))];
+        HashSet<(string, FindingScope)> told = [.. Facts.Select(fact => (NameOf(fact), fact.Scope))];
         Places places = new(result, new DisplayNames(result, marksNotInFlowGo: false));
         IEnumerable<string> harms = lines.SelectMany(line => line.Facts)
-            .Where(fact => fact.IsFatal && !told.Contains((fact.Topic, fact.Scope)))
+            .Where(fact => fact.Rank is not null && !told.Contains((NameOf(fact), fact.Scope)))
             .Where(fact => !content.NamesDivergedSets || fact.DivergedRole is null).OrderBy(fact => fact.Rank)
-            .GroupBy(fact => fact.Topic, (topic, same) => topic + places.Locate([.. same.Select(fact => fact.Scope)]));
+            .GroupBy(NameOf).Where(same => same.Any(IsGrave))
+            .Select(same => same.Key + places.Locate([.. same.Select(fact => fact.Scope)]));
         string count = $"--details has {Strings.Count(lines.Length - kept.Count, "more line")}.";
         return string.Join("; ", harms) is [_, ..] also ? $"Also, {also}; {count}" : count;
+
+        // The stalls of all stages have one topic.
+        static string NameOf(Fact fact) => fact.IsFatal ? fact.Topic : fact.Label;
     }
+
+    private bool IsGrave(Fact fact) => fact.IsFatal || (fact is { Rank: not null, Scope.Set: { } set }
+        && (content.Recommended.Contains(set) || set == content.NextChoice));
 
     /// <param name="claim">The whole claim that it is a line of.</param>
     private sealed class Line(Section section, RichText claim, RichText text, Tier tier)

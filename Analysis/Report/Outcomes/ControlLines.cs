@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -46,9 +47,13 @@ internal sealed class ControlLines(Outcomes outcomes)
 
         // Beside a harm, the first measure that changed stands for the others, which the table has.
         int measureCount = effects is [] ? MaxMeasures : 1;
+
+        // A latency's lasting change comes first, and its median over the whole run would only repeat that.
+        Fact[] toldMeasures = [.. changes.Where(fact => fact.IsMeasure)
+            .DistinctBy(fact => PeriodMetrics.WithoutPeriod(fact.Metric ?? fact.Topic)).Take(measureCount)];
         Fact[] told =
         [
-            .. effects, .. changes.Except(changes.Where(fact => fact.IsMeasure).Skip(measureCount)),
+            .. effects, .. changes.Where(fact => !fact.IsMeasure || toldMeasures.Contains(fact)),
             .. FateFacts.List(outcomes.Result).Where(fate => fate.Scope == set.Scope), .. keptSteps,
         ];
         foreach (Fact fact in told.Where(fact => fact.MattersAmong(all)))

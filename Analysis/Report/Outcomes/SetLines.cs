@@ -1,3 +1,4 @@
+using FlowSim.Analysis.Metrics;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;
@@ -58,6 +59,12 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places)
         if (comparison.All.Any(fact => fact.IsFatal)) yield break;
         foreach (Fact[] range in Ranges.Skip(hasOwnHarm ? 0 : 1).Where(same => !same[0].IsMinor).Take(MaxRanges))
             yield return DescribeRange(range);
+
+        // Slow transactions matter even if every set has them.
+        foreach (Fact[] alike in comparison.Common)
+        {
+            if (alike[0].IsMeasure && alike[0].Metric == TransactionHarm.Slow.Name) yield return DescribeRange(alike);
+        }
     }
 
     private static Fact[] WithCommonClause(Fact[] steps) => steps.DistinctBy(step => step.Clause).Count() == 1 ? steps
@@ -139,7 +146,10 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places)
             .GroupBy(fact => fact.Size!.WithoutUpTo().Words, (_, same) => same.ToArray())];
         (Fact[] largest, Fact[] smallest) = (bySize[0], bySize[^1]);
         RichText text = largest[0].Tell(Locate(largest));
-        if (smallest[0].Grade == largest[0].Grade) return OutcomeLine.Sentence(text, largest);
+
+        // Of a measure that all sets have alike, the largest alone would seem to stand out.
+        bool differsOnlyInWords = smallest[0].Grade == largest[0].Grade && comparison.Differing.Contains(largest[0]);
+        if (bySize.Length == 1 || differsOnlyInWords) return OutcomeLine.Sentence(text, largest);
         return OutcomeLine.Sentence($"{text}, vs {smallest[0].Size!.WithoutUpTo()}{Locate(smallest)}",
             [.. largest, .. smallest]);
     }

@@ -55,6 +55,12 @@ internal static class StallText
         }
 
         if (stalls.IsOpen) return Sequel.Ending("was stalled at the end of a run");
-        return main.Runs < stalls.Runs ? Sequel.Ending("had shorter stalls in other runs") : null;
+        StallResult[] others = [.. stalls.Causes.SelectMany(cause => cause.LongestPerRun)
+            .OrderByDescending(stall => stall.Seconds)
+            .ExceptBy(main.LongestPerRun.Select(stall => stall.Run), stall => stall.Run)];
+        if (others is []) return null;
+        var length = FormattedValue.Longest(others.Select(stall => stall.Length));
+        string runs = Strings.Count(others.Length, "more run");
+        return Sequel.Ending(RichText.Say($"for {length.WordsWithoutIdleUpTo} in {runs}").Text);
     }
 }

@@ -36,6 +36,9 @@ internal sealed record AnswerContent
     /// <summary>The sets that the verdict presents as good choices.</summary>
     public IReadOnlyList<string> Recommended { get; init; } = [];
 
+    /// <summary>The set that the verdict offers to those who cannot accept the leader; null for none.</summary>
+    public string? NextChoice { get; init; }
+
     /// <summary>The codes of the findings whose runs the verdict counts. The outcomes do not count them again.
     /// </summary>
     public IReadOnlyList<string> CountedProblems { get; init; } = [];
@@ -65,6 +68,7 @@ internal sealed record AnswerContent
         Drawbacks = [.. first.Drawbacks, .. second.Drawbacks],
         Notes = [.. first.Notes, .. second.Notes],
         Recommended = first.Recommended is [] ? second.Recommended : first.Recommended,
+        NextChoice = first.NextChoice ?? second.NextChoice,
         NamesDivergedSets = first.NamesDivergedSets || second.NamesDivergedSets,
         CountedProblems = [.. first.CountedProblems, .. second.CountedProblems],
         Tables = [.. first.Tables, .. second.Tables],

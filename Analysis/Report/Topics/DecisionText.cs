@@ -68,21 +68,26 @@ internal static class DecisionText
                 .. downtime.Failures(),
             ],
             Details = [inFlowGo is null && downtime.AsksAboutTodaysFlowGo ? downtime.BestChange() : null],
+            NextChoice = FindNextChoice(result),
             Recommended = hasComparablePair ? Recommended(result, inFlowGo ?? decision) : [],
             Notes = [hasComparablePair ? NoVerdictText.AdviseOnSeeds(result, inFlowGo ?? decision) : null],
         };
     }
 
-    /// <summary>Names the first set without avoidable symptoms, if the leader has some.</summary>
-    private static string? NameAlternative(ScenarioResult result)
+    /// <summary>The first set without avoidable symptoms, if the leader has some.</summary>
+    private static string? FindNextChoice(ScenarioResult result)
     {
         if (result.Decision is not { HasFrontrunner: true, Leader: { } leader } decision) return null;
         if (result.MayBeBest(leader)) return null;
-        PlacedSet? next = decision.Ranking.FirstOrDefault(placed => placed.IsEligible && result.MayBeBest(placed.Set));
-        if (next is null) return null;
+        return decision.Ranking.FirstOrDefault(placed => placed.IsEligible && result.MayBeBest(placed.Set))?.Set;
+    }
+
+    private static string? NameAlternative(ScenarioResult result)
+    {
+        if (FindNextChoice(result) is not { } next || result.Decision?.Leader is not { } leader) return null;
         string problem = result.AvoidableSymptomsOf(leader).Select(scoped => SymptomText.Noun(scoped.Symptom))
             .FirstOrDefault("lost transactions");
-        return $"{next.Set} is the next choice if you cannot accept the problem of {leader} ({problem}).";
+        return $"{next} is the next choice if you cannot accept the problem of {leader} ({problem}).";
     }
 
     /// <summary>Names the metric that ranks the sets; null if the scenario names one.</summary>

@@ -28,10 +28,11 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, AnswerContent verdict)
         OutcomeComparison comparison = new(outcomes);
         OutcomeLine[] lines = [.. result.Control is null ? DescribeAll(comparison)
             : new ControlLines(outcomes.WithControl()).Write()];
+        bool seemsGain = IsLowerOnSlower(lines) || lines.SelectMany(line => line.Facts).Any(IsLowerThanInControl);
         return new()
         {
             Outcomes = [.. lines, .. DescribeDivergenceRisk(comparison.All)],
-            Reasons = [names.DescribeUnmarkedSets(), IsLowerOnSlower(lines) ? NetworkText.SlowerIsNoGain : null],
+            Reasons = [names.DescribeUnmarkedSets(), seemsGain ? NetworkText.SlowerIsNoGain : null],
         };
     }
 
@@ -91,6 +92,12 @@ internal sealed class OutcomeAnswer(Outcomes outcomes, AnswerContent verdict)
         && high.Metric == ArrivalObserver.FinalP50.Name && result.LoweredBySlowness.Contains(high.Metric)
         && low.Grade > high.Grade && (result.Curve is null || CurveLine.ListAll(result).Any(curve =>
             curve.Points.Select(point => point.Set).SkipWhile(set => set != high.Scope.Set).Contains(low.Scope.Set))));
+
+    /// <summary>Whether a fact is a median finality latency that the faults lowered.</summary>
+    private bool IsLowerThanInControl(Fact fact) => result.Control is { Outcomes: var control }
+        && fact is { IsMeasure: true, Metric: { } metric, Size: { } size }
+        && PeriodMetrics.WithoutPeriod(metric) == ArrivalObserver.FinalP50.Name
+        && size.Value < (control[OutcomeValue.MedianFinality] ?? control[OutcomeValue.MedianLatency])?.Value;
 
     /// <summary>Whether the verdict's counts lack a fact. They omit what happened after the counted period, and that
     /// halts ended.</summary>

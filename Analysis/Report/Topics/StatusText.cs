@@ -8,6 +8,10 @@ namespace FlowSim.Analysis.Report;
 /// <summary>The Answer's first sentence: whether the scenario passes or fails, and why.</summary>
 internal static class StatusText
 {
+    /// <summary>More places than these are counted, unless they have a short phrase, as a range of levels has.
+    /// </summary>
+    private const int MaxNamedPlaces = 3, MaxPhraseLength = 40;
+
     /// <summary>Null for a scenario that has no expectation and does not fail.</summary>
     public static string? Describe(ScenarioResult result, IEnumerable<FindingGroup> findings)
     {
@@ -74,7 +78,14 @@ internal static class StatusText
             into same
             orderby same.Key.IsUnknown
             let verdict = same.Key.IsUnknown ? "could not be judged" : "was missed"
-            select $"{same.Key.Bound} {verdict}{places.Locate([.. same])}",
+            select $"{same.Key.Bound} {verdict}{Locate([.. same.Distinct()])}",
         ]);
+
+        string Locate(FindingScope[] scopes)
+        {
+            string phrase = places.Locate(scopes);
+            return scopes.Length <= MaxNamedPlaces || phrase.Length <= MaxPhraseLength ? phrase
+                : Invariant($" in {scopes.Length} of {result.Samples.Count} cases");
+        }
     }
 }

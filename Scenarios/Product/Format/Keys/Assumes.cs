@@ -15,6 +15,9 @@ internal sealed class DecisiveDefault(int rank, string clause, Func<PlannedFacts
 {
     public int Rank => rank;
 
+    /// <summary>Whether the value is one that the key's written word leaves open, and so is still assumed.</summary>
+    public bool IsLeftOpen { get; init; }
+
     public string? ValueIn(PlannedFacts run) => valueIn(run);
 
     /// <summary>The clause for the values of all sets.</summary>
@@ -44,6 +47,9 @@ internal static class Assumes
 
     public static readonly DecisiveDefault LoadState = new(3, "an execution node loads its state in {0}", run =>
         MayStartExecutionNodes(run) && !NeverLoadedState(run) ? Time(run.Scenario.Processing.LoadState) : null);
+
+    public static readonly DecisiveDefault OtherRoles =
+        new(4, "all roles restart under {0}", StrategiesBesideHcu) { IsLeftOpen = true };
 
     public static readonly DecisiveDefault MaxOffline =
         new(4, "at most {0} of a role, or one node, is offline at once", run =>
@@ -124,6 +130,13 @@ internal static class Assumes
     private static bool IsHarmlessScript(PlannedFacts run) => !run.Scenario.IsStudy
         && run.Spec.Upgrade!.Images.All(image => image.Behaviours.Count == 0 && image.Bugs.Count == 0);
 
+    /// <summary>The strategies that <c>roles: execution-and-verification</c> does not limit, as it does hcu.</summary>
+    private static string? StrategiesBesideHcu(PlannedFacts run) =>
+        run.Study is { Rollout.Roles.SparesOthersUnderHcu: true, Strategies: { Count: > 1 } strategies }
+        && strategies.Contains(StrategySetup.Hcu)
+            ? string.Join(" and ", strategies.Where(other => other != StrategySetup.Hcu).Select(other => other.Name))
+            : null;
+
     private static string? RequiredApprovals(PlannedFacts run)
     {
         if (run.Spec.Pipeline is not { } pipeline || run.CountOf(Role.Verification) == 0) return null;
@@ -131,7 +144,9 @@ internal static class Assumes
         (int required, int without) = (pipeline.Sealing.RequiredApprovals, ApprovalsFormat.CountWithout(run.Spec));
         string approvals = Invariant($"{required} approval{(required == 1 ? "" : "s")}");
         int committee = run.Spec.Nodes.Count(node => node.IsParticipant);
-        return without == 0 ? approvals : Invariant($"{approvals} (none on {without} of {committee} consensus nodes)");
+        if (without == 0) return approvals;
+        return Invariant($"{approvals}, but {without} of {committee} consensus nodes ")
+            + $"{(without == 1 ? "seals" : "seal")} without waiting for verifiers";
     }
 
     /// <summary>Whether results may be incorrect or approvals late, or the file asks about seals.</summary>

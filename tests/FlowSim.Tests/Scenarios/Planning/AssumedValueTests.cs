@@ -9,7 +9,7 @@ public sealed class AssumedValueTests
     private const string SwapDelay = "upgrade-study.operators.swap-delay", Bug = "upgrade-study.change.bug";
     private const string Downtime = "upgrade-study.operators.downtime", Flips = "upgrade.strategy.flips";
     private const string Chunks = "upgrade-study.change.chunks-affected", Ledger = "pipeline.switches.ledger";
-    private const string Approvals = "pipeline.without-approvals";
+    private const string Approvals = "pipeline.without-approvals", Roles = "upgrade-study.rollout.roles";
     private const string Crash = "faults: [{ crash: { role: execution, count: 1 }, during: 20s..30s";
 
     private const string Script = "upgrade: { strategy: { name: rolling }, images: [{ name: old, version: 0.41.0 }, "
@@ -28,6 +28,8 @@ public sealed class AssumedValueTests
     [TestCase("strategies: rolling, rollout: { roles: [consensus], waves: 1 }", MaxOffline, "25%")]
     [TestCase("strategies: rolling, rollout: { max-offline: 25% }", MaxOffline, null)]
     [TestCase("strategies: hcu, rollout: { roles: execution-and-verification }", MaxOffline, null)]
+    [TestCase("strategies: [rolling, hcu], rollout: { roles: execution-and-verification }", Roles, "under rolling")]
+    [TestCase("strategies: hcu, rollout: { roles: execution-and-verification }", Roles, null)]
     [TestCase("strategies: beacon-flag", Flips, "knows the boundary")]
     [TestCase("strategies: hcu", Flips, null)]
     [TestCase("strategies: hcu", Chunks, " 1% ")]
@@ -52,7 +54,7 @@ public sealed class AssumedValueTests
     [TestCase($"{Crash} }}]", LoadState, null)]
     [TestCase($"{Crash} }}]", Ledger, "a ledger service")]
     [TestCase("faults: []", Ledger, null)]
-    [TestCase($"{Crash} }}]", Approvals, "1 approval (none on ")]
+    [TestCase($"{Crash} }}]", Approvals, " without waiting for verifiers")]
     [TestCase("faults: [{ crash: { role: access, count: 1 }, during: 20s..30s }]", Approvals, null)]
     [TestCase("decides: [tx-seal-p50]", Approvals, "1 approval")]
     [TestCase("processing: { verify-chunk: 5s }", Approvals, "1 approval")]

@@ -159,7 +159,7 @@ public sealed class UsualApprovalsTests
     public void The_assumptions_count_the_nodes(string keys, bool hasAny) => Assert.That(
         AssumedValues.In(Plan.Of(Written.Load(Text(keys) + "\n    decides: [tx-seal-p50]\n")))
             .Select(value => value.Clause),
-        Has.Exactly(hasAny ? 1 : 0).Contains("none on 1 of 9 "));
+        Has.Exactly(hasAny ? 1 : 0).Contains("but 1 of 9 consensus nodes seals without"));
 
     [Test]
     public void Adopting_approvals_takes_their_flag()

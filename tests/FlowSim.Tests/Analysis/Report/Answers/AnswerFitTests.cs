@@ -44,6 +44,18 @@ public sealed class AnswerFitTests
         foreach (string set in Sets) Assert.That(lines, Has.Exactly(1).Contains(set));
     }
 
+    [Test]
+    public void A_harm_of_an_offered_set_is_named_even_if_its_line_is_cut()
+    {
+        string[] lines = LinesOf(Fit(new()
+        {
+            Verdict = [.. Sets.Select(set => (RichText)$"{set} is best somewhere.")],
+            Outcomes = [LineOf(Sets[0], OutcomeRank.Halt), LineOf(Sets[1], OutcomeRank.Stall)],
+            NextChoice = Sets[1],
+        }));
+        Assert.That(lines[^1], Does.StartWith($"Also, Stall with {Sets[1]};"));
+    }
+
     private static OutcomeLine LineOf(string set, OutcomeRank rank) =>
         new($"{set}: {rank}", [new Fact(new FindingScope(set, null), $"{rank}", "") { Rank = rank }]);
 

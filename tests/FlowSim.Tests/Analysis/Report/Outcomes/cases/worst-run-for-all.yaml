@@ -1,5 +1,5 @@
 # opens: Collection stalled for 69 s in 1 of 3 runs at clusters 2, because a cluster lost its quorum
-# says: shorter stalls in other runs
+# says: , and for [^.]*\d s in \d more run
 format: 2
 scenarios:
   - name: clusters
