@@ -63,6 +63,9 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
 
     internal bool HasTransactions { get; private init; }
 
+    /// <summary>Whether most seals of some run have no approvals.</summary>
+    internal bool SealsMostlyUnverified { get; private init; }
+
     internal bool HasLoadSteps { get; private init; }
 
     /// <summary>Whether some run has a fault, a rollout or another disturbance.</summary>
@@ -97,6 +100,7 @@ internal sealed record SampleOutcomes([property: JsonIgnore] FindingScope Scope)
             // Only a run without execution and sealing stores FinalizedBlocks.
             HasPipeline = sample.Runs.Any(run => run.FinalizedBlocks is null),
             HasTransactions = sample.Runs.Any(run => run.Health?.Fates is { Submitted: > 0 }),
+            SealsMostlyUnverified = sample.Runs.Any(SampleWaits.SealsMostlyUnverified),
             HasLoadSteps = sample.Runs.Any(run => run.Health?.Load is not null),
             IsDisturbed = sample.Runs.Any(run => run.IsDisturbed),
         })];

@@ -32,11 +32,6 @@ internal static class AnswerTable
         foreach (Row harm in new HarmRows(outcomes, columns).List()) AddHarm(rows, harm);
         rows.AddRange([.. BoundRows.List(result, columns), .. new MeasureRows(outcomes.Result, columns).List(shown)]);
         if (rows is []) return null;
-
-        // If nothing happened and nothing differs, the typical latency still says what clients had.
-        int typical = rows.FindIndex(row => row.Code == Strings.NameOf(OutcomeValue.MedianLatency));
-        if (typical >= 0 && rows.All(row => row.Kind is RowKind.Detail))
-            rows[typical] = rows[typical] with { Kind = RowKind.Differing };
         string caption = Describe(outcomes.Result, rows, columns.Length);
         if (columns.Any(column => column.Scopes.Length > 1) && rows.Any(row => row.Gravity is not null))
             caption += $"; harms are those of the worst {pool}";

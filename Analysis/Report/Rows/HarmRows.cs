@@ -38,7 +38,8 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
         Dictionary<FindingScope, RunCount> counts = ProblemRows.CountByScope(result, finding.Occurrences);
         ILookup<FindingScope, FormattedValue?> sizes = finding.Occurrences
             .ToLookup(found => result.ScopeInSamples(found.Scope), found => finding.Rule.Size?.Read(found));
-        string label = ProblemLabels.NameWithoutSize(finding, [.. finding.Occurrences]);
+        Occurrence[] all = [.. finding.Occurrences];
+        string label = finding.Rule.RowLabel?.Invoke(all) ?? ProblemLabels.NameWithoutSize(finding, all);
         int? gravity = GravityOf(finding);
         return new Row(finding.Code, finding.IsLate ? LateFindings.Label(label) : label,
             gravity is null ? RowKind.Detail : RowKind.Harm, WorstCells(columns, CellOf))
@@ -101,7 +102,10 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
     private Row? ListGaps(StalledStage stage)
     {
         if (!result.Outcomes.Any(sample => sample.Stalls.Any(stalls => stalls.Stage == stage))) return null;
-        return new Row($"gap:{Strings.NameOf(stage)}", $"Longest gap in {Strings.NameOf(stage)}", RowKind.Harm,
+
+        // Execution counts as stalled while too few nodes execute for a seal, even if one still does.
+        string name = stage is StalledStage.Execution ? "sealable execution" : Strings.NameOf(stage);
+        return new Row($"gap:{Strings.NameOf(stage)}", $"Longest gap in {name}", RowKind.Harm,
             WorstCells(columns, scope => GapOf(result.OutcomesOf(scope), stage)))
         { Gravity = (int)OutcomeRank.Stall, RemarkLabel = "runs with over 10 s" };
     }
