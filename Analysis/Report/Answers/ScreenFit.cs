@@ -25,10 +25,14 @@ internal static class ScreenFit
 
         // The empty lines are worth more than rows that only differ.
         AnswerParts compact = Cut(answer with { IsCompact = true }, story);
-        return HeightOf(spaced) > MaxLines || Worth(compact.Table!).CompareTo(Worth(table)) > 0 ? compact : spaced;
+        bool showsMore = CountEssentialRows(compact.Table!) > CountEssentialRows(table)
+            || Worth(compact.Table!).CompareTo(Worth(table)) > 0;
+        return HeightOf(spaced) > MaxLines || showsMore ? compact : spaced;
 
-        static (int, int, bool) Worth(Table table) =>
-            (table.Columns.Count, table.Rows.Count(row => row.Kind <= RowKind.Harm), table.Notes > TableNotes.None);
+        static int CountEssentialRows(Table table) => table.Rows.Count(row => row.Kind <= RowKind.Harm);
+
+        static (int, int, int, bool) Worth(Table table) =>
+            (-table.CutMisses, table.Columns.Count, CountEssentialRows(table), table.Notes > TableNotes.None);
     }
 
     private static AnswerParts Cut(AnswerParts answer, RunStory? story)

@@ -77,6 +77,7 @@ internal sealed class DisplayNames(ScenarioResult result, bool marksNotInFlowGo 
 
     private string NameWithoutMark(string set)
     {
+        if (result.RareCause?.Risks.FirstOrDefault(own => own.Set == set) is { } risk) return risk.Strategy;
         if (Levels.LevelOf(set) is not { } level) return Levels.NameCell(set) ?? SweepLabels.InFull(result, set);
         if (!MustNameFactor) return SweepLabels.Brief(level);
         MustNameFactor = false;

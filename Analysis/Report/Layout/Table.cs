@@ -20,6 +20,9 @@ internal sealed record Table(string Caption, IReadOnlyList<Column> Columns, IRea
     public int CutRows { get; init; }
 
     public int CutColumns { get; init; }
+
+    /// <summary>How many of the cut columns miss a bound.</summary>
+    public int CutMisses { get; init; }
 }
 
 /// <summary>What runs across the page. The rest runs down.</summary>
@@ -147,6 +150,8 @@ internal sealed record Cell(string Text)
 
     /// <summary>Whether it is 0 because the scenario allows nothing else.</summary>
     public bool IsByDesign { get; init; }
+
+    public bool MissesBound { get; init; }
 
     /// <summary>A second figure, such as the size of what the cell counts.</summary>
     public string Remark { get; init; } = "";

@@ -68,7 +68,9 @@ internal sealed record TableLayout(
                 ? $"; not in flow-go: {string.Join(", ", proposed)}" : "; not in flow-go";
         }
 
-        return cut is [] ? caption : $"{caption} (--details has {Strings.Joined(cut, "and")})";
+        string misses = table.CutMisses == 0 ? ""
+            : FormattableString.Invariant($", {table.CutMisses} with a missed bound");
+        return cut is [] ? caption : $"{caption} (--details has {Strings.Joined(cut, "and")}{misses})";
     }
 
     private static IReadOnlyList<LayoutHeading>[] HeadingsOf(IReadOnlyList<Column> columns)

@@ -25,8 +25,12 @@ internal sealed partial class TableWriter
         foreach ((string heading, Range span) in layout.Headings.Reverse().SelectMany(SpansOf))
             widths[span.End.Value - 1] += Math.Max(0, NarrowestWidth(heading, headingLines) - WidthOf(span));
         int fullWidth = layout.Lines.Max(line => LabelOf(line).Length), room = width - WidthOf(..) - 2 * Gap;
-        fits = room >= Math.Min(fullWidth, MinLabelWidth);
-        labelWidth = Math.Min(fullWidth, Math.Max(room, MinLabelWidth));
+
+        // A word that is wider than its column would push the cells aside.
+        int leastWidth = layout.Lines.DistinctBy(LabelOf).SelectMany(line => WrapLabel(line, MinLabelWidth))
+            .Select(words => words.Length).Append(MinLabelWidth).Max();
+        fits = room >= Math.Min(fullWidth, leastWidth);
+        labelWidth = Math.Min(fullWidth, Math.Max(room, leastWidth));
     }
 
     /// <summary>The lines that a table fills, with its caption; null if it is too wide.</summary>
@@ -94,7 +98,7 @@ internal sealed partial class TableWriter
             // Lines that share a label give it once, and it may run on beside them.
             if (!layout.HasSecondLabel || i == 0 || layout.Lines[i - 1].Label != line.Label)
             {
-                label = new(TerminalLines.Wrapped(LabelOf(line), labelWidth, line.IsNote ? "   " : " "));
+                label = new(WrapLabel(line, labelWidth));
                 int sharing = layout.HasSecondLabel
                     ? layout.Lines.Skip(i).TakeWhile(next => next.Label == line.Label).Count() : 1;
                 while (label.Count > sharing) yield return [new(Gap, label.Dequeue())];
@@ -124,6 +128,9 @@ internal sealed partial class TableWriter
     private int StartOf(int cell) => labelWidth + WidthOf(..cell) + 3 * Gap;
 
     private static string LabelOf(LayoutLine line) => line.IsNote ? $"  {line.Label}" : line.Label;
+
+    private static IEnumerable<string> WrapLabel(LayoutLine line, int width) =>
+        TerminalLines.Wrapped(LabelOf(line), width, line.IsNote ? "   " : " ");
 
     /// <summary>The smallest width at which a heading takes at most so many lines.</summary>
     private static int NarrowestWidth(string heading, int lines)

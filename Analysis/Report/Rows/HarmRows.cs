@@ -42,7 +42,8 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
         string label = finding.Rule.RowLabel?.Invoke(all) ?? ProblemLabels.NameWithoutSize(finding, all);
         int? gravity = GravityOf(finding);
         return new Row(finding.Code, finding.IsLate ? LateFindings.Label(label) : label,
-            gravity is null ? RowKind.Detail : RowKind.Harm, WorstCells(columns, CellOf))
+            gravity is null ? RowKind.Detail : RowKind.Harm,
+            WorstCells(columns, scope => NameStratum(CellOf(scope), scope)))
         { Gravity = gravity, RemarkLabel = finding.Rule.Size?.RowLabel ?? "" };
 
         Cell CellOf(FindingScope scope)
@@ -51,7 +52,10 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
             if (!counts.TryGetValue(scope, out RunCount? count))
             {
                 bool isHidden = result.OutcomesOf(scope)?.Unobserved.Contains(finding.Code) is true;
-                return judged == 0 || isHidden ? Cell.Unknown : ShareOfRuns(0, judged);
+                if (judged == 0 || isHidden) return Cell.Unknown;
+
+                // As a column's worst cell, it holds for all strata, whose runs do not add up.
+                return result.RareCause is null ? ShareOfRuns(0, judged) : new Cell("none");
             }
 
             Cell cell = ShareOfRuns(count.Runs, count.OfRuns, count.IsLowerBound);
@@ -65,6 +69,16 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
                 Event = finding.Code,
             };
         }
+    }
+
+    /// <summary>A harm in a study of a rare cause says which stratum had it.</summary>
+    private Cell NameStratum(Cell cell, FindingScope scope)
+    {
+        if (cell.Severity == 0 || result.RareCause is not { } rare || rare.Screening is { Strata.Count: <= 1 })
+            return cell;
+        string stratum = scope.LostNodes is null ? RareCauseText.NameStratum(rare, scope.Stratum)
+            : $"{scope.LostNodes} nodes predicted lost";
+        return cell with { Text = $"{cell.Text}, {stratum}" };
     }
 
     /// <summary>For instance <c>3 of 10</c>, with the share's interval; <c>yes</c> or <c>no</c> for one run.</summary>
@@ -106,7 +120,7 @@ internal sealed class HarmRows(Outcomes outcomes, ColumnSource[] columns)
         // Execution counts as stalled while too few nodes execute for a seal, even if one still does.
         string name = stage is StalledStage.Execution ? "sealable execution" : Strings.NameOf(stage);
         return new Row($"gap:{Strings.NameOf(stage)}", $"Longest gap in {name}", RowKind.Harm,
-            WorstCells(columns, scope => GapOf(result.OutcomesOf(scope), stage)))
+            WorstCells(columns, scope => NameStratum(GapOf(result.OutcomesOf(scope), stage), scope)))
         { Gravity = (int)OutcomeRank.Stall, RemarkLabel = "runs with over 10 s" };
     }
 

@@ -40,10 +40,12 @@ internal sealed class StudyRows(ScenarioResult result, ColumnSource[] columns)
                 .Select(cell => CountMet(cell.Met.Events, cell.Met.Total)).FirstOrDefault());
     }
 
+    /// <summary>In a study of orderings, the criteria only serve to judge its limitations and goals.</summary>
     private IEnumerable<Row> ListScores() => result.Scoreboard.GroupBy(score => score.Criterion).Select(criterion =>
-        RowOf($"criterion:{criterion.Key}", $"runs that meet '{criterion.Key}'", RowKind.Asked, column => criterion
-            .Where(score => score.Strategy == column.Set).Select(score => CountMet(score.Met, score.Seeds))
-            .FirstOrDefault()));
+        RowOf($"criterion:{criterion.Key}", $"runs that meet '{criterion.Key}'",
+            result.Limitations is null ? RowKind.Asked : RowKind.Detail,
+            column => criterion.Where(score => score.Strategy == column.Set)
+                .Select(score => CountMet(score.Met, score.Seeds)).FirstOrDefault()));
 
     private IEnumerable<Row> ListOrderings()
     {
@@ -100,8 +102,14 @@ internal sealed class StudyRows(ScenarioResult result, ColumnSource[] columns)
         if (result.RareCause is not { } rare) return [];
         if (rare.Screening is null)
         {
-            return ((Stratum[])[Stratum.WithCause, Stratum.WithoutCause]).Select(stratum =>
-                Risk(stratum, RiskOutcome.Divergence, $"a divergence {RareCauseText.NameStratum(rare, stratum)}"));
+            (RiskOutcome Outcome, string Name)[] outcomes = [(RiskOutcome.Divergence, "a divergence"),
+                (RiskOutcome.IncorrectSeal, "an incorrect seal"), (RiskOutcome.Halt, "a halt")];
+            Stratum[] strata = [Stratum.WithCause, Stratum.WithoutCause];
+            return from harm in outcomes
+                   from part in strata
+                   where harm.Outcome is RiskOutcome.Divergence
+                       || rare.Risks.Any(own => own.Stratum == part && own.Outcome == harm.Outcome && own.Events > 0)
+                   select Risk(part, harm.Outcome, $"{harm.Name} {RareCauseText.NameStratum(rare, part)}");
         }
 
         return [Risk(Stratum.Total, RiskOutcome.Halt, "a halt"),

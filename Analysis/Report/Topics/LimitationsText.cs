@@ -44,8 +44,10 @@ internal static class LimitationsText
                 + Invariant($"have a run so far, and a node diverges in {divergingOrderings} of them.");
         string[] unmet = [.. current.Limitations.Where(criterion => criterion.IsMet is false)
             .Select(criterion => Invariant($"{criterion.Number}"))];
+        string[] named = [.. current.Limitations.Where(criterion => criterion.IsMet is false)
+            .Select(criterion => Invariant($"{criterion.Number} ({Limitations[criterion.Number - 1].Present})"))];
         string status = "shows no limitation in the runs so far";
-        if (unmet.Length > 0) status = $"still has limitation{(unmet.Length == 1 ? "" : "s")} {JoinWithAnd(unmet)}";
+        if (unmet.Length > 0) status = $"still has limitation{(unmet.Length == 1 ? "" : "s")} {JoinWithAnd(named)}";
         else if (current.Limitations.All(criterion => criterion.IsMet is true)) status = "removes all four limitations";
         List<string> clauses =
             [Invariant(

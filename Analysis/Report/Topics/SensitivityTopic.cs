@@ -80,8 +80,7 @@ internal static class SensitivityTopic
     {
         string metric = LabelOf(answer);
         if (answer.Assumed.Estimate is null) return $"No run measured {metric}; name another metric under 'decides'.";
-        string influence = answer.MostInfluential is { } mostInfluential ? $"is most sensitive to {mostInfluential}"
-            : "is not shown to shift beyond the margin with any tested assumption";
+        string influence = DescribeInfluence(answer);
         if (answer.Reference is null) return $"{MetricFormatter.Capitalized(metric)} {influence}.";
 
         bool isTypical = answer.Assumed is { Verdict: VerdictKind.Better or VerdictKind.Worse }
@@ -106,6 +105,19 @@ internal static class SensitivityTopic
         if (answer.Variants.FirstOrDefault(effect => effect.IsUntested) is { } untested)
             return $"{claim} as assumed; {untested.Name} is {ContrastText.NotTested}{influenceSentence}";
         return $"{claim}; no model variant is shown to reverse that{influenceSentence}";
+    }
+
+    /// <summary>What shifts a result most. A variant whose shift is unknown, as after a halt, may shift it
+    /// more.</summary>
+    private static string DescribeInfluence(SensitivityAnswer answer)
+    {
+        VariantEffect[] unknown = [.. answer.Variants.Where(effect =>
+            !effect.IsUntested && effect.Shift is null or { Censoring: CensoringKind.InPart } or { IsEndless: true })];
+        string known = answer.MostInfluential is { } mostInfluential ? $"is most sensitive to {mostInfluential}"
+            : "is not shown to shift beyond the margin with any tested assumption";
+        if (unknown is []) return known;
+        string unjudged = $"could not be judged with {JoinFirstFew(unknown, effect => effect.Name).Text}";
+        return unknown.Length == answer.Variants.Count ? unjudged : $"{unjudged}; apart from that, it {known}";
     }
 
     /// <summary>The value as assumed, and its range; null if it was not measured.</summary>

@@ -18,9 +18,10 @@ internal static class StatusText
         ResultProblem[] misses = [.. ProblemFindings.ProblemsOfKind(result, ProblemKind.ExpectationMissed)];
         bool fails = result.SelectedStatus is not ResultStatus.Ok;
         string? failure = fails ? DescribeFailure(result) ?? NameFailedCheck(findings) : null;
+        string scope = BoundRows.DescribeScope(result);
         if (misses is not [])
         {
-            string missed = DescribeMisses(result, misses);
+            string missed = DescribeMisses(result, misses) + scope;
             return fails ? $"The scenario fails, as {missed}{(failure is null ? "" : $", and {failure}")}."
                 : $"Not as expected: {missed}.";
         }
@@ -29,17 +30,17 @@ internal static class StatusText
         int met = result.Expectations.Count(expectation => expectation.Runs > 0), all = result.Expectations.Count;
         if (fails)
         {
-            string although = met == 0 ? "" : $", although its expectation{(met == 1 ? " is" : "s are")} met";
+            string although = met == 0 ? "" : $", although its expectation{(met == 1 ? " is" : "s are")} met{scope}";
             return $"The scenario fails{(failure is null ? "" : $", as {failure}")}{although}.";
         }
 
         if (all == 0) return null;
         if (met == 0) return "No expectation applies to the runs that were asked for.";
-        if (all == 1) return "The scenario passes: its expectation is met.";
+        if (all == 1) return $"The scenario passes: its expectation is met{scope}.";
         if (met == all)
-            return $"The scenario passes: {(met == 2 ? "both" : Invariant($"all {met}"))} expectations are met.";
+            return $"The scenario passes: {(met == 2 ? "both" : Invariant($"all {met}"))} expectations are met{scope}.";
         return Invariant($"The scenario passes: {Count(met, "expectation")} {(met == 1 ? "is" : "are")} met, and ")
-            + Invariant($"{all - met} {(all - met == 1 ? "was" : "were")} skipped.");
+            + Invariant($"{all - met} {(all - met == 1 ? "was" : "were")} skipped{scope}.");
     }
 
     /// <summary>The first other finding that affects the exit code; null for none.</summary>

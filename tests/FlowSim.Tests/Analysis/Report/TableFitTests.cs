@@ -69,6 +69,51 @@ public sealed class TableFitTests
         }
     }
 
+    [Test]
+    public void Columns_that_miss_a_bound_outrank_the_baseline_and_are_counted_if_cut()
+    {
+        Table grid = Grid(1, 30, [("bound", RowKind.MissedBound, null, null)]);
+        Cell missed = new("242, missed") { Severity = 2, MissesBound = true };
+        Row bound = grid.Rows[0] with { Cells = [new Cell("0, met"), .. Enumerable.Repeat(missed, 29)] };
+        Column[] columns = [grid.Columns[0] with { IsBaseline = true }, .. grid.Columns.Skip(1)];
+        Table fitted = TableFit.Fit(grid with { Columns = columns, Rows = [bound] }, 12)!;
+
+        Assert.That(fitted.Rows[0].Cells, Has.All.EqualTo(missed));
+        Assert.That(fitted.CutMisses, Is.Positive.And.EqualTo(fitted.CutColumns - 1));
+        Assert.That(TableLayout.Of(fitted).Caption, Does.EndWith($", {Text(fitted.CutMisses)} with a missed bound)"));
+    }
+
+    [Test]
+    public void Harmless_columns_give_way_to_a_row_with_harm()
+    {
+        Table fitted = TableFit.Fit(Grid(6, 3,
+            [("asked", RowKind.Asked, null, null), ("halt", RowKind.Harm, 1, 17), ("gap", RowKind.Harm, 6, 7)]), 10)!;
+
+        Assert.That(fitted.CutRows, Is.Zero);
+        Assert.That(fitted.RowOf("gap").Cells.Select(cell => cell.Severity), Has.One.Positive);
+    }
+
+    [Test]
+    public void Long_names_are_shortened_before_a_column_is_cut()
+    {
+        Table grid = Grid(6, 3, [("asked", RowKind.Asked, null, null)]);
+        Column[] columns = [.. grid.Columns.Select(column =>
+            column with { Heading = $"the-parameter-set-that-we-run-on-mainnet-today-{column.Heading}" })];
+        Table fitted = TableFit.Fit(grid with { Columns = columns }, 14)!;
+
+        Assert.That((fitted.CutColumns, fitted.Columns[0].Heading), Is.EqualTo((0, "the-par...oday-set-0")));
+    }
+
+    [Test]
+    public void A_label_with_a_long_word_leaves_its_cells_aligned()
+    {
+        Table whole = Grid(1, 4, [(new string('x', 30), RowKind.Asked, null, null), ("b", RowKind.Asked, null, null)]);
+        IEnumerable<int> starts = Printed(whole, 80).Split('\n')
+            .Select(line => line.IndexOf("100 of 999", StringComparison.Ordinal)).Where(start => start >= 0);
+
+        Assert.That(starts.Distinct(), Has.One.Items);
+    }
+
     private static Table Grid(int groups, int sets, (string Code, RowKind Kind, int? Gravity, int? Worst)[] rows)
     {
         Column[] columns = [.. Enumerable.Range(0, groups * sets).Select(i =>

@@ -104,6 +104,16 @@ public sealed class BoundScopeTests
         Assert.That((code, output.Contains(answer)), Is.EqualTo((0, true)), output);
     }
 
+    [Test]
+    public void Robustness_says_that_an_expectation_is_judged_only_in_the_base_case()
+    {
+        using Tiny job = Job.Of([Job.Committee, "seeds: 1..2", "duration: 40s", "warmup-views: 5",
+            "decides: [wait-to-finality-p50]", "sets: [ { name: a }, { name: b, KI: 0.06 } ]",
+            "expect: [ { metric: mean-view-time, max: 2s } ]"]);
+        string output = Wording.Flat(job.AsTyped("robustness", "--workers", "1").Output);
+        Assert.That(output, Does.Contain("its expectation is met (judged only in the base case)"));
+    }
+
     [TestCase("metric: symptoms, max: 0, set: own")]
     [TestCase("metric: block-rate, min: 100, set: own")]
     [TestCase("metric: block-rate, min: -90%, set: b, than: own")]
