@@ -44,5 +44,27 @@ public sealed class RowTests
         Run("sets: [{ name: a }, { name: b, hotstuff-min-timeout: 2s }]").Screen().Rows.Select(row => row.Code),
         Is.SupersetOf(["median-latency", "lost-views"]));
 
+    [Test]
+    public void The_count_of_halts_denies_no_other_stall_until_the_end()
+    {
+        Row row = Run("nodes: { consensus: 7, collection: 0, execution: 0, verification: 0, access: 0 }",
+            "seeds: 1..3, duration: 150s, epoch: { views: 200, target-view-time: 800ms }",
+            "sets: [{ name: c, hotstuff-min-timeout: 60s }]",
+            "faults: [{ crash: { role: consensus, count: 3 }, during: 10s..90s }]").Screen().RowOf("halt");
+        Assert.That((row.Label, row.Cells[0].Text), Is.EqualTo(("Finalization halted, but may resume", "1 of 3")));
+    }
+
+    [Test, Long]
+    public void A_median_recovery_counts_the_runs_that_had_not_recovered()
+    {
+        string[] roles = ["consensus", "collection", "execution", "verification", "access"];
+        IEnumerable<string> crashes =
+            roles.Select(role => $"{{ crash: {{ role: {role}, count: 1 }}, during: 50s..70s }}");
+        ScenarioResult result = Run("nodes: { consensus: 7, collection: 4, execution: 3, verification: 4, access: 2 }",
+            "pipeline: { clusters: 1, workload: { rate: 3 }, switches: { ledger: service } }",
+            "seeds: 1..5, duration: 3m", $"faults: [{string.Join(", ", crashes)}]");
+        Assert.That(result.Whole().RowOf("schedule-recovery").Cells[0].Text, Is.EqualTo("17 s, 2 of 5 unrecovered"));
+    }
+
     private static ScenarioResult Run(params string[] keys) => Simulate.Yaml(Text(keys)).Scenarios[0];
 }
