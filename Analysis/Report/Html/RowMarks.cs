@@ -51,7 +51,12 @@ internal sealed class RowMarks(Table table, Row row, bool isOfChanges = false)
 
     /// <summary>All that the axis must reach, in ascending order.</summary>
     private double[] Extent => field ??= [.. table.Columns.SelectMany((_, column) => BuildMark(column, 0)?.Extent ?? [])
-        .Concat(((double?[])[row.Range?.Min * Scale, row.Range?.Max * Scale]).OfType<double>()).Order()];
+        .Concat(((double?[])[LowerBound * Scale, row.Range?.Max * Scale]).OfType<double>()).Order()];
+
+    /// <summary>A bound that lies below 0, as that of an absolute error does, is left off an axis of positive values.
+    /// </summary>
+    private double? LowerBound =>
+        row.Range?.Min < 0 && Values.All(value => (value.Low ?? value.Value) >= 0) ? null : row.Range?.Min;
 
     /// <summary>A panel with this row's axis, and with its bound or its equivalence margin shaded.</summary>
     public Facet BuildFacet(string title, IEnumerable<ChartRow> rows)
@@ -59,7 +64,7 @@ internal sealed class RowMarks(Table table, Row row, bool isOfChanges = false)
         string quantity = (isOfChanges ? "change in " : "") + MetricFormatter.InLowerCase(Label);
         string axis = (Unit is "" ? quantity : $"{quantity} ({Unit})") + (IsLog ? ", log scale" : "");
         double? margin = row.Margin * Scale;
-        Zone? band = row.Range is { } range ? new("within the bound", range.Min * Scale, range.Max * Scale) : null;
+        Zone? band = row.Range is { } range ? new("within the bound", LowerBound * Scale, range.Max * Scale) : null;
         if (isOfChanges) band = margin > 0 ? new Zone("equivalence margin", -margin, margin) : null;
         return new Facet(title, axis, [.. rows])
         {

@@ -120,9 +120,12 @@ internal sealed class TableCharts(Table table)
     {
         RowMarks[] axes = [new(table, across), new(table, up)];
         if (axes.Any(marks => marks.IsEmpty)) return null;
-        TradeView[] views = [.. Groups.Where(columns => columns.Count() > 1).Select(ViewOf)
+        TradeView[] views = [.. Groups.Where(columns => columns.Count() > 1 && columns.Any(HasTwoValues)).Select(ViewOf)
             .Where(view => view.Across.Rows.Zip(view.Up.Rows, (x, y) => x.Marks.Count + y.Marks.Count).Contains(2))];
         return views is [] ? null : new TradeOff("Trade-off, with confidence intervals", views);
+
+        // Without a disturbance, the rows of all periods have the whole run's value.
+        bool HasTwoValues(int column) => across.Cells[column].Value?.Value != up.Cells[column].Value?.Value;
 
         TradeView ViewOf(IGrouping<string, int> columns)
         {

@@ -25,7 +25,7 @@ internal sealed class Places(ScenarioResult result, DisplayNames names)
     {
         null => "",
         var cause when scope.LostNodes is null => $" {RareCauseText.NameStratum(cause, scope.Stratum)}",
-        { Screening.Strata.Count: > 1 } => $" predicted to lose {scope.LostNodes} execution nodes",
+        { Screening.Strata.Count: > 1 } => $" with a predicted loss of {scope.LostNodes} execution nodes",
         _ => "",
     };
 

@@ -107,6 +107,9 @@ internal enum RowKind : byte
 /// <param name="Code">The metric, finding or stage that it shows, such as <c>finality-p50</c> or <c>halt</c>.</param>
 internal sealed record Row(string Code, string Label, RowKind Kind, IReadOnlyList<Cell> Cells)
 {
+    /// <summary>The metric behind a row whose code names none; null otherwise.</summary>
+    public string? Metric { get; init; }
+
     /// <summary>How grave its harm is, the gravest lowest; null if no column has any.</summary>
     public int? Gravity { get; init; }
 

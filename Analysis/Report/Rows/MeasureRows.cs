@@ -38,10 +38,19 @@ internal sealed class MeasureRows(ScenarioResult result, ColumnSource[] columns)
         return counts.Concat(measures).OfType<Row>();
     }
 
+    /// <summary>A metric or a finding of the same name has another unit, and keeps the name for its own row.</summary>
+    private static string CodeOf(OutcomeValue name)
+    {
+        string code = Strings.NameOf(name);
+        bool isTaken = MetricCatalogue.Nameable.Any(metric => metric.Name == code)
+            || FindingCatalogue.All.Any(rule => rule.Code == code);
+        return isTaken ? $"{code}:outcome" : code;
+    }
+
     private Row? CountRow(string label, string eventName, OutcomeValue name)
     {
         if (!result.Outcomes.Any(sample => sample[name]?.Value > 0)) return null;
-        return new Row(Strings.NameOf(name), label + WorstRunSuffix, RowKind.Harm,
+        return new Row(CodeOf(name), label + WorstRunSuffix, RowKind.Harm,
             HarmRows.WorstCells(columns, scope => result.OutcomesOf(scope)?[name] switch
             {
                 { Value: > 0 } count => Cell.Of(count.Format()) with
@@ -97,10 +106,12 @@ internal sealed class MeasureRows(ScenarioResult result, ColumnSource[] columns)
         Cell[] cells = [.. values.Zip(columns, CellOf)];
         bool isShown = !isRepeated
             && (IsTypical(name) || IsWorthShowing(name, values) || cells.Any(cell => cell.Text is "never"));
-        return new Row(Strings.NameOf(name), label, isShown ? RowKind.Differing : RowKind.Detail, cells);
+        return new Row(CodeOf(name), label, isShown ? RowKind.Differing : RowKind.Detail, cells)
+        { Metric = first.Metric };
 
-        static Cell CellOf(SampleValue? value, ColumnSource column)
+        Cell CellOf(SampleValue? value, ColumnSource column)
         {
+            if (result.OverridesCondition(column.Set, column.Condition)) return new Cell(ContrastText.NotTested);
             if (value is { Name: PeakBlockRate })
                 return Cell.Of(value.Format() with { Notation = Notation.WholePercent });
             if (value is null) return column.Column.HasHalt ? Cell.Halted : Cell.Empty;

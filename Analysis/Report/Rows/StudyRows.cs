@@ -187,11 +187,12 @@ internal sealed class StudyRows(ScenarioResult result, ColumnSource[] columns)
     {
         if (result.Robustness is not { } study) yield break;
         yield return RowOf("cases-lost", "cases in which it is beaten, halts or breaks a limit", RowKind.Asked,
-            column => !study.Tested.Contains(column.Set) ? null
-                : new(Invariant($"{study.CountCasesLostBy(column.Set)} of {study.DistinctCases}")));
+            column => new(Invariant($"{study.CountCasesLostBy(column.Set)} of {study.DistinctCases}")));
         foreach (IGrouping<string, WorstCase> metric in study.WorstCases.GroupBy(worst => worst.Metric))
         {
-            MetricFormatter format = new(metric.Key, metric.Select(worst => worst.Estimate?.Value));
+            MetricFormatter format = new(metric.Key, metric.Where(worst => worst.HaltedRuns == 0)
+                .Select(worst => worst.Estimate?.Value).Concat(study.Cases[0].Estimates
+                    .Where(own => own.Metric == metric.Key).Select(own => own.Estimate?.Value)));
             yield return RowOf(metric.Key, $"{format.Label}, as assumed", RowKind.Asked, column => CellOf(
                 study.Cases[0].Estimates.FirstOrDefault(own => (own.Metric, own.Set) == (metric.Key, column.Set))
                     ?.Estimate, format.Notation));
