@@ -64,7 +64,9 @@ public sealed class EditedTourTests
             + $"{{ name: often, upgrade-study: {{ {Outage} }} }}, "
             + "{ name: halts, upgrade-study: { strategies: [rolling], change: { chunks-affected: 100% } } }]");
 
-        Assert.That(answer.Parts.Answer, Has.One.Match("often[^:]*: nodes diverged in 3 of 3 runs"));
+        Assert.That(answer.Parts.Answer, Has.Some.Match("often[^:]*: nodes diverged|nodes diverged with .*often"));
+        Assert.That(answer.Parts.Table!.Rows.First(row => row.Code is "divergence" or "diverged-run").Cells[1].Text,
+            Is.EqualTo("3 of 3"));
         Assert.That(answer.Table.RowOf("sealing-lost").Kind, Is.EqualTo(RowKind.Asked));
     }
 

@@ -44,7 +44,7 @@ public sealed class FigureCaseTests
             "conditions: [{ name: faulty, upgrade-study: { change: { bug: { chunks-affected: 10% } } } }]")
             ["divergence"].Figure;
 
-        Assert.That(figure.Text, Does.Contain("nodes per upgrade").And.Match(@"⚠ .*incorrect seals? \d of 2"));
+        Assert.That(figure.Text, Does.Contain("nodes per upgrade").And.Match(@"⚠ an incorrect .* sealed: \d of 2"));
         Assert.That(figure.Marks.Select(mark => mark.X),
             Is.EqualTo((double[])[figure.TickAt("0"), figure.TickAt("3")]).Within(1));
     }
@@ -54,7 +54,7 @@ public sealed class FigureCaseTests
     {
         var figures = Draw("run", Network, Idle, "seeds: 1..2",
             "decides: [diverged-per-rejoin, diverged-per-node-upgrade, halted]",
-            "upgrade-study: { strategies: [hcu, protocol-version], change: { chunks-affected: 30% }, "
+            "upgrade-study: { strategies: [hcu, protocol-version, rolling], change: { chunks-affected: 30% }, "
                 + "rollout: { over: 1m }, verifiers: like-execution, restarts: { every: upgrade, for: 1m, "
                 + "of: { role: execution, count: 1 }, returns-with: new-image } }");
 

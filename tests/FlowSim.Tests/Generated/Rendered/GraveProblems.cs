@@ -6,7 +6,8 @@ internal static class GraveProblems
     private static readonly KnownHarm[] All =
     [
         KnownHarm.Of("halt")!, KnownHarm.Of("incorrect-seal")!,
-        new("missed-expectation", "expectation.*(not met|missed)|missed.* expectation|not as expected"),
+        new("missed-expectation", "expectation.*(not met|missed)|missed.* expectation|not as expected"
+            + "|scenario fails, as .* (was missed|could not be judged)"),
     ];
 
     /// <param name="codes">Those of the result's findings.</param>

@@ -36,7 +36,10 @@ public sealed class HaltCountTests
         string counted = Choices.Text(Study.Value.Arm("rolling").RunsHalted.Events);
         Assert.That(string.Join(' ', Study.Value.Parts.Answer),
             Does.StartWith($"Finalization halted in {counted} of 4 runs with rolling,")
-                .And.Contain("no node diverged; after the counted period, finalization halted in 4 of 4 runs"));
+                .And.Match("hcu[^:]*: after the counted period, finalization halted in 4 of 4 runs"));
+        Table table = Study.Value.Parts.Table!;
+        Assert.That(table.Places().Zip(table.Rows.First(row => row.Code is "divergence" or "diverged-run").Texts()),
+            Has.Member(("hcu", "0 of 4")));
     }
 
     [Test]

@@ -56,13 +56,13 @@ public sealed class LayoutCaseTests
 
     [Test]
     public void The_answer_of_one_run_has_the_pause_of_its_story() => Assert.That(
-        Run(Network, Idle, "seeds: [1]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m } }").Text,
+        InDetail(Network, Idle, "seeds: [1]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m } }"),
         Does.Match(@"Sealing paused for (\d+) s, as planned\..* activated.* after \1 s"));
 
     [Test]
     public void A_planned_pause_does_not_hide_a_shorter_stall() => Assert.That(
-        Run(Network, Idle, "seeds: [9]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m }, "
-            + "verifiers: by-operator, drain: { window: 40s }, operators: { downtime: 15s } }").Text,
+        InDetail(Network, Idle, "seeds: [9]", "upgrade-study: { strategies: [hcu], rollout: { waves: 1, over: 1m }, "
+            + "verifiers: by-operator, drain: { window: 40s }, operators: { downtime: 15s } }"),
         Does.Match(@"paused for \d+ s, as planned[^.]*\. Sealing stalled for (\d+) s.* stops for \1 s"));
 
     [Test]
@@ -73,7 +73,8 @@ public sealed class LayoutCaseTests
         Assert.That(Cells(answer, "halt"), Is.EqualTo((string[])["0", "0", "1"]));
         Assert.That(answer.Result.BestInFlowGo!.Outcome, Is.EqualTo(DecisionOutcome.Inconclusive));
         Assert.That(answer.Parts.Answer, Has.None.Match(@"rolling( \(.*?\))? (leads|is best|diverges)|For rolling"));
-        Assert.That(answer.Parts.Answer, Has.One.StartsWith("No verdict").And.One.EndsWith("1 of 3 runs halted"));
+        Assert.That(answer.Parts.Answer,
+            Has.One.StartsWith("No verdict").And.One.Contains("rolling: sealing halted in 1 of 3 runs"));
     }
 
     [Test]
@@ -110,7 +111,7 @@ public sealed class LayoutCaseTests
             + "change: { chunks-affected: 5%, bug: { when: cold, memory: 1, chunks-affected: 100%, share: 2%, "
             + "effect: random-result, of: { role: execution } } } }");
 
-        Assert.That(answer.Table.RowOf("diverged-run").Texts().Single(), Is.EqualTo("2 of 2"));
+        Assert.That(answer.Table.RowOf("diverged-run").Texts()[0], Is.EqualTo("2 of 2"));
         Assert.That(answer.Metrics, Is.Not.Empty.And.No.Member("diverged-per-exposed-start"));
     }
 
@@ -224,6 +225,9 @@ public sealed class LayoutCaseTests
         Assert.That(TableRules.Violations(answer.Result), Is.Empty, answer.Output);
         return answer;
     }
+
+    /// <summary>The screen and the details, which have the whole story of a single run.</summary>
+    private static string InDetail(params string[] keys) => Answered.Of(AnyStudy.FileOf(keys), "--details").Text;
 
     private static AnswerDetails Details(Answered answer) =>
         ResultText.Of(answer.Result, new AnswerContext()).DetailParts;

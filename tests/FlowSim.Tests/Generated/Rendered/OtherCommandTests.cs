@@ -34,7 +34,7 @@ public sealed class OtherCommandTests
     }
 
     [Test, Long]
-    public void Only_a_disturbed_condition_has_a_latency_during_the_disturbance()
+    public void Only_a_disturbed_condition_has_a_trade_off_between_its_periods()
     {
         using Tiny tiny = new(Study + """
                 duration: 4m
@@ -46,7 +46,7 @@ public sealed class OtherCommandTests
 
         Assert.That(charts.TradeOffs.Single().Views.Select(view => view.Title), Is.EqualTo(["outage"]));
         Assert.That(charts.Drawing.DrawIntervals(charts.RowsOf(answer.Result.RankingMetrics))!.Facets
-            .Select(facet => facet.Title), Is.EquivalentTo(["base case", "outage", "outage"]));
+            .Select(facet => facet.Title), Is.EquivalentTo(["base case", "base case", "outage", "outage"]));
         Assert.That(ChartAgreement.Of(tiny, answer.Result).SelectMany(figure => figure.Faults()), Is.Empty);
         Assert.That(answer.Output, Does.Contain("estimates.csv; figures: decides.png and 1 more; --details"));
     }

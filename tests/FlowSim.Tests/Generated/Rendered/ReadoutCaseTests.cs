@@ -32,7 +32,7 @@ public sealed class ReadoutCaseTests
         Assert.That(answer.Table.RowOf("diverged-per-rejoin").Cells[1].Text, Is.EqualTo("0 of 2"));
         // A minute has 75 blocks, each with only its system chunk.
         Assert.That(PrintedNumber.In(risk)[0].Value, Is.EqualTo(1 - Math.Pow(1 - 0.0001, 75)).Within(25).Percent);
-        Assert.That(answer.Parts.Answer, Has.One.EndsWith($"risk per rejoin is {risk}."));
+        Assert.That(answer.Parts.Answer, Has.One.EndsWith($"risk per rejoin is {risk} with upgrade-first."));
     }
 
     private static Answered Rejoin(string share, int seeds) => Run(Network, $"seeds: 1..{Choices.Text(seeds)}",

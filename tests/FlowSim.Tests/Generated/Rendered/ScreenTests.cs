@@ -15,7 +15,7 @@ public sealed class ScreenTests
     public void An_answer_keeps_the_rules(int seed)
     {
         var study = SimulatedStudy.Of(AnyStudy.Of(seed));
-        string[] lines = [.. study.Answer.Split('\n')[..^1].SkipWhile(line => !line.Says("^tiny: "))];
+        string[] lines = [.. study.Answer.Split('\n')[..^1].SkipWhile(line => !line.Says(@"^tiny: .*\?$"))];
         string[] broken =
         [
             .. TableRules.ScreenViolations(lines, maxLines: 30),

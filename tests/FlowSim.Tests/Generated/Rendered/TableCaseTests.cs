@@ -44,7 +44,7 @@ public sealed class TableCaseTests
     }
 
     [Test]
-    public void Long_names_stay_whole_and_cost_no_column()
+    public void Long_names_cost_no_column_and_stay_whole_in_the_details()
     {
         Answered study = Run(Nodes(7), "seeds: 1..5", "duration: 4m", $"decides: [{P50}, {P99}]", "conditions:",
             $"  - {{ name: one-operator-offline-all-day, faults: [{Crash("0s..")}] }}",
@@ -54,7 +54,7 @@ public sealed class TableCaseTests
             "  - { name: proposal-b-longer-timeout-for-slow-operators, hotstuff-min-timeout: 2s }");
 
         Assert.That(study.Parts.Table!.CutColumns, Is.Zero);
-        Assert.That(study.Parts.Printed(80), Does.Contain("proposal-a-lower-integral-gain-same-timeouts"));
+        Assert.That(study.Table.Places(), Has.Some.StartWith("proposal-a-lower-integral-gain-same-timeouts"));
     }
 
     [Test]
@@ -115,7 +115,7 @@ public sealed class TableCaseTests
     [Test]
     public void Every_set_has_its_count_of_rejoins_and_equal_counts_have_no_verdict()
     {
-        Row rejoins = Rejoins.Parts.Table!.RowOf("diverged-per-rejoin");
+        Row rejoins = Rejoins.Table.RowOf("diverged-per-rejoin");
 
         Assert.That(rejoins.Texts()[..3], Is.All.EqualTo("0 of 3"));
         Assert.That(rejoins.Texts()[4..], Is.EqualTo(["3 of 3", "2 of 3", "3 of 3"]));

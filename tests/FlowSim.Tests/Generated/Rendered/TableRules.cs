@@ -18,6 +18,8 @@ internal static class TableRules
                select $"the error {finding.Code} is cut",
             .. whole is null ? [] : CutViolations(result, whole, parts.Table),
             .. from row in whole?.Rows ?? []
+               // A finding may have the name of a metric, but counts runs.
+               where row.Code is "halt" || row.Cells.All(cell => cell.Event != row.Code)
                from pair in whole!.Columns.Zip(row.Cells)
                where pair.First is { IsControl: false, Condition: not "" }
                let fault = FindFault(result, row.Code, pair.First, pair.Second)
@@ -62,7 +64,8 @@ internal static class TableRules
         {
             double? longest = sample.Stalls.Where(stalls => Strings.NameOf(stalls.Stage) == stage)
                 .Max(stalls => (double?)stalls.Causes.Max(cause => cause.Seconds));
-            return cell.Value?.Value == longest ? null : "the longest gap is another";
+            bool isBoundOnly = cell.Value?.Censoring is CensoringKind.AtMost;
+            return (isBoundOnly ? null : cell.Value?.Value) == longest ? null : "the longest gap is another";
         }
 
         if (code is "halt" && sample is { HasHalt: false } && cell.Severity > 0) return "no run halted";

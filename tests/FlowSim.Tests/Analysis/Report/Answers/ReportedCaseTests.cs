@@ -47,7 +47,7 @@ public sealed class ReportedCaseTests
                   - { name: candidate, constants: { KI: 0.1, KP: 0.4 }, hotstuff-min-timeout: 950ms }
             """));
         Assert.That(said.Conclusion, Does.StartWith("candidate beats shipped; ")
-            .And.Match(@"For candidate: median finality latency  \S+ s, vs \S+ s with shipped"));
+            .And.Match(@"For candidate: median finality latency \S+ s, vs \S+ s with shipped"));
         Assert.That(said.Source!.Decision!.NotRuledOut, Is.EqualTo(["KI=0.1", "longer"]));
     }
 

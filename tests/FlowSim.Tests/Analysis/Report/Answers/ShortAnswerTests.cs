@@ -115,7 +115,7 @@ public sealed class ShortAnswerTests
         tiny.AsTyped("run", "--scenario", "joiner-memory-only");
         PageAnswer answer = tiny.PartsShown();
         Assert.That(answer.Answer, Has.One.Contain("the old image executed"));
-        Assert.That(tiny.LastResult!.Whole().RowOf("diverged-execution-share").Cells[0].Value!.Value, Is.EqualTo(1));
+        Assert.That(tiny.LastResult!.Whole().RowOf("diverged-per-upgrade").Cells[0].Value!.Value, Is.EqualTo(1));
     }
 
     private static string Printed(ScenarioResult result, int? columns = null)

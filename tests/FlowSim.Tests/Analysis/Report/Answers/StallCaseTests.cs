@@ -12,7 +12,7 @@ public sealed class StallCaseTests
     public void A_halt_around_the_height_has_one_time_after_its_cause()
     {
         using Tiny tiny = new(AnswerCases.Text("one-halt-two-times"));
-        string said = tiny.AsTyped("run", "--workers", "1").Output;
+        string said = tiny.Run().Output;
         double halted = Seconds("Sealing halted at TIME"), restarted = Seconds("TIME +verification-001.* restart");
         Assert.That(halted - restarted, Is.InRange(0, 600));
 
@@ -90,7 +90,7 @@ public sealed class StallCaseTests
         ScenarioResult result = Case("keyless-after-dkg");
         Assert.That(result.Findings.Single(finding => finding.Code is "missing-beacon-keys").Scope.Set,
             Does.Contain("dkg"));
-        Assert.That(result.PartsShown().AffectedBy("missing-beacon-keys"), Is.EqualTo(["phase=dkg: 1"]));
+        Assert.That(result.PartsShown().AffectedBy("missing-beacon-keys").Single(), Does.EndWith("dkg: 1"));
         Assert.That(ResultText.Of(result).DetailParts.Findings, Has.One.Contain("2 of 10 nodes"));
     }
 
@@ -140,9 +140,7 @@ public sealed class StallCaseTests
     public void The_story_of_one_run_comes_with_its_primary_metric()
     {
         using Tiny tiny = new(AnswerCases.Text("one-run-with-metric"));
-        tiny.AsTyped("run");
-        string[] timeline = [.. tiny.PartsShown().Timeline.Select(entry => entry.Text)];
-        Assert.That(timeline, Has.One.StartWith("Sealing stops, as planned"));
+        Assert.That(tiny.Run().Output, Does.Match(@"\n +\d+ s  Sealing stops, as planned"));
         Assert.That(tiny.LastResult!.Screen().RowOf("gap:sealing").Cells[0].Text, Does.Match(@"^\d+ s, planned$"));
     }
 

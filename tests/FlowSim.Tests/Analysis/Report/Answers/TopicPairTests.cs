@@ -76,7 +76,7 @@ public sealed class TopicPairTests
                 Runs = [.. sample.Runs.Select(run =>
                     run with { Health = run.Health! with { Load = new(5, 100, 1, [8, 9], []) } })],
             })],
-        }, "from assumed processing times"),
+        }, "processing times set the capacity"),
         [Topic.Estimates] = (result => result with
         {
             ScheduleEstimates =
@@ -105,6 +105,9 @@ public sealed class TopicPairTests
             "Compression may bias this"),
     };
 
+    private static readonly Topic[] OnlyInDetails =
+        [Topic.Unchanged, Topic.Liveness, Topic.Estimates, Topic.Exposure, Topic.Budget];
+
     private static IEnumerable<TestCaseData> Pairs =>
         from arms in Enumerable.Range(1, Studies.Length)
         from first in Topics.Keys
@@ -122,11 +125,17 @@ public sealed class TopicPairTests
         ComposedAnswer answer = ResultText.Of(result);
         foreach ((string format, string text) in Formats(result))
         {
-            // The short answer leaves the details of methods to the full summary.
-            foreach (Topic topic in pair.Except(format is "short" ? [Topic.Estimates, Topic.Budget] : []))
-                Assert.That(text, Does.Match(Topics[topic].Words), $"{topic} in {format}");
-            foreach (AnswerClaim claim in answer.Claims.Where(answerClaim => answerClaim.Section < Section.Details))
+            // The screen leaves some topics to the details, and counts the lines of the others that do not fit.
+            bool isShort = format is "short";
+            string orCount = isShort ? @"|--details has \d+ more line" : "";
+            foreach (Topic topic in pair.Except(isShort ? OnlyInDetails : []))
+                Assert.That(text, Does.Match(Topics[topic].Words + orCount), $"{topic} in {format}");
+            foreach (AnswerClaim claim in answer.Claims.Where(own => own.Section < Section.Assumptions))
                 Assert.That(text, Does.Contain(Wording.Flat(claim.Sentence)), format);
+
+            // An assumption is printed as a clause, without its capital and its full stop.
+            foreach (AnswerClaim claim in answer.ClaimsIn(Section.Assumptions).Take(isShort ? 1 : int.MaxValue))
+                Assert.That(text, Does.Contain(claim.Sentence[1..^1]), format);
         }
     }
 
@@ -135,7 +144,8 @@ public sealed class TopicPairTests
     {
         ScenarioResult result = Topics.Values.Aggregate(Studies[1].Value, (value, topic) => topic.Add(value));
         Assert.That(ResultText.Of(result).Answer, Does.Match(
-            "^No verdict: .*After the rollout.*were not sealed.*Compression may bias this.*had node outages"));
+            "^The scenario passes.*No verdict: .*were not sealed.*Compression may bias this.*had node outages"));
+        Assert.That(result.InDetails(), Has.Some.StartWith("After the rollout"));
     }
 
     [Test, Long]

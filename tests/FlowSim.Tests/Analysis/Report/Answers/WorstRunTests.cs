@@ -13,7 +13,8 @@ public sealed class WorstRunTests
     {
         using Tiny tiny = new(Answered.Case("backup-sweep"));
         var answer = Answered.Of(tiny);
-        Assert.That(answer.Output, Does.Contain("[wrong-rules]"), "a milder warning is about the other set");
+        Assert.That(answer.Table.RowOf("wrong-rules").Cells.Select(cell => cell.Severity > 0),
+            Is.EqualTo([true, false]), "a milder warning is about the other set");
         Assert.That(AgreedRun(tiny, answer), Does.Contain("--set 4m "));
 
         Assert.That(answer.Result.Charts().Latency!.Conditions[0].Lines.DistinctBy(line => line.Pen.Colour),

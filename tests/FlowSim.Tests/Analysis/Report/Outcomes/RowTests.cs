@@ -42,7 +42,7 @@ public sealed class RowTests
     [Test]
     public void Compared_sets_have_their_latency_and_lost_views_even_if_these_are_equal() => Assert.That(
         Run("sets: [{ name: a }, { name: b, hotstuff-min-timeout: 2s }]").Screen().Rows.Select(row => row.Code),
-        Is.SupersetOf(["median-latency", "lost-views"]));
+        Is.SupersetOf(["median-latency", "lost-views:outcome"]));
 
     [Test]
     public void The_count_of_halts_denies_no_other_stall_until_the_end()

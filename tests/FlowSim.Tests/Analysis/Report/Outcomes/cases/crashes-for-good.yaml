@@ -2,7 +2,7 @@
 # says: 3: finalization stalled for [^;]* or more in 3 of 3 runs
 # shows: halt: (0 of 3; ){4}3 of 3$
 # shows: overdue-transactions: (0; ){3}\d+; [1-9]\d*$
-# shows: details lost-views: 0%; 1\d%; 
+# shows: details lost-views:outcome: 0%; 1\d%; 
 # shows: median-latency: (\d+ s; ){4}halted$
 # never: time to seal
 format: 2

@@ -1,5 +1,5 @@
 # opens: The scenario fails, as sealing halted, although
-# tells: shipped halt 2/2 too few execution nodes
+# tells: base halt 2/2 too few execution nodes
 format: 2
 scenarios:
   - name: met-but-fails

@@ -2,7 +2,7 @@
 # says: 2: nodes got stuck
 # shows: halt: (0 of 3; ){4}3 of 3$
 # shows: stuck-nodes: 0 of 3; 3 of 3; 3 of 3; 
-# shows: details lost-views: 0%; 15%; 
+# shows: details lost-views:outcome: 0%; 15%; 
 # never: between
 format: 2
 scenarios:

@@ -1,5 +1,5 @@
 # opens: .*limit
-# says: 20%
+# says: up to 18 of 94 nodes \(19\.1%\)
 # never: despite
 format: 2
 scenarios:

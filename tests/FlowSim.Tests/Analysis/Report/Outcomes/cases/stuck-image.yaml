@@ -1,5 +1,5 @@
 # opens: The rollout of old stopped
-# tells: shipped stuck-nodes 1/1 a switch to image old
+# tells: base stuck-nodes 1/1 a switch to image old
 # never: image new
 format: 2
 scenarios:
