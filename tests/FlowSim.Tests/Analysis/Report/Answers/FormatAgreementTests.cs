@@ -125,7 +125,8 @@ public sealed class FormatAgreementTests
                 Assert.That(value, Is.EqualTo(MedianInCsv(tiny, json)).Within(1e-4).Percent);
             IEnumerable<string> roundings = ((string[])["F0", "F1", "F2", "F3", "F4"]).Skip(value is 0 or >= 10 ? 0 : 1)
                 .Select(format => Regex.Escape(value.ToString(format, CultureInfo.InvariantCulture)));
-            bool mayBeCutShort = json.Part("estimate")?.Part("censoring")?.GetString() is "at-least" or "in-part";
+            bool mayBeCutShort =
+                Generated.JsonPaths.At(json, "estimate.censoring")?.GetString() is "at-least" or "in-part";
             yield return $@"(?<![\d.])({string.Join('|', roundings)})(?!\.?\d){(mayBeCutShort ? "|halted" : "")}";
         }
 
