@@ -45,7 +45,7 @@ internal sealed class MainPicture(ScenarioResult result, StudyCharts charts, Rec
         return isAboutIt && isPossible ? DivergencePicture.Draw(result, charts.Table, runs) : null;
 
         static bool HasHarm(DivergenceResult rates) =>
-            rates.Arms.Any(arm => arm.RunsWithDivergence.Events + arm.RunsHarmed > 0);
+            rates.Arms.Any(arm => arm.RunsWithDivergence.Events + arm.NodesOutsideWindow + arm.RunsHarmed > 0);
     }
 
     private TimeCharts? DrawOverTime()

@@ -101,7 +101,8 @@ public sealed class MainPictureTests
             .Replace("seeds:", "processing: { load-state: 8s }\n    seeds:"));
         string[] diverged = [.. Rows(tiny, "divergence-cases.csv").Where(row => row["diverged-at [s]"] is not "")
             .Select(row => $"seed {row["seed"]}").Distinct()];
-        ILookup<string?, string?> squares = PictureOf(tiny).All("groups").Single().All("rows").Single().All("squares")
+        ILookup<string?, string?> squares = PictureOf(tiny).All("groups").Single().All("rows")
+            .Single(row => row.Text("set") is not null).All("squares")
             .ToLookup(square => square.GetProperty("outcome").Text("text"), square => square.Text("name"));
 
         Assert.That(squares["diverged outside the window"], Is.Not.Empty.And.SubsetOf(diverged));
@@ -176,8 +177,8 @@ public sealed class MainPictureTests
     [Test]
     public void Many_seeds_give_bars_and_no_divergence_gives_no_heights()
     {
-        using Tiny tiny = Run(Upgrade("1..41", "chunks-affected: 5%", "decides: [diverged-nodes]")
-            .Replace("execution: 5", "execution: 2"));
+        using Tiny tiny = Run(Upgrade("1..41", "chunks-affected: 0.0001%", "decides: [diverged-nodes]")
+            .Replace("execution: 5", "execution: 2").Replace("[hcu]", "[rolling]"));
         JsonElement row = PictureOf(tiny).All("groups").Single().All("rows").Single();
 
         Assert.That(row.All("squares"), Is.Empty);
