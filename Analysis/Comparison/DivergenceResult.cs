@@ -21,6 +21,9 @@ internal sealed record DivergenceResult(
     /// <summary>Whether the compared configurations (arms) differ only in their upgrade strategy.</summary>
     public bool ComparesStrategies { get; init; }
 
+    /// <summary>Whether a set may lack an arm because another has the same runs, as in a grid.</summary>
+    internal bool OmitsRepeatedSets { get; init; }
+
     /// <summary>What the scenario assumes, in sentences.</summary>
     public IReadOnlyList<string> Assumptions { get; init; } = [];
 

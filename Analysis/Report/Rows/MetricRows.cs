@@ -89,6 +89,7 @@ internal sealed class MetricRows(ScenarioResult result, ColumnSource[] columns)
         ResultCells values = new(result);
         bool isOfRuns = !MetricCatalogue.Named(metric).IsWindowMetric;
         RowKind besideAsked = row.Kind is RowKind.Asked ? RowKind.Differing : RowKind.Detail;
+        bool hasAny = row.Cells.Any(cell => cell.Value?.Value > 0);
         yield return row with
         {
             RemarkLabel = "caveat",
@@ -103,8 +104,8 @@ internal sealed class MetricRows(ScenarioResult result, ColumnSource[] columns)
             Side("mean", "mean, which rare runs skew", besideAsked, column =>
                 Find(column) is { SkewedMean: { } mean } own && !column.Column.HasHalt
                     ? Cell.Of(new(mean, new MetricFormatter(metric, [mean]).Notation, own.MeanCensoring)) : null),
-            Side("runs-with-any", "runs with any", besideAsked, column =>
-                isOfRuns && Find(column)?.RunsWithAny is { } runs && row.Cells.Any(cell => cell.Value?.Value > 0)
+            Side("runs-with-any", "runs with any", hasAny ? besideAsked : RowKind.Detail, column =>
+                isOfRuns && Find(column)?.RunsWithAny is { } runs && (hasAny || row.Kind is RowKind.Asked)
                     ? HarmRows.ShareOfRuns(runs.Events, runs.Total, isLowerBound: runs.Censored > 0) : null),
         ];
         foreach (Row side in sides.OfType<Row>()) yield return side;
@@ -119,6 +120,8 @@ internal sealed class MetricRows(ScenarioResult result, ColumnSource[] columns)
             if (periods?.FindShortTail(own) is not null) return "runs too short";
             if (periods is { UnsteadyRuns: > 0 } && PeriodMetrics.Find(own)?.Period is Period.After)
                 return Invariant($"{periods.UnsteadyRuns} never settle");
+            if (Find(column) is { RunsWithAny.Events: > 0, FollowUpSeconds: [var shortest, var longest] })
+                return $"followed for {Notation.Seconds.Range(shortest, longest)}";
             return Find(column)?.Estimate?.Runs is { } runs && runs < result.Seeds
                 ? $"from {Strings.Count(runs, "run")}" : "";
         }

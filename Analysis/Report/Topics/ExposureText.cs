@@ -17,12 +17,20 @@ internal static class ExposureText
         ArmExposure[] arms =
             [.. rates.Arms.Select(arm => arm.Exposure).OfType<ArmExposure>().Where(arm => !arm.IsZeroByConstruction)];
         if (arms.Length == 0) return null;
-        RichText[] sentences =
-            [.. new[] { DescribeTimeBehind(rates), ExplainNoExposure(arms), BugNote(arms) }.OfType<RichText>()];
+        string? noExposure = arms.All(IsUnexposed)
+            ? "No start was exposed: no execution node ran the new image on old blocks." : null;
+
+        // A zero without an exposed start says nothing of the risk, so the Answer to that question has it.
+        bool isAsked = result.Runs > 1 && ReportedMetrics.ShowsExposure(result)
+            && (result.PrimaryMetrics is not [var main, ..] || RankingLeaders.CountsDivergence(main));
+        RichText?[] remarks =
+            [DescribeTimeBehind(rates), isAsked ? null : noExposure, ExplainNoExposure(arms), BugNote(arms)];
+        RichText[] sentences = [.. remarks.OfType<RichText>()];
         RichText?[] riskText = sentences.Length == 0 ? [] : [RichText.Join(" ", sentences)];
         ExposureTable table = new(result);
         return new AnswerContent
         {
+            Reasons = [isAsked ? noExposure : null],
             Details = [.. riskText, .. ListPeriodCaveats(rates, arms)],
             Tables = result.Runs > 1 ? [table.BuildTable(), .. table.ByTimeBehind()] : [],
         };
@@ -60,17 +68,14 @@ internal static class ExposureText
         : null;
 
     /// <summary>Explains a result without an exposed start, although the plan allows one.</summary>
-    private static string? ExplainNoExposure(ArmExposure[] arms)
-    {
-        static bool IsUnexposed(ArmExposure arm) =>
-            arm is { IsExposureTimesRisk: true, Risk: null, DivergedPerUpgrade: { Value: 0, CensoredRuns: 0 } };
-        if (!arms.All(IsUnexposed)) return null;
-        return "No start was exposed: no execution node ran the new image on old blocks, which is the risky event."
-            + (arms.All(arm => arm.PauseOutlastsBackups)
-                ? " The pause at the height ('swap-delay') outlasts the backups' age, so a node with the new image "
-                    + "restores no old block."
-                : "");
-    }
+    private static string? ExplainNoExposure(ArmExposure[] arms) =>
+        arms.All(arm => IsUnexposed(arm) && arm.PauseOutlastsBackups)
+            ? "The pause at the height ('swap-delay') outlasts the backups' age, so a node with the new image "
+                + "restores no old block."
+            : null;
+
+    private static bool IsUnexposed(ArmExposure arm) =>
+        arm is { IsExposureTimesRisk: true, Risk: null, DivergedPerUpgrade: { Value: 0, CensoredRuns: 0 } };
 
     /// <summary>Says why a longer window would show more diverged nodes or exposed starts.</summary>
     private static IEnumerable<string> ListPeriodCaveats(DivergenceResult rates, ArmExposure[] arms)

@@ -136,8 +136,11 @@ internal static class Evaluator
         BoundEvaluation bounds = new(runs);
         ScenarioResult result = CreateCommonResult(runs, bounds);
         Measurement[] measured = runs.Measured;
-        ScenarioResult? divergenceResult =
-            runs.Divergence is null ? null : result with { PlannedSubject = AnswerSubject.Risk };
+        ScenarioResult? divergenceResult = result.Divergence is not { } rates ? null : result with
+        {
+            PlannedSubject = AnswerSubject.Risk,
+            Divergence = rates with { OmitsRepeatedSets = runs.Scenario.Grid is not null },
+        };
         RunKey? example = result.RareCause is { } risks ? risks.ExampleRun() : FindNotableRun(runs);
         return new ScenarioOutcome(result, measured)
         {

@@ -59,10 +59,11 @@ public sealed class SetUpIndependenceTests
         using Tiny tiny = new(Study(0).Replace("restores:", "joiners: { share: 10% }, restores:")
             .Replace("duration: 10m", "duration: 15m")
             .But(("execution: 8", "execution: 4")));
-        string alone = Answered.Of(tiny, "--scenario", "alone", "--seeds", "1").Text;
-        string beside = Answered.Of(tiny, ["--scenario", "another-set", "--seeds", "1", .. OnlyMine]).Text;
-        Assert.That(alone, Does.Match(@"join up to [2-5][\d.]* min before the activation\."));
-        Assert.That(beside, Does.Match(
+        string[] alone = Answered.Of(tiny, "--scenario", "alone", "--seeds", "1").Result.InDetails();
+        string[] beside =
+            Answered.Of(tiny, ["--scenario", "another-set", "--seeds", "1", .. OnlyMine]).Result.InDetails();
+        Assert.That(alone, Has.Some.Match(@"join up to [2-5][\d.]* min before the activation\."));
+        Assert.That(beside, Has.Some.Match(
             @"join up to [6-9][\d.]* min before the activation, as the longest rollout \(slower\) decides for all"));
     }
 
@@ -72,6 +73,7 @@ public sealed class SetUpIndependenceTests
         bool namesPeriod = second.Table.Caption.Contains($"for {PeriodText.Length(second.Result.Divergence!)}");
         IEnumerable<string> headings =
             from row in second.Table.MetricRows()
+            where MetricCatalogue.Nameable.Any(metric => metric.Name == row.Code && metric.IsWindowMetric)
             where row.Cells[0].Value is not null
                 && !(namesPeriod && PeriodText.Over(second.Result, row.Code) is not "")
             select MetricCatalogue.Named(ExposureValues.ForDisplay(second.Result, row.Code)).DisplayName;
@@ -91,6 +93,7 @@ public sealed class SetUpIndependenceTests
         "runs with a divergence" => run => run.DivergenceCount,
         "halted runs" => run => new RateCount(run.IsHalted ? 1 : 0, 1, 0),
         "risk per exposed start" => run => run.Count(ExposureMetrics.Risk),
+        _ when heading == RateMetrics.Upgrade.Metric.DisplayName => run => run.Count(RateMetrics.Upgrade),
         _ => throw new AssertionException($"add the column '{heading}' to this test"),
     };
 

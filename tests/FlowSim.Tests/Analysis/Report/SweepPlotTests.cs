@@ -56,7 +56,7 @@ public sealed class SweepPlotTests
     }
 
     [Long]
-    [TestCase("", "sealing")]
+    [TestCase("", "time to seal")]
     [TestCase("limits: [ { metric: emergency-seals, min: 1 } ]", "(95% CI)")]
     public void The_figure_shows_the_metric_and_the_intervals_of_the_answer(string keys, string shown)
     {

@@ -42,7 +42,7 @@ public sealed class HeldRolloutTests
         (int code, string text) =
             Run(Script(Crashing, $"of: {{ role: execution }}, from: 10s, {pace}"), Live, "duration: 2m");
         Assert.That(code, Is.EqualTo(1), text);
-        Assert.That(text, Does.Contain("[stuck-nodes]").And.Contain("lengthen the runs"));
+        Assert.That(text, Does.Contain("Nodes got stuck for good").And.Contain("lengthen the runs"));
     }
 
     [TestCase("processing: { execute-block: 50ms }",
