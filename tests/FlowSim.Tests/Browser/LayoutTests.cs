@@ -59,7 +59,7 @@ public sealed class LayoutTests
 
     /// <summary>The titles of axes that count something, or list a factor's values with their units.</summary>
     private static readonly Regex WithoutUnit = new("^(View|block height|percentile|offline|timeout|strategy|criterion"
-        + "|risk per .+|min timeout"
+        + "|risk per .+|min timeout|(refused|lost) transactions.*|transactions (unsealed|overdue) .+"
         + "|(difference in )?(operator actions|local timeouts|diverged .*nodes per upgrade).*)$");
 
     /// <summary>The axis titles that each figure must have.</summary>

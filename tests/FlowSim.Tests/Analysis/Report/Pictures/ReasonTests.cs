@@ -45,11 +45,12 @@ public sealed class ReasonTests
         Assert.That(Reason(tiny), Is.Null);
     }
 
-    [TestCase(Gains, "summary.md"), TestCase(Rejoining, "divergence.md")]
-    public void Every_format_has_the_reason(string study, string markdown)
+    [TestCase(Gains, "summary.md", "Why "), TestCase(Rejoining, "divergence.md", "because the new image")]
+    public void Every_format_has_the_reason(string study, string markdown, string words)
     {
         Tiny tiny = Named(study);
-        string reason = Reason(tiny)!;
+        string reason = tiny.Result().Text("answer")!.Split('\n')
+            .Single(line => line.Contains(words, StringComparison.Ordinal));
         Assert.That(tiny.Html().GetProperty("parts").Texts("answer"), Has.Member(reason));
         Assert.That(Regex.Replace(File.ReadAllText(Path.Combine(tiny.Derived, markdown)), @"\s+", " "),
             Does.Contain(reason));
@@ -135,7 +136,7 @@ public sealed class ReasonTests
     }
 
     private static string? WhyDiverged(Tiny tiny) =>
-        Regex.Match(tiny.Result().Text("answer")!, "odes diverged[^;\n]*? because (?<cause>[^,;.\n]+)")
+        Regex.Match(tiny.Result().Text("answer")!, @"odes diverged(\(.*?\)|[^;\n])*? because (?<cause>[^,;.\n]+)")
             is { Success: true } found ? found.Groups["cause"].Value : null;
 
     private static string? Reason(Tiny tiny) => tiny.Result().Text("answer")!.Split('\n')
