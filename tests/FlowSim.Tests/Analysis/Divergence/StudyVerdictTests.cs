@@ -107,11 +107,11 @@ public sealed class StudyVerdictTests
             Is.EquivalentTo(((string[])["30 0.01", "60 0.01", "30 0.1", "60 0.1"]).SelectMany(text => (string[])
                 [text, text])));
         Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text,
-            Does.Contain("Chunks affected 10%").And.Contain("protocol-version"));
+            Does.Contain("chunks affected 10%").And.Contain("protocol-version"));
 
         string[] sets = tiny.Result().Texts("sets");
         tiny.Call("compare", "--sets", $"{sets[0]},{sets[^1]}");
-        Assert.That(tiny.Result().Text("answer"), Does.StartWith("Nodes ran the wrong rules"),
+        Assert.That(tiny.Result().Text("answer"), Does.StartWith("The chain was interrupted longest with hcu+"),
             "two lines, with one level each");
     }
 

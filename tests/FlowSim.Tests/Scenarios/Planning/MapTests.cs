@@ -81,7 +81,7 @@ public sealed class MapTests
     public void A_map_is_run_and_drawn(string verb)
     {
         using Tiny tiny = new(Text);
-        (int code, string output, _) = tiny.Call(verb, "--figures");
+        int code = tiny.Call(verb, "--figures").Code;
         using (Assert.EnterMultipleScope())
         {
             Assert.That(code, Is.EqualTo(ExitCode.Ok));
@@ -92,15 +92,18 @@ public sealed class MapTests
                     "map.md", "map.png", "map.svg", "result.json", "run.png", "run.svg",
                     "runs.csv",
                 }));
-            Assert.That(output, Does.Match(@"base +2/2 \(16-100%\) .* 0/2 \(0-84%\)\n"));
-            Assert.That(tiny.PartsShown().AffectedBy("halt"), Is.EqualTo(["base+offline-35: 2", "slow+offline-35: 2"]));
+            Cell[] met = [.. tiny.LastResult!.Screen().RowOf("worst-epoch-end-error:within-limits").Cells.Take(3)];
+            Assert.That(met.Select(cell => cell.Text), Is.EqualTo(["2 of 2", "2 of 2", "0 of 2"]));
+            Assert.That(new[] { met[0].Value!.Low, met[2].Value!.High }, Is.EqualTo([0.16, 0.84]).Within(0.005));
+            Assert.That(tiny.PartsShown().AffectedBy("halt"),
+                Has.Length.EqualTo(2).And.All.Match(@"^35\s% timeout (base|slow): 2$"));
             string table = File.ReadAllText(Path.Combine(tiny.Derived, "map.md"));
             Assert.That(table, Does.Match(@"\| base +\| 0 % +\| 2 of 2 \| 100 % \[16–100 %\] +\| 0 +\| 0 +\|"));
             // Two thirds are needed; nothing ends without them.
             Assert.That(table, Does.Match(@"\| slow +\| 35 % +\| 0 of 2 \| 0 % \[0–84 %\] +\| 0 +\| 0 +\| ≥ "));
             Assert.That(File.ReadLines(Path.Combine(tiny.Derived, "map.csv")).Count(), Is.EqualTo(7));
             Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "map.svg")), Does.Match(@"\t(\d+) of \1\n")
-                .And.Contain("offline (share of the nodes)"));
+                .And.Contain("by offline"));
         }
     }
 

@@ -67,8 +67,8 @@ public sealed class LeadingOutcomeTests
 
         Assert.That(answer[0], Does.EndWith("longest at late operators 90%."));
         Assert.That(answer, Has.One.Match(@" 0%: .*paused for .*4\d s").And.One.Match(@"90%: .*stalled .*3\.\d min"));
-        Assert.That(title, Does.StartWith("Longest stall or pause"));
-        Assert.That(drawn, Is.EqualTo([44, 210]).Within(15));
+        Assert.That(title, Does.StartWith("Longest gap in execution"));
+        Assert.That(drawn.Select(minutes => 60 * minutes).ToArray(), Is.EqualTo([44, 210]).Within(15));
     }
 
     [Test, Long]

@@ -91,7 +91,8 @@ public sealed class AllRunsTests
     {
         using Tiny tiny = new(Sweep.Replace("-p50]", "-p50:run]"));
         const string Note = "Whole-run latencies under condition 'outage' cover 40 s, with a fault from 10 to 14 s";
-        Assert.That(tiny.AsTyped("run", "--workers", "1", "--figures").Output, Does.Contain("over 40 s (outage)"));
+        tiny.AsTyped("run", "--workers", "1", "--figures");
+        Assert.That(tiny.LastResult!.Screen().Rows[0].Label, Does.Match(@"over 40\ss$"));
         Assert.That(File.ReadAllText(Path.Combine(tiny.Derived, "summary.md")), Does.Contain(Note));
         Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("over 40 s"));
         Assert.That(Generated.ExportedFigure.Of(tiny, "decides").Text, Does.Contain("over 40 s"));

@@ -84,7 +84,7 @@ public sealed class RateMetricTests
         Assert.That(named.Table.Axis, Is.EqualTo("backup age"));
         Assert.That(named.Output, Does.Contain("\n0 runs simulated"));
         Assert.That(Rates(tiny).Select(Cells), Is.EquivalentTo(printed.Select(Cells)));
-        Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("per rejoin (%)"));
+        Assert.That(Generated.ExportedFigure.Of(tiny, "sweep").Text, Does.Contain("Rejoins that diverged"));
 
         static (string, string, double, double) Key(CsvRow row) =>
             (row["condition"], row["strategy"], row.Number("backup-age"), row.Number("chunks-affected"));
@@ -120,7 +120,7 @@ public sealed class RateMetricTests
                 expect: [ { metric: diverged-run, max: 1 }, { metric: diverged-per-join, max: 0 } ]
 
             """);
-        string output = tiny.AsTyped("run", "--workers", "1").Output;
+        string output = tiny.Run().Output;
         foreach (CsvRow row in Rates(tiny).Where(row => row.Number("high") > 0
             && !row.Has("metric", RateMetrics.Outdated.Metric.Name)))
         {
