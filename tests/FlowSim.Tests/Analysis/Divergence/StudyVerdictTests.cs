@@ -59,10 +59,11 @@ public sealed class StudyVerdictTests
             Is.EqualTo(nodes.GetProperty("high").GetDouble()).Within(1e-9), "and has its interval");
 
         string answer = result.Text("answer")!;
-        Assert.That(answer, Does.Match(@"^Nodes diverged in \d+ of 10 runs .* with hcu\.")
-            .And.Match(@"protocol-version \(not in flow-go\): no node diverged"));
+        Assert.That(answer, Does.Match(@"^Nodes diverged in \d+ of 10 runs .* with hcu, because")
+            .And.Contain("protocol-version (not in flow-go)"));
         Assert.That(tiny.PartsShown().Answer, Is.EqualTo(answer.Split('\n')));
-        Assert.That(output, Does.Match(@"(?m)^ +protocol-version.* better$"));
+        Assert.That(tiny.LastResult!.Screen().RowOf("diverged-run").Cells[1],
+            Has.Property("Text").EqualTo("0 of 10").And.Property("Verdict").EqualTo(CellVerdict.Better));
         Assert.That(output, Does.Contain("All verdicts are final"));
         string[] formats = [output, File.ReadAllText(Path.Combine(tiny.Derived, "divergence.md"))];
         Assert.That(formats.Select(Wording.Flat), Has.All.Contain(Wording.Flat(answer)));

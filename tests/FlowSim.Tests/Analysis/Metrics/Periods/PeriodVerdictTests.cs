@@ -115,7 +115,8 @@ public sealed class PeriodVerdictTests
             + $"{{ name: control }}, {{ name: wide, upgrade-study: {{ change: {{ {WideLimit} }} }} }} ]")).Scenarios[0];
         Assert.That(result.RankingMetrics, Is.EqualTo([$"{P99}:after", $"{P99}:during"]));
         Assert.That(result.Titles(), Has.Member("p99 finality latency after the recovery"));
-        Assert.That(result.Answer, Does.Contain("control").And.Contain("p99 finality latency during the disturbance"));
+        Assert.That(result.Screen().Metrics(), Is.SupersetOf(result.RankingMetrics));
+        Assert.That(result.Answer, Does.Contain("control"));
     }
 
     [Test]

@@ -233,9 +233,10 @@ public sealed class RateMetricTests
             .Replace("execution: 3", "execution: 6") + $"    decides: [{Rejoin}]\n";
         string small = study.Replace("execution: 6", "execution: 3");
         ComposedAnswer flat = Of(small.Replace("10%", "0.01%"), "[5s, 10s]");
-        Assert.That(flat.Conclusion, Does.Contain("rejoins at every level from backup age 5s to 10s"));
+        Assert.That(flat.Conclusion, Does.Match(@"by backup age: 0 of \d+ from 5s to 10s"));
         ComposedAnswer ruledOut = Of(small.Replace("[hcu]", "[protocol-version]"), "[5s, 10s]");
-        Assert.That(ruledOut.Conclusion, Does.Contain("in 0 of 3 runs at every level"));
+        Assert.That(ruledOut.Conclusion, Does.Contain("Nodes diverged in no run"));
+        Assert.That(ruledOut.Parts.Table!.RowOf(Rejoin).Cells.Select(cell => cell.IsByDesign), Has.Exactly(2).True);
         ComposedAnswer rising = Of(study, "[5s, 90s]");
         Assert.That(rising.Conclusion, Does.Contain("(change not significant)."));
         Assert.That(rising.InDetails(), Has.Some.Match(@"about \d+ seeds should decide\.$"));
