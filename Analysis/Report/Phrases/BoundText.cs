@@ -20,6 +20,15 @@ internal static class BoundText
     public static string Name(BoundResult bound) =>
         (bound.Key is BoundKey.Expect ? "expect " : "limit ") + bound.Bound + NamePeriod(bound);
 
+    /// <summary>Says where the bounds were judged, in a study whose further cases they do not judge; else
+    /// empty.</summary>
+    public static string DescribeScope(ScenarioResult result)
+    {
+        if (result is { Robustness: null, Sensitivity: null }) return "";
+        return result.Bounds.All(bound => bound.Condition == result.Conditions[0])
+            ? " (judged only in the base case)" : " (judged only under the file's conditions)";
+    }
+
     /// <summary>The period in which disturbed runs were judged, as in <c> in the worst two minutes</c>; empty for
     /// undisturbed runs.</summary>
     public static string NamePeriod(BoundResult bound)

@@ -11,15 +11,6 @@ internal static class BoundRows
         result.Bounds.GroupBy(bound => (bound.Key, bound.Entry)).Select(checks => RowOf([.. checks], result, columns))
             .OrderBy(row => row.Kind);
 
-    /// <summary>Says where the bounds were judged, in a study whose further cases they do not judge; else
-    /// empty.</summary>
-    public static string DescribeScope(ScenarioResult result)
-    {
-        if (result is { Robustness: null, Sensitivity: null }) return "";
-        return result.Bounds.All(bound => bound.Condition == result.Conditions[0])
-            ? " (judged only in the base case)" : " (judged only under the file's conditions)";
-    }
-
     private static Row RowOf(BoundResult[] checks, ScenarioResult result, ColumnSource[] columns)
     {
         BoundResult worst = BoundLines.Worst(checks);
@@ -27,7 +18,7 @@ internal static class BoundRows
             checks.ToLookup(check => ((string?)check.Set, check.Condition));
         Cell[] cells = HarmRows.WorstCells(columns, scope =>
             byScope[(scope.Set, scope.Condition ?? result.Conditions[0])].Select(CellOf).FirstOrDefault(Cell.Empty));
-        string label = MetricFormatter.Capitalized(BoundText.Name(worst)) + DescribeScope(result);
+        string label = MetricFormatter.Capitalized(BoundText.Name(worst)) + BoundText.DescribeScope(result);
         return new Row(Invariant($"{Strings.NameOf(worst.Key)}:{worst.Entry}"),
             worst is { AppliesToEachRun: true, Runs: > 1 } ? $"{label}, worst run" : label,
             worst.Verdict is BoundVerdict.Met ? RowKind.MetBound : RowKind.MissedBound, cells)

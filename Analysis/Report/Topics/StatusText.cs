@@ -18,7 +18,7 @@ internal static class StatusText
         ResultProblem[] misses = [.. ProblemFindings.ProblemsOfKind(result, ProblemKind.ExpectationMissed)];
         bool fails = result.SelectedStatus is not ResultStatus.Ok;
         string? failure = fails ? DescribeFailure(result) ?? NameFailedCheck(findings) : null;
-        string scope = BoundRows.DescribeScope(result);
+        string scope = BoundText.DescribeScope(result);
         if (misses is not [])
         {
             string missed = DescribeMisses(result, misses) + scope;
