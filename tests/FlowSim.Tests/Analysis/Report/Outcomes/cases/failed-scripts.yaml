@@ -1,6 +1,6 @@
 # opens: Scripts failed with on-executors
 # says: local: 1\d\d scripts failed
-# shows: failed-scripts: yes; yes; no$
+# shows: refused-scripts: yes; yes; no$
 # never: failover[^.]*failed
 format: 2
 scenarios:
