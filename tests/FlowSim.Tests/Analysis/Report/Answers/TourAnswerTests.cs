@@ -18,11 +18,11 @@ public sealed class TourAnswerTests
             .Replace("- { metric: tx-unfinished, max: 0 }", "")
             .Replace("chunks-affected: 0.5%", "chunks-affected: 2%")
             .Replace("rollout: { over: 2m }", "rollout: { over: 2m, roles: execution-and-verification }");
-        string answer = Printed(tour, "--scenario", "upgrade-strategies").Split(" Results, ")[0];
+        string answer = Printed(tour, "--scenario", "upgrade-strategies");
 
         Assert.That(answer, Does.Contain("but not with hcu or protocol-version")
             .And.Contain("hcu-mistake: nodes diverged in 16 of 16 runs").And.Not.Contain("cannot separate"));
-        Assert.That(Regex.Count(answer, "operator actions"), Is.AtMost(1));
+        Assert.That(Regex.Count(answer, "operator actions"), Is.EqualTo(1));
     }
 
     [TestCase("across: epoch-switchover", "The next epoch started.")]
