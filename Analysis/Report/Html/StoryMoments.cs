@@ -17,7 +17,7 @@ internal sealed class StoryMoments(PlayedRun played, RecordedTimeline timeline, 
 
     private IEnumerable<DivergenceCase> Cases => run.Divergence?.Cases ?? [];
 
-    /// <summary>The moment for each kind of cell, by its <see cref="KeyCell.Event"/>: a finding's code, or the name of
+    /// <summary>The moment for each kind of cell, by its <see cref="Cell.Event"/>: a finding's code, or the name of
     /// a stall or a loss. Kinds that the run does not have are left out.</summary>
     public Dictionary<string, StoryMoment> ListByEvent() => ListStalls().Concat(ListLosses()).Concat(ListFindings())
         .Where(found => found.Moment is not null).DistinctBy(found => found.Event)

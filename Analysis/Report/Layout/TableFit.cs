@@ -123,7 +123,8 @@ internal sealed class TableFit
         ((int, int, int), int, bool, int, bool, int) Worth(Table table) => (
             (-table.CutMisses, table.Columns.Count(needed.Contains), table.Columns.Count(allowed.Contains)),
             Math.Min(table.Rows.Count, asked),
-            table.Notes > TableNotes.None, Math.Min(table.Rows.Count, essential),
+            table.Notes > TableNotes.None, table.Arrangement is not Arrangement.RowsAcrossStacked,
+            Math.Min(table.Rows.Count, essential),
             table.Arrangement is Arrangement.ColumnsAcross, table.Rows.Count);
     }
 

@@ -1,5 +1,4 @@
 using FlowSim.Analysis.Result;
-using static System.FormattableString;
 using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.Strings;
 

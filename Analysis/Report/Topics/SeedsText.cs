@@ -1,4 +1,3 @@
-using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 
 namespace FlowSim.Analysis.Report;

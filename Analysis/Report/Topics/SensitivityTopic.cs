@@ -1,7 +1,6 @@
 using FlowSim.Analysis.Comparison;
 using FlowSim.Analysis.Result;
 using FlowSim.Analysis.Statistics;
-using static System.FormattableString;
 using static FlowSim.Analysis.Report.RichText;
 using static FlowSim.Analysis.Report.SensitivityText;
 using static FlowSim.Analysis.Report.Strings;

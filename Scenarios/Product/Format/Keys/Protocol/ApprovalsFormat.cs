@@ -1,4 +1,3 @@
-using FlowSim.Faults;
 using FlowSim.Scenarios.Reading;
 using FlowSim.Specs;
 

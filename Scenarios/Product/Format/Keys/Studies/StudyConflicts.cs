@@ -4,7 +4,7 @@ namespace FlowSim.Scenarios.Format;
 
 /// <summary>An <c>upgrade-study</c> rewritten as an ordinary scenario.</summary>
 /// <param name="Scenario">The scenario with the study replaced by the keys that it expands to.</param>
-/// <param name="Details">What it assumes beyond its <see cref="Assumptions"/>, in paragraphs.</param>
+/// <param name="Details">What it assumes, in paragraphs.</param>
 /// <param name="Notes">Where the expansion had to deviate from the study.</param>
 /// <param name="Activation">When the new rules are planned to take effect, in simulated time.</param>
 internal sealed record ExpandedStudy(

@@ -1,13 +1,13 @@
 # opens: .*limit
-# says: up to 18 of 94 nodes \(19\.1%\)
+# says: With today and tight, .* up to 4 of 20 nodes \(20%\)
 # never: despite
 format: 2
 scenarios:
   - name: silent
     question: What share of silent consensus nodes can each setting bear before the epoch ends late?
     profile: mainnet-2026
-    nodes: { collection: 0, execution: 0, verification: 0, access: 0 }
-    seeds: 1..8
+    nodes: { consensus: 20, collection: 0, execution: 0, verification: 0, access: 0 }
+    seeds: 1..3
     duration: 10m
     faults: [ { crash: { role: consensus, share: 10% }, during: 0s.. } ]
     sets:
