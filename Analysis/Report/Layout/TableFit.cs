@@ -120,7 +120,8 @@ internal sealed class TableFit
             select Fill(whole with { Arrangement = arrangement, Notes = notes }, columnLimit);
         return candidates.OfType<Table>().MaxBy(Worth) ?? Cut(whole with { Notes = TableNotes.None }, requiredRows, 1);
 
-        ((int, int, int), int, bool, int, bool, int) Worth(Table table) => (
+        // Stacked notes are harder to read across, so they must buy more than a row.
+        ((int, int, int), int, bool, bool, int, bool, int) Worth(Table table) => (
             (-table.CutMisses, table.Columns.Count(needed.Contains), table.Columns.Count(allowed.Contains)),
             Math.Min(table.Rows.Count, asked),
             table.Notes > TableNotes.None, table.Arrangement is not Arrangement.RowsAcrossStacked,

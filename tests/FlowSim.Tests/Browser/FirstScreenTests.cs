@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using System.Threading.Tasks;
-using FlowSim.Tests.Scenarios;
 using PuppeteerSharp;
 
 namespace FlowSim.Tests.Browser;

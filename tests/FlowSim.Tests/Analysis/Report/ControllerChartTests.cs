@@ -87,7 +87,7 @@ public sealed class ControllerChartTests
         Assert.That((runs.Seeds[0], runs.RunsWithSeed(3)[0].Halt),
             Is.EqualTo((3, new HaltMark(800, "halted after 800 s"))));
         (ulong from, ulong until) = runs.WindowOf(3);
-        Assert.That(800UL, Is.InRange(from, until));
+        Assert.That((from <= 800, until >= 800), Is.EqualTo((true, true)), "the window has the halt");
         Assert.That(ControllerRuns.Of(both, 1)!.Seeds[0], Is.EqualTo(1), "the seed that the command asked for");
     }
 

@@ -66,7 +66,7 @@ public sealed class TableCaseTests
 
         Assert.That(study.Parts.Answer[0], Does.StartWith("new is best"));
         Assert.That(study.Parts.Table!.RowOf($"{P99}:after").Verdicts()[1], Is.EqualTo("better"));
-        Assert.That(study.Parts.Table.RowOf($"{P99}:during").Verdicts()[1], Is.EqualTo("worse"));
+        Assert.That(study.Parts.Table!.RowOf($"{P99}:during").Verdicts()[1], Is.EqualTo("worse"));
     }
 
     [Test]

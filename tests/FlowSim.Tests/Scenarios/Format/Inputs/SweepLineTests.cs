@@ -1,4 +1,3 @@
-using FlowSim.Tests.Generated;
 using static FlowSim.Tests.Scenarios.Inputs.SomeInputs;
 
 namespace FlowSim.Tests.Scenarios.Inputs;
