@@ -93,9 +93,9 @@ internal sealed class SetLines(OutcomeComparison comparison, Places places)
         }
 
         var lines = from scope in comparison.Scopes
-            let told = Choose(facts.Where(fact => fact.Scope == scope))
-            where told is not []
-            group told by Tell(told);
+                    let told = Choose(facts.Where(fact => fact.Scope == scope))
+                    where told is not []
+                    group told by Tell(told);
         foreach (IGrouping<RichText, Fact[]> line in lines)
         {
             string name = places.Name([.. line.Select(told => told[0].Scope)]);
