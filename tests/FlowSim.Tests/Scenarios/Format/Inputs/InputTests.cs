@@ -93,7 +93,7 @@ public sealed class InputTests
     public void A_sweep_tells_both_sets_if_they_matter_more_than_its_factor() => Assert.That(
         Simulate.Yaml(Study("sweep: { diagnosis: [60s, 61s] }", "sets:", "- { name: prompt }",
             "- { name: slow, upgrade-study: { operators: { swap-delay: 2m } } }")).Scenarios[0].Answer,
-        Does.Match(@"slow\S*61s: .* for (up to )?2\.\d min").And.Match(@"prompt\S*61s: .* for up to \d+ s"));
+        Does.Match(@"61s with slow: .* for (up to )?2\.\d min").And.Match(@"with prompt: .* for up to \d+ s"));
 
     [Test]
     public void The_shared_schedule_allows_for_the_pipeline_of_every_set()
