@@ -62,8 +62,7 @@ public sealed class StudyVerdictTests
         Assert.That(answer, Does.Match(@"^Nodes diverged in \d+ of 10 runs .* with hcu, because")
             .And.Contain("protocol-version (not in flow-go)"));
         Assert.That(tiny.PartsShown().Answer, Is.EqualTo(answer.Split('\n')));
-        Assert.That(tiny.LastResult!.Screen().RowOf("diverged-run").Cells[1],
-            Has.Property("Text").EqualTo("0 of 10").And.Property("Verdict").EqualTo(CellVerdict.Better));
+        Assert.That(output, Does.Match(@"\[diverged-run\] +\d+ of 10 +0 of 10, better\n"));
         Assert.That(output, Does.Contain("All verdicts are final"));
         string[] formats = [output, File.ReadAllText(Path.Combine(tiny.Derived, "divergence.md"))];
         Assert.That(formats.Select(Wording.Flat), Has.All.Contain(Wording.Flat(answer)));

@@ -67,7 +67,7 @@ public sealed class CurrentFigureTests
     public void Another_commands_figure_stays_only_while_the_scenario_does(string owner, string figure, string other)
     {
         // Sets without a difference have no figure of changes.
-        string text = Tiny.Text.Replace("hotstuff-min-timeout: 3s", "epoch: { target-view-time: 880ms }");
+        string text = Tiny.Text.Replace("hotstuff-min-timeout: 3s", "epoch: { target-view-time: 1s }");
         using Tiny tiny = new(text);
         string[] files = [$"{figure}.png", $"{figure}.svg"];
         Assert.That(Drawn(tiny, owner, "--figures"), Is.SupersetOf(files));

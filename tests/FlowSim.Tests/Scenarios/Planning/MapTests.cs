@@ -81,7 +81,7 @@ public sealed class MapTests
     public void A_map_is_run_and_drawn(string verb)
     {
         using Tiny tiny = new(Text);
-        int code = tiny.Call(verb, "--figures").Code;
+        (int code, string output, _) = tiny.Call(verb, "--figures");
         using (Assert.EnterMultipleScope())
         {
             Assert.That(code, Is.EqualTo(ExitCode.Ok));
@@ -92,9 +92,8 @@ public sealed class MapTests
                     "map.md", "map.png", "map.svg", "result.json", "run.png", "run.svg",
                     "runs.csv",
                 }));
-            Cell[] met = [.. tiny.LastResult!.Screen().RowOf("worst-epoch-end-error:within-limits").Cells.Take(3)];
-            Assert.That(met.Select(cell => cell.Text), Is.EqualTo(["2 of 2", "2 of 2", "0 of 2"]));
-            Assert.That(new[] { met[0].Value!.Low, met[2].Value!.High }, Is.EqualTo([0.16, 0.84]).Within(0.005));
+            Assert.That(output, Does.Match(@":within-limits\]( +2 of 2 +2 of 2 +0 of 2){2}\n")
+                .And.Match(@"95% CI( +16-100% +16-100% +0-84%){2}\n"));
             Assert.That(tiny.PartsShown().AffectedBy("halt"),
                 Has.Length.EqualTo(2).And.All.Match(@"^35\s% timeout (base|slow): 2$"));
             string table = File.ReadAllText(Path.Combine(tiny.Derived, "map.md"));

@@ -67,7 +67,7 @@ public sealed class LeadingOutcomeTests
 
         Assert.That(answer[0], Does.EndWith("longest at late operators 90%."));
         Assert.That(answer, Has.One.Match(@" 0%: .*paused for .*4\d s").And.One.Match(@"90%: .*stalled .*3\.\d min"));
-        Assert.That(title, Does.StartWith("Longest gap in execution"));
+        Assert.That(title, Does.StartWith("Longest gap in sealable execution"));
         Assert.That(drawn.Select(minutes => 60 * minutes).ToArray(), Is.EqualTo([44, 210]).Within(15));
     }
 
@@ -87,7 +87,7 @@ public sealed class LeadingOutcomeTests
                   max-offline: 10% }] }
             """);
 
-        Assert.That(answer, Has.One.Match(@"90%: .*activated at [45]\.\d min").And.One.Match("67%: .*activated at"));
+        Assert.That(answer, Has.One.Match(@"activated at [45]\.\d min at 90%, vs \d+ s at 67%"));
     }
 
     private static (string[] Answer, string Title, double[] Drawn) Run(params string[] keys)
