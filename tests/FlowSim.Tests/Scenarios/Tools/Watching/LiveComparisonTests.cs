@@ -98,7 +98,8 @@ public sealed class LiveComparisonTests
             (string edited, string unedited) = ($"candidate+{strategy}", $"base+{strategy}");
             string line = EditLines(screen)
                 .Single(text => text.StartsWith($"{edited} vs {unedited}: ", StringComparison.Ordinal));
-            Assert.That(Regex.Matches(line, @"\d[\d.]*").Select(number => LiveControl.NumberOf(number.Value)),
+            string values = Regex.Replace(line, @" over [\d.]+\smin", "");
+            Assert.That(Regex.Matches(values, @"\d[\d.]*").Select(number => LiveControl.NumberOf(number.Value)),
                 Is.EqualTo([Diverged(edited), Diverged(unedited)]).Within(0.051), line);
         }
 
