@@ -81,7 +81,7 @@ public sealed class SlowerNetworkTests
     }
 
     [TestCase($"sets: [{Disks}]", "verdict", "fast is best")]
-    [TestCase("sweep: { processing.persist: [2ms, 80ms] }", "intervals", "without publication delay is")]
+    [TestCase("sweep: { processing.persist: [2ms, 80ms] }", "intervals", "delay, by processing persist")]
     public void The_suggested_metric_gives_what_its_label_promises(string sets, string label, string answer)
     {
         using Tiny tiny = new(Text("seeds: 1..8", sets));
