@@ -17,10 +17,12 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
     private TradeView[][] ByCondition => [.. Charts.SelectMany(chart => chart.Views)
         .GroupBy(view => view.Title).Select(views => views.ToArray())];
 
-    private bool IsNumbered => Views[0].Points.Sum(point => point.Label.Length) > MaxTotalNameLength;
+    private bool IsNumbered => Charts[0].Series.Sum(set => NameByFactors(set.Name).Length) > MaxTotalNameLength;
 
     internal override IEnumerable<string> Footnotes =>
-        ListLegendNotes(Views.SelectMany(view => (Facet[])[view.Across, view.Up]));
+        ListLegendNotes(Views.SelectMany(view => (Facet[])[view.Across, view.Up]))
+        .Concat(
+            KeyLegend.Describe(string.Join('\n', Views.SelectMany(view => view.Points).Select(point => point.Text))));
 
     private protected override double Paint(PlotCanvas canvas)
     {
@@ -49,7 +51,9 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
     }
 
     private string NameOf(ChartRow point, int set) =>
-        IsNumbered ? Invariant($"[{set + 1}]") : point.Label;
+        IsNumbered ? Invariant($"[{set + 1}]") : NameByFactors(point.Label);
+
+    private string NameByFactors(string label) => Descriptions?.ByFactors(label) ?? label;
 
     private double DrawView(PlotCanvas canvas, TradeView view, double panelLeft, double top, double width)
     {
@@ -66,9 +70,9 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
     private double WriteNotes(PlotCanvas canvas, TradeView view, double panelLeft, double top, double width)
     {
         double end = top + 4;
-        foreach (string note in GroupRemarks(point => point.Text))
+        foreach (string note in GroupRemarks(point => point.Caption))
             end = canvas.Paragraph(note, panelLeft, end, width);
-        foreach (string note in GroupRemarks(point => point.Problem))
+        foreach (string note in GroupRemarks(point => point.Problems))
             end = canvas.Paragraph($"⚠ {note}", panelLeft, end, width, NodeGlyphs.BadColor);
         return end + 4;
 
@@ -90,12 +94,11 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
         var points = (from set in Enumerable.Range(0, view.Points.Count)
                       from across in view.Across.Rows[set].Marks
                       from up in view.Up.Rows[set].Marks
-                      select (Set: set, Across: across, Up: up, X: x.At(across.Position), Y: y.At(up.Position)))
-            .ToArray();
+                      select (Set: set, Across: across, Up: up, X: x.At(across.Value), Y: y.At(up.Value))).ToArray();
         PointLabels labels = new(canvas, x, y, points.Select(point => (point.X, point.Y)));
         foreach (var point in points)
         {
-            Color color = PlotCanvas.ColorOf(point.Up.Colour);
+            Color color = PlotCanvas.ColorOf(Charts[0].Series[point.Set].Colour);
             if (x.IntervalOf(point.Across) is var (left, right))
                 labels.DrawWhisker(left, point.Y, right, point.Y, color);
             if (y.IntervalOf(point.Up) is var (low, high)) labels.DrawWhisker(point.X, low, point.X, high, color);
@@ -106,7 +109,7 @@ internal sealed record TradeOffPlot(IReadOnlyList<TradeOff> Charts) : ChartImage
             ChartRow row = view.Points[point.Set];
             labels.Write(WarningSignOf(row) + NameOf(row, point.Set), point.X, point.Y, Colors.Black);
             bool isCensored = point.Across.IsCensored || point.Up.IsCensored;
-            DrawMark(canvas, point.Up with { IsCensored = isCensored }, point.X, point.Y);
+            canvas.Mark(point.X, point.Y, Charts[0].Series[point.Set].Colour, isCensored);
         }
     }
 }

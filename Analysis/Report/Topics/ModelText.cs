@@ -9,10 +9,11 @@ internal static class ModelText
 {
     public static AnswerContent Describe(ScenarioResult result)
     {
+        ILookup<bool, JoinerShare> joinersByIsFarOff = (result.Joiners ?? []).ToLookup(JoinerText.IsFarOff);
         bool needsRelease = result is { Sets: [var only], RareCause: null, RuleRollouts: null }
             && !result.IsInFlowGo(only);
 
-        // Only sensitivity and robustness need this sentence. Other tables name the period.
+        // Only sensitivity and robustness need this row. The other kinds of study name the period above their Results.
         FaultPeriod[] periods = result is { Sensitivity: null, Robustness: null } ? []
             : [.. result.RankingMetrics.SelectMany(metric => PeriodText.FindFaultPeriods(result, metric))];
         return new AnswerContent
@@ -28,13 +29,29 @@ internal static class ModelText
             ],
             Details =
             [
-                .. JoinerText.Lines(result.Joiners ?? []),
+                .. JoinerText.Lines(joinersByIsFarOff[false]),
                 ResultTables.IsAboutTransactions(result) ? ResultTables.TimeVersusLatencyNote : null,
-                result.HasNoTransactions ? "No transaction was measured, so the outcomes cover only blocks." : null,
-                periods is [] ? null : $"Latencies hold only for runs of {PeriodText.Length(periods)}.",
+            ],
+            Assumptions =
+            [
+                .. result.AssumptionRows.Where(assumption => !assumption.IsStatedInFile)
+                    .Select(assumption => (assumption.Label, (RichText?)assumption.Text)),
+                ("network",
+                    result.IsConsensusOnly && result.AssumptionRows is [] ? "Only consensus was simulated." : null),
+                ("release", result is { AssumptionRows: [], Divergence.Assumptions: [var rules] } ? rules : null),
+                ("load", !result.HasNoTransactions ? null
+                    : "No transaction was measured, so the outcomes cover only blocks."),
+                ("period", periods is [] ? null : $"Latencies hold only for runs of {PeriodText.Length(periods)}."),
+                ("time", CompressionText.Assumption(result)),
+                ("capacity", !result.DependsOnCapacity ? null
+                    : "Capacities follow from assumed processing times; put measured ones under 'processing'."),
+                .. JoinerText.Lines(joinersByIsFarOff[true]).Select(text => ("nodes", (RichText?)text)),
             ],
             Notes =
             [
+                // The file states these itself.
+                .. result.AssumptionRows.Where(assumption => assumption.IsStatedInFile)
+                    .Select(assumption => $"{assumption.Label}: {assumption.Text}"),
                 .. PeriodText.Notes(result, result.Estimates.Select(estimate => estimate.Metric)),
             ],
         };

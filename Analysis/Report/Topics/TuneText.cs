@@ -16,12 +16,17 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
 {
     public AnswerContent Describe()
     {
-        AnswerContent content = new() { Tables = [.. ParameterTables()] };
+        AnswerContent content = new()
+        {
+            Tables = [.. ParameterTables(), .. result.Estimates.Count > 0 ? [ResultBlocks.Details(result)]
+                : (SummaryTable[])[]],
+        };
         if (result.Unchanged.NoSetCanDiffer) return content;
 
         content = content with
         {
-            Extras = [.. AdvisedSets.SelectMany(Weaknesses), .. WarnOfRangeEnds()],
+            Assumptions = [.. AdvisedSets.SelectMany(Weaknesses).Select(text => ("robustness", (RichText?)text)),
+                .. WarnOfRangeEnds().Select(text => ("search", (RichText?)text))],
             Drawbacks =
                 [.. DrawbackText.Lines(result, result.Drawbacks), .. tune.Chosen.SelectMany(Weaknesses)],
             Notes =
@@ -38,7 +43,7 @@ internal sealed class TuneText(ScenarioResult result, TuneResult tune)
             Verdict = [Answer()],
             Recommended = [.. new[] { advised, InterimSet }.OfType<string>()],
             Evidence = [.. ListEvidence(), result.Drawbacks is [] ? null : new DrawbackSummary(result).Text()],
-            Notes = [DecisionText.DefaultMetric(result)],
+            Assumptions = [DecisionText.DefaultMetric(result)],
             Details =
             [
                 .. DescribeChoice(tune.Overall), .. HasSeparateFlagsAdvice && tune.FlagsOnly is { } flags

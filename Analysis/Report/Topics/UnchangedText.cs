@@ -15,8 +15,8 @@ internal static class UnchangedText
         return new AnswerContent
         {
             Verdict = [Answer(result)],
-            Details = unreportedInputs is [] ? []
-                : [$"Not tested, as no run changed: {Joined(unreportedInputs, "and")}."],
+            Assumptions = unreportedInputs is [] ? []
+                : [("variants", $"Not tested, as no run changed: {Joined(unreportedInputs, "and")}.")],
         };
     }
 

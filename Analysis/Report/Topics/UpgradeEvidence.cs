@@ -27,8 +27,7 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
     {
         AnswerContent common = new()
         {
-            // These qualify rates, which only a verdict gives.
-            Reasons = result.JudgesMetrics ? [.. ListUnobservedRisks(rates)] : [],
+            Assumptions = ListUnobservedRisks(rates).Select(gap => ("period", (RichText?)gap)),
             Drawbacks = [.. Drawbacks(rates)],
             Values = RecoveryText.Values(result),
         };
@@ -36,6 +35,8 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
             return common with { Tables = [DivergenceTable.Build(rates)], Notes = [.. ListCaveats(rates)] };
 
         bool isCompared = result.Decision is not null || result.Curve is not null;
+        SweepTable? sweep =
+            isCompared && result.IsArmStudy && SweepTrend.IsReportedAsTrend(result) ? new(result) : null;
 
         // A study shows the rates by kind of start only under one condition, and only if any comparison is of
         // strategies.
@@ -45,29 +46,42 @@ internal sealed class UpgradeEvidence(ScenarioResult result, DivergenceResult ra
         return common + new AnswerContent
         {
             Size = isCompared ? Size(rates, setCount) : Size(rates),
-            Details = [isCompared ? RejoinText.Describe(RatesNamedBySet(result)) : null, .. downtime.BreakEvens()],
+            Assumptions =
+            [
+                ("divergence", !AnswerSubjects.HasNoRisk(result) ? null
+                    : $"Divergence is zero {DivergenceRows.ByConstruction}, whatever the number of seeds."),
+                ("rejoins", isCompared ? RejoinText.Describe(RatesNamedBySet(result)) : null),
+                .. downtime.BreakEvens().Select(text => ("chances", (RichText?)text)),
+            ],
             Evidence = [.. downtime.LeftOut()],
-            Tables = showsKinds ? [DivergenceTable.Build(rates)] : ListRecoveries(),
-            Notes = [.. isCompared ? Notes() : downtime.Notes(), .. ListCaveats(rates, showsKinds)],
+            KeyTableSource = sweep?.BuildKeyTable(),
+            Tables = [.. sweep?.BuildAll() ?? ListTables(showsKinds)],
+            Notes = [.. isCompared ? Notes(sweep) : downtime.Notes(), .. ListCaveats(rates, showsKinds)],
         };
     }
 
-    /// <summary>The outages and repairs, with a row for each arm; no table without a recovery runbook.</summary>
-    private SummaryTable[] ListRecoveries()
+    /// <param name="showsKinds">Whether to give the rates by kind of start. That table has the recoveries too.</param>
+    private IEnumerable<SummaryTable> ListTables(bool showsKinds)
     {
-        if (RecoveryText.ListColumns(rates.Arms).ToArray() is not [_, ..] columns) return [];
-        IEnumerable<RichText[]> rows = rates.Arms.Where(arm => arm.Recovery is not null).Select(arm =>
-            columns.Select(column => column.Cell(arm.Recovery!)).Prepend(arm.Name).ToArray());
-        string[] header = ["", .. columns.Select(column => column.Heading)];
-        return [new SummaryTable("Outages and recoveries", header, [.. rows], RecoveryText.Legend(rates.Arms))];
+        IEnumerable<SummaryTable> tables =
+            showsKinds ? [DivergenceTable.Build(rates)] : DowntimeTable.Recoveries(rates);
+        return result.Downtime is null ? tables : tables.Prepend(DowntimeTable.Build(result));
     }
 
-    private IEnumerable<RichText> Notes()
+    private IEnumerable<RichText> Notes(SweepTable? sweep)
     {
-        yield return "Execution pause: the longest stall of execution that ended. A node that gets the new image too "
-            + "early does not pause. Operator actions: image swaps, restarts, restores and repairs.";
-        if (result.RankingMetrics is [var main, ..] && CompressionText.ExplainLowerBound(result, main) is { } why)
-            yield return $"Values with ≥ are lower bounds. One reason is that {why}.";
+        if (sweep is null)
+        {
+            yield return "Execution pause: the longest stall of execution that ended. A node that gets the new image "
+                + "too early does not pause. Operator actions: image swaps, restarts, restores and repairs.";
+        }
+        else if (sweep is { HasLowerBounds: true })
+        {
+            yield return DivergenceTable.CensoredNote
+                + (CompressionText.ExplainLowerBound(result, ReportedMetrics.MainMetric(result)) is { } why
+                    ? $" Also, {why}." : "");
+        }
+
         if (result.RankingMetrics.Concat(result.Limits.Select(limit => limit.Metric)).Any(IsPause)
             && result.Estimates.Any(metricEstimate => IsPause(metricEstimate.Metric)
                 && metricEstimate.Estimate?.Value == 0))

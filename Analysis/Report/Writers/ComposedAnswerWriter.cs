@@ -10,8 +10,9 @@ internal static class ComposedAnswerWriter
     public static void WriteTerminal(TextWriter text, ComposedAnswer composed, int? columns)
     {
         AnswerWriter writer = new(text, columns);
-        writer.Write(composed.Parts);
-        writer.Write(composed.DetailParts);
+        AnswerParts answer = composed.Parts;
+        writer.Write(answer);
+        writer.Write(composed.DetailParts.WithoutSetsOf(answer));
     }
 
     /// <summary>The answer and its details as Markdown, ending with an empty line.</summary>

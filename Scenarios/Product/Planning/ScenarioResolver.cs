@@ -142,7 +142,8 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
         };
         if (written.Expanded is { } study) scenario = AddStudy(scenario, study);
         Validate(scenario, written);
-        return scenario;
+        return written.Expanded is null ? scenario
+            : ScenarioAssumptions.WithStudyAssumptions(scenario, written.Expanded.Details);
     }
 
     private static Expectation[] ResolveExpectations(WrittenScenario written) =>
@@ -174,8 +175,7 @@ internal sealed class ScenarioResolver(SourceFiles files, int format)
     {
         IsStudy = true,
         Caveats = study.Caveats,
-        StudyAssumptions = study.Details,
-        IsScaledDown = study.IsScaledDown,
+        StudyAssumptionRows = study.Assumptions,
         Expansion = study.Scenario,
         StudyActivation = study.Activation,
         ExpectedActivation = study.ExpectedActivation,

@@ -140,9 +140,8 @@ const transportOf = (scenario, run, seconds, paint) => {
 /**
  * @param {RunPanel} panel
  * @param {Scenario} scenario
- * @returns {Tab}
  */
-const replayTab = (panel, scenario) => {
+kinds.software = (panel, scenario) => {
   const state = timelineState(scenario);
 
   /**
@@ -207,6 +206,6 @@ const replayTab = (panel, scenario) => {
     state.isPlaying = false;
   };
 
-  return { title: 'Replay', isBare: true, draw, leave, address: () => describeReplay(panel, state),
-    hint: 'Space: play. Page Up, Page Down: chapters. Arrows: time. Click a node for its history.' };
+  return [{ title: 'Replay', isBare: true, draw, leave, address: () => describeReplay(panel, state),
+    hint: 'Space: play. Page Up, Page Down: chapters. Arrows: time. Click a node for its history.' }];
 };

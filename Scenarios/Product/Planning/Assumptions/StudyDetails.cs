@@ -185,8 +185,7 @@ internal static class StudyDetails
         string clusters = count < network.ClustersInProfile
             ? FormattableString.Invariant($", and {count} of {network.ClustersInProfile} clusters")
             : "";
-        yield return $"Reduced network: {string.Join(", ", reducedCounts)} nodes{clusters}. That is too small to "
-            + "judge quorum loss, DKG failure, halt times or lost transactions.";
+        yield return $"Reduced network: {string.Join(", ", reducedCounts)} nodes{clusters}.";
     }
 
     private static IEnumerable<string> DescribeClock(UncompressedStudy uncompressed)

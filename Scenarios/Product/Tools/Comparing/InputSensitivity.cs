@@ -83,7 +83,7 @@ internal sealed class InputSensitivity
     {
         Scenario = scenario.Name,
         Question = scenario.Question,
-        AssumedValues = AssumedValues.In(Plan.OnePerSet(scenario)),
+        AssumptionRows = ScenarioAssumptions.List(scenario, conditions: [], release: []),
         Nodes = scenario.Nodes.Count,
         Seeds = 0,
         Runs = 0,

@@ -9,11 +9,12 @@ internal sealed record Answered(ScenarioResult Result, string Output)
     /// <summary>The output with its wrapped lines joined.</summary>
     public string Text => string.Join(' ', Output.Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries));
 
-    /// <summary>The whole table, as for a file that names the study's metrics.</summary>
-    public Table Table => AnswerTable.Build(Result with { HasStudyDefaults = false })!;
+    /// <summary>Results. If the outcomes replace it, it is that of a file which names the study's metrics.</summary>
+    public KeyTable Table =>
+        Parts.Results ?? ResultText.Of(Result with { HasStudyDefaults = false }, new AnswerContext()).Parts.Results!;
 
-    /// <summary>The metrics of its rows, without those that only the details have.</summary>
-    public string[] Metrics => Answers.ShownParts.Metrics(Table);
+    /// <summary>The metrics of the blocks of Results.</summary>
+    public string[] Metrics => Answers.ShownParts.Metrics(Table.Blocks);
 
     public AnswerDetails Details => ResultText.Of(Result, new AnswerContext()).DetailParts;
 

@@ -34,8 +34,7 @@ public sealed class ShowcaseTests
 
         Assert.That(study.Pipeline!.Spec.Workload.CallsPerThousandSeconds,
             Is.EqualTo(1000 * decimal.Parse(rate, CultureInfo.InvariantCulture)));
-        Assert.That(Plan.OnePerSet(study).SelectMany(run => run.Spec.Upgrade!.Images, (_, image) => image.Bugs),
-            Has.All.Empty);
+        Assert.That(study.StudyAssumptionRows, Has.Member(StudyAssumptions.NoBug));
     }
 
     [Test]

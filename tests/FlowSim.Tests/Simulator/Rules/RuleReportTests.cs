@@ -62,7 +62,8 @@ public sealed class RuleReportTests
     {
         ScenarioResult result = Simulate.Yaml(SomeRules.Scenario("sets: [ { name: a }, { name: b, rules: "
             + "{ broadcast-qc: true } }, { name: c, rules: { leaders: reputation } } ]")).Scenarios[0];
-        Assert.That(result.Whole().RowOf("lost-views").Cells[2].Value, Is.Not.Null);
+        Assert.That(ResultBlocks.Details(result).Blocks.SelectMany(block => block.Rows, (_, row) => row.Key),
+            Has.Member(new EstimateKey("lost-views", "c", result.Conditions[0])));
     }
 
     private sealed class AntiWindup : IViewTimeRule

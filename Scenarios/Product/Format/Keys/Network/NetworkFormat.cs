@@ -99,8 +99,7 @@ internal static class NetworkFormat
     { DefaultInWords = "1ms, an assumption" };
 
     private static readonly Field<long> Proposal = new("proposal", Applies.WithBandwidth, Scalars.Size,
-        "Size of a proposal, including header, certificates and payload.", isRequired: true)
-    { Assumption = Assumes.ProposalSize };
+        "Size of a proposal, including header, certificates and payload.", isRequired: true);
 
     private static readonly Field<long> Vote = new("vote", Applies.WithBandwidth,
         Scalars.Size, "Size of a vote.", isRequired: true);

@@ -22,13 +22,11 @@ internal static class RunbookFormat
 
     private static readonly Field<SimDuration> FixAfter = new("fix-after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, MaxDelay),
-        "Time from the diagnosis of a bug to the fixed release. ASSUMPTION.", defaultText: "2h")
-    { Assumption = Assumes.FixAfter };
+        "Time from the diagnosis of a bug to the fixed release. ASSUMPTION.", defaultText: "2h");
 
     private static readonly Field<SimDuration> SporkAfter = new("spork-after", Applies.Always,
         Scalars.Duration(SimDuration.Zero, MaxDelay),
-        "Time from the decision to spork until operators have the new root. ASSUMPTION.", defaultText: "150m")
-    { Assumption = Assumes.SporkAfter };
+        "Time from the decision to spork until operators have the new root. ASSUMPTION.", defaultText: "150m");
 
     private static readonly Field<bool> SealWithoutApprovals = new("seal-without-approvals", Applies.Always,
         Scalars.Truth,

@@ -36,8 +36,7 @@ public sealed class ChangeLatencyTests
         ScenarioResult result = Result(Image(flag, at));
 
         Assert.That(KeyMetricText.DescribeSchedule(result, "base", "calm").Text, Is.EqualTo(schedule));
-        Assert.That(result.InDetails().Any(text => text.Contains("to judge the schedule")),
-            Is.EqualTo(schedule is not "on time"));
+        Assert.That(result.Claims.Any(claim => claim.Label is "schedule"), Is.EqualTo(schedule is not "on time"));
     }
 
     [Test]
@@ -80,7 +79,7 @@ public sealed class ChangeLatencyTests
     {
         ScenarioResult result = Result($"set-config: [ {{ at: 100s, values: {{ {Lower} }} }} ]");
 
-        TimeChart chart = ((TimeCharts)result.Picture()!).Conditions.Single();
+        TimeChart chart = ((TimeCharts)Overview.Of(result, null, []).Charts[0]).Conditions.Single();
         IReadOnlyList<double[]> latency = chart.Lines.Single().Points;
 
         Assert.That(chart.Bands.Single(), Is.EqualTo(new TimeBand(100, 100, "disturbance")));

@@ -1,6 +1,6 @@
-# opens: The scenario fails, as sealing halted. Sealing halted with switched-off, because the verifiers of a chunk were unavailable
-# says: stay-on: sealing stalled for
-# shows: halt: no; yes$
+# opens: Sealing halted[^.]* with switched-off, because the verifiers of a chunk were unavailable
+# says: halted with switched-off,
+# says: stay-on: no halt; sealing stalled for
 format: 2
 scenarios:
 - name: departing-verifiers

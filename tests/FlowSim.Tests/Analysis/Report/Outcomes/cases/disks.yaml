@@ -1,4 +1,4 @@
-# opens: Median finality latency was [^,]* with fast, vs
+# opens: Median finality latency was longest with fast
 # says: on a slower network is no gain
 format: 2
 scenarios:

@@ -1,7 +1,6 @@
 # opens: Scripts failed with on-executors
 # says: local: 1\d\d scripts failed
-# shows: refused-scripts: yes; yes; no$
-# never: failover[^.]*failed
+# says: failover: no script failed
 format: 2
 scenarios:
 - name: failed-scripts

@@ -1,6 +1,5 @@
-# opens: The scenario fails, as finalization halted. Finalization halted at faulty count 2 and above
-# shows: No run had an incorrect seal
-# never: incorrect result
+# opens: Finalization halted at faulty count 2 and above
+# says: No incorrect result was sealed
 format: 2
 scenarios:
   - name: faulty-executors

@@ -1,6 +1,5 @@
-# opens: Nodes timed out in \d+% of views with spam
-# shows: No run had a fork or a stall
-# never: fork|stalled|halted
+# opens: Only the local timeouts differ
+# says: the chain did not fork
 format: 2
 scenarios:
   - name: harmless-byzantine-nodes

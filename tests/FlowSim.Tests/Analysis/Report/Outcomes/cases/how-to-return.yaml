@@ -1,7 +1,6 @@
 # opens: Nodes diverged \(1 of 4 execution nodes\) with wipe
-# tells: wipe divergence 1/1 the new image executed blocks of the old rules
-# says: new-image[^:]*: [^:]*caught up.* old-image[^:]*: [^:]*caught up.* wipe: [^.]*diverged
-# shows: divergence: no; no; yes$
+# says: new-image and old-image: no node diverged; [^:]*caught up.* wipe: [^.]*diverged
+# says: the new image executed blocks that belong to the old rules
 format: 2
 scenarios:
 - name: how-to-return

@@ -1,6 +1,5 @@
 # opens: Finalization stalled at 2 of 13 offline nodes \(15\.4%\) and above
-# shows: highest-p99-latency: 3\.\d s; 
-# shows: gap:finalization: ≤10 s; 
+# says: 0%: p99 finality latency stayed within
 # never: slower network
 format: 2
 scenarios:

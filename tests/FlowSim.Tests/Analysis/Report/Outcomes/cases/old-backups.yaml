@@ -1,6 +1,5 @@
 # opens: Nodes diverged[^:]* at backup age 2m
-# says: 10s: [^.]*caught up within
-# shows: diverged-run: 0 of 3; [1-3] of 3$
+# says: 10s: no node diverged; [^.]*caught up within
 # never: (2m:|every level)[^.]*caught up
 format: 2
 scenarios:

@@ -1,7 +1,6 @@
 # opens: Nodes diverged[^:]* newest-image
 # says: newest-image: [^:]*execution-004 was restored [^;]*diverged
-# says: image-of-that-time[^:]*: [^:]*execution-004 was restored [^;]*caught up
-# shows: divergence: 2 of 2; 0 of 2$
+# says: image-of-that-time: no node diverged; [^:]*execution-004 was restored [^;]*caught up
 # never: halted|No outcome differs
 format: 2
 scenarios:

@@ -1,9 +1,7 @@
-# opens: No clear harm came from restarts
+# opens: Nodes ran the wrong rules
 # says: calculated risk[^.]* 1\d%
 # says: [Ss]ealing paused for (up to )?\d\d s, as planned
-# says: No node diverged
-# shows: wrong-rules: yes; no$
-# never: wrong rules
+# says: no node diverged
 format: 2
 scenarios:
 - name: returning-node

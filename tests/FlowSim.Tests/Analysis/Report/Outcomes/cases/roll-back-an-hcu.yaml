@@ -1,6 +1,5 @@
 # opens: Sealing halted in 2 of 2 runs, because too few execution nodes
-# shows: details diverged-run: ≥0 of 2$
-# never: odes diverged
+# says: No node diverged
 format: 2
 scenarios:
 - name: roll-back-an-hcu

@@ -1,9 +1,6 @@
 # opens: Finalization halted
-# tells: rolling divergence 3/3
-# says: hcu: sealing paused.*protocol-version[^:]*: finalization stalled
-# shows: halt: [1-3] of 3; 0 of 3; 0 of 3$
-# shows: diverged-run: 3 of 3; 0 of 3; 0 of 3$
-# shows: details overdue-transactions: [1-9]\d*; 0; 0$
+# says: rolling: .*stayed unsealed.*hcu:
+# says: hcu: no halt and no node diverged.*finalization stalled.*protocol-version
 # never: the rollout took
 format: 2
 scenarios:

@@ -1,5 +1,5 @@
 # opens: Nodes fell behind and did not catch up \(consensus-[^.]* with single
-# says: Returning nodes caught up within \d+ s with today
+# says: today: node \S+ was back .* caught up
 format: 2
 scenarios:
 - name: slow-sync

@@ -1,4 +1,5 @@
 # opens: Collection stalled .*stalled at the end of a run
+# never: [Ee]very stall ended
 format: 2
 scenarios:
   - name: stalled-again

@@ -1,4 +1,4 @@
-# opens: Nodes timed out in [56]\d% of views with low, vs \d% with today
+# opens: Only the local timeouts differ clearly\. today: nodes timed out in \d% of views low: nodes timed out in [56]\d%
 format: 2
 scenarios:
   - name: timeout

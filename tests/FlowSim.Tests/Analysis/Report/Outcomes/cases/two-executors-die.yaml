@@ -1,7 +1,6 @@
 # opens: No clear harm came from faults
-# shows: No run had a stall
-# shows: median-latency: (9\.\d|10) s; 
-# never: stalled
+# says: median time to seal was (9\.\d|10) s
+# says: Nothing stalled
 format: 2
 scenarios:
 - name: two-executors-die
